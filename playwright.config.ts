@@ -26,7 +26,9 @@ export default defineConfig({
     storageState: { cookies: [], origins: [{ origin: `http://localhost:${port}`, localStorage: [{ name: 'highwater.greeted', value: '1' }] }] },
     actionTimeout: 30_000,
     viewport: { width: 1440, height: 900 },
-    trace: 'retain-on-failure',
+    // Filming a page that moves takes as much as running it; `--trace on` does, for the test one is after.
+    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
+    screenshot: 'only-on-failure',
     launchOptions: { executablePath, args: withoutSandbox ? ['--no-sandbox'] : [] },
   },
   webServer: {
