@@ -35,6 +35,11 @@ describe('sequences-without-gaps', () => {
     expect(found(appended(0, { baseSequence: 0 }), appended(1, { producerEpoch: 1, baseSequence: 1 }))).toBe(true);
   });
 
+  test('[R14] offsets that are sent twice in one transaction have no sequences to keep', () => {
+    const sent = [0, 1].map((offset) => ({ ...appended(offset, { isTransactional: true }), topic: '__consumer_offsets' }));
+    expect(found(...sent)).toBe(false);
+  });
+
   test('[R14] a producer that the log does not have begins anywhere', () => {
     expect(found(appended(0, null), appended(1, { baseSequence: 90 }), appended(2, { baseSequence: 91 }))).toBe(false);
   });

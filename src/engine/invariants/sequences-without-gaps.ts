@@ -13,7 +13,8 @@ export function sequencesWithoutGaps(): Invariant {
       const { event } = record;
       if (event.type !== 'RecordsAppended' || event.role !== 'leader' || event.producer === null || event.producer.marker !== null) return;
       const { producerId, producerEpoch, baseSequence } = event.producer;
-      if (baseSequence < 0) return;
+      // Offsets of a transaction are written by the coordinator, always with sequence 0, and nobody checks it (AppendOrigin.COORDINATOR).
+      if (baseSequence < 0 || event.topic === '__consumer_offsets') return;
       const log = ghosts.logs.replicas.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? [];
       const last = lastOf(log, producerId);
       const key = partitionKey(event);

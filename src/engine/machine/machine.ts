@@ -180,7 +180,6 @@ function start(draft: Draft): void {
 /** A process that stands still hears no SIGTERM. */
 function retire(draft: Draft): void {
   draft.state.isRetired = true;
-  draft.state.process.startsAgain = false;
   if (draft.state.process.status === 'paused') killProcess(draft);
   else terminateProcess(draft);
   if (draft.state.power === 'off') trace(draft, { type: 'MachineRetired' });

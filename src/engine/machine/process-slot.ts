@@ -142,8 +142,14 @@ export function resumeProcess(draft: Draft): void {
   }
 }
 
-/** SIGTERM. A process that is only starting has nothing to put in order. */
+/** SIGTERM, and it stays down: also one that was closing in order to start again. */
 export function terminateProcess(draft: Draft): void {
+  draft.state.process.startsAgain = false;
+  signalEnd(draft);
+}
+
+/** A process that is only starting has nothing to put in order. */
+function signalEnd(draft: Draft): void {
   const { status } = draft.state.process;
   if (status === 'starting') return exitProcess(draft, { code: 143, reason: 'SIGTERM' });
   if (status !== 'running' && status !== 'paused') return;
@@ -156,7 +162,7 @@ export function restartInOrder(draft: Draft): void {
   const { process } = draft.state;
   if (process.status !== 'running' && process.status !== 'paused') return;
   process.startsAgain = true;
-  terminateProcess(draft);
+  signalEnd(draft);
 }
 
 /** SIGKILL: the system closes the sockets; the page cache is the system's and stays. */

@@ -38,4 +38,14 @@ describe('a consumer that is altered', () => {
     playUntil(player, 70_000);
     expect(Math.max(...committed())).toBeGreaterThan(before);
   });
+
+  test('[R11] stays down when it is stopped while it closes for its new configs', () => {
+    const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: READER }] });
+    playUntil(player, 40_000);
+    expect(give(player, { type: 'alterConsumer', client: 'consumer-2', processingMs: 20 })).toBeNull();
+    playUntil(player, 40_100);
+    expect(give(player, { type: 'stopProcess', machine: 'consumer-2' })).toBeNull();
+    playUntil(player, 60_000);
+    expect(runnerOf(player.world, 'consumer-2')?.state.process).toMatchObject({ status: 'exited', incarnation: 1 });
+  });
 });

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useId, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 
 interface StepSliderProps {
   readonly label: string;
@@ -19,12 +19,13 @@ export function StepSlider({ label, value, steps, format = String, hint, onChang
   const [moved, setMoved] = useState<number | null>(null);
   const all = steps.includes(value) ? steps : [...steps, value].toSorted((a, b) => a - b);
   const shown = moved ?? value;
-  const commit = useEffectEvent((next: number) => onChange(next));
-  useEffect(() => {
-    if (moved === null) return;
-    const timer = window.setTimeout(() => commit(moved), REST_MS);
-    return () => window.clearTimeout(timer);
-  }, [moved]);
+  const resting = useRef<number | undefined>(undefined);
+  // The timer outlives the slider, and tells whom the slider was for: the reader may look at another client at once.
+  const move = (next: number): void => {
+    setMoved(next);
+    window.clearTimeout(resting.current);
+    resting.current = window.setTimeout(() => onChange(next), REST_MS);
+  };
   // What the run says counts as soon as it says something else.
   useEffect(() => setMoved(null), [value]);
   return (
@@ -39,7 +40,7 @@ export function StepSlider({ label, value, steps, format = String, hint, onChang
         step={1}
         value={all.includes(shown) ? all.indexOf(shown) : 0}
         aria-valuetext={format(shown)}
-        onChange={(event) => setMoved(all[Number(event.currentTarget.value)] ?? value)}
+        onChange={(event) => move(all[Number(event.currentTarget.value)] ?? value)}
       />
     </div>
   );

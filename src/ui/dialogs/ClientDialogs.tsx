@@ -125,12 +125,16 @@ export function AddConsumerDialog() {
     const known = view.groups.find((row) => row.groupId === group && row.members.length > 0);
     return known === undefined ? view.run.features.consumerGroupProtocol === true : known.protocol === 'consumer';
   });
+  // With another assignor than theirs the members would not have it (INCONSISTENT_GROUP_PROTOCOL).
+  const peer = consumers.find((row) => row.group === group)?.host;
+  const strategy = usePlayground(({ view }) => view.configs.clients.find((row) => row.name === peer)?.configs['partition.assignment.strategy']);
   const [processingMs, setProcessingMs] = useState('0');
   const [commit, setCommit] = useState<Commit>('auto');
   const config: ConsumerSpec = {
     configs: {
       'auto.offset.reset': reset,
       ...(isolation === 'read_committed' ? { 'isolation.level': isolation } : {}),
+      ...(strategy === undefined ? {} : { 'partition.assignment.strategy': strategy }),
       ...(group !== '' && isOfNextGeneration ? { 'group.protocol': 'consumer' } : {}),
     },
     topic,

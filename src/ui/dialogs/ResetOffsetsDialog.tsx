@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
+import type { ConsumerView } from '../../projection/clients/machines-view.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { useSend } from '../menus/use-send.ts';
@@ -40,10 +41,10 @@ export function ResetOffsetsDialog() {
     changeLook(playground.store, { dialog: null });
     return clients.resetDone(group?.groupId ?? '', commands.length, stopped.length);
   });
-  const running = usePlayground(({ view }) => view.consumers.filter((row) => row.group === group?.groupId && row.process === 'running').length);
+  const running = usePlayground(({ view }) => view.consumers.filter((row) => row.group === group?.groupId && isUp(row)).length);
   const stopAll = (): void => {
-    const members = playground.store.getState().view.consumers.filter((row) => row.group === group?.groupId && row.process === 'running');
-    setStopped([...stopped, ...members.map(({ host }) => host)]);
+    const members = playground.store.getState().view.consumers.filter((row) => row.group === group?.groupId && isUp(row));
+    setStopped([...new Set([...stopped, ...members.map(({ host }) => host)])]);
     send(members.map(({ host }) => ({ type: 'stopProcess', machine: host })));
   };
   return (
@@ -80,4 +81,9 @@ export function ResetOffsetsDialog() {
       <Progress progress={progress} />
     </Modal>
   );
+}
+
+/** One that is only starting would be a member a moment later. */
+function isUp({ process }: ConsumerView): boolean {
+  return process === 'running' || process === 'starting';
 }

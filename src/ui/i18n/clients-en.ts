@@ -165,6 +165,8 @@ export const clientsEn = {
   joins: 'looks for its coordinator and joins',
   notJoined: 'not a member',
   waits: { generation: 'waits for the others to join', assignment: 'waits for its assignment' },
+  consumerConfigs: 'How they read',
+  consumerConfigsNote: 'A KafkaConsumer reads its configs once: with others every consumer of the group starts again.',
   memberControls: 'What its consumers do',
   commitShort: { auto: 'by time', beforeProcessing: 'before', afterProcessing: 'after', never: 'never' },
   commitNotes: {

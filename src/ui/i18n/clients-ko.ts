@@ -148,6 +148,8 @@ export const clientsKo: Dictionary['clients'] = {
   joins: '코디네이터를 찾아 참여하는 중',
   notJoined: '멤버가 아님',
   waits: { generation: '다른 멤버의 참여를 기다림', assignment: '할당을 기다림' },
+  consumerConfigs: '읽는 방법',
+  consumerConfigsNote: 'KafkaConsumer는 설정을 한 번만 읽습니다. 설정을 바꾸면 그룹의 컨슈머가 모두 다시 시작합니다.',
   memberControls: '컨슈머가 하는 일',
   commitShort: { auto: '주기적', beforeProcessing: '처리 전', afterProcessing: '처리 후', never: '안 함' },
   commitNotes: {

@@ -260,3 +260,8 @@ describe('errors', () => {
     expect([stateOf(cluster)?.status, consumed(cluster)]).toEqual(['stopped', ['p1']]);
   });
 });
+
+test('[R2] a Fetch tells the broker fetch.min.bytes and fetch.max.wait.ms', () => {
+  const cluster = start(newTestBrokers([1], 1), { configs: { 'fetch.min.bytes': '700', 'fetch.max.wait.ms': '250' } });
+  expect(cluster.requests.find(({ frame }) => frame.api === 'Fetch')?.frame.body).toMatchObject({ minBytes: 700, maxWaitMs: 250 });
+});

@@ -10,11 +10,12 @@ import { batchValues, newTestBrokers, TOPIC, type TestBrokers } from '../shared/
 import { newTestCluster, type Answer, type Handler, type ReceivedRequest, type TestCluster } from '../shared/test-cluster.ts';
 import type { ClientTrace } from '../trace.ts';
 import { producerClient, type ProducerCommand, type ProducerConfig, type ProducerState } from './producer-client.ts';
+import { produces } from './test-producer.ts';
 
 type Cluster = TestCluster<ProducerState, ProducerCommand>;
 
 /** What the network or the cluster does to one Produce request. */
-type Fate = 'served' | 'requestLost' | 'answerLost' | 'refusedBefore' | 'refusedAfter';
+type Fate = 'served' | 'requestLost' | 'answerLost' | 'refusedBefore' | 'refusedAfter' | 'offsetForgotten';
 
 /** One partition with a real log, which judges sequences as a broker does; `fateOf` decides over each request by its number. */
 function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
@@ -40,6 +41,7 @@ function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
       const fate = fateOf(count++, request);
       if (fate === 'requestLost') return { kind: 'close' };
       if (fate === 'refusedBefore') return answer('NOT_ENOUGH_REPLICAS');
+      if (fate === 'offsetForgotten') return answer('DUPLICATE_SEQUENCE_NUMBER');
       const batches = request.frame.body.topicData[0]?.partitionData[0]?.records ?? [];
       const result = appendAsLeader(broker.log, batches, { leaderEpoch: 0 }, disk.scope);
       broker.log = result.log;
@@ -221,4 +223,32 @@ describe('chance', () => {
       expect(traced(cluster, 'RecordsFailed'), `seed ${seed}`).toEqual([]);
     }
   });
+});
+
+test('[R10] DUPLICATE_SEQUENCE_NUMBER is a success without an offset: the batch is not sent again', () => {
+  const broker = newBroker((n) => (n === 0 ? 'answerLost' : n === 1 ? 'offsetForgotten' : 'served'));
+  const cluster = start(broker.handler);
+  put(cluster, 'a');
+  cluster.runUntilMs(2000);
+  put(cluster, 'b');
+  cluster.runUntilMs(4000);
+  expect(traced(cluster, 'RecordsAcknowledged')).toMatchObject([
+    { values: ['a'], baseOffset: -1 },
+    { values: ['b'], baseOffset: 1 },
+  ]);
+  expect(broker.values()).toEqual(['a', 'b']);
+});
+
+test('[R5] the back-off doubles, each time off by up to a fifth, and alike in each run of one seed', () => {
+  const factors = (): number[] => {
+    const cluster = start(newBroker((n) => (n < 4 ? 'refusedBefore' : 'served')).handler, { 'retry.backoff.ms': '1000', 'retry.backoff.max.ms': '60000' });
+    put(cluster, 'a');
+    cluster.runUntilMs(30_000);
+    const sentMs = produces(cluster).map(({ atMs }) => atMs);
+    return [1000, 2000, 4000, 8000].map((plainMs, i) => ((sentMs[i + 1] ?? NaN) - (sentMs[i] ?? NaN)) / plainMs);
+  };
+  const drawn = factors();
+  for (const factor of drawn) expect(Math.abs(factor - 1)).toBeLessThan(0.21);
+  expect(Math.max(...drawn) - Math.min(...drawn)).toBeGreaterThan(0.02);
+  expect(factors()).toEqual(drawn);
 });

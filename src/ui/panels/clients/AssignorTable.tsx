@@ -2,12 +2,12 @@ import { useMemo } from 'react';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
 import { compareAssignors } from '../../../playground/groups/compare-assignors.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
-import { useSend } from '../../menus/use-send.ts';
+import { useAlterGroup } from './use-alter-group.ts';
 
 /** The four assignors on this very group: how evenly, and what moves when somebody comes or goes. Pressing one gives it to every member. */
 export function AssignorTable({ group }: { readonly group: GroupView }) {
   const words = useWords();
-  const send = useSend();
+  const alter = useAlterGroup(group.groupId);
   const topics = usePlayground((state) => state.view.topics);
   const { members, offsets } = group;
   const rows = useMemo(() => (members.length === 0 || offsets.length === 0 ? [] : compareAssignors(group, topics)), [group, topics, members, offsets]);
@@ -33,11 +33,7 @@ export function AssignorTable({ group }: { readonly group: GroupView }) {
                   type="button"
                   className="link mono"
                   aria-pressed={row.name === group.protocolName}
-                  onClick={() =>
-                    send(
-                      members.map(({ clientId }) => ({ type: 'alterConsumer', client: clientId, configs: { 'partition.assignment.strategy': row.strategy } })),
-                    )
-                  }
+                  onClick={() => alter({ configs: { 'partition.assignment.strategy': row.strategy } })}
                 >
                   {row.name}
                 </button>

@@ -4,6 +4,7 @@ import { usePage, usePlayground, useWords } from '../../app/playground-context.t
 import { Icon } from '../../components/Icon.tsx';
 import { StateChart } from '../controller/StateChart.tsx';
 import { AssignorTable } from './AssignorTable.tsx';
+import { ConsumerConfigs } from './ConsumerConfigs.tsx';
 import { LagSection } from './LagSection.tsx';
 import { MemberControls } from './MemberControls.tsx';
 import { Members } from './Members.tsx';
@@ -41,6 +42,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
       {group === null ? null : <LagSection reader={{ kind: 'group', groupId, partitions: group.offsets.map((offset) => offset.key) }} />}
       {rebalance === null ? null : <RebalanceSection rebalance={rebalance} />}
       {group?.protocol === 'classic' ? <AssignorTable group={group} /> : null}
+      <ConsumerConfigs groupId={groupId} />
       {group === null ? null : <ProtocolSection protocol={group.protocol} />}
       {group === null ? null : <GroupChart group={group} />}
     </>

@@ -1,8 +1,7 @@
-import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { StepSlider } from '../../components/StepSlider.tsx';
-import { useSend } from '../../menus/use-send.ts';
 import { Choice } from './Choice.tsx';
+import { useAlterGroup } from './use-alter-group.ts';
 
 const WORK_MS = [0, 20, 100, 300, 1000, 3000, 10_000];
 const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as const;
@@ -10,15 +9,13 @@ const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as cons
 /** What the application of every member does with a record, and when it commits. */
 export function MemberControls({ groupId }: { readonly groupId: string }) {
   const words = useWords();
-  const send = useSend();
+  const alter = useAlterGroup(groupId);
   const consumers = usePlayground((state) => state.view.consumers);
   const delivery = usePlayground((state) => state.clients?.delivery ?? null);
   const own = consumers.filter((row) => row.group === groupId);
   const [first] = own;
   if (first === undefined) return null;
   const { clients } = words;
-  const alter = (change: Partial<Pick<ConsumerView['application'], 'processingMs' | 'commit'>>): void =>
-    send(own.map((row) => ({ type: 'alterConsumer', client: row.host, ...change })));
   const { processingMs, commit } = first.application;
   const works = own.map((row) => row.application.processingMs);
   const [least, most] = [Math.min(...works), Math.max(...works)];

@@ -1,0 +1,45 @@
+import { inForce } from '../../../playground/configs/in-force.ts';
+import { byteSize } from '../../../projection/narration/words.ts';
+import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { StepSlider } from '../../components/StepSlider.tsx';
+import { Choice } from './Choice.tsx';
+import { useAlterGroup } from './use-alter-group.ts';
+
+const inMs = (ms: number): string => `${ms} ms`;
+const SLIDERS = [
+  { name: 'max.poll.records', steps: [1, 2, 5, 10, 50, 500], format: String },
+  { name: 'max.poll.interval.ms', steps: [4000, 8000, 15_000, 30_000, 60_000, 300_000], format: inMs },
+  { name: 'fetch.min.bytes', steps: [1, 200, 1000, 10_000], format: byteSize },
+  { name: 'fetch.max.wait.ms', steps: [100, 500, 2000, 5000], format: inMs },
+];
+
+/** How the KafkaConsumers of a group fetch and poll; each change is a command to all of them. */
+export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
+  const { clients } = useWords();
+  const alter = useAlterGroup(groupId);
+  const first = usePlayground(({ view }) => view.consumers.find((row) => row.group === groupId)?.host);
+  const texts = usePlayground(({ view }) => view.configs.clients.find((row) => row.name === first)?.configs);
+  if (texts === undefined) return null;
+  return (
+    <section className="sec controls">
+      <h3>{clients.consumerConfigs}</h3>
+      {SLIDERS.map(({ name, steps, format }) => (
+        <StepSlider
+          key={name}
+          label={name}
+          value={Number(inForce('consumer', texts, name))}
+          steps={steps}
+          format={format}
+          onChange={(value) => alter({ configs: { [name]: String(value) } })}
+        />
+      ))}
+      <Choice
+        label="isolation.level"
+        value={inForce('consumer', texts, 'isolation.level')}
+        options={['read_uncommitted', 'read_committed']}
+        onPick={(level) => alter({ configs: { 'isolation.level': level } })}
+      />
+      <p className="note">{clients.consumerConfigsNote}</p>
+    </section>
+  );
+}
