@@ -36,8 +36,9 @@ import './ui/theme/states.css';
 /** Calls back about once a frame, with the time of the frame, until the answer is called. Nothing runs while the tab is hidden. */
 function everyFrame(work: (wallMs: number) => void): () => void {
   let handle = requestAnimationFrame(function frame(wallMs) {
-    work(wallMs);
+    // Asked for first, so that the work may call it off.
     handle = requestAnimationFrame(frame);
+    work(wallMs);
   });
   return () => cancelAnimationFrame(handle);
 }

@@ -8,6 +8,7 @@ import type { DecodedLink, SharedCommand, SharedRun } from '../sharing/shared-ru
 import type { GivenRun, RunChoice, RunStatus } from '../workers/messages.ts';
 import { runChannel, type RunChannelOptions } from './run-channel.ts';
 import { liveTime } from './live-time.ts';
+import { restingFrames } from './resting-frames.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
 import { viewChannel } from './view-channel.ts';
 import type { LinkedMoment, LinkRefusal, ScenarioChoice, Session, SessionListener, SessionStatus } from './contract.ts';
@@ -26,13 +27,12 @@ export interface LiveSurroundings {
   forgetLink(): void;
   spawnRunWorker(): Worker;
   /** Calls back about once a frame until the answer is called. */
-  everyFrame(work: (wallMs: number) => void): () => void;
+  readonly everyFrame: (work: (wallMs: number) => void) => () => void;
 }
 
 /** The session that runs the engine: a Worker that drives the run, one for its history, one for each machine. */
 export function liveSession(surroundings: LiveSurroundings): Session {
   let listener: SessionListener | null = null;
-  let stopFrames = (): void => undefined;
   let choice: GivenRun | null = null;
   /** What a link says of the moment it leads to; null when this run comes from none. */
   let linked: LinkSays | null = null;
@@ -48,8 +48,14 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     died: (message) => failed('worker', message),
   });
   const { post } = worker;
-  const time = liveTime({ post, look: (at) => view.look(at), presentUs: () => view.presentUs(), listener: () => listener });
-  const view = viewChannel({ listener: () => listener, looked: (answer) => time.keeper.looked(answer) });
+  const frames = restingFrames(surroundings.everyFrame, (wallMs) => {
+    time.frame(wallMs, lastStatus?.speed ?? 1);
+    post({ type: 'frame', wallMs });
+    view.want();
+    return isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
+  });
+  const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.presentUs(), listener: () => listener });
+  const view = viewChannel({ listener: () => listener, heard: frames.wake, looked: (answer) => time.keeper.looked(answer) });
   const { open: _open, leave: _leave, want: _want, look: _look, show: _show, ...watching } = view;
 
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
@@ -60,6 +66,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   const failed = (where: string, message: string): void => listener?.failed({ kind: 'assertion', where, message, atUs: view.presentUs(), replayLink: null });
   const ownScenario = async (): Promise<Scenario> => (isOpen ? (await requestRun()).scenario : firstLook);
   const onMessage = (message: Parameters<RunChannelOptions['told']>[0]): void => {
+    frames.wake();
     switch (message.type) {
       case 'opened':
         isOpen = true;
@@ -81,14 +88,9 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     linked = says;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
-    stopFrames();
     worker.open({ type: 'open', choice: run, viewPort: view.open(), inMemory });
     time.keeper.forget();
-    stopFrames = surroundings.everyFrame((wallMs) => {
-      time.frame(wallMs, lastStatus?.speed ?? 1);
-      post({ type: 'frame', wallMs });
-      view.want();
-    });
+    frames.wake();
   };
 
   const begin = (run: GivenRun): void => start({ kind: 'given', ...run }, null);
@@ -120,7 +122,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       if (choice !== null) start({ kind: 'given', ...choice }, linked, true);
     },
     close: () => {
-      stopFrames();
+      frames.stop();
       post({ type: 'close' });
     },
   };

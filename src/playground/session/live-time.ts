@@ -7,6 +7,8 @@ import { TimeKeeper } from './time-keeper.ts';
 interface LiveTimeOptions {
   readonly post: (message: ToRunWorker) => void;
   readonly look: (at: LookAt) => void;
+  /** Time may move from now on. */
+  readonly wake: () => void;
   /** The moment that is shown. */
   readonly presentUs: () => InstantUs;
   readonly listener: () => SessionListener | null;
@@ -27,13 +29,16 @@ export interface LiveTime {
 const LONGEST_FRAME_MS = 100;
 
 /** Time as the page drives it: at the edge the run's Worker moves, in the past the history alone. */
-export function liveTime({ post, look, presentUs, listener }: LiveTimeOptions): LiveTime {
+export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
   let lastFrameMs: number | null = null;
   const keeper = new TimeKeeper({
     look,
     hold: () => post({ type: 'hold' }),
     release: (playOn) => post({ type: 'release', playOn }),
-    tell: (status) => listener()?.time(status),
+    tell: (status) => {
+      wake();
+      listener()?.time(status);
+    },
   });
   const isLive = (): boolean => keeper.status.standing === 'live';
   const travel = (message: ToRunWorker): void => {

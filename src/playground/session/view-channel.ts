@@ -37,11 +37,13 @@ export interface ViewChannel {
 
 interface ViewChannelOptions {
   readonly listener: () => SessionListener | null;
+  /** Anything was said: it is worth asking again. */
+  readonly heard: () => void;
   /** The answer to `look`. */
   readonly looked: (answer: Extract<FromViewPort, { type: 'looked' }>) => void;
 }
 
-export function viewChannel({ listener, looked }: ViewChannelOptions): ViewChannel {
+export function viewChannel({ listener, heard, looked }: ViewChannelOptions): ViewChannel {
   const readings = newRequests<readonly FileContent[]>();
   const whys = newRequests<WhyAnswer | null>();
   const messages = newRequests<OpenedMessage | null>();
@@ -62,7 +64,10 @@ export function viewChannel({ listener, looked }: ViewChannelOptions): ViewChann
     isPrepared = false;
   };
   const onMessage = (message: FromViewPort): void => {
+    heard();
     switch (message.type) {
+      case 'readingOn':
+        return;
       case 'delta':
         return show(message.delta);
       case 'looked':

@@ -64,7 +64,7 @@ export class LateChecker {
     return this.isCurrent() ? lossesOf(this.checker) : this.lossesBefore;
   }
 
-  private isCurrent(): boolean {
+  isCurrent(): boolean {
     return this.forgotten === null && this.waiting.length === 0;
   }
 }

@@ -79,7 +79,10 @@ export type FromRunWorker =
   | { readonly type: 'failed'; readonly failure: SessionFailure }
   | { readonly type: 'closed' };
 
-export type RunStatus = Pick<SessionStatus, 'playing' | 'speed' | 'reachedSpeed' | 'storage' | 'storageReason'>;
+export type RunStatus = Pick<SessionStatus, 'playing' | 'speed' | 'reachedSpeed' | 'storage' | 'storageReason'> & {
+  /** It plays, or is on its way to the next event. */
+  readonly needsFrames: boolean;
+};
 
 export type BranchesStatus = Pick<TimeStatus, 'openBranch' | 'branches' | 'canUndo' | 'canRedo'>;
 
@@ -107,6 +110,8 @@ export type LookAt =
 
 export type FromViewPort =
   | { readonly type: 'delta'; readonly delta: ViewDelta }
+  /** Invariants have more of a branch's past to read, a little at each `want`. */
+  | { readonly type: 'readingOn' }
   /** The answer to `look`, after the delta that shows it. A moment at or after the edge is the edge itself. */
   | {
       readonly type: 'looked';

@@ -42,13 +42,18 @@ export class Pace {
     this.options = options;
   }
 
+  /** Whether a frame would move the run. */
+  get needsFrames(): boolean {
+    return this.playing || this.stopAt !== null;
+  }
+
   begin(playing: boolean): void {
     this.playing = playing;
     this.lastWallMs = null;
   }
 
   play(playing: boolean): void {
-    this.playing = playing;
+    this.begin(playing);
     this.stopAt = null;
     this.orders += 1;
     this.measureAnew();
@@ -75,7 +80,9 @@ export class Pace {
     const { nowUs } = this.options;
     const { orders } = this;
     const atUs = await found;
-    if (atUs !== null && orders === this.orders) this.stopAt = { atUs, usPerMs: Math.max(1000 * this.speed, (atUs - nowUs()) / STEP_MS) };
+    if (atUs === null || orders !== this.orders) return;
+    this.stopAt = { atUs, usPerMs: Math.max(1000 * this.speed, (atUs - nowUs()) / STEP_MS) };
+    this.options.changed();
   }
 
   frame(wallMs: number): void {
@@ -83,14 +90,14 @@ export class Pace {
     const elapsedMs = Math.min(LONGEST_FRAME_MS, frameMs);
     this.lastWallMs = wallMs;
     if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
-    if (!this.isIdle() || (!this.playing && this.stopAt === null)) return;
+    if (!this.isIdle() || !this.needsFrames) return;
     const aimUs = Math.floor(this.options.nowUs() + elapsedMs * (this.stopAt?.usPerMs ?? 1000 * this.speed));
     this.advance(Math.min(aimUs, this.stopAt?.atUs ?? Infinity));
   }
 
   /** A run that stands still goes on by the least instant there is, so that what was done is seen. */
   showDone(): void {
-    if (!this.playing && this.stopAt === null && this.isIdle()) this.advance(this.options.nowUs() + 1);
+    if (!this.needsFrames && this.isIdle()) this.advance(this.options.nowUs() + 1);
   }
 
   /** Lets nothing move while the run goes somewhere else. */

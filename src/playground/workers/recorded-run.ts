@@ -74,6 +74,10 @@ export class RecordedRun {
     return this.checker.catchUp();
   }
 
+  hasCaughtUp(): boolean {
+    return this.checker.isCurrent();
+  }
+
   traced(record: TraceRecord, world: World): void {
     this.checker.take(record);
     this.records.push(record);

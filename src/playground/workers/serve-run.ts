@@ -23,6 +23,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
   const early: CommandMessage[] = [];
   const statusOf = ({ keeping }: Live): RunStatus => ({
     playing: pace.playing,
+    needsFrames: pace.needsFrames,
     speed: pace.speed,
     reachedSpeed: pace.reachedSpeed,
     storage: keeping.storage,
@@ -38,7 +39,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
     hasStopped: () => failureTold,
   });
   const failed = (run: Live, failure: RunFailure): void => {
-    pace.playing = false;
+    pace.play(false);
     failureTold = true;
     port.post({ type: 'failed', failure: withReplay(run, failure) });
   };

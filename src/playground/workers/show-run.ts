@@ -90,6 +90,7 @@ export class RunShow implements HistoryObserver {
       case 'want':
         this.wanted = true;
         if (shown?.recorded.catchUp() === true) this.news = true;
+        if (shown?.recorded.hasCaughtUp() === false) this.port.post({ type: 'readingOn' });
         return this.showNews();
       case 'look':
         return shown === null ? undefined : this.look(shown, message.at);
