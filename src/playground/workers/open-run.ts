@@ -93,6 +93,8 @@ async function bootRun({ conductor, keeping }: Live, plan: Plan, movingToMemory:
   } catch (error) {
     if (movingToMemory() === null) throw error;
   }
+  // A run that is left for a branch before it was ever played has come this far all the same.
+  if (plan.runId === null) await keeping.journal.mark({ atUs, flushSequences: {} });
   await movingToMemory();
   if (replay.opened === null) throw new Error('The run could not be replayed.');
   return replay.opened;
