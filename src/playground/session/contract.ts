@@ -30,7 +30,7 @@ export interface Session extends TimeTravel {
   setSpeed(speed: Speed): void;
   /** In the past it begins a branch there. */
   send(command: Command): Promise<CommandOutcome>;
-  /** This run up to the moment that is shown, for a link or a file. */
+  /** This run up to the moment that is shown, for a link or a file. Rejects with `RunGone` when there is none to be had. */
   requestRun(): Promise<SharedRun>;
   /** What an open Files panel looks at, told as `files` whenever it changes; null once it is closed, and nothing is told any more. */
   watchFiles(watch: FilesWatch | null): void;
@@ -151,8 +151,11 @@ export interface SessionStatus {
   /** `fixture`: a prepared picture, nothing runs. */
   readonly host: 'workers' | 'in-process' | 'fixture';
   readonly storage: 'indexeddb' | 'memory';
-  /** Why the run is kept in memory only; null when it is not, or when it was asked for. `evicted`: it is kept, on disks that had to be written anew. */
-  readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'evicted' | null;
+  /**
+   * Why the run is kept in memory only; null when it is not, or when it was asked for. `evicted`: it is kept, on disks that had to be written anew.
+   * `other-engine`: it is kept, and begins in place of one that another version of the engine left.
+   */
+  readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'evicted' | 'other-engine' | null;
   readonly scenarios: readonly ScenarioTitle[];
 }
 

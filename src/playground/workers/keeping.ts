@@ -36,7 +36,7 @@ export class Keeping {
     this.kept = kept;
     this.moveToMemory = moveToMemory;
     this.storage = kept.store === null ? 'memory' : 'indexeddb';
-    this.reason = kept.problem !== null ? reasonOf(kept.problem) : kept.plan.evicted.length > 0 ? 'evicted' : null;
+    this.reason = kept.problem !== null ? reasonOf(kept.problem) : newsOf(kept.plan);
     ({ branch: this.branch, disks: this.disks } = kept.plan.open);
     this.journal = {
       appendCommands: (issued) => this.write((store, run) => store.appendCommands({ run, branch: this.branch }, issued)),
@@ -105,6 +105,12 @@ export class Keeping {
       this.toMemory(error.problem.kind);
     }
   }
+}
+
+/** What there is to say of a run that is kept. */
+function newsOf({ afterOtherEngine, evicted }: Plan): RunStatus['storageReason'] {
+  if (afterOtherEngine === true) return 'other-engine';
+  return evicted.length > 0 ? 'evicted' : null;
 }
 
 function reasonOf(problem: StorageProblem['kind']): RunStatus['storageReason'] {

@@ -25,12 +25,15 @@ export interface Plan {
   readonly flushSequences: Readonly<Record<string, number>> | null;
   /** Machines whose disks are gone: they are written anew from the replay. */
   readonly evicted: readonly string[];
+  /** It begins in place of a run that another version of the engine left. */
+  readonly afterOtherEngine?: true;
 }
 
 export async function planOf(choice: RunChoice, store: RunsStore | null): Promise<Plan> {
   if (choice.kind === 'given') return planOfGiven(choice);
   const left = store === null ? null : await findLeftBehind(store, ENGINE_VERSION);
   if (left === null) return planOfGiven(choice.otherwise);
+  if (left === 'other-engine') return { ...planOfGiven(choice.otherwise), afterOtherEngine: true };
   const { run, open } = left.stored;
   const given: GivenRun = {
     scenario: knownScenario(run.scenario),

@@ -17,10 +17,11 @@ export interface LeftBehind {
   readonly evicted: readonly string[];
 }
 
-/** The newest run of this browser, if this engine can go on with it. */
-export async function findLeftBehind(store: RunsStore, engineVersion: number): Promise<LeftBehind | null> {
+/** The newest run of this browser, if this engine can go on with it; `other-engine` where another version made it. */
+export async function findLeftBehind(store: RunsStore, engineVersion: number): Promise<LeftBehind | 'other-engine' | null> {
   const newest = (await store.listRuns())[0];
-  if (newest === undefined || newest.engineVersion !== engineVersion) return null;
+  if (newest === undefined) return null;
+  if (newest.engineVersion !== engineVersion) return 'other-engine';
   const stored = await store.loadRun(newest.id);
   const branch = stored?.branches.find((one) => one.branch === stored.open.branch);
   if (stored === null || branch === undefined) return null;

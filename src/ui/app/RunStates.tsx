@@ -7,6 +7,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { clockText } from '../layout/timeline-layout.ts';
+import { sameChoice } from './timing-choice.ts';
 
 export function Loading() {
   const words = useWords();
@@ -78,7 +79,11 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
               {words.states.inMemory}
             </button>
           ) : null}
-          <button type="button" className="btn" onClick={() => playground.openScenario({ name: scenario === '' ? first : scenario })}>
+          <button
+            type="button"
+            className="btn"
+            onClick={() => playground.openScenario(scenario === '' ? { name: first } : sameChoice(playground.store.getState()))}
+          >
             {words.states.newRun}
           </button>
         </div>
@@ -157,9 +162,11 @@ export function MemoryBanner() {
     <>
       {lost === null ? null : <Banner>{words.states.memoryLost(lost)}</Banner>}
       {reason === null ? null : (
-        <Banner>
+        <Banner key={reason}>
           {reason === 'evicted' ? (
             words.states.evicted
+          ) : reason === 'other-engine' ? (
+            words.states.otherEngineLeft
           ) : (
             <>
               <b>{words.states.memory}</b>: {words.states.memoryReasons[reason]}

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { Branch, BranchId } from '../../playground/session/time.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { sameChoice } from '../app/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { branchName } from '../timeline/branch-words.ts';
@@ -14,7 +15,6 @@ export function BranchesDialog() {
   const { playground } = usePage();
   const words = useWords();
   const { branches, kept } = usePlayground((state) => state.time);
-  const scenario = usePlayground((state) => state.view.run.scenario);
   const close = (): void => changeLook(playground.store, { dialog: null });
   const ordered = inOrder(branches, null, 0);
   return (
@@ -40,7 +40,7 @@ export function BranchesDialog() {
           className="btn"
           onClick={() => {
             close();
-            playground.openScenario({ name: scenario });
+            playground.openScenario(sameChoice(playground.store.getState()));
           }}
         >
           <Icon name="previous" size={13} />
