@@ -173,6 +173,35 @@ test('[R11] a run that is to be shared while it starts is handed out once it sta
   expect(page.asked.at(-1)?.type).toBe('share');
 });
 
+describe('whoever waits for a run that cannot come is told why', () => {
+  test.each(['starts', 'stands'])('[R11] another one is opened while it %s', async (state) => {
+    const page = openedAt('#/1/first-look?t=9s');
+    if (state === 'stands') page.open();
+    const run = page.session.requestRun();
+    page.session.openScenario({ name: 'first-look' });
+    await expect(run).rejects.toMatchObject({ reason: 'replaced' });
+  });
+
+  test('[R11] it does not start', async () => {
+    const page = openedAt('#/1/first-look?t=9s');
+    const run = page.session.requestRun();
+    page.say({ type: 'failed', failure: { kind: 'assertion', where: 'start', message: 'no', atUs: 0, replayLink: null } });
+    await expect(run).rejects.toMatchObject({ reason: 'notStarted' });
+    await expect(page.session.requestRun()).rejects.toMatchObject({ reason: 'notStarted' });
+  });
+
+  test('[R11] its Worker dies; another run can be begun all the same', async () => {
+    const page = openedAt('#/1/first-look?t=9s');
+    page.open();
+    const run = page.session.requestRun();
+    page.workers[0]?.onerror?.({ message: 'out of memory' } as ErrorEvent);
+    await expect(run).rejects.toMatchObject({ reason: 'died' });
+    page.session.openScenario({ name: 'my-own' });
+    await settled();
+    expect(page.workers).toHaveLength(2);
+  });
+});
+
 test('[R12] a first visit begins with a picture; who has a run here, or comes by a link, waits for theirs', () => {
   const first = openedAt('', false);
   expect(first.told).toEqual([['view', openingPicture]]);

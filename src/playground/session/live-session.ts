@@ -58,7 +58,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     return { ...status, host: 'workers', scenarios: shelf.titles() };
   };
   const failed = (where: string, message: string): void => listener?.failed({ kind: 'assertion', where, message, atUs: view.presentUs(), replayLink: null });
-  const ownScenario = async (): Promise<Scenario> => (isOpen ? (await requestRun()).scenario : firstLook);
+  const ownScenario = async (): Promise<Scenario> => (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
   const onMessage = (message: Parameters<RunChannelOptions['told']>[0]): void => {
     switch (message.type) {
       case 'opened':

@@ -4,6 +4,7 @@ import type { SharedRun } from '../sharing/shared-run.ts';
 import type { FromRunWorker, ToRunWorker } from '../workers/messages.ts';
 import type { CommandOutcome } from './contract.ts';
 import { newRequests } from './requests.ts';
+import { RunGone, type GoneReason } from './run-gone.ts';
 import type { PastMoment } from './time-keeper.ts';
 
 type Answer = 'commandDone' | 'shared' | 'closed';
@@ -20,18 +21,25 @@ export interface RunChannel {
   readonly open: (message: Extract<ToRunWorker, { type: 'open' }>) => void;
   readonly post: (message: ToRunWorker) => void;
   readonly command: (command: Command, pastUs: InstantUs | null) => Promise<CommandOutcome>;
-  /** The run up to the moment that `past` tells; one that still starts is handed out once it stands. */
+  /** The run up to the moment that `past` tells; one that still starts is handed out once it stands. Rejects with `RunGone`. */
   readonly share: (past: () => PastMoment | null) => Promise<SharedRun>;
 }
 
 export function runChannel({ spawn, told, died }: RunChannelOptions): RunChannel {
   const commands = newRequests<CommandOutcome>();
-  const shares = newRequests<SharedRun>();
+  const shares = newRequests<SharedRun | GoneReason>();
   let worker: Worker | null = null;
   let isOpen = false;
+  let gone: GoneReason | null = null;
   const waiting: (() => void)[] = [];
   const post = (message: ToRunWorker, transfer: Transferable[] = []): void => worker?.postMessage(message, transfer);
+  const endShares = (reason: GoneReason): void => {
+    gone = reason;
+    waiting.length = 0;
+    shares.end(reason);
+  };
   const onMessage = (message: FromRunWorker): void => {
+    if (message.type === 'failed' && !isOpen) endShares('notStarted');
     if (message.type === 'commandDone') commands.answer(message.request, message.outcome);
     else if (message.type === 'shared') shares.answer(message.request, message.run);
     else if (message.type === 'closed') worker?.terminate();
@@ -44,7 +52,7 @@ export function runChannel({ spawn, told, died }: RunChannelOptions): RunChannel
     open: (message) => {
       const previous = worker;
       commands.end({ ok: false, reason: 'Another run was opened.' });
-      waiting.length = 0;
+      endShares('replaced');
       if (previous !== null) {
         previous.onmessage = null;
         previous.onerror = null;
@@ -52,10 +60,12 @@ export function runChannel({ spawn, told, died }: RunChannelOptions): RunChannel
         setTimeout(() => previous.terminate(), 300);
       }
       isOpen = false;
+      gone = null;
       worker = spawn();
       worker.onmessage = (event: MessageEvent) => onMessage(event.data as FromRunWorker);
       worker.onerror = (event) => {
         commands.end({ ok: false, reason: 'The cluster does not run any more.' });
+        endShares('died');
         died(event.message);
       };
       post(message, [message.viewPort]);
@@ -63,8 +73,14 @@ export function runChannel({ spawn, told, died }: RunChannelOptions): RunChannel
     post: (message) => post(message),
     command: (command, pastUs) => commands.ask((request) => post({ type: 'command', request, command, pastUs })),
     share: async (past) => {
-      if (!isOpen) await new Promise<void>((stands) => void waiting.push(stands));
-      return shares.ask((request) => post({ type: 'share', request, past: past() }));
+      if (gone !== null) throw new RunGone(gone);
+      const answer = await shares.ask((request) => {
+        const ask = (): void => post({ type: 'share', request, past: past() });
+        if (isOpen) ask();
+        else waiting.push(ask);
+      });
+      if (typeof answer === 'string') throw new RunGone(answer);
+      return answer;
     },
   };
 }

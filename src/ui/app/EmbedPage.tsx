@@ -75,11 +75,17 @@ function WholePage() {
   const clock = usePlayground((state) => clockText(state.view.nowUs, 'seconds'));
   const open = async (): Promise<void> => {
     const [{ encodeLink }, { runNow }] = await Promise.all([import('../../playground/sharing/link.ts'), import('../../playground/sharing/run-now.ts')]);
-    const encoded = encodeLink(await runNow(playground));
-    window.open(pageAddress() + (encoded.ok ? encoded.link : ''), '_blank', 'noopener');
+    const encoded = await runNow(playground).then(encodeLink, () => null);
+    window.open(pageAddress() + (encoded?.ok === true ? encoded.link : ''), '_blank', 'noopener');
   };
   return (
-    <button type="button" className="btn whole-page" title={words.sharing.openWhole} aria-label={words.sharing.openWhole} onClick={() => void open()}>
+    <button
+      type="button"
+      className="btn whole-page"
+      title={words.sharing.openWhole}
+      aria-label={`${clock}: ${words.sharing.openWhole}`}
+      onClick={() => void open()}
+    >
       <span className="mono">{clock}</span>
       <Logo />
     </button>

@@ -1,16 +1,19 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import { composeFile } from '../../playground/export/compose-file.ts';
 import { scenarioOfRun, scenarioText } from '../../playground/export/exported-scenario.ts';
 import { realClusterOf } from '../../playground/export/real-cluster.ts';
 import { runNow } from '../../playground/sharing/run-now.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { showNotice } from '../components/notices.ts';
 import { saveFile } from '../interactions/save-file.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { pngOf, stagePicture, type Picture } from '../picture/stage-picture.ts';
 import { Modal } from './Modal.tsx';
+import { NotMade } from './NotMade.tsx';
 import { writeTrace, type TraceWriting } from './write-trace.ts';
+
+/** Where a button tells its dialog what went wrong; null: nothing. */
+const TellProblem = createContext<(problem: unknown) => void>(() => undefined);
 
 /** What is shown, as a file: to play again, to read by a program, to put into a slide, or to build for real. */
 export function SaveDialog() {
@@ -18,6 +21,7 @@ export function SaveDialog() {
   const words = useWords().sharing;
   const scenario = usePlayground((state) => state.view.run.scenario);
   const name = scenario === '' ? 'highwater' : scenario;
+  const [problem, setProblem] = useState<unknown>(null);
   const saveScenario = async (): Promise<void> => {
     const saved = scenarioOfRun(await runNow(playground));
     saveFile(`${saved.name}.json`, new Blob([scenarioText(saved)], { type: 'application/json' }));
@@ -28,16 +32,19 @@ export function SaveDialog() {
   };
   return (
     <Modal title={words.saveAs}>
-      <ul className="ways">
-        <Way title={words.scenarioFile} hint={words.scenarioFileHint}>
-          <SaveButton onPress={saveScenario}>JSON</SaveButton>
-        </Way>
-        <TraceWay name={name} />
-        <PictureWay name={name} />
-        <Way title={words.compose} hint={words.composeHint}>
-          <SaveButton onPress={saveCompose}>YAML</SaveButton>
-        </Way>
-      </ul>
+      {problem === null ? null : <NotMade problem={problem} />}
+      <TellProblem value={setProblem}>
+        <ul className="ways">
+          <Way title={words.scenarioFile} hint={words.scenarioFileHint}>
+            <SaveButton onPress={saveScenario}>JSON</SaveButton>
+          </Way>
+          <TraceWay name={name} />
+          <PictureWay name={name} />
+          <Way title={words.compose} hint={words.composeHint}>
+            <SaveButton onPress={saveCompose}>YAML</SaveButton>
+          </Way>
+        </ul>
+      </TellProblem>
     </Modal>
   );
 }
@@ -65,8 +72,10 @@ function SaveButton({
   readonly children: string;
 }) {
   const words = useWords().sharing;
+  const tellProblem = useContext(TellProblem);
   const press = (): void => {
-    onPress().catch((error: unknown) => showNotice({ kind: 'refused', text: error instanceof Error ? error.message : String(error) }));
+    tellProblem(null);
+    onPress().catch(tellProblem);
   };
   return (
     <button type="button" className="btn" disabled={disabled} aria-label={words.saveAsKind(children)} onClick={press}>

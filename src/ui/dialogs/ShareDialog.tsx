@@ -11,6 +11,7 @@ import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Modal } from './Modal.tsx';
+import { NotMade } from './NotMade.tsx';
 
 type Form = 'link' | 'embed';
 
@@ -18,11 +19,12 @@ type Form = 'link' | 'embed';
 export function ShareDialog() {
   const { playground } = usePage();
   const words = useWords().sharing;
-  const run = useSharedRun();
+  const { run, error } = useSharedRun();
   const [form, setForm] = useState<Form>('link');
   const [said, setSaid] = useState<'nothing' | 'copied' | 'notCopied'>('nothing');
   const encoded = useMemo(() => (run === null ? null : encodeLink(run)), [run]);
   const text = encoded === null || !encoded.ok ? '' : form === 'link' ? pageAddress() + encoded.link : embedding(encoded.link);
+  const problem = encoded?.ok === false ? encoded.reason : error;
   const copy = async (): Promise<void> => setSaid((await copyText(text)) ? 'copied' : 'notCopied');
   return (
     <Modal
@@ -31,11 +33,8 @@ export function ShareDialog() {
       disabled={text === ''}
       onSubmit={() => void copy()}
     >
-      {encoded?.ok === false ? (
-        <div className="refusal" role="alert">
-          <Icon name="warning" size={16} />
-          <p>{encoded.reason}</p>
-        </div>
+      {problem !== null ? (
+        <NotMade problem={problem} />
       ) : (
         <>
           <div className="seg" role="radiogroup" aria-label={words.what}>
@@ -74,18 +73,19 @@ export function ShareDialog() {
   );
 }
 
-/** The run up to the moment at which the dialog was opened; null until it is there. */
-function useSharedRun(): SharedRun | null {
+/** The run up to the moment at which the dialog was opened, or why there is none; both null until that is known. */
+function useSharedRun(): { readonly run: SharedRun | null; readonly error: unknown } {
   const { playground } = usePage();
   const [run, setRun] = useState<SharedRun | null>(null);
+  const [error, setError] = useState<unknown>(null);
   useEffect(() => {
     let isOpen = true;
-    void runNow(playground).then((now) => (isOpen ? setRun(now) : undefined));
+    runNow(playground).then((now) => (isOpen ? setRun(now) : undefined), setError);
     return () => {
       isOpen = false;
     };
   }, [playground]);
-  return run;
+  return { run, error };
 }
 
 function embedding(link: string): string {

@@ -29,6 +29,11 @@ export const sharingEn = {
   copied: 'Copied',
   notCopied: 'The browser does not let the page copy: take the text above.',
   openWhole: 'Open this moment in the whole page',
+  gone: {
+    replaced: 'Another run was opened meanwhile. Try again for that one.',
+    notStarted: 'The cluster did not start, so there is no run to share or save.',
+    died: 'The Worker that held this run has died, so the run cannot be shared or saved.',
+  },
   preparing: 'Writing the link…',
   saveAs: 'Save as a file',
   saveInstead: 'Save as a file…',

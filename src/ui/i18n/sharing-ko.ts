@@ -31,6 +31,11 @@ export const sharingKo: Dictionary['sharing'] = {
   copied: '복사했습니다',
   notCopied: '브라우저가 복사를 허용하지 않습니다. 위의 글을 직접 복사하세요.',
   openWhole: '이 순간을 전체 화면에서 열기',
+  gone: {
+    replaced: '그사이 다른 실행이 열렸습니다. 새 실행으로 다시 시도하세요.',
+    notStarted: '클러스터가 시작되지 않아 공유하거나 저장할 실행이 없습니다.',
+    died: '이 실행을 맡은 Worker가 종료되어 공유하거나 저장할 수 없습니다.',
+  },
   preparing: '링크를 만드는 중…',
   saveAs: '파일로 저장',
   saveInstead: '파일로 저장…',

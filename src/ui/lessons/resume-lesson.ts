@@ -9,8 +9,12 @@ export function resumeLesson(playground: Playground): void {
   const forget = playground.store.subscribe(({ phase }) => {
     if (phase === 'loading') return;
     forget();
-    void playground.session.requestRun().then(({ scenario, seed }) => {
-      if (scenario.name === left.lesson.id && seed === left.seed) guideOf(playground).resume(left);
-    });
+    playground.session.requestRun().then(
+      ({ scenario, seed }) => {
+        if (scenario.name === left.lesson.id && seed === left.seed) guideOf(playground).resume(left);
+      },
+      // The page says why the run is gone, and its lesson goes with it.
+      () => undefined,
+    );
   });
 }
