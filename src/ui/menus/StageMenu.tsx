@@ -5,7 +5,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Icon } from '../components/Icon.tsx';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import { peersOf } from './machine-actions.ts';
-import { machineItems } from './menu-items.ts';
+import { cableItems, machineItems } from './menu-items.ts';
 import { PartitionMenu } from './PartitionMenu.tsx';
 import { Item, Popover } from './Popover.tsx';
 import { useSend } from './use-send.ts';
@@ -81,19 +81,15 @@ function EnsembleMenu({ at }: { readonly at: WindowPlace }) {
 }
 
 function LinkMenu({ menu }: { readonly menu: MachineMenuPlace }) {
+  const { playground } = usePage();
   const words = useWords();
-  const send = useSend();
-  const links = usePlayground((state) => state.view.links);
+  const view = usePlayground((state) => state.view);
   const peer = menu.peer ?? '';
-  const cut = isCut(links, menu.host, peer);
   return (
     <Popover at={menu.at} title={`${menu.host} – ${peer}`}>
-      <Item
-        icon={cut ? 'cable' : 'cut'}
-        text={cut ? words.menu.heal : words.menu.cut}
-        hint=""
-        onPress={() => send([{ type: cut ? 'healLink' : 'cutLink', from: menu.host, to: peer }])}
-      />
+      {cableItems(playground, words, view, { from: menu.host, to: peer }).map((item) => (
+        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
+      ))}
     </Popover>
   );
 }

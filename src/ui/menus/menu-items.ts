@@ -1,10 +1,13 @@
 import type { Playground } from '../../playground/playground.ts';
 import { showClient, showFiles, showPanel, showZnode } from '../../playground/store/panels.ts';
 import { changeLook, type DialogName } from '../../playground/store/playground-store.ts';
+import { isCut } from '../../playground/store/selectors.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
+import { showNotice } from '../components/notices.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import { actionText, keepsFiles, machineActions } from './machine-actions.ts';
+import { atFullSpeed, isSlow, slowed, type Cable } from './cable-speed.ts';
+import { actionText, keepsFiles, machineActions, peersOf } from './machine-actions.ts';
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';
 
@@ -18,7 +21,7 @@ export interface MenuItem {
   readonly press: () => void;
 }
 
-/** All that can be done with a machine as it is now, but for its cables. */
+/** All that can be done with a machine as it is now, but for its single cables. */
 export function machineItems(playground: Playground, words: Dictionary, view: View, host: string): readonly MenuItem[] {
   const { store } = playground;
   const isProducer = view.producers.some((row) => row.host === host);
@@ -28,6 +31,12 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
   const look = (): void => {
     changeLook(store, { selected: { kind: 'machine', host } });
     showPanel(store, 'details');
+  };
+  const isBroker = view.brokers.some((row) => row.host === host);
+  const cables = peersOf(view, host).map((to) => ({ from: host, to }));
+  const corrupt = (): void => {
+    showFiles(store, host);
+    showNotice({ kind: 'done', text: words.menu.corruptHow });
   };
   return [
     { id: 'why', icon: 'search', text: words.why.ask, hint: words.why.machineHint, press: () => playground.askWhy({ kind: 'machine', host }) },
@@ -40,8 +49,31 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
       hint: hintOf(words, action.id, !hasFiles),
       press: () => sendCommands(playground, action.commands),
     })),
+    ...only(isBroker, { id: 'corrupt', icon: 'warning', text: words.menu.corrupt, hint: words.menu.corruptHint, press: corrupt }),
+    ...speedItems(playground, words, view, cables),
     ...only(hasFiles, { id: 'files', icon: 'list', text: words.files.open, hint: words.files.openHint, press: () => showFiles(store, host) }),
     { id: 'details', icon: 'info', text: words.menu.details, hint: '', press: look },
+  ];
+}
+
+/** All that can be done with one cable. */
+export function cableItems(playground: Playground, words: Dictionary, view: View, cable: Cable): readonly MenuItem[] {
+  const cut = isCut(view.links, cable.from, cable.to);
+  const press = (): void => sendCommands(playground, [{ type: cut ? 'healLink' : 'cutLink', ...cable }]);
+  return [
+    { id: 'cable', icon: cut ? 'cable' : 'cut', text: cut ? words.menu.heal : words.menu.cut, hint: '', press },
+    ...speedItems(playground, words, view, [cable]),
+  ];
+}
+
+/** Slows those of the cables that are not slow, and undoes it for those that are. */
+function speedItems(playground: Playground, { menu }: Dictionary, view: View, cables: readonly Cable[]): readonly MenuItem[] {
+  const slow = cables.filter((cable) => !isSlow(view, cable)).map(slowed);
+  const speed = cables.filter((cable) => isSlow(view, cable)).map((cable) => atFullSpeed(view, cable));
+  const [slowText, speedText] = cables.length === 1 ? [menu.slowCable, menu.speedCable] : [menu.slowCables, menu.speedCables];
+  return [
+    ...only(slow.length > 0, { id: 'slow', icon: 'clock', text: slowText, hint: menu.slowCableHint, press: () => sendCommands(playground, slow) }),
+    ...only(speed.length > 0, { id: 'speed', icon: 'clock', text: speedText, hint: '', press: () => sendCommands(playground, speed) }),
   ];
 }
 

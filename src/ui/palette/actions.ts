@@ -2,17 +2,16 @@ import type { Playground } from '../../playground/playground.ts';
 import { ENSEMBLE_SIZES, SPEEDS } from '../../playground/session/contract.ts';
 import { openPanels, showPanel, showView } from '../../playground/store/panels.ts';
 import { changeLook, changePreferences, PANEL_TABS, type DialogName } from '../../playground/store/playground-store.ts';
-import { isCut, playsOn } from '../../playground/store/selectors.ts';
+import { playsOn } from '../../playground/store/selectors.ts';
 import { LINE_TOOLS } from '../../playground/tools/complete-line.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { peersOf } from '../menus/machine-actions.ts';
-import { machineItems, partitionItems, topicItems, type MenuItem } from '../menus/menu-items.ts';
-import { sendCommands } from '../menus/use-send.ts';
+import { cableItems, machineItems, partitionItems, topicItems, type MenuItem } from '../menus/menu-items.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
-import { timingChoice } from '../app/timing-choice.ts';
+import { sameChoice, timingChoice } from '../app/timing-choice.ts';
 
 /** One line of the palette. */
 export interface PaletteAction extends MenuItem {
@@ -67,13 +66,14 @@ function dialogAction({ store }: Playground, dialog: DialogName, icon: Made['ico
 
 function timeActions(playground: Playground, words: Dictionary): readonly Made[] {
   const { store, session } = playground;
-  const { time } = store.getState();
+  const { time, phase } = store.getState();
   const isPlaying = playsOn(store.getState());
   const keyed = (id: ShortcutId, icon: Made['icon'], text: string, press: () => void): Made => ({ id, icon, text, press, shortcut: id });
   const shortcut = (id: ShortcutId): (() => void) => {
     const found = SHORTCUTS.find((one) => one.id === id);
     return () => found?.press?.(playground, '');
   };
+  const startOver: Made = { id: 'startOver', icon: 'previous', text: words.time.startOver, press: () => playground.openScenario(sameChoice(store.getState())) };
   return [
     keyed('play', isPlaying ? 'pause' : 'play', isPlaying ? words.timeline.pause : words.timeline.play, shortcut('play')),
     keyed('next', 'next', words.timeline.next, shortcut('next')),
@@ -81,7 +81,9 @@ function timeActions(playground: Playground, words: Dictionary): readonly Made[]
     ...(time.canUndo ? [keyed('undo', 'undo', words.time.undo, shortcut('undo'))] : []),
     ...(time.canRedo ? [keyed('redo', 'redo', words.time.redo, shortcut('redo'))] : []),
     ...(time.standing === 'live' ? [] : [{ id: 'live', icon: 'next', text: words.timeline.now, press: () => session.returnToLive() } as const]),
+    ...(phase === 'history' ? [{ id: 'again', icon: 'play', text: words.time.watchAgain, press: () => session.watchAgain() } as const] : []),
     ...SPEEDS.map((speed) => ({ id: `speed${speed}`, icon: 'clock', text: words.palette.speed(String(speed)), press: () => session.setSpeed(speed) }) as const),
+    ...(phase === 'loading' ? [] : [startOver]),
   ];
 }
 
@@ -102,6 +104,7 @@ function pageActions(playground: Playground, words: Dictionary): readonly Made[]
   const { theme, language, projector } = store.getState().preferences;
   const toLight = theme === 'dark';
   return [
+    dialogAction(playground, 'lessons', 'cap', words.lessons.title),
     dialogAction(playground, 'scenarios', 'book', words.header.scenarios),
     dialogAction(playground, 'glossary', 'book', words.glossary.title, 'glossary'),
     dialogAction(playground, 'shortcuts', 'info', words.shortcuts.title, 'sheet'),
@@ -179,15 +182,11 @@ function scenarioActions(playground: Playground, words: Dictionary): readonly Ma
   ];
 }
 
-/** One for each pair of machines that speak with each other. */
+/** For each pair of machines that speak with each other. */
 function cableActions(playground: Playground, words: Dictionary, view: View): readonly PaletteAction[] {
   return view.brokers.flatMap(({ host }) =>
     peersOf(view, host)
       .filter((peer) => brokerIdOf(peer) === null || host < peer)
-      .flatMap((peer) => {
-        const cut = isCut(view.links, host, peer);
-        const press = (): void => sendCommands(playground, [{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }]);
-        return about(words.palette.cable(host, peer), [{ id: 'cable', icon: cut ? 'cable' : 'cut', text: cut ? words.menu.heal : words.menu.cut, press }]);
-      }),
+      .flatMap((peer) => about(words.palette.cable(host, peer), cableItems(playground, words, view, { from: host, to: peer }))),
   );
 }

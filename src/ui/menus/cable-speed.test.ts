@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { atFullSpeed } from './cable-speed.ts';
+
+test.each([
+  ['classroom', 'zk1', 'zk2', 120],
+  ['classroom', 'b1', 'zk2', 160],
+  ['classroom', 'b1', 'b2', 300],
+  ['classroom', 'producer-1', 'b2', 350],
+  ['kafka', 'b1', 'b2', 0.5],
+] as const)('in %s timing the cable from %s to %s gets its %d ms back', (timing, from, to, latencyMs) => {
+  const view = fixtureView('failover', 0);
+  expect(atFullSpeed({ ...view, run: { ...view.run, timing } }, { from, to })).toEqual({ type: 'slowLink', from, to, latencyMs });
+});
