@@ -59,11 +59,14 @@ export function InvariantsPill() {
   if (all === 0) return null;
   const ok = holding === all;
   const text = words.header.invariantsHold(holding, all);
+  const short = words.header.invariantsShort(holding, all);
+  // Whoever speaks to the page says what they see, which may be either.
+  const name = text.includes(short) ? text : `${text} ${short}`;
   return (
-    <button type="button" className={ok ? 'pill' : 'pill bad'} onClick={() => showPanel(playground.store, 'configs')} aria-label={text}>
+    <button type="button" className={ok ? 'pill' : 'pill bad'} onClick={() => showPanel(playground.store, 'configs')} aria-label={name}>
       <Icon name={ok ? 'shield' : 'shieldBroken'} size={14} />
       <span className="pill-long">{text}</span>
-      <span className="pill-short">{words.header.invariantsShort(holding, all)}</span>
+      <span className="pill-short">{short}</span>
     </button>
   );
 }

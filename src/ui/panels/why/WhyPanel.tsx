@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'react';
-import { plainText } from '../../../projection/narration/sentence.ts';
 import { tellFact, tellSubject } from '../../../projection/why/tell-why.ts';
 import type { WhyAnswer, WhyStep } from '../../../projection/why/why-view.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
@@ -72,7 +71,7 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
   const { event, message } = step;
   return (
     <li className={isLast ? 'now' : undefined}>
-      <button type="button" className="why-step" title={words.why.showEvent} aria-label={plainText(sentence)} onClick={() => showEvent(playground, step)}>
+      <button type="button" className="why-step" title={words.why.showEvent} onClick={() => showEvent(playground, step)}>
         <span>
           <Told sentence={sentence} />
         </span>
@@ -82,7 +81,6 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
         <button
           type="button"
           className="why-message"
-          aria-label={words.why.showMessage(message.api, message.from, message.to)}
           title={words.why.showMessage(message.api, message.from, message.to)}
           onClick={() => showMessage(playground, message)}
         >
