@@ -1,4 +1,4 @@
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 
 /** How a test reads the page and presses what is on it, as a reader would. */
 
@@ -31,6 +31,48 @@ export async function openPage(page: Page, path = '/'): Promise<void> {
   await page.goto(path);
   await runs(page);
   await expect.poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(3);
+}
+
+/** Opens a moment (`first-look?t=24s`) that stands still: it is the same however fast the machine is. */
+export async function openMoment(page: Page, link: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto(`/?paused#/1/${link}`);
+  await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
+  await expect(playhead(page)).toHaveText(/[1-9]/);
+}
+
+/** Says the moment that is shown: `00:24.000`. */
+export function playhead(page: Page): Locator {
+  return page.locator('.playhead');
+}
+
+/** Does the first action that the palette finds for some words. */
+export async function byPalette(page: Page, wanted: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(wanted);
+  await expect(page.getByRole('dialog').getByRole('option').first()).toBeVisible();
+  await page.keyboard.press('Enter');
+}
+
+/** What a panel has only once its script and its answer have come. */
+const FILLED = {
+  Lens: 'dl',
+  Events: '.event-moment',
+  Clients: 'h3',
+  Znodes: '[role=treeitem]',
+  Metrics: '.chart',
+  Details: 'h3',
+  Configs: 'text=/\\.ms/',
+  Controller: '.why-ask',
+  States: 'svg text',
+  Files: '.hex-line',
+} as const;
+
+/** Opens a panel and waits until there is something in it. */
+export async function openFilledPanel(page: Page, name: keyof typeof FILLED): Promise<void> {
+  await openPanel(page, name);
+  const panel = page.getByRole(name === 'Files' ? 'region' : 'tabpanel', { name });
+  await expect(panel.locator(FILLED[name]).first()).toBeVisible();
 }
 
 /** Opens a panel by its name, from the row or from under More. */

@@ -1,15 +1,30 @@
 import { expect, test, type Page } from '@playwright/test';
-import { choose, lens, openPage } from './reader.ts';
+import { byPalette, choose, lens, openMoment, playhead, sharedLink } from './reader.ts';
 
 /** Time is in the reader's hands: back to any moment, and another future from there. */
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'The moment that is shown' });
-const clock = async (page: Page): Promise<string> => (await slider(page).getAttribute('aria-valuetext')) ?? '';
+const clock = (page: Page): Promise<string> => playhead(page).innerText();
+const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+
+/** Presses a button that leads to another moment of the past, and waits until that is shown. */
+async function step(page: Page, button: string): Promise<void> {
+  const from = await clock(page);
+  await press(page, button);
+  await expect(playhead(page)).not.toHaveText(from);
+}
+
+/** Steps back until the page stands at the very moment of an event that Events lists now. */
+async function stepBackTo(page: Page, event: RegExp): Promise<void> {
+  const at = await page.locator('.event-moment').filter({ hasText: event }).first().locator('.mono').first().innerText();
+  while ((await clock(page)) > at) await step(page, 'Back to the event before');
+  await expect(playhead(page)).toHaveText(at);
+}
 
 test('the timeline is dragged to a past moment and the whole stage is there; steps lead from event to event, and one press to the present', async ({
   page,
 }) => {
-  await openPage(page);
+  await openMoment(page, 'first-look?t=24s');
   const present = await lens(page);
   const line = await slider(page).boundingBox();
   if (line === null) throw new Error('a timeline expected');
@@ -21,33 +36,30 @@ test('the timeline is dragged to a past moment and the whole stage is there; ste
   await expect(page.getByText('There is no topic yet. Create one.')).toBeVisible();
   await page.getByRole('button', { name: 'Run to the next event' }).click();
   await expect(page.getByText(/Broker 1 is the controller/)).toBeVisible();
-  const atElection = await clock(page);
+  const atElection = await page.locator('.narrator-clock').innerText();
+  await expect(slider(page)).toHaveAttribute('aria-valuetext', atElection);
   await page.getByRole('button', { name: 'Run to the next event' }).click();
   await expect.poll(() => clock(page)).not.toBe(atElection);
   await slider(page).press('Shift+ArrowLeft');
   await expect.poll(() => clock(page)).toBe(atElection);
+  await page.getByRole('combobox').selectOption({ label: '0.1×' });
   await page.getByRole('button', { name: 'Watch again' }).click();
+  await page.locator('.past-bar').getByRole('button', { name: 'Pause' }).click();
+  await expect(page.getByText('This is the past. The cluster waits.')).toBeVisible();
+  await byPalette(page, 'watch again');
   await expect(page.getByText('Watching the past again.')).toBeVisible();
   await page.getByRole('button', { name: /^Back to the present/ }).click();
   await expect(page.getByText('Watching the past again.')).toBeHidden();
   await expect(page.getByText('This is the past. The cluster waits.')).toBeHidden();
-  await expect.poll(async () => (await lens(page)).highWatermark).toBeGreaterThan(present.highWatermark);
+  await expect(playhead(page)).toHaveText('00:24.000');
+  await expect.poll(() => lens(page)).toEqual(present);
 });
 
 test('what if broker 3 had died instead: a branch from the past, both futures side by side, undone and done again, there after a reload', async ({ page }) => {
   test.setTimeout(240_000);
-  await openPage(page);
-  const before = await clock(page);
-  await choose(page, 'Menu of Broker 1', /^Kill/);
-  await page.getByRole('combobox').selectOption({ label: '5×' });
-  await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
-
-  await slider(page).press('Shift+ArrowLeft');
-  while ((await clock(page)) > before) {
-    const at = await clock(page);
-    await slider(page).press('Shift+ArrowLeft');
-    await expect.poll(() => clock(page)).not.toBe(at);
-  }
+  await openMoment(page, 'first-look?do=24s:killProcess(b1)&t=40s');
+  await expect.poll(async () => (await lens(page)).leader).toBe(2);
+  while ((await clock(page)) >= '00:24.000') await step(page, 'Back to the event before');
   await choose(page, 'Menu of Broker 3', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
@@ -69,4 +81,85 @@ test('what if broker 3 had died instead: a branch from the past, both futures si
   await page.getByRole('button', { name: '2 futures' }).click({ timeout: 60_000 });
   await page.getByRole('dialog').getByRole('button', { name: 'Go on there' }).click();
   await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
+});
+
+test('steps stop at a truncation, a refusal and a change of the ISR, or at the events of one broker alone', async ({ page }) => {
+  await openMoment(page, 'acks1-loses-data?t=66s&panel=events');
+  await stepBackTo(page, /Broker 1 cuts payments-0/);
+  await openMoment(page, 'min-isr-refusal?t=54s&panel=events');
+  await stepBackTo(page, /refuses Produce/);
+  await stepBackTo(page, /Broker 3 is out of the ISR/);
+  await choose(page, 'Broker 2, stopped', /^Show details/);
+  while ((await clock(page)) >= '00:28.000') await step(page, 'Back to the last event of Broker 2');
+  // Past the topic, its election and its consumer, to where the scenario stops this broker.
+  await expect(page.getByRole('button', { name: /^orders-0: / })).toHaveCount(0);
+  await press(page, 'To the next event of Broker 2');
+  await expect(playhead(page)).toHaveText('00:28.000');
+});
+
+test('a moment of the past is on the stage exactly as it was live, also from behind a reload', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s&panel=events');
+  await choose(page, 'Menu of Broker 3', /^Kill/);
+  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
+  const live = await stage();
+  const lookBack = async (): Promise<void> => {
+    await expect.poll(stage).not.toBe(live);
+    await slider(page).press('Home');
+    await expect(playhead(page)).toHaveText('00:00.000');
+    await slider(page).press('PageUp');
+    await expect(playhead(page)).not.toHaveText('00:00.000');
+    while ((await clock(page)) < '00:24.000') await step(page, 'Run to the next event');
+    await expect.poll(stage).toBe(live);
+  };
+  await press(page, 'Play');
+  await expect.poll(async () => (await clock(page)) > '00:25.500').toBe(true);
+  await lookBack();
+  await page.reload();
+  await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
+  await lookBack();
+});
+
+test('Play in the past begins a branch, which is named, shared with the machine selected, and deleted; the page says what it kept', async ({
+  page,
+  context,
+}) => {
+  await openMoment(page, 'first-look?t=24s');
+  await step(page, 'Back to the event before');
+  await press(page, 'Play');
+  await press(page, 'Pause');
+  await press(page, '2 futures');
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText(/Of the past, [1-9]\d* moments are kept whole \(about [\d.]+ MB\)/);
+  await dialog.getByRole('button', { name: /^Rename: what if/ }).click();
+  await dialog.getByRole('textbox', { name: 'Name' }).fill('quiet');
+  await page.keyboard.press('Enter');
+  await expect(dialog.getByText('quiet')).toBeVisible();
+  await press(page, 'Close');
+  await choose(page, 'Menu of Broker 2', /^Show details/);
+  const link = await sharedLink(page);
+  const other = await context.newPage();
+  await other.goto(link);
+  await expect(other.getByText(/Branch “quiet”.*came to the same state/)).toBeVisible({ timeout: 60_000 });
+  await expect(other.getByRole('group', { name: 'Events of Broker 2' })).toBeVisible();
+  await other.close();
+
+  await press(page, '2 futures');
+  await press(page, 'Go on there');
+  await press(page, '2 futures');
+  await press(page, 'Delete: quiet');
+  await expect(dialog.getByRole('listitem')).toHaveText([/^the original run/]);
+});
+
+test('to start over forgets what was done and keeps what was chosen', async ({ page }) => {
+  await openMoment(page, 'first-look?seed=7&do=1s:killProcess(b2)&t=2s');
+  await press(page, 'Futures: only this one');
+  await press(page, 'Start over');
+  await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible({ timeout: 60_000 });
+  await press(page, 'Pause');
+  await choose(page, 'Menu of Broker 2', /^Kill/);
+  await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
+  await byPalette(page, 'start over');
+  await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible({ timeout: 60_000 });
+  expect(await sharedLink(page)).toContain('first-look?seed=7&');
 });

@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { choose, lens, openPage, openPanel } from './reader.ts';
+import { choose, lens, openMoment, openPanel, playhead } from './reader.ts';
 
 /** Asking Why? of what is stuck, by the page alone. */
 
@@ -7,9 +7,9 @@ function answer(page: Page): Locator {
   return page.getByRole('region', { name: 'Why?' });
 }
 
-test('Why? leads from a new leader back to the kill, and each sentence to its machine', async ({ page }) => {
+test('Why? leads from a new leader back to the kill, and each sentence to its moment and its machine', async ({ page }) => {
   test.setTimeout(120_000);
-  await openPage(page);
+  await openMoment(page, 'first-look?t=24s');
   await choose(page, 'Menu of Broker 1', /^Kill/);
   await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('killed');
   await page.getByRole('button', { name: 'Why?', exact: true }).last().click();
@@ -17,6 +17,7 @@ test('Why? leads from a new leader back to the kill, and each sentence to its ma
   await page.keyboard.press('Escape');
   await expect(answer(page)).toBeHidden();
   await page.getByRole('combobox').first().selectOption({ label: '5×' });
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page
@@ -28,6 +29,8 @@ test('Why? leads from a new leader back to the kill, and each sentence to its ma
   expect(await sentences.count()).toBeLessThanOrEqual(7);
   await expect(answer(page).getByRole('heading')).toContainText('out of the ISR of orders-0');
   await sentences.last().getByRole('button').first().click();
+  await expect(playhead(page)).toHaveText('00:24.000');
+  await expect(page.getByRole('button', { name: /state: leader 1, epoch 0/ })).toBeVisible();
   await openPanel(page, 'Details');
   await expect(page.getByRole('tabpanel')).toContainText('Broker 1');
 });
@@ -43,4 +46,33 @@ test('Why? is asked by keyboard, of a machine, in Korean', async ({ page }) => {
   const region = page.getByRole('region', { name: '왜?' });
   await expect(region.getByRole('heading')).toBeFocused();
   await expect(region.getByRole('listitem').first()).toContainText(/브로커 2/);
+});
+
+test('Why? of a refused record leads back to a broker that was stopped; of a high watermark, to the ISR', async ({ page }) => {
+  await openMoment(page, 'min-isr-refusal?t=54s');
+  await page.getByRole('button', { name: /^orders-0: leader, high watermark/ }).click();
+  await page.getByRole('menuitem', { name: 'Why does the water stand there?' }).click();
+  await expect(answer(page).getByRole('heading')).toContainText('high watermark of orders-0');
+  await expect(answer(page).getByRole('list')).toContainText('min.insync.replicas');
+  await page.getByRole('button', { name: 'Close the answer' }).click();
+  await openPanel(page, 'Events');
+  await page
+    .getByRole('button', { name: /^Why\? producer-all gives up/ })
+    .first()
+    .click();
+  await expect(answer(page).getByRole('heading')).toContainText('NOT_ENOUGH_REPLICAS');
+  await expect(answer(page).getByRole('listitem').last()).toContainText(/broker 3.*stop/i);
+});
+
+test('Why? of an idle consumer counts members and partitions; a sentence leads to its message, which says its version', async ({ page }) => {
+  await openMoment(page, 'one-consumer-too-many?t=50s');
+  await choose(page, 'consumer consumer-4', /^Why\?/);
+  await expect(answer(page).getByRole('heading')).toHaveText('Why has consumer-4 nothing to read?');
+  await expect(answer(page)).toContainText('4 members for 3 partitions');
+  await answer(page)
+    .getByRole('button', { name: /^JoinGroup consumer-4/ })
+    .click();
+  await expect(page.getByText('This is the past. The cluster waits.')).toBeVisible();
+  await openPanel(page, 'Details');
+  await expect(page.getByRole('heading', { name: /JoinGroup.*request, version 9, \d+ bytes/ })).toBeVisible();
 });
