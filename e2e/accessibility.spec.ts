@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test, type Page } from '@playwright/test';
 import type axe from 'axe-core';
+import { byPalette, choose, openFilledPanel, openMoment, openPanel } from './reader.ts';
 
-/** axe looks at every view for what bars somebody from it. The views are prepared pictures: what they show does not depend on a run. */
+/** axe looks at every view for what bars somebody from it. The views are prepared pictures, or moments of a run that stand still. */
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const PANELS = ['Lens', 'Events', 'Clients', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States', 'Files', 'Flow'] as const;
+const PANELS = ['Lens', 'Events', 'Clients', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States', 'Files'] as const;
 
 /**
  * What is serious or worse in a part of the page, each with the elements that have it. A machine on the stage and a line of a tree are named in one sentence instead
@@ -39,18 +40,17 @@ for (const theme of ['dark', 'light'] as const) {
     await openFixture(page, theme);
     const found: Record<string, readonly string[]> = { page: await findings(page, 'html') };
     const side = page.getByRole('complementary', { name: 'Inspector' });
+    await side.getByRole('button', { name: 'More' }).click();
+    found['More'] = await findings(page, '.side');
+    await page.keyboard.press('Escape');
+    await choose(page, 'Menu of Broker 2', /^Show details/);
     for (const name of PANELS) {
-      const inRow = side.getByRole('tab', { name });
-      if (await inRow.isVisible()) await inRow.click();
-      else {
-        await side.getByRole('button', { name: 'More' }).click();
-        if (name === 'Metrics') found['More'] = await findings(page, '.side');
-        await side.getByRole('menuitemradio', { name }).click();
-      }
-      found[name] = await findings(page, name === 'Files' || name === 'Flow' ? '.lower' : '.side');
+      await openFilledPanel(page, name);
+      found[name] = await findings(page, name === 'Files' ? '.lower' : '.side');
     }
-    await page.getByRole('button', { name: /^Close Flow/ }).click();
+    await page.getByRole('button', { name: /^Close Files/ }).click();
     await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
+    await expect(page.getByRole('menuitem').first()).toBeVisible();
     found['menu'] = await findings(page, '.menu');
     await page.keyboard.press('Escape');
     for (const name of ['Add a topic', 'Add a broker', 'Scenarios', 'Share']) {
@@ -69,8 +69,9 @@ for (const theme of ['dark', 'light'] as const) {
     await openFixture(page, theme);
     const found: Record<string, readonly string[]> = { stage: await findings(page, 'html') };
     const nav = page.getByRole('navigation', { name: 'Parts of the page' });
-    for (const name of ['Lens', 'Events', 'Flow']) {
+    for (const [name, filled] of Object.entries({ Lens: 'dl', Events: '.event-moment', Flow: '.flow-bar' })) {
       await nav.getByRole('button', { name }).click();
+      await expect(page.locator('.main').locator(filled).first()).toBeVisible();
       found[name] = await findings(page, '.main');
     }
     await nav.getByRole('button', { name: 'More' }).click();
@@ -85,4 +86,68 @@ test('the stage is told in words: who leads, who is in sync, what is committed',
   await expect(page.getByRole('status', { name: 'The partition in words' })).toHaveText(
     /orders-0: broker 2 leads in epoch 4\. In sync: 2, 3\. Down: 1\.\s*16 of 20 records are committed\./,
   );
+});
+
+/** Looks at a part once `filled` is in it. */
+async function expectNothingSerious(page: Page, { part, filled }: { readonly part: string; readonly filled: string }): Promise<void> {
+  await expect(page.locator(part).locator(filled).first()).toBeAttached({ timeout: 60_000 });
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
+  expect.soft(await findings(page, part), `${part} with ${filled}`).toEqual([]);
+}
+
+test('nothing serious in what only a run fills: Why?, a message, the flow, the palette, futures and their comparison', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openMoment(page, 'kill-the-leader?t=42s&why=replica:orders-0:1&view=flow');
+  await expectNothingSerious(page, { part: '.lower', filled: '[role=option]' });
+  await expectNothingSerious(page, { part: '.why-panel', filled: 'li' });
+  await page.getByRole('radio', { name: 'Stage' }).click();
+  await page.locator('.why-message').first().click();
+  await openPanel(page, 'Details');
+  await expectNothingSerious(page, { part: '.side', filled: '[role=treeitem]' });
+  await page.keyboard.press('Control+k');
+  await expectNothingSerious(page, { part: 'dialog', filled: '[role=option]' });
+  await page.keyboard.press('Escape');
+  await choose(page, 'Menu of Broker 2', /^Kill/);
+  await expect(page.getByRole('button', { name: /^Broker 2, killed/ }).first()).toBeVisible();
+  await page.locator('.transport').getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('button', { name: '2 futures' }).click();
+  await expectNothingSerious(page, { part: 'dialog', filled: 'li' });
+  await page.getByRole('button', { name: 'Compare' }).click();
+  await expectNothingSerious(page, { part: 'main', filled: 'text=killed here' });
+});
+
+test('nothing serious in Korean, in a lesson, on the map of lessons, and embedded', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/?lang=ko&theme=dark#/1/lesson/high-watermark?seed=7');
+  await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
+  await expectNothingSerious(page, { part: 'html', filled: '.term[role=button]' });
+  await byPalette(page, 'lessons');
+  await expectNothingSerious(page, { part: 'dialog', filled: 'li button' });
+  await page.setViewportSize({ width: 600, height: 400 });
+  await page.goto('/?embed=minimal&fixture=failover&lang=en');
+  await expectNothingSerious(page, { part: 'html', filled: '[aria-label^="Broker 2, running"]' });
+});
+
+test('wherever Tab leads on the page, the focus is seen', async ({ page }) => {
+  await openFixture(page, 'dark');
+  const stops: { readonly name: string; readonly isSeen: boolean }[] = [];
+  while (stops.at(-1)?.name !== 'Speed') {
+    await page.keyboard.press('Tab');
+    const stop = await page.evaluate(() => {
+      const focused = document.activeElement as HTMLElement;
+      const look = (): string =>
+        [focused, ...focused.querySelectorAll('*')]
+          .flatMap((element) => [getComputedStyle(element), getComputedStyle(element, '::after')])
+          .map((style) => [style.outlineStyle, style.stroke, style.opacity, style.boxShadow, style.background].join())
+          .join();
+      const withFocus = look();
+      focused.blur();
+      const isSeen = look() !== withFocus;
+      focused.focus();
+      return { name: focused.matches('.speed select') ? 'Speed' : (focused.ariaLabel ?? focused.textContent), isSeen };
+    });
+    stops.push(stop);
+  }
+  expect(stops.length).toBeGreaterThan(30);
+  expect(stops.filter(({ isSeen }) => !isSeen)).toEqual([]);
 });

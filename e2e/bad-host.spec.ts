@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { startPageServer } from './page-server.ts';
-import { runs } from './reader.ts';
+import { openMoment, runs } from './reader.ts';
 
 /** What a browser can do to the page: no storage, storage that fills up, another tab; and a mistake of our own in a Worker. */
 
@@ -41,6 +41,13 @@ const fullAfter = (writes: number): string => `
     return put.apply(this, values);
   }`;
 
+/** Code for a Worker that is run when the test says so, by `arm`. */
+const whenArmed = (fault: string): string => `new BroadcastChannel('fault').addEventListener('message', () => { ${fault} }, { once: true })`;
+
+async function arm(page: Page): Promise<void> {
+  await page.evaluate(`new BroadcastChannel('fault').postMessage('now')`);
+}
+
 test('where the browser forbids storage the page says so and runs in memory', async ({ page }) => {
   await withSpoilt({ 'run-worker': THROWING }, page, async () => {
     await runs(page);
@@ -66,13 +73,14 @@ test('a disk that cannot be opened is said, and the run opens in memory', async 
 });
 
 test('storage that fills up in mid-run: said, and the run goes on in memory where it was, with all that happened', async ({ page }) => {
-  await withSpoilt({ 'machine-worker': fullAfter(30) }, page, async () => {
+  await withSpoilt({ 'machine-worker': whenArmed(fullAfter(0)) }, page, async () => {
     await runs(page);
     await expect(page.locator('.banner')).toHaveCount(0);
     await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
     await page.getByRole('menuitem', { name: /^Kill/ }).click();
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
     const reached = await highWatermark(page);
+    await arm(page);
     await saysMemory(page, 'the browser has no room left');
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
     expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
@@ -105,11 +113,12 @@ test('a second tab says that another one holds the run, and runs in memory', asy
 /** A packet that was spoilt on its way trips an assertion of the engine. */
 const SPOILT_PACKET = `
   if (self.name === 'machine b2') {
-    let windows = 0;
+    let faults = 0;
+    ${whenArmed('faults = 1')};
     const { get, set } = Object.getOwnPropertyDescriptor(self, 'onmessage');
     Object.defineProperty(self, 'onmessage', { get, set(handle) {
       set.call(self, (event) => {
-        if (event.data.type === 'window' && ++windows === 40) event.data.events.push({ atUs: 1, class: 0, source: -1, sequence: 0, input: { type: 'command', command: { type: 'kill' } } });
+        if (event.data.type === 'window' && faults-- > 0) event.data.events.push({ atUs: 1, class: 0, source: -1, sequence: 0, input: { type: 'command', command: { type: 'kill' } } });
         return handle(event);
       });
     } });
@@ -118,6 +127,7 @@ const SPOILT_PACKET = `
 test('an assertion in a Worker stops the run, shows what failed, and offers a link that replays it', async ({ page, browser }) => {
   await withSpoilt({ 'machine-worker': SPOILT_PACKET }, page, async () => {
     await runs(page);
+    await arm(page);
     const alert = page.getByRole('alert');
     await expect(alert).toContainText('This run has stopped', { timeout: 60_000 });
     await expect(alert).toContainText('b2');
@@ -134,6 +144,7 @@ test('an assertion in a Worker stops the run, shows what failed, and offers a li
     // Where it failed, the link is followed by a click, and fails again.
     await alert.getByRole('link', { name: 'Replay this run' }).click();
     await runs(page);
+    await arm(page);
     await expect(page.getByRole('alert')).toContainText('time to go forward', { timeout: 60_000 });
   });
 });
@@ -143,5 +154,40 @@ test('a Worker that cannot even start stops the run and says which', async ({ pa
     await expect(page.getByRole('alert')).toContainText('zk1', { timeout: 60_000 });
     await expect(page.getByRole('alert')).toContainText('no such luck');
     await expect(page.getByRole('link', { name: 'Replay this run' })).toBeVisible();
+    await page.getByRole('button', { name: 'Share' }).click();
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
+    await page.getByRole('button', { name: 'Save as a file…' }).click();
+    await page.getByRole('button', { name: 'Save as YAML' }).click();
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
   });
+});
+
+const WRONG_HASH = `
+  if (self.name === 'machine b2') {
+    const post = self.postMessage.bind(self);
+    self.postMessage = (message, ...rest) => post(message.lanes === undefined ? message : { ...message, lanes: { a: 1, b: 2 } }, ...rest);
+  }`;
+
+test('a machine whose hash differs from that of its replay is reported, with a link', async ({ page }) => {
+  await withSpoilt({ 'machine-worker': WRONG_HASH }, page, async () => {
+    const alert = page.getByRole('alert');
+    await expect(alert).toContainText(/A machine and its replay disagree.*b2/, { timeout: 60_000 });
+    await expect(alert.getByRole('link', { name: 'Replay this run' })).toHaveAttribute('href', /^#\/1\/first-look.*t=/);
+  });
+});
+
+const AGE_THE_RUN = `new Promise((done) => {
+  indexedDB.open('highwater-runs').onsuccess = ({ target: { result: database } }) => {
+    const change = database.transaction('runs', 'readwrite');
+    change.objectStore('runs').openCursor().onsuccess = ({ target: { result: row } }) => row.update({ ...row.value, engineVersion: row.value.engineVersion - 1 });
+    change.oncomplete = () => done(database.close());
+  };
+})`;
+
+test('a run that another version of the engine left is not gone on with, and the page says so', async ({ page }) => {
+  await openMoment(page, 'kill-the-leader?t=1s');
+  await page.evaluate(AGE_THE_RUN);
+  await page.reload();
+  await expect(page.locator('.banner')).toContainText('made by another version of the engine', { timeout: 60_000 });
+  await expect(page.getByRole('banner')).toContainText('A first look');
 });

@@ -36,7 +36,15 @@ test('with another origin named, the page that embeds it is neither heard nor to
     await page.goto(lessonWith(server, '?embed&lang=en&origin=https://lessons.example'));
     const frame = page.frameLocator('#highwater');
     await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
+    const tank = frame.getByRole('button', { name: /^orders-0: leader/ });
+    const rises = async (): Promise<void> => {
+      const water = async (): Promise<number> => Number(/high watermark (\d+)/.exec((await tank.getAttribute('aria-label')) ?? '')?.[1]);
+      await expect.poll(water, { timeout: 60_000 }).toBeGreaterThan(await water());
+    };
+    // It runs, and would listen, before the message comes; and runs on after it.
+    await rises();
     await page.getByRole('button', { name: 'Kill broker 1' }).click();
+    await rises();
     await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
     await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
     expect(await page.evaluate('told')).toEqual([]);

@@ -2,17 +2,17 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Download, type Page, type TestInfo } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { choose, openPage } from './reader.ts';
+import { choose, openMoment, openPage } from './reader.ts';
 
 /** A person opens a broker's log directory: bytes and meaning, what is not on the device yet, files in and out, and what time and faults do to them. */
 
 const GOLDENS = new URL('../src/testing/goldens/segments/', import.meta.url);
 
 /** In place of the stage, as whoever reads bytes wants them. */
-async function openFiles(page: Page): Promise<void> {
+async function openFiles(page: Page, action = /^Files/): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })));
-  await openPage(page);
-  await choose(page, 'Menu of Broker 1', /^Files/);
+  await openMoment(page, 'first-look?t=24s');
+  await choose(page, 'Menu of Broker 1', action);
   await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
 }
 
@@ -43,7 +43,6 @@ async function saved(download: Download, info: TestInfo): Promise<{ readonly pat
 
 test('bytes and meaning light each other up and are explained, in each language; every file of the directory is there with its meaning', async ({ page }) => {
   await openFiles(page);
-  await page.getByRole('button', { name: 'Pause' }).click();
   const reading = page.locator('#byte-read');
   await page.locator('.hex-cells [data-at="17"]').hover();
   await expect(page.locator('.meaning-row.lit')).toHaveText(/crc \d+, right/);
@@ -90,7 +89,6 @@ test('bytes and meaning light each other up and are explained, in each language;
 
 test('what is downloaded is a log that dump-log reads, and the zip holds the same bytes; a file of one’s own is opened by button', async ({ page }, info) => {
   await openFiles(page);
-  await page.getByRole('button', { name: 'Pause' }).click();
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download', exact: true }).click()]);
   const log = await saved(file, info);
   const dump = execFileSync(process.execPath, ['node_modules/tsx/dist/cli.mjs', 'src/cli/highwater.ts', 'dump-log', log.path], { encoding: 'utf8' });
@@ -111,15 +109,20 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   page,
 }) => {
   test.setTimeout(240_000);
-  await openFiles(page);
+  await openFiles(page, /^Corrupt a page/);
+  await expect(page.getByText(/Pick a byte, then let it rot/)).toBeVisible();
   const pages = page.locator('.file-pages');
   const lately = page.locator('.disk-events');
   await expect(pages.getByText(/a power cut loses them/)).toBeVisible({ timeout: 60_000 });
   expect(await page.locator('.hex i.unwritten').count()).toBeGreaterThan(0);
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  // Write-back comes round again and again while the broker writes.
   await page.waitForFunction(() => document.querySelector('.file-pages .page-strip.flushing') !== null, null, { polling: 'raf', timeout: 90_000 });
-  await expect(pages.getByText(/neither a kill nor a power cut/)).toBeVisible();
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(lately.getByText(/what it wrote stays in the page cache/)).toBeVisible();
+  await speed(page, '5×');
+  await expect(pages.getByText(/neither a kill nor a power cut/)).toBeVisible({ timeout: 60_000 });
+  await speed(page, '1×');
   await page.getByRole('button', { name: 'Power off', exact: true }).click();
   await expect(lately.getByText(/lost power/)).toBeVisible();
   await page.locator('.hex-cells [data-at="70"]').click();
@@ -129,9 +132,9 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await expect(lately.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({ timeout: 90_000 });
   await expect(lately.getByText(/batch by batch, checked each checksum, and wrote the indexes anew/).first()).toBeVisible();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeHidden();
-  // Once it follows again, what it fetches is in the page cache first, and goes with it.
-  await speed(page, '5×');
-  await expect(pages.getByText(/a power cut loses them/)).toBeVisible({ timeout: 90_000 });
+  // At a moment that stands still, what is in the page cache only stays there until the power goes.
+  await openFiles(page);
+  await expect(pages.getByText(/a power cut loses them/)).toBeVisible();
   await page.getByRole('button', { name: 'Power off mid-write' }).click();
   await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toHaveText(/\.log−\d.*last page torn/);
 });

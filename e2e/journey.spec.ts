@@ -13,14 +13,17 @@ test('with no click the cluster runs: records are committed and the consumer dri
 });
 
 test('whoever kills a broker before the cluster runs sees it killed as soon as it does', async ({ page }) => {
+  let letStart = (): void => undefined;
+  const mayStart = new Promise<void>((resolve) => (letStart = resolve));
   await page.route(/\/assets\/machine-worker-/, async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, 2500));
+    await mayStart;
     await route.continue();
   });
   await page.goto('/');
   await page.getByRole('button', { name: 'Menu of Broker 2' }).click();
   await expect(page.locator('.transport .play')).toBeDisabled();
   await page.getByRole('menuitem', { name: /^Kill/ }).click();
+  letStart();
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible({ timeout: 60_000 });
   await expectAllInvariantsHold(page);
 });
@@ -93,6 +96,9 @@ test('what the cluster refuses is said in Kafka’s words where the person acted
 
 test('Korean and dark are a press away, and a broken link is refused with its place', async ({ page }) => {
   await openPage(page);
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
+  await page.getByRole('button', { name: 'Dark theme' }).click();
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   await page.getByRole('button', { name: /switch to Korean/ }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
   await expect(page.getByText('커밋').first()).toBeVisible();

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { choose, expectAllInvariantsHold, lens, openPage } from './reader.ts';
+import { byPalette, choose, expectAllInvariantsHold, lens, openMoment, openPage } from './reader.ts';
 
 /** What an operator does to the cluster, by the page alone: it grows while it runs, loses ZooKeeper's majority, loses cables. */
 
@@ -58,15 +58,16 @@ test('without a majority of ZooKeeper no leader can be elected; with it again, o
     await expect(page.getByRole('button', { name: new RegExp(`^${server}, killed`) })).toBeVisible();
   }
   await choose(page, 'Menu of Broker 1', /^Kill/);
-  const killed = await lens(page);
   await expect(
     page
       .locator('svg text')
       .filter({ hasText: /no majority|no quorum/i })
       .first(),
   ).toBeVisible({ timeout: 60_000 });
-  const stands = async (): Promise<void> => expect(await lens(page)).toMatchObject({ leader: killed.leader, epoch: killed.epoch });
-  await stands();
+  // With a majority, 6 s of the session and the election would be over by then.
+  const shownMs = async (): Promise<number> => Number(await page.getByRole('slider', { name: 'The moment that is shown' }).getAttribute('aria-valuenow'));
+  await expect.poll(shownMs, { timeout: 60_000 }).toBeGreaterThan((await shownMs()) + 15_000);
+  await expect(page.getByRole('button', { name: /^Broker [23], running\. believes 1 leads, epoch 0/ })).toHaveCount(2);
   await page.getByRole('button', { name: /^zk1,/ }).click();
   await page.getByRole('menuitem', { name: /^Start/ }).click();
   await expect.poll(async () => (await lens(page)).leader, { timeout: 90_000 }).toBe(2);
@@ -87,4 +88,18 @@ test('a follower whose cables are cut falls out of the ISR, and comes back when 
   await choose(page, 'Menu of Broker 3', /^Heal all cables/);
   await expect(cable).toHaveAccessibleName(/: whole/);
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(3);
+});
+
+test('a cable, or all of a machine, are slowed and given their speed back', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s');
+  const slow = page.getByRole('button', { name: /^Broker \d, / }).filter({ hasText: 'slow link' });
+  await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
+  await page.getByRole('menuitem', { name: /^Slow the cable/ }).click();
+  await expect(slow).toHaveCount(2);
+  await byPalette(page, 'b1 b3 full speed');
+  await expect(slow).toHaveCount(0);
+  await choose(page, 'Menu of Broker 2', /^Slow all cables/);
+  await expect(slow).toHaveCount(3);
+  await choose(page, 'Menu of Broker 2', /^All cables at full speed/);
+  await expect(slow).toHaveCount(0);
 });

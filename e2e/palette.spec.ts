@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { openPage } from './reader.ts';
+import { byPalette, openPage } from './reader.ts';
 
 /** What a person does with the keyboard: actions by their names, Kafka's tools by their command lines, meanings of words. */
 
@@ -48,7 +48,12 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.type('dark theme');
   await expect(page.getByRole('dialog').getByRole('option').first()).toContainText(/테마/);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+  await byPalette(page, 'lessons');
+  await expect(page.getByRole('dialog').getByRole('button', { name: /ISR/ }).first()).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toContainText('키보드 단축키');
 });
@@ -83,4 +88,20 @@ test('with text at 200 % nothing of the page’s frame is cut off or covered', a
     expect(troubles.troubles).toEqual([]);
   }
   await page.close();
+});
+
+test('a term under the pointer explains itself; for a projector all is larger and still fits', async ({ page }) => {
+  await page.goto('/?fixture=failover&lang=en');
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await page.getByRole('tabpanel').getByText('controller', { exact: true }).first().hover();
+  const card = page.getByRole('group', { name: /^controller$/i });
+  await expect(card).toContainText(/broker/);
+  await page.mouse.move(0, 0);
+  await expect(card).toBeHidden();
+
+  const height = async (): Promise<number> => (await page.locator('.transport .play').boundingBox())?.height ?? 0;
+  const usual = await height();
+  await byPalette(page, 'projector');
+  await expect.poll(height).toBeGreaterThan(usual * 1.2);
+  for (const part of await page.locator('.top button:visible, .transport, .stage-frame, .side').all()) await expect(part).toBeInViewport({ ratio: 0.99 });
 });

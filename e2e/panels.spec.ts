@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { bringOwnFonts } from './fonts.ts';
-import { openPage, openPanel, runs } from './reader.ts';
+import { openFilledPanel, openPage, openPanel, runs } from './reader.ts';
 
 test('panels stand in one row with More; one that is put below the stage covers nothing, and opens there after a reload too', async ({ page }) => {
   await openPage(page);
@@ -48,12 +48,11 @@ test.describe('in the letters that the pictures have', () => {
   test('no panel is wider than the side it stands in', async ({ page }) => {
     // The widest letters of those that a reader may have.
     await bringOwnFonts(page);
-    await page.goto('/?lang=en&paused#/1/rebalance?t=50s&panel=clients&client=group:eager');
+    await page.goto('/?lang=en&paused#/1/rebalance?t=50s&select=b1&panel=clients&client=group:eager');
     await runs(page);
     const side = page.getByRole('complementary', { name: 'Inspector' });
-    for (const panel of ['Clients', 'Lens', 'Events', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States']) {
-      await openPanel(page, panel);
-      await expect(side.getByRole('tabpanel')).toBeVisible();
+    for (const panel of ['Clients', 'Lens', 'Events', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States'] as const) {
+      await openFilledPanel(page, panel);
       const wide = await side.evaluate((element) => {
         const edge = element.getBoundingClientRect().right;
         // What scrolls sideways by itself may be as wide as it is.

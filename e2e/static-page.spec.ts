@@ -41,9 +41,18 @@ test('a hidden tab, which gets no frames, stands still, loses nothing, and goes 
   await page.evaluate('tab.hidden = true');
   const before = await shownMs(page);
   await new Promise((resolve) => setTimeout(resolve, 4000));
-  await page.evaluate('tab.hidden = false; tab.show()');
-  const after = await shownMs(page);
-  expect(after - before).toBeLessThan(1500);
-  await expect.poll(() => shownMs(page)).toBeGreaterThan(after + 500);
+  // Counted in frames, of which none is worth more than 100 ms, until the clock has moved on.
+  const { frames, movedMs } = await page.evaluate(async (fromMs) => {
+    const { tab } = window as unknown as { tab: { hidden: boolean; show: () => void } };
+    tab.hidden = false;
+    tab.show();
+    for (let count = 1; ; count++) {
+      await new Promise(requestAnimationFrame);
+      const [minutes, seconds] = (document.querySelector('.playhead')?.textContent ?? '').split(':');
+      const byMs = Number(minutes) * 60_000 + Number(seconds) * 1000 - fromMs;
+      if (byMs > 500) return { frames: count, movedMs: byMs };
+    }
+  }, before);
+  expect(movedMs).toBeLessThan(1000 + frames * 100);
   await expectAllInvariantsHold(page);
 });
