@@ -24,14 +24,15 @@ describe('the replica that stands for a partition', () => {
     expect(leadingReplica([row(1, 'off', 13), row(2, 'running', 18)], { leader: 1, isr: [1] })?.highWatermark).toBe(13);
   });
 
-  test('[R8] unread is what is committed and not read, also where the last fetch told less', () => {
+  test('[R8] unread is what its isolation lets a consumer read and it has not, also where the last fetch told less', () => {
     const view = fixtureView('failover', 0);
     const [first] = view.partitions;
     if (first === undefined || REPLICA === undefined) throw new Error('expected a partition in the fixture');
-    const replica = { ...REPLICA, key: first.key, highWatermark: 15 };
+    const replica = { ...REPLICA, key: first.key, highWatermark: 15, lastStableOffset: 14 };
     const cluster = { partitions: [{ ...first, leader: 1 }], brokers: [{ ...BROKER, brokerId: 1, process: 'running' as const, replicas: [replica] }] };
     const at = { key: first.key, position: 13, committed: null, lag: 0, isPaused: false, highWatermark: 13, leader: 1 };
-    expect(unreadOf(cluster, [at])).toBe(2);
-    expect(unreadOf(cluster, [{ ...at, position: null }])).toBe(0);
+    expect(unreadOf(cluster, { isolation: 'read_uncommitted', positions: [at] })).toBe(2);
+    expect(unreadOf(cluster, { isolation: 'read_committed', positions: [at] })).toBe(1);
+    expect(unreadOf(cluster, { isolation: 'read_uncommitted', positions: [{ ...at, position: null }] })).toBe(0);
   });
 });

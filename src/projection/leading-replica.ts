@@ -1,4 +1,4 @@
-import type { PositionView } from './clients/machines-view.ts';
+import type { ConsumerView } from './clients/machines-view.ts';
 import { remember } from './remember.ts';
 import type { BrokerView, PartitionView, ReplicaView, View } from './view.ts';
 
@@ -22,22 +22,28 @@ export function leadingReplica(rows: readonly ReplicaRow[], partition: Pick<Part
   return highest ?? leader?.replica;
 }
 
-/** Up to where the records of each partition are committed, by its key. */
-const committedEnds = remember((brokers: readonly BrokerView[], partitions: readonly PartitionView[]): Readonly<Record<string, number>> => {
-  const rows = new Map<string, ReplicaRow[]>();
-  for (const broker of brokers)
-    for (const replica of broker.replicas) {
-      const known = rows.get(replica.key);
-      if (known === undefined) rows.set(replica.key, [{ broker, replica }]);
-      else known.push({ broker, replica });
-    }
-  return Object.fromEntries(partitions.map((partition) => [partition.key, leadingReplica(rows.get(partition.key) ?? [], partition)?.highWatermark ?? 0]));
-});
+/** The replica that stands for each partition, by its key. */
+export const leadingReplicas = remember(
+  (brokers: readonly BrokerView[], partitions: readonly PartitionView[]): Readonly<Record<string, ReplicaView | undefined>> => {
+    const rows = new Map<string, ReplicaRow[]>();
+    for (const broker of brokers)
+      for (const replica of broker.replicas) {
+        const known = rows.get(replica.key);
+        if (known === undefined) rows.set(replica.key, [{ broker, replica }]);
+        else known.push({ broker, replica });
+      }
+    return Object.fromEntries(partitions.map((partition) => [partition.key, leadingReplica(rows.get(partition.key) ?? [], partition)]));
+  },
+);
 
-/** Committed records that a reader has before it, whatever its last fetch has told it. */
-export function unreadOf({ partitions, brokers }: Pick<View, 'partitions' | 'brokers'>, positions: readonly PositionView[]): number {
-  const ends = committedEnds(brokers, partitions);
-  return positions.reduce((sum, { key, position, lag }) => sum + (position === null ? 0 : Math.max(lag ?? 0, (ends[key] ?? 0) - position)), 0);
+/** Records that a reader may read and has not, whatever its last fetch has told it: with `read_committed` none from the last stable offset on. */
+export function unreadOf(
+  { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
+  { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>,
+): number {
+  const leading = leadingReplicas(brokers, partitions);
+  const end = isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
+  return positions.reduce((sum, { key, position, lag }) => sum + (position === null ? 0 : Math.max(lag ?? 0, (leading[key]?.[end] ?? 0) - position)), 0);
 }
 
 function isDown(broker: BrokerView): boolean {

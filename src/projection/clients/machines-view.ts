@@ -1,3 +1,4 @@
+import type { ConsumerSettings } from '../../engine/client/consumer/consumer-settings.ts';
 import type { MemberState } from '../../engine/client/consumer/group/group-member.ts';
 import type { BrokerId, HostName, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey, ProcessView } from '../view.ts';
@@ -47,6 +48,7 @@ export interface ConsumerView {
   /** What it believes of its membership; null without a group, or while its process does not run. */
   readonly member: MemberView | null;
   readonly application: ApplicationView;
+  readonly isolation: ConsumerSettings['isolation'];
   readonly positions: readonly PositionView[];
   readonly consumedCount: number;
 }

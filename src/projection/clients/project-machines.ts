@@ -66,6 +66,7 @@ export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[]
       group: program.config.group ?? null,
       member: state === null ? null : memberOf(state),
       application: applicationOf(state, program.config),
+      isolation: state?.settings.isolation ?? (program.config.configs['isolation.level'] === 'read_committed' ? 'read_committed' : 'read_uncommitted'),
       consumedCount: parts.reduce((sum, [, part]) => sum + part.consumed, state?.consumedBefore ?? 0),
       positions: state === null ? [] : parts.map(([key, part]) => positionOf(state, key, part)),
     },
@@ -108,7 +109,7 @@ function positionOf(state: ConsumerState, key: string, part: ConsumedPartition):
 
 /**
  * Records that a consumer could read and has not, as its last fetch told it (SubscriptionState.partitionLag): with `read_committed` none behind the last stable
- * offset. Null without a position, and before a fetch has told where the log ends. The one place that counts it; a group's lag is another thing (`groups/`).
+ * offset. Null without a position, and before a fetch has told where the log ends. The page shows `unreadOf`, which adds what came since; a group's lag is another thing (`groups/`).
  */
 export function lagOf(
   { isolation }: Pick<ConsumerSettings, 'isolation'>,

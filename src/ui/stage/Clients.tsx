@@ -244,7 +244,7 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, port: side
   const { isSelected, openMenu } = useSelect(consumer.host);
   const look = usePlayground((state) => machineLook(consumer, state.view.brokers, state.view.links));
   const inOrder = consumer.positions.slice().sort((a, b) => Number(b.key === focus) - Number(a.key === focus) || (a.key < b.key ? -1 : 1));
-  const unread = usePlayground((state) => unreadOf(state.view, consumer.positions));
+  const unread = usePlayground((state) => unreadOf(state.view, consumer));
   const rows: FactRow[] = inOrder
     .slice(0, GREATEST_POSITIONS)
     .map((row) => ({ name: row.key, value: row.position === null ? '–' : String(row.position), color: 'var(--fetch)' }));
