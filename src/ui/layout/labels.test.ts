@@ -68,6 +68,10 @@ describe('a tank', () => {
     }
   });
 
+  test('[R10] of few rows keeps only one free', () => {
+    expect([6, 7, 20].map((end) => tankWindow(end, 7).base)).toEqual([0, 1, 14]);
+  });
+
   test('[R10] the epoch of a record is that of the last span that begins at or before it', () => {
     const spans = [
       { epoch: 1, startOffset: 0 },

@@ -64,7 +64,7 @@ export function phoneCard(card: CardLayout): CardLayout {
     density: 'compact',
     tankTop,
     tankHeight,
-    rows: clamp(Math.floor(tankHeight / 20), 2, 14),
+    rows: clamp(Math.floor(tankHeight / LEAST_ROW_HEIGHT), 2, 14),
     slots: card.slots.map((slot) => ({ ...slot, top: tankTop, height: tankHeight })),
     beliefTop: tankTop + tankHeight + (hasBelief ? 30 : 20),
     beliefHeight: hasBelief ? 50 : 0,
@@ -72,4 +72,6 @@ export function phoneCard(card: CardLayout): CardLayout {
   };
 }
 
+/** A record's offset can still be read in it. */
+const LEAST_ROW_HEIGHT = 13;
 const LEAST_HEIGHT_FOR_BELIEF = 250;

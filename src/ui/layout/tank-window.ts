@@ -8,13 +8,15 @@ export interface TankWindow {
 
 /** Rows that stay free above the highest record, so that there is room to see one arrive. */
 const HEADROOM_ROWS = 2;
+/** A tank with fewer rows spares only one: it needs the others for what is not committed yet. */
+const LEAST_ROOMY_ROWS = 10;
 
 /**
  * The window that holds the newest record of the longest replica. It moves up in steps of a quarter of its height, so that the
  * picture stands still while records arrive.
  */
 export function tankWindow(greatestEnd: number, rows: number): TankWindow {
-  const fits = rows - HEADROOM_ROWS;
+  const fits = rows - (rows < LEAST_ROOMY_ROWS ? 1 : HEADROOM_ROWS);
   if (greatestEnd <= fits) return { base: 0, rows };
   const step = Math.max(1, Math.floor(rows / 4));
   return { base: Math.ceil((greatestEnd - fits) / step) * step, rows };
