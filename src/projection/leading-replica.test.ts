@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../playground/session/fixture-view.ts';
 import type { BrokerView, ProcessView } from './view.ts';
-import { leadingReplica, unreadOf, type ReplicaRow } from './leading-replica.ts';
+import { leadingReplica, standInOf, unreadOf, type ReplicaRow } from './leading-replica.ts';
 
 const BROKER = fixtureView('failover', 0).brokers[0] as BrokerView;
 const REPLICA = BROKER.replicas[0];
@@ -22,6 +22,13 @@ describe('the replica that stands for a partition', () => {
 
   test('[R8] who is out of the ISR does not stand for it; with nobody left the files of the leader do', () => {
     expect(leadingReplica([row(1, 'off', 13), row(2, 'running', 18)], { leader: 1, isr: [1] })?.highWatermark).toBe(13);
+  });
+
+  test('[R8] it is told whose numbers stand for those of a leader that is down', () => {
+    const rows = [row(1, 'killed', 3), row(2, 'running', 6)];
+    expect(standInOf(rows, { leader: 1, isr: [1, 2] })).toBe('follower');
+    expect(standInOf(rows, { leader: 1, isr: [1] })).toBe('checkpoint');
+    expect(standInOf(rows, { leader: 2, isr: [2] })).toBeNull();
   });
 
   test('[R8] unread is what its isolation lets a consumer read and it has not, also where the last fetch told less', () => {

@@ -22,6 +22,13 @@ export function leadingReplica(rows: readonly ReplicaRow[], partition: Pick<Part
   return highest ?? leader?.replica;
 }
 
+/** Whose numbers `leadingReplica` gives while the leader is down; null while it is not, or nobody is leader. */
+export function standInOf(rows: readonly ReplicaRow[], partition: Pick<PartitionView, 'leader' | 'isr'>): 'follower' | 'checkpoint' | null {
+  const leader = rows.find((row) => row.broker.brokerId === partition.leader);
+  if (leader === undefined || !isDown(leader.broker)) return null;
+  return leadingReplica(rows, partition) === leader.replica ? 'checkpoint' : 'follower';
+}
+
 /** The replica that stands for each partition, by its key. */
 export const leadingReplicas = remember(
   (brokers: readonly BrokerView[], partitions: readonly PartitionView[]): Readonly<Record<string, ReplicaView | undefined>> => {

@@ -17,6 +17,8 @@ export const panelEn = {
   epoch: 'Epoch',
   isr: 'ISR',
   highWatermarkAndEnd: 'HW / end',
+  standIn: { follower: 'leader down: followers’ HW', checkpoint: 'leader down: its saved HW' },
+  standInHint: 'The leader is down. Its own high watermark may have been higher, and consumers may have read that far.',
   noPartition: 'There is no topic yet. Create one.',
   holes: (gone: number, left: number) =>
     `The cleaner has taken ${gone} ${gone === 1 ? 'record' : 'records'} whose key has a newer one; ${left} are left. Offsets stay as they were.`,

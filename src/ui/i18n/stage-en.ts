@@ -47,6 +47,7 @@ export const stageEn = {
   sessionShort: { expired: 'expired', cut: 'cut', cutExpired: 'expired', lost: 'lost', none: 'none', connecting: 'joining' },
   epoch: (epoch: number) => (epoch < 0 ? 'no epoch yet' : `epoch ${epoch}`),
   highWatermark: (offset: number) => `HW ${offset}`,
+  saved: '(saved)',
   lastStable: (offset: number) => `LSO ${offset}`,
   logEnd: (offset: number) => `LEO ${offset}`,
   disk: (size: string) => `disk ${size}`,

@@ -50,6 +50,7 @@ export const stageKo: Dictionary['stage'] = {
   sessionShort: { expired: '만료', cut: '끊김', cutExpired: '만료', lost: '끊김', none: '없음', connecting: '연결 중' },
   epoch: (epoch) => (epoch < 0 ? '에포크 없음' : `에포크 ${epoch}`),
   highWatermark: (offset) => `HW ${offset}`,
+  saved: '(저장값)',
   lastStable: (offset) => `LSO ${offset}`,
   logEnd: (offset) => `LEO ${offset}`,
   disk: (size) => `디스크 ${size}`,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { leadingReplica, type ReplicaRow } from '../../projection/leading-replica.ts';
+import { leadingReplica, standInOf, type ReplicaRow } from '../../projection/leading-replica.ts';
 import type { PartitionView, ReplicaView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { focusPartition } from '../../playground/store/selectors.ts';
@@ -63,11 +63,18 @@ function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
 function Facts({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();
-  const leading = leadingReplica(useReplicas(partition), partition);
+  const rows = useReplicas(partition);
+  const leading = leadingReplica(rows, partition);
+  const standIn = standInOf(rows, partition);
   return (
     <section className="sec">
       <h3 className="f15">
         {partition.key}
+        {standIn === null ? null : (
+          <small className="stand-in" title={words.panel.standInHint}>
+            {words.panel.standIn[standIn]}
+          </small>
+        )}
         <button
           type="button"
           className="btn icon small menu-button"
@@ -81,8 +88,8 @@ function Facts({ partition }: { readonly partition: PartitionView }) {
       <dl className="facts">
         <div>
           <dt>{words.panel.leader}</dt>
-          <dd className="gold">
-            <Icon name="crown" size={16} />
+          <dd className={standIn === null ? 'gold' : 'down'}>
+            <Icon name={standIn === null ? 'crown' : 'cross'} size={16} />
             <span className="ink">{partition.leader === null || partition.leader < 0 ? '–' : partition.leader}</span>
           </dd>
         </div>

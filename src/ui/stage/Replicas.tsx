@@ -281,6 +281,8 @@ function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: n
     tags.push({ id: 'lastStable', at, text: words.stage.lastStable(at), short: String(at), color: 'var(--ink)' });
   }
   if (isDead) {
+    // Its high watermark is that of the last checkpoint, not the last that it knew.
+    tags.push({ id: 'saved', at: replica.highWatermark, text: words.stage.saved, short: '', color: 'var(--dead)', isSecondLine: true });
     if (replica.flushedOffset < replica.logEndOffset)
       tags.push({
         id: 'flushed',

@@ -12,6 +12,8 @@ export interface TankTag {
   readonly short: string;
   readonly color: string;
   readonly icon?: IconName;
+  /** Of the tag before it, whose tie serves both. */
+  readonly isSecondLine?: boolean;
 }
 
 interface TankTagsProps {
@@ -46,7 +48,7 @@ export function TankTags({ tags, x, room, zeroY, rowHeight, lowest, highest }: T
         const textX = 12 + (tag.icon === undefined ? 0 : 11);
         return (
           <g key={tag.id} className="eased" style={{ transform: `translate(0px, ${y}px)` }}>
-            <path d={`M1 ${level - y}L7 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />
+            {tag.isSecondLine === true ? null : <path d={`M1 ${level - y}L7 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />}
             {tag.icon === undefined ? null : <Glyph name={tag.icon} x={11} y={-5} size={10} color={tag.color} />}
             <text x={textX} y={3.9} style={{ fontSize: 11, fontWeight: 700, fill: tag.color }}>
               {measure(tag.text, { size: 11, bold: true }) > room - textX ? tag.short : tag.text}
