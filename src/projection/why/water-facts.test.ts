@@ -25,7 +25,7 @@ function told(view: View, partition: PartitionView, language: 'en' | 'ko' = 'en'
 describe('what holds the water, told as it changes', () => {
   test('[R6] the least log end, and who has not fetched', () => {
     expect(told(VIEW, PARTITION)).toEqual([
-      'The high watermark is the least log end over the ISR {2, 3}: 16.',
+      'The high watermark is the least log end that the leader knows of in the ISR {2, 3}: 16.',
       'Broker 3 has not fetched from broker 2 in epoch 4 yet.',
     ]);
     expect(told(VIEW, PARTITION, 'ko')[1]).toBe('브로커 3은 에포크 4에서 아직 브로커 2에게 페치하지 않았습니다.');
@@ -37,7 +37,7 @@ describe('what holds the water, told as it changes', () => {
 
   test('[R6] a follower that is behind, all level, too few in sync', () => {
     const behind = leading(VIEW, { followers: [{ brokerId: 3, logEndOffset: 17, lastCaughtUpUs: 0 }] });
-    expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 has fetched up to 17; the leader’s log ends at 20.');
+    expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 last asked for offset 17; the leader’s log ends at 20.');
     expect(waterFacts(leading(VIEW, { highWatermark: 20 }), PARTITION)).toEqual([{ type: 'allHave', offset: 20 }]);
     expect(waterFacts(leading(VIEW, { isr: [2] }), { ...PARTITION, isr: [2] })).toEqual([{ type: 'underMinIsr', count: 1, minIsr: 2 }]);
   });

@@ -80,9 +80,9 @@ export const whyEnglish: WhyWords = {
     event: () => [],
   },
   facts: {
-    leastEnd: (fact) => say`The high watermark is the least log end over the ISR ${isr(fact.isr)}: ${water(fact.offset)}.`,
+    leastEnd: (fact) => say`The high watermark is the least log end that the leader knows of in the ISR ${isr(fact.isr)}: ${water(fact.offset)}.`,
     notFetched: (fact) => say`Broker ${fact.brokerId} has not fetched from ${leader(fact.leader)} in epoch ${fact.leaderEpoch} yet.`,
-    fetchedUpTo: (fact) => say`Broker ${fact.brokerId} has fetched up to ${fact.offset}; the leader’s log ends at ${fact.logEndOffset}.`,
+    fetchedUpTo: (fact) => say`Broker ${fact.brokerId} last asked for offset ${fact.offset}; the leader’s log ends at ${fact.logEndOffset}.`,
     allHave: (fact) =>
       fact.offset === 0 ? say`Nothing has been written to it yet.` : say`Every in-sync replica has all that was written, up to ${water(fact.offset)}.`,
     underMinIsr: (fact) =>
@@ -111,7 +111,7 @@ export const whyEnglish: WhyWords = {
     sessionExpired: (fact) => say`ZooKeeper had no word from broker ${fact.brokerId} for ${seconds(fact.timeoutMs)} and ended its session.`,
     sessionLasts: (fact) => say`ZooKeeper waits ${seconds(fact.timeoutMs)} for a word from it; only then can another one lead.`,
     needsHighWatermark: (fact) =>
-      say`Broker ${fact.brokerId} has fetched up to ${fact.offset}; it gets in once it reaches the high watermark, ${water(fact.highWatermark)}.`,
+      say`Broker ${fact.brokerId} last asked for offset ${fact.offset}; it gets in once it reaches the high watermark, ${water(fact.highWatermark)}.`,
     caughtUp: (fact) => say`Broker ${fact.brokerId} has all that the leader has, up to ${fact.offset}.`,
     quorum: (fact) => say`${fact.running} of ${fact.servers} ZooKeeper servers can be reached, and a majority is ${fact.needed}.`,
     epochEnded: (fact) => say`The log of ${leader(fact.leader)}, which leads, has other records from ${fact.offset} on.`,

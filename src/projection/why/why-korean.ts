@@ -71,11 +71,14 @@ export const whyKorean: WhyWords = {
     event: () => [],
   },
   facts: {
-    leastEnd: (fact) => malhae`하이워터마크는 ISR ${isr(fact.isr)}의 로그 끝 가운데 가장 작은 ${water(fact.offset)}입니다.`,
+    leastEnd: (fact) => malhae`하이워터마크는 리더가 아는 ISR ${isr(fact.isr)}의 로그 끝 가운데 가장 작은 ${water(fact.offset)}입니다.`,
     notFetched: (fact) => malhae`브로커 ${fact.brokerId}(은)는 에포크 ${fact.leaderEpoch}에서 아직 ${leader(fact.leader)}에게 페치하지 않았습니다.`,
-    fetchedUpTo: (fact) => malhae`브로커 ${fact.brokerId}(은)는 ${fact.offset}까지 가져갔고, 리더의 로그는 ${fact.logEndOffset}에서 끝납니다.`,
+    fetchedUpTo: (fact) =>
+      malhae`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 리더의 로그는 ${fact.logEndOffset}에서 끝납니다.`,
     allHave: (fact) =>
-      fact.offset === 0 ? malhae`아직 아무것도 쓰이지 않았습니다.` : malhae`동기화된 모든 복제본이 ${water(fact.offset)}까지 전부 가지고 있습니다.`,
+      fact.offset === 0
+        ? malhae`아직 아무것도 쓰이지 않았습니다.`
+        : malhae`동기화된 모든 복제본이 오프셋 ${water(fact.offset)} 앞의 레코드를 전부 가지고 있습니다.`,
     underMinIsr: (fact) => malhae`동기화된 복제본은 ${fact.count}개뿐인데 min.insync.replicas는 ${fact.minIsr}입니다.`,
     leaderDown: (fact) => malhae`클러스터는 ${leader(fact.leader)}(을)를 리더로 여기지만 응답이 없습니다.`,
     justCreated: () => malhae`막 만들어지는 중이라, 컨트롤러가 첫 리더를 아직 고르지 않았습니다.`,
@@ -104,8 +107,8 @@ export const whyKorean: WhyWords = {
     sessionExpired: (fact) => malhae`ZooKeeper가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 소식을 듣지 못해 세션을 끝냈습니다.`,
     sessionLasts: (fact) => malhae`ZooKeeper는 ${secondsKo(fact.timeoutMs)} 동안 소식을 기다리고, 그 뒤에야 다른 리더를 뽑을 수 있습니다.`,
     needsHighWatermark: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 ${fact.offset}까지 가져갔고, 하이워터마크 ${water(fact.highWatermark)}에 이르면 ISR에 들어갑니다.`,
-    caughtUp: (fact) => malhae`브로커 ${fact.brokerId}(은)는 리더가 가진 것을 ${fact.offset}까지 모두 가지고 있습니다.`,
+      malhae`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 하이워터마크 ${water(fact.highWatermark)}에 이르면 ISR에 들어갑니다.`,
+    caughtUp: (fact) => malhae`브로커 ${fact.brokerId}(은)는 리더가 가진 것을 오프셋 ${fact.offset} 앞까지 모두 가지고 있습니다.`,
     quorum: (fact) => malhae`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대만 통신할 수 있는데, 과반수는 ${fact.needed}대입니다.`,
     epochEnded: (fact) => malhae`리더인 ${leader(fact.leader)}의 로그는 ${fact.offset}부터 내용이 다릅니다.`,
     notPromised: () => malhae`이 레코드를 승인받은 클라이언트는 없습니다.`,
