@@ -21,7 +21,7 @@ export const MOMENTS: readonly Moment[] = [
   { name: 'codecs', hash: '#/1/compression-race?t=40s&panel=clients&client=producer:zstd' },
   { name: 'open-transaction', hash: '#/1/transactions?t=46s&focus=debits-0' },
   { name: 'compacted', hash: '#/1/compaction?t=80s&focus=prices-0' },
-  { name: 'lost-record', hash: '#/1/acks1-loses-data?t=66s&panel=events' },
+  { name: 'lost-record', hash: '#/1/acks1-loses-data?t=64100ms&panel=events' },
   { name: 'cut-cable', hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&t=33s&select=b1,b3' },
   { name: 'bytes', hash: '#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61' },
   { name: 'flow', hash: '#/1/first-look?t=24s&view=flow' },

@@ -158,7 +158,7 @@ export const english: Templates = {
   HighWatermarkAdvanced: (event) =>
     say`On broker ${event.brokerId} the water of ${partitionName(event)} rises to ${span('water', event.highWatermark)}${event.role === 'leader' ? '' : ', as its leader told it'}.`,
   LogTruncated: (event) =>
-    say`Broker ${event.brokerId} ${span('out', 'cuts')} ${partitionName(event)} from ${event.from} back to ${span('out', event.to)}, ${TRUNCATION_REASONS[event.reason]}.`,
+    say`Broker ${event.brokerId} ${span('out', 'cuts')} ${partitionName(event)} from ${event.from} back to ${span('out', event.to)}, ${TRUNCATION_REASONS[event.reason]}${discarded(event)}.`,
   IsrChangeRequested: (event) =>
     say`Broker ${event.brokerId} asks the controller to ${event.change === 'shrink' ? 'take' : 'let'} ${brokers(event.replicas)} ${event.change === 'shrink' ? 'out of' : 'into'} the ISR of ${partitionName(event)}.`,
   IsrChangeRefused: (event) =>
@@ -244,4 +244,10 @@ export const english: Templates = {
 
 function under(dir: string): string {
   return dir === '' ? '' : ` (${dir})`;
+}
+
+/** A log that is out of range may begin anew elsewhere: its two ends do not tell what went. */
+function discarded({ from, to, reason }: { readonly from: number; readonly to: number; readonly reason: keyof typeof TRUNCATION_REASONS }): string {
+  if (reason === 'outOfRange' || to >= from) return '';
+  return `, and discards its ${from - to === 1 ? 'record at offset' : 'records at offsets'} ${offsetRange(to, from)}`;
 }

@@ -155,7 +155,9 @@ export const korean: Templates = {
       ? malhae`브로커 ${event.brokerId}에서 ${partitionName(event)}의 하이워터마크가 ${span('water', event.highWatermark)}까지 올랐습니다.`
       : malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 하이워터마크가 ${span('water', event.highWatermark)}까지 오른 것을 리더에게서 들었습니다.`,
   LogTruncated: (event) =>
-    malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${span('out', event.to)}(으)로 ${span('out', '잘라 냅니다')}. ${TRUNCATION_REASONS[event.reason]}.`,
+    event.reason !== 'outOfRange' && event.to < event.from
+      ? malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 잘라 오프셋 ${span('out', offsetRange(event.to, event.from))}의 레코드를 ${span('out', '버립니다')}. ${TRUNCATION_REASONS[event.reason]}.`
+      : malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${span('out', event.to)}(으)로 ${span('out', '잘라 냅니다')}. ${TRUNCATION_REASONS[event.reason]}.`,
   IsrChangeRequested: (event) =>
     event.change === 'shrink'
       ? malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에서 ${brokers(event.replicas)}(을)를 빼 달라고 컨트롤러에 요청합니다.`
