@@ -101,6 +101,7 @@ export const stageEn = {
   idle: 'idle: no partition',
   noPosition: 'no position',
   joining: 'joining its group',
+  memberShort: { idle: 'idle', joining: 'joining' },
   admin: 'admin client',
   crowd: crowdEn,
   carry: carryEn,

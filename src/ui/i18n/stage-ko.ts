@@ -103,6 +103,7 @@ export const stageKo: Dictionary['stage'] = {
   idle: '맡은 파티션 없음',
   noPosition: '위치 없음',
   joining: '그룹에 참여하는 중',
+  memberShort: { idle: '할당 없음', joining: '참여 중' },
   admin: '관리 클라이언트',
   crowd: crowdKo,
   carry: carryKo,

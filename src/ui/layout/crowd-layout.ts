@@ -1,6 +1,6 @@
 import { denseCard, layoutCard } from './broker-card.ts';
 import { clamp, type Rect } from './geometry.ts';
-import { layoutLine } from './side-column.ts';
+import { layoutCells, layoutLine } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type PlacedCard, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, STRIP_HEIGHT } from './strip-layout.ts';
 
@@ -26,12 +26,8 @@ export function layoutCrowd(input: StageInput): StageLayout {
     ...strip,
     form: 'wide',
     matrix: null,
-    left: layoutLine(input.producers, { ...line, x: room.x, width: left }, { from: 'left', hasAdd: true, least: LEAST_CLIENT }),
-    right: layoutLine(
-      input.consumers,
-      { ...line, x: room.x + room.width - free + left, width: free - left },
-      { from: 'right', hasAdd: true, least: LEAST_CLIENT },
-    ),
+    left: layoutLine(input.producers, { ...line, x: room.x, width: left }, { from: 'left', least: LEAST_CLIENT }),
+    right: layoutLine(input.consumers, { ...line, x: room.x + room.width - free + left, width: free - left }, { from: 'right', least: LEAST_CLIENT }),
     legend: { x: room.x + 2, y: input.height - LEGEND, width: room.width - ZOOM_BUTTONS - 2, height: LEGEND },
   };
 }
@@ -58,8 +54,8 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
     servers: [],
     truth: strip,
     matrix: isRoomy ? matrix : null,
-    left: isRoomy ? layoutLine(input.producers, { ...clients, y: matrix.y }, { from: 'left', hasAdd: false }) : null,
-    right: isRoomy ? layoutLine(input.consumers, { ...clients, y: matrix.y + PHONE.box + PHONE.boxGap }, { from: 'left', hasAdd: false }) : null,
+    left: isRoomy ? layoutCells({ left: input.producers, right: [] }, { ...clients, y: matrix.y }).left : null,
+    right: isRoomy ? layoutCells({ left: input.consumers, right: [] }, { ...clients, y: matrix.y + PHONE.box + PHONE.boxGap }).left : null,
     legend: null,
   };
 }

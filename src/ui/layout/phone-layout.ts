@@ -1,6 +1,6 @@
 import { layoutCard, type CardLayout } from './broker-card.ts';
 import { clamp } from './geometry.ts';
-import { layoutLine } from './side-column.ts';
+import { layoutCells } from './side-column.ts';
 import { topicLoads, type StageInput, type StageLayout } from './stage-types.ts';
 
 /** Below the cards of a phone: a lane between brokers, one for consumers, one for producers, and the line of clients. */
@@ -45,11 +45,9 @@ export function layoutPhone(input: StageInput): StageLayout {
 
 function phoneClients(input: StageInput, below: { readonly top: number; readonly margin: number }): Pick<StageLayout, 'left' | 'right' | 'lanes'> {
   const lane = (index: number): number[] => [below.top + PHONE_LANES.first + index * PHONE_LANES.apart];
-  const half = Math.floor((input.width - 2 * below.margin - PHONE_LANES.apart) / 2);
-  const line = { y: below.top + PHONE_LANES.line, width: half, height: PHONE_LANES.lineHeight };
+  const line = { x: below.margin, y: below.top + PHONE_LANES.line, width: input.width - 2 * below.margin, height: PHONE_LANES.lineHeight };
   return {
-    left: layoutLine(input.producers, { ...line, x: below.margin }, { from: 'left', hasAdd: false }),
-    right: layoutLine(input.consumers, { ...line, x: input.width - below.margin - half }, { from: 'right', hasAdd: false }),
+    ...layoutCells({ left: input.producers, right: input.consumers }, line),
     lanes: [{ brokers: lane(0), consumers: lane(1), producers: lane(2) }],
   };
 }

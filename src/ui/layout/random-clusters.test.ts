@@ -78,7 +78,7 @@ function faultOnRandomClusters(check: (layout: StageLayout, input: StageInput) =
 
 function boxesOf(layout: StageLayout): Rect[] {
   const { left, right, legend, matrix } = layout;
-  const others = [left?.add, right?.add, legend, matrix].filter((box) => box !== null && box !== undefined);
+  const others = [left?.add, right?.add, left?.more, right?.more, legend, matrix].filter((box) => box !== null && box !== undefined);
   return [layout.strip, ...layout.cards, ...(left?.boxes ?? []), ...(right?.boxes ?? []), ...layout.admins, ...others];
 }
 

@@ -177,3 +177,16 @@ function pairsOf(layout: StageLayout): Pair[] {
   }
   return pairs;
 }
+
+test.each([
+  [1, 4, 0],
+  [5, 0, 0],
+  [0, 9, 5],
+  [6, 6, 9],
+])('[R6] of %i producers and %i consumers a phone only counts %i, and shows the others in order', (producers, consumers, hiddenCount) => {
+  const { left, right } = layoutStage(inputOf({ width: 390, height: 460, brokers: 3, producers, consumers }));
+  const places = [left, right].flatMap((side) => side?.boxes.map((box) => box.x) ?? []);
+  expect(places).toHaveLength(producers + consumers - hiddenCount);
+  expect(places).toEqual(places.toSorted((a, b) => a - b));
+  for (const side of [left, right]) expect(side?.more === undefined).toBe(side?.hiddenCount === 0);
+});

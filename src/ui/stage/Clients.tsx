@@ -2,6 +2,7 @@ import { memo } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
 import { unreadOf } from '../../projection/leading-replica.ts';
 import type { PartitionView } from '../../projection/view.ts';
+import { showClient } from '../../playground/store/panels.ts';
 import { changeLook, type DialogName } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
@@ -10,7 +11,7 @@ import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { clientPort } from '../layout/routes.ts';
-import type { ColumnBox } from '../layout/side-column.ts';
+import type { ColumnBox, ColumnLayout } from '../layout/side-column.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { machineLook, type MachineLook } from './appearance.ts';
 import { stateWord } from './broker-chips.ts';
@@ -41,6 +42,8 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
       })}
       {left.add === null ? null : <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />}
       {right.add === null ? null : <AddButton box={right.add} dialog="addConsumer" text={words.stage.consumer} more={right.hiddenCount} />}
+      <MoreButton line={left} next={producers[left.boxes.length]?.host} text={words.stage.producer} color="var(--produce)" />
+      <MoreButton line={right} next={consumers[right.boxes.length]?.host} text={words.stage.consumer} color="var(--fetch)" />
       {layout.admins.map((box) => (
         <AdminBox key={box.host} host={box.host} box={box} />
       ))}
@@ -140,9 +143,16 @@ const ProducerBox = memo(function ProducerBox({
   return (
     <g>
       <g {...pressable(openMenu)} data-host={producer.host} aria-label={`${words.stage.producer} ${producer.name}`} aria-haspopup="menu" className="pressable">
-        <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 24} />
+        <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 18} />
         {box.form === 'line' ? (
-          <SvgText x={box.x + 14} y={box.y + 38} text={word === '' ? `acks=${acksText(producer)}` : word} size={11} color="var(--ink-2)" />
+          <SvgText
+            x={box.x + 14}
+            y={box.y + 38}
+            text={word === '' ? `acks=${acksText(producer)}` : word}
+            room={box.width - 18}
+            size={11}
+            color="var(--ink-2)"
+          />
         ) : (
           <FactRows rows={rows} box={box} top={41} inset={14} />
         )}
@@ -238,6 +248,9 @@ interface ConsumerBoxProps {
   readonly port: PortSide;
 }
 
+/** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
+const LEAST_NAMED_WIDTH = 96;
+
 const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, port: side }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
@@ -248,7 +261,11 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, port: side
   const rows: FactRow[] = inOrder
     .slice(0, GREATEST_POSITIONS)
     .map((row) => ({ name: row.key, value: row.position === null ? '–' : String(row.position), color: 'var(--fetch)' }));
-  const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? words.stage.idle : words.stage.joining;
+  const isNarrow = box.form === 'line' && box.width < LEAST_NAMED_WIDTH;
+  const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
+  const shortWidth = measure(short, { size: 11, bold: true });
+  const dropX = box.x + (isNarrow ? 11 : box.width - 22 - shortWidth);
+  const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
   const state = `${words.stage.unread} ${unread}`;
   const ofGroup = `${state}, ${consumer.group}`;
   const hasRoom = consumer.group !== null && measure(ofGroup, { size: 11 }) <= box.width - 22;
@@ -264,18 +281,11 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, port: side
   return (
     <g>
       <g {...pressable(openMenu)} data-host={consumer.host} aria-label={`${words.stage.consumer} ${consumer.name}`} aria-haspopup="menu" className="pressable">
-        <ClientFrame
-          box={box}
-          isSelected={isSelected}
-          look={look}
-          name={consumer.name}
-          stripe="right"
-          room={box.width - 36 - measure(short, { size: 11, bold: true })}
-        />
-        <Glyph name="drop" x={box.x + box.width - 22 - measure(short, { size: 11, bold: true })} y={box.y + 13} size={10} color="var(--fetch)" />
-        <SvgText x={box.x + box.width - 11} y={box.y + 22} text={short} size={11} bold color="var(--fetch)" anchor="end" />
+        <ClientFrame box={box} isSelected={isSelected} look={look} name={isNarrow ? '' : consumer.name} stripe="right" room={box.width - 36 - shortWidth} />
+        <Glyph name="drop" x={dropX} y={box.y + 13} size={10} color="var(--fetch)" />
+        <SvgText x={dropX + 11 + shortWidth} y={box.y + 22} text={short} size={11} bold color="var(--fetch)" anchor="end" />
         {box.form === 'line' ? (
-          <SvgText x={box.x + 12} y={box.y + 38} text={word === '' ? line : word} room={box.width - 22} size={11} color="var(--ink-2)" />
+          <SvgText x={box.x + 12} y={box.y + 38} text={word === '' ? line : word} room={box.width - 16} size={11} color="var(--ink-2)" />
         ) : (
           <FactRows rows={rows} box={box} top={41} inset={12} />
         )}
@@ -293,6 +303,28 @@ function AdminBox({ host, box }: { readonly host: string; readonly box: Rect }) 
       <BoxFrame box={box} isSelected={isSelected} look="live" />
       <Glyph name="gear" x={box.x + 11} y={box.y + 13} size={14} color="var(--ink-2)" />
       <SvgText x={box.x + 32} y={box.y + 25} text={words.stage.admin} size={12} color="var(--ink-2)" room={box.width - 40} />
+    </g>
+  );
+}
+
+interface MoreButtonProps {
+  readonly line: ColumnLayout;
+  /** The first client that is not shown. */
+  readonly next: string | undefined;
+  readonly text: string;
+  readonly color: string;
+}
+
+/** Counts the clients that a phone has no room for, and leads to the panel that has them all. */
+function MoreButton({ line: { more: box, hiddenCount }, next, text, color }: MoreButtonProps) {
+  const { playground } = usePage();
+  const words = useWords();
+  if (box === undefined || next === undefined) return null;
+  const more = words.stage.more(hiddenCount);
+  return (
+    <g {...pressable(() => showClient(playground.store, next))} aria-label={`${text} ${more}`} className="pressable">
+      <BoxFrame box={box} isSelected={false} look="live" />
+      <SvgText x={box.x + box.width / 2} y={box.y + box.height / 2 + 4} text={more} size={11} bold color={color} anchor="middle" room={box.width - 8} />
     </g>
   );
 }
