@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { overlaps } from './geometry.ts';
-import { spreadAlong } from './spread.ts';
+import { spreadAlong, spreadOver } from './spread.ts';
 import { placeTags, type TagWish } from './tag-placement.ts';
 import { epochAt, centreLabels, spreadLabels, tankWindow } from './tank-window.ts';
 import { fitName, fitText, roughMeasure } from './text-measure.ts';
@@ -95,7 +95,21 @@ describe('a tank', () => {
     expect(centreLabels([99, 100, 100], bounds)).toEqual([68, 84, 100]);
   });
 
-  test('[R11] names over tanks are shifted, and made narrower only when they must', () => {
+  test('[R11] a topic’s name stays over its own tanks, and is whole where they are wide', () => {
+    const things = [{ x: 8, width: 94, textWidth: 56 }, ...[114, 137, 160, 183].map((x) => ({ x, width: 15, textWidth: 60 }))];
+    const places = spreadOver(things, { from: 3, to: 203, gap: 4 });
+    expect(places[0]?.width).toBe(56);
+    let edge = 3;
+    things.forEach((thing, i) => {
+      const { centre = 0, width = 0 } = places[i] ?? {};
+      expect(Math.abs(centre - thing.x - thing.width / 2)).toBeLessThanOrEqual(thing.width / 2);
+      expect(width).toBeGreaterThan(20);
+      expect(centre - width / 2).toBeGreaterThanOrEqual(edge);
+      edge = centre + width / 2 + 4;
+    });
+  });
+
+  test('[R11] names in a line are shifted, and made narrower only when they must', () => {
     const free = spreadAlong(
       [
         { centre: 20, width: 30 },

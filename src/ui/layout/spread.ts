@@ -4,11 +4,17 @@ export interface Wish {
   readonly width: number;
 }
 
+interface Line {
+  readonly from: number;
+  readonly to: number;
+  readonly gap: number;
+}
+
 /**
  * Places for texts side by side in one line, as near to their wishes as can be without touching. Where the line is too short,
  * all become narrower alike; the caller cuts the text.
  */
-export function spreadAlong(wishes: readonly Wish[], line: { readonly from: number; readonly to: number; readonly gap: number }): Wish[] {
+export function spreadAlong(wishes: readonly Wish[], line: Line): Wish[] {
   const room = line.to - line.from - line.gap * Math.max(0, wishes.length - 1);
   const wanted = wishes.reduce((sum, wish) => sum + wish.width, 0);
   const scale = wanted > room ? Math.max(0, room) / wanted : 1;
@@ -26,4 +32,42 @@ export function spreadAlong(wishes: readonly Wish[], line: { readonly from: numb
     edge = item.centre - item.width / 2 - line.gap;
   }
   return placed;
+}
+
+/** A stretch of the line, and how wide its name is. */
+interface Named {
+  readonly x: number;
+  readonly width: number;
+  readonly textWidth: number;
+}
+
+/** Places for names whose middles stay over what they name. Where that cannot be, the longest become narrower; the caller cuts the text. */
+export function spreadOver(things: readonly Named[], line: Line): Wish[] {
+  for (let limit = Math.ceil(Math.max(0, ...things.map((thing) => thing.textWidth))); limit > 0; limit--) {
+    const places = placesOver(
+      things.map((thing) => ({ ...thing, textWidth: Math.min(thing.textWidth, Math.max(limit, thing.width - limit)) })),
+      line,
+    );
+    if (places !== null) return places;
+  }
+  return things.map(({ x, width }) => ({ centre: x + width / 2, width: 0 }));
+}
+
+/** Null where a name would be pushed off its thing. */
+function placesOver(things: readonly Named[], line: Line): Wish[] | null {
+  let edge = line.from;
+  const leftmost = things.map((thing) => {
+    const least = Math.max(thing.x, edge + thing.textWidth / 2);
+    edge = least + thing.textWidth / 2 + line.gap;
+    return { ...thing, least };
+  });
+  const places: Wish[] = [];
+  edge = line.to;
+  for (const { x, width, textWidth, least } of leftmost.toReversed()) {
+    if (least > Math.min(x + width, line.to - textWidth / 2)) return null;
+    const centre = Math.max(least, Math.min(x + width / 2, edge - textWidth / 2));
+    places.unshift({ centre, width: textWidth });
+    edge = centre - textWidth / 2 - line.gap;
+  }
+  return places;
 }

@@ -7,7 +7,7 @@ import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import type { CardLayout, TankSlot } from '../layout/broker-card.ts';
-import { spreadAlong } from '../layout/spread.ts';
+import { spreadOver } from '../layout/spread.ts';
 import { tankWindow } from '../layout/tank-window.ts';
 import { dropsOf, replicaLook, type BrokerLook, type ReplicaLook } from './appearance.ts';
 import { FieldParts } from './FieldParts.tsx';
@@ -46,11 +46,11 @@ export const Replicas = memo(function Replicas({ broker, look, card, focus, form
   );
 });
 
-/** Topic names over their tanks, shifted where two would touch. */
-function TopicBrackets({ card, y }: { readonly card: CardLayout; readonly y: number }) {
+/** Topic names over their tanks, shifted a little or cut where two would touch. */
+const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: CardLayout; readonly y: number }) {
   const style = { size: 11 };
-  const wishes = card.groups.map((group) => ({ centre: group.x + group.width / 2, width: measure(group.topic, style) }));
-  const places = spreadAlong(wishes, { from: 6, to: card.width - 6, gap: 7 });
+  const named = card.groups.map((group) => ({ ...group, textWidth: measure(group.topic, style) }));
+  const places = spreadOver(named, { from: 3, to: card.width - 3, gap: 4 });
   return (
     <g>
       {card.groups.map((group, i) => {
@@ -66,7 +66,7 @@ function TopicBrackets({ card, y }: { readonly card: CardLayout; readonly y: num
       })}
     </g>
   );
-}
+});
 
 interface ReplicaTankProps {
   readonly slot: TankSlot;
