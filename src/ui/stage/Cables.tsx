@@ -5,6 +5,7 @@ import { isAtWork } from '../../projection/standing.ts';
 import { brokerByHost, isCut } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
+import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import { gutterY, haveGutter, routeOf, sessionRoute } from '../layout/routes.ts';
 import type { PlacedCard, StageLayout } from '../layout/stage-types.ts';
@@ -103,6 +104,19 @@ function BrokenMark({ x, y }: { readonly x: number; readonly y: number }) {
   );
 }
 
+/** The middle of a long cable lies by a broker that has no part in it, so the mark says whose it is. */
+function NamedBreak({ x, y, text }: { readonly x: number; readonly y: number; readonly text: string }) {
+  const width = measure(text, { size: 11 }) + 26;
+  const left = x - width / 2;
+  return (
+    <g>
+      <rect x={left} y={y - 8} width={width} height={16} rx={8} fill="var(--bg)" stroke="var(--out)" strokeWidth={1.3} />
+      <Glyph name="cross" x={left + 5} y={y - 5} size={10} color="var(--out)" weight={2.4} />
+      <SvgText x={left + 19} y={y + 4} text={text} size={11} color="var(--out)" />
+    </g>
+  );
+}
+
 export function Port({ x, y, color }: { readonly x: number; readonly y: number; readonly color: string }) {
   return <circle cx={x} cy={y} r={3} fill="var(--card)" stroke={color} strokeWidth={1.5} />;
 }
@@ -156,7 +170,11 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
           </g>
         );
       })}
-      {cut ? <BrokenMark x={middle.x} y={middle.y} /> : null}
+      {!cut ? null : neighbours ? (
+        <BrokenMark x={middle.x} y={middle.y} />
+      ) : (
+        <NamedBreak x={middle.x} y={middle.y} text={`${a.brokerId}–${b.brokerId} ${words.stage.linkCut}`} />
+      )}
     </g>
   );
 });
@@ -212,6 +230,7 @@ function distinct(ids: readonly number[]): number[] {
 const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout: StageLayout }) {
   const controller = usePlayground(controllerHost);
   const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
+  const links = usePlayground((state) => state.view.links);
   if (controller === null) return null;
   return (
     <g>
@@ -221,11 +240,20 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
         if (route === null) return null;
         const start = pointAlong(route.track, 0);
         const end = pointAlong(route.track, route.track.length);
+        const cut = isCut(links, controller, card.host);
+        const color = cut ? 'var(--out)' : 'var(--control)';
         return (
           <g key={card.host}>
-            <path d={trackPath(route.track)} fill="none" stroke="var(--control)" strokeWidth={1.3} opacity={0.55} />
+            <path
+              d={trackPath(route.track)}
+              fill="none"
+              stroke={color}
+              strokeWidth={1.3}
+              strokeDasharray={cut ? '3 4' : undefined}
+              opacity={cut ? 0.8 : 0.55}
+            />
             <Port x={start.x} y={start.y} color="var(--control)" />
-            <Port x={end.x} y={end.y} color="var(--control)" />
+            <Port x={end.x} y={end.y} color={color} />
           </g>
         );
       })}
