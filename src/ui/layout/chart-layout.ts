@@ -22,107 +22,65 @@ export interface PlacedEdge {
 }
 
 const BOX_HEIGHT = 36;
-const ROW_GAP = 26;
-/** Less where many states share a row, as their names need the room. */
-const columnGap = (columns: number): number => (columns > 3 ? 12 : 26);
-/** At the right, for transitions that lead back over several rows. */
-const GUTTER = 16;
+const ROW_GAP = 16;
+const STEP = BOX_HEIGHT + ROW_GAP;
+/** From the boxes to the first lane beside them, and from lane to lane. */
+const LANES = { first: 20, apart: 12 } as const;
+/** From the middle of a side, so that what leaves a state and what enters it never share a line. */
+const APART = 7;
+/** Corners are cut, so that a way that joins a lane differs from one that crosses it. */
+const CORNER = 5;
 
-/** Rows by the number of transitions from the initial state; within a row, states stand near those they are tied to. */
+/** A transition, by the rows of its states. */
+interface Move {
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * States in one column, so that no arrow passes behind one. Neighbours are joined directly; other ways run down at the left and up at the right, in one
+ * lane for each state that they lead to.
+ */
 export function layoutChart<State extends string>(chart: Chart<State>, width: number): ChartLayout {
   const names = Object.keys(chart.states) as State[];
   const targets = (name: State): State[] => [...new Set(Object.values(chart.states[name].on) as State[])];
-  const rows = rowsOf(chart.initial, targets);
-  const columns = Math.max(...rows.map((row) => row.length));
-  const gap = columnGap(columns);
-  const boxWidth = Math.floor((width - GUTTER - (columns - 1) * gap) / columns);
-  const places = new Map<State, Rect>();
-  rows.forEach((row, depth) => {
-    const order = row.length < 2 ? row : row.toSorted((a, b) => pull(a, { places, targets, names }) - pull(b, { places, targets, names }));
-    const alone = row.length === 1 && depth > 0 ? pull(row[0] as State, { places, targets, names }) : null;
-    order.forEach((name, i) => {
-      const middle = alone === null ? i * (boxWidth + gap) : clampColumn(alone - boxWidth / 2, boxWidth + gap, columns);
-      places.set(name, { x: middle, y: depth * (BOX_HEIGHT + ROW_GAP), width: boxWidth, height: BOX_HEIGHT });
-    });
-  });
-  const at = (name: State): Rect => places.get(name) ?? { x: 0, y: 0, width: boxWidth, height: BOX_HEIGHT };
+  const order = [chart.initial, ...names.filter((name) => name !== chart.initial)];
+  const edges = names.flatMap((from) =>
+    targets(from)
+      .filter((to) => to !== from)
+      .map((to) => ({ from, to, move: { from: order.indexOf(from), to: order.indexOf(to) } })),
+  );
+  const moves = edges.map((edge) => edge.move);
+  const lanes = { down: lanesOf(moves.filter(({ from, to }) => to > from + 1)), up: lanesOf(moves.filter(({ from, to }) => to < from - 1)) };
+  const margin = Math.max(width / 5, LANES.first + (Math.max(lanes.down.length, lanes.up.length) - 1) * LANES.apart);
+  const column = { x: Math.round(margin), width: width - 2 * Math.round(margin) };
   return {
     width,
-    height: rows.length * BOX_HEIGHT + (rows.length - 1) * ROW_GAP,
-    states: names.map((name) => ({ name, ...at(name), repeats: targets(name).includes(name) })),
-    edges: names.flatMap((from) =>
-      targets(from)
-        .filter((to) => to !== from)
-        .map((to) => ({ from, to, points: wayOf(at(from), at(to), { width, isMutual: targets(to).includes(from) }) })),
-    ),
+    height: order.length * STEP - ROW_GAP,
+    states: names.map((name) => ({ name, ...column, y: order.indexOf(name) * STEP, height: BOX_HEIGHT, repeats: targets(name).includes(name) })),
+    edges: edges.map(({ from, to, move }) => ({ from, to, points: wayOf(move, column, move.to > move.from ? lanes.down : lanes.up) })),
   };
 }
 
-function rowsOf<State extends string>(initial: State, targets: (name: State) => State[]): State[][] {
-  const rows: State[][] = [[initial]];
-  const seen = new Set([initial]);
-  for (let row = rows[0]; row !== undefined && row.length > 0; row = rows[rows.length - 1]) {
-    const next = [...new Set(row.flatMap(targets))].filter((name) => !seen.has(name));
-    if (next.length === 0) break;
-    for (const name of next) seen.add(name);
-    rows.push(next);
-  }
-  return rows;
+/** The rows that are led to, from the innermost lane out: short ways lie within long ones. */
+function lanesOf(moves: readonly Move[]): number[] {
+  const reach = (row: number): number => Math.max(...moves.filter(({ to }) => to === row).map(({ from }) => Math.abs(from - row)));
+  return [...new Set(moves.map(({ to }) => to))].toSorted((a, b) => reach(a) - reach(b) || a - b);
 }
 
-interface Neighbours<State extends string> {
-  readonly places: ReadonlyMap<State, Rect>;
-  readonly targets: (name: State) => State[];
-  readonly names: readonly State[];
-}
-
-/** The middle of the states above that lead here or are led to. */
-function pull<State extends string>(name: State, { places, targets, names }: Neighbours<State>): number {
-  const isTied = (other: State): boolean => other !== name && (targets(other).includes(name) || targets(name).includes(other));
-  const near = names.flatMap((other) => (isTied(other) ? (places.get(other) ?? []) : []));
-  const lowest = Math.max(...near.map((place) => place.y));
-  const above = near.filter((place) => place.y === lowest);
-  return above.reduce((sum, place) => sum + place.x + place.width / 2, 0) / Math.max(1, above.length);
-}
-
-/** A state alone in its row stands below the one it comes from, in a column. */
-function clampColumn(x: number, step: number, columns: number): number {
-  return Math.max(0, Math.min(columns - 1, Math.round(x / step))) * step;
-}
-
-/** Two ways between the same states lie beside one another. */
-const APART = 7;
-
-function wayOf(from: Rect, to: Rect, { width, isMutual }: { readonly width: number; readonly isMutual: boolean }): Point[] {
-  const middle = (rect: Rect): Point => ({ x: rect.x + rect.width / 2, y: rect.y + rect.height / 2 });
-  const aside = isMutual ? APART : 0;
-  if (from.y === to.y) {
-    const y = middle(from).y + (from.x < to.x ? -aside : aside);
-    return from.x < to.x
-      ? [
-          { x: from.x + from.width, y },
-          { x: to.x, y },
-        ]
-      : [
-          { x: from.x, y },
-          { x: to.x + to.width, y },
-        ];
-  }
-  const isDown = from.y < to.y;
-  const isNext = Math.abs(from.y - to.y) <= BOX_HEIGHT + ROW_GAP + 1;
-  if (isDown || isNext) {
-    const shift = isDown ? -aside : aside;
-    const lean = Math.sign(middle(to).x - middle(from).x) * (from.width / 4);
-    return [
-      { x: middle(from).x + lean + shift, y: isDown ? from.y + from.height : from.y },
-      { x: middle(to).x - lean + shift, y: isDown ? to.y : to.y + to.height },
-    ];
-  }
-  const gutter = width - 3;
+function wayOf({ from, to }: Move, column: Pick<Rect, 'x' | 'width'>, lanes: readonly number[]): Point[] {
+  const down = Math.sign(to - from);
+  const besideMiddle = (by: number): number => column.x + column.width / 2 - down * by;
+  const heightIn = (row: number, ahead: number): number => row * STEP + BOX_HEIGHT / 2 + down * ahead;
+  if (Math.abs(to - from) === 1) return [heightIn(from, BOX_HEIGHT / 2), heightIn(to, -BOX_HEIGHT / 2)].map((y) => ({ x: besideMiddle(APART), y }));
+  const wall = column.width / 2;
+  const lane = wall + LANES.first + lanes.indexOf(to) * LANES.apart;
   return [
-    { x: from.x + from.width, y: middle(from).y },
-    { x: gutter, y: middle(from).y },
-    { x: gutter, y: middle(to).y },
-    { x: to.x + to.width, y: middle(to).y },
+    { x: besideMiddle(wall), y: heightIn(from, APART) },
+    { x: besideMiddle(lane - CORNER), y: heightIn(from, APART) },
+    { x: besideMiddle(lane), y: heightIn(from, APART + CORNER) },
+    { x: besideMiddle(lane), y: heightIn(to, -APART - CORNER) },
+    { x: besideMiddle(lane - CORNER), y: heightIn(to, -APART) },
+    { x: besideMiddle(wall), y: heightIn(to, -APART) },
   ];
 }

@@ -21,21 +21,24 @@ const WIDTH = 292;
 export function StateChart<State extends string>({ chart, counts, ringed, isOfOne = false, last = null }: StateChartProps<State>) {
   const words = useWords();
   const layout = useMemo(() => layoutChart(chart, WIDTH), [chart]);
+  const isLast = (edge: PlacedEdge): boolean => edge.from === last?.from && edge.to === last.to;
+  // Ways share lanes, so the lit one lies on top.
+  const edges = layout.edges.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)));
   const label = layout.states.map(({ name }) => words.controller.stateAria(name, counts[name as State])).join(', ');
   return (
     <svg className="state-chart" viewBox={`-2 -2 ${layout.width + 4} ${layout.height + 4}`} role="img" aria-label={label}>
       <defs>
-        <marker id="chart-arrow" viewBox="0 0 8 8" refX={7} refY={4} markerWidth={7} markerHeight={7} orient="auto">
+        <marker id="chart-arrow" viewBox="0 0 8 8" refX={7} refY={4} markerWidth={9} markerHeight={9} markerUnits="userSpaceOnUse" orient="auto">
           <path d="M0 .8 7 4 0 7.2z" fill="var(--line-2)" />
         </marker>
       </defs>
-      {layout.edges.map((edge) => (
+      {edges.map((edge) => (
         <path
           key={`${edge.from} ${edge.to}`}
           d={pathOf(edge)}
           fill="none"
-          stroke={edge.from === last?.from && edge.to === last.to ? 'var(--accent)' : 'var(--line-2)'}
-          strokeWidth={edge.from === last?.from && edge.to === last.to ? 2.5 : 1}
+          stroke={isLast(edge) ? 'var(--accent)' : 'var(--line-2)'}
+          strokeWidth={isLast(edge) ? 2.5 : 1}
           markerEnd="url(#chart-arrow)"
         />
       ))}
