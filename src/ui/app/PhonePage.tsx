@@ -30,7 +30,7 @@ export function PhonePage() {
   const hasLeft = usePlayground((state) => state.look.hasLeft);
   const isAsked = usePlayground((state) => state.why !== null);
   return (
-    <div className={hasLeft ? 'app phone with-left' : 'app phone'}>
+    <div className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}>
       <PhoneHeader />
       {hasLesson ? <LessonPanel /> : null}
       <PartitionPicks />
