@@ -171,7 +171,7 @@ export const korean: Templates = {
     malhae`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거절했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,
   ControlRequestRefused: (event) =>
     event.error === 'STALE_CONTROLLER_EPOCH'
-      ? malhae`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거절했습니다: ${span('out', event.error)}. 컨트롤러 에포크 ${event.latestControllerEpoch}의 말을 이미 들었는데 이 요청의 에포크는 ${event.controllerEpoch}입니다.`
+      ? malhae`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거절합니다: ${span('out', event.error)}(에포크 ${event.controllerEpoch}, 현재 ${event.latestControllerEpoch}).`
       : malhae`브로커 ${event.brokerId}(이)가 컨트롤러 ${event.controllerId}의 ${event.api} 요청을 거절했습니다: ${span('out', event.error)}. 이전에 등록했을 때의 브로커에게 보낸 것입니다.`,
   BrokerConfigChanged: (event) =>
     malhae`브로커 ${event.brokerId}(이)가 ${event.forAll ? '클러스터 전체' : '이 브로커만의'} 새 설정 ${event.changes.join(', ')}(을)를 적용합니다.`,

@@ -80,7 +80,7 @@ export const stageKo: Dictionary['stage'] = {
       leads: (epoch) => `리더, 에포크 ${epoch}`,
       follows: (leader, epoch) => `리더 ${leader}, 에포크 ${epoch}`,
       cluster: (leader, epoch) => `클러스터: ${leader < 0 ? '없음' : leader}, e${epoch}`,
-      believes: '믿음:',
+      believes: '아는 상태:',
       disk: '디스크 기록:',
       dirOffline: '오프라인',
     },
