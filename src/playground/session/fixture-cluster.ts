@@ -1,5 +1,5 @@
 import { NO_HOLES } from '../../projection/log-holes.ts';
-import type { BrokerView, LinkView, MessageKind, MessageView, PartitionView, ProcessView, ReplicaView, View } from '../../projection/view.ts';
+import type { BrokerView, EventView, LinkView, MessageKind, MessageView, PartitionView, ProcessView, ReplicaView, View } from '../../projection/view.ts';
 import { consumers, producers } from './fixture-clients.ts';
 import { diskWith } from './fixture-disk.ts';
 
@@ -19,6 +19,7 @@ export interface ClusterShape {
 }
 
 const SMALL: ClusterShape = { brokers: 3, servers: 3, replicas: 6, topics: 2, producers: 1, consumers: 1, messages: 6, states: 0 };
+const KILLED_AT_US = 20_200_000;
 const TOPICS = ['orders', 'clicks', 'payments', 'audit', 'sessions', 'stock', 'prices', 'invoices'];
 
 export function readShape(text: string): ClusterShape {
@@ -62,9 +63,26 @@ export function clusterView(base: View, shape: ClusterShape, elapsedUs: number):
     partitions,
     brokers,
     links,
+    events: eventsOf(shape, partitions),
     producers: Array.from({ length: shape.producers }, (_, i) => cloned(producers(false, 0), i, 'producer')),
     consumers: Array.from({ length: shape.consumers }, (_, i) => cloned(consumers(0), i, 'consumer')),
   };
+}
+
+/** What led to the picture: who was killed, and a partition that another broker leads since. */
+function eventsOf(shape: ClusterShape, partitions: readonly PartitionView[]): EventView[] {
+  const controller = Math.min(2, shape.brokers);
+  const host = `b${controller}`;
+  const killed = brokerIds(shape).filter((id) => stateOf(id, shape) === 'killed');
+  const events: Omit<EventView, 'id'>[] = [{ atUs: 1_200_000, host, event: { type: 'ControllerElected', brokerId: controller, controllerEpoch: 5 } }];
+  for (const id of killed) events.push({ atUs: KILLED_AT_US, host: `b${id}`, event: { type: 'ProcessKilled' } });
+  const moved = partitions.find((row) => killed.includes(row.replicas[0] ?? -1) && row.isr.length > 0);
+  if (moved !== undefined) {
+    const { topic, partition, leader, leaderEpoch, isr, replicas } = moved;
+    const chosen = { topic, topicId: '', partition, leader: leader ?? -1, leaderEpoch, isr, replicas };
+    events.push({ atUs: 23_980_000, host, event: { type: 'LeaderElected', ...chosen, controllerEpoch: 5, strategy: 'offline' } });
+  }
+  return events.map((event, id) => ({ ...event, id }));
 }
 
 function cloned<Row>(rows: readonly Row[], i: number, kind: string): Row {
@@ -149,7 +167,7 @@ function brokerOf(input: { brokerId: number; shape: ClusterShape; partitions: re
     brokerId,
     rack: 'abc'[(brokerId - 1) % 3] ?? null,
     process,
-    processSinceUs: 20_200_000,
+    processSinceUs: KILLED_AT_US,
     recovering: state === 'recovering',
     isController: brokerId === Math.min(2, shape.brokers),
     session: state === 'zombie' || state === 'isolated' ? 'expired' : state === 'killed' || state === 'recovering' ? 'none' : 'connected',
