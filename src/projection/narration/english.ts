@@ -249,5 +249,5 @@ function under(dir: string): string {
 /** A log that is out of range may begin anew elsewhere: its two ends do not tell what went. */
 function discarded({ from, to, reason }: { readonly from: number; readonly to: number; readonly reason: keyof typeof TRUNCATION_REASONS }): string {
   if (reason === 'outOfRange' || to >= from) return '';
-  return `, and discards its ${from - to === 1 ? 'record at offset' : 'records at offsets'} ${offsetRange(to, from)}`;
+  return `, and discards ${from - to === 1 ? 'record' : 'records'} ${offsetRange(to, from)}`;
 }

@@ -50,7 +50,7 @@ export const Replicas = memo(function Replicas({ broker, look, card, focus, form
 const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: CardLayout; readonly y: number }) {
   const style = { size: 11 };
   const named = card.groups.map((group) => ({ ...group, textWidth: measure(group.topic, style) }));
-  const places = spreadOver(named, { from: 3, to: card.width - 3, gap: 4 });
+  const places = spreadOver(named, { from: 2, to: card.width - 2, gap: 2 });
   return (
     <g>
       {card.groups.map((group, i) => {
