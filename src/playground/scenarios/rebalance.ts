@@ -31,7 +31,7 @@ function membersOf(group: Group): { name: string; config: ConsumerSpec }[] {
 export const rebalance: Scenario = {
   format: 1,
   name: 'rebalance',
-  title: { en: 'A rebalance, eager and cooperative', ko: '조급한 리밸런싱과 협력적 리밸런싱' },
+  title: { en: 'A rebalance, eager and cooperative', ko: '리밸런싱: eager와 cooperative' },
   seed: 13,
   cluster: threeBrokers({
     topics: [{ topic: 'orders', partitionCount: 4, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } }],
