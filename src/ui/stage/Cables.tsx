@@ -26,6 +26,7 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
       {brokerPairs(layout).map(([a, b]) => (
         <BrokerCable key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />
       ))}
+      {brokerPairs(layout).map(([a, b]) => (haveGutter(layout, a, b) ? null : <NamedBreak key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />))}
     </g>
   );
 });
@@ -104,12 +105,19 @@ function BrokenMark({ x, y }: { readonly x: number; readonly y: number }) {
   );
 }
 
-/** The middle of a long cable lies by a broker that has no part in it, so the mark says whose it is. */
-function NamedBreak({ x, y, text }: { readonly x: number; readonly y: number; readonly text: string }) {
+/** The middle of a long cable lies by a broker that has no part in it, so the mark says whose it is. It lies over all cables. */
+function NamedBreak({ layout, a, b }: { readonly layout: StageLayout; readonly a: PlacedCard; readonly b: PlacedCard }) {
+  const cut = usePlayground((state) => isCut(state.view.links, a.host, b.host));
+  const { playground } = usePage();
+  const route = cut ? routeOf(layout, a.host, b.host, 'fetch') : null;
+  if (route === null) return null;
+  const { x, y } = pointAlong(route.track, route.track.length / 2);
+  const text = `${a.brokerId}–${b.brokerId}`;
   const width = measure(text, { size: 11 }) + 26;
   const left = x - width / 2;
   return (
-    <g>
+    // The cable itself is the stop for the keyboard.
+    <g onClick={pressable(openLink(playground, a.host, b.host)).onClick} aria-hidden="true" className="pressable">
       <rect x={left} y={y - 8} width={width} height={16} rx={8} fill="var(--bg)" stroke="var(--out)" strokeWidth={1.3} />
       <Glyph name="cross" x={left + 5} y={y - 5} size={10} color="var(--out)" weight={2.4} />
       <SvgText x={left + 19} y={y + 4} text={text} size={11} color="var(--out)" />
@@ -170,11 +178,7 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
           </g>
         );
       })}
-      {!cut ? null : neighbours ? (
-        <BrokenMark x={middle.x} y={middle.y} />
-      ) : (
-        <NamedBreak x={middle.x} y={middle.y} text={`${a.brokerId}–${b.brokerId} ${words.stage.linkCut}`} />
-      )}
+      {cut && neighbours ? <BrokenMark x={middle.x} y={middle.y} /> : null}
     </g>
   );
 });
