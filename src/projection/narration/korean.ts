@@ -155,7 +155,9 @@ export const korean: Templates = {
       ? malhae`브로커 ${event.brokerId}에서 ${partitionName(event)}의 하이워터마크가 ${span('water', event.highWatermark)}까지 올랐습니다.`
       : malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 하이워터마크가 ${span('water', event.highWatermark)}까지 오른 것을 리더에게서 들었습니다.`,
   LogTruncated: (event) =>
-    malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${span('out', event.to)}(으)로 ${span('out', '잘라 냅니다')}. ${TRUNCATION_REASONS[event.reason]}.`,
+    event.reason !== 'outOfRange' && event.to < event.from
+      ? malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 잘라 오프셋 ${span('out', offsetRange(event.to, event.from))}의 레코드를 ${span('out', '버립니다')}. ${TRUNCATION_REASONS[event.reason]}.`
+      : malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${span('out', event.to)}(으)로 ${span('out', '잘라 냅니다')}. ${TRUNCATION_REASONS[event.reason]}.`,
   IsrChangeRequested: (event) =>
     event.change === 'shrink'
       ? malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에서 ${brokers(event.replicas)}(을)를 빼 달라고 컨트롤러에 요청합니다.`
@@ -169,7 +171,7 @@ export const korean: Templates = {
     malhae`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거절했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,
   ControlRequestRefused: (event) =>
     event.error === 'STALE_CONTROLLER_EPOCH'
-      ? malhae`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거절했습니다: ${span('out', event.error)}. 컨트롤러 에포크 ${event.latestControllerEpoch}의 말을 이미 들었는데 이 요청의 에포크는 ${event.controllerEpoch}입니다.`
+      ? malhae`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거절합니다: ${span('out', event.error)}(에포크 ${event.controllerEpoch}, 현재 ${event.latestControllerEpoch}).`
       : malhae`브로커 ${event.brokerId}(이)가 컨트롤러 ${event.controllerId}의 ${event.api} 요청을 거절했습니다: ${span('out', event.error)}. 이전에 등록했을 때의 브로커에게 보낸 것입니다.`,
   BrokerConfigChanged: (event) =>
     malhae`브로커 ${event.brokerId}(이)가 ${event.forAll ? '클러스터 전체' : '이 브로커만의'} 새 설정 ${event.changes.join(', ')}(을)를 적용합니다.`,
