@@ -1,11 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { format, resolveConfig } from 'prettier';
 import { checkLesson, seedsOf } from '../playground/lessons/check-lesson.ts';
 import { ALL_LESSONS } from '../playground/lessons/course/course.ts';
+import { lessonSchema } from '../playground/lessons/parse-lesson.ts';
 import { digestOf, notFoundTrue } from './found-true.ts';
 
 /** `npm run lessons`: plays each lesson that changed on five seeds, and records that all it says is true. One that lies is named by place, and nothing is recorded. */
 const RECORD = fileURLToPath(new URL('../playground/lessons/found-true.json', import.meta.url));
+/** Written anew from the parser each time. */
+const SCHEMA = fileURLToPath(new URL('../../public/lesson.schema.json', import.meta.url));
 
 function renew(): number {
   const changed = new Set(notFoundTrue());
@@ -21,4 +25,5 @@ function renew(): number {
   return 0;
 }
 
+writeFileSync(SCHEMA, await format(JSON.stringify(lessonSchema()), { ...(await resolveConfig(SCHEMA)), parser: 'json' }));
 process.exitCode = renew();

@@ -1,5 +1,4 @@
 import type { Bounds, EventPattern, PatternValue } from '../../engine/world/claim.ts';
-import type { TraceRecord } from '../../engine/machine/contract.ts';
 
 export function inBounds(value: number, bounds: Bounds): boolean {
   return value >= (bounds.atLeast ?? -Infinity) && value <= (bounds.atMost ?? Infinity);
@@ -11,7 +10,7 @@ export function listOf(items: readonly (string | number)[]): string {
 }
 
 /** True when the event is of this type and every field named is as asked; a list field may be asked for one of its items. */
-export function matches(record: TraceRecord, pattern: EventPattern): boolean {
+export function matches(record: { readonly host: string; readonly event: { readonly type: string } }, pattern: EventPattern): boolean {
   if (record.event.type !== pattern.event) return false;
   const fields: Readonly<Record<string, unknown>> = { host: record.host, ...record.event };
   return Object.entries(pattern.where ?? {}).every(([name, value]) => fieldMatches(fields[name], value));

@@ -40,3 +40,17 @@ test('[R3] a goal that is reached by doing nothing', () => {
   const goals = [...highWatermark.task.goals, { en: 'Water rises', ko: '수면이 오른다', when: 'count("RecordsAppended role=leader") > 3' }];
   expect(placesOf({ task: { ...highWatermark.task, goals, inOrder: false } })).toEqual(['task.goals[2].when']);
 });
+
+test('[R7] a Korean particle that is left unchosen', () => {
+  expect(placesOf({ situation: [{ en: 'Broker {controller()}.', ko: '브로커 {controller()}(가)이 컨트롤러입니다.' }] })).toEqual(['situation[0].ko']);
+});
+
+test('[R10] a statement that is true for a quick reader only', () => {
+  const explanation = [{ en: 'That was quick.', ko: '금방 끝났습니다.', holds: 'now() < 20' }];
+  expect(placesOf({ explanation, run: { ...highWatermark.run, seed: SEED } })).toEqual(['explanation[0].holds']);
+});
+
+test('[R11] an anchor that the recording or the run does not have', () => {
+  expect(placesOf({ anchor: { real: 'KILL b3', here: ['LinkCut'] } })).toEqual(['anchor.real']);
+  expect(placesOf({ anchor: { real: 'STOP b3', here: ['ProcessKilled'] } })).toEqual(['anchor.here']);
+});

@@ -5,6 +5,7 @@ import type { Lesson } from './lesson.ts';
 import { openedUsOf } from './lesson-run.ts';
 import { LessonPlayer } from './play-lesson.ts';
 import type { Value } from './reading/value.ts';
+import { anchorIn, realAnchorOf } from './recorded/anchor.ts';
 import { neededForSolution, nextMove, NOTHING_GIVEN } from './solution.ts';
 import { isOnStage } from './target.ts';
 import { neededFor, pointedAt, said, textsOf, type LessonText, type SaidAt } from './texts.ts';
@@ -26,33 +27,41 @@ export interface CheckedLesson {
 const STEP_US = 100_000;
 /** Seconds of the learner's, at the lesson's speed. */
 const LONGEST_SOLUTION_S = 60;
+/** So long a slow reader takes over the task, while the cluster runs. */
+const READING_S = 20;
+/** A Korean particle that was not chosen, or a number that is none. */
+const UNFILLED = /\([이은을과으가는를와]\)[가-힣]|\bNaN\b|\bInfinity\b/;
 
 /** The lesson's own seed first, then such as a teacher might hand out. */
 export function seedsOf({ run }: Lesson, count: number): readonly number[] {
   return [run.seed, ...Array.from({ length: count }, (_, i) => i + 1).filter((seed) => seed !== run.seed)].slice(0, count);
 }
 
-/** Plays the solution of a lesson, and holds everything that the lesson says against that run (R2); then plays it without doing anything (R3). */
+/**
+ * Plays the solution of a lesson, and holds everything that the lesson says against that run (R2); then plays it without doing anything (R3), and on its own
+ * seed also as a slow reader (R10).
+ */
 export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   const player = LessonPlayer.open(lesson, seed);
   const idle = player.fork();
+  const slow = seed === lesson.run.seed ? player.fork() : null;
   const texts = textsOf(lesson);
   const problems = [...refusals(player, 'run.commands'), ...untrue(texts, player, 'opening')];
-  const mostUs = openedUsOf(lesson) + LONGEST_SOLUTION_S * 1_000_000 * (lesson.run.speed ?? 1);
-  const reached = solve(lesson, player, mostUs);
-  const missed = lesson.task.goals.flatMap((_, i) => (reached[i] === null ? [`task.goals[${i}]`] : []));
-  problems.push(...refusals(player, 'solution'));
-  if (missed.length > 0) {
-    problems.push(...missed.map((place) => ({ place, reason: `the solution does not reach it within ${LONGEST_SOLUTION_S} seconds of the learner's` })));
-    return { problems, solvedS: null };
-  }
-  problems.push(...untrue(texts, player, 'end'), ...wrongAnswers(lesson, player));
+  const missed = missedGoals(solve(lesson, player));
+  problems.push(...refusals(player, 'solution'), ...missed);
+  if (missed.length > 0) return { problems, solvedS: null };
+  problems.push(...untrue(texts, player, 'end'), ...wrongAnswers(lesson, player), ...looseAnchor(lesson, player));
   problems.push(...reachedByNothing(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
+  // What is wrong already would only be told twice.
+  if (slow !== null && problems.length === 0) problems.push(...wrongWhenLate(lesson, slow, trueAnswers(lesson, player)));
   return { problems, solvedS: (player.nowUs - openedUsOf(lesson)) / 1_000_000 };
 }
 
-/** Up to the moment at which the last goal is reached. */
-function solve(lesson: Lesson, player: LessonPlayer, mostUs: InstantUs): Reached {
+/** Plays the solution up to the moment at which the last goal is reached, beginning after `lateS` seconds of the learner's. */
+export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached {
+  const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
+  const beginUs = openedUsOf(lesson) + lateS * secondUs;
+  const mostUs = beginUs + LONGEST_SOLUTION_S * secondUs;
   const asked = [...lesson.task.goals.map(({ when }) => when), ...neededForSolution(lesson)];
   let reached = noneReached(lesson.task);
   let progress = NOTHING_GIVEN;
@@ -60,11 +69,25 @@ function solve(lesson: Lesson, player: LessonPlayer, mostUs: InstantUs): Reached
     const values = player.read(asked);
     reached = reachedAfter(reached, lesson.task, values, player.nowUs);
     if (isAllReached(reached) || player.nowUs >= mostUs) return reached;
-    const next = nextMove(lesson, progress, values, player.nowUs);
+    const next = player.nowUs < beginUs ? { progress, command: null } : nextMove(lesson, progress, values, player.nowUs);
     progress = next.progress;
     if (next.command === null) player.runTo(player.nowUs + stepUsOf(lesson));
     else player.give(next.command);
   }
+}
+
+function missedGoals(reached: Reached): readonly LessonProblem[] {
+  const reason = `the solution does not reach it within ${LONGEST_SOLUTION_S} seconds of the learner's`;
+  return reached.flatMap((one, i) => (one === null ? [{ place: `task.goals[${i}]`, reason }] : []));
+}
+
+function wrongWhenLate(lesson: Lesson, player: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
+  const problems = [...missedGoals(solve(lesson, player, READING_S))];
+  if (problems.length === 0) {
+    problems.push(...untrue(textsOf(lesson), player, 'end'));
+    if (trueAnswers(lesson, player).join() !== expected.join()) problems.push({ place: 'prediction.answers', reason: 'not the same one comes true' });
+  }
+  return problems.map(({ place, reason }) => ({ place, reason: `when the first move comes ${READING_S} seconds late, ${reason}` }));
 }
 
 function refusals({ refusals: given }: LessonPlayer, place: string): LessonProblem[] {
@@ -86,15 +109,30 @@ function problemsOf(text: LessonText, values: Readonly<Record<string, Value>>, v
   const target = pointedAt(text, values);
   return [
     ...unknown.map((source) => ({ place, reason: `says something that the run does not know: ${source}` })),
+    ...(['en', 'ko'] as const).flatMap((language) => {
+      const left = UNFILLED.exec(said(text, language, values) ?? '')?.[0];
+      return left === undefined ? [] : [{ place: `${place}.${language}`, reason: `is said with ${left} in it` }];
+    }),
     ...(target === null || isOnStage(target, view) ? [] : [{ place: `${place}.at`, reason: `there is no ${target}` }]),
   ];
 }
 
-function wrongAnswers({ prediction: { answers } }: Lesson, player: LessonPlayer): readonly LessonProblem[] {
+/** By their index. */
+export function trueAnswers({ prediction: { answers } }: Lesson, player: LessonPlayer): readonly number[] {
   const values = player.read(answers.map(({ holds }) => holds));
-  const came = answers.flatMap(({ holds }, i) => (values[holds] === true ? [i] : []));
+  return answers.flatMap(({ holds }, i) => (values[holds] === true ? [i] : []));
+}
+
+function wrongAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
+  const came = trueAnswers(lesson, player);
   if (came.length === 1) return [];
   return [{ place: 'prediction.answers', reason: came.length === 0 ? 'none of them comes true' : `more than one comes true: ${came.join(', ')} (from 0)` }];
+}
+
+function looseAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
+  if (lesson.anchor === undefined) return [];
+  if (realAnchorOf(lesson) === undefined) return [{ place: 'anchor.real', reason: 'is no deed of the recorded timeline' }];
+  return anchorIn(lesson, player.view().events) === undefined ? [{ place: 'anchor.here', reason: 'does not happen in the solution' }] : [];
 }
 
 function reachedByNothing(lesson: Lesson, player: LessonPlayer, untilUs: InstantUs): readonly LessonProblem[] {

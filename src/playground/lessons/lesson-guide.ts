@@ -115,7 +115,7 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
     showMove: () => {
       const { open } = store.getState();
       if (open === null || open.end !== null) return;
-      change({ ...open, isShowing: true });
+      change({ ...open, isShowing: open.progress.given < open.lesson.solution.length });
       session.play();
     },
     again,

@@ -8,6 +8,9 @@ import { parseLesson } from './parse-lesson.ts';
 const HEAD = '#/1/lesson/';
 const GREATEST_SEED = 4_294_967_295;
 
+/** Seeds to hand out: every lesson of the course is found true on them, besides its own. */
+export const CLASS_SEEDS: readonly number[] = [1, 2, 3, 4];
+
 export type DecodedLessonLink =
   | { readonly ok: true; readonly lesson: Lesson; readonly seed: number }
   /** `position` is the index in the link of the first character that cannot be read. */

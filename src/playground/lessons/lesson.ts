@@ -33,6 +33,18 @@ export interface Lesson {
   readonly documentation: readonly string[];
   /** What a real Kafka 3.9.1 cluster did, to be shown beside ours: a recorded timeline by its name. */
   readonly recorded?: string;
+  /** Where the clocks of both stand at zero; absent: at the first thing that happened in each. */
+  readonly anchor?: Anchor;
+}
+
+/** The same deed in a recorded timeline and in the learner's run. */
+export interface Anchor {
+  /** A deed of the recording: `KILL b1`, `start b2`, `electLeaders UNCLEAN`. */
+  readonly real: string;
+  /** Events as `count()` takes them, one for each way to do it. The first that happens counts. */
+  readonly here: readonly string[];
+  /** From when on our run is shown, where the deed lies before the opening. */
+  readonly sinceMs?: number;
 }
 
 export type Words = Readonly<Record<'en' | 'ko', string>>;

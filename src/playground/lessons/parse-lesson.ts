@@ -2,12 +2,31 @@ import { SPEEDS, type Speed } from '../session/contract.ts';
 import { jsonProblem } from '../scenarios/json-problem.ts';
 import { commandParser, instantMs } from '../scenarios/parse-command.ts';
 import { clusterParser, MOST_COMMANDS, MOST_SCENARIO_CHARS, timedCommand } from '../scenarios/parse-scenario.ts';
-import { demanding, fieldPath, flag, integer, isObject, list, object, oneOf, optional, refuse, text, type Optional, type Parser } from '../scenarios/schema.ts';
+import {
+  demanding,
+  described,
+  fieldPath,
+  flag,
+  integer,
+  isObject,
+  list,
+  object,
+  oneOf,
+  optional,
+  refuse,
+  schemaOf,
+  text,
+  type JsonSchema,
+  type Optional,
+  type Parser,
+} from '../scenarios/schema.ts';
 import { lookParser } from '../sharing/look-parser.ts';
 import type { LessonProblem } from './check-lesson.ts';
 import type { Answer, Goal, Lesson, LessonRun, Move, Prediction, Statement, Task, Words } from './lesson.ts';
 import { parseExpression } from './reading/expression.ts';
+import { patternIn } from './reading/pattern.ts';
 import { textProblem } from './reading/words.ts';
+import { RECORDED_NAMES } from './recorded/recorded.ts';
 
 const MOST_CHARS = 1000;
 
@@ -20,6 +39,10 @@ const plain: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (s
 const expression: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (source) => {
   const parsed = parseExpression(source);
   return parsed.ok ? null : { path: '', reason: parsed.reason };
+});
+const event: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (source) => {
+  const pattern = patternIn(source);
+  return problemAt(typeof pattern === 'string' ? pattern : null);
 });
 const plainWords: Parser<Words> = object({ en: plain, ko: plain });
 const inBoth = { en: speaking, ko: speaking } as const;
@@ -37,14 +60,14 @@ const run: Parser<LessonRun> = object({
   speed: optional<Speed>(oneOf(...SPEEDS)),
 });
 const prediction: Parser<Prediction> = object({ question: words, answers: atLeast(2, list(answer, 5)) });
-const twoHints: Parser<readonly [Words, Words]> = (value, path) => {
+const twoHints: Parser<readonly [Words, Words]> = described({ ...schemaOf(list(words, 2)), minItems: 2 }, (value, path) => {
   const parsed = list(words, 2)(value, path);
   if (!parsed.ok) return parsed;
   const [first, second] = parsed.value;
   return first === undefined || second === undefined
     ? refuse(path, 'has fewer than two; the third hint is the next move of the solution')
     : { ok: true, value: [first, second] };
-};
+});
 const task: Parser<Task> = object({
   ...inBoth,
   goals: atLeast(1, list(goal, 4)),
@@ -69,8 +92,17 @@ const FIELDS: { readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Nam
   remember: plainWords,
   simplified: optional(plainWords),
   documentation: list(text({ least: 1, most: 200 }), 20),
-  recorded: optional(text({ least: 1, most: 60 })),
+  recorded: optional(oneOf(...RECORDED_NAMES)),
+  anchor: optional(object({ real: text({ least: 1, most: 60 }), here: atLeast(1, list(event, 5)), sinceMs: optional(instantMs) })),
 };
+
+/** The format as JSON Schema, for a teacher's editor (R12). Expressions, and what one field demands of another, are the parser's alone. */
+export function lessonSchema(): JsonSchema {
+  const command = schemaOf(commandParser);
+  const whole = schemaOf(object({ $schema: optional(text({ most: MOST_CHARS })), ...FIELDS }));
+  const referring = JSON.parse(JSON.stringify(whole, (_, part: unknown) => (part === command ? { $ref: '#/definitions/command' } : part))) as JsonSchema;
+  return { $schema: 'http://json-schema.org/draft-07/schema#', title: 'A Highwater lesson', ...referring, definitions: { command } };
+}
 
 export type ParsedLesson = { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
@@ -78,7 +110,7 @@ export type ParsedLesson = { readonly ok: true; readonly lesson: Lesson } | { re
 export function parseLesson(value: unknown): ParsedLesson {
   if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson is an object' }] };
   const problems: LessonProblem[] = Object.keys(value)
-    .filter((name) => !Object.hasOwn(FIELDS, name))
+    .filter((name) => name !== '$schema' && !Object.hasOwn(FIELDS, name))
     .map((name) => ({ place: fieldPath('', name), reason: 'is no field of a lesson' }));
   const entries: [string, unknown][] = [];
   for (const [name, field] of Object.entries(FIELDS) as [string, Parser<unknown> | Optional<unknown>][]) {
@@ -105,7 +137,8 @@ export function parseLessonText(source: string): ParsedLesson {
 }
 
 function atLeast<T>(count: number, parser: Parser<readonly T[]>): Parser<readonly T[]> {
-  return demanding(parser, (items) => (items.length >= count ? null : { path: '', reason: `has ${items.length} items, at least ${count} are needed` }));
+  const enough = demanding(parser, (items) => (items.length >= count ? null : { path: '', reason: `has ${items.length} items, at least ${count} are needed` }));
+  return described({ ...schemaOf(parser), minItems: count }, enough);
 }
 
 function problemAt(reason: string | null): { readonly path: string; readonly reason: string } | null {

@@ -15,6 +15,21 @@ export type Parser<T> = (value: unknown, path: string) => Parsed<T>;
 
 export type ParsedBy<P> = P extends Parser<infer T> ? T : never;
 
+export type JsonSchema = Readonly<Record<string, unknown>>;
+
+const SCHEMAS = new WeakMap<Parser<unknown>, JsonSchema>();
+
+/** The parser, with what JSON Schema can say of it. A schema may take more than its parser, never less. */
+export function described<T>(schema: JsonSchema, parser: Parser<T>): Parser<T> {
+  SCHEMAS.set(parser, schema);
+  return parser;
+}
+
+/** Anything, for a parser that is not described. */
+export function schemaOf(parser: Parser<unknown>): JsonSchema {
+  return SCHEMAS.get(parser) ?? {};
+}
+
 export function refuse(path: string, reason: string): Refused {
   return { ok: false, path, reason };
 }
@@ -29,11 +44,11 @@ export interface TextLimits {
 }
 
 export function text(limits: TextLimits): Parser<string> {
-  return (value, path) => {
+  return described({ type: 'string', minLength: limits.least ?? 0, maxLength: limits.most }, (value, path) => {
     if (typeof value !== 'string') return refuse(path, `expected text, got ${kindOf(value)}`);
     if (value.length < (limits.least ?? 0)) return refuse(path, 'is empty');
     return value.length <= limits.most ? accept(value) : refuse(path, `is ${value.length} characters long, at most ${limits.most} are allowed`);
-  };
+  });
 }
 
 export interface NumberLimits {
@@ -42,40 +57,41 @@ export interface NumberLimits {
 }
 
 export function integer(limits: NumberLimits): Parser<number> {
-  return (value, path) => {
+  return described({ type: 'integer', minimum: limits.least, maximum: limits.most }, (value, path) => {
     if (typeof value !== 'number' || !Number.isSafeInteger(value)) return refuse(path, `expected a whole number, got ${kindOf(value)}`);
     return within(value, path, limits);
-  };
+  });
 }
 
 export function real(limits: NumberLimits): Parser<number> {
-  return (value, path) => {
+  return described({ type: 'number', minimum: limits.least, maximum: limits.most }, (value, path) => {
     if (typeof value !== 'number' || !Number.isFinite(value)) return refuse(path, `expected a number, got ${kindOf(value)}`);
     return within(value, path, limits);
-  };
+  });
 }
 
 function within(value: number, path: string, limits: NumberLimits): Parsed<number> {
   return value >= limits.least && value <= limits.most ? accept(value) : refuse(path, `expected ${limits.least} to ${limits.most}, got ${value}`);
 }
 
-export const flag: Parser<boolean> = (value, path) =>
-  typeof value === 'boolean' ? accept(value) : refuse(path, `expected true or false, got ${kindOf(value)}`);
+export const flag: Parser<boolean> = described({ type: 'boolean' }, (value, path) =>
+  typeof value === 'boolean' ? accept(value) : refuse(path, `expected true or false, got ${kindOf(value)}`),
+);
 
 /** One of several texts or numbers. */
 export function oneOf<const T extends readonly (string | number)[]>(...allowed: T): Parser<T[number]> {
-  return (value, path) => {
+  return described({ enum: allowed }, (value, path) => {
     const found = allowed.find((one) => one === value);
     return found === undefined ? refuse(path, `expected ${allowed.map((one) => JSON.stringify(one)).join(' or ')}, got ${kindOf(value)}`) : accept(found);
-  };
+  });
 }
 
 export function nullable<T>(parser: Parser<T>): Parser<T | null> {
-  return (value, path) => (value === null ? accept(null) : parser(value, path));
+  return described({ anyOf: [{ type: 'null' }, schemaOf(parser)] }, (value, path) => (value === null ? accept(null) : parser(value, path)));
 }
 
 export function list<T>(parser: Parser<T>, mostItems: number): Parser<readonly T[]> {
-  return (value, path) => {
+  return described({ type: 'array', items: schemaOf(parser), maxItems: mostItems }, (value, path) => {
     if (!Array.isArray(value)) return refuse(path, `expected a list, got ${kindOf(value)}`);
     if (value.length > mostItems) return refuse(path, `has ${value.length} items, at most ${mostItems} are allowed`);
     const items: T[] = [];
@@ -85,12 +101,12 @@ export function list<T>(parser: Parser<T>, mostItems: number): Parser<readonly T
       items.push(item.value);
     }
     return accept(items);
-  };
+  });
 }
 
 /** An object with names of one's own choice, such as a table of configs. */
 export function record<T>(parser: Parser<T>, mostEntries: number): Parser<Readonly<Record<string, T>>> {
-  return (value, path) => {
+  return described({ type: 'object', additionalProperties: schemaOf(parser), maxProperties: mostEntries }, (value, path) => {
     if (!isObject(value)) return refuse(path, `expected an object, got ${kindOf(value)}`);
     const names = Object.keys(value);
     if (names.length > mostEntries) return refuse(path, `has ${names.length} entries, at most ${mostEntries} are allowed`);
@@ -103,7 +119,7 @@ export function record<T>(parser: Parser<T>, mostEntries: number): Parser<Readon
     }
     // `fromEntries` defines fields, so `__proto__` is a name like any other.
     return accept(Object.fromEntries(entries));
-  };
+  });
 }
 
 export interface Optional<T> {
@@ -123,7 +139,7 @@ export type ShapeOf<S extends Shape> = { readonly [K in RequiredNames<S>]: Parse
 
 /** An object with exactly these fields. */
 export function object<S extends Shape>(shape: S): Parser<ShapeOf<S>> {
-  return (value, path) => {
+  return described(schemaOfShape(shape), (value, path) => {
     if (!isObject(value)) return refuse(path, `expected an object, got ${kindOf(value)}`);
     for (const name of Object.keys(value))
       if (!Object.hasOwn(shape, name)) return refuse(fieldPath(path, name), `is not a known field; known are ${Object.keys(shape).join(', ')}`);
@@ -139,6 +155,16 @@ export function object<S extends Shape>(shape: S): Parser<ShapeOf<S>> {
       entries.push([name, parsed.value]);
     }
     return accept(Object.fromEntries(entries) as ShapeOf<S>);
+  });
+}
+
+function schemaOfShape(shape: Shape): JsonSchema {
+  const fields = Object.entries(shape);
+  return {
+    type: 'object',
+    properties: Object.fromEntries(fields.map(([name, field]) => [name, schemaOf(typeof field === 'function' ? field : field.optional)])),
+    required: fields.filter(([, field]) => typeof field === 'function').map(([name]) => name),
+    additionalProperties: false,
   };
 }
 
@@ -148,24 +174,24 @@ export function tagged<Parsers extends Readonly<Record<string, Parser<unknown>>>
   parsers: Parsers,
   tag: 'type' | 'kind' = 'type',
 ): Parser<ParsedBy<Parsers[keyof Parsers]>> {
-  return (value, path) => {
+  return described({ anyOf: Object.values(parsers).map(schemaOf) }, (value, path) => {
     if (!isObject(value)) return refuse(path, `expected ${what}, got ${kindOf(value)}`);
     const type = value[tag];
     if (typeof type !== 'string') return refuse(fieldPath(path, tag), `expected the name of ${what}, got ${kindOf(type)}`);
     const parser = Object.hasOwn(parsers, type) ? parsers[type] : undefined;
     if (parser === undefined) return refuse(fieldPath(path, tag), `there is no ${what} named ${shown(type)}`);
     return parser(value, path) as Parsed<ParsedBy<Parsers[keyof Parsers]>>;
-  };
+  });
 }
 
 /** A parser with a further demand on what it gives: a reason, or null when it holds. */
 export function demanding<T>(parser: Parser<T>, demand: (value: T) => { readonly path: string; readonly reason: string } | null): Parser<T> {
-  return (value, path) => {
+  return described(schemaOf(parser), (value, path) => {
     const parsed = parser(value, path);
     if (!parsed.ok) return parsed;
     const problem = demand(parsed.value);
     return problem === null ? parsed : refuse([path, problem.path].filter((step) => step !== '').join('.'), problem.reason);
-  };
+  });
 }
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { encodeLessonLink } from '../../playground/lessons/lesson-link.ts';
 import { cameTrue, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
 import { textsOf } from '../../playground/lessons/texts.ts';
@@ -9,6 +9,7 @@ import { Prose } from '../glossary/Prose.tsx';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { RecordedBeside } from './RecordedBeside.tsx';
+import { SeedChoice } from './SeedChoice.tsx';
 import { useGuide, useInLanguage, useSaid } from './use-lesson.ts';
 
 /** What came of it, held against what the learner had said; at its last step also what to take home, and where to go on. */
@@ -52,8 +53,9 @@ function Rest({ open }: { readonly open: OpenLesson }) {
   const guide = useGuide();
   const inLanguage = useInLanguage();
   const { lesson, seed } = open;
+  const [classSeed, setClassSeed] = useState<number | null>(null);
   const copy = async (): Promise<void> => {
-    if (await copyText(pageAddress() + encodeLessonLink(lesson, seed))) showNotice({ kind: 'done', text: words.copied });
+    if (await copyText(pageAddress() + encodeLessonLink(lesson, classSeed ?? seed))) showNotice({ kind: 'done', text: words.copied });
   };
   return (
     <>
@@ -63,7 +65,7 @@ function Rest({ open }: { readonly open: OpenLesson }) {
           <Prose text={inLanguage(lesson.remember)} />
         </p>
       </div>
-      {lesson.recorded === undefined ? null : <RecordedBeside name={lesson.recorded} openedUs={lesson.run.openMs * 1000} />}
+      {lesson.recorded === undefined ? null : <RecordedBeside lesson={lesson} />}
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
           <summary>{words.simplified}</summary>
@@ -82,6 +84,9 @@ function Rest({ open }: { readonly open: OpenLesson }) {
         <button type="button" className="btn" onClick={guide.leave}>
           {words.freePlay}
         </button>
+      </div>
+      <div className="lesson-ways">
+        <SeedChoice words={words} unchanged={words.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
         <button type="button" className="btn ghost" onClick={() => void copy()}>
           <Icon name="share" size={14} />
           {words.copyLink}

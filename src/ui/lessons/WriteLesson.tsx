@@ -29,7 +29,14 @@ export function WriteLesson() {
   };
   return (
     <Modal title={words.write} submit={words.play} disabled={parsed?.ok !== true} onSubmit={play}>
-      <p className="note">{words.writeHint}</p>
+      <p className="note">
+        <span>
+          {words.writeHint}{' '}
+          <a href="lesson.schema.json" download>
+            {words.schema}
+          </a>
+        </span>
+      </p>
       <textarea
         className="shared-text mono"
         aria-label={words.writeText}

@@ -5,11 +5,13 @@ import timelines from './timelines.json' with { type: 'json' };
 export interface RecordedEvent {
   readonly seconds: number;
   readonly words: Words;
-  /** Somebody did it; everything else followed. */
-  readonly isDeed: boolean;
+  /** What somebody did, as an anchor names it; null: it followed by itself. */
+  readonly deed: string | null;
 }
 
 export type RecordedName = keyof typeof timelines;
+
+export const RECORDED_NAMES: readonly string[] = Object.keys(timelines);
 
 export function isRecorded(name: string): name is RecordedName {
   return Object.hasOwn(timelines, name);
@@ -23,7 +25,7 @@ export function recordedEvents(name: RecordedName): readonly RecordedEvent[] {
   const beganMs = lines[first]?.ms ?? 0;
   return lines.slice(first).flatMap((line) => {
     const words = wordsOf(line);
-    return words === null ? [] : [{ seconds: (line.ms - beganMs) / 1000, words, isDeed: DEEDS.has(line.event) }];
+    return words === null ? [] : [{ seconds: (line.ms - beganMs) / 1000, words, deed: deedOf(line) }];
   });
 }
 
@@ -34,6 +36,11 @@ interface Line {
 }
 
 const DEEDS = new Set(['signal', 'start', 'createPartitions', 'alterPartitionReassignments', 'electLeaders']);
+
+function deedOf(line: Line): string | null {
+  if (!DEEDS.has(line.event)) return null;
+  return [line['signal'] ?? line.event, line['target'] ?? line['type']].filter((word) => typeof word === 'string').join(' ');
+}
 
 const SIGNALS: Readonly<Record<string, (host: string) => Words>> = {
   KILL: (host) => ({ en: `kill -9 to ${host}`, ko: `${host}에 kill -9` }),

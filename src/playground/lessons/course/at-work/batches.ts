@@ -127,5 +127,9 @@ export const batches: Lesson = {
     en: 'A producer sends batches, not records: linger.ms trades a little time for far fewer requests.',
     ko: '프로듀서는 레코드가 아니라 배치를 보냅니다. linger.ms는 약간의 시간을 들여 요청 수를 크게 줄입니다.',
   },
+  simplified: {
+    en: 'Records are few and messages are slow here, so linger.ms has to be long. A busy producer fills its batches within milliseconds.',
+    ko: '여기서는 레코드가 드물고 메시지가 느려서 linger.ms를 길게 잡아야 합니다. 바쁜 프로듀서는 몇 밀리초 만에 배치를 채웁니다.',
+  },
   documentation: ['linger.ms', 'batch.size', 'Design: Efficiency'],
 };

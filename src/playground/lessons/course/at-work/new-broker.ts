@@ -152,4 +152,5 @@ export const newBroker: Lesson = {
   },
   documentation: ['Operations: Expanding your cluster', 'kafka-reassign-partitions.sh', 'KIP-455'],
   recorded: 'reassign',
+  anchor: { real: 'alterPartitionReassignments', here: ['ReassignmentStarted'] },
 };

@@ -162,4 +162,5 @@ export const rollingUpgrade: Lesson = {
     'min.insync.replicas',
   ],
   recorded: 'controlled-shutdown',
+  anchor: { real: 'TERM b2', here: ['ProcessStopping'] },
 };

@@ -1,8 +1,9 @@
 import { consumerOf, controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../../../scenarios/building-blocks.ts';
 import type { Lesson } from '../../lesson.ts';
 
-/** Broker 3 is out, and the consumer has read records that came after the opening. */
-const WITHOUT_B3 = '!has(isr("orders-0"), 3) && position("consumer-1", "orders-0") > opening(logEndOffset("orders-0")) + 1';
+/** Broker 3 is out, and since then the consumer has read records that came after the opening. */
+const WITHOUT_B3 =
+  '!has(isr("orders-0"), 3) && position("consumer-1", "orders-0") > opening(logEndOffset("orders-0")) + 1 && since("RecordsConsumed client=consumer-1") < since("IsrChanged topic=orders partition=0")';
 const SILENT_S = '{seconds("LinkCut", "IsrShrunk topic=orders partition=0")}';
 
 export const highWatermark: Lesson = {
@@ -135,4 +136,5 @@ export const highWatermark: Lesson = {
   },
   documentation: ['Design: Replication', 'replica.lag.time.max.ms'],
   recorded: 'isr-shrink-expand',
+  anchor: { real: 'STOP b3', here: ['ProcessPaused', 'LinkCut'] },
 };

@@ -124,4 +124,5 @@ export const inSyncReplicas: Lesson = {
   },
   documentation: ['Design: Replication', 'replica.lag.time.max.ms', 'KIP-497'],
   recorded: 'isr-shrink-expand',
+  anchor: { real: 'STOP b3', here: ['ProcessPaused', 'LinkCut'] },
 };

@@ -66,7 +66,7 @@ export const uncleanElection: Lesson = {
         ko: '사라진다',
         holds: `lost() > 0 && ${SAME_THERE}`,
         reply: {
-          en: 'They are lost: {lost()} records that the producer had been told are kept.',
+          en: 'They are lost. The producer had been told that those {lost()} records are kept.',
           ko: '사라졌습니다. 프로듀서가 이미 승인받은 레코드 {lost()}개입니다.',
           holds: 'lost() > 0',
           at: 'orders-0@b1',
@@ -142,6 +142,11 @@ export const uncleanElection: Lesson = {
     en: 'An unclean election buys availability with acknowledged records; otherwise Kafka waits for a member of the ISR.',
     ko: '언클린 선출은 승인된 레코드를 내주고 가용성을 얻습니다. 그러지 않으면 카프카는 ISR의 복제본을 기다립니다.',
   },
+  simplified: {
+    en: 'A dead broker is noticed after 6 seconds here; Kafka waits for 18.',
+    ko: '여기서는 죽은 브로커를 6초 뒤에 알아챕니다. 카프카의 기본값은 18초입니다.',
+  },
   documentation: ['Design: Unclean leader election', 'unclean.leader.election.enable', 'KIP-460'],
   recorded: 'unclean-election',
+  anchor: { real: 'electLeaders UNCLEAN', here: ['LeaderElected strategy=unclean'] },
 };

@@ -100,7 +100,7 @@ export const acks: Lesson = {
       {
         en: 'producer-all has its acknowledgements from the new leader',
         ko: 'producer-all이 새 리더에게서 승인을 받는다',
-        when: 'leader("payments-0") != 1 && acknowledged("producer-all") > opening(acknowledged("producer-all")) + 5',
+        when: 'leader("payments-0") != 1 && since("RecordsAcknowledged client=producer-all") < since("BecameLeader topic=payments")',
       },
     ],
     hints: [
@@ -151,4 +151,5 @@ export const acks: Lesson = {
   },
   documentation: ['Producer Configs: acks', 'Design: Availability and Durability Guarantees', 'min.insync.replicas'],
   recorded: 'acks1-divergence',
+  anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
 };

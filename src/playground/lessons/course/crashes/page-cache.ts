@@ -3,6 +3,10 @@ import type { Lesson } from '../../lesson.ts';
 
 /** Where the log ended when the broker led again for the first time: after the kill. */
 const AFTER_KILL = 'first("BecameLeader topic=orders", "logEndOffset")';
+/** Then what is missing after the kill was missing before it. */
+const POWER_WENT_FIRST = 'seconds("PoweredOff host=b1", "ProcessKilled host=b1") > 0';
+const KILL_TOOK_NONE = `(${AFTER_KILL} >= opening(acknowledged("producer-1")) || ${POWER_WENT_FIRST})`;
+const BACK_FROM_KILL = 'since("BecameLeader topic=orders") < since("ProcessKilled host=b1") && since("ProcessKilled host=b1") <= quiet("PoweredOff host=b1")';
 
 export const pageCache: Lesson = {
   format: 1,
@@ -47,17 +51,17 @@ export const pageCache: Lesson = {
       {
         en: 'Both times: what is not on the disk is gone',
         ko: '두 번 모두. 디스크에 없는 것은 사라지니까',
-        holds: `lost() > 0 && ${AFTER_KILL} < opening(acknowledged("producer-1"))`,
+        holds: `lost() > 0 && !${KILL_TOOK_NONE}`,
         reply: {
-          en: 'kill -9 ends the process, not the operating system. The page cache stayed, and the broker found every record there.',
-          ko: 'kill -9는 프로세스를 끝낼 뿐 운영체제를 끝내지 않습니다. 페이지 캐시가 그대로 남아 브로커는 모든 레코드를 되찾았습니다.',
+          en: 'kill -9 ends the process, not the operating system. The page cache stayed, and the broker found its records there.',
+          ko: 'kill -9는 프로세스를 끝낼 뿐 운영체제를 끝내지 않습니다. 페이지 캐시가 그대로 남아 브로커는 거기 있던 레코드를 되찾았습니다.',
           at: 'b1',
         },
       },
       {
         en: 'Only when the power goes',
         ko: '전원이 나갔을 때만',
-        holds: `lost() > 0 && ${AFTER_KILL} >= opening(acknowledged("producer-1"))`,
+        holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
         reply: {
           en: 'That is what happened. The page cache outlives the process, but not the machine.',
           ko: '그대로 되었습니다. 페이지 캐시는 프로세스가 죽어도 남지만, 머신의 전원이 나가면 사라집니다.',
@@ -80,12 +84,11 @@ export const pageCache: Lesson = {
   task: {
     en: 'Kill broker 1 and start it again. Once it has taken new records, power it off and start it again.',
     ko: '브로커 1을 강제 종료하고 다시 시작하세요. 새 레코드를 받기 시작하면 전원을 끄고 다시 시작하세요.',
-    inOrder: true,
     goals: [
       {
-        en: 'Killed and back, with every acknowledged record',
-        ko: '강제 종료 뒤 승인된 레코드를 모두 가지고 돌아온다',
-        when: 'count("ProcessKilled host=b1") > 0 && count("BecameLeader topic=orders") > 0 && missing("producer-1") == 0 && acknowledged("producer-1") > opening(acknowledged("producer-1")) + 8',
+        en: 'Killed and back, and that cost no record',
+        ko: '강제 종료로는 레코드를 잃지 않고 돌아온다',
+        when: `${BACK_FROM_KILL} && (missing("producer-1") == 0 || ${POWER_WENT_FIRST})`,
       },
       {
         en: 'Without power and back, and acknowledged records are missing',

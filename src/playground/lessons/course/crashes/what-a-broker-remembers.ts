@@ -125,4 +125,5 @@ export const whatABrokerRemembers: Lesson = {
   },
   documentation: ['replica.high.watermark.checkpoint.interval.ms', 'log.flush.offset.checkpoint.interval.ms', 'KIP-101'],
   recorded: 'failover-kill9',
+  anchor: { real: 'start b1', here: ['ProcessStarting host=b2'] },
 };

@@ -3,11 +3,14 @@ import type { Lesson } from '../../lesson.ts';
 
 const FEW = 10;
 const MANY = 2000;
-/** From the election of a controller to that of the last leader it had to find, in ms. */
-const tookMs = (epoch: number): string =>
-  `milliseconds("ControllerElected controllerEpoch=${epoch}", "LeaderElected controllerEpoch=${epoch} strategy=offline")`;
-const FIRST_MS = tookMs(2);
-const SECOND_MS = tookMs(3);
+/** A learner may have made a small topic before the first kill, and its replicas may all be dead. */
+const STILL_FEW = 100;
+const FIRST_LEADERS = 'LeaderElected controllerEpoch=2 strategy=offline topic=orders';
+const SECOND_LEADERS = 'LeaderElected controllerEpoch=3 strategy=offline';
+/** From the election of a controller to that of the last leader it had to find. */
+const FIRST_MS = `milliseconds("ControllerElected controllerEpoch=2", "${FIRST_LEADERS}")`;
+const SECOND_MS = `milliseconds("ControllerElected controllerEpoch=3", "${SECOND_LEADERS}")`;
+const areChosen = (leaders: string): string => `(unavailable() == 0 || (unavailable() < ${STILL_FEW} && since("${leaders}") > 1))`;
 
 export const controllerFailover: Lesson = {
   format: 1,
@@ -65,7 +68,7 @@ export const controllerFailover: Lesson = {
         ko: '훨씬 오래 걸린다. 파티션이 많을수록 늘어나니까',
         holds: `${SECOND_MS} >= 2 * ${FIRST_MS}`,
         reply: {
-          en: `That is what happened: {${SECOND_MS}} milliseconds instead of {${FIRST_MS}}.`,
+          en: `That is what happened. It took {${SECOND_MS}} milliseconds instead of {${FIRST_MS}}.`,
           ko: `그대로 되었습니다. {${FIRST_MS}}밀리초가 아니라 {${SECOND_MS}}밀리초가 걸렸습니다.`,
           holds: `${SECOND_MS} > ${FIRST_MS}`,
           at: 'b{controller()}',
@@ -90,25 +93,25 @@ export const controllerFailover: Lesson = {
     inOrder: true,
     goals: [
       {
-        en: 'A second controller, and all partitions have leaders',
-        ko: '두 번째 컨트롤러가 나오고 모든 파티션에 리더가 있다',
-        when: `controllerEpoch() == 2 && partitions() == ${FEW} && unavailable() == 0`,
+        en: `With fewer than ${STILL_FEW} partitions, a second controller has chosen leaders`,
+        ko: `파티션이 ${STILL_FEW}개 미만일 때 두 번째 컨트롤러가 리더를 정했다`,
+        when: `controllerEpoch() == 2 && partitions() < ${STILL_FEW} && ${areChosen(FIRST_LEADERS)}`,
       },
       {
-        en: `${MANY} partitions with leaders`,
-        ko: `리더가 있는 파티션이 ${MANY}개다`,
-        when: `controllerEpoch() == 2 && partitions() >= ${MANY} && unavailable() == 0`,
+        en: `The cluster has ${MANY} partitions or more`,
+        ko: `파티션이 ${MANY}개 이상이다`,
+        when: `controllerEpoch() == 2 && partitions() >= ${MANY} && unavailable() < ${STILL_FEW}`,
       },
       {
-        en: 'A third controller, and all partitions have leaders',
-        ko: '세 번째 컨트롤러가 나오고 모든 파티션에 리더가 있다',
-        when: `controllerEpoch() == 3 && partitions() >= ${MANY} && unavailable() == 0`,
+        en: 'A third controller has chosen leaders for them',
+        ko: '세 번째 컨트롤러가 그 파티션들의 리더를 정했다',
+        when: `controllerEpoch() == 3 && partitions() >= ${MANY} && ${areChosen(SECOND_LEADERS)}`,
       },
     ],
     hints: [
       {
-        en: 'The new topic needs two replicas for each partition: only two brokers are left, and one of them dies next.',
-        ko: '새 토픽은 복제 계수가 2여야 합니다. 남은 브로커가 둘뿐이고 그 가운데 하나도 곧 죽기 때문입니다.',
+        en: 'The new topic needs two replicas for each partition: only two brokers are left, and one of them dies next. If you made it too early, press Back to the start.',
+        ko: '새 토픽은 복제 계수가 2여야 합니다. 남은 브로커가 둘뿐이고 그 가운데 하나도 곧 죽기 때문입니다. 토픽을 너무 일찍 만들었다면 ‘처음으로’를 누르세요.',
       },
       {
         en: `Click the controller and press Kill. Press ‘+ topic’: any name, ${MANY - FEW} partitions, replication factor 2. Once it is there, kill the new controller.`,
@@ -127,8 +130,8 @@ export const controllerFailover: Lesson = {
   ],
   explanation: [
     {
-      en: `With ${FEW} partitions the new controller was done after {${FIRST_MS}} milliseconds, with {partitions()} after {${SECOND_MS}}. Until then some partitions could not be written.`,
-      ko: `파티션이 ${FEW}개일 때 새 컨트롤러는 {${FIRST_MS}}밀리초 만에 일을 마쳤고, {partitions()}개일 때는 {${SECOND_MS}}밀리초가 걸렸습니다. 그동안 일부 파티션에는 쓸 수 없었습니다.`,
+      en: `With few partitions the new controller was done after {${FIRST_MS}} milliseconds, with {partitions()} after {${SECOND_MS}}. Until then some partitions could not be written.`,
+      ko: `파티션이 적을 때 새 컨트롤러는 {${FIRST_MS}}밀리초 만에 일을 마쳤고, {partitions()}개일 때는 {${SECOND_MS}}밀리초가 걸렸습니다. 그동안 일부 파티션에는 쓸 수 없었습니다.`,
       holds: `${SECOND_MS} > ${FIRST_MS}`,
       at: 'b{controller()}',
     },
@@ -153,4 +156,5 @@ export const controllerFailover: Lesson = {
   },
   documentation: ['KIP-500: Replace ZooKeeper with a Self-Managed Metadata Quorum', 'KIP-866: ZooKeeper to KRaft Migration', 'Operations: KRaft'],
   recorded: 'controller-failover',
+  anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
 };

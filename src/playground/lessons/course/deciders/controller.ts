@@ -122,4 +122,5 @@ export const controller: Lesson = {
   },
   documentation: ['zookeeper.session.timeout.ms', 'Monitoring: ActiveControllerCount', 'KIP-500'],
   recorded: 'controller-failover',
+  anchor: { real: 'KILL b1', here: ['ProcessKilled', 'PoweredOff'] },
 };

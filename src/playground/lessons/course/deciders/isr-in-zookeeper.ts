@@ -124,4 +124,5 @@ export const isrInZookeeper: Lesson = {
   },
   documentation: ['Design: Replicated Logs: Quorums, ISRs, and State Machines', '/brokers/topics/[topic]/partitions/[partitionId]/state', 'KIP-497'],
   recorded: 'failover-kill9',
+  anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
 };

@@ -143,4 +143,5 @@ export const zookeeperMajority: Lesson = {
   },
   documentation: ['Operations: ZooKeeper', 'ZooKeeper Administrator’s Guide: Clustered Setup', 'zookeeper.session.timeout.ms'],
   recorded: 'zookeeper-majority',
+  anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
 };

@@ -118,5 +118,9 @@ export const diskFull: Lesson = {
     en: 'A broker whose disk is full halts and stays down until there is room: watch free space, not only lag.',
     ko: '디스크가 가득 찬 브로커는 멈추고, 자리가 생길 때까지 올라오지 못합니다. 랙뿐 아니라 남은 공간도 지켜보세요.',
   },
+  simplified: {
+    en: 'All log directories of a broker share one disk here. A real broker may have several disks, and goes on with those that still work.',
+    ko: '여기서는 브로커의 로그 디렉터리가 모두 디스크 하나를 씁니다. 실제 브로커는 디스크가 여러 개이면 멀쩡한 디스크로 계속 동작합니다.',
+  },
   documentation: ['log.dirs', 'log.retention.bytes', 'UnderReplicatedPartitions', 'OfflineLogDirectoryCount'],
 };

@@ -50,8 +50,8 @@ export const lostWithAcks1: Lesson = {
         ko: '또 유실된다. 리더가 죽으면 마지막 메시지는 함께 사라지니까',
         holds: 'missing("producer-1") > 0',
         reply: {
-          en: 'The old leader took some along, but none that was acknowledged. producer-1 kept those, and sent them again.',
-          ko: '옛 리더와 함께 사라진 것은 있지만, 그 가운데 승인된 것은 없습니다. producer-1이 그것을 들고 있다가 다시 보냈습니다.',
+          en: 'With acks=all a message that only the leader has is not acknowledged. producer-1 keeps each one until it is, so none is missing.',
+          ko: 'acks=all에서는 리더에만 있는 메시지를 승인하지 않습니다. producer-1이 승인받을 때까지 메시지를 들고 있으므로 없어진 것이 없습니다.',
           holds: 'missing("producer-1") == 0',
           at: 'producer-1',
         },
@@ -141,4 +141,5 @@ export const lostWithAcks1: Lesson = {
   },
   documentation: ['Producer Configs: acks', 'min.insync.replicas', 'Design: Availability and Durability Guarantees'],
   recorded: 'acks1-divergence',
+  anchor: { real: 'KILL b1', here: ['ProcessKilled host=b2', 'PoweredOff host=b2'] },
 };

@@ -2,6 +2,7 @@ import { controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../.
 import type { Lesson } from '../../lesson.ts';
 
 const REFUSED = 'ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS';
+const TIMEOUT_S = 'setting("producer-1", "delivery.timeout.ms") / 1000';
 const NONE_FAILED = 'failed("producer-1") == opening(failed("producer-1"))';
 
 export const notEnoughReplicas: Lesson = {
@@ -17,7 +18,8 @@ export const notEnoughReplicas: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(1, 2, 3),
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      // As Kafka has it: time enough to read and think before the producer gives up.
+      producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: 'all', 'delivery.timeout.ms': '120000' } } }],
       consumers: [],
     }),
     commands: [
@@ -66,22 +68,22 @@ export const notEnoughReplicas: Lesson = {
       {
         en: 'They are lost: the application got the error',
         ko: '잃는다. 애플리케이션이 이미 오류를 받았으니까',
-        holds: '!(failed("producer-1") == opening(failed("producer-1")))',
+        holds: `!(${NONE_FAILED}) && count("${REFUSED}") == 0`,
         reply: {
-          en: 'The application has heard nothing yet. The error can be retried, so the producer goes on until delivery.timeout.ms is over.',
-          ko: '애플리케이션은 아직 아무 오류도 받지 않았습니다. 재시도할 수 있는 오류라서 delivery.timeout.ms가 지날 때까지 프로듀서가 다시 보냅니다.',
-          holds: NONE_FAILED,
+          en: 'A refusal does not reach the application at once. The producer sends again until delivery.timeout.ms is over.',
+          ko: '거절되었다고 애플리케이션이 바로 오류를 받지는 않습니다. delivery.timeout.ms가 지날 때까지 프로듀서가 다시 보냅니다.',
+          holds: `count("${REFUSED}") > 0`,
           at: 'producer-1',
         },
       },
       {
-        en: 'The producer sends them again until they are taken',
-        ko: '받아들여질 때까지 프로듀서가 다시 보낸다',
-        holds: `${NONE_FAILED} && count("${REFUSED}") > 0`,
+        en: 'The producer sends them again until they are taken or time runs out',
+        ko: '받아들여지거나 제한 시간이 지날 때까지 프로듀서가 다시 보낸다',
+        holds: `count("${REFUSED}") > 0`,
         reply: {
-          en: 'That is what happened. After {count("ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS")} more refusals they were taken, and none was lost.',
-          ko: '그대로 되었습니다. {count("ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS")}번 더 거절된 끝에 받아들여졌고, 하나도 잃지 않았습니다.',
-          holds: `${NONE_FAILED} && count("${REFUSED}") > 0`,
+          en: `That is what happened. The producer was refused {count("${REFUSED}")} more times, and kept sending.`,
+          ko: `그대로 되었습니다. 프로듀서는 {count("${REFUSED}")}번 더 거절되면서도 계속 다시 보냈습니다.`,
+          holds: `count("${REFUSED}") > 0`,
           at: 'producer-1',
         },
       },
@@ -108,6 +110,11 @@ export const notEnoughReplicas: Lesson = {
       at: 'orders-0',
     },
     {
+      en: `The producer gives a record up after {${TIMEOUT_S}} seconds (delivery.timeout.ms). Here that happened to {failed("producer-1")} records.`,
+      ko: `프로듀서는 {${TIMEOUT_S}}초가 지나도록 보내지 못한 레코드를 포기합니다(delivery.timeout.ms). 이번에 포기한 레코드는 {failed("producer-1")}개입니다.`,
+      at: 'producer-1',
+    },
+    {
       en: 'Lowering min.insync.replicas would let the producer write, too. But then a record may be on one broker only, and die with it.',
       ko: 'min.insync.replicas를 낮추어도 쓸 수는 있습니다. 하지만 그러면 레코드가 브로커 한 대에만 있다가 함께 사라질 수 있습니다.',
       at: 'orders-0',
@@ -124,9 +131,10 @@ export const notEnoughReplicas: Lesson = {
     ko: 'NOT_ENOUGH_REPLICAS는 프로듀서가 아니라 브로커의 문제입니다. 복제본을 되살리고, 브로커는 한 대씩 다시 시작하세요.',
   },
   simplified: {
-    en: 'The producer gives up after 40 seconds here, and after 2 minutes by default (delivery.timeout.ms).',
-    ko: '여기서는 프로듀서가 40초 뒤에 포기합니다. 기본값은 2분입니다(delivery.timeout.ms).',
+    en: 'The producer waits 0.5 to 2 seconds before it sends again. By default it waits 0.1 to 1 (retry.backoff.ms, retry.backoff.max.ms).',
+    ko: '여기서는 프로듀서가 0.5~2초 기다렸다가 다시 보냅니다. 기본값은 0.1~1초입니다(retry.backoff.ms, retry.backoff.max.ms).',
   },
   documentation: ['min.insync.replicas', 'delivery.timeout.ms', 'NotEnoughReplicasException'],
   recorded: 'min-isr-refusal',
+  anchor: { real: 'start b2', here: ['ProcessStarting host=b2', 'ProcessStarting host=b3'] },
 };

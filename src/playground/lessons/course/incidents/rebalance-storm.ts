@@ -12,6 +12,7 @@ const POLL_S = 'setting("consumer-1", "max.poll.records") * work("consumer-1") /
 const ALLOWED_S = 'setting("consumer-1", "max.poll.interval.ms") / 1000';
 const HEARTBEAT_S = 'setting("consumer-1", "heartbeat.interval.ms") / 1000';
 const SESSION_S = 'setting("consumer-1", "session.timeout.ms") / 1000';
+const BOTH_ARE_READ = [0, 1].map((partition) => `since("RecordProcessed topic=orders partition=${partition}") < 5`).join(' && ');
 
 export const rebalanceStorm: Lesson = {
   format: 1,
@@ -88,7 +89,7 @@ export const rebalanceStorm: Lesson = {
       {
         en: 'No rebalance for 20 seconds, and both partitions are read',
         ko: '20초 동안 리밸런싱이 없고 두 파티션을 모두 읽는다',
-        when: 'quiet("GroupRebalanceStarted groupId=billing") > 20 && groupState("billing") == "Stable" && members("billing") > 0',
+        when: `quiet("GroupRebalanceStarted groupId=billing") > 20 && groupState("billing") == "Stable" && ${BOTH_ARE_READ}`,
       },
     ],
     hints: [
@@ -97,16 +98,16 @@ export const rebalanceStorm: Lesson = {
         ko: '컨슈머는 제때 poll()을 다시 불러야 합니다. 그 사이에 할 일을 줄여 주세요.',
       },
       {
-        en: 'In the panel Clients choose the group billing, and set its work for each record to 300 ms.',
-        ko: '클라이언트 패널에서 그룹 billing을 고르고, 레코드당 처리 시간을 300ms로 줄이세요.',
+        en: 'In the panel Clients choose the group billing, and set its work for each record to 300 ms. Or lower max.poll.records under How they read.',
+        ko: '클라이언트 패널에서 그룹 billing을 고르고, 레코드당 처리 시간을 300ms로 줄이세요. ‘읽는 방법’에서 max.poll.records를 줄여도 됩니다.',
       },
     ],
   },
   solution: [1, 2].map((i) => ({ command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 300 } })),
   explanation: [
     {
-      en: `A consumer that does not poll for {${ALLOWED_S}} seconds leaves its group, as it may have hung. When it comes back, the group rebalances again.`,
-      ko: `{${ALLOWED_S}}초 동안 poll하지 않는 컨슈머는 멈춘 것일 수 있으므로 그룹에서 나갑니다. 돌아오면 그룹은 또 리밸런싱합니다.`,
+      en: `A consumer that does not poll for {opening(${ALLOWED_S})} seconds leaves its group, as it may have hung. When it comes back, the group rebalances again.`,
+      ko: `{opening(${ALLOWED_S})}초 동안 poll하지 않는 컨슈머는 멈춘 것일 수 있으므로 그룹에서 나갑니다. 돌아오면 그룹은 또 리밸런싱합니다.`,
       at: 'group:billing',
     },
     {
@@ -115,8 +116,8 @@ export const rebalanceStorm: Lesson = {
       at: 'orders-0',
     },
     {
-      en: `Now a full poll takes {${POLL_S}} seconds. Fewer records a poll (max.poll.records) or more time (max.poll.interval.ms) would do as well.`,
-      ko: `이제 poll 한 번 분량을 {${POLL_S}}초에 처리합니다. max.poll.records를 줄이거나 max.poll.interval.ms를 늘려도 됩니다.`,
+      en: `Now a full poll takes {${POLL_S}} seconds, and {${ALLOWED_S}} are allowed. Faster work, a lower max.poll.records and a higher max.poll.interval.ms all lead there.`,
+      ko: `이제 poll 한 번 분량을 {${POLL_S}}초에 처리하고, 허용 시간은 {${ALLOWED_S}}초입니다. 처리를 빠르게 해도, max.poll.records를 줄여도, max.poll.interval.ms를 늘려도 됩니다.`,
       holds: `${POLL_S} < ${ALLOWED_S}`,
       at: 'consumer-1',
     },

@@ -131,6 +131,11 @@ export const underReplicated: Lesson = {
     en: 'When a replica stays out of the ISR, group the partitions by leader: what they have in common leads to the cause.',
     ko: '복제본이 ISR에 돌아오지 않으면 파티션을 리더별로 나누어 보세요. 공통점을 찾으면 원인이 보입니다.',
   },
+  simplified: {
+    en: 'The logs are short here, so a follower catches up in seconds. With large logs that can take hours.',
+    ko: '여기서는 로그가 짧아 팔로워가 몇 초 만에 따라잡습니다. 로그가 크면 몇 시간이 걸리기도 합니다.',
+  },
   documentation: ['Monitoring: UnderReplicatedPartitions', 'kafka-topics.sh --describe --under-replicated-partitions'],
   recorded: 'controlled-shutdown',
+  anchor: { real: 'start b2', here: ['ProcessStarting host=b3'], sinceMs: 36_000 },
 };

@@ -121,4 +121,5 @@ export const growing: Lesson = {
   },
   documentation: ['Operations: Modifying topics', 'metadata.max.age.ms', 'kafka-topics --alter --partitions'],
   recorded: 'grow-partitions',
+  anchor: { real: 'createPartitions', here: ['PartitionsAdded'] },
 };

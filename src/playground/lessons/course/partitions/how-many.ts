@@ -11,6 +11,8 @@ const MEMBER: ConsumerSpec = {
 };
 const COME = 'metric("producer-1", "record-send-rate")';
 const ONE_MANAGES = '1000 / work("consumer-1")';
+/** The lag grows while the learner thinks, and nobody should have to sit through working that off. */
+const LAG_WHEN_GROWN = `opening(lag("billing")) + opening(round(${COME}) - ${ONE_MANAGES}) * (now() - quiet("PartitionsAdded topic=orders"))`;
 
 export const howMany: Lesson = {
   format: 1,
@@ -78,7 +80,7 @@ export const howMany: Lesson = {
         holds: 'partitions("orders") >= 3',
         reply: {
           en: `That is right: three consumers manage {round(3 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come. Look at the lag of the group: it falls.`,
-          ko: `맞습니다. 컨슈머 셋은 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리하고 {round(${COME})}개가 옵니다. 그룹의 랙을 보세요. 줄어듭니다.`,
+          ko: `맞습니다. 컨슈머 셋은 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리하고 {round(${COME})}개가 옵니다. 그룹의 랙이 줄어드는 것을 보세요.`,
           holds: `3 * ${ONE_MANAGES} > ${COME}`,
           at: 'group:billing',
         },
@@ -94,7 +96,7 @@ export const howMany: Lesson = {
         ko: '멤버가 셋 이상 일한다',
         when: 'groupState("billing") == "Stable" && members("billing") - idle("billing") >= 3',
       },
-      { en: 'Fewer records wait than at the beginning', ko: '밀린 레코드가 처음보다 적다', when: 'lag("billing") < opening(lag("billing"))' },
+      { en: 'The lag falls', ko: '랙이 줄어든다', when: `lag("billing") < ${LAG_WHEN_GROWN}` },
     ],
     inOrder: true,
     hints: [

@@ -109,5 +109,9 @@ export const idleConsumer: Lesson = {
     en: 'A group can use as many consumers as there are partitions; one more is idle.',
     ko: '한 그룹에서 일할 수 있는 컨슈머는 파티션 수까지입니다. 그보다 많으면 놉니다.',
   },
+  simplified: {
+    en: 'Messages are slowed down here, so a rebalance takes longer. A dead member is noticed after 10 seconds, and by default after 45 (session.timeout.ms).',
+    ko: '여기서는 메시지가 느리게 오가므로 리밸런싱이 더 오래 걸립니다. 죽은 멤버는 10초 뒤에 알아채는데, 기본값은 45초입니다(session.timeout.ms).',
+  },
   documentation: ['Design: The Consumer', 'group.id', 'partition.assignment.strategy'],
 };

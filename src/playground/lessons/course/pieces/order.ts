@@ -108,5 +108,9 @@ export const order: Lesson = {
     en: 'What must stay in order needs one partition: give those records the same key.',
     ko: '순서를 지켜야 하는 레코드는 같은 파티션에 있어야 합니다. 같은 키를 주세요.',
   },
+  simplified: {
+    en: 'The records were sent to partitions by number here. A producer usually chooses the partition by the key.',
+    ko: '여기서는 파티션 번호를 직접 지정해 레코드를 보냈습니다. 보통은 프로듀서가 키를 보고 파티션을 고릅니다.',
+  },
   documentation: ['Introduction: Main Concepts and Terminology', 'Design: Message Delivery Semantics'],
 };

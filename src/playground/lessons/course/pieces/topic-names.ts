@@ -109,5 +109,9 @@ export const topicNames: Lesson = {
     en: 'A name belongs to one topic in a cluster, and its partitions count from 0.',
     ko: '한 클러스터에서 토픽 이름은 하나뿐이고, 파티션 번호는 0부터 셉니다.',
   },
+  simplified: {
+    en: 'There is one broker here, so each partition has one replica. A topic in production usually has three.',
+    ko: '여기서는 브로커가 한 대라서 파티션마다 복제본이 하나입니다. 운영 환경에서는 보통 세 개를 둡니다.',
+  },
   documentation: ['Operations: Adding and removing topics', 'TopicExistsException (TOPIC_ALREADY_EXISTS)'],
 };

@@ -124,5 +124,9 @@ export const leaderServes: Lesson = {
     en: 'Clients write to the leader and, by default, read from it too; followers fetch from it to be ready.',
     ko: '클라이언트는 리더에 쓰고, 따로 설정하지 않으면 읽기도 리더에게서 합니다. 팔로워는 리더의 레코드를 복제하며 리더가 될 때를 대비합니다.',
   },
+  simplified: {
+    en: 'A message travels for about a third of a second here, so that one can follow it. In a data centre it takes about a millisecond or less.',
+    ko: '눈으로 따라갈 수 있도록 여기서는 메시지가 가는 데 0.3초쯤 걸립니다. 데이터센터에서는 보통 1밀리초도 걸리지 않습니다.',
+  },
   documentation: ['Design: Replication', 'replica.selector.class', 'KIP-392'],
 };

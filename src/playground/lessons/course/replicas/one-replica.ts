@@ -65,8 +65,8 @@ export const oneReplica: Lesson = {
         ko: '아무것도 남지 않는다',
         holds: `leader("orders-0") != 2 && !(${FIRST_IS_THERE})`,
         reply: {
-          en: 'What is on a disk outlives the process, and broker 1 found its records again. Had the disk been destroyed, no other copy would exist.',
-          ko: '프로세스가 죽어도 디스크에 있는 것은 남고, 브로커 1은 자기 레코드를 다시 찾았습니다. 디스크가 망가졌다면 다른 복제본은 어디에도 없었을 것입니다.',
+          en: 'What is on a disk outlives the process, and broker 1 still has the record at offset {logStartOffset("orders-0")}. Had the disk been destroyed, no other copy would exist.',
+          ko: '프로세스가 죽어도 디스크에 있는 것은 남아서, 브로커 1에는 오프셋 {logStartOffset("orders-0")}의 레코드가 그대로 있습니다. 디스크가 망가졌다면 다른 복제본은 어디에도 없었을 것입니다.',
           holds: FIRST_IS_THERE,
           at: 'orders-0@b1',
         },
@@ -102,8 +102,14 @@ export const oneReplica: Lesson = {
       at: 'producer-1',
     },
     {
-      en: 'Here a restart was enough. A broken disk would have taken every record below {opening(highWatermark("orders-0"))}, too.',
-      ko: '여기서는 다시 시작하기만 하면 되었습니다. 디스크가 망가졌다면 오프셋 {opening(highWatermark("orders-0"))} 앞의 레코드도 모두 사라졌을 것입니다.',
+      en: 'Broker 1 is back, and {lost()} acknowledged records are lost. A killed process loses none; a power cut takes those that were not on the disk yet.',
+      ko: '브로커 1이 돌아왔고, 승인된 레코드 가운데 잃은 것은 {lost()}개입니다. 프로세스만 죽으면 잃지 않지만, 전원이 나가면 아직 디스크에 쓰이지 않은 레코드는 사라집니다.',
+      holds: 'lost() == 0 || count("PoweredOff host=b1") > 0',
+      at: 'b1',
+    },
+    {
+      en: 'A broken disk would have taken every record below {opening(highWatermark("orders-0"))}, too.',
+      ko: '디스크가 망가졌다면 오프셋 {opening(highWatermark("orders-0"))} 앞의 레코드도 모두 사라졌을 것입니다.',
       holds: 'size(replicas("orders-0")) == 1',
       at: 'orders-0@b1',
     },

@@ -145,4 +145,5 @@ export const threeReplicas: Lesson = {
   },
   documentation: ['min.insync.replicas', 'acks', 'Design: Availability and Durability Guarantees'],
   recorded: 'min-isr-refusal',
+  anchor: { real: 'start b2', here: ['ProcessStarting'] },
 };

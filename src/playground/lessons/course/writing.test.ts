@@ -1,0 +1,39 @@
+import { describe, expect, test } from 'vitest';
+import { seedsOf } from '../check-lesson.ts';
+import { CLASS_SEEDS } from '../lesson-link.ts';
+import { fillIn } from '../reading/words.ts';
+import { textsOf } from '../texts.ts';
+import { ALL_LESSONS } from './course.ts';
+
+const MOST_WORDS = 30;
+const sentencesOf = (text: string): readonly string[] => fillIn(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
+
+describe.each(ALL_LESSONS)('$id', (lesson) => {
+  test('[R13] each answer has its own reply of two sentences, which points at the stage', () => {
+    const replies = lesson.prediction.answers.map(({ reply }) => reply);
+    expect(replies.length).toBeGreaterThanOrEqual(3);
+    expect(new Set(replies.flatMap(({ en, ko }) => [en, ko])).size).toBe(2 * replies.length);
+    expect(replies.filter(({ en, ko, at }) => at === undefined || sentencesOf(en).length !== 2 || ![2, 3].includes(sentencesOf(ko).length))).toEqual([]);
+  });
+
+  test('[R13] sentences are short and have no exclamation mark', () => {
+    const sentences = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko].flatMap(sentencesOf));
+    expect(sentences.filter((one) => /[!！]/.test(one) || one.split(' ').length > MOST_WORDS)).toEqual([]);
+  });
+
+  test('[R13] it says what is simplified, names documentation without an address, and has hints in three grades', () => {
+    expect(lesson.simplified?.ko).toMatch(/[가-힣]/);
+    expect(lesson.documentation).not.toEqual([]);
+    expect(lesson.documentation.join()).not.toContain('://');
+    expect(new Set(lesson.task.hints.flatMap(({ en, ko }) => [en, ko])).size).toBe(4);
+    expect(lesson.solution).not.toEqual([]);
+  });
+
+  test('[R11] a recording comes with its anchor', () => {
+    expect(lesson.anchor === undefined).toBe(lesson.recorded === undefined);
+  });
+
+  test('[R2] the seeds that are offered for a class are among those it is played on', () => {
+    expect(seedsOf(lesson, 5)).toEqual(expect.arrayContaining([...CLASS_SEEDS]));
+  });
+});
