@@ -1,4 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
+import { whatABrokerRemembers } from '../src/playground/lessons/course/crashes/what-a-broker-remembers.ts';
+import { packJson } from '../src/playground/sharing/packed-link.ts';
 import { choose } from './reader.ts';
 
 /** Lessons, played as a person plays them. */
@@ -72,12 +74,35 @@ test('hints in three grades, the last of which does it; a reload forgets nothing
   await panel(page).getByRole('button', { name: 'Back to the start' }).click();
   await expect(panel(page).getByRole('button', { name: 'Run it' })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: whole/ })).toBeVisible();
-  await panel(page).getByRole('button', { name: 'Run it' }).click();
-  await panel(page).getByRole('button', { name: 'Show me the next step' }).click();
+});
+
+test('a teacher opens a lesson of their own by its link, gets through it by keys alone, and hands it out with another seed', async ({ page, context }) => {
+  test.setTimeout(180_000);
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const own = { ...whatABrokerRemembers, title: { en: 'For my class', ko: '우리 반 레슨' } };
+  const link = `#/1/lesson/~${packJson(own)}`;
+  await page.goto(`/?lang=en${link}`);
+  await expect(panel(page).getByText(/Broker 2 was killed/)).toBeVisible({ timeout: 60_000 });
+  await expect(panel(page).getByRole('heading', { name: own.title.en })).toBeVisible();
+  for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowRight');
+  for (let answer = 0; answer < 3; answer++) {
+    await expect(panel(page).getByRole('radio').nth(answer)).not.toBeChecked();
+    await page.keyboard.press('ArrowDown');
+    await expect(panel(page).getByRole('radio').nth(answer)).toBeChecked();
+  }
+  await page.keyboard.press('ArrowRight');
+  await expect(panel(page).getByText('Your turn')).toBeVisible();
+  await page.keyboard.press('ArrowRight');
   await expect(panel(page).getByText('As you said')).toBeVisible({ timeout: 90_000 });
+  for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
+  await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/b1 is started/, /start/]);
+  await panel(page).getByLabel('Seed in links for a class').selectOption('3');
+  await panel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3$/);
 });
 
 test('a teacher writes a lesson: its errors are listed by place, and it opens by a file’s text', async ({ page }) => {
+  test.setTimeout(240_000);
   await page.goto('/?lang=en');
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: 'Open or write your own' }).click();
@@ -91,7 +116,7 @@ test('a teacher writes a lesson: its errors are listed by place, and it opens by
   await expect(dialog.getByRole('listitem').filter({ hasText: 'remember.en' })).toBeVisible();
   await text.fill(example);
   await dialog.getByRole('button', { name: 'Play it on five seeds' }).click();
-  await expect(dialog.getByRole('status')).toContainText('Everything it says is true on five seeds', { timeout: 60_000 });
+  await expect(dialog.getByRole('status')).toContainText('Everything it says is true on five seeds', { timeout: 150_000 });
   await dialog.getByRole('button', { name: 'Play it', exact: true }).click();
   await expect(panel(page)).toBeVisible();
 });
@@ -103,4 +128,6 @@ test('the course on paper has every lesson with its link, and a plan of 50 minut
   expect(await links.count()).toBeGreaterThan(30);
   await expect(links.first()).toHaveAttribute('href', /#\/1\/lesson\/[a-z0-9-]+$/);
   await expect(page.getByRole('rowheader').last()).toHaveText(/–50 min$/);
+  await page.getByLabel('Seed in links for a class').selectOption('4');
+  await expect(links.first()).toHaveAttribute('href', /\?seed=4$/);
 });

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { CLASS_PLAN } from '../../playground/lessons/class-plan.ts';
 import { COURSE, INCIDENTS, lessonOf } from '../../playground/lessons/course/course.ts';
 import { encodeLessonLink } from '../../playground/lessons/lesson-link.ts';
@@ -5,6 +6,7 @@ import type { Chapter, Lesson } from '../../playground/lessons/lesson.ts';
 import { placeInCourse } from '../../playground/lessons/place-in-course.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import type { Dictionary } from '../i18n/en.ts';
+import { SeedChoice } from './SeedChoice.tsx';
 
 interface HandoutProps {
   readonly language: 'en' | 'ko';
@@ -14,6 +16,7 @@ interface HandoutProps {
 /** The course on paper: a class of 50 minutes, and every lesson with its question, its idea and its link. */
 export function Handout({ language, words }: HandoutProps) {
   const { paper } = words;
+  const [seed, setSeed] = useState<number | null>(null);
   const starts = CLASS_PLAN.map((_, i) => CLASS_PLAN.slice(0, i).reduce((sum, one) => sum + one.minutes, 0));
   return (
     <main className="handout" lang={language}>
@@ -25,6 +28,7 @@ export function Handout({ language, words }: HandoutProps) {
       </header>
       <p>{paper.hint}</p>
       <p>{paper.keys}</p>
+      <SeedChoice words={words} unchanged={paper.ownSeeds} seed={seed} onChange={setSeed} />
       <h2>{paper.plan}</h2>
       <table>
         <tbody>
@@ -44,7 +48,7 @@ export function Handout({ language, words }: HandoutProps) {
       </table>
       <h2>{paper.all}</h2>
       {[...COURSE, INCIDENTS].map((chapter) => (
-        <ChapterOnPaper key={chapter.id} chapter={chapter} language={language} />
+        <ChapterOnPaper key={chapter.id} chapter={chapter} language={language} seed={seed} />
       ))}
     </main>
   );
@@ -52,11 +56,12 @@ export function Handout({ language, words }: HandoutProps) {
 
 interface ChapterOnPaperProps {
   readonly chapter: Chapter;
+  readonly seed: number | null;
   readonly language: 'en' | 'ko';
 }
 
-function ChapterOnPaper({ chapter, language }: ChapterOnPaperProps) {
-  const address = (lesson: Lesson): string => pageAddress() + encodeLessonLink(lesson, lesson.run.seed);
+function ChapterOnPaper({ chapter, language, seed }: ChapterOnPaperProps) {
+  const address = (lesson: Lesson): string => pageAddress() + encodeLessonLink(lesson, seed ?? lesson.run.seed);
   return (
     <section>
       <h3>{chapter.title[language]}</h3>

@@ -2,13 +2,14 @@ import { useEffect, useRef } from 'react';
 import { canGoOn, textsAt } from '../../playground/lessons/lesson-guide.ts';
 import { partAt, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
 import { placeInCourse } from '../../playground/lessons/place-in-course.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
 import { Outcome } from './Outcome.tsx';
 import { Prediction } from './Prediction.tsx';
 import { Task } from './Task.tsx';
+import { useArrowKeys } from './use-arrow-keys.ts';
 import { useGuide, useInLanguage, useLessons, useSaid } from './use-lesson.ts';
 
 /** The lesson that is played, at the left of its cluster. */
@@ -126,25 +127,4 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
       )}
     </footer>
   );
-}
-
-/** As presenters' remotes have them; not while somebody types or moves within a control. A stage that is zoomed takes them first. */
-function useArrowKeys(): void {
-  const { playground } = usePage();
-  const guide = useGuide();
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      const isOn = event.key === 'ArrowRight' || event.key === 'PageDown';
-      if (!isOn && event.key !== 'ArrowLeft' && event.key !== 'PageUp') return;
-      const isBusy =
-        event.target instanceof Element &&
-        event.target.closest('input, select, textarea, dialog, [role="menu"], [role="slider"], [role="radiogroup"], [role="tablist"]') !== null;
-      if (isBusy || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || playground.store.getState().look.dialog !== null) return;
-      event.preventDefault();
-      if (isOn) guide.next();
-      else guide.previous();
-    };
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, [guide, playground]);
 }

@@ -1,0 +1,44 @@
+import { useEffect } from 'react';
+import { canGoOn, type LessonGuide } from '../../playground/lessons/lesson-guide.ts';
+import { usePage } from '../app/playground-context.tsx';
+import { useGuide } from './use-lesson.ts';
+
+const HAS_OWN_KEYS = 'input:not([name="prediction"]), select, textarea, dialog, [role="menu"], [role="slider"], [role="radiogroup"], [role="tablist"]';
+
+/** A whole lesson by the keys of a presenter's remote; not while somebody types or moves within a control. A stage that is zoomed takes them first. */
+export function useArrowKeys(): void {
+  const { playground } = usePage();
+  const guide = useGuide();
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const isBusy = event.target instanceof Element && event.target.closest(HAS_OWN_KEYS) !== null;
+      if (isBusy || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || playground.store.getState().look.dialog !== null) return;
+      const action = actionOf(event, guide);
+      if (action === null) return;
+      event.preventDefault();
+      action();
+    };
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, [guide, playground]);
+}
+
+function actionOf({ key, repeat, target }: KeyboardEvent, guide: LessonGuide): (() => void) | null {
+  const { open } = guide.store.getState();
+  if (open === null) return null;
+  if (key === 'ArrowLeft' || key === 'PageUp') return guide.previous;
+  const isOn = key === 'ArrowRight' || key === 'PageDown';
+  if (isOn && canGoOn(open)) return guide.next;
+  // A key that is held down neither answers nor solves.
+  if (repeat) return null;
+  const kind = open.steps[open.at]?.kind;
+  if (kind === 'task' && isOn) return guide.showMove;
+  // Once an answer has the focus, up and down are the browser's.
+  const isToAnswers = (key === 'ArrowDown' || key === 'ArrowUp') && !(target instanceof HTMLInputElement);
+  if (kind !== 'prediction' || !(isOn || isToAnswers)) return null;
+  return () => {
+    const answer = open.chosen ?? 0;
+    guide.choose(answer);
+    document.getElementsByName('prediction')[answer]?.focus();
+  };
+}
