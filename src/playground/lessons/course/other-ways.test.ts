@@ -71,7 +71,7 @@ test('[R10] one-replica: what a power cut took is told', () => {
   expect(told).toMatch(/ [1-9]\d* acknowledged records are lost/);
 });
 
-test('[R10, R11] lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside the recorded one', () => {
+test('[R10] lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside the recorded one', () => {
   const { end, told, clock } = played(lostWithAcks1, [...lostWithAcks1.solution.slice(0, 1), move('stopProcess', 'b2', 6000)]);
   expect(end).toEqual(solvedWith(1));
   expect(told).not.toContain('took some along');

@@ -15,6 +15,8 @@ export function playChapter({ id, lessons }: Chapter): void {
         (seed) => {
           expect(checkLesson(lesson, seed).problems).toEqual([]);
         },
+        // On its own seed a lesson is played twice, and one has 2,000 partitions.
+        180_000,
       );
     }
   });
