@@ -27,10 +27,15 @@ for (const moment of MOMENTS)
 /** At each size; ends at the first, where all buttons are in sight. */
 async function compare(page: Page, name: string): Promise<void> {
   await page.mouse.move(0, 0);
-  await expect.soft(page).toHaveScreenshot(`${name}-desk.png`);
+  await comesToLookLike(page, `${name}-desk.png`);
   await page.setViewportSize(SIZES.phone);
-  await expect.soft(page).toHaveScreenshot(`${name}-phone.png`);
+  await comesToLookLike(page, `${name}-phone.png`);
   await page.setViewportSize(SIZES.desk);
+}
+
+/** A panel that has just got its room stands empty until the history Worker answers, which may take longer than two pictures. */
+async function comesToLookLike(page: Page, file: string): Promise<void> {
+  await expect.soft(() => expect(page).toHaveScreenshot(file)).toPass({ timeout: 20_000 });
 }
 
 async function open(page: Page, { query, hash }: Moment): Promise<void> {
