@@ -118,9 +118,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       void shelf.take(wanted.name, ownScenario, (scenario) => begin(givenScenario(wanted, scenario))).catch((error: unknown) => failed('page', String(error)));
     },
     openRun: (run) => begin(givenRun(run)),
-    continueInMemory: () => {
-      if (choice !== null) start({ kind: 'given', ...choice }, linked, true);
-    },
+    continueInMemory: () => (choice === null ? undefined : start({ kind: 'given', ...choice }, linked, true)),
     close: () => {
       frames.stop();
       post({ type: 'close' });

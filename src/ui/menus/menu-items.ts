@@ -6,7 +6,7 @@ import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
 import { showNotice } from '../components/notices.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import { atFullSpeed, isSlow, slowed, type Cable } from './cable-speed.ts';
+import { atFullSpeed, isSlow, slowed, type Cable } from '../../playground/configs/cable-speed.ts';
 import { actionText, keepsFiles, machineActions, peersOf } from './machine-actions.ts';
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';
