@@ -68,7 +68,7 @@ export function troubledScenario(seed: number, features: FeatureSwitches = {}): 
 }
 
 /** In every third seed transactions come and go, some of them aborted, and the reader waits for their ends. */
-function isTransactional(seed: number): boolean {
+export function isTransactional(seed: number): boolean {
   return seed % 3 === 1;
 }
 

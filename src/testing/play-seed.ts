@@ -15,6 +15,7 @@ import { give, hashOf, newPlayer, playUntil, type Player, type PlayerOptions } f
 import { recordsOfReplica } from '../projection/facts.ts';
 import { committedTree, topicsOf } from '../projection/truth.ts';
 import type { PartitionView } from '../projection/view.ts';
+import { copyingPlay, noteCopiedOffsets, wronglyCounted, type CopiedOffsets } from './copied-offsets.ts';
 import { healing, nextTrouble, TROUBLE_STARTS_MS, troubledScenario } from './fault-generator.ts';
 import { forgetfulLeader, formerCoordinator, GROUP, healMembers, nextMemberTrouble } from './members.ts';
 import { diceOf, LASTING, nextOperation, revival, stuckDeletion } from './operator.ts';
@@ -40,6 +41,7 @@ export interface SeedReport {
   readonly rewritten: readonly string[];
   /** A topic came again under its old name. */
   readonly remade: boolean;
+  readonly copied: CopiedOffsets;
   readonly lastLines: readonly string[];
 }
 
@@ -51,17 +53,23 @@ export interface SeedOptions extends Pick<PlayerOptions, 'cut' | 'sink' | 'onTra
 /** Plays one seed: set-up, trouble, healing; then says everything that is not as it must be. */
 export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   const { lineCount = LAST_LINES, features = {}, ...playing } = options;
-  const lines: string[] = [];
+  const lines: TraceRecord[] = [];
+  const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
   const last: Progress = { written: new Map(), read: new Map(), readInGroup: new Map() };
   const onTrace = (record: TraceRecord): void => {
     noteProgress(last, record);
+    noteCopiedOffsets(copied, record);
     options.onTrace?.(record);
-    lines.push(`${(record.id.atUs / 1e6).toFixed(3)} ${record.host} ${JSON.stringify(record.event)}`);
+    lines.push(record);
     if (lines.length > 4 * lineCount) lines.splice(0, lines.length - lineCount);
   };
   const player = newPlayer(troubledScenario(seed, features), { ...playing, onTrace });
   const commands = trouble(player, seed);
-  const problems = [...breachesOf(player.checker).map((breach) => `${breach.invariant}: ${breach.detail}`), ...unhealed(player, last)];
+  const problems = [
+    ...breachesOf(player.checker).map((breach) => `${breach.invariant}: ${breach.detail}`),
+    ...wronglyCounted(copied),
+    ...unhealed(player, last),
+  ];
   return {
     seed,
     hash: hashOf(player),
@@ -70,7 +78,8 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
     losses: lossesOf(player.checker).map((loss) => loss.kind),
     rewritten: [...player.checker.ghosts.lostTails.rewritten.keys()],
     remade: [...player.checker.ghosts.topics.ids.values()].some((ids) => ids.length > 1),
-    lastLines: lines.slice(-lineCount),
+    copied,
+    lastLines: lines.slice(-lineCount).map(({ id, host, event }) => `${(id.atUs / 1e6).toFixed(3)} ${host} ${JSON.stringify(event)}`),
   };
 }
 
@@ -83,6 +92,7 @@ function trouble(player: Player, seed: number): Command[] {
   const take = (command: Command | null): void => {
     if (command !== null && give(player, command) === null) commands.push(command);
   };
+  const playOn = copyingPlay(player, seed);
   let atMs = TROUBLE_STARTS_MS;
   playUntil(player, atMs);
   for (let round = 0; round < ROUNDS; round++) {
@@ -90,10 +100,10 @@ function trouble(player: Player, seed: number): Command[] {
     if (members.below(2) === 0) take(nextMemberTrouble(player.world, members));
     const pauseMs = 200 + dice.below(5000);
     if (operator.below(3) > 0) {
-      playUntil(player, atMs + operator.below(pauseMs));
+      playOn(atMs + operator.below(pauseMs));
       take(nextOperation(player.world, operator));
     }
-    playUntil(player, (atMs += pauseMs));
+    playOn((atMs += pauseMs));
   }
   // Who was on the way down when everything healed is started once it is down; who has to stop for its disk's sake is on the way down.
   for (let pass = 0, stops = true; pass < 2 || stops; pass++) {
@@ -106,7 +116,7 @@ function trouble(player: Player, seed: number): Command[] {
   // Where the coordinator assigns, a member whose first answer got lost joins again as another one, and the partitions of the first are nobody's until its session is over
   // (KIP-1082 mends that in 4.0).
   const hasLostMembers = player.world.scenario.cluster.features?.consumerGroupProtocol === true;
-  playUntil(player, (atMs += HEAL_MS + (hasLostMembers ? SESSION_MS : 0)));
+  playOn((atMs += HEAL_MS + (hasLostMembers ? SESSION_MS : 0)));
   const leader = forgetfulLeader(player.world);
   const stuck = stuckDeletion(player.world) ?? formerCoordinator(player.world) ?? leader;
   if (stuck === null) return commands;

@@ -51,6 +51,8 @@ export function demandSeeds(from: number, to: number): void {
       ]),
     );
     expect(reports.filter((report) => report.remade).length).toBeGreaterThanOrEqual(reports.length / 5);
+    expect(reports.flatMap(({ copied }) => copied.counted).length).toBeGreaterThan(20);
+    expect(reports.flatMap(({ copied }) => copied.aborted).length).toBeGreaterThan(10);
     expect(Math.min(...reports.map((report) => report.commands.length))).toBeGreaterThanOrEqual(3);
     expect(reports.filter((report) => report.rewritten.length > 0).length).toBeLessThanOrEqual(reports.length / 10);
   });

@@ -2,6 +2,7 @@ import type { TraceRecord } from '../machine/contract.ts';
 import { resolveFeatures, type FeatureSwitches } from '../protocol/features.ts';
 import { acknowledgedRecords } from './acknowledged-records.ts';
 import { committedPrefix } from './committed-prefix.ts';
+import { consumedInOrder } from './consumed-in-order.ts';
 import { consumersBelowHighWatermark } from './consumers-below-high-watermark.ts';
 import { epochsNeverGoBack } from './epochs-never-go-back.ts';
 import type { Breach, Ghosts, Invariant, Loss } from './invariant.ts';
@@ -59,6 +60,7 @@ export function newChecker(features: FeatureSwitches = {}): Checker {
       groupsOutliveCoordinators(),
       oneOwnerAGeneration(),
       deliveryAsConfigured(),
+      consumedInOrder(),
       zooKeeperAgreement(),
       znodesKeepTheirRules(),
       sequencesWithoutGaps(),

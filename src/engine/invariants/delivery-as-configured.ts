@@ -1,6 +1,7 @@
 import type { EventId } from '../machine/contract.ts';
 import type { MemberTrace } from '../client/trace.ts';
 import type { Ghosts, Invariant } from './invariant.ts';
+import { isWrittenAnew, nameOf } from './as-clients-see-it.ts';
 import { forgetsGroups } from './one-owner-a-generation.ts';
 
 /** What a member has of a partition. */
@@ -18,11 +19,6 @@ interface Member {
   works: boolean;
   /** By `topic-partition`. */
   readonly given: Map<string, Given>;
-}
-
-/** A topic that was made anew is told apart elsewhere; members name it as it is called. */
-function nameOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
-  return `${topic.replace(/#\d+$/, '')}-${partition}`;
 }
 
 /**
@@ -101,15 +97,4 @@ export function deliveryAsConfigured(): Invariant {
       }
     },
   };
-}
-
-/** Other records may stand at offsets that were read before: after a loss, or in a topic that was made anew. */
-function isWrittenAnew(ghosts: Ghosts, { topic, partition }: { readonly topic: string; readonly partition: number }): boolean {
-  const key = `${topic}-${partition}`;
-  return (
-    ghosts.unclean.has(key) ||
-    ghosts.lostTails.rewritten.has(key) ||
-    ghosts.losses.some((loss) => loss.partition === key) ||
-    (ghosts.topics.ids.get(topic.replace(/#\d+$/, ''))?.length ?? 0) > 1
-  );
 }

@@ -25,6 +25,7 @@ export type InvariantId =
   | 'groups-outlive-coordinators'
   | 'one-owner-a-generation'
   | 'delivery-as-configured'
+  | 'consumed-in-order'
   | 'zookeeper-agreement'
   | 'znodes-keep-their-rules'
   | 'sequences-without-gaps'
@@ -42,6 +43,7 @@ export const INVARIANT_IDS: readonly InvariantId[] = [
   'groups-outlive-coordinators',
   'one-owner-a-generation',
   'delivery-as-configured',
+  'consumed-in-order',
   'zookeeper-agreement',
   'znodes-keep-their-rules',
   'sequences-without-gaps',

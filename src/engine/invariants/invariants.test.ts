@@ -414,4 +414,22 @@ describe('groups', () => {
     expect(groupBreaches(again('afterProcessing'))).toEqual([]);
     expect(groupBreaches(again('beforeProcessing'))).toHaveLength(1);
   });
+
+  const isOutOfOrder = (...lines: readonly Told[]): boolean => watch(lines).breaches.includes('consumed-in-order');
+
+  test('[R16] a consumer reads on where it stands, unless it was put somewhere else', () => {
+    const seek: Told = ['c', { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' }];
+    expect(isOutOfOrder(given('c', 0, 2), given('c', 2, 3))).toBe(false);
+    expect(isOutOfOrder(given('c', 0, 2), given('c', 50, 51))).toBe(true);
+    expect(isOutOfOrder(given('c', 0, 2), given('c', 1, 3))).toBe(true);
+    expect(isOutOfOrder(given('c', 0, 2), seek, given('c', 50, 51))).toBe(false);
+    expect(isOutOfOrder(given('c', 0, 2), seek, given('c', 51, 52))).toBe(true);
+  });
+
+  test('[R16] records are processed in turn, and what was not processed comes again', () => {
+    const start = [assigned('c', 1, ['orders-0']), given('c', 0, 3), processes('c', 0)];
+    expect(isOutOfOrder(...start, processes('c', 1))).toBe(false);
+    expect(isOutOfOrder(...start, processes('c', 2))).toBe(true);
+    expect([0, 1, 2, 3].map((from) => isOutOfOrder(...start, given('c', from, 4)))).toEqual([true, false, true, true]);
+  });
 });

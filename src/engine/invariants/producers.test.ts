@@ -102,6 +102,7 @@ describe('read-committed', () => {
 
   test('[R13] records of a committed transaction are given, those of an aborted one are not', () => {
     expect(found(...transaction('COMMIT'), read(['a', 'b'], 3))).toBe(false);
+    expect(found(...transaction('COMMIT'), read(['a'], 3))).toBe(true);
     expect(found(...transaction('ABORT'), read([], 3))).toBe(false);
     expect(found(...transaction('ABORT'), read(['a', 'b'], 3))).toBe(true);
   });

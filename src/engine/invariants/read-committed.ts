@@ -1,3 +1,4 @@
+import { isWrittenAnew } from './as-clients-see-it.ts';
 import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
 import type { ShadowBatch } from './shadow-logs.ts';
 
@@ -20,7 +21,8 @@ export function readCommitted(): Invariant {
       const committed = ghosts.committed.get(key) ?? [];
       const loaded = (): readonly ShadowBatch[] => loadedAtStart(endAtStart, key, ghosts);
       const visible = visibleCount(committed, event, loaded);
-      if (visible === null || event.values.length <= visible) return;
+      if (visible === null || event.values.length === visible) return;
+      if (event.values.length < visible && isWrittenAnew(ghosts, event)) return;
       const detail = `${event.client} was given ${event.values.length} records of ${key} between ${event.baseOffset} and ${event.nextOffset}, of which ${visible} are committed`;
       ghosts.breaches.push({ invariant: 'read-committed', at: record.id, detail });
     },
