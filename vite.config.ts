@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 import type { Plugin } from 'vite';
 import { precache, SERVICE_WORKER } from './src/offline/precache.ts';
 import { notFoundTrue } from './src/testing/found-true.ts';
+import { TEST_PROJECTS } from './src/testing/test-projects.ts';
 
 /** Constants of modules stay constants, so that the browser's compiler may build their values in: the engine's tables above all. */
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
@@ -39,7 +40,7 @@ export default defineConfig({
     },
   },
   test: {
-    include: ['src/**/*.test.ts', 'src/**/*.test.tsx'],
+    projects: TEST_PROJECTS,
     environment: 'node',
     testTimeout: 60_000,
   },

@@ -1,0 +1,37 @@
+import { build, type Plugin } from 'vite';
+import type { TestProjectConfiguration } from 'vitest/config';
+
+/** Those that put stand-ins in place of modules, of the DOM or of IndexedDB. */
+const ISOLATED = [
+  'src/engine/{machine,process,zookeeper}/**/*.test.ts',
+  'src/host/{codecs,storage,workers}/**/*.test.ts',
+  'src/playground/workers/lesson-worker.test.ts',
+  'src/ui/{app,palette,shortcuts,panels/files}/*.test.ts',
+  'src/**/*.test.tsx',
+];
+
+/** Those that play hours of virtual time, and the modules through which they do. */
+const LONG = ['src/testing/seeds-*.test.ts', 'src/playground/lessons/course/*/*.test.ts'];
+const PLAYERS = /\/(play-seed|check-lesson)\.ts$/;
+
+/** The unit tests, by how they are run. Loading the engine takes longer than most of them do, so they share it where they can. */
+export const TEST_PROJECTS: TestProjectConfiguration[] = [
+  { extends: true, test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...LONG], isolate: false } },
+  { extends: true, test: { name: 'isolated', include: ISOLATED } },
+  { extends: true, test: { name: 'long', include: LONG, isolate: false }, plugins: [bundled(PLAYERS)] },
+];
+
+/** Serves a module in one piece with all that it imports, as the page has it: the test runner makes a call of every use of an import. */
+function bundled(entries: RegExp): Plugin {
+  return {
+    name: 'bundled',
+    enforce: 'pre',
+    async load(id) {
+      if (!entries.test(id)) return null;
+      const output = { topLevelVar: false, codeSplitting: false };
+      const built = await build({ configFile: false, logLevel: 'error', build: { ssr: id, write: false, target: 'es2022', rolldownOptions: { output } } });
+      if (!('output' in built)) throw new Error(`expected one bundle of ${id}`);
+      return built.output[0].code;
+    },
+  };
+}
