@@ -43,19 +43,9 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
         </g>
       )}
       <rect x={CARD_PAD + 0.5} y={top + 6.5} width={room - 1} height={8} rx={4} fill="var(--well)" stroke="var(--line)" />
-      <rect className="eased-size" x={CARD_PAD + 1} y={top + 7} width={Math.max(0, flushed)} height={7} rx={3} fill={isDead ? 'var(--dead)' : 'var(--disk)'} />
+      <rect x={CARD_PAD + 1} y={top + 7} width={Math.max(0, flushed)} height={7} rx={3} fill={isDead ? 'var(--dead)' : 'var(--disk)'} />
       {dirtyBytes > 0 ? (
-        <rect
-          className="eased-size"
-          x={CARD_PAD + 2 + flushed}
-          y={top + 7}
-          width={dirty}
-          height={7}
-          rx={1}
-          fill="url(#hatch-dirty)"
-          stroke="var(--dirty)"
-          strokeWidth={0.8}
-        />
+        <rect x={CARD_PAD + 2 + flushed} y={top + 7} width={dirty} height={7} rx={1} fill="url(#hatch-dirty)" stroke="var(--dirty)" strokeWidth={0.8} />
       ) : null}
       {trouble === null ? null : <TroubleShape trouble={trouble} x={CARD_PAD} y={top + 6.5} width={room} used={flushed + dirty + 3} />}
     </g>

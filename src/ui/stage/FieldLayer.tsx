@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import type { PartitionView, View } from '../../projection/view.ts';
 import { useFrame, usePage, usePlayground } from '../app/playground-context.tsx';
-import { overlaps, type Rect } from '../layout/geometry.ts';
+import { bottomOf, overlaps, rightOf, type Rect } from '../layout/geometry.ts';
 import { fieldPlaces } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
@@ -9,14 +9,15 @@ import { brokerLook } from './appearance.ts';
 import { shownPartitions } from './cast.ts';
 import { fieldMarks, indexCluster, type ClusterIndex } from './field-marks.ts';
 import { FIELD_TOKENS, onStage, paintField, paintRing, type FieldColors } from './field-painter.ts';
-import { fitCanvas, readTokens } from './layer-canvas.ts';
+import { readTokens } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
+import { SpritePool, type Sprite } from './sprites.ts';
 import type { StageZoom } from './use-zoom.ts';
 
 /** Bars of a few pixels need no more pictures than this. */
 const LEAST_PAUSE_MS = 90;
 /** Of thousands of replicas that changed at once, one frame paints a part. */
-const CARDS_A_FRAME = 2;
+const CARDS_A_FRAME = 1;
 
 interface Painted {
   readonly scene: Scene;
@@ -55,7 +56,8 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   const shown = useMemo(() => ({ layout, focus, card, k }), [layout, focus, card, k]);
   const { playground, frames, packets: drawn } = usePage();
   const theme = usePlayground((state) => state.preferences.theme);
-  const canvas = useRef<HTMLCanvasElement>(null);
+  const layer = useRef<HTMLDivElement>(null);
+  const pool = useRef<SpritePool | null>(null);
   const colors = useRef<FieldColors | null>(null);
   const painted = useRef<Painted | null>(null);
 
@@ -64,16 +66,16 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   }, [theme]);
 
   useFrame(() => {
-    const target = canvas.current;
-    const context = target?.getContext('2d') ?? null;
-    if (target === null || context === null) return;
+    const target = layer.current;
+    if (target === null) return;
+    pool.current ??= new SpritePool(target);
     colors.current ??= readTokens(target, FIELD_TOKENS);
     const { view } = playground.store.getState();
     const before = painted.current;
     const isSamePlace = before !== null && before.scene.shown === shown && before.scene.zoom === zoom.live.current && before.scene.colors === colors.current;
     if (isSamePlace) {
       const isNews = before.scene.view.brokers !== view.brokers || before.scene.view.partitions !== view.partitions;
-      for (const placed of before.due.splice(0, CARDS_A_FRAME)) repaintCard(context, placed, before.scene);
+      for (const placed of before.due.splice(0, CARDS_A_FRAME)) pool.current.update(cardSprite(placed, before.scene));
       if (!isNews && before.due.length === 0) return;
       frames.wake();
       if (before.due.length > 0 || performance.now() - before.atMs < LEAST_PAUSE_MS) return;
@@ -81,8 +83,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     const scene = newScene({ view, shown, zoom: zoom.live.current, colors: colors.current });
     painted.current = { scene, due: isSamePlace ? cardsInSight(scene) : [], atMs: performance.now() };
     if (isSamePlace) return;
-    fitCanvas(target, context, layout);
-    for (const placed of cardsInSight(scene)) paintCard(context, placed, scene);
+    pool.current.show(cardsInSight(scene).map((placed) => cardSprite(placed, scene)));
     drawn.paintFields = (pen, element) => {
       const now = newScene({ view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) });
       for (const placed of cardsInSight(now)) paintCard(pen, placed, now);
@@ -95,7 +96,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     [drawn],
   );
 
-  return <canvas ref={canvas} className="packets" aria-hidden="true" style={{ width: layout.width, height: layout.height }} />;
+  return <div ref={layer} className="sprites" aria-hidden="true" />;
 }
 
 function newScene({ view, shown, zoom, colors }: Pick<Scene, 'view' | 'shown' | 'zoom' | 'colors'>): Scene {
@@ -108,10 +109,14 @@ function cardsInSight({ shown: { layout }, zoom }: Scene): PlacedCard[] {
   return layout.cards.filter((placed) => overlaps(placed, sight));
 }
 
-function repaintCard(context: CanvasRenderingContext2D, placed: PlacedCard, scene: Scene): void {
-  const { x, y, width, height } = onStage(placed, { x: scene.zoom.x, y: scene.zoom.y, scale: scene.zoom.k });
-  context.clearRect(x, y, width, height);
-  paintCard(context, placed, scene);
+/** As much of a card as is in sight, on whole pixels. */
+function cardSprite(placed: PlacedCard, scene: Scene): Sprite {
+  const { zoom, shown } = scene;
+  const card = onStage(placed, { x: zoom.x, y: zoom.y, scale: zoom.k });
+  const [x, y] = [Math.max(0, Math.floor(card.x)), Math.max(0, Math.floor(card.y))];
+  const width = Math.ceil(Math.min(shown.layout.width, rightOf(card))) - x;
+  const height = Math.ceil(Math.min(shown.layout.height, bottomOf(card))) - y;
+  return { id: placed.brokerId, box: { x, y, width, height }, look: null, paint: (pen) => paintCard(pen, placed, scene) };
 }
 
 function paintCard(pen: Pen, placed: PlacedCard, { view, index, partitions, shown, zoom, colors }: Scene): void {

@@ -103,14 +103,12 @@ function isSomebodyLeaderInNameOnly({ brokers, partitions }: Pick<View, 'brokers
 
 function useTankEntries(): Entry[] {
   const words = useWords();
-  const hasHoles = usePlayground((state) => state.view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)));
-  const hasOpen = usePlayground((state) =>
-    state.view.brokers.some((broker) => broker.replicas.some((replica) => replica.lastStableOffset < replica.highWatermark)),
-  );
   const brokers = usePlayground((state) => state.view.brokers);
   const partitions = usePlayground((state) => state.view.partitions);
   const hasGhost = useMemo(() => isSomebodyLeaderInNameOnly({ brokers, partitions }), [brokers, partitions]);
-  const isMoving = usePlayground((state) => state.view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0));
+  const hasHoles = brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0));
+  const hasOpen = brokers.some((broker) => broker.replicas.some((replica) => replica.lastStableOffset < replica.highWatermark));
+  const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
   const { legend } = words.stage;
   const caps: readonly ReplicaLook[] = ['leader', ...(hasGhost ? (['ghost'] as const) : []), 'isr', 'out', ...(isMoving ? (['coming', 'going'] as const) : [])];
   return [

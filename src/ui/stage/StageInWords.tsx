@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { leadingReplica } from '../../projection/leading-replica.ts';
 import { idList } from '../../projection/narration/words.ts';
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { BrokerView, PartitionView } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { focusPartition } from '../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
@@ -14,14 +14,10 @@ const WATER_MS = 20_000;
 /** The stage for whoever does not see it: who leads the partition in focus, who is in sync, what is committed. Updated politely. */
 export function StageInWords() {
   const words = useWords();
-  const who = useUnhurried(
-    usePlayground((state) => whoInWords(state, words)),
-    WHO_MS,
-  );
-  const water = useUnhurried(
-    usePlayground((state) => waterInWords(state, words)),
-    WATER_MS,
-  );
+  const partition = usePlayground(focusPartition);
+  const brokers = usePlayground((state) => state.view.brokers);
+  const who = useUnhurried(partition === null ? '' : whoInWords(partition, brokers, words), WHO_MS);
+  const water = useUnhurried(partition === null ? '' : waterInWords(partition, brokers, words), WATER_MS);
   return (
     <div className="sr-only" role="status" aria-label={words.narrator.stageLabel}>
       <p>{who}</p>
@@ -41,11 +37,9 @@ function useUnhurried(text: string, leastMs: number): string {
   return told.text;
 }
 
-function whoInWords(state: PlaygroundState, { narrator }: Dictionary): string {
-  const partition = focusPartition(state);
-  if (partition === null) return '';
+function whoInWords(partition: PartitionView, brokers: readonly BrokerView[], { narrator }: Dictionary): string {
   const { key, leader, leaderEpoch, isr } = partition;
-  const down = state.view.brokers.filter((broker) => !isAtWork(broker.process)).map((broker) => broker.brokerId);
+  const down = brokers.filter((broker) => !isAtWork(broker.process)).map((broker) => broker.brokerId);
   return [
     leader === null ? narrator.nobodyLeads(key) : narrator.leads(key, leader, leaderEpoch),
     narrator.inSync(idList(isr, '–')),
@@ -53,10 +47,8 @@ function whoInWords(state: PlaygroundState, { narrator }: Dictionary): string {
   ].join(' ');
 }
 
-function waterInWords(state: PlaygroundState, { narrator }: Dictionary): string {
-  const partition = focusPartition(state);
-  if (partition === null) return '';
-  const rows = state.view.brokers.flatMap((broker) => {
+function waterInWords(partition: PartitionView, brokers: readonly BrokerView[], { narrator }: Dictionary): string {
+  const rows = brokers.flatMap((broker) => {
     const replica = broker.replicas.find((one) => one.key === partition.key);
     return replica === undefined ? [] : [{ broker, replica }];
   });

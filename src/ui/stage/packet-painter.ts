@@ -89,7 +89,7 @@ export function routeCache(layout: StageLayout, zoom: Zoom = WHOLE): RouteCache 
 
 const WEIGHTS: Readonly<Record<MessageKind, number>> = { control: 5, data: 4, produce: 3, fetch: 2, zk: 0 };
 const TAG_PAD = 14;
-const TAG_TEXT = { size: 11, bold: true } as const;
+export const TAG_TEXT = { size: 11, bold: true } as const;
 
 /** Tags for the packets of a frame; `before` remembers where each stood. */
 export function tagsFor(packets: readonly DrawnPacket[], before: ReadonlyMap<number, TagPlace>, measure: Measure): PlacedTag[] {
@@ -109,7 +109,7 @@ export function tagsFor(packets: readonly DrawnPacket[], before: ReadonlyMap<num
   return placeTags(wishes);
 }
 
-const TAIL_PIXELS = 46;
+export const TAIL_PIXELS = 46;
 /** A tail fades in so many steps, and among many packets in one. */
 const TAIL_STEPS = { fine: 5, plain: 1, none: 0 } as const;
 export type Tail = keyof typeof TAIL_STEPS;

@@ -1,0 +1,76 @@
+import type { Rect } from '../layout/geometry.ts';
+import { fitCanvas } from './layer-canvas.ts';
+import type { Pen } from './packet-painter.ts';
+
+/** Something that is painted on a canvas of its own. */
+export interface Sprite {
+  readonly id: number;
+  /** Its place on the stage; nothing of it lies outside. */
+  readonly box: Rect;
+  /** The same for as long as it looks the same within its box; null when that cannot be said. */
+  readonly look: string | null;
+  /** In the coordinates of the stage. */
+  paint(pen: Pen): void;
+}
+
+interface Slot {
+  readonly canvas: HTMLCanvasElement;
+  id: number | null;
+  look: string | null;
+}
+
+/** Out of sight. To hide a canvas in any other way makes the browser work out the layers of the page anew. */
+const PARKED = 'translate(-100%, -100%)';
+
+/**
+ * Small canvases that the compositor moves, each painted only when it looks otherwise than before. One canvas over the whole stage would be copied and blended
+ * whole in each frame.
+ */
+export class SpritePool {
+  private readonly parent: HTMLElement;
+  private readonly slots: Slot[] = [];
+
+  constructor(parent: HTMLElement) {
+    this.parent = parent;
+  }
+
+  /** These, and no others. */
+  show(sprites: readonly Sprite[]): void {
+    for (const slot of this.slots) {
+      if (slot.id === null || sprites.some(({ id }) => id === slot.id)) continue;
+      slot.id = null;
+      slot.canvas.style.transform = PARKED;
+    }
+    for (const sprite of sprites) this.update(sprite);
+  }
+
+  /** This one; the others stay as they are. */
+  update(sprite: Sprite): void {
+    place(this.slotFor(sprite), sprite);
+  }
+
+  private slotFor({ id }: Sprite): Slot {
+    const known = this.slots.find((slot) => slot.id === id) ?? this.slots.find((slot) => slot.id === null);
+    if (known !== undefined) return known;
+    const slot = { canvas: this.parent.appendChild(document.createElement('canvas')), id, look: null };
+    this.slots.push(slot);
+    return slot;
+  }
+}
+
+function place(slot: Slot, sprite: Sprite): void {
+  const { canvas } = slot;
+  const { x, y, width, height } = sprite.box;
+  const ratio = window.devicePixelRatio;
+  // Between two pixels it would be blurred.
+  const whole = (pixels: number): string => `${Math.round(pixels * ratio) / ratio}px`;
+  slot.id = sprite.id;
+  canvas.style.transform = `translate(${whole(x)}, ${whole(y)})`;
+  const look = sprite.look === null ? null : `${ratio} ${sprite.look}`;
+  const context = look !== null && look === slot.look ? null : canvas.getContext('2d');
+  if (context === null) return;
+  slot.look = look;
+  if (fitCanvas(canvas, context, sprite.box)) Object.assign(canvas.style, { width: whole(width), height: whole(height) });
+  context.translate(-x, -y);
+  sprite.paint(context);
+}
