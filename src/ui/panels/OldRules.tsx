@@ -1,6 +1,7 @@
 import type { FeatureSwitches } from '../../engine/protocol/features.ts';
 import { showPanel } from '../../playground/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { sameChoice } from '../app/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { OldRulesWords, Rule } from '../i18n/old-rules-en.ts';
 
@@ -8,11 +9,15 @@ import type { OldRulesWords, Rule } from '../i18n/old-rules-en.ts';
 export function OldRules() {
   const { playground } = usePage();
   const words = useWords();
-  const { scenario: name, timing } = usePlayground((state) => state.view.run);
   const isOurs = usePlayground((state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true);
   const features = usePlayground((state) => state.view.run.features);
   const rules = rulesOf(words.oldRules, features);
   if (rules.length === 0) return null;
+  const playToday = (): void => {
+    // Brokers with ZooKeeper refuse the next protocol of groups, so it is one of the rules that are listed here.
+    const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());
+    playground.openScenario({ ...same, byTodaysRules: true });
+  };
   return (
     <section className="sec">
       <h3>{words.oldRules.title}</h3>
@@ -25,7 +30,7 @@ export function OldRules() {
         ))}
       </ul>
       {isOurs ? (
-        <button type="button" className="btn" onClick={() => playground.openScenario({ name, timing, byTodaysRules: true })}>
+        <button type="button" className="btn" onClick={playToday}>
           <Icon name="play" size={13} />
           {words.oldRules.playToday}
         </button>

@@ -1,20 +1,23 @@
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { sameChoice } from '../../app/timing-choice.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 /** Who assigns: a member, or the coordinator (KIP-848). The other way is played in a run of its own, as it is a rule of the brokers. */
 export function ProtocolSection({ protocol }: Pick<GroupView, 'protocol'>) {
   const { playground } = usePage();
   const { clients } = useWords();
-  const { scenario: name, timing } = usePlayground((state) => state.view.run);
   const isOurs = usePlayground((state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true);
-  const choice = protocol === 'classic' ? ({ groupProtocol: 'consumer' } as const) : {};
+  const playOther = (): void => {
+    const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());
+    playground.openScenario(protocol === 'classic' ? { ...same, groupProtocol: 'consumer' } : same);
+  };
   return (
     <section className="sec">
       <h3>{clients.whoAssigns}</h3>
       <p className="note">{clients.assignedBy[protocol]}</p>
       {isOurs ? (
-        <button type="button" className="btn" onClick={() => playground.openScenario({ name, timing, ...choice })}>
+        <button type="button" className="btn" onClick={playOther}>
           <Icon name="play" size={13} />
           {clients.playOtherProtocol[protocol]}
         </button>

@@ -1,0 +1,55 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, test, vi } from 'vitest';
+import { startPlayground } from '../../playground/playground.ts';
+import type { Session } from '../../playground/session/contract.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { createFrameLoop } from '../app/frame-loop.ts';
+import { loadParts } from '../app/parts.ts';
+import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { ProtocolSection } from './clients/ProtocolSection.tsx';
+import { OldRules } from './OldRules.tsx';
+
+await loadParts();
+
+test.each([
+  { how: 'by today’s rules', part: <OldRules />, features: { isrWriter: 'leader' }, chosen: { byTodaysRules: true } },
+  {
+    how: 'by today’s rules, where only the protocol of groups differs,',
+    part: <OldRules />,
+    features: { consumerGroupProtocol: true },
+    chosen: { byTodaysRules: true },
+  },
+  {
+    how: 'with a coordinator that assigns',
+    part: <ProtocolSection protocol="classic" />,
+    features: { isrWriter: 'leader' },
+    chosen: { byTodaysRules: false, groupProtocol: 'consumer' },
+  },
+  {
+    how: 'with members that assign',
+    part: <ProtocolSection protocol="consumer" />,
+    features: { consumerGroupProtocol: true },
+    chosen: { byTodaysRules: true },
+  },
+] as const)('to play the same $how keeps seed and ensemble', async ({ part, features, chosen }) => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const openScenario = vi.fn<Session['openScenario']>();
+  const session = fixtureSession('many', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const playground = startPlayground({ ...session, openScenario }, { language: 'en', theme: 'dark' });
+  playground.store.setState(({ view }) => ({ view: { ...view, run: { ...view.run, features } } }));
+  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+  const container = document.createElement('div');
+  const root = createRoot(container);
+  await act(async () =>
+    root.render(
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
+        <InWords>{part}</InWords>
+      </PageContext>,
+    ),
+  );
+  act(() => container.querySelector('button')?.click());
+  act(() => root.unmount());
+  expect(openScenario.mock.calls).toEqual([[{ name: 'fixture', timing: 'classroom', seed: 7, zookeeperServers: 5, ...chosen }]]);
+});
