@@ -286,10 +286,8 @@ interface BelowProps {
   readonly numbered: boolean;
 }
 
-/** Where the surface stands in a line whose records are partly under water: under the numbers. */
+/** Where the surface stands in a line whose records are partly under water: under the numbers, as the last of them is not committed. */
 const PARTLY_WET = 0.22;
-/** Where most of them are: over the numbers. */
-const MOSTLY_WET = 0.8;
 
 /** The records below the window and the lowest row of it, in one line at the bottom, with water up to the high watermark among them. */
 function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowProps) {
@@ -297,7 +295,7 @@ function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowPr
   if (end <= replica.logStartOffset) return null;
   const wet = wetness(replica, end);
   const depth = height * wet;
-  const ink = isDead ? 'var(--ink-2)' : wet >= MOSTLY_WET ? 'var(--on-water)' : 'var(--on-dry)';
+  const ink = isDead ? 'var(--ink-2)' : wet === 1 ? 'var(--on-water)' : 'var(--on-dry)';
   return (
     <g>
       <rect x={x} y={y - height} width={width} height={height} fill={isDead ? 'var(--dead-fill)' : 'var(--well)'} />
@@ -319,7 +317,7 @@ function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowPr
 function wetness({ highWatermark, logStartOffset }: ReplicaView, end: number): number {
   if (highWatermark >= end) return 1;
   if (highWatermark <= logStartOffset) return 0;
-  return 2 * (highWatermark - logStartOffset) > end - logStartOffset ? MOSTLY_WET : PARTLY_WET;
+  return PARTLY_WET;
 }
 
 /** `0–44`, or `0⋯44` when not all of them are there any more. */
