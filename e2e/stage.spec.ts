@@ -46,6 +46,19 @@ test('a drag from one broker to another cuts their cable, the same again heals i
   await expect(page.getByRole('menu')).toBeVisible();
 });
 
+test('the label of a cut cable lies above the packets, and stays on its cable when the stage is zoomed', async ({ page }) => {
+  await openScene(page, 'cluster:brokers=3,replicas=4');
+  await broker(page, 1).click();
+  await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
+  // So a press reaches only what is drawn above the packets.
+  await page.locator('canvas.packets').evaluate((canvas) => canvas.style.setProperty('pointer-events', 'auto'));
+  await page.getByText('1–3', { exact: true }).click();
+  await expect(page.getByRole('menuitem', { name: /^Heal/ })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByRole('group', { name: 'Cluster' }).press('+');
+  await expect(page.locator('.cable-labels .world')).toHaveAttribute('transform', /scale\(1\.5\)/);
+});
+
 test('without a mouse: M picks up the cable, Tab finds the other machine, Enter cuts; Escape lets go', async ({ page }) => {
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await broker(page, 1).focus();
@@ -115,7 +128,7 @@ for (const { size, scenes } of SHOWN)
 /** Runs in the page: each pair of texts that overlap, and each text that leaves the stage. Letters are lower than their lines. */
 function textFaults(): string[] {
   const stage = document.querySelector('svg.stage')?.getBoundingClientRect() ?? new DOMRect();
-  const texts = [...document.querySelectorAll<SVGTextElement>('svg.stage text')]
+  const texts = [...document.querySelectorAll<SVGTextElement>('.stage-layers text')]
     .map((element) => {
       const { left, right, top, height } = element.getBoundingClientRect();
       const text = [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.textContent);

@@ -54,6 +54,7 @@ export function stagePicture({ theme, caption, packets }: PictureChoice): Pictur
       y += part.height;
       return parts.length === 1 ? copy(part.drawing) : `<svg ${window}>${copy(part.drawing)}</svg>`;
     });
+    const labels = first.drawing.parentElement?.querySelector<SVGSVGElement>('.cable-labels') ?? null;
     const whole = height + CAPTION_HEIGHT;
     return {
       width,
@@ -64,6 +65,7 @@ export function stagePicture({ theme, caption, packets }: PictureChoice): Pictur
         copy(marks),
         ...content,
         pen.text(),
+        labels === null ? '' : copy(labels),
         `<text x="16" y="${height + 20}" fill="${ink}" font-family="${font}" font-size="13">${escaped(caption)}</text>`,
         '</svg>\n',
       ].join(''),

@@ -26,9 +26,13 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
       {brokerPairs(layout).map(([a, b]) => (
         <BrokerCable key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />
       ))}
-      {brokerPairs(layout).map(([a, b]) => (haveGutter(layout, a, b) ? null : <NamedBreak key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />))}
     </g>
   );
+});
+
+/** The labels of cut cables stand in a lane, so they are drawn above the packets that travel it. */
+export const CableLabels = memo(function CableLabels({ layout }: { readonly layout: StageLayout }) {
+  return brokerPairs(layout).map(([a, b]) => (haveGutter(layout, a, b) ? null : <NamedBreak key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />));
 });
 
 function brokerPairs(layout: StageLayout): [PlacedCard, PlacedCard][] {
@@ -105,7 +109,7 @@ function BrokenMark({ x, y }: { readonly x: number; readonly y: number }) {
   );
 }
 
-/** The middle of a long cable lies by a broker that has no part in it, so the mark says whose it is. It lies over all cables. */
+/** The middle of a long cable lies by a broker that has no part in it, so the mark says whose it is. */
 function NamedBreak({ layout, a, b }: { readonly layout: StageLayout; readonly a: PlacedCard; readonly b: PlacedCard }) {
   const cut = usePlayground((state) => isCut(state.view.links, a.host, b.host));
   const { playground } = usePage();

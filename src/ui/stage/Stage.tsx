@@ -8,7 +8,7 @@ import { layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { cardFormAt, movedBy, revealing, shownCard, toStage, WHOLE, zoomedBy, type ShownCard } from '../layout/zoom.ts';
 import { BrokerCard } from './BrokerCard.tsx';
-import { Cables } from './Cables.tsx';
+import { CableLabels, Cables } from './Cables.tsx';
 import { CarryHint } from './CarryHint.tsx';
 import { castKeeper } from './cast.ts';
 import { Clients } from './Clients.tsx';
@@ -47,14 +47,14 @@ const SizedStage = memo(function SizedStage({ size }: { readonly size: Size }) {
   const input = useMemo(() => ({ ...size, focus, ...cast }), [size, focus, cast]);
   const layout = useMemo(() => layoutStage(input), [input]);
   const layers = useRef<HTMLDivElement>(null);
-  const world = useRef<SVGGElement>(null);
-  const zoom = useZoom(layers, world, size);
+  const zoom = useZoom(layers, size);
   const { k } = zoom.settled;
   const shown = useMemo(() => shownCard(layout, input, k), [layout, input, k]);
   const carry = useCarry(layers, (target, at) => loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus }));
   const hitTest = useRef<PacketHitTest>(() => null);
-  /** Packets are painted over everything, so they are asked first. */
+  /** Packets are painted over everything but the labels of cables, so they are asked first. */
   const onClickCapture = (event: MouseEvent<HTMLDivElement>): void => {
+    if (event.target instanceof Element && event.target.closest('.cable-labels') !== null) return;
     const message = event.detail === 0 ? null : hitTest.current(pointerWithin(event.currentTarget, event));
     if (message === null) return;
     event.stopPropagation();
@@ -77,12 +77,15 @@ const SizedStage = memo(function SizedStage({ size }: { readonly size: Size }) {
         onFocusCapture={onFocusCapture}
       >
         <svg className="stage" width={layout.width} height={layout.height} role="group" aria-label={words.stage.label} {...REACHABLE} data-form={layout.form}>
-          <g ref={world} className="world">
+          <g className="world">
             <StageParts layout={layout} focus={focus} shown={shown} k={k} />
           </g>
         </svg>
         {shown.card.field === null ? null : <FieldLayer layout={layout} focus={focus} card={shown} zoom={zoom} />}
         {layout.traffic === 'packets' ? <PacketLayer layout={layout} hitTest={hitTest} zoom={zoom.live} /> : null}
+        <svg className="cable-labels" width={layout.width} height={layout.height} aria-hidden="true">
+          <g className="world">{layout.traffic === 'packets' ? <CableLabels layout={layout} /> : null}</g>
+        </svg>
       </div>
       <ZoomTools layout={layout} zoom={zoom} />
       {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}

@@ -15,8 +15,8 @@ export interface StageZoom {
 /** A press that moves less than this is a click. */
 export const CLICK_PIXELS = 4;
 
-/** Wheel, pinch and dragging the ground, by D3. While they last only `world` moves; React draws when they end. */
-export function useZoom(layers: RefObject<HTMLElement | null>, world: RefObject<SVGGElement | null>, size: Size): StageZoom {
+/** Wheel, pinch and dragging the ground, by D3. While they last only the `.world` of each layer moves; React draws when they end. */
+export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): StageZoom {
   const { frames } = usePage();
   const live = useRef<Zoom>(WHOLE);
   const [settled, setSettled] = useState<Zoom>(WHOLE);
@@ -28,6 +28,7 @@ export function useZoom(layers: RefObject<HTMLElement | null>, world: RefObject<
         [0, 0],
         [size.width, size.height],
       ];
+      const worlds = element.querySelectorAll('.world');
       const zoom = d3
         .zoom<HTMLElement, unknown>()
         .extent(room)
@@ -37,7 +38,7 @@ export function useZoom(layers: RefObject<HTMLElement | null>, world: RefObject<
         .filter(isOurs)
         .on('zoom', ({ transform: { k, x, y } }: { readonly transform: Zoom }) => {
           live.current = { k, x, y };
-          world.current?.setAttribute('transform', `translate(${x} ${y}) scale(${k})`);
+          for (const world of worlds) world.setAttribute('transform', `translate(${x} ${y}) scale(${k})`);
           frames.wake();
         })
         .on('end', () => setSettled(live.current));
