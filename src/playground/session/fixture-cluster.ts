@@ -1,3 +1,4 @@
+import type { ConsumerView } from '../../projection/clients/machines-view.ts';
 import { NO_HOLES } from '../../projection/log-holes.ts';
 import type { BrokerView, EventView, LinkView, MessageKind, MessageView, PartitionView, ProcessView, ReplicaView, View } from '../../projection/view.ts';
 import { consumers, producers } from './fixture-clients.ts';
@@ -65,7 +66,7 @@ export function clusterView(base: View, shape: ClusterShape, elapsedUs: number):
     links,
     events: eventsOf(shape, partitions),
     producers: Array.from({ length: shape.producers }, (_, i) => cloned(producers(false, 0), i, 'producer')),
-    consumers: Array.from({ length: shape.consumers }, (_, i) => cloned(consumers(0), i, 'consumer')),
+    consumers: Array.from({ length: shape.consumers }, (_, i) => readingFrom(cloned(consumers(0), i, 'consumer'), partitions, brokers)),
   };
 }
 
@@ -83,6 +84,18 @@ function eventsOf(shape: ClusterShape, partitions: readonly PartitionView[]): Ev
     events.push({ atUs: 23_980_000, host, event: { type: 'LeaderElected', ...chosen, controllerEpoch: 5, strategy: 'offline' } });
   }
   return events.map((event, id) => ({ ...event, id }));
+}
+
+/** The consumer as far behind the leaders of this cluster as it was behind its own, without the partitions that nobody leads here. */
+function readingFrom(consumer: ConsumerView, partitions: readonly PartitionView[], brokers: readonly BrokerView[]): ConsumerView {
+  const positions = consumer.positions.flatMap((row) => {
+    const leader = partitions.find(({ key }) => key === row.key)?.leader ?? -1;
+    const highWatermark = brokers.find(({ brokerId }) => brokerId === leader)?.replicas.find(({ key }) => key === row.key)?.highWatermark;
+    if (highWatermark === undefined) return [];
+    const lag = Math.min(row.lag ?? 0, highWatermark);
+    return [{ ...row, leader, highWatermark, lag, position: highWatermark - lag }];
+  });
+  return { ...consumer, positions };
 }
 
 function cloned<Row>(rows: readonly Row[], i: number, kind: string): Row {
