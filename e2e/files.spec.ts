@@ -9,10 +9,10 @@ import { choose, openMoment, openPage } from './reader.ts';
 const GOLDENS = new URL('../src/testing/goldens/segments/', import.meta.url);
 
 /** In place of the stage, as whoever reads bytes wants them. */
-async function openFiles(page: Page, action = /^Files/): Promise<void> {
+async function openFiles(page: Page, moment = 'first-look?t=24s'): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })));
-  await openMoment(page, 'first-look?t=24s');
-  await choose(page, 'Menu of Broker 1', action);
+  await openMoment(page, moment);
+  await choose(page, 'Menu of Broker 1', /^Files/);
   await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
 }
 
@@ -109,8 +109,7 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   page,
 }) => {
   test.setTimeout(240_000);
-  await openFiles(page, /^Corrupt a page/);
-  await expect(page.getByText(/Pick a byte, then let it rot/)).toBeVisible();
+  await openFiles(page);
   const pages = page.locator('.file-pages');
   const lately = page.locator('.disk-events');
   await expect(pages.getByText(/a power cut loses them/)).toBeVisible({ timeout: 60_000 });
@@ -132,11 +131,21 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await expect(lately.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({ timeout: 90_000 });
   await expect(lately.getByText(/batch by batch, checked each checksum, and wrote the indexes anew/).first()).toBeVisible();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeHidden();
-  // At a moment that stands still, what is in the page cache only stays there until the power goes.
-  await openFiles(page);
+  // Once it follows again, what it fetches is in the page cache first. At a moment that stands still it stays there until the power goes.
+  await openFiles(page, 'first-look?do=24s:powerOff(machine=b1)&do=32s:start(b1)&t=44s');
+  await expect(lately.getByText(/batch by batch, checked each checksum/).first()).toBeVisible();
+  await expect(page.getByRole('tabpanel', { name: 'Lens' })).toContainText(/Leader\s*2/);
   await expect(pages.getByText(/a power cut loses them/)).toBeVisible();
   await page.getByRole('button', { name: 'Power off mid-write' }).click();
   await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toHaveText(/\.log−\d.*last page torn/);
+  // The menu corrupts a page without a byte being picked; one that is dirty only after a power cut.
+  await page.getByRole('button', { name: /^Close Files/ }).click();
+  await choose(page, 'Menu of Broker 2', /^Corrupt a page/);
+  await expect(page.getByRole('radio', { name: /^Right now/ })).toContainText('the page is dirty');
+  await expect(page.getByRole('button', { name: 'Corrupt the page' })).toBeDisabled();
+  await page.getByRole('radio', { name: /^After a power cut/ }).click();
+  await page.getByRole('button', { name: 'Corrupt the page' }).click();
+  await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeVisible();
 });
 
 test('a real Kafka file that is dropped on the page is read there; what is none is refused in words', async ({ page }) => {

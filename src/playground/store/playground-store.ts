@@ -192,6 +192,7 @@ export type DialogName =
   | 'compareCodecs'
   | 'reassign'
   | 'electLeader'
+  | 'corruptPage'
   | 'addPartitions'
   | 'deleteTopic'
   | 'resetOffsets'

@@ -5,6 +5,7 @@ import { LessonMap, WriteLesson } from '../lessons/parts.ts';
 import { BranchesDialog } from './BranchesDialog.tsx';
 import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog, ProduceDialog } from './ClientDialogs.tsx';
 import { CompareCodecsDialog } from './CompareCodecsDialog.tsx';
+import { CorruptPageDialog } from './CorruptPageDialog.tsx';
 import { CreateTopicDialog } from './CreateTopicDialog.tsx';
 import { ElectLeaderDialog } from './ElectLeaderDialog.tsx';
 import { OpenDialog } from './OpenDialog.tsx';
@@ -49,6 +50,8 @@ export function Dialogs() {
       return <ReassignDialog />;
     case 'electLeader':
       return <ElectLeaderDialog />;
+    case 'corruptPage':
+      return <CorruptPageDialog />;
     case 'addPartitions':
       return <AddPartitionsDialog />;
     case 'deleteTopic':

@@ -43,8 +43,7 @@ export const menuEn = {
   speedCable: 'Cable at full speed',
   speedCables: 'All cables at full speed',
   corrupt: 'Corrupt a page…',
-  corruptHint: 'pick its byte in the files',
-  corruptHow: 'Pick a byte, then let it rot. Its whole page has to be on the device; after a power cut all are.',
+  corruptHint: 'a bit of a log flips on the device',
   send: 'Send a record…',
   details: 'Show details',
 };

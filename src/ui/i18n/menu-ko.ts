@@ -45,8 +45,7 @@ export const menuKo: Dictionary['menu'] = {
   speedCable: '선 제 속도로',
   speedCables: '모든 선 제 속도로',
   corrupt: '페이지 손상시키기…',
-  corruptHint: '파일에서 바이트 고르기',
-  corruptHow: '바이트를 고른 뒤 비트를 뒤집으세요. 장치에 다 기록된 페이지여야 하며, 전원을 끈 뒤에는 어느 페이지든 됩니다.',
+  corruptHint: '장치에서 로그의 비트 하나 뒤집기',
   send: '레코드 보내기…',
   details: '자세히 보기',
 };

@@ -4,7 +4,6 @@ import { changeLook, type DialogName } from '../../playground/store/playground-s
 import { isCut } from '../../playground/store/selectors.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
-import { showNotice } from '../components/notices.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { atFullSpeed, isSlow, slowed, type Cable } from '../../playground/configs/cable-speed.ts';
 import { actionText, keepsFiles, machineActions, peersOf } from './machine-actions.ts';
@@ -36,7 +35,7 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
   const cables = peersOf(view, host).map((to) => ({ from: host, to }));
   const corrupt = (): void => {
     showFiles(store, host);
-    showNotice({ kind: 'done', text: words.menu.corruptHow });
+    changeLook(store, { dialog: 'corruptPage' });
   };
   return [
     { id: 'why', icon: 'search', text: words.why.ask, hint: words.why.machineHint, press: () => playground.askWhy({ kind: 'machine', host }) },
