@@ -23,10 +23,10 @@ test('panels stand in one row with More; one that is put below the stage covers 
   await expect(side.getByRole('tab', { name: 'Lens', selected: true })).toBeVisible();
 });
 
-test('on a phone five buttons stand whole below; More has all other panels', async ({ browser }) => {
+test('on a phone five buttons stand whole below; More has all other panels, and “+ 2 more” the clients without room', async ({ browser }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
-  await page.goto('/?fixture=failover');
+  await page.goto('/?fixture=cluster:brokers=3,replicas=4,producers=1,consumers=5');
   const nav = page.getByRole('navigation', { name: 'Parts of the page' });
   const buttons = nav.getByRole('button');
   await expect(buttons).toHaveCount(5);
@@ -35,6 +35,8 @@ test('on a phone five buttons stand whole below; More has all other panels', asy
     expect(box.right).toBeLessThanOrEqual(390);
     expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(44);
   }
+  await page.getByRole('button', { name: 'consumer + 2 more' }).tap();
+  await expect(page.getByRole('radio', { name: 'consumer-4' })).toBeChecked();
   await nav.getByRole('button', { name: 'More' }).tap();
   await nav.getByRole('menuitemradio', { name: 'Configs' }).tap();
   await expect(page.getByRole('heading', { name: /log\.retention\.ms/ }).first()).toBeVisible();

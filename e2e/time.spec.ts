@@ -115,6 +115,11 @@ test('a moment of the past is on the stage exactly as it was live, also from beh
   await press(page, 'Play');
   await expect.poll(async () => (await clock(page)) > '00:25.500').toBe(true);
   await lookBack();
+  // It played when it was left, so it plays on, past the second that the button names.
+  const back = page.getByRole('button', { name: /^Back to the present/ });
+  const leftAt = /\d\d:\d\d/.exec(await back.innerText())?.[0];
+  await back.click();
+  await expect.poll(async () => leftAt !== undefined && (await clock(page)) > `${leftAt}.999`).toBe(true);
   await page.reload();
   await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
   await lookBack();
