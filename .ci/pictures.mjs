@@ -5,7 +5,7 @@ import { freePort } from './ports.mjs';
 import { generate, programs, root, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
-/** Takes the pictures anew that `npm test` compares the page with, where it looks different now. Arguments go to Playwright: `-g lesson`. */
+/** Takes the pictures and their texts anew that `npm test` compares the page with, where it looks different now. Arguments go to Playwright: `-g lesson`. */
 const folder = join(root, 'e2e/pictures');
 
 const isReady = (await setup()) === 0 && (await generate()) === 0 && (await runPackage(programs.vite, ['build'])) === 0;
@@ -16,7 +16,7 @@ async function takePictures() {
   if (browser === null) return 1;
   const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()) };
   const status = await runPackage(programs.playwright, ['test', 'pictures', '--reporter=list', '--update-snapshots', ...process.argv.slice(2)], { env });
-  for (const name of await readdir(folder)) await shrink(join(folder, name));
+  for (const name of await readdir(folder)) if (name.endsWith('.png')) await shrink(join(folder, name));
   return status;
 }
 

@@ -4,6 +4,8 @@ export interface Moment {
   /** Behind the question mark and from the hash on. */
   readonly query?: string;
   readonly hash?: string;
+  /** Selects what is there, at either size, only once the history Worker has answered. */
+  readonly filled?: string;
 }
 
 /** What the page says in twenty pictures. Each is a prefix of a run, so it is the same whenever it is opened. */
@@ -23,8 +25,8 @@ export const MOMENTS: readonly Moment[] = [
   { name: 'compacted', hash: '#/1/compaction?t=80s&focus=prices-0' },
   { name: 'lost-record', hash: '#/1/acks1-loses-data?t=64100ms&panel=events' },
   { name: 'cut-cable', hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&t=33s&select=b1,b3' },
-  { name: 'bytes', hash: '#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61' },
-  { name: 'flow', hash: '#/1/first-look?t=24s&view=flow' },
+  { name: 'bytes', hash: '#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61', filled: '.meaning-row' },
+  { name: 'flow', hash: '#/1/first-look?t=24s&view=flow', filled: '.flow [role=option]' },
   { name: 'states', hash: '#/1/kill-the-leader?t=42s&select=b2&panel=states' },
   { name: 'large-cluster', query: 'fixture=cluster:brokers=12,replicas=200' },
   { name: 'lesson', hash: '#/1/lesson/high-watermark?seed=7' },

@@ -15,22 +15,45 @@ const SIZES = { desk: { width: 1440, height: 900 }, phone: { width: 390, height:
 for (const moment of MOMENTS)
   test(`the picture of ${moment.name} is as it was`, async ({ page }) => {
     await open(page, moment);
-    await compare(page, `${moment.name}-en-dark`);
+    await compare(page, moment, 'en-dark');
     await page.getByRole('button', { name: 'Light theme' }).click();
-    await compare(page, `${moment.name}-en-light`);
+    await compare(page, moment, 'en-light');
     await page.getByRole('button', { name: /switch to Korean/ }).click();
-    await compare(page, `${moment.name}-ko-light`);
+    await compare(page, moment, 'ko-light');
     await page.getByRole('button', { name: '어두운 테마' }).click();
-    await compare(page, `${moment.name}-ko-dark`);
+    await compare(page, moment, 'ko-dark');
   });
 
 /** At each size; ends at the first, where all buttons are in sight. */
-async function compare(page: Page, name: string): Promise<void> {
+async function compare(page: Page, moment: Moment, look: string): Promise<void> {
+  const name = `${moment.name}-${look}`;
   await page.mouse.move(0, 0);
   await comesToLookLike(page, `${name}-desk.png`);
-  await page.setViewportSize(SIZES.phone);
+  if (look === 'en-dark') await readsLike(page, `${moment.name}.txt`);
+  await resize(page, moment, 'phone');
   await comesToLookLike(page, `${name}-phone.png`);
-  await page.setViewportSize(SIZES.desk);
+  await resize(page, moment, 'desk');
+}
+
+/** A picture that is taken anew has none to wait for, so the page must have its form and its content before. */
+async function resize(page: Page, { filled = 'main' }: Moment, size: keyof typeof SIZES): Promise<void> {
+  await page.setViewportSize(SIZES[size]);
+  await expect(
+    page
+      .locator(size === 'phone' ? '.app.phone' : '.app:not(.phone)')
+      .locator(filled)
+      .first(),
+  ).toBeAttached();
+}
+
+/** A wrong digit is fewer pixels than pictures may differ by. Where a text is cut depends on the machine, so it is read whole, from its title. */
+async function readsLike(page: Page, file: string): Promise<void> {
+  // Which lines of the flow are named depends on the width of letters, so only its columns are read.
+  const texts = await page
+    .locator('.stage-layers text, svg[data-picture=heads] text')
+    .evaluateAll((all) => all.map((text) => (text.querySelector('title') ?? text).textContent));
+  expect(texts).not.toEqual([]);
+  expect.soft(`${texts.join('\n')}\n`).toMatchSnapshot(file);
 }
 
 /** A panel that has just got its room stands empty until the history Worker answers, which may take longer than two pictures. */
@@ -38,11 +61,13 @@ async function comesToLookLike(page: Page, file: string): Promise<void> {
   await expect.soft(() => expect(page).toHaveScreenshot(file)).toPass({ timeout: 20_000 });
 }
 
-async function open(page: Page, { query, hash }: Moment): Promise<void> {
+async function open(page: Page, moment: Moment): Promise<void> {
+  const { query, hash } = moment;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await bringOwnFonts(page);
   await page.setViewportSize(SIZES.desk);
   await page.goto(`/?paused&lang=en&theme=dark${query === undefined ? '' : `&${query}`}${hash ?? ''}`);
   // It stands still at the moment, and can be played on.
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeEnabled({ timeout: 60_000 });
+  await resize(page, moment, 'desk');
 }
