@@ -24,6 +24,8 @@ export default defineConfig({
     baseURL: `http://localhost:${port}/`,
     // Whoever comes for the first time is greeted; a test of that begins without this.
     storageState: { cookies: [], origins: [{ origin: `http://localhost:${port}`, localStorage: [{ name: 'highwater.greeted', value: '1' }] }] },
+    // What the page keeps for offline would answer in place of a test's routes, and takes time; the tests of that allow it.
+    serviceWorkers: 'block',
     actionTimeout: 30_000,
     viewport: { width: 1440, height: 900 },
     // Filming a page that moves takes as much as running it; `--trace on` does, for the test one is after.

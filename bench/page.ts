@@ -7,7 +7,7 @@ import { findBrowser } from '../.ci/browser.mjs';
 import { encodeLink } from '../src/playground/sharing/link.ts';
 import { median, quantile, shown, type Line } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
-import { scriptPerFrameMs, TRACE_CATEGORIES } from './script-per-frame.ts';
+import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
 
 const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code; they are told with the start. */
@@ -194,7 +194,8 @@ async function measureFrames(
   await page.waitForTimeout(SETTLE_MS);
   await browser.startTracing(page, { categories: TRACE_CATEGORIES });
   await page.waitForTimeout(WATCHED_MS);
-  const frames = scriptPerFrameMs((await browser.stopTracing()).toString('utf8'));
+  const trace = (await browser.stopTracing()).toString('utf8');
+  const [frames, whole] = [workPerFrameMs(trace, 'script'), workPerFrameMs(trace, 'all')];
   await page.context().close();
   if (frames.length < 100) throw new Error(`only ${frames.length} frames in ${WATCHED_MS} ms`);
   const [p50, p95, p99] = [0.5, 0.95, 0.99].map((fraction) => quantile(frames, fraction));
@@ -206,5 +207,7 @@ async function measureFrames(
     { name: `${scene}: main-thread script a frame, p50`, value: p50 ?? Number.NaN, unit: 'ms' },
     { name: `${scene}: main-thread script a frame, p95`, value: p95 ?? Number.NaN, unit: 'ms', limit: { below: limitMs } },
     { name: `${scene}: main-thread script a frame, p99`, value: p99 ?? Number.NaN, unit: 'ms' },
+    { name: `${scene}: all main-thread work a frame, p50`, value: median(whole), unit: 'ms' },
+    { name: `${scene}: all main-thread work a frame, p95`, value: quantile(whole, 0.95), unit: 'ms' },
   ];
 }

@@ -4,6 +4,8 @@ import { runs } from './reader.ts';
 
 /** The page after its first visit, without a network; and what a newer version does to a run that is open. */
 
+test.use({ serviceWorkers: 'allow' });
+
 test('after one visit the page opens without its host, from any folder, and asks nobody else', async ({ page, context }) => {
   const server = await startPageServer({ folder: '/lessons/kafka/' });
   const elsewhere: string[] = [];

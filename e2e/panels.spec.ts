@@ -44,9 +44,6 @@ test('on a phone five buttons stand whole below; More has all other panels, and 
 });
 
 test.describe('in the letters that the pictures have', () => {
-  // What the page keeps for offline would answer for the fonts.
-  test.use({ serviceWorkers: 'block' });
-
   test('no panel is wider than the side it stands in', async ({ page }) => {
     // The widest letters of those that a reader may have.
     await bringOwnFonts(page);

@@ -3,9 +3,6 @@ import { choose, openPanel, runs } from './reader.ts';
 
 /** Parts of the page whose scripts come after the first picture. */
 
-// What the page keeps for offline would answer for a part at once.
-test.use({ serviceWorkers: 'block' });
-
 /** How far things moved that nobody touched, as the browser counts it, since the page was opened. */
 function shifts(page: Page): Promise<string[]> {
   return page.evaluate(

@@ -7,9 +7,6 @@ import { MOMENTS, type Moment } from './moments.ts';
  * made anew with `npm run pictures`, and looked at before it is kept.
  */
 
-// What the page keeps for offline would answer for the fonts.
-test.use({ serviceWorkers: 'block' });
-
 const SIZES = { desk: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } } as const;
 
 for (const moment of MOMENTS)

@@ -51,7 +51,7 @@ test('the label of a cut cable lies above the packets, and stays on its cable wh
   await broker(page, 1).click();
   await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
   // So a press reaches only what is drawn above the packets.
-  await page.locator('canvas.packets').evaluate((canvas) => canvas.style.setProperty('pointer-events', 'auto'));
+  await page.locator('.sprites').evaluate((layer) => layer.style.setProperty('pointer-events', 'auto'));
   await page.getByText('1–3', { exact: true }).click();
   await expect(page.getByRole('menuitem', { name: /^Heal/ })).toBeVisible();
   await page.keyboard.press('Escape');

@@ -4,6 +4,8 @@ import { expectAllInvariantsHold, runs } from './reader.ts';
 
 /** The built page as a guest of its host: any folder, no request elsewhere, quiet while nobody looks. */
 
+test.use({ serviceWorkers: 'allow' });
+
 test('the static files work from any folder of any host, and ask for nothing outside it', async ({ page }) => {
   const server = await startPageServer({ folder: '/some/deep%20folder/' });
   const asked: string[] = [];

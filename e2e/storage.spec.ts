@@ -27,9 +27,6 @@ async function open(page: Page): Promise<void> {
   await page.addScriptTag({ content: script });
 }
 
-// The empty page must come from the test, and not the application from the page's own cache.
-test.use({ serviceWorkers: 'block' });
-
 test('IndexedDB keeps every rule of the device port', async ({ page }) => {
   await open(page);
   const report = await page.evaluate(() => highwaterStorage.runDiskCases());

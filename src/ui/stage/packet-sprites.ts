@@ -58,8 +58,7 @@ function tagSprites({ packets, tags, colors }: Frame): Sprite[] {
     if (message === undefined) return [];
     const { x, y, width, height } = tag.rect;
     const paint = (pen: Pen): void => {
-      // To set a font, even the same, makes the browser work out styles.
-      if (!pen.font.includes(`${TAG_TEXT.size}px`)) pen.font = TAG_FONT;
+      pen.font = TAG_FONT;
       pen.textBaseline = 'alphabetic';
       paintTag(pen, { tag, message, colors });
     };

@@ -1,4 +1,4 @@
-/** What Chromium must record for `scriptPerFrameMs`. */
+/** What Chromium must record for `workPerFrameMs`. */
 export const TRACE_CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'];
 
 /** Everything in which the page's own code runs on a thread, collecting its garbage included. They nest; the outermost counts. */
@@ -32,11 +32,11 @@ interface TraceEvent {
 }
 
 /**
- * Milliseconds of script on the page's main thread for each frame: from one animation frame to the next, so that the messages
+ * Milliseconds of script, or of all work with style, layout and paint, on the page's main thread for each frame: from one animation frame to the next, so that the messages
  * from Workers handled between two frames count too. It is the thread's own time: a machine that gives the processor to somebody
  * else in the middle of a frame does not make the page's code slower.
  */
-export function scriptPerFrameMs(traceJson: string): number[] {
+export function workPerFrameMs(traceJson: string, counted: 'script' | 'all'): number[] {
   const { traceEvents } = JSON.parse(traceJson) as { readonly traceEvents: readonly TraceEvent[] };
   const main = mainThread(traceEvents);
   const events = traceEvents.filter((event) => event.pid === main.pid && event.tid === main.tid && event.ph === 'X').toSorted((a, b) => a.ts - b.ts);
@@ -45,7 +45,7 @@ export function scriptPerFrameMs(traceJson: string): number[] {
   let frame = -1;
   let coveredUs = 0;
   for (const event of events) {
-    if (!SCRIPT.has(event.name)) continue;
+    if (counted === 'script' ? !SCRIPT.has(event.name) : event.name !== 'RunTask') continue;
     while (frame + 1 < starts.length && (starts[frame + 1] ?? 0) <= event.ts) frame += 1;
     if (event.ts < coveredUs) continue;
     if (frame >= 0) spent[frame] = (spent[frame] ?? 0) + (event.tdur ?? event.dur ?? 0) / 1000;
