@@ -49,7 +49,7 @@ test('a class gets a link with a seed of its own; a broker is killed and started
   await lesson.getByLabel(/브로커 1이 돌아올 때까지/).check();
   await lesson.getByRole('button', { name: '실행하기' }).click();
   await choose(page, '브로커 1 메뉴', /강제 종료|kill/i);
-  await expect(lesson.locator('.reached')).toHaveCount(1, { timeout: 90_000 });
+  await expect(lesson.locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
   await page.getByRole('button', { name: '브로커 1 시작' }).click();
   await expect(lesson.getByText('예측한 대로입니다')).toBeVisible({ timeout: 90_000 });
 });

@@ -5,7 +5,7 @@ import type { Lesson } from './lesson.ts';
 import { openedUsOf, runOfLesson } from './lesson-run.ts';
 import { expressionsOf, firstStepOf, openLesson, partAt, withNextMove, withReadings, type OpenLesson } from './open-lesson.ts';
 import { partsOf, targetIn } from './target.ts';
-import { pointedAt, textsOf, type LessonText } from './texts.ts';
+import { pointedAt, said, textsOf, type LessonText } from './texts.ts';
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
@@ -146,7 +146,7 @@ function mark(playground: Playground, open: OpenLesson): void {
   const { view, look } = playground.store.getState();
   const values = partAt(open) === 'after' ? (open.end ?? open.values) : open.values;
   const marks = textsAt(open).flatMap((text, i): readonly StageMark[] => {
-    const pointed = pointedAt(text, values);
+    const pointed = said(text, 'en', values) === null ? null : pointedAt(text, values);
     const target = pointed === null ? null : targetIn(pointed, view);
     return target === null ? [] : partsOf(target, view).map((one) => ({ number: i + 1, target: one }));
   });

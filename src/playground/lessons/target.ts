@@ -33,8 +33,9 @@ export function isOnStage(target: string, view: View): boolean {
   return targetIn(target, view) !== null;
 }
 
-/** A partition as its replicas; anything else is one thing. */
+/** A partition as its replicas, a group as its consumers; anything else is one thing. */
 export function partsOf(target: PointedAt, view: View): readonly PointedAt[] {
+  if (target.kind === 'group') return view.consumers.filter(({ group }) => group === target.groupId).map(({ host }) => ({ kind: 'machine', host }));
   if (target.kind !== 'partition' || target.host !== null) return [target];
   return view.brokers.filter(({ replicas }) => replicas.some((one) => one.key === target.key)).map(({ host }) => ({ ...target, host }));
 }

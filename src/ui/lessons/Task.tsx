@@ -26,7 +26,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
       <h3>{words.goals}</h3>
       <ul className="lesson-goals">
         {open.reached.map((reached, i) => (
-          <li key={i} className={reached === null ? '' : 'reached'}>
+          <li key={i} className={reached === null ? '' : 'goal-reached'}>
             <Icon name={reached === null ? 'clock' : 'check'} size={13} />
             <span>{sayAt(`task.goals[${i}]`)}</span>
             <span className="sr-only">{reached === null ? words.notReached : words.reached}</span>

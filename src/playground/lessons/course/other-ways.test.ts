@@ -8,14 +8,17 @@ import { LessonPlayer } from '../play-lesson.ts';
 import { onOneClock } from '../recorded/one-clock.ts';
 import { said, textsOf } from '../texts.ts';
 import { newBroker } from './at-work/new-broker.ts';
+import { pullNotPush } from './commits/pull-not-push.ts';
 import { acks } from './crashes/acks.ts';
 import { pageCache } from './crashes/page-cache.ts';
 import { whatABrokerRemembers } from './crashes/what-a-broker-remembers.ts';
 import { controllerFailover } from './deciders/controller-failover.ts';
+import { zookeeperMajority } from './deciders/zookeeper-majority.ts';
 import { lostWithAcks1 } from './incidents/lost-with-acks-1.ts';
 import { notEnoughReplicas } from './incidents/not-enough-replicas.ts';
 import { rebalanceStorm } from './incidents/rebalance-storm.ts';
 import { oneReplica } from './replicas/one-replica.ts';
+import { threeReplicas } from './replicas/three-replicas.ts';
 
 /** The lesson as somebody ends it who makes these moves. */
 function played(lesson: Lesson, solution: readonly Move[], lateS = 0) {
@@ -82,6 +85,41 @@ test.each([1, 3])('[R10] controller-failover: a small topic with %i replicas doe
   const { task } = controllerFailover;
   const moves: Move[] = [{ command: { type: 'createTopic', topic: 'mine', partitionCount: 3, replicationFactor } }, move('killProcess', 'b1', 2000)];
   expect(played({ ...controllerFailover, task: { ...task, goals: task.goals.slice(0, 1) } }, moves).end.isSolved).toBe(true);
+});
+
+test('[R10] controller-failover: the big topic may come first', () => {
+  // The order is what is tested, and 2,000 partitions take long.
+  const smaller = JSON.parse(JSON.stringify(controllerFailover).replaceAll(/\b2000\b/g, '150')) as Lesson;
+  const { end, told } = played(smaller, [
+    { command: { type: 'createTopic', topic: 'clicks', partitionCount: 140, replicationFactor: 2 } },
+    move('powerOff', 'b1', 1000),
+    { ...move('start', 'b1'), when: 'failoverMs(150) > 0' },
+    { when: 'has(brokers(), 1)', afterMs: 1000, command: { type: 'deleteTopic', topic: 'clicks' } },
+    { ...move('killProcess', 'b{controller()}', 1000), when: 'partitions() == 10' },
+  ]);
+  expect(end).toEqual(solvedWith(1));
+  expect(told).toContain('with 150 after');
+});
+
+test.each([
+  ['killProcess', 0],
+  ['stopProcess', 2000],
+] as const)('[R10] pull-not-push: a consumer falls behind by %s, too', (type, afterMs) => {
+  expect(played(pullNotPush, [move(type, 'consumer-2', afterMs), move('start', 'consumer-2', 6000)]).end).toEqual(solvedWith(2));
+});
+
+test('[R10] three-replicas: both may go at once, and come back one by one', () => {
+  const moves = [move('powerOff', 'b2'), move('powerOff', 'b3'), move('start', 'b3', 20_000), move('start', 'b2', 10_000)];
+  expect(played(threeReplicas, moves).end).toEqual(solvedWith(1));
+});
+
+test('[R10] zookeeper-majority: two may go at once, and the leader may be cut off', () => {
+  const cuts = ['zk1', 'zk2', 'zk3', 'b2', 'b3', 'producer-1'].map((to, i): Move => ({
+    afterMs: i === 0 ? 12_000 : 0,
+    command: { type: 'cutLink', from: 'b1', to },
+  }));
+  const moves = [move('killProcess', 'zk2'), move('killProcess', 'zk3'), ...cuts, move('start', 'zk3', 12_000)];
+  expect(played(zookeeperMajority, moves).end).toEqual(solvedWith(1));
 });
 
 test('[R10] page-cache: the power may go first, and the kill adds nothing to the loss', () => {

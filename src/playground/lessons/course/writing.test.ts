@@ -13,7 +13,7 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     const replies = lesson.prediction.answers.map(({ reply }) => reply);
     expect(replies.length).toBeGreaterThanOrEqual(3);
     expect(new Set(replies.flatMap(({ en, ko }) => [en, ko])).size).toBe(2 * replies.length);
-    expect(replies.filter(({ en, ko, at }) => at === undefined || sentencesOf(en).length !== 2 || ![2, 3].includes(sentencesOf(ko).length))).toEqual([]);
+    expect(replies.filter(({ en, ko, at }) => at === undefined || sentencesOf(en).length !== 2 || sentencesOf(ko).length !== 2)).toEqual([]);
   });
 
   test('[R13] sentences are short and have no exclamation mark', () => {

@@ -1,7 +1,8 @@
 import type { CompressionView, ConsumerView, ProducerView } from '../../../projection/clients/machines-view.ts';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
-import { seriesOf } from '../../../projection/metrics/jmx.ts';
+import { committedSeries, offsetSeries, seriesOf } from '../../../projection/metrics/jmx.ts';
 import { configRows } from '../../configs/config-rows.ts';
+import type { Evidence } from './evidence.ts';
 import type { ReadingFunction } from './functions.ts';
 import { missingOf } from './partitions.ts';
 import type { Value } from './value.ts';
@@ -45,6 +46,7 @@ export const CLIENT_FUNCTIONS = {
       return (key === undefined ? found?.lag : found?.offsets.find((one) => one.key === key)?.lag) ?? null;
     },
   },
+  peakLag: { least: 1, most: 1, read: (evidence, given) => ofGroup((group) => peakLagOf(evidence, group)).read(evidence, given) },
   committed: {
     least: 2,
     most: 2,
@@ -60,6 +62,18 @@ export const CLIENT_FUNCTIONS = {
     },
   },
 } satisfies Readonly<Record<string, ReadingFunction>>;
+
+/** Over the samples since the lesson opened, and this moment. A partition without a commit has no lag, as in `lag`. */
+function peakLagOf({ metrics, openedUs, view }: Evidence, { groupId, offsets, lag }: GroupView): number {
+  const lags = metrics.timesUs.map((atUs, sample) => {
+    if (atUs < openedUs || atUs > view.nowUs) return 0;
+    const sampled = (series: string): number => metrics.series.get(series)?.[sample] ?? Number.NaN;
+    return offsets
+      .map(({ key }) => sampled(offsetSeries(key, 'logEnd')) - sampled(committedSeries(key, groupId)))
+      .reduce((sum, one) => (Number.isNaN(one) ? sum : sum + one), 0);
+  });
+  return Math.max(lag, ...lags);
+}
 
 function ofProducer(read: (producer: ProducerView) => Value): ReadingFunction {
   return {

@@ -7,6 +7,7 @@ export const CLUSTER_FUNCTIONS = {
   controllerEpoch: { least: 0, most: 0, read: ({ view }) => (view.truth.known ? view.truth.controllerEpoch : null) },
   brokers: { least: 0, most: 0, read: ({ view }) => (view.truth.known ? view.truth.liveBrokers : null) },
   quorum: { least: 0, most: 0, read: ({ view }) => view.ensemble.inQuorumCount * 2 > view.ensemble.servers.length },
+  inQuorum: { least: 0, most: 0, read: ({ view }) => view.ensemble.inQuorumCount },
   process: { least: 1, most: 1, read: ({ view }, [host]) => processOf(view, host) },
   isCut: {
     least: 2,

@@ -1,6 +1,7 @@
 import type { Evidence } from './evidence.ts';
 import { CLIENT_FUNCTIONS } from './clients.ts';
 import { CLUSTER_FUNCTIONS } from './cluster.ts';
+import { FAILOVER_FUNCTIONS } from './failover.ts';
 import { HAPPENED_FUNCTIONS } from './happened.ts';
 import { PARTITION_FUNCTIONS } from './partitions.ts';
 import { isList, type Scalar, type Value } from './value.ts';
@@ -32,6 +33,7 @@ export const FUNCTIONS = {
   ...CLUSTER_FUNCTIONS,
   ...CLIENT_FUNCTIONS,
   ...HAPPENED_FUNCTIONS,
+  ...FAILOVER_FUNCTIONS,
   ...VALUE_FUNCTIONS,
 } satisfies Readonly<Record<string, ReadingFunction>>;
 

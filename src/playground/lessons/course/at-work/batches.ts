@@ -64,7 +64,7 @@ export const batches: Lesson = {
         holds: `${ANSWERED} == 0`,
         reply: {
           en: `A batch leaves when it is full or when linger.ms is over, whichever comes first. Look at the last one: it left with {${IN_LAST}} records.`,
-          ko: `배치는 가득 차거나 linger.ms가 지나면 떠납니다. 마지막 배치를 보세요. 레코드 {${IN_LAST}}개만 싣고 떠났습니다.`,
+          ko: `배치는 가득 차거나 linger.ms가 지나면 떠납니다. producer-1의 마지막 배치는 레코드 {${IN_LAST}}개만 싣고 떠났습니다.`,
           holds: `${ANSWERED} > 0`,
           at: 'producer-1',
         },
@@ -86,7 +86,7 @@ export const batches: Lesson = {
     en: 'Make records travel together, and let twenty of them arrive.',
     ko: '레코드가 함께 가게 하고, 스무 개가 도착할 때까지 지켜보세요.',
     goals: [
-      { en: 'A request carries five records or more', ko: '요청 하나에 레코드가 다섯 개 이상 실린다', when: `${IN_LAST} >= 5` },
+      { en: 'A request of producer-1 carries five records or more', ko: 'producer-1의 요청 하나에 레코드가 다섯 개 이상 실린다', when: `${IN_LAST} >= 5` },
       {
         en: `${ENOUGH} records have arrived, the last ones together`,
         ko: `레코드 ${ENOUGH}개가 도착하고, 마지막 것들은 함께 온다`,

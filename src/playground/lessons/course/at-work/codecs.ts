@@ -95,7 +95,7 @@ export const codecs: Lesson = {
         holds: `${SHRUNK} && !${DIFFERS}`,
         reply: {
           en: 'gzip and zstd also write frequent letters in fewer bits; lz4 and snappy save that work. Compare what the producers left of the same text.',
-          ko: 'gzip과 zstd는 자주 나오는 글자를 더 적은 비트로 쓰기까지 합니다. lz4와 snappy는 그 일을 하지 않습니다. 같은 텍스트가 프로듀서마다 얼마나 남았는지 비교해 보세요.',
+          ko: 'gzip과 zstd는 자주 나오는 글자를 더 적은 비트로 쓰지만, lz4와 snappy는 그 일을 건너뜁니다. 같은 텍스트가 프로듀서마다 얼마나 남았는지 비교해 보세요.',
           holds: DIFFERS,
           at: 'lz4',
         },

@@ -78,7 +78,7 @@ export const newBroker: Lesson = {
         holds: `!${ONLY_BY_ORDER} && ${FIRST_OFFSET} > 0`,
         reply: {
           en: `A replica is the whole log, not a part of it. Look at broker 3: it copied ${MOVED} from offset {${FIRST_OFFSET}} on.`,
-          ko: `복제본은 로그의 일부가 아니라 전체입니다. 브로커 3을 보세요. ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복사했습니다.`,
+          ko: `복제본은 로그의 일부가 아니라 전체입니다. 표시된 브로커 3도 ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복사했습니다.`,
           holds: `${FIRST_OFFSET} == 0`,
           at: `${MOVED}@b3`,
         },
@@ -129,7 +129,7 @@ export const newBroker: Lesson = {
       at: `${MOVED}@b3`,
     },
     {
-      en: 'Only after that did broker {latest("ReassignmentStarted topic=orders", "removing")} have to go. There were never fewer copies in sync than before.',
+      en: 'Only after that did broker {latest("ReassignmentStarted topic=orders", "removing")} give up its replica. There were never fewer copies in sync than before.',
       ko: '브로커 {latest("ReassignmentStarted topic=orders", "removing")}(은)는 그 뒤에야 빠졌습니다. 동기화된 복제본이 전보다 적었던 순간은 없습니다.',
       holds:
         'seconds("ReassignmentStarted topic=orders", "IsrExpanded topic=orders") <= seconds("ReassignmentStarted topic=orders", "IsrChanged topic=orders by=controller")',

@@ -70,7 +70,7 @@ export const rollingUpgrade: Lesson = {
         holds: `first("${ELECTED}", "strategy") == "offline"`,
         reply: {
           en: `That is how a crash ends. A broker that is stopped tells the controller first: its successor led {${STILL_RAN}} seconds before it was gone.`,
-          ko: `브로커가 갑자기 죽었을 때 그렇습니다. 정상 종료하는 브로커는 컨트롤러에 먼저 알립니다. 새 리더는 브로커 1이 내려가기 {${STILL_RAN}}초 전에 정해졌습니다.`,
+          ko: `갑자기 죽을 때와 달리, 정상 종료하는 브로커는 컨트롤러에 먼저 알립니다. 새 리더는 브로커 1이 내려가기 {${STILL_RAN}}초 전에 정해졌습니다.`,
           holds: HANDED_OVER,
           at: 'orders-0',
         },
@@ -92,7 +92,7 @@ export const rollingUpgrade: Lesson = {
         holds: `count("${ELECTED}") == 0`,
         reply: {
           en: `Any replica in the ISR may lead. Look at the crown: it moved {count("${ELECTED}")} times during the restarts.`,
-          ko: `ISR에 있는 복제본은 어느 것이든 리더가 될 수 있습니다. 왕관을 보세요. 재시작하는 동안 {count("${ELECTED}")}번 옮겨 갔습니다.`,
+          ko: `ISR에 있는 복제본은 어느 것이든 리더가 될 수 있습니다. 수조 위의 왕관은 재시작하는 동안 {count("${ELECTED}")}번 옮겨 갔습니다.`,
           holds: `count("${ELECTED}") > 0`,
           at: 'orders-0@b{leader("orders-0")}',
         },

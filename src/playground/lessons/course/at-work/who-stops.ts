@@ -25,7 +25,9 @@ const thirdOf = (group: Group): readonly TimedCommand[] => [
   { atMs: 40_100, command: { type: 'killProcess', machine: `${group}-3` } },
 ];
 
-const joined = (group: Group): string => `groupState("${group}") == "Stable" && members("${group}") >= 3 && idle("${group}") == 0`;
+/** The stage shows an assignment once the members have heard of it. */
+const joined = (group: Group): string =>
+  `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2`;
 const gaveUp = (client: string): string => `count("PartitionsRevoked client=${client}") > 0`;
 const STOOD_S = '{seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1")}';
 
@@ -69,7 +71,7 @@ export const whoStops: Lesson = {
         holds: `${gaveUp('eager-1')} && ${gaveUp('coop-1')}`,
         reply: {
           en: 'That was so before KIP-429. Look at coop-1: it kept its partitions and read on.',
-          ko: 'KIP-429 이전에는 그랬습니다. coop-1을 보세요. 파티션을 그대로 쥐고 계속 읽었습니다.',
+          ko: 'KIP-429 이전에는 그랬습니다. 표시된 coop-1은 파티션을 그대로 쥐고 계속 읽었습니다.',
           holds: `!(${gaveUp('coop-1')})`,
           at: 'coop-1',
         },
@@ -80,7 +82,7 @@ export const whoStops: Lesson = {
         holds: `!(${gaveUp('eager-1')}) && !(${gaveUp('coop-1')})`,
         reply: {
           en: `That holds for coop. In eager all partitions are given up first: eager-1 had none for ${STOOD_S} seconds.`,
-          ko: `coop은 그렇습니다. eager에서는 모두 파티션부터 내놓습니다. eager-1은 ${STOOD_S}초 동안 파티션이 하나도 없었습니다.`,
+          ko: `coop과 달리 eager에서는 모두 파티션부터 내놓습니다. eager-1은 ${STOOD_S}초 동안 파티션이 하나도 없었습니다.`,
           holds: gaveUp('eager-1'),
           at: 'eager-1',
         },

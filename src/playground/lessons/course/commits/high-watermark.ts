@@ -53,8 +53,8 @@ export const highWatermark: Lesson = {
         ko: '한동안 아무것도 못 읽다가 모두 읽는다',
         holds: WITHOUT_B3,
         reply: {
-          en: 'That is what happened. The surface waited for broker 3 until the leader took it out of the ISR.',
-          ko: '그대로 되었습니다. 리더가 브로커 3을 ISR에서 뺄 때까지 수면은 브로커 3을 기다렸습니다.',
+          en: 'That is what happened. The surface waited for broker 3 until it was out of the ISR.',
+          ko: '그대로 되었습니다. 수면은 브로커 3이 ISR에서 빠질 때까지 기다렸습니다.',
           holds: '!has(isr("orders-0"), 3)',
           at: 'orders-0@b3',
         },
@@ -64,8 +64,8 @@ export const highWatermark: Lesson = {
         ko: '전과 똑같이 모두 읽는다. 레코드는 리더에 있으니까',
         holds: 'has(isr("orders-0"), 3) && position("consumer-1", "orders-0") > opening(logEndOffset("orders-0")) + 1',
         reply: {
-          en: 'The leader had them, but did not hand them out: broker 3 was still in the ISR. Look at the dry records above the surface while it waits.',
-          ko: '리더에 있었지만 내주지 않았습니다. 브로커 3이 아직 ISR에 있었기 때문입니다. 기다리는 동안 수면 위에 마른 레코드가 쌓이는 것을 보세요.',
+          en: 'The leader had them, but did not hand them out: broker 3 was still in the ISR. They waited above the surface in the leader’s tank.',
+          ko: '브로커 3이 ISR에 있는 동안 리더는 새 레코드를 내주지 않았습니다. 그 레코드는 리더 수조의 수면 위에서 기다렸습니다.',
           at: 'orders-0@b{leader("orders-0")}',
         },
       },
@@ -109,8 +109,8 @@ export const highWatermark: Lesson = {
   solution: [{ command: { type: 'cutLink', from: 'b1', to: 'b3' } }],
   explanation: [
     {
-      en: 'The leader took new records all the time, but the surface stands at the lowest end among the replicas in sync.',
-      ko: '리더는 계속 새 레코드를 받았지만, 수면은 동기화된 복제본 가운데 가장 뒤처진 것의 로그 끝에 머뭅니다.',
+      en: 'The leader took new records, but the surface stands at the lowest end among the replicas in sync.',
+      ko: '리더는 새 레코드를 받았지만, 수면은 동기화된 복제본 가운데 가장 뒤처진 것의 로그 끝에 머뭅니다.',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {

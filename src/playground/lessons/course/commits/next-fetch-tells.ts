@@ -57,7 +57,7 @@ export const nextFetchTells: Lesson = {
         holds: 'highWatermark("orders-0", 2) > highWatermark("orders-0", 1)',
         reply: {
           en: 'The follower does not know what is committed: others might still lack the record. It confirms nothing, it only asks for the next one.',
-          ko: '팔로워는 무엇이 커밋되었는지 모릅니다. 다른 복제본에 아직 없을 수도 있으니까요. 확인을 보내지도 않고, 그저 다음 레코드를 달라고 합니다.',
+          ko: '다른 복제본에는 아직 없을 수도 있어서 팔로워는 커밋 여부를 모릅니다. 브로커 2는 확인을 보내지 않고 그저 다음 레코드를 달라고 합니다.',
           at: 'orders-0@b2',
         },
       },
@@ -78,7 +78,7 @@ export const nextFetchTells: Lesson = {
         holds: `highWatermark("orders-0", 2) <= highWatermark("orders-0", 1) && seconds("${LEADER_RISES}", "${FOLLOWER_RISES}") > 0`,
         reply: {
           en: 'That is what happened. Who asks for the next offset has all before it: that is the whole ACK.',
-          ko: '그대로 되었습니다. 다음 오프셋을 달라는 것은 그 앞은 모두 받았다는 뜻입니다. 이것이 ACK를 대신합니다.',
+          ko: '그대로 되었습니다. 다음 오프셋을 달라는 요청이 곧 그 앞은 모두 받았다는 ACK입니다.',
           holds: `seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}") > 0`,
           at: 'orders-0@b{leader("orders-0")}',
         },

@@ -3,6 +3,13 @@ import type { Lesson } from '../../lesson.ts';
 
 const END = 'logEndOffset("orders-0")';
 const WENT_ON = 'acknowledged("producer-1") > opening(acknowledged("producer-1")) + 5';
+const isBehind = (offset: string): string => `position("consumer-1", "orders-0") >= ${offset} + 12`;
+/** A consumer that is down has no position: then it counts how far it had read. */
+const FELL_BEHIND = [
+  isBehind('position("consumer-2", "orders-0")'),
+  isBehind('latest("RecordsConsumed client=consumer-2", "nextOffset")'),
+  `(count("RecordsConsumed client=consumer-2") == 0 && ${isBehind('opening(position("consumer-2", "orders-0"))')})`,
+].join(' || ');
 
 export const pullNotPush: Lesson = {
   format: 1,
@@ -48,8 +55,8 @@ export const pullNotPush: Lesson = {
         ko: '리더. consumer-2가 못 받은 레코드를 큐에 쌓아 두니까',
         holds: `${WENT_ON} && bytes("orders-0", 1) > 2 * bytes("orders-0", 2)`,
         reply: {
-          en: 'There is no queue for a reader. The leader has one log for all, and it is as long as that of broker 2.',
-          ko: '컨슈머마다 따로 둔 큐는 없습니다. 리더에는 모두가 함께 쓰는 로그 하나뿐이고, 길이도 브로커 2의 로그와 같습니다.',
+          en: 'There is no queue for a reader. The leader has one log for all, and it is about as long as that of broker 2.',
+          ko: '컨슈머마다 따로 둔 큐는 없습니다. 리더에는 모두가 함께 쓰는 로그 하나뿐이고, 길이도 브로커 2의 로그와 거의 같습니다.',
           holds: 'bytes("orders-0", 1) < 2 * bytes("orders-0", 2)',
           at: 'orders-0@b1',
         },
@@ -70,8 +77,8 @@ export const pullNotPush: Lesson = {
         ko: 'consumer-2만, 나중에',
         holds: `${WENT_ON} && bytes("orders-0", 1) <= 2 * bytes("orders-0", 2)`,
         reply: {
-          en: 'That is what happened. It knew its own position, and asked for all that it had missed.',
-          ko: '그대로 되었습니다. consumer-2는 자기 위치를 알고 있었고, 놓친 것을 모두 달라고 했습니다.',
+          en: 'That is what happened. It said where to read from, and asked for all that it had missed.',
+          ko: '그대로 되었습니다. consumer-2는 읽을 위치를 스스로 정해, 놓친 것을 모두 달라고 했습니다.',
           holds: `position("consumer-2", "orders-0") + 9 > ${END}`,
           at: 'consumer-2',
         },
@@ -86,7 +93,7 @@ export const pullNotPush: Lesson = {
       {
         en: 'consumer-2 is 12 records behind consumer-1',
         ko: 'consumer-2가 consumer-1보다 레코드 12개 뒤에 있다',
-        when: 'position("consumer-1", "orders-0") >= position("consumer-2", "orders-0") + 12',
+        when: FELL_BEHIND,
       },
       {
         en: 'consumer-2 has caught up with consumer-1',
@@ -105,14 +112,14 @@ export const pullNotPush: Lesson = {
   solution: [
     { command: { type: 'pauseProcess', machine: 'consumer-2' } },
     {
-      when: 'position("consumer-1", "orders-0") >= position("consumer-2", "orders-0") + 12',
+      when: FELL_BEHIND,
       command: { type: 'resumeProcess', machine: 'consumer-2' },
     },
   ],
   explanation: [
     {
-      en: 'While consumer-2 was silent nobody sent it anything. The leader answers who asks, and needs to know nothing of the others.',
-      ko: 'consumer-2가 조용한 동안에는 아무도 레코드를 보내지 않았습니다. 리더는 달라는 쪽에만 답하면 되고, 나머지는 몰라도 됩니다.',
+      en: 'While consumer-2 was silent nobody sent it anything unasked. The leader answers who asks, and needs to know nothing of the others.',
+      ko: 'consumer-2가 조용한 동안에는 요청하지 않은 레코드를 아무도 보내지 않았습니다. 리더는 달라는 쪽에만 답하면 되고, 나머지는 몰라도 됩니다.',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {

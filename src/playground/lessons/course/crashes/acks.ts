@@ -29,6 +29,7 @@ export const acks: Lesson = {
     commands: [],
     openMs: 28_000,
   },
+  look: { partition: 'clicks-0' },
   situation: [
     {
       en: 'Broker 1 leads three partitions, and broker 2 copies them. Each partition has a producer of its own.',
@@ -70,7 +71,7 @@ export const acks: Lesson = {
         holds: 'missing("producer-1") > 0 && missing("producer-all") == 0',
         reply: {
           en: 'That is what happened. Compare the two tanks of clicks-0: broker 1 has records that broker 2 never got.',
-          ko: '그대로 되었습니다. clicks-0의 두 수조를 비교해 보세요. 브로커 1에는 브로커 2가 받지 못한 레코드가 있습니다.',
+          ko: '그대로 되었습니다. clicks-0의 두 수조를 비교하면, 브로커 1에는 브로커 2가 받지 못한 레코드가 있습니다.',
           holds: 'missing("producer-1") > 0',
           at: 'clicks-0@b2',
         },
@@ -117,8 +118,8 @@ export const acks: Lesson = {
   solution: [{ command: { type: 'cutLink', from: 'b1', to: 'b2' } }, { afterMs: 4000, command: { type: 'killProcess', machine: 'b1' } }],
   explanation: [
     {
-      en: 'Broker 2 was still in the ISR, so it became leader by right. Its log ends earlier.',
-      ko: '브로커 2는 아직 ISR에 있었으므로 정당하게 리더가 되었습니다. 다만 로그가 더 일찍 끝납니다.',
+      en: 'Broker 2 was still in the ISR, so it became leader by right. Its log ended earlier then, and new records take the offsets of the lost ones.',
+      ko: '브로커 2는 아직 ISR에 있었으므로 정당하게 리더가 되었습니다. 그때는 로그가 더 짧았고, 잃은 레코드의 오프셋은 새 레코드가 차지합니다.',
       holds: 'leader("clicks-0") == 2 && count("LeaderElected strategy=unclean") == 0',
       at: 'clicks-0@b2',
     },

@@ -3,14 +3,12 @@ import type { Lesson } from '../../lesson.ts';
 
 const FEW = 10;
 const MANY = 2000;
-/** A learner may have made a small topic before the first kill, and its replicas may all be dead. */
+/** A learner may have made a small topic, too. */
 const STILL_FEW = 100;
-const FIRST_LEADERS = 'LeaderElected controllerEpoch=2 strategy=offline topic=orders';
-const SECOND_LEADERS = 'LeaderElected controllerEpoch=3 strategy=offline';
-/** From the election of a controller to that of the last leader it had to find. */
-const FIRST_MS = `milliseconds("ControllerElected controllerEpoch=2", "${FIRST_LEADERS}")`;
-const SECOND_MS = `milliseconds("ControllerElected controllerEpoch=3", "${SECOND_LEADERS}")`;
-const areChosen = (leaders: string): string => `(unavailable() == 0 || (unavailable() < ${STILL_FEW} && since("${leaders}") > 1))`;
+const FEW_MS = `failoverMs(0, ${STILL_FEW})`;
+const MANY_MS = `failoverMs(${MANY})`;
+const LEADERS = `failoverLeaders(${MANY})`;
+const PARTITIONS = `failoverPartitions(${MANY})`;
 
 export const controllerFailover: Lesson = {
   format: 1,
@@ -55,33 +53,33 @@ export const controllerFailover: Lesson = {
       {
         en: 'As long as the first: it only takes over a role',
         ko: '첫 번째와 같다. 역할만 이어받으니까',
-        holds: `${SECOND_MS} < 2 * ${FIRST_MS}`,
+        holds: `${MANY_MS} < 2 * ${FEW_MS}`,
         reply: {
-          en: `The role was taken over at once. Then the work began: {${SECOND_MS}} milliseconds instead of {${FIRST_MS}}.`,
-          ko: `역할은 바로 이어받았습니다. 일은 그때부터였습니다. {${FIRST_MS}}밀리초가 아니라 {${SECOND_MS}}밀리초가 걸렸습니다.`,
-          holds: `${SECOND_MS} > ${FIRST_MS}`,
+          en: `The role was taken over at once. Then the work began: {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
+          ko: `역할은 바로 이어받았지만 일은 그때부터였습니다. {${FEW_MS}}밀리초가 아니라 {${MANY_MS}}밀리초가 걸렸습니다.`,
+          holds: `${MANY_MS} > ${FEW_MS}`,
           at: 'b{controller()}',
         },
       },
       {
         en: 'Much longer: it grows with the partitions',
         ko: '훨씬 오래 걸린다. 파티션이 많을수록 늘어나니까',
-        holds: `${SECOND_MS} >= 2 * ${FIRST_MS}`,
+        holds: `${MANY_MS} >= 2 * ${FEW_MS}`,
         reply: {
-          en: `That is what happened. It took {${SECOND_MS}} milliseconds instead of {${FIRST_MS}}.`,
-          ko: `그대로 되었습니다. {${FIRST_MS}}밀리초가 아니라 {${SECOND_MS}}밀리초가 걸렸습니다.`,
-          holds: `${SECOND_MS} > ${FIRST_MS}`,
+          en: `That is what happened. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
+          ko: `그대로 되었습니다. {${FEW_MS}}밀리초가 아니라 {${MANY_MS}}밀리초가 걸렸습니다.`,
+          holds: `${MANY_MS} > ${FEW_MS}`,
           at: 'b{controller()}',
         },
       },
       {
         en: 'It takes no time: brokers elect leaders among themselves',
         ko: '시간이 들지 않는다. 브로커끼리 리더를 뽑으니까',
-        holds: 'count("LeaderElected controllerEpoch=3") == 0',
+        holds: `${LEADERS} == 0`,
         reply: {
-          en: 'Brokers do not vote. The controller chose {count("LeaderElected controllerEpoch=3 strategy=offline")} leaders, and wrote each of them to ZooKeeper.',
-          ko: '브로커들은 투표하지 않습니다. 컨트롤러가 리더를 {count("LeaderElected controllerEpoch=3 strategy=offline")}번 정했고, 하나하나 ZooKeeper에 썼습니다.',
-          holds: 'count("LeaderElected controllerEpoch=3 strategy=offline") > 0',
+          en: `Brokers do not vote. The controller chose {${LEADERS}} leaders, and wrote each of them to ZooKeeper.`,
+          ko: `브로커들은 투표하지 않습니다. 컨트롤러가 리더를 {${LEADERS}}번 정했고, 하나하나 ZooKeeper에 썼습니다.`,
+          holds: `${LEADERS} > 0`,
           at: 'zookeeper',
         },
       },
@@ -90,28 +88,27 @@ export const controllerFailover: Lesson = {
   task: {
     en: `Kill the controller. Then create a topic with two replicas, so that there are ${MANY} partitions or more, and kill the new controller.`,
     ko: `컨트롤러를 강제 종료하세요. 그다음 복제 계수가 2인 토픽을 만들어 파티션을 모두 ${MANY}개 이상으로 늘리고, 새 컨트롤러도 강제 종료하세요.`,
-    inOrder: true,
     goals: [
       {
-        en: `With fewer than ${STILL_FEW} partitions, a second controller has chosen leaders`,
-        ko: `파티션이 ${STILL_FEW}개 미만일 때 두 번째 컨트롤러가 리더를 정했다`,
-        when: `controllerEpoch() == 2 && partitions() < ${STILL_FEW} && ${areChosen(FIRST_LEADERS)}`,
+        en: `With fewer than ${STILL_FEW} partitions, a new controller has chosen leaders`,
+        ko: `파티션이 ${STILL_FEW}개 미만일 때 새 컨트롤러가 리더를 정했다`,
+        when: `${FEW_MS} > 0`,
       },
       {
         en: `The cluster has ${MANY} partitions or more`,
         ko: `파티션이 ${MANY}개 이상이다`,
-        when: `controllerEpoch() == 2 && partitions() >= ${MANY} && unavailable() < ${STILL_FEW}`,
+        when: `partitions() >= ${MANY}`,
       },
       {
-        en: 'A third controller has chosen leaders for them',
-        ko: '세 번째 컨트롤러가 그 파티션들의 리더를 정했다',
-        when: `controllerEpoch() == 3 && partitions() >= ${MANY} && ${areChosen(SECOND_LEADERS)}`,
+        en: 'A new controller has chosen leaders for them',
+        ko: '새 컨트롤러가 그 파티션들의 리더를 정했다',
+        when: `${MANY_MS} > 0`,
       },
     ],
     hints: [
       {
-        en: 'The new topic needs two replicas for each partition: only two brokers are left, and one of them dies next. If you made it too early, press Back to the start.',
-        ko: '새 토픽은 복제 계수가 2여야 합니다. 남은 브로커가 둘뿐이고 그 가운데 하나도 곧 죽기 때문입니다. 토픽을 너무 일찍 만들었다면 ‘처음으로’를 누르세요.',
+        en: 'The new topic needs two replicas, so that one outlives the controller. The other order counts, too: with all brokers running, delete the big topic to have few partitions again.',
+        ko: '컨트롤러가 죽어도 복제본이 남도록 새 토픽은 복제 계수가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
       },
       {
         en: `Click the controller and press Kill. Press ‘+ topic’: any name, ${MANY - FEW} partitions, replication factor 2. Once it is there, kill the new controller.`,
@@ -122,7 +119,7 @@ export const controllerFailover: Lesson = {
   solution: [
     { command: { type: 'killProcess', machine: 'b{controller()}' } },
     {
-      when: 'controllerEpoch() == 2 && unavailable() == 0',
+      when: 'controllerEpoch() >= 2 && unavailable() == 0',
       afterMs: 1000,
       command: { type: 'createTopic', topic: 'clicks', partitionCount: MANY - FEW, replicationFactor: 2 },
     },
@@ -130,15 +127,15 @@ export const controllerFailover: Lesson = {
   ],
   explanation: [
     {
-      en: `With few partitions the new controller was done after {${FIRST_MS}} milliseconds, with {partitions()} after {${SECOND_MS}}. Until then some partitions could not be written.`,
-      ko: `파티션이 적을 때 새 컨트롤러는 {${FIRST_MS}}밀리초 만에 일을 마쳤고, {partitions()}개일 때는 {${SECOND_MS}}밀리초가 걸렸습니다. 그동안 일부 파티션에는 쓸 수 없었습니다.`,
-      holds: `${SECOND_MS} > ${FIRST_MS}`,
+      en: `With few partitions the new controller was done after {${FEW_MS}} milliseconds, with {${PARTITIONS}} after {${MANY_MS}}. Until then some partitions could not be written.`,
+      ko: `파티션이 적을 때 새 컨트롤러는 {${FEW_MS}}밀리초 만에 일을 마쳤고, {${PARTITIONS}}개일 때는 {${MANY_MS}}밀리초가 걸렸습니다. 그동안 일부 파티션에는 쓸 수 없었습니다.`,
+      holds: `${MANY_MS} > ${FEW_MS}`,
       at: 'b{controller()}',
     },
     {
-      en: `It read the state of each partition from ZooKeeper and wrote each new one back. At this rate 200,000 partitions take about {round(${SECOND_MS} * 200 / partitions() / 60, 1)} minutes.`,
-      ko: `파티션마다 상태를 ZooKeeper에서 읽고, 바뀐 것은 하나씩 다시 썼습니다. 이대로라면 파티션 200,000개에는 {round(${SECOND_MS} * 200 / partitions() / 60, 1)}분쯤 걸립니다.`,
-      holds: `${SECOND_MS} > ${FIRST_MS}`,
+      en: `It read the state of each partition from ZooKeeper and wrote each new one back. At this rate 200,000 partitions take about {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)} minutes.`,
+      ko: `파티션마다 상태를 ZooKeeper에서 읽고, 바뀐 것은 하나씩 다시 썼습니다. 이대로라면 파티션 200,000개에는 {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)}분쯤 걸립니다.`,
+      holds: `${MANY_MS} > ${FEW_MS}`,
       at: 'zookeeper',
     },
     {

@@ -66,7 +66,7 @@ export const controller: Lesson = {
         holds: 'controller() == -1',
         reply: {
           en: 'ZooKeeper elects no leaders. It only keeps the node /controller, and whoever creates it is the controller: broker {controller()}.',
-          ko: 'ZooKeeper는 리더를 뽑지 않습니다. /controller 노드를 보관할 뿐이고, 그 노드를 만든 브로커가 컨트롤러입니다. 지금은 브로커 {controller()}입니다.',
+          ko: 'ZooKeeper는 리더를 뽑지 않고 /controller 노드를 보관할 뿐입니다. 그 노드를 만든 브로커 {controller()}(이)가 지금 컨트롤러입니다.',
           holds: 'controller() >= 0',
           at: 'zookeeper',
         },
@@ -94,7 +94,7 @@ export const controller: Lesson = {
   solution: [{ command: { type: 'killProcess', machine: 'b{controller()}' } }],
   explanation: [
     {
-      en: 'The node /controller in ZooKeeper belonged to the session of broker 1. {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after its death the session was over, and the node gone.',
+      en: 'The node /controller in ZooKeeper belonged to the session of broker 1. Session and node were gone {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after its death.',
       ko: 'ZooKeeper의 /controller 노드는 브로커 1의 세션에 딸려 있었습니다. 브로커 1이 죽고 {seconds("ProcessKilled host=b1", "ControllerElected")}초 만에 세션이 끝나고 노드도 사라졌습니다.',
       holds: 'seconds("ProcessKilled host=b1", "ControllerElected") > 0',
       at: 'zookeeper',

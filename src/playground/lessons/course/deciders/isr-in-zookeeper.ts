@@ -83,9 +83,9 @@ export const isrInZookeeper: Lesson = {
     ko: '브로커 1을 강제 종료하고 누가 다음 리더가 되는지 보세요.',
     goals: [
       {
-        en: 'orders-0 has a new leader',
-        ko: 'orders-0에 새 리더가 생긴다',
-        when: 'leader("orders-0") > 1 && controller() > 1 && count("BecameLeader topic=orders") > 0',
+        en: 'There is a new controller, and orders-0 has a new leader',
+        ko: '컨트롤러가 바뀌고 orders-0에 새 리더가 생긴다',
+        when: 'leader("orders-0") > 1 && count("ControllerElected") > 0 && count("BecameLeader topic=orders") > 0',
       },
     ],
     hints: [
@@ -104,7 +104,7 @@ export const isrInZookeeper: Lesson = {
     {
       en: 'Broker {controller()} became controller. It read the state of orders-0 in ZooKeeper, and chose among the ISR it found there.',
       ko: '브로커 {controller()}(이)가 컨트롤러가 되었습니다. ZooKeeper에서 orders-0의 상태를 읽고, 거기 적힌 ISR에서 리더를 골랐습니다.',
-      holds: 'controller() > 1 && leader("orders-0") == 2',
+      holds: 'latest("LeaderElected topic=orders", "controllerEpoch") == controllerEpoch() && leader("orders-0") == 2',
       at: 'zookeeper',
     },
     {

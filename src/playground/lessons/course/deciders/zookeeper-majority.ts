@@ -3,6 +3,8 @@ import type { Lesson } from '../../lesson.ts';
 
 /** How long the first record after the loss of the majority waited for its acknowledgement. */
 const NEXT_RECORD_S = 'seconds("ZooKeeperQuorumLost", "RecordsAcknowledged topic=orders")';
+const isGone = (host: string): string => `(process("${host}") != "running" || isCut("${host}", "producer-1"))`;
+const LEADER_IS_GONE = [1, 2].map((id) => `(leader("orders-0") == ${id} && ${isGone(`b${id}`)})`).join(' || ');
 
 export const zookeeperMajority: Lesson = {
   format: 1,
@@ -74,27 +76,26 @@ export const zookeeperMajority: Lesson = {
   task: {
     en: 'Kill one ZooKeeper server, then a second one. Then kill broker 1. At last start a ZooKeeper server again.',
     ko: 'ZooKeeper 서버를 하나 강제 종료하고, 이어서 하나 더 강제 종료하세요. 그다음 브로커 1을 강제 종료하고, 끝으로 ZooKeeper 서버 하나를 다시 시작하세요.',
-    inOrder: true,
     goals: [
       {
-        en: 'One is dead, and there is a majority',
-        ko: '하나가 죽어도 과반수가 있다',
-        when: 'quorum() && (process("zk1") != "running" || process("zk2") != "running" || process("zk3") != "running")',
+        en: 'One is gone, and there is a majority',
+        ko: '하나를 잃어도 과반수가 있다',
+        when: 'inQuorum() == 2',
       },
       {
-        en: 'Two are dead, and records flow on',
-        ko: '둘이 죽어도 레코드는 계속 흐른다',
+        en: 'Two are gone, and records flow on',
+        ko: '둘을 잃어도 레코드는 계속 흐른다',
         when: '!quorum() && since("ZooKeeperQuorumLost") > 3 && quiet("RecordsAcknowledged topic=orders") < 2',
       },
       {
-        en: 'The leader is dead for ten seconds, and nobody replaces it',
-        ko: '리더가 죽은 지 10초가 지나도 대신할 브로커가 없다',
-        when: '!quorum() && process("b1") != "running" && leader("orders-0") == 1 && quiet("RecordsAcknowledged topic=orders") > 10',
+        en: 'The leader is gone for ten seconds, and nobody replaces it',
+        ko: '리더를 잃은 지 10초가 지나도 대신할 브로커가 없다',
+        when: `!quorum() && (${LEADER_IS_GONE}) && quiet("RecordsAcknowledged topic=orders") > 10`,
       },
       {
         en: 'With a majority there is a new leader',
         ko: '과반수가 돌아오자 새 리더가 생긴다',
-        when: 'quorum() && leader("orders-0") == 2',
+        when: 'quorum() && leader("orders-0") > 0 && since("LeaderElected topic=orders") < since("ZooKeeperQuorumLost") && since("BecameLeader topic=orders") <= since("LeaderElected topic=orders")',
       },
     ],
     hints: [
@@ -110,15 +111,15 @@ export const zookeeperMajority: Lesson = {
   },
   solution: [
     { command: { type: 'killProcess', machine: 'zk1' } },
-    { when: 'quorum() && process("zk1") == "killed"', afterMs: 3000, command: { type: 'killProcess', machine: 'zk2' } },
+    { when: 'inQuorum() == 2', afterMs: 3000, command: { type: 'killProcess', machine: 'zk2' } },
     { when: '!quorum() && since("ZooKeeperQuorumLost") > 4', afterMs: 1000, command: { type: 'killProcess', machine: 'b1' } },
     { when: 'process("b1") == "killed" && quiet("RecordsAcknowledged topic=orders") > 11', command: { type: 'start', machine: 'zk1' } },
   ],
   explanation: [
     {
-      en: 'Without a majority no session can end. So broker 1 stood in ZooKeeper as alive and leading, though it was dead.',
-      ko: '과반수가 없으면 세션이 끝나지도 못합니다. 그래서 브로커 1은 죽었는데도 ZooKeeper에는 살아 있는 리더로 남아 있었습니다.',
-      holds: 'process("b1") != "running" && count("ZooKeeperQuorumLost") > 0',
+      en: 'Without a majority no session can end. So broker 1 stood in ZooKeeper as alive and leading, though it was gone.',
+      ko: '과반수가 없으면 세션이 끝나지도 못합니다. 그래서 브로커 1은 사라졌는데도 ZooKeeper에는 살아 있는 리더로 남아 있었습니다.',
+      holds: `${isGone('b1')} && count("ZooKeeperQuorumLost") > 0`,
       at: 'b1',
     },
     {

@@ -52,7 +52,7 @@ export const lagAfterDeploy: Lesson = {
         holds: 'opening(members("billing") < 2 || idle("billing") > 0 || groupState("billing") != "Stable")',
         reply: {
           en: 'The group had settled again: each of its members had a partition. Look at the group: both were busy all the time.',
-          ko: '그룹은 다시 안정되어 멤버마다 파티션을 맡고 있었습니다. 그룹을 보세요. 둘 다 쉬지 않고 일했습니다.',
+          ko: '그룹은 다시 안정되어 멤버마다 파티션을 맡고 있었습니다. 표시된 두 멤버 모두 쉬지 않고 일했습니다.',
           at: 'group:billing',
         },
       },

@@ -60,7 +60,7 @@ export const notEnoughReplicas: Lesson = {
         holds: `${NONE_FAILED} && count("${REFUSED}") == 0`,
         reply: {
           en: 'The leader wrote none of them: it refuses before it appends. Its log still ended at {opening(logEndOffset("orders-0"))} when you began.',
-          ko: '리더는 하나도 쓰지 않았습니다. 로그에 덧붙이기 전에 거절하기 때문입니다. 시작할 때 로그의 끝은 여전히 {opening(logEndOffset("orders-0"))}에 있었습니다.',
+          ko: '리더는 로그에 덧붙이기 전에 거절하므로 하나도 쓰지 않았습니다. 시작할 때 로그의 끝은 여전히 {opening(logEndOffset("orders-0"))}에 있었습니다.',
           holds: `count("${REFUSED}") > 0`,
           at: 'orders-0@b1',
         },
@@ -93,7 +93,11 @@ export const notEnoughReplicas: Lesson = {
     en: 'Get the producer writing again, with two replicas in sync.',
     ko: '프로듀서가 다시 쓰게 하고, 복제본 두 개가 동기화되게 하세요.',
     goals: [
-      { en: 'Records are acknowledged', ko: '레코드가 승인된다', when: 'count("RecordsAcknowledged topic=orders") > 0' },
+      {
+        en: 'Records are acknowledged',
+        ko: '레코드가 승인된다',
+        when: 'latest("RecordsAcknowledged topic=orders", "baseOffset") >= opening(logEndOffset("orders-0")) || count("RecordsAcknowledged topic=orders acks=0") > 0',
+      },
       { en: 'Two replicas are in sync', ko: '복제본 두 개가 동기화되었다', when: 'size(isr("orders-0")) >= 2' },
     ],
     hints: [
@@ -123,7 +127,7 @@ export const notEnoughReplicas: Lesson = {
       en: 'The metric to watch is UnderMinIsrPartitionCount. At broker 1 it stood at {opening(metric("b1", "UnderMinIsrPartitionCount"))}.',
       ko: '지켜볼 지표는 UnderMinIsrPartitionCount입니다. 이 값이 0보다 크면 쓰기가 거절되는 파티션이 있다는 뜻이고, 시작할 때 브로커 1에서는 {opening(metric("b1", "UnderMinIsrPartitionCount"))}(이)라고 나왔습니다.',
       holds: 'opening(metric("b1", "UnderMinIsrPartitionCount")) > 0',
-      at: 'panel:metrics',
+      at: 'b1',
     },
   ],
   remember: {

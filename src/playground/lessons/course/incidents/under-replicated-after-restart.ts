@@ -56,7 +56,7 @@ export const underReplicated: Lesson = {
         holds: `${STILL_APART} && count("ProcessStarting host=b3") > 0`,
         reply: {
           en: 'Broker 3 was well: it followed in orders-1 all the time. A restart would have changed nothing.',
-          ko: '브로커 3은 멀쩡했습니다. orders-1에서는 내내 잘 따라가고 있었습니다. 다시 시작해도 달라지지 않았을 것입니다.',
+          ko: '브로커 3은 orders-1을 내내 잘 따라갈 만큼 멀쩡했습니다. 다시 시작해도 달라지지 않았을 것입니다.',
           holds: 'has(opening(isr("orders-1")), 3)',
           at: 'orders-1@b3',
         },
@@ -124,7 +124,7 @@ export const underReplicated: Lesson = {
       en: 'The leader counts this. UnderReplicatedPartitions stood at {opening(metric("b1", "UnderReplicatedPartitions"))} at broker 1 and at {opening(metric("b2", "UnderReplicatedPartitions"))} at broker 2: so look at broker 1 and its links.',
       ko: '이 값은 리더가 셉니다. UnderReplicatedPartitions가 브로커 1에서는 {opening(metric("b1", "UnderReplicatedPartitions"))}, 브로커 2에서는 {opening(metric("b2", "UnderReplicatedPartitions"))}이었습니다. 그러니 브로커 1과 그 연결을 살펴보아야 합니다.',
       holds: 'opening(metric("b1", "UnderReplicatedPartitions")) > 0 && opening(metric("b2", "UnderReplicatedPartitions")) == 0',
-      at: 'panel:metrics',
+      at: 'b1',
     },
   ],
   remember: {

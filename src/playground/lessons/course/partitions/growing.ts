@@ -45,7 +45,7 @@ export const growing: Lesson = {
         holds: `${NOW_IN} == 0`,
         reply: {
           en: `A key has a partition only as long as their number stays the same. Look at orders-{${NOW_IN}}: new records come there now.`,
-          ko: `키의 파티션은 파티션 수가 그대로일 때만 그대로입니다. orders-{${NOW_IN}}(을)를 보세요. 새 레코드는 이제 그곳으로 옵니다.`,
+          ko: `키의 파티션은 파티션 수가 그대로일 때만 그대로입니다. orders-{${NOW_IN}}에 새 레코드가 들어온 것을 보세요.`,
           holds: `${NOW_IN} != 0`,
           at: `orders-{${NOW_IN}}`,
         },
@@ -56,7 +56,7 @@ export const growing: Lesson = {
         holds: `${NOW_IN} != 0 && logStartOffset("orders-0") > 0`,
         reply: {
           en: 'Kafka never moves a record to another partition. Look at orders-0: its {logEndOffset("orders-0")} records are still there.',
-          ko: '카프카는 레코드를 다른 파티션으로 옮기지 않습니다. orders-0을 보세요. 레코드 {logEndOffset("orders-0")}개가 그대로 있습니다.',
+          ko: '카프카는 레코드를 다른 파티션으로 옮기지 않습니다. orders-0을 보면 레코드 {logEndOffset("orders-0")}개가 그대로 있습니다.',
           holds: 'logStartOffset("orders-0") == 0',
           at: 'orders-0',
         },

@@ -11,8 +11,9 @@ const MEMBER: ConsumerSpec = {
 };
 const COME = 'metric("producer-1", "record-send-rate")';
 const ONE_MANAGES = '1000 / work("consumer-1")';
-/** The lag grows while the learner thinks, and nobody should have to sit through working that off. */
-const LAG_WHEN_GROWN = `opening(lag("billing")) + opening(round(${COME}) - ${ONE_MANAGES}) * (now() - quiet("PartitionsAdded topic=orders"))`;
+const PEAK = 'peakLag("billing")';
+/** By more than it swings between two commits. Not to nothing: it grows while the learner thinks, and nobody should have to sit through working that off. */
+const HAS_FALLEN = `lag("billing") <= ${PEAK} - 10`;
 
 export const howMany: Lesson = {
   format: 1,
@@ -58,8 +59,8 @@ export const howMany: Lesson = {
         ko: '하나. 컨슈머는 충분하니까',
         holds: 'partitions("orders") == 1',
         reply: {
-          en: 'Consumers without a partition do not help. Look at the group: the others got work only when there were more partitions.',
-          ko: '파티션이 없는 컨슈머는 도움이 되지 않습니다. 그룹을 보세요. 나머지는 파티션이 늘어난 뒤에야 일했습니다.',
+          en: 'Consumers without a partition do not help. Look at the group: more members got work only when there were more partitions.',
+          ko: '파티션이 없는 컨슈머는 도움이 되지 않습니다. 그룹을 보면 파티션이 늘어난 뒤에야 일하는 멤버가 늘었습니다.',
           at: 'group:billing',
         },
       },
@@ -79,9 +80,9 @@ export const howMany: Lesson = {
         ko: '셋',
         holds: 'partitions("orders") >= 3',
         reply: {
-          en: `That is right: three consumers manage {round(3 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come. Look at the lag of the group: it falls.`,
-          ko: `맞습니다. 컨슈머 셋은 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리하고 {round(${COME})}개가 옵니다. 그룹의 랙이 줄어드는 것을 보세요.`,
-          holds: `3 * ${ONE_MANAGES} > ${COME}`,
+          en: `That is right: three consumers manage {round(3 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come. The lag of the group fell from {${PEAK}} to {lag("billing")}.`,
+          ko: `예측대로 컨슈머 셋이면 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리해, 들어오는 {round(${COME})}개를 앞지릅니다. 그룹의 랙이 {${PEAK}}에서 {lag("billing")}(으)로 줄었습니다.`,
+          holds: `3 * ${ONE_MANAGES} > ${COME} && ${HAS_FALLEN}`,
           at: 'group:billing',
         },
       },
@@ -96,7 +97,7 @@ export const howMany: Lesson = {
         ko: '멤버가 셋 이상 일한다',
         when: 'groupState("billing") == "Stable" && members("billing") - idle("billing") >= 3',
       },
-      { en: 'The lag falls', ko: '랙이 줄어든다', when: `lag("billing") < ${LAG_WHEN_GROWN}` },
+      { en: 'The lag falls', ko: '랙이 줄어든다', when: HAS_FALLEN },
     ],
     inOrder: true,
     hints: [
@@ -119,8 +120,8 @@ export const howMany: Lesson = {
       at: 'group:billing',
     },
     {
-      en: 'What waited before stayed in orders-0, and one consumer had to work it off. So grow before the lag is long.',
-      ko: '전에 밀린 레코드는 orders-0에 그대로 남아 컨슈머 하나가 처리해야 했습니다. 그러니 랙이 길어지기 전에 늘리세요.',
+      en: 'What waited before stayed in orders-0, and one consumer has to work it off. So grow before the lag is long.',
+      ko: '전에 밀린 레코드는 orders-0에 그대로 남아 컨슈머 하나가 처리해야 합니다. 그러니 랙이 길어지기 전에 늘리세요.',
       holds: 'opening(lag("billing", "orders-0")) > 0',
       at: 'orders-0',
     },

@@ -3,6 +3,8 @@ import { consumerOf, oneBroker, steadyProducer } from '../../../scenarios/buildi
 import type { Lesson } from '../../lesson.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
+/** The coordinator knows the assignment first; the stage shows it once the members have heard. */
+const SETTLED = 'groupState("billing") == "Stable" && quiet("GroupAssigned groupId=billing") > 2';
 const AT_WORK = 'members("billing") - idle("billing")';
 
 export const idleConsumer: Lesson = {
@@ -43,7 +45,7 @@ export const idleConsumer: Lesson = {
         holds: 'idle("billing") == 0',
         reply: {
           en: 'A group shares out partitions, not records. {idle("billing")} of its members got none: look for “idle” in the group.',
-          ko: '그룹은 레코드가 아니라 파티션을 나눕니다. 멤버 {idle("billing")}개는 하나도 받지 못했습니다. 그룹에서 맡은 파티션이 없는 컨슈머를 찾아보세요.',
+          ko: '그룹은 레코드가 아니라 파티션을 나눕니다. 파티션을 하나도 받지 못한 멤버 {idle("billing")}개를 그룹에서 찾아보세요.',
           holds: 'idle("billing") > 0',
           at: 'group:billing',
         },
@@ -77,7 +79,7 @@ export const idleConsumer: Lesson = {
     ko: '그룹 billing에 컨슈머를 더해, 읽을 것이 없는 컨슈머가 나올 때까지 늘리세요.',
     goals: [
       { en: 'Two members read at the same time', ko: '멤버 둘이 동시에 읽는다', when: `groupState("billing") == "Stable" && ${AT_WORK} >= 2` },
-      { en: 'One member is idle', ko: '노는 멤버가 있다', when: `groupState("billing") == "Stable" && idle("billing") >= 1 && ${AT_WORK} >= 1` },
+      { en: 'One member is idle', ko: '노는 멤버가 있다', when: `${SETTLED} && idle("billing") >= 1 && ${AT_WORK} >= 1` },
     ],
     hints: [
       { en: 'A consumer belongs to the group whose name it is given.', ko: '컨슈머는 이름을 적어 준 그룹에 들어갑니다.' },

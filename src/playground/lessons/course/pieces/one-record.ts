@@ -45,7 +45,7 @@ export const oneRecord: Lesson = {
         holds: `count("${APPENDED} role=leader") > 1`,
         reply: {
           en: `The producer sends it to the leader alone. The others fetched it from there, ${COPIED_S} s later: look at their tanks.`,
-          ko: `프로듀서는 리더에게만 보냅니다. 다른 브로커는 ${COPIED_S}초 뒤에 리더에게서 가져갔습니다. 그 수조를 보세요.`,
+          ko: `프로듀서는 리더에게만 보냅니다. 다른 수조의 레코드는 ${COPIED_S}초 뒤에 리더에게서 가져온 것입니다.`,
           at: 'orders-0@b2',
         },
       },
@@ -101,8 +101,8 @@ export const oneRecord: Lesson = {
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: `${COPIED_S} s later the first of the others had fetched it. When all in sync had it, it went under water: committed.`,
-      ko: `${COPIED_S}초 뒤 다른 브로커가 처음으로 그것을 가져갔습니다. 동기화된 복제본이 모두 받자 레코드는 물에 잠겼습니다. 커밋된 것입니다.`,
+      en: `${COPIED_S} s later the first of the others had fetched it. When all in sync had it, it went under water at the leader: committed. The others hear of that later.`,
+      ko: `${COPIED_S}초 뒤 다른 브로커가 처음으로 그것을 가져갔습니다. 동기화된 복제본이 모두 받자 리더의 레코드가 물에 잠겼습니다. 커밋된 것입니다. 다른 브로커는 이 사실을 나중에 압니다.`,
       holds: `highWatermark("orders-0") > 0 && count("${APPENDED} role=follower") > 0`,
       at: 'orders-0@b2',
     },

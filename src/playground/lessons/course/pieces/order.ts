@@ -52,7 +52,7 @@ export const order: Lesson = {
         holds: `${FIRST_RUN} == 2`,
         reply: {
           en: 'Nobody keeps an order of the whole topic. Look at both tanks: each knows only its own records.',
-          ko: '토픽 전체의 순서는 아무도 기억하지 않습니다. 두 수조를 보세요. 저마다 자기 레코드만 압니다.',
+          ko: '토픽 전체의 순서는 아무도 기억하지 않습니다. 두 수조를 보면 저마다 자기 레코드만 담고 있습니다.',
           at: 'orders-0',
         },
       },
@@ -62,7 +62,7 @@ export const order: Lesson = {
         holds: `${FIRST_RUN} == 1`,
         reply: {
           en: 'Each partition counts for itself, so offset 0 is there twice: {value("orders-0", 0)} and {value("orders-1", 0)}. Comparing the two says nothing.',
-          ko: '오프셋은 파티션마다 따로 셉니다. 그래서 오프셋 0이 두 개, {value("orders-0", 0)}(과)와 {value("orders-1", 0)}입니다. 둘을 비교해도 아무 뜻이 없습니다.',
+          ko: '오프셋은 파티션마다 따로 세므로 {value("orders-0", 0)}(과)와 {value("orders-1", 0)} 모두 오프셋이 0입니다. 두 수조의 오프셋은 비교해도 아무 뜻이 없습니다.',
           at: 'orders-1',
         },
       },
@@ -93,8 +93,8 @@ export const order: Lesson = {
   solution: [{ command: { type: 'start', machine: 'consumer-1' } }],
   explanation: [
     {
-      en: 'It read {first("RecordsConsumed topic=orders", "values")} first, then {latest("RecordsConsumed topic=orders", "values")}. The partitions lie on two brokers, and whichever answers first is read first.',
-      ko: '먼저 {first("RecordsConsumed topic=orders", "values")}, 그다음 {latest("RecordsConsumed topic=orders", "values")}(을)를 읽었습니다. 두 파티션은 서로 다른 브로커에 있고, 먼저 답한 쪽을 먼저 읽습니다.',
+      en: 'The consumer read the values {first("RecordsConsumed topic=orders", "values")} first, then {latest("RecordsConsumed topic=orders", "values")}. The partitions lie on two brokers, and whichever answers first is read first.',
+      ko: '컨슈머는 먼저 값 {first("RecordsConsumed topic=orders", "values")}, 그다음 {latest("RecordsConsumed topic=orders", "values")}(을)를 읽었습니다. 두 파티션은 서로 다른 브로커에 있고, 먼저 답한 쪽을 먼저 읽습니다.',
       holds: 'count("RecordsConsumed topic=orders") == 2',
       at: 'consumer-1',
     },

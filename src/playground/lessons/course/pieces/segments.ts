@@ -100,8 +100,8 @@ export const segments: Lesson = {
   solution: [{ command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: 'noah', value: 'cake' } }],
   explanation: [
     {
-      en: 'The broker closed the full segment and began another one. orders-0 has {segments("orders-0", 1)} segments now. Each is a .log file with its two indexes beside it.',
-      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 시작했습니다. 이제 orders-0의 세그먼트는 {segments("orders-0", 1)}개입니다. 세그먼트마다 .log 파일이 있고, 그 옆에 인덱스 파일이 두 개 있습니다.',
+      en: 'The broker closed the full segment and began another one. orders-0 has {segments("orders-0", 1)} segments now. Each is a .log file with its two indexes beside it. To see them, click broker 1 and choose Files.',
+      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 시작했습니다. 이제 orders-0의 세그먼트는 {segments("orders-0", 1)}개입니다. 세그먼트마다 .log 파일이 있고, 그 옆에 인덱스 파일이 두 개 있습니다. 브로커 1을 누르고 ‘파일’을 고르면 보입니다.',
       holds: 'segments("orders-0", 1) > 1',
       at: 'b1',
     },

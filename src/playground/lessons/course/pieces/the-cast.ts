@@ -51,7 +51,7 @@ export const theCast: Lesson = {
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
           en: 'Nobody has to be there: a record goes to the log, not to a consumer. Look at the tank: it rose all the time.',
-          ko: '레코드는 컨슈머가 아니라 로그로 가므로 받을 쪽이 없어도 됩니다. 수조를 보세요. 그동안에도 계속 차올랐습니다.',
+          ko: '레코드는 컨슈머가 아니라 로그로 가므로 받을 쪽이 없어도 됩니다. 그동안에도 계속 차오른 수조를 보세요.',
           holds: `${WRITTEN} >= now()`,
           at: 'orders-0',
         },

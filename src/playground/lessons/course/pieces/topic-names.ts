@@ -43,7 +43,7 @@ export const topicNames: Lesson = {
         holds: 'logEndOffset("orders-0") < opening(logEndOffset("orders-0"))',
         reply: {
           en: 'Creating never deletes anything. Look at orders-0: all its records are still there.',
-          ko: '토픽을 만드는 일은 아무것도 지우지 않습니다. orders-0을 보세요. 레코드가 모두 그대로 있습니다.',
+          ko: '토픽을 만드는 일은 아무것도 지우지 않습니다. orders-0을 보면 레코드가 모두 그대로 있습니다.',
           holds: 'logEndOffset("orders-0") >= opening(logEndOffset("orders-0"))',
           at: 'orders-0',
         },
@@ -65,7 +65,7 @@ export const topicNames: Lesson = {
         holds: 'partitions("orders") == opening(partitions("orders")) && logEndOffset("orders-0") >= opening(logEndOffset("orders-0"))',
         reply: {
           en: 'That is what happened: “{latest("CommandRefused error=TopicExistsException", "message")}” A name stands for one topic in the whole cluster.',
-          ko: '그대로 되었습니다. 카프카의 답은 “{latest("CommandRefused error=TopicExistsException", "message")}”입니다. 클러스터 전체에서 이름 하나는 토픽 하나만 가리킵니다.',
+          ko: '예측대로 카프카의 답은 “{latest("CommandRefused error=TopicExistsException", "message")}”입니다. 클러스터 전체에서 이름 하나는 토픽 하나만 가리킵니다.',
           holds: REFUSED,
           at: 'zookeeper',
         },
@@ -77,7 +77,11 @@ export const topicNames: Lesson = {
     ko: '파티션 5개로 토픽 orders를 만들어 보세요. 그다음 파티션 3개로 payments를 만드세요.',
     goals: [
       { en: 'Kafka has refused a second orders', ko: '카프카가 두 번째 orders를 거절했다', when: REFUSED },
-      { en: 'There is a partition payments-2', ko: '파티션 payments-2가 있다', when: 'partitions("payments") >= 3 && leader("payments-2") > 0' },
+      {
+        en: 'There is a partition payments-2',
+        ko: '파티션 payments-2가 있다',
+        when: 'partitions("payments") >= 3 && count("BecameLeader topic=payments partition=2") > 0',
+      },
     ],
     hints: [
       { en: 'Kafka judges a name only when it is asked, so ask.', ko: '이름은 카프카가 판단합니다. 그냥 요청해 보세요.' },

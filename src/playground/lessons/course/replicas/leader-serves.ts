@@ -46,7 +46,7 @@ export const leaderServes: Lesson = {
         holds: `${READ} && !(${WRITTEN})`,
         reply: {
           en: 'The producer sends each record once, to the leader. Broker 2 fetched it from there: the messages between the brokers show it.',
-          ko: '프로듀서는 레코드를 리더에게 한 번만 보냅니다. 브로커 2는 거기서 가져갔습니다. 두 브로커 사이를 오가는 메시지를 보세요.',
+          ko: '프로듀서는 레코드를 리더에게 한 번만 보냅니다. 두 브로커 사이의 메시지를 보면 브로커 2가 리더에게서 가져갑니다.',
           holds: 'logEndOffset("orders-0", 2) > opening(logEndOffset("orders-0", 2))',
           at: 'orders-0@b2',
         },

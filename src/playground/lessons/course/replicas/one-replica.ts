@@ -44,7 +44,7 @@ export const oneReplica: Lesson = {
         holds: 'leader("orders-0") == 2',
         reply: {
           en: 'Broker 2 was alive all the time, but had no copy to lead with. Kafka never makes a new copy by itself: broker 2 still shows none.',
-          ko: '브로커 2는 내내 살아 있었지만 이어받을 복제본이 없었습니다. 카프카는 복제본을 알아서 새로 만들지 않습니다. 지금도 브로커 2에는 복제본이 없습니다.',
+          ko: '브로커 2는 내내 살아 있었지만 이어받을 복제본이 없었습니다. 카프카는 복제본을 알아서 새로 만들지 않으므로 브로커 2는 지금도 비어 있습니다.',
           holds: '!has(replicas("orders-0"), 2)',
           at: 'b2',
         },
@@ -82,7 +82,7 @@ export const oneReplica: Lesson = {
       {
         en: 'New records are read again',
         ko: '새 레코드를 다시 읽는다',
-        when: 'leader("orders-0") > 0 && quiet("RecordsConsumed client=consumer-1") < 1',
+        when: 'leader("orders-0") > 0 && quiet("RecordsConsumed topic=orders") < 1',
       },
     ],
     hints: [

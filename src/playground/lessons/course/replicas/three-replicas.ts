@@ -78,7 +78,6 @@ export const threeReplicas: Lesson = {
   task: {
     en: 'Take the power from one broker, then from another one. Then bring both back.',
     ko: '브로커 한 대의 전원을 끄고, 이어서 또 한 대의 전원을 끄세요. 그런 다음 둘 다 되살리세요.',
-    inOrder: true,
     goals: [
       {
         en: 'Two in sync, and records are acknowledged',
@@ -90,7 +89,11 @@ export const threeReplicas: Lesson = {
         ko: '동기화된 복제본이 하나이고, 레코드가 거절된다',
         when: 'size(isr("orders-0")) == 1 && since("ProduceRetried error=NOT_ENOUGH_REPLICAS") < 2',
       },
-      { en: 'All three are in sync again', ko: '셋 모두 다시 동기화되었다', when: 'size(isr("orders-0")) == 3' },
+      {
+        en: 'All three are in sync again',
+        ko: '셋 모두 다시 동기화되었다',
+        when: 'size(isr("orders-0")) == 3 && count("ProduceRetried error=NOT_ENOUGH_REPLICAS") > 0',
+      },
     ],
     hints: [
       { en: 'After each power cut, wait until the broker is out of the ISR.', ko: '전원을 끌 때마다, 그 브로커가 ISR에서 빠질 때까지 기다리세요.' },
