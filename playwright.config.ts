@@ -1,9 +1,8 @@
 import { defineConfig } from '@playwright/test';
+import { CHROMIUM_ARGS } from './e2e/chromium-args.ts';
 
 const port = Number(process.env['HIGHWATER_PORT'] ?? 4183);
 const executablePath = process.env['HIGHWATER_BROWSER'] ?? '/usr/bin/chromium';
-/** Chromium has no sandbox for root, nor in most containers that check a change; it opens our own page only. */
-const withoutSandbox = process.getuid?.() === 0 || process.env['CI'] !== undefined;
 
 /** A person's journeys through the built page, in a real browser. */
 export default defineConfig({
@@ -31,7 +30,7 @@ export default defineConfig({
     // Filming a page that moves takes as much as running it; `--trace on` does, for the test one is after.
     trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
     screenshot: 'only-on-failure',
-    launchOptions: { executablePath, args: withoutSandbox ? ['--no-sandbox'] : [] },
+    launchOptions: { executablePath, args: CHROMIUM_ARGS },
   },
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --host localhost --port ${port} --strictPort`,

@@ -1,5 +1,6 @@
 import { chromium, type Browser } from '@playwright/test';
 import { findBrowser } from '../.ci/browser.mjs';
+import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import type * as HostsPage from '../e2e/hosts-page.ts';
 import { startHostsServer } from '../e2e/hosts-server.ts';
 import { wideRun } from '../src/testing/host-runs.ts';
@@ -16,7 +17,7 @@ export async function measureLiveHost(say: (text: string) => void): Promise<Line
   const server = await startHostsServer();
   let browser: Browser | null = null;
   try {
-    browser = await chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ['--no-sandbox'] : [] });
+    browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
     const page = await browser.newPage();
     await page.goto(server.address);
     await page.waitForFunction(() => typeof highwaterHosts !== 'undefined');

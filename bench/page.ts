@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { build, preview, type PreviewServer } from 'vite';
 import { findBrowser } from '../.ci/browser.mjs';
+import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import { encodeLink } from '../src/playground/sharing/link.ts';
 import { median, quantile, shown, type Line } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
@@ -28,8 +29,7 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
     server = await preview({ logLevel: 'error', build: { outDir }, preview: { host: 'localhost', port: 0 } });
     const url = server.resolvedUrls?.local[0];
     if (url === undefined) throw new Error('the built page is not served');
-    // Chromium refuses its sandbox to root, as in a container.
-    browser = await chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ['--no-sandbox'] : [] });
+    browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
     return [
       ...(await measureStart(browser, url, say)),
       ...(await measureFrames(browser, { url, scene: 'page', limitMs: 6, say })),

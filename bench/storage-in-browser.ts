@@ -1,6 +1,7 @@
 import { chromium } from '@playwright/test';
 import { build } from 'vite';
 import { findBrowser } from '../.ci/browser.mjs';
+import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import { median, shown, type Line } from './measure.ts';
 import type * as StorageInPage from './storage-in-page.ts';
 
@@ -13,7 +14,7 @@ export async function measureStorageInBrowser(say: (text: string) => void): Prom
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure IndexedDB in');
   const script = await bundle();
-  const browser = await chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ['--no-sandbox'] : [] });
+  const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
   try {
     const page = await (await browser.newContext()).newPage();
     await page.route('**/bench', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>Bench</title>' }));

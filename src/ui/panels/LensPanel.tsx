@@ -12,7 +12,8 @@ import { brokerLook, replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
 import { SvgText } from '../stage/SvgText.tsx';
 import { TrafficSection } from '../stage/TrafficSection.tsx';
-import { EpochStripe, Tank } from '../stage/Tank.tsx';
+import { EpochStripes } from '../stage/Records.tsx';
+import { Tank } from '../stage/Tank.tsx';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 import { DeletionNotice } from './lens/DeletionNotice.tsx';
 import { MoveSection } from './lens/MoveSection.tsx';
@@ -190,7 +191,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
         {leading === undefined ? null : <LensLines leading={leading} rows={rows.map((row) => row.replica)} x0={28} x1={right} heightOf={heightOf} />}
         {epochs.slice(-4).map((epoch, i) => (
           <g key={epoch}>
-            <EpochStripe epoch={epoch} x={36 + i * 62} y={LENS_TOP + LENS_HEIGHT + 13} width={4} height={13} />
+            <EpochStripes epoch={epoch} boxes={[{ x: 36 + i * 62, y: LENS_TOP + LENS_HEIGHT + 13, width: 4, height: 13 }]} />
             <SvgText x={45 + i * 62} y={LENS_TOP + LENS_HEIGHT + 24} text={words.stage.epoch(epoch)} size={11} color="var(--ink-2)" />
           </g>
         ))}

@@ -120,9 +120,9 @@ function plainContent(svg: SVGSVGElement): string {
     const style = getComputedStyle(element);
     looks.set(element, plainLook(style));
     const isShown = element.dataset['button'] === undefined && style.display !== 'none' && style.visibility !== 'hidden' && style.opacity !== '0';
-    return { element, isShown, parent: element.parentElement, matrix: element.style.transform === '' ? null : style.transform };
+    return { element, isShown, parent: element.parentElement };
   });
-  for (const { element, isShown, parent, matrix } of plain) {
+  for (const { element, isShown, parent } of plain) {
     if (!isShown && element.closest('defs') === null) {
       element.remove();
       continue;
@@ -131,7 +131,6 @@ function plainContent(svg: SVGSVGElement): string {
     if (/^(title|defs|clipPath|linearGradient)$/.test(element.tagName)) continue;
     const above = parent === null ? undefined : looks.get(parent);
     for (const [name, value] of plainAttributes(looks.get(element) ?? {}, above ?? null)) element.setAttribute(name, value);
-    if (matrix !== null && matrix !== 'none') element.setAttribute('transform', matrix);
   }
   const written = new XMLSerializer();
   return [...svg.childNodes].map((node) => written.serializeToString(node).replaceAll(' xmlns="http://www.w3.org/2000/svg"', '')).join('');

@@ -40,8 +40,8 @@ export function newSvgPen(): SvgPen {
       const r = rounded(radius);
       path += `${lineOrMove(x + radius * Math.cos(from), y + radius * Math.sin(from))}A${r} ${r} 0 0 1 ${at((from + to) / 2)}A${r} ${r} 0 0 1 ${at(to)}`;
     },
-    rect: (x, y, width, height) => {
-      path += `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
+    fillRect: (x, y, width, height) => {
+      marks.push(`<path d="M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z" fill="${colorOf(pen.fillStyle)}"/>`);
     },
     roundRect: (x, y, width, height, radii) => {
       const r = typeof radii === 'number' ? radii : 0;

@@ -80,7 +80,7 @@ const SessionLine = memo(function SessionLine({ layout, card }: { readonly layou
           stroke={color}
           strokeWidth={1.5}
           strokeDasharray={look.whole ? undefined : '3 3'}
-          opacity={look.whole ? 0.8 : 1}
+          strokeOpacity={look.whole ? 0.8 : 1}
         />
       </g>
       {look.whole || isConnecting ? null : <BrokenMark x={middle.x} y={straight ? layout.sessionTextY - 4 : middle.y} />}
@@ -175,7 +175,7 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
               stroke={color}
               strokeWidth={1.3}
               strokeDasharray={cut ? '3 4' : undefined}
-              opacity={cut ? 0.8 : fetches ? 0.5 : 0.22}
+              strokeOpacity={cut ? 0.8 : fetches ? 0.5 : 0.22}
             />
             {cut ? null : <Port x={start.x} y={start.y} color={color} />}
             {cut ? null : <Port x={end.x} y={end.y} color={color} />}
@@ -220,7 +220,7 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
         const color = cut ? 'var(--out)' : way.color;
         return (
           <g key={way.key}>
-            <path d={trackPath(route.track)} fill="none" stroke={color} strokeWidth={1.3} strokeDasharray={cut ? '3 4' : undefined} opacity={0.5} />
+            <path d={trackPath(route.track)} fill="none" stroke={color} strokeWidth={1.3} strokeDasharray={cut ? '3 4' : undefined} strokeOpacity={0.5} />
             <Port x={start.x} y={start.y} color={color} />
             <Port x={end.x} y={end.y} color={color} />
           </g>
@@ -258,7 +258,7 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
               stroke={color}
               strokeWidth={1.3}
               strokeDasharray={cut ? '3 4' : undefined}
-              opacity={cut ? 0.8 : 0.55}
+              strokeOpacity={cut ? 0.8 : 0.55}
             />
             <Port x={start.x} y={start.y} color="var(--control)" />
             <Port x={end.x} y={end.y} color={color} />

@@ -1,9 +1,11 @@
 import { memo, useId } from 'react';
 import type { ReplicaView } from '../../projection/view.ts';
-import { epochAt, type TankWindow } from '../layout/tank-window.ts';
+import type { TankWindow } from '../layout/tank-window.ts';
 import { waveClosed, waveOpen, vesselPath } from './shapes.ts';
 import type { ReplicaLook } from './appearance.ts';
-import { HoleMark, holesBelow, isHole } from './Holes.tsx';
+import { Eased } from './Eased.tsx';
+import { holesBelow } from './Holes.tsx';
+import { Records } from './Records.tsx';
 
 interface TankProps {
   readonly replica: ReplicaView;
@@ -60,7 +62,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window, x, y, wi
       </clipPath>
       <path d={`${vessel}z`} fill="var(--well)" />
       <g clipPath={`url(#${clip})`}>
-        <g className={wide ? 'eased' : undefined} style={{ transform: `translate(${x}px, ${y + height + window.base * rowHeight}px)` }}>
+        <Eased x={x} y={y + height + window.base * rowHeight} scale={wide ? `${replica.key} ${rowHeight}` : null}>
           <Water replica={replica} isDead={isDead} width={width} rowHeight={rowHeight} wide={wide} depth={height + window.base * rowHeight} />
           <Records
             replica={replica}
@@ -71,7 +73,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window, x, y, wi
             numbered={numbered}
           />
           {isDead ? null : <Undecided replica={replica} width={width} rowHeight={rowHeight} />}
-        </g>
+        </Eased>
         {below ? (
           <Below
             replica={replica}
@@ -93,7 +95,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window, x, y, wi
         strokeDasharray={rim.dash}
         strokeLinecap="round"
         strokeLinejoin="round"
-        opacity={rim.opacity}
+        strokeOpacity={rim.opacity}
       />
     </g>
   );
@@ -115,11 +117,11 @@ function Water({ replica, isDead, width, rowHeight, wide, depth }: WaterProps) {
   const surface = replica.highWatermark * rowHeight;
   const kept = isDead ? Math.min(replica.flushedOffset, replica.highWatermark) : 0;
   return (
-    <g className={wide ? 'eased' : undefined} style={{ transform: `translate(0px, ${-surface}px)` }}>
-      <path d={waveClosed(width, amplitude, depth + surface)} fill={isDead ? 'var(--dead-fill)' : 'url(#water)'} opacity={isDead ? 0.45 : 1} />
+    <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
+      <path d={waveClosed(width, amplitude, depth + surface)} fill={isDead ? 'var(--dead-fill)' : 'url(#water)'} fillOpacity={isDead ? 0.45 : 1} />
       {isDead && kept > 0 ? <rect x={0} y={(replica.highWatermark - kept) * rowHeight} width={width} height={depth + surface} fill="url(#dead-water)" /> : null}
       <path d={waveOpen(width, amplitude)} fill="none" stroke={isDead ? 'var(--dead)' : 'var(--surf)'} strokeWidth={wide ? 2 : 1.6} />
-    </g>
+    </Eased>
   );
 }
 
@@ -136,138 +138,6 @@ function Undecided({ replica: { lastStableOffset, highWatermark }, width, rowHei
     <g>
       <rect x={0} y={(0 - highWatermark) * rowHeight} width={width} height={(highWatermark - lastStableOffset) * rowHeight} fill="url(#hatch-open)" />
       <path d={`M0 ${(0 - lastStableOffset) * rowHeight}h${width}`} stroke="var(--on-water)" strokeWidth={1.8} strokeDasharray="4 2" />
-    </g>
-  );
-}
-
-interface RecordsProps {
-  readonly replica: ReplicaView;
-  readonly isDead: boolean;
-  /** The first one that is drawn as a block of its own. */
-  readonly first: number;
-  readonly width: number;
-  readonly rowHeight: number;
-  readonly numbered: boolean;
-}
-
-function Records({ replica, isDead, first, width, rowHeight, numbered }: RecordsProps) {
-  const offsets: number[] = [];
-  for (let offset = first; offset < replica.logEndOffset; offset++) offsets.push(offset);
-  return (
-    <>
-      {offsets.map((offset) => {
-        const state = blockState(replica, offset, isDead);
-        if (isHole(replica.holes, offset)) {
-          const y = -(offset + 0.5) * rowHeight;
-          return width < LEAST_DOTTED ? null : <HoleMark key={offset} x={width / 2} y={y} color={BLOCKS[state].ink} dots={width > 30 ? 3 : 1} />;
-        }
-        return (
-          <RecordBlock
-            key={offset}
-            offset={offset}
-            epoch={epochAt(replica.epochs, offset)}
-            state={state}
-            flushed={offset < replica.flushedOffset}
-            width={width}
-            rowHeight={rowHeight}
-            numbered={numbered}
-          />
-        );
-      })}
-    </>
-  );
-}
-
-/** In a narrower bar there is just no block. */
-const LEAST_DOTTED = 8;
-
-type BlockState = 'wet' | 'dry' | 'diverged' | 'dead' | 'deadDry';
-
-function blockState(replica: ReplicaView, offset: number, isDead: boolean): BlockState {
-  if (replica.divergedFrom !== null && offset >= replica.divergedFrom) return 'diverged';
-  const wet = offset < replica.highWatermark;
-  if (isDead) return wet ? 'dead' : 'deadDry';
-  return wet ? 'wet' : 'dry';
-}
-
-const BLOCKS = {
-  wet: { fill: 'var(--cell-fill)', stroke: 'var(--cell)', dash: undefined, ink: 'var(--on-water)' },
-  dry: { fill: 'var(--dry-fill)', stroke: 'var(--dry)', dash: '3 2', ink: 'var(--on-dry)' },
-  diverged: { fill: 'var(--out-soft)', stroke: 'var(--out)', dash: '3 2', ink: 'var(--out)' },
-  dead: { fill: 'none', stroke: 'var(--dead)', dash: undefined, ink: 'var(--ink-2)' },
-  deadDry: { fill: 'none', stroke: 'var(--dead)', dash: '3 2', ink: 'var(--ink-2)' },
-} as const;
-
-interface RecordBlockProps {
-  readonly offset: number;
-  readonly epoch: number;
-  readonly state: BlockState;
-  readonly flushed: boolean;
-  readonly width: number;
-  readonly rowHeight: number;
-  readonly numbered: boolean;
-}
-
-const RecordBlock = memo(function RecordBlock({ offset, epoch, state, flushed, width, rowHeight, numbered }: RecordBlockProps) {
-  const look = BLOCKS[state];
-  const y = -(offset + 1) * rowHeight;
-  const inset = width > 14 ? 3 : width > 7 ? 1.5 : 0.5;
-  const blockHeight = Math.max(1, rowHeight - 2);
-  const isDead = state === 'dead' || state === 'deadDry';
-  const dash = isDead && !flushed ? '1.5 2' : look.dash;
-  return (
-    <g>
-      <rect
-        x={inset}
-        y={y + 1.25}
-        width={Math.max(1, width - 2 * inset)}
-        height={Math.max(1, blockHeight - 0.5)}
-        rx={Math.min(2, inset)}
-        fill={look.fill}
-        stroke={look.stroke}
-        strokeOpacity={isDead && flushed ? 0.55 : 1}
-        strokeWidth={state === 'diverged' ? 1.3 : 1}
-        strokeDasharray={dash}
-      />
-      {width > 10 ? (
-        <EpochStripe
-          epoch={epoch}
-          x={inset + 0.5}
-          y={y + 1.75}
-          width={width > 30 ? 3.5 : 2.2}
-          height={Math.max(1, blockHeight - 1.5)}
-          opacity={isDead ? 0.6 : 1}
-        />
-      ) : null}
-      {numbered ? (
-        <text x={width / 2 + 1.5} y={y + rowHeight / 2 + 3.6} textAnchor="middle" className="numeral" style={{ fill: look.ink }}>
-          {offset}
-        </text>
-      ) : null}
-    </g>
-  );
-});
-
-interface StripeProps {
-  readonly epoch: number;
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-  readonly opacity?: number;
-}
-
-const EPOCH_COLORS = 4;
-
-/** Even epochs are split in two, so that a change of epoch shows without colour. */
-export function EpochStripe({ epoch, x, y, width, height, opacity = 1 }: StripeProps) {
-  const color = `var(--e${((epoch + EPOCH_COLORS - 1) % EPOCH_COLORS) + 1})`;
-  if (epoch % 2 !== 0) return <rect x={x} y={y} width={width} height={height} rx={1} fill={color} opacity={opacity} />;
-  const half = Math.max(0.5, (height - 3) / 2);
-  return (
-    <g fill={color} opacity={opacity}>
-      <rect x={x} y={y} width={width} height={half} rx={1} />
-      <rect x={x} y={y + half + 3} width={width} height={half} rx={1} />
     </g>
   );
 }

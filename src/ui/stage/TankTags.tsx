@@ -2,6 +2,7 @@ import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { measure } from '../interactions/measure.ts';
 import { centreLabels } from '../layout/tank-window.ts';
+import { Eased } from './Eased.tsx';
 
 export interface TankTag {
   /** What it marks: it stays the same tag wherever that goes. */
@@ -40,22 +41,23 @@ export function TankTags({ tags, x, room, zeroY, rowHeight, lowest, highest }: T
   const inOrder = tags.slice(0, fitting).sort((a, b) => b.at - a.at);
   const levels = inOrder.map((tag) => Math.max(highest, Math.min(lowest, zeroY - tag.at * rowHeight)));
   const heights = centreLabels(levels, { apart: APART, highest, lowest });
+  const scale = `${x} ${rowHeight}`;
   return (
-    <g className="eased" style={{ transform: `translate(${x}px, ${zeroY}px)` }}>
+    <Eased x={x} y={zeroY} scale={scale}>
       {inOrder.map((tag, i) => {
         const level = (levels[i] ?? 0) - zeroY;
         const y = (heights[i] ?? 0) - zeroY;
         const textX = 12 + (tag.icon === undefined ? 0 : 11);
         return (
-          <g key={tag.id} className="eased" style={{ transform: `translate(0px, ${y}px)` }}>
+          <Eased key={tag.id} x={0} y={y} scale={scale}>
             {tag.isSecondLine === true ? null : <path d={`M1 ${level - y}L7 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />}
             {tag.icon === undefined ? null : <Glyph name={tag.icon} x={11} y={-5} size={10} color={tag.color} />}
             <text x={textX} y={3.9} style={{ fontSize: 11, fontWeight: 700, fill: tag.color }}>
               {measure(tag.text, { size: 11, bold: true }) > room - textX ? tag.short : tag.text}
             </text>
-          </g>
+          </Eased>
         );
       })}
-    </g>
+    </Eased>
   );
 }

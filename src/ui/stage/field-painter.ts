@@ -7,7 +7,7 @@ import type { Pen } from './packet-painter.ts';
 export const FIELD_TOKENS = ['well', 'water-1', 'surf', 'dry', 'dead', 'out', 'stale', 'leader-rim', 'accent', 'ink', 'bg'] as const;
 export type FieldColors = Readonly<Record<(typeof FIELD_TOKENS)[number], string>>;
 
-/** Rectangles of one colour, which are painted as one path: thousands of marks are a dozen paths. */
+/** Rectangles of one colour. Each is filled by itself: a path of hundreds takes several times as long. */
 type Layer = Rect[];
 type Layers = Readonly<Record<'ground' | 'water' | 'dry' | 'surface' | 'dead' | 'deadGaps' | 'out' | 'leader' | 'stale' | 'accent', Layer>>;
 
@@ -49,10 +49,8 @@ export function paintField(
   for (const name of ORDER) {
     const rects = layers[name];
     if (rects.length === 0) continue;
-    pen.beginPath();
-    for (const rect of rects) pen.rect(x + rect.x * scale, y + rect.y * scale, rect.width * scale, rect.height * scale);
     pen.fillStyle = input.colors[INKS[name]];
-    pen.fill();
+    for (const rect of rects) pen.fillRect(x + rect.x * scale, y + rect.y * scale, rect.width * scale, rect.height * scale);
   }
 }
 

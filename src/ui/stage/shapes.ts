@@ -24,3 +24,10 @@ export function waveOpen(width: number, amplitude: number): string {
 export function waveClosed(width: number, amplitude: number, depth: number): string {
   return `${waveOpen(width, amplitude)}V${depth}H0z`;
 }
+
+/** A rectangle with round corners, as a part of a path. */
+export function roundedBox({ x, y, width, height }: Rect, radius: number): string {
+  const r = Math.min(radius, width / 2, height / 2);
+  const [across, down] = [(width - 2 * r).toFixed(2), (height - 2 * r).toFixed(2)];
+  return `M${x + r} ${y.toFixed(2)}h${across}q${r} 0 ${r} ${r}v${down}q0 ${r} -${r} ${r}h-${across}q-${r} 0 -${r} -${r}v-${down}q0 -${r} ${r} -${r}z`;
+}

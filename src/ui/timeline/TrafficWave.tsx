@@ -34,5 +34,5 @@ export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: Wave
       .y1((point) => y - (point.count / greatest) * GREATEST_HEIGHT)
       .curve(curveBasis)(points);
   }, [playground, window, x0, x1, y, untilUs]);
-  return path === null ? null : <path d={path} fill="var(--accent)" opacity={0.34} />;
+  return path === null ? null : <path d={path} fill="var(--accent)" fillOpacity={0.34} />;
 });

@@ -1,0 +1,45 @@
+import { useContext, useLayoutEffect, useRef, type ReactNode } from 'react';
+import { PageContext } from '../app/playground-context.tsx';
+
+interface EasedProps {
+  readonly x: number;
+  readonly y: number;
+  /** What `y` is measured in, such as a log and the height of its records. With another one, or with null, the group is there at once. */
+  readonly scale: string | null;
+  readonly children: ReactNode;
+}
+
+/** As the tokens `--slow` and `--ease`. */
+const EASE_MS = 360;
+const EASE_POWER = 5;
+/** Nobody sees the rest of the way. */
+const NEAR_PIXELS = 0.3;
+
+/**
+ * A group that glides up and down, moved by the page's animation loop. For a CSS transition the browser would cut the stage into layers, and draw all of it anew
+ * when that begins and when it ends.
+ */
+export function Eased({ x, y, scale, children }: EasedProps) {
+  const frames = useContext(PageContext)?.frames;
+  const group = useRef<SVGGElement>(null);
+  const shown = useRef({ y, scale });
+  useLayoutEffect(() => {
+    const place = (at: number): void => {
+      shown.current = { y: at, scale };
+      group.current?.setAttribute('transform', `translate(${x} ${at})`);
+    };
+    const way = scale !== null && scale === shown.current.scale ? y - shown.current.y : 0;
+    if (way === 0 || frames === undefined || window.matchMedia('(prefers-reduced-motion: reduce)').matches) return place(y);
+    place(y - way);
+    const startMs = performance.now();
+    const stop = frames.add(() => {
+      const left = way * Math.max(0, 1 - (performance.now() - startMs) / EASE_MS) ** EASE_POWER;
+      const isThere = Math.abs(left) < NEAR_PIXELS;
+      place(isThere ? y : y - left);
+      if (isThere) stop();
+      else frames.wake();
+    });
+    return stop;
+  }, [frames, x, y, scale]);
+  return <g ref={group}>{children}</g>;
+}

@@ -1,0 +1,119 @@
+import { range } from 'd3-array';
+import { memo } from 'react';
+import type { ReplicaView } from '../../projection/view.ts';
+import type { Rect } from '../layout/geometry.ts';
+import { epochAt } from '../layout/tank-window.ts';
+import { HoleMark, isHole } from './Holes.tsx';
+import { roundedBox } from './shapes.ts';
+
+interface RecordsProps {
+  readonly replica: ReplicaView;
+  readonly isDead: boolean;
+  /** The first one that is drawn as a block of its own. */
+  readonly first: number;
+  readonly width: number;
+  readonly rowHeight: number;
+  readonly numbered: boolean;
+}
+
+/** The records of a tank as blocks, upwards from offset 0 at height 0. Neighbours that look alike are one path: a stage has hundreds. */
+export function Records({ replica, isDead, first, ...sizes }: RecordsProps) {
+  return runsOf(replica, first, isDead).map((run, i) => <Blocks key={i} {...run} {...sizes} />);
+}
+
+/** Records that follow one another and look alike; `end` is not among them. */
+interface Run {
+  readonly first: number;
+  end: number;
+  readonly epoch: number;
+  readonly state: BlockState;
+  /** Compacted away. */
+  readonly isGone: boolean;
+  /** Of a dead broker, and not flushed. */
+  readonly isAtRisk: boolean;
+}
+
+function runsOf(replica: ReplicaView, first: number, isDead: boolean): Run[] {
+  const runs: Run[] = [];
+  for (let offset = first; offset < replica.logEndOffset; offset++) {
+    const [epoch, state] = [epochAt(replica.epochs, offset), blockState(replica, offset, isDead)];
+    const [isGone, isAtRisk] = [isHole(replica.holes, offset), isDead && offset >= replica.flushedOffset];
+    const last = runs.at(-1);
+    if (last?.epoch === epoch && last.state === state && last.isGone === isGone && last.isAtRisk === isAtRisk) last.end++;
+    else runs.push({ first: offset, end: offset + 1, epoch, state, isGone, isAtRisk });
+  }
+  return runs;
+}
+
+/** In a narrower bar there is just no block. */
+const LEAST_DOTTED = 8;
+
+type BlockState = 'wet' | 'dry' | 'diverged' | 'dead' | 'deadDry';
+
+function blockState(replica: ReplicaView, offset: number, isDead: boolean): BlockState {
+  if (replica.divergedFrom !== null && offset >= replica.divergedFrom) return 'diverged';
+  const wet = offset < replica.highWatermark;
+  if (isDead) return wet ? 'dead' : 'deadDry';
+  return wet ? 'wet' : 'dry';
+}
+
+const BLOCKS = {
+  wet: { fill: 'var(--cell-fill)', stroke: 'var(--cell)', dash: undefined, ink: 'var(--on-water)' },
+  dry: { fill: 'var(--dry-fill)', stroke: 'var(--dry)', dash: '3 2', ink: 'var(--on-dry)' },
+  diverged: { fill: 'var(--out-soft)', stroke: 'var(--out)', dash: '3 2', ink: 'var(--out)' },
+  dead: { fill: 'none', stroke: 'var(--dead)', dash: undefined, ink: 'var(--ink-2)' },
+  deadDry: { fill: 'none', stroke: 'var(--dead)', dash: '3 2', ink: 'var(--ink-2)' },
+} as const;
+
+type BlocksProps = Run & Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'>;
+
+const Blocks = memo(function Blocks({ first, end, epoch, state, isGone, isAtRisk, width, rowHeight, numbered }: BlocksProps) {
+  const look = BLOCKS[state];
+  const offsets = range(first, end);
+  const middleOf = (offset: number): number => -(offset + 0.5) * rowHeight;
+  if (isGone)
+    return width < LEAST_DOTTED
+      ? null
+      : offsets.map((offset) => <HoleMark key={offset} x={width / 2} y={middleOf(offset)} color={look.ink} dots={width > 30 ? 3 : 1} />);
+  const inset = width > 14 ? 3 : width > 7 ? 1.5 : 0.5;
+  const isDead = state === 'dead' || state === 'deadDry';
+  const boxes = offsets.map((offset) => ({
+    x: inset,
+    y: 1.25 - (offset + 1) * rowHeight,
+    width: Math.max(1, width - 2 * inset),
+    height: Math.max(1, rowHeight - 2.5),
+  }));
+  const stripeOf = ({ x, y, height }: Rect): Rect => ({ x: x + 0.5, y: y + 0.5, width: width > 30 ? 3.5 : 2.2, height: Math.max(1, height - 1) });
+  return (
+    <>
+      <path
+        d={boxes.map((box) => roundedBox(box, Math.min(2, inset))).join('')}
+        fill={look.fill}
+        stroke={look.stroke}
+        strokeOpacity={isDead && !isAtRisk ? 0.55 : 1}
+        strokeWidth={state === 'diverged' ? 1.3 : 1}
+        strokeDasharray={isDead && isAtRisk ? '1.5 2' : look.dash}
+      />
+      {width > 10 ? <EpochStripes epoch={epoch} boxes={boxes.map(stripeOf)} opacity={isDead ? 0.6 : 1} /> : null}
+      {numbered
+        ? offsets.map((offset) => (
+            <text key={offset} x={width / 2 + 1.5} y={middleOf(offset) + 3.6} textAnchor="middle" className="numeral" style={{ fill: look.ink }}>
+              {offset}
+            </text>
+          ))
+        : null}
+    </>
+  );
+});
+
+const EPOCH_COLORS = 4;
+
+/** Even epochs are split in two, so that a change of epoch shows without colour. */
+export function EpochStripes({ epoch, boxes, opacity = 1 }: { readonly epoch: number; readonly boxes: readonly Rect[]; readonly opacity?: number }) {
+  const stripes = boxes.map(({ x, y, width, height }) => {
+    const part = (top: number, length: number): string => `M${x} ${top.toFixed(2)}h${width}v${length.toFixed(2)}h${-width}z`;
+    const half = Math.max(0.5, (height - 3) / 2);
+    return epoch % 2 === 0 ? part(y, half) + part(y + half + 3, half) : part(y, height);
+  });
+  return <path d={stripes.join('')} fill={`var(--e${((epoch + EPOCH_COLORS - 1) % EPOCH_COLORS) + 1})`} fillOpacity={opacity} />;
+}
