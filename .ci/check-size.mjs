@@ -11,7 +11,7 @@ const LIMIT_KB = 250;
 
 const assets = join(resolve(process.argv[2] ?? join(root, 'dist')), 'assets');
 const names = readdirSync(assets).filter((name) => name.endsWith('.js'));
-const sizes = ['en', 'ko'].map((language) => sizeOf([named('index'), named('open-page'), named(language)], language));
+const sizes = ['en', 'ko'].map((language) => sizeOf([named('index'), named(language)], language));
 process.exitCode = sizes.every((sizeKB) => sizeKB <= LIMIT_KB) ? 0 : 1;
 
 /** @param {string} part */

@@ -128,10 +128,13 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
   await openPage(page, url);
   await page.waitForTimeout(SETTLE_MS);
   await page.evaluate(() => {
-    const taken: number[] = [];
+    // A press is several events; it takes as long as the longest of them.
+    const taken = new Map<unknown, number>();
     Object.assign(window, { taken });
     new PerformanceObserver((list) => {
-      for (const entry of list.getEntries()) if ('interactionId' in entry && entry.interactionId !== 0) taken.push(entry.duration);
+      for (const entry of list.getEntries())
+        if ('interactionId' in entry && entry.interactionId !== 0)
+          taken.set(entry.interactionId, Math.max(entry.duration, taken.get(entry.interactionId) ?? 0));
     }).observe({ type: 'event', durationThreshold: 16 } as PerformanceObserverInit);
   });
   for (let round = 0; round < PRESS_ROUNDS; round++) {
@@ -146,7 +149,7 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
       await page.waitForTimeout(200);
     }
   }
-  const taken = await page.evaluate(() => (window as unknown as { taken: number[] }).taken);
+  const taken = await page.evaluate(() => Array.from((window as unknown as { taken: Map<unknown, number> }).taken.values()));
   await page.context().close();
   const presses = PRESS_ROUNDS * 9;
   // What took less than a frame is not told.

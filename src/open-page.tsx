@@ -7,6 +7,7 @@ import type { FixtureScene } from './playground/session/fixture-view.ts';
 import { mountPage } from './ui/app/mount.tsx';
 import { mayHaveRun, rememberRun } from './ui/app/kept-run.ts';
 import { keepForOffline } from './ui/app/offline.ts';
+import { pageFrames } from './ui/app/paced-frames.ts';
 import { loadParts } from './ui/app/parts.ts';
 import { showNotice } from './ui/components/notices.ts';
 import { fetchWords, wordsOf } from './ui/i18n/dictionary.ts';
@@ -35,12 +36,12 @@ import './ui/theme/states.css';
 
 /** Calls back about once a frame, with the time of the frame, until the answer is called. Nothing runs while the tab is hidden. */
 function everyFrame(work: (wallMs: number) => void): () => void {
-  let handle = requestAnimationFrame(function frame(wallMs) {
+  let handle = pageFrames.request(function frame(wallMs) {
     // Asked for first, so that the work may call it off.
-    handle = requestAnimationFrame(frame);
+    handle = pageFrames.request(frame);
     work(wallMs);
   });
-  return () => cancelAnimationFrame(handle);
+  return () => pageFrames.cancel(handle);
 }
 
 const SCENES: readonly FixtureScene[] = ['failover', 'zombie', 'many', 'loading', 'failed', 'memory'];
@@ -113,11 +114,11 @@ export async function openPage(opening: Opening): Promise<void> {
 async function openPlayground(page: HTMLElement, { query, preferences, runWorker }: Opening): Promise<void> {
   const words = fetchWords(preferences.language);
   const address = await openAddress(window.location, query);
+  await words;
   const playground = startPlayground(await sessionOf(query, address.link, runWorker), preferences);
   address.begin(playground);
   if (address.link === null && hasLeftLesson()) (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
-  await words;
   mountPage(page, playground, embedded);
   if (embedded === null) {
     const tellNewer = (): void => {

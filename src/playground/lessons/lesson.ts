@@ -69,8 +69,8 @@ export interface Statement extends Words {
 }
 
 /**
- * A thing on the stage: a machine by its host (`b1`, `zk2`, `producer-1`), `zookeeper`, a partition (`orders-0`), one replica of it (`orders-0@b2`), a group (`group:billing`), a
- * panel (`panel:metrics`). It may have expressions: `b{controller()}`.
+ * A thing on the stage: a machine by its host (`b1`, `zk2`, `producer-1`), `zookeeper`, a partition (`orders-0`), one replica of it (`orders-0@b2`), a group (`group:billing`).
+ * It may have expressions: `b{controller()}`.
  */
 export type Target = string;
 

@@ -1,21 +1,16 @@
 import type { View } from '../../projection/view.ts';
 
-/** Panels that a lesson may point at. */
-const PANEL = /^panel:[a-z]+$/;
-
 /** What a text of a lesson points at, once its expressions are answered. */
 export type PointedAt =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'zookeeper' }
   /** `host`: one replica of it; null: all. */
   | { readonly kind: 'partition'; readonly key: string; readonly host: string | null }
-  | { readonly kind: 'group'; readonly groupId: string }
-  | { readonly kind: 'panel'; readonly panel: string };
+  | { readonly kind: 'group'; readonly groupId: string };
 
 /** Null: there is no such thing on the stage. */
 export function targetIn(target: string, view: View): PointedAt | null {
   if (target === 'zookeeper') return { kind: 'zookeeper' };
-  if (PANEL.test(target)) return { kind: 'panel', panel: target.slice('panel:'.length) };
   if (target.startsWith('group:')) {
     const groupId = target.slice('group:'.length);
     return view.groups.some((one) => one.groupId === groupId) ? { kind: 'group', groupId } : null;

@@ -1,9 +1,11 @@
 import { StrictMode } from 'react';
+import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Playground } from '../../playground/playground.ts';
 import { playsOn } from '../../playground/store/selectors.ts';
 import { createFrameLoop } from './frame-loop.ts';
 import { EmbedPage, type EmbedControls } from './EmbedPage.tsx';
+import { pageFrames } from './paced-frames.ts';
 import { Page } from './Page.tsx';
 import { leaveMemoryNote, takeMemoryNote } from './memory-note.ts';
 import { InWords, nothingPainted, PageContext } from './playground-context.tsx';
@@ -16,8 +18,7 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
     playing: () => playsOn(playground.store.getState()),
-    request: (callback) => requestAnimationFrame(callback),
-    cancel: (handle) => cancelAnimationFrame(handle),
+    ...pageFrames,
   });
   const forgetFrames = playground.store.subscribe(() => frames.wake());
   const forgetPreferences = playground.store.subscribe((state, before) => {
@@ -30,12 +31,15 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
     if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') leaveMemoryNote(state.view.nowUs);
   });
   const root = createRoot(container);
-  root.render(
-    <StrictMode>
-      <PageContext value={{ playground, frames, memoryOnlySinceUs, packets: nothingPainted() }}>
-        <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
-      </PageContext>
-    </StrictMode>,
+  // At once: a Worker that has just been asked for then starts behind the first picture. On few cores the two would take turns.
+  flushSync(() =>
+    root.render(
+      <StrictMode>
+        <PageContext value={{ playground, frames, memoryOnlySinceUs, packets: nothingPainted() }}>
+          <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
+        </PageContext>
+      </StrictMode>,
+    ),
   );
   return () => {
     forgetFrames();

@@ -40,4 +40,12 @@ describe('the narrator', () => {
     expect(headlineOf([elected(1, 0, 0), elected(2, 1, 10), elected(3, 2, 20)], 'orders-0')?.id).toBe(1);
     expect(headlineOf([elected(1, 0, 0), elected(2, 1, 800_000)], 'orders-0')?.id).toBe(2);
   });
+
+  test('[R1] a broker that is back is not said to be disconnected', () => {
+    const cut: EventView = { id: 1, atUs: 0, host: 'b2', event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' } };
+    const back: EventView = { id: 3, atUs: 900_000, host: 'b2', event: { type: 'ZooKeeperSessionBack', brokerId: 2, state: 'connected' } };
+    expect(headlineOf([cut, back], null)).toBe(back);
+    expect(headlineOf([cut, { ...back, host: 'b3' }], null)).toBe(cut);
+    expect(headlineOf([cut, elected(2, 0, 500_000), back], null)?.id).toBe(2);
+  });
 });

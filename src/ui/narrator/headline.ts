@@ -18,7 +18,7 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
     if (told === undefined) break;
     if (latest !== null && (i < oldest || latest.atUs - told.atUs > SAME_MOMENT_US)) break;
     if (importanceOf(told.event) !== 'headline' || isAftermath(events, i)) continue;
-    if (latest === null) latest = told;
+    if (latest === null) latest = returnAfter(events, i) ?? told;
     if (told.event.type === latest.event.type && isAbout(told, focus)) return told;
   }
   return latest;
@@ -35,6 +35,13 @@ function isAftermath(events: readonly EventView[], index: number): boolean {
     if (before.event.type === 'ZooKeeperLeaderEstablished') return false;
   }
   return false;
+}
+
+/** A broker's return to ZooKeeper is news only where the narrator would still say that it is away. */
+function returnAfter(events: readonly EventView[], index: number): EventView | undefined {
+  const told = events[index];
+  if (told?.event.type !== 'ZooKeeperSessionLost') return undefined;
+  return events.slice(index).find(({ host, event }) => host === told.host && event.type === 'ZooKeeperSessionBack');
 }
 
 function isAbout(told: EventView, focus: string | null): boolean {

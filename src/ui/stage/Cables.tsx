@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { View } from '../../projection/view.ts';
 import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { isAtWork } from '../../projection/standing.ts';
@@ -197,17 +198,18 @@ function fetchesBetween(view: View, a: number, b: number): boolean {
   );
 }
 
-/** From each client to the brokers that lead for it, in its own belief. */
+/** From each client to the brokers that lead for it or coordinate its group, in its own belief; and every cable of it that is cut. */
 const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: StageLayout }) {
   const producers = usePlayground((state) => state.view.producers);
   const consumers = usePlayground((state) => state.view.consumers);
   const links = usePlayground((state) => state.view.links);
+  const cutFrom = (client: string): number[] => layout.cards.filter(({ host }) => isCut(links, client, host)).map(({ brokerId }) => brokerId);
   const ways: { readonly key: string; readonly from: string; readonly to: string; readonly color: string }[] = [];
   for (const producer of producers)
-    for (const id of distinct(producer.leaders.map((row) => row.leader)))
+    for (const id of distinct([...producer.leaders.map((row) => row.leader), ...cutFrom(producer.host)]))
       ways.push({ key: `${producer.host} ${id}`, from: producer.host, to: `b${id}`, color: 'var(--produce)' });
   for (const consumer of consumers)
-    for (const id of distinct(consumer.positions.map((row) => row.leader)))
+    for (const id of distinct([...consumer.positions.map((row) => row.leader), consumer.member?.coordinator ?? -1, ...cutFrom(consumer.host)]))
       ways.push({ key: `${consumer.host} ${id}`, from: consumer.host, to: `b${id}`, color: 'var(--fetch)' });
   return (
     <g>
@@ -234,16 +236,19 @@ function distinct(ids: readonly number[]): number[] {
   return ids.filter((id, i) => id >= 0 && ids.indexOf(id) === i);
 }
 
-/** From the controller to each broker it may give orders to. */
+/** From the controller to each broker it may give orders to, or for which an order still waits. */
 const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout: StageLayout }) {
   const controller = usePlayground(controllerHost);
   const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
   const links = usePlayground((state) => state.view.links);
+  const awaited = usePlayground(
+    useShallow(({ view }) => view.messages.filter(({ held, kind, from }) => held && kind === 'control' && from === controller).map(({ to }) => to)),
+  );
   if (controller === null) return null;
   return (
     <g>
       {layout.cards.map((card) => {
-        if (card.host === controller || !liveBrokers.includes(card.brokerId)) return null;
+        if (card.host === controller || !(liveBrokers.includes(card.brokerId) || awaited.includes(card.host))) return null;
         const route = routeOf(layout, controller, card.host, 'control');
         if (route === null) return null;
         const start = pointAlong(route.track, 0);

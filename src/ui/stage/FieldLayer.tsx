@@ -1,8 +1,9 @@
 import { useEffect, useMemo, useRef } from 'react';
+import { remember } from '../../projection/remember.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import { useFrame, usePage, usePlayground } from '../app/playground-context.tsx';
 import { bottomOf, overlaps, rightOf, type Rect } from '../layout/geometry.ts';
-import { fieldPlaces } from '../layout/replica-field.ts';
+import { fieldPlaces, type ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { brokerLook } from './appearance.ts';
@@ -32,7 +33,6 @@ type PlacedCard = StageLayout['cards'][number];
 interface Scene {
   readonly view: View;
   readonly index: ClusterIndex;
-  readonly partitions: readonly PartitionView[];
   readonly shown: Shown;
   readonly zoom: Zoom;
   readonly colors: FieldColors;
@@ -101,7 +101,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
 
 function newScene({ view, shown, zoom, colors }: Pick<Scene, 'view' | 'shown' | 'zoom' | 'colors'>): Scene {
   const index = indexCluster(view.partitions, view.brokers);
-  return { view, index, partitions: shownPartitions(view.partitions, shown.focus), shown, zoom, colors };
+  return { view, index, shown, zoom, colors };
 }
 
 function cardsInSight({ shown: { layout }, zoom }: Scene): PlacedCard[] {
@@ -119,12 +119,16 @@ function cardSprite(placed: PlacedCard, scene: Scene): Sprite {
   return { id: placed.brokerId, box: { x, y, width, height }, look: null, paint: (pen) => paintCard(pen, placed, scene) };
 }
 
-function paintCard(pen: Pen, placed: PlacedCard, { view, index, partitions, shown, zoom, colors }: Scene): void {
+const placesOf = remember(({ brokerId }: PlacedCard, field: ReplicaField, partitions: readonly PartitionView[], focus: string | null) =>
+  fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
+);
+
+function paintCard(pen: Pen, placed: PlacedCard, { view, index, shown, zoom, colors }: Scene): void {
   const { focus, card, k } = shown;
   const { field } = card.card;
   const broker = view.brokers.find((row) => row.host === placed.host);
   if (field === null || broker === undefined) return;
-  const places = fieldPlaces(field, { brokerId: placed.brokerId, partitions });
+  const places = placesOf(placed, field, view.partitions, focus);
   const marks = fieldMarks(broker, places, { index, isDead: brokerLook(broker, view.truth) === 'dead' });
   const frame = { x: placed.x * zoom.k + zoom.x, y: placed.y * zoom.k + zoom.y, scale: (card.scale * zoom.k) / k };
   paintField(pen, field, { marks, frame, colors });

@@ -1,5 +1,6 @@
 import { useMemo, useRef } from 'react';
 import { changeLook } from '../../playground/store/playground-store.ts';
+import { playsOn } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
@@ -76,7 +77,7 @@ function Line({ width }: { readonly width: number }) {
 function Played(span: Span) {
   const bar = useRef<HTMLDivElement>(null);
   const edgeUs = usePlayground(({ time }) => (time.standing === 'live' ? null : time.edgeUs));
-  const share = (atUs: number): string => `scaleX(${((placeOf(span, atUs) - span.x0) / (span.x1 - span.x0)).toFixed(5)})`;
+  const share = (atUs: number): string => `scaleX(${((pixelOf(span, atUs) - span.x0) / (span.x1 - span.x0)).toFixed(5)})`;
   useFrame((nowUs) => {
     if (bar.current !== null) bar.current.style.transform = share(nowUs);
   });
@@ -90,12 +91,25 @@ function Played(span: Span) {
   );
 }
 
+/** On a whole pixel of the screen: there text is sharp, and most frames have nothing to move. */
+function pixelOf(span: Span, atUs: number): number {
+  return Math.round(placeOf(span, atUs) * window.devicePixelRatio) / window.devicePixelRatio;
+}
+
+/** A clock that runs is written anew no more often than this. */
+const CLOCK_MS = 80;
+
 function Playhead(span: Span) {
+  const { store } = usePage().playground;
+  const writtenMs = useRef(-Infinity);
   const head = useRef<HTMLDivElement>(null);
   const clock = useRef<HTMLSpanElement>(null);
   useFrame((nowUs) => {
-    if (head.current !== null) head.current.style.transform = `translateX(${placeOf(span, nowUs).toFixed(1)}px)`;
-    if (clock.current !== null) clock.current.textContent = clockText(nowUs, 'millis');
+    if (head.current !== null) head.current.style.transform = `translateX(${pixelOf(span, nowUs)}px)`;
+    const wallMs = performance.now();
+    if (clock.current === null || (playsOn(store.getState()) && wallMs - writtenMs.current < CLOCK_MS)) return;
+    writtenMs.current = wallMs;
+    clock.current.textContent = clockText(nowUs, 'millis');
   });
   return (
     <div ref={head} className="playhead" style={{ height: HEAD_Y + 19 }}>

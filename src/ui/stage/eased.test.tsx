@@ -1,0 +1,56 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, test, vi } from 'vitest';
+import { createFrameLoop } from '../app/frame-loop.ts';
+import { PageContext, type PageTools } from '../app/playground-context.tsx';
+import { Eased } from './Eased.tsx';
+
+Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+
+/** Water at height 0 of the log `a`, on a page that stands still. */
+function newWater({ isMotionReduced }: { readonly isMotionReduced: boolean }) {
+  vi.spyOn(window, 'matchMedia').mockReturnValue({ matches: isMotionReduced } as MediaQueryList);
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const asked: (() => void)[] = [];
+  const tools = {
+    frames: createFrameLoop({ nowUs: () => 0, playing: () => false, request: (frame) => asked.push(frame), cancel: () => undefined }),
+  } as PageTools;
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  const root = createRoot(svg);
+  const move = (y: number, scale = 'a'): void =>
+    act(() =>
+      root.render(
+        <PageContext value={tools}>
+          <Eased x={0} y={y} scale={scale}>
+            <path />
+          </Eased>
+        </PageContext>,
+      ),
+    );
+  const heightAt = (wallMs: number): number => {
+    now.mockReturnValue(wallMs);
+    asked.shift()?.();
+    return Math.round(Number(/ (.+)\)/.exec(svg.firstElementChild?.getAttribute('transform') ?? '')?.[1]));
+  };
+  move(0);
+  return { move, heightAt, asked };
+}
+
+test('water glides to its level, goes on from where it is when that changes, and then asks for no frames', () => {
+  const { move, heightAt, asked } = newWater({ isMotionReduced: false });
+  move(100);
+  expect([heightAt(0), heightAt(36)]).toEqual([0, 41]);
+  move(200);
+  expect([heightAt(36), heightAt(396)]).toEqual([41, 200]);
+  expect(asked).toEqual([]);
+});
+
+test.each([
+  ['with reduced motion', true, 'a'],
+  ['when the tank shows another log', false, 'b'],
+])('water steps %s', (_, isMotionReduced, log) => {
+  const { move, heightAt } = newWater({ isMotionReduced });
+  move(100, log);
+  expect(heightAt(0)).toBe(100);
+});
