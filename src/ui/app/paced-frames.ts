@@ -13,8 +13,8 @@ export interface PacedFrames {
 }
 
 /** When frames take longer than this on average, sixty a second leave no time for the machines, nor for a press. */
-const STRAINED_MS = 8;
-const EASY_MS = 6;
+const STRAINED_MS = 10;
+const EASY_MS = 8;
 /** The average is of about so many frames, and no single one counts for more than a frame of the screen. */
 const AVERAGED = 30;
 const LONGEST_MS = 17;
