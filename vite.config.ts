@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 import type { Plugin } from 'vite';
 import { precache, SERVICE_WORKER } from './src/offline/precache.ts';
 import { notFoundTrue } from './src/testing/found-true.ts';
-import { TEST_PROJECTS } from './src/testing/test-projects.ts';
+import { testProjects } from './src/testing/test-projects.ts';
 
 /** Constants of modules stay constants, so that the browser's compiler may build their values in: the engine's tables above all. */
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
@@ -23,7 +23,7 @@ function trueLessons(): Plugin {
   };
 }
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   base: './',
   plugins: [react(), precache(), trueLessons()],
   worker: { format: 'es', rolldownOptions: CONSTANTS_STAY },
@@ -40,8 +40,8 @@ export default defineConfig({
     },
   },
   test: {
-    projects: TEST_PROJECTS,
+    projects: testProjects(mode),
     environment: 'node',
     testTimeout: 60_000,
   },
-});
+}));

@@ -14,12 +14,14 @@ const ISOLATED = [
 const LONG = ['src/testing/seeds-*.test.ts', 'src/playground/lessons/course/*/*.test.ts'];
 const PLAYERS = /\/(play-seed|check-lesson)\.ts$/;
 
-/** The unit tests, by how they are run. Loading the engine takes longer than most of them do, so they share it where they can. */
-export const TEST_PROJECTS: TestProjectConfiguration[] = [
-  { extends: true, test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...LONG], isolate: false } },
-  { extends: true, test: { name: 'isolated', include: ISOLATED } },
-  { extends: true, test: { name: 'long', include: LONG, isolate: false }, plugins: [bundled(PLAYERS)] },
-];
+/** The unit tests, by how they are run. Loading the engine takes longer than most of them do, so they share it where they can. A project does not inherit `--mode`. */
+export function testProjects(mode: string): TestProjectConfiguration[] {
+  return [
+    { extends: true, mode, test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...LONG], isolate: false } },
+    { extends: true, mode, test: { name: 'isolated', include: ISOLATED } },
+    { extends: true, mode, test: { name: 'long', include: LONG, isolate: false }, plugins: [bundled(PLAYERS)] },
+  ];
+}
 
 /** Serves a module in one piece with all that it imports, as the page has it: the test runner makes a call of every use of an import. */
 function bundled(entries: RegExp): Plugin {

@@ -16,8 +16,8 @@ interface Reading {
 interface Consumer {
   /** Its application tells of each record; another one is done with all that it is given at once. */
   works: boolean;
-  /** By `topic-partition`. */
-  readonly readings: Map<string, Reading>;
+  /** By `topic-partition`; null where it may stand in more than one place until its next poll(). */
+  readonly readings: Map<string, Reading | null>;
 }
 
 /**
@@ -27,7 +27,7 @@ interface Consumer {
 export function consumedInOrder(): Invariant {
   const consumers = new Map<string, Consumer>();
   const named = (client: string): Consumer => {
-    const consumer = consumers.get(client) ?? { works: false, readings: new Map<string, Reading>() };
+    const consumer = consumers.get(client) ?? { works: false, readings: new Map<string, Reading | null>() };
     consumers.set(client, consumer);
     return consumer;
   };
@@ -52,15 +52,22 @@ function isUnfinished({ works }: Consumer, reading: Reading | undefined): boolea
 
 function onReset(consumer: Consumer, event: Extract<ClientTrace, { type: 'PositionReset' }>): void {
   const key = nameOf(event);
+  const before = consumer.readings.get(key);
   // An application that is still at work may yet seek back to a record that it fails at.
-  if (isUnfinished(consumer, consumer.readings.get(key))) consumer.readings.delete(key);
-  else consumer.readings.set(key, standingAt(event.offset));
+  consumer.readings.set(key, before === null || isUnfinished(consumer, before) ? null : standingAt(event.offset));
 }
 
 /** The application seeks back to the record that it failed at, and to what waited behind it in other partitions. */
 function onFailed(consumer: Consumer, event: OneRecord): void {
-  consumer.works = true;
+  noteWork(consumer);
   consumer.readings.set(nameOf(event), standingAt(event.offset));
+}
+
+/** Without a group that is known only from its first record on: it may have been at work when it was put somewhere else. */
+function noteWork(consumer: Consumer): void {
+  if (consumer.works) return;
+  consumer.works = true;
+  for (const [key, reading] of consumer.readings) if (reading?.values.length === 0) consumer.readings.set(key, null);
 }
 
 function standingAt(offset: number): Reading {
@@ -72,7 +79,7 @@ function onGiven(consumer: Consumer, event: Extract<ClientTrace, { type: 'Record
   const key = nameOf(event);
   const before = consumer.readings.get(key);
   consumer.readings.set(key, { position: nextOffset, doneBelow: baseOffset, values, doneCount: 0 });
-  if (before === undefined) return null;
+  if (before === undefined || before === null) return null;
   if (!isUnfinished(consumer, before))
     return baseOffset === before.position ? null : `${client} read ${key} on from ${baseOffset}, and stood at ${before.position}`;
   // Markers and cleaned offsets may lie in between, so the first record that waits is only known to be in this range.
@@ -85,10 +92,10 @@ function onGiven(consumer: Consumer, event: Extract<ClientTrace, { type: 'Record
 function onProcessed(consumer: Consumer, event: OneRecord): string | null {
   const { client, offset, value } = event;
   const key = nameOf(event);
-  const reading = consumer.readings.get(key);
-  consumer.works = true;
+  noteWork(consumer);
+  const reading = consumer.readings.get(key) ?? null;
   // Of a poll() before it was put somewhere else.
-  if (reading === undefined || reading.values.length === 0) return null;
+  if (reading === null || reading.values.length === 0) return null;
   consumer.readings.set(key, { ...reading, doneBelow: offset + 1, doneCount: reading.doneCount + 1 });
   const isNext = value === reading.values[reading.doneCount] && reading.doneBelow <= offset && offset < reading.position;
   return isNext ? null : `${client} processed offset ${offset} of ${key} out of turn`;

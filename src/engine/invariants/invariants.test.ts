@@ -432,4 +432,12 @@ describe('groups', () => {
     expect(isOutOfOrder(...start, processes('c', 2))).toBe(true);
     expect([0, 1, 2, 3].map((from) => isOutOfOrder(...start, given('c', from, 4)))).toEqual([true, false, true, true]);
   });
+
+  test('[R16] an application that is at work may go back to what it holds, however often it was put somewhere else', () => {
+    const seek: Told = ['c', { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' }];
+    const twice = [assigned('c', 1, ['orders-0']), given('c', 0, 3), processes('c', 0), seek, seek, given('c', 1, 3)];
+    expect(isOutOfOrder(...twice)).toBe(false);
+    expect(isOutOfOrder(...twice, given('c', 9, 10))).toBe(true);
+    expect(isOutOfOrder(given('c', 0, 3), seek, processes('c', 0), given('c', 1, 3))).toBe(false);
+  });
 });

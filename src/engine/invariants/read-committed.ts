@@ -22,7 +22,7 @@ export function readCommitted(): Invariant {
       const loaded = (): readonly ShadowBatch[] => loadedAtStart(endAtStart, key, ghosts);
       const visible = visibleCount(committed, event, loaded);
       if (visible === null || event.values.length === visible) return;
-      if (event.values.length < visible && isWrittenAnew(ghosts, event)) return;
+      if (isWrittenAnew(ghosts, event)) return;
       const detail = `${event.client} was given ${event.values.length} records of ${key} between ${event.baseOffset} and ${event.nextOffset}, of which ${visible} are committed`;
       ghosts.breaches.push({ invariant: 'read-committed', at: record.id, detail });
     },

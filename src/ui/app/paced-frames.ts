@@ -34,7 +34,14 @@ export function pacedFrames(source: FrameSource): PacedFrames {
     callOff = null;
     lastMs = wallMs;
     source.measure(note);
-    for (const [handle, callback] of Array.from(waiting)) if (waiting.delete(handle)) callback(wallMs);
+    for (const [handle, callback] of Array.from(waiting)) {
+      try {
+        if (waiting.delete(handle)) callback(wallMs);
+      } catch (error) {
+        // As the browser does: the others get their frame all the same.
+        reportError(error);
+      }
+    }
   };
   return {
     request: (callback) => {

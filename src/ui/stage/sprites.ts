@@ -70,7 +70,8 @@ function place(slot: Slot, sprite: Sprite): void {
   const context = look !== null && look === slot.look ? null : canvas.getContext('2d');
   if (context === null) return;
   slot.look = look;
-  if (fitCanvas(canvas, context, sprite.box)) Object.assign(canvas.style, { width: whole(width), height: whole(height) });
+  fitCanvas(canvas, context, sprite.box);
+  Object.assign(canvas.style, { width: whole(width), height: whole(height) });
   context.translate(-x, -y);
   sprite.paint(context);
 }
