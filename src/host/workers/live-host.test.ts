@@ -2,6 +2,7 @@ import { codecsFor } from '../codecs/load-codecs.ts';
 import { codecs } from '../codecs/loaded-codecs.ts';
 import { describe, expect, test } from 'vitest';
 import { lanesToHex } from '../../engine/kernel/hash.ts';
+import { checkpointRunner, type Runner } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
@@ -221,4 +222,27 @@ describe('live host', () => {
     expect((await run.conductor.hashes()).hash).toBe(hashOf(player));
     expect(run.failures).toHaveLength(1);
   });
+});
+
+test('[R9] an event from the past is refused by a machine that has just booted', async () => {
+  const player = newPlayer(scenario);
+  playUntil(player, 1000);
+  const { runners, surroundings, nowUs: atUs } = player.world;
+  const checkpoint = checkpointRunner(runners[0] as Runner);
+  const [port, end] = portPair<ToMachine, FromMachine>();
+  serveMachine(end, openDevice, codecsFor);
+  const answer = new Promise((resolve) => port.onMessage((message) => (message.type === 'booted' ? undefined : resolve(message))));
+  port.post({
+    type: 'boot',
+    seed: scenario.seed,
+    epochMs: scenario.cluster.epochMs,
+    surroundings,
+    usesZstd: false,
+    atUs,
+    checkpoint,
+    storage: { kind: 'memory' },
+  });
+  const events = checkpoint.events.slice(0, 1).map((event) => ({ ...event, atUs: 1 }));
+  port.post({ type: 'window', endUs: atUs + 1, packets: [], events, surroundings: null, usesZstd: false });
+  expect(await answer).toMatchObject({ type: 'failed', message: 'expected time to go forward' });
 });

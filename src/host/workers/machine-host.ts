@@ -59,6 +59,7 @@ export function serveMachine(port: Port<FromMachine, ToMachine>, openDevice: Ope
         await device?.close();
         const opened = await openDevice(message);
         runner = restoreRunner({ seed, epochMs, surroundings, codecs: await codecsFor(message) }, { spec, state: { ...state, disk: opened.disk }, events });
+        runner.lastUs = message.atUs;
         device = opened.keeper;
         keptElsewhere = message.storage.kind !== 'memory';
         return port.post({ type: 'booted', nextUs: nextEventUs(runner), dark: isDark(runner) ? await putOut(runner) : null });
