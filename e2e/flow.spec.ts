@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { openPage, sharedLink } from './reader.ts';
+import { openMoment, openPage, sharedLink } from './reader.ts';
 
 test('the message flow tells who told whom what; Enter opens a message to its fields and bytes, and a link leads back to it', async ({ page, browser }) => {
   test.setTimeout(240_000);
@@ -27,4 +27,15 @@ test('the message flow tells who told whom what; Enter opens a message to its fi
   await expect(other.getByRole('radio', { name: 'Flow' })).toBeChecked({ timeout: 60_000 });
   await expect(other.getByRole('treeitem', { name: /CorrelationId/ })).toHaveText(told.replace(/\s+/g, ' '), { timeout: 60_000, useInnerText: true });
   await context.close();
+});
+
+test('on a phone those who are silent have no column, and the narrator below is cut nowhere', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openMoment(page, 'first-look?t=24s&view=flow');
+  await expect(page.locator('.flow-heads rect')).toHaveCount(5);
+  await expect(page.locator('.flow-heads')).not.toContainText(/…|admin/);
+  await openMoment(page, 'one-consumer-too-many?t=50s');
+  await expect(page.locator('.narrator-line')).toContainText('consumer-4 none.');
+  const isCut = (element: Element): boolean => element.scrollHeight > element.clientHeight + 4;
+  expect(await page.locator('.narrator-line').evaluate(isCut)).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { whatABrokerRemembers } from '../src/playground/lessons/course/crashes/what-a-broker-remembers.ts';
 import { packJson } from '../src/playground/sharing/packed-link.ts';
-import { choose } from './reader.ts';
+import { choose, toPrediction } from './reader.ts';
 
 /** Lessons, played as a person plays them. */
 
@@ -27,8 +27,8 @@ test('a lesson from the map: predict, cut a cable, see what came of it; what was
   await run.click();
   await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
-  await expect(panel(page).getByText('You said something else')).toBeVisible({ timeout: 90_000 });
-  await expect(panel(page).getByText(/It was: Nothing at first, then everything/)).toBeVisible();
+  await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
+  await expect(panel(page).getByRole('definition')).toHaveText([/^Nothing until broker 3/, /^Nothing at first, then everything/]);
   // It stands still at the moment of which the texts speak.
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
@@ -93,7 +93,7 @@ test('a teacher opens a lesson of their own by its link, gets through it by keys
   await page.keyboard.press('ArrowRight');
   await expect(panel(page).getByText('Your turn')).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  await expect(panel(page).getByText('As you said')).toBeVisible({ timeout: 90_000 });
+  await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
   await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/b1 is started/, /start/]);
   await panel(page).getByLabel('Seed in links for a class').selectOption('3');
@@ -130,4 +130,20 @@ test('the course on paper has every lesson with its link, and a plan of 50 minut
   await expect(page.getByRole('rowheader').last()).toHaveText(/–50 min$/);
   await page.getByLabel('Seed in links for a class').selectOption('4');
   await expect(links.first()).toHaveAttribute('href', /\?seed=4$/);
+});
+
+test('on a phone a lesson leaves in sight what it speaks of: each new hint, the consumers and the button that adds one', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/?paused&lang=en#/1/lesson/idle-consumer');
+  await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
+  await toPrediction(page);
+  await panel(page).getByRole('radio').first().check();
+  await panel(page).getByRole('button', { name: 'Run it' }).click();
+  for (const name of ['Give me a hint', 'Tell me what to press']) {
+    await panel(page).getByRole('button', { name }).click();
+    await expect(page.locator('.lesson-hint').last()).toBeInViewport({ ratio: 1 });
+  }
+  await expect(page.getByRole('button', { name: 'consumer consumer-1' })).toBeInViewport();
+  await page.getByRole('button', { name: 'Add a consumer' }).click();
+  await expect(page.getByRole('dialog')).toBeVisible();
 });

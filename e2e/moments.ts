@@ -1,3 +1,6 @@
+import { expect, type Page } from '@playwright/test';
+import { toPrediction } from './reader.ts';
+
 /** A moment that the page can be judged by: what a link opens. */
 export interface Moment {
   readonly name: string;
@@ -6,13 +9,15 @@ export interface Moment {
   readonly hash?: string;
   /** Selects what is there, at either size, only once the history Worker has answered. */
   readonly filled?: string;
+  /** What a link cannot say, done by hand, in English and on a desk. */
+  readonly reach?: (page: Page) => Promise<void>;
 }
 
 /** What the page says in twenty pictures. Each is a prefix of a run, so it is the same whenever it is opened. */
 export const MOMENTS: readonly Moment[] = [
   { name: 'first-look', hash: '#/1/first-look?t=24s' },
   { name: 'leader-killed', hash: '#/1/kill-the-leader?t=28s' },
-  { name: 'new-leader', hash: '#/1/kill-the-leader?t=42s&panel=events' },
+  { name: 'new-leader', hash: '#/1/kill-the-leader?t=45500ms&panel=events' },
   { name: 'why-it-stands', hash: '#/1/kill-the-leader?t=30s&why=highWatermark:orders-0' },
   { name: 'refused', hash: '#/1/min-isr-refusal?t=54s&panel=events' },
   { name: 'zombie-controller', hash: '#/1/zombie-controller?t=47s&panel=controller' },
@@ -29,5 +34,26 @@ export const MOMENTS: readonly Moment[] = [
   { name: 'flow', hash: '#/1/first-look?t=24s&view=flow', filled: '.flow [role=option]' },
   { name: 'states', hash: '#/1/kill-the-leader?t=42s&select=b2&panel=states' },
   { name: 'large-cluster', query: 'fixture=cluster:brokers=12,replicas=200' },
-  { name: 'lesson', hash: '#/1/lesson/high-watermark?seed=7' },
+  { name: 'lesson', hash: '#/1/lesson/high-watermark?seed=7', reach: toOutcome },
 ];
+
+/** A wrong prediction, the cut while it stands, and on by presses on the timeline: no clock has a say in where it ends. */
+async function toOutcome(page: Page): Promise<void> {
+  await toPrediction(page);
+  await page.getByLabel(/Nothing until broker 3 is back/).check();
+  await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
+  await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
+  await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeAttached();
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await pressTimeline(page, 0.87);
+  await expect(page.locator('.goal-reached')).toHaveCount(1);
+  await pressTimeline(page, 0.97);
+  await expect(page.locator('.lesson-verdict')).toBeVisible();
+}
+
+async function pressTimeline(page: Page, share: number): Promise<void> {
+  const scrubber = page.locator('.scrubber');
+  const width = await scrubber.evaluate((element) => element.clientWidth);
+  await scrubber.click({ position: { x: Math.round(width * share), y: 30 } });
+}

@@ -66,5 +66,6 @@ async function open(page: Page, moment: Moment): Promise<void> {
   await page.goto(`/?paused&lang=en&theme=dark${query === undefined ? '' : `&${query}`}${hash ?? ''}`);
   // It stands still at the moment, and can be played on.
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeEnabled({ timeout: 60_000 });
+  await moment.reach?.(page);
   await resize(page, moment, 'desk');
 }

@@ -109,3 +109,10 @@ export async function sharedLink(page: Page): Promise<string> {
   await dialog.getByRole('button', { name: 'Close' }).click();
   return page.evaluate(() => (window as unknown as { copied: string }).copied);
 }
+
+/** Reads on in the lesson that is open, until it asks what will happen. */
+export async function toPrediction(page: Page): Promise<void> {
+  const lesson = page.getByRole('complementary', { name: 'Lessons' });
+  await expect(lesson.getByRole('listitem').first()).toBeVisible({ timeout: 60_000 });
+  while ((await lesson.getByRole('radio').count()) === 0) await lesson.getByRole('button', { name: 'Next' }).click();
+}

@@ -52,7 +52,7 @@ test('the label of a cut cable lies above the packets, and stays on its cable wh
   await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
   // So a press reaches only what is drawn above the packets.
   await page.locator('.sprites').evaluate((layer) => layer.style.setProperty('pointer-events', 'auto'));
-  await page.getByText('1–3', { exact: true }).click();
+  await page.getByText('b1 ↔ b3', { exact: true }).click();
   await expect(page.getByRole('menuitem', { name: /^Heal/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('group', { name: 'Cluster' }).press('+');

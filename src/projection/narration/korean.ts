@@ -61,13 +61,14 @@ const TRUNCATION_REASONS = {
   highWatermark: '자기 하이워터마크까지만 남깁니다',
   outOfRange: '리더의 로그가 그 범위에 없기 때문입니다',
 } as const;
+/** Each stands before the one who was elected. */
 const STRATEGIES = {
-  offline: 'ISR에서 골랐습니다',
-  reassign: '재할당에 따른 것입니다',
-  preferred: '선호 리더입니다',
-  controlledShutdown: '이전 리더가 종료하는 중이기 때문입니다',
-  unclean: 'ISR에 없던 복제본입니다',
-  newPartition: '살아 있는 첫 복제본입니다',
+  offline: 'ISR에서',
+  reassign: '재할당에 따라',
+  preferred: '선호 리더인',
+  controlledShutdown: '종료 중인 리더 대신',
+  unclean: 'ISR에 없던',
+  newPartition: '살아 있는 첫 복제본인',
 } as const;
 
 export const korean: Templates = {
@@ -183,15 +184,14 @@ export const korean: Templates = {
   ControllerElected: (event) =>
     malhae`${span('control', `브로커 ${event.brokerId}`)}(이)가 컨트롤러가 되었습니다(${span('control', `컨트롤러 에포크 ${event.controllerEpoch}`)}).`,
   ControllerResigned: (event) => malhae`브로커 ${event.brokerId}(은)는 이제 컨트롤러가 아닙니다(에포크 ${event.controllerEpoch}).`,
-  BrokerFailureHandled: (event) =>
-    malhae`컨트롤러가 ZooKeeper에서 ${brokers(event.brokerIds)}(이)가 ${span('out', '사라진')} 것을 보고 맡고 있던 파티션을 정리합니다.`,
+  BrokerFailureHandled: (event) => malhae`컨트롤러가 ZooKeeper에서 ${span('out', '사라진')} ${brokers(event.brokerIds)}의 파티션을 정리합니다.`,
   BrokerStartupHandled: (event) => malhae`컨트롤러가 ${brokers(event.brokerIds)}(을)를 발견하고 맡을 복제본을 알려 줍니다.`,
   LogDirFailureHandled: (event) =>
     malhae`컨트롤러가 ${brokers(event.brokerIds)}의 로그 디렉터리가 고장 났다는 소식을 듣고 어느 복제본이 ${span('out', '오프라인')}인지 묻습니다.`,
   LeaderElected: (event) =>
     event.leader < 0
       ? malhae`에포크 ${event.leaderEpoch}에서 ${span('out', `${partitionName(event)}에 리더가 없습니다`)}. ISR은 ${idList(event.isr, '비어 있음')}입니다.`
-      : malhae`컨트롤러가 ${epoch(event.leaderEpoch)}의 ${partitionName(event)} 리더로 ${leader(event.leader)}(을)를 뽑았습니다. ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]}.`,
+      : malhae`컨트롤러가 ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]} ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 선출했습니다(${epoch(event.leaderEpoch)}).`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);
     if (removed.length > 0 && added.length === 0)

@@ -15,6 +15,9 @@ export interface Marker {
   readonly weight: number;
 }
 
+/** Of what somebody did to the cluster: all that follows comes of it. */
+export const FAULT_WEIGHT = 10;
+
 type Words = Readonly<Record<Language, string>>;
 
 /** The mark an event leaves on the timeline, or null for one that leaves none. */
@@ -106,7 +109,7 @@ function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
     case 'LogDirFailed':
       return { shape: 'minus', tone: 'out', weight: 7, words: { en: `${event.dir} offline`, ko: `${event.dir} 오프라인` } };
     case 'LogTruncated':
-      return { shape: 'minus', tone: 'out', weight: 6, words: { en: `${who} truncates to ${event.to}`, ko: `${who}: ${event.to}까지 자름` } };
+      return { shape: 'minus', tone: 'out', weight: 6, words: { en: `${who} truncates to ${event.to}`, ko: `브로커 ${who}: ${event.to}부터 삭제` } };
     case 'SegmentsDeleted':
       return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'old records go', ko: '오래된 레코드 삭제' } };
     case 'LogCleaned':
@@ -158,7 +161,7 @@ function isrMarker(change: { readonly removed: readonly number[]; readonly added
 }
 
 function fault(words: Words): MarkerWords {
-  return { shape: 'cross', tone: 'out', weight: 10, words };
+  return { shape: 'cross', tone: 'out', weight: FAULT_WEIGHT, words };
 }
 
 /** `2` for broker 2, else the host name. */

@@ -66,7 +66,7 @@ describe('sentences', () => {
 
   test('[R3] one event, two languages', () => {
     expect(plainText(narrate('en', { event: ELECTED, host: 'b2' }))).toBe('The controller chose broker 2 to lead orders-0 in epoch 4, from the ISR.');
-    expect(plainText(narrate('ko', { event: ELECTED, host: 'b2' }))).toBe('컨트롤러가 에포크 4의 orders-0 리더로 브로커 2를 뽑았습니다. ISR에서 골랐습니다.');
+    expect(plainText(narrate('ko', { event: ELECTED, host: 'b2' }))).toBe('컨트롤러가 ISR에서 브로커 2를 orders-0의 리더로 선출했습니다(에포크 4).');
     expect(plainText(narrate('en', { event: TRUNCATED, host: 'b1' }))).toMatch(/back to 16, .* discards records 16–17\.$/);
     expect(plainText(narrate('ko', { event: TRUNCATED, host: 'b1' }))).toBe(
       '브로커 1이 orders-0의 로그를 잘라 오프셋 16–17의 레코드를 버립니다. 거기서부터 리더의 로그와 다르기 때문입니다.',

@@ -152,14 +152,14 @@ export const whyKorean: WhyWords = {
     PoweredOff: (_, host) => malhae`${machine(host)}의 ${span('out', '전원이 꺼졌습니다')}.`,
     LinkCut: (event, host) => malhae`${machine(host)}(과)와 ${machine(event.to)} 사이의 선이 ${span('out', '끊겼습니다')}.`,
     LinkHealed: (event, host) => malhae`${machine(host)}(과)와 ${machine(event.to)} 사이의 선이 이어졌습니다.`,
-    BrokerFailureHandled: (event, host) => malhae`컨트롤러인 ${machine(host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 사라진 것을 보았습니다.`,
+    BrokerFailureHandled: (event, host) => malhae`컨트롤러인 ${machine(host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
     BrokerStartupHandled: (event, host) => malhae`컨트롤러인 ${machine(host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 온 것을 보았습니다.`,
     TopicCreated: (event) => malhae`토픽 ${event.topic}(이)가 만들어졌습니다.`,
     BrokerRegistered: (event) => malhae`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록했습니다.`,
     LeaderElected: (event) =>
       event.leader < 0
         ? malhae`컨트롤러가 ${partitionName(event)}의 ISR에서 살아 있는 브로커를 찾지 못했습니다.`
-        : malhae`컨트롤러가 에포크 ${event.leaderEpoch}의 ${partitionName(event)} 리더로 ${leader(event.leader)}(을)를 뽑았습니다.`,
+        : malhae`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 선출했습니다(에포크 ${event.leaderEpoch}).`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0) return malhae`브로커 ${idList(removed, '?')}(이)가 빠져 ${partitionName(event)}의 ISR이 ${isr(event.isr)}(이)가 되었습니다.`;

@@ -138,8 +138,8 @@ describe('kill the leader', () => {
       'Broker 1 was killed (SIGKILL).',
     ]);
     expect(told(answer, 'ko')).toEqual([
-      '컨트롤러가 에포크 1의 orders-0 리더로 브로커 2를 뽑았습니다.',
-      '컨트롤러인 브로커 3이 브로커 1이 사라진 것을 보았습니다.',
+      '컨트롤러가 브로커 2를 orders-0의 리더로 선출했습니다(에포크 1).',
+      '컨트롤러인 브로커 3이 브로커 1의 이탈을 감지했습니다.',
       'ZooKeeper가 6초 동안 브로커 1의 소식을 듣지 못해 세션을 끝냈습니다.',
       '브로커 1이 강제 종료되었습니다(SIGKILL).',
     ]);

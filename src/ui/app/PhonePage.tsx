@@ -68,7 +68,8 @@ function partShown({ look }: PlaygroundState): PhonePart {
 }
 
 function PhoneHeader() {
-  const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
+  // A lesson has its title right below, where there is room for all of it.
+  const title = usePlayground((state) => (state.look.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater'));
   return (
     <header className="top">
       <div className="logo">

@@ -281,7 +281,7 @@ describe('the page', () => {
   test('[R5] the language changes every word at once', async () => {
     await show('failover', 'ko');
     expect(labelled(/^브로커 2, 실행 중/)).toBeTruthy();
-    expect(document.querySelector('.narrator-line')?.textContent).toContain('브로커 2를 뽑았습니다');
+    expect(document.querySelector('.narrator-line')?.textContent).toContain('브로커 2를 orders-0의 리더로 선출했습니다');
     expect(document.documentElement.lang).toBe('ko');
   });
 

@@ -1,11 +1,12 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { FLOW_GROUPS, type FlowMark, type FlowWatch } from '../../projection/flow/flow-view.ts';
+import { FLOW_GROUPS, type FlowMark, type FlowView, type FlowWatch } from '../../projection/flow/flow-view.ts';
 import { selectMessage } from '../../playground/show-message.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import { AXIS_PIXELS } from '../layout/flow-layout.ts';
+import { flowScale } from '../layout/flow-scale.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { FlowBar } from './FlowBar.tsx';
 import { FlowFold, FlowGround } from './FlowGround.tsx';
@@ -17,7 +18,7 @@ import { FlowMarks } from './FlowMarks.tsx';
 import { FlowNow } from './FlowNow.tsx';
 import { FlowScroller, type FlowStand } from './flow-scroller.ts';
 import { markLook } from './flow-text.ts';
-import { useColumns } from './use-columns.ts';
+import { useColumns, useSpeakers } from './use-columns.ts';
 import { useFlowLayout } from './use-flow-layout.ts';
 
 /** Who told whom what: a column a node, time downwards, each message a line from its sending to its arrival. */
@@ -39,6 +40,8 @@ export function Flow() {
 /** So fast does time run down the page: an ordinary message slants well in either timing. */
 const PIXELS_PER_US = { classroom: 0.00028, kafka: 0.11 } as const;
 const LEAST_COLUMN_PIXELS = 46;
+/** With less, those who are silent give up theirs. */
+const GOOD_COLUMN_PIXELS = 64;
 /** Room below the present for what is on its way. */
 const AHEAD_PART = 0.16;
 const MOST_SCREENS = 32;
@@ -51,10 +54,14 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const pixelsPerUs = usePlayground((state) => PIXELS_PER_US[state.view.run.timing]) * look.zoom;
   const view = usePlayground((state) => state.flow);
   const all = useColumns(look.serversApart);
-  const columns = useMemo(() => all.filter(({ id }) => !look.hidden.includes(id)), [all, look.hidden]);
+  const wished = useMemo(() => all.filter(({ id }) => !look.hidden.includes(id)), [all, look.hidden]);
   const height = size.height - HEAD_PIXELS;
   const [heldUs, setHeldUs] = useState<number | null>(null);
   const [screens, setScreens] = useState(2);
+  const selected = usePlayground((state) => (state.look.selected?.kind === 'message' ? state.look.selected.id : null));
+  // Whoever scrolls back, or follows one message, may come upon any of them.
+  const inReach = view === null ? NONE : heldUs === null && selected === null ? lastScreen(view, { height, pixelsPerUs }) : view.messages;
+  const columns = useSpeakers(wished, inReach, (size.width - AXIS_PIXELS) / GOOD_COLUMN_PIXELS);
   useWatch({ untilUs: heldUs, screens, screenUs: Math.round(height / pixelsPerUs) });
   const width = Math.max(size.width, AXIS_PIXELS + columns.length * LEAST_COLUMN_PIXELS);
   const layout = useFlowLayout(view, { width, columns, pixelsPerUs });
@@ -64,7 +71,6 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const lastUs = layout.scale.stretches.at(-1)?.stretch.toUs ?? 0;
   const whole = Math.max(height, Math.ceil(layout.scale.yOf(lastUs) + aheadPixels + (heldUs === null ? height / 4 : 0)));
 
-  const selected = usePlayground((state) => (state.look.selected?.kind === 'message' ? state.look.selected.id : null));
   const [cursor, setCursor] = useState<number | null>(null);
   const open = useCallback((id: number) => selectMessage(playground, id), [playground]);
   const reveal = (id: number): void => {
@@ -123,6 +129,15 @@ function SizedFlow({ size }: { readonly size: Size }) {
 }
 
 const NONE: readonly never[] = [];
+
+function lastScreen(
+  { stretches, messages }: FlowView,
+  { height, pixelsPerUs }: { readonly height: number; readonly pixelsPerUs: number },
+): FlowView['messages'] {
+  const scale = flowScale(stretches, pixelsPerUs);
+  const fromUs = scale.timeAt(scale.yOf(stretches.at(-1)?.toUs ?? 0) - height);
+  return messages.filter(({ arrivesUs }) => arrivesUs >= fromUs);
+}
 
 /** Looks at what the reader wants to see, as long as this is on the page. */
 function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 'screens' | 'screenUs'>): void {

@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import type { FlowLayout } from '../layout/flow-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';
@@ -25,10 +26,15 @@ export const FlowHeads = memo(function FlowHeads({ columns, layout }: { readonly
 });
 
 function Head({ column, x, width }: { readonly column: FlowColumn; readonly x: number; readonly width: number }) {
-  const { name, state, isOffice, isDown } = column;
-  const color = isOffice ? 'var(--control)' : isDown ? 'var(--out)' : 'var(--ink-2)';
+  const { stage } = useWords();
+  const { name, kind, isOffice, isDown } = column;
+  const color = isOffice && column.state !== '' ? 'var(--control)' : isDown ? 'var(--out)' : 'var(--ink-2)';
   const size = width < 80 ? 11 : 13;
   const isShort = measure(name, { size, bold: true }) > width - 6;
+  // An office that would be cut is left out; a client that goes by a letter says what it is.
+  const office = isOffice && measure(column.state, { size: 11 }) > width - 4 ? '' : column.state;
+  const what = isShort && (kind === 'producer' || kind === 'consumer') && measure(stage[kind], { size: 11 }) <= width - 4 ? stage[kind] : '';
+  const state = office === '' ? what : office;
   return (
     <g>
       <rect
@@ -42,7 +48,7 @@ function Head({ column, x, width }: { readonly column: FlowColumn; readonly x: n
         strokeDasharray={isDown ? '5 4' : undefined}
       />
       <SvgText x={x} y={state === '' ? 31 : 24} text={isShort ? column.shortName : name} size={size} bold anchor="middle" room={width - 6} isName />
-      {state === '' ? null : <SvgText x={x} y={40} text={state} size={11} color={color} anchor="middle" room={width - 6} />}
+      {state === '' ? null : <SvgText x={x} y={40} text={state} size={11} color={color} anchor="middle" room={width - 4} />}
     </g>
   );
 }

@@ -1,5 +1,5 @@
-import { useMemo } from 'react';
-import { ENSEMBLE } from '../../projection/flow/flow-view.ts';
+import { useMemo, useState } from 'react';
+import { ENSEMBLE, type FlowMessage } from '../../projection/flow/flow-view.ts';
 import type { PlaygroundState } from '../../playground/store/playground-store.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
@@ -25,6 +25,19 @@ export function useColumns(serversApart: boolean): readonly FlowColumn[] {
   return useMemo(() => JSON.parse(text) as readonly FlowColumn[], [text]);
 }
 
+/** Where there is little room: the brokers, and of the others those who sent or got one of `messages`. Who has a column once keeps it. */
+export function useSpeakers(columns: readonly FlowColumn[], messages: readonly FlowMessage[], most: number): readonly FlowColumn[] {
+  const [heard, setHeard] = useState<readonly string[]>([]);
+  const isTight = columns.length > most;
+  const speaks = (id: string): boolean => messages.some(({ from, to }) => from === id || to === id);
+  const fresh = isTight ? columns.map(({ id }) => id).filter((id) => !heard.includes(id) && speaks(id)) : [];
+  if (fresh.length > 0) setHeard([...heard, ...fresh]);
+  return useMemo(
+    () => (isTight ? columns.filter(({ id, kind, isDown }) => kind === 'broker' || isDown || heard.includes(id)) : columns),
+    [columns, heard, isTight],
+  );
+}
+
 function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: boolean): readonly FlowColumn[] {
   const { stage, flow } = words;
   const column = (id: string, name: string, kind: FlowColumn['kind'], process: keyof typeof stage.processes, special = ''): FlowColumn => ({
@@ -39,7 +52,7 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
   const { servers } = view.ensemble;
   const leading = servers.find((server) => server.role === 'leading');
   return [
-    ...view.producers.map((row) => column(row.host, row.name, 'producer', row.process)),
+    ...view.producers.map((row, i) => ({ ...column(row.host, row.name, 'producer', row.process), shortName: `P${i + 1}` })),
     ...view.brokers.map((row) =>
       column(row.host, stage.broker(row.brokerId), 'broker', row.process, view.truth.controller === row.brokerId ? flow.controller : ''),
     ),
@@ -56,7 +69,7 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
             isDown: false,
           },
         ]),
-    ...view.consumers.map((row) => column(row.host, row.name, 'consumer', row.process)),
+    ...view.consumers.map((row, i) => ({ ...column(row.host, row.name, 'consumer', row.process), shortName: `C${i + 1}` })),
     ...view.admins.map((row) => column(row.host, row.name, 'admin', row.process)),
   ];
 }

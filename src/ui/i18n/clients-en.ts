@@ -159,6 +159,8 @@ export const clientsEn = {
   pauseHint: 'KafkaConsumer.pause(): it stays a member, and its lag grows',
   resumeHint: 'KafkaConsumer.resume()',
   killHint: 'SIGKILL: the group learns of it when its session is over',
+  lagShort: (lag: number) => `lag ${lag}`,
+  lagSinceCommit: 'Lag counts from the last commit, so it can be more than what is unread.',
   lagOf: (key: string, lag: number) => `${lag} records of ${key} are not committed yet`,
   idle: 'idle: there are more members than partitions',
   handedOver: 'nothing yet: another gives one up first',

@@ -142,6 +142,8 @@ export const clientsKo: Dictionary['clients'] = {
   pauseHint: 'KafkaConsumer.pause(): 멤버로 남아 있고 컨슈머 랙이 늘어납니다',
   resumeHint: 'KafkaConsumer.resume()',
   killHint: 'SIGKILL: 그룹은 세션이 끝나야 압니다',
+  lagShort: (lag) => `랙 ${lag}`,
+  lagSinceCommit: '컨슈머 랙은 마지막 커밋부터 세므로, 안 읽은 레코드보다 많을 수 있습니다.',
   lagOf: (key, lag) => `${key}에서 아직 커밋하지 않은 레코드 ${lag}개`,
   idle: '할 일 없음: 멤버가 파티션보다 많습니다',
   handedOver: '아직 없음: 다른 멤버가 파티션을 내놓는 중',

@@ -15,6 +15,7 @@ export const crowdEn = {
   greyShort: 'broker down',
   matrix: 'Fetch between brokers',
   matrixNote: 'A row copies from a column.',
+  matrixCaption: 'Replication: the broker of a row copies from that of a column.',
   matrixAria: (pairs: number, behind: number, cut: number) =>
     `Who copies from whom: ${pairs} pairs of brokers, ${behind} of them out of sync, ${cut} cables cut.`,
   pair: (follower: number, leader: number, count: number) => `Broker ${follower} copies ${count} partitions from broker ${leader}`,

@@ -16,6 +16,7 @@ export const crowdKo: typeof crowdEn = {
   greyShort: '꺼진 브로커',
   matrix: '브로커 사이의 Fetch',
   matrixNote: '행의 브로커가 열의 브로커에서 복제합니다.',
+  matrixCaption: '복제: 행의 브로커가 열의 브로커에서 가져옵니다.',
   matrixAria: (pairs, behind, cut) => `복제 관계: 브로커 쌍 ${pairs}개, 그중 ISR 밖 ${behind}개, 끊긴 선 ${cut}개.`,
   pair: (follower, leader, count) => `브로커 ${follower}: 브로커 ${leader}에서 파티션 ${count}개 복제`,
   pairBehind: (count) => `ISR 밖 ${count}개`,

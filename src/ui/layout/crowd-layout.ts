@@ -42,11 +42,11 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
   const below = Math.max(size, 2 * PHONE.box + PHONE.boxGap);
   const matrix = { x: PHONE.margin, y: input.height - below - 6, width: size, height: size };
   const clients = { x: matrix.x + size + 14, width: input.width - PHONE.margin - matrix.x - size - 14, height: PHONE.box };
-  const isRoomy = matrix.y - PHONE.top > LEAST_GRID;
+  const isRoomy = matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID;
   return {
     ...grid(
       input,
-      { x: PHONE.margin, width, y: PHONE.top, height: (isRoomy ? matrix.y : input.height) - 8 - PHONE.top },
+      { x: PHONE.margin, width, y: PHONE.top, height: (isRoomy ? matrix.y - MATRIX_CAPTION : input.height) - 8 - PHONE.top },
       { width: 110, height: 150, cardOf: denseCard },
     ),
     form: 'phone',
@@ -62,6 +62,8 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
 
 /** Cards come first: where they would be lower than this together, the table is left out. */
 const LEAST_GRID = 170;
+/** Above the table on a phone: what it shows. */
+const MATRIX_CAPTION = 18;
 /** Around the cells of the table: the brokers' numbers. */
 export const MATRIX_HEAD = 15;
 

@@ -124,6 +124,9 @@ function isFree(box: SlantedBox, taken: readonly SlantedBox[]): boolean {
 }
 
 const HEAVY = 8;
+/** In a narrower flow lines are so close that only a weighty name may lie across another message's. */
+const LEAST_WIDE = 600;
+const NEAR = BELOW + TEXT_HEIGHT;
 
 function placeLines(input: FlowInput, ground: Ground): readonly PlacedLine[] {
   const { view, named } = input;
@@ -139,7 +142,13 @@ function placeLines(input: FlowInput, ground: Ground): readonly PlacedLine[] {
   const rank = ({ message }: { readonly message: FlowMessage }): number => (message.weight >= HEAVY ? 2 : named.has(message.id) ? 1 : 0);
   const order = ways.slice().sort((a, b) => rank(b) - rank(a) || b.message.weight - a.message.weight || a.message.sentUs - b.message.sentUs);
   const nowUs = view.stretches.at(-1)?.toUs ?? 0;
-  const labels = new Map(order.map((way) => [way.message, placeLabel(input.textOf(way.message), passed(way, nowUs), input.measure, ground)]));
+  const strokes = input.width < LEAST_WIDE ? ways.map((way) => ({ way, box: strokeOf(passed(way, nowUs)) })) : [];
+  const labelOf = (way: Way): PlacedLabel | null => {
+    const isNear = ({ way: other }: { readonly way: Way }): boolean => other !== way && other.from.y < way.to.y + NEAR && other.to.y > way.from.y - NEAR;
+    const lines = way.message.weight >= HEAVY ? [] : strokes.filter(isNear).map(({ box }) => box);
+    return placeLabel(input.textOf(way.message), passed(way, nowUs), input.measure, { ...ground, lines });
+  };
+  const labels = new Map(order.map((way) => [way.message, labelOf(way)]));
   return ways.map((way) => ({ ...way, label: labels.get(way.message) ?? null }));
 }
 
@@ -147,6 +156,12 @@ interface Way {
   readonly message: FlowMessage;
   readonly from: Point;
   readonly to: Point;
+}
+
+function strokeOf({ from, to }: Pick<Way, 'from' | 'to'>): SlantedBox {
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const along = length === 0 ? { x: 1, y: 0 } : { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
+  return { middle: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, halfWidth: length / 2, halfHeight: 0, along };
 }
 
 /** The part of a way that lies behind the present: what is ahead has no names. */
@@ -157,7 +172,12 @@ function passed({ message, from, to }: Way, nowUs: number): Pick<Way, 'from' | '
 }
 
 /** Along its line, above or below it: between two columns where that is long enough, else anywhere on the way. */
-function placeLabel(text: string, { from, to }: Pick<Way, 'from' | 'to'>, measure: Measure, { columns, taken }: Ground): PlacedLabel | null {
+function placeLabel(
+  text: string,
+  { from, to }: Pick<Way, 'from' | 'to'>,
+  measure: Measure,
+  { columns, taken, lines }: Ground & { readonly lines: readonly SlantedBox[] },
+): PlacedLabel | null {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const halfWidth = measure(text, MESSAGE_TEXT) / 2;
   if (text === '' || 2 * halfWidth > length - 16) return null;
@@ -170,7 +190,7 @@ function placeLabel(text: string, { from, to }: Pick<Way, 'from' | 'to'>, measur
       const at = { x: on.x - along.y * offset, y: on.y + along.x * offset };
       // Letters stand on their line; their middle is a little above it.
       const box = { middle: { x: at.x + along.y * 4, y: at.y - along.x * 4 }, halfWidth: halfWidth + 3, halfHeight: TEXT_HEIGHT / 2, along };
-      if (!isFree(box, taken)) continue;
+      if (!isFree(box, taken) || !isFree({ ...box, halfWidth, halfHeight: box.halfHeight - 2 }, lines)) continue;
       taken.push(box);
       return { text, at, degrees, box };
     }

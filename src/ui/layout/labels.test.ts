@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { overlaps } from './geometry.ts';
 import { spreadAlong, spreadOver } from './spread.ts';
 import { placeTags, type TagWish } from './tag-placement.ts';
-import { epochAt, centreLabels, spreadLabels, tankWindow } from './tank-window.ts';
+import { epochAt, levelOf, offsetInRow, centreLabels, spreadLabels, tankWindow } from './tank-window.ts';
 import { fitName, fitText, roughMeasure } from './text-measure.ts';
 import { clockText, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
 
@@ -58,7 +58,7 @@ describe('tags of packets', () => {
 
 describe('a tank', () => {
   test('[R10] shows all while it fits, then the newest, moving in steps', () => {
-    expect(tankWindow(5, 20)).toEqual({ base: 0, rows: 20 });
+    expect(tankWindow(5, 20)).toEqual({ base: 0, rows: 20, fold: null });
     expect(tankWindow(18, 20).base).toBe(0);
     const bases = [19, 20, 22, 23, 24].map((end) => tankWindow(end, 20).base);
     expect(bases).toEqual([5, 5, 5, 5, 10]);
@@ -66,6 +66,21 @@ describe('a tank', () => {
       const window = tankWindow(end, 20);
       expect(end - window.base).toBeLessThanOrEqual(18);
     }
+  });
+
+  test('[R10] after a burst it folds the dry middle: water and the newest record are both in sight', () => {
+    expect(tankWindow(356, 17, 315)).toEqual({ base: 311, rows: 17, fold: { first: 316, end: 350 } });
+    const faults: string[] = [];
+    for (let rows = 3; rows <= 24; rows++)
+      for (let end = 1; end < 70; end++)
+        for (let water = 1; water <= end; water++) {
+          const window = tankWindow(end, rows, water);
+          const newest = levelOf(window, end) - window.base;
+          const isFoldRight = window.fold === null || (window.fold.first >= water && window.fold.end <= end && window.fold.end - window.fold.first > 1);
+          const isNamed = [end - 1, null].includes(offsetInRow(window, newest - 1));
+          if (water <= window.base || newest >= rows || !isFoldRight || !isNamed) faults.push(`${rows} rows, water ${water}, end ${end}`);
+        }
+    expect(faults).toEqual([]);
   });
 
   test('[R10] of few rows keeps only one free', () => {
@@ -219,4 +234,18 @@ describe('the timeline', () => {
   ] as const)('[R13] %i us as %s is %s', (atUs, detail, text) => {
     expect(clockText(atUs, detail)).toBe(text);
   });
+});
+
+test('[R13] a label that may step aside keeps its mark beside a neighbour, as long as it reaches it', () => {
+  const beside = (x: number) =>
+    placeMarkLabels(
+      [
+        { x, width: 50, weight: 10, stepsAside: true },
+        { x: 225, width: 44, weight: 10 },
+      ],
+      0,
+      600,
+    )[0];
+  expect(beside(200)).toEqual({ x: 145 });
+  expect(beside(215)).toBeNull();
 });

@@ -1,20 +1,33 @@
 import { layoutCard, type CardLayout } from './broker-card.ts';
-import { clamp } from './geometry.ts';
-import { layoutCells } from './side-column.ts';
+import { clamp, type Rect } from './geometry.ts';
+import { layoutCellsWithAdd } from './side-column.ts';
 import { topicLoads, type StageInput, type StageLayout } from './stage-types.ts';
 
 /** Below the cards of a phone: a lane between brokers, one for consumers, one for producers, and the line of clients. */
 const PHONE_LANES = { first: 13, apart: 16, line: 58, lineHeight: 44, height: 108 } as const;
-/** Cards come first: where they would be lower than this, the lanes and clients are left out. */
-const LEAST_PHONE_CARD = 250;
+/** Tanks shrink first, to four rows: only where cards would be lower than this are the lanes and clients left out. */
+const LEAST_PHONE_CARD = 144;
+/** A narrower card has everything closer to its edges. */
+export const ROOMY_PHONE_CARD = 104;
+/** A narrower one has no room for a tank and its tags. */
+const LEAST_PHONE_WIDTH = 80;
+const SPACINGS = { roomy: { margin: 12, gap: 9 }, tight: { margin: 8, gap: 5 } } as const;
+
+function cardWidth({ width, brokers }: StageInput, { margin, gap }: { readonly margin: number; readonly gap: number }): number {
+  const columns = Math.max(1, brokers.length);
+  return Math.min(180, Math.floor((width - 2 * margin - gap * (columns - 1)) / columns));
+}
+
+export function hasRoomSideBySide(input: StageInput): boolean {
+  return cardWidth(input, SPACINGS.tight) >= LEAST_PHONE_WIDTH;
+}
 
 /** Brokers side by side, the truth in one line above, clients in one line below: less room shows fewer things. */
 export function layoutPhone(input: StageInput): StageLayout {
-  const margin = 12;
-  const gap = 9;
+  const { margin, gap } = cardWidth(input, SPACINGS.roomy) >= ROOMY_PHONE_CARD ? SPACINGS.roomy : SPACINGS.tight;
   const top = 92;
   const columns = Math.max(1, input.brokers.length);
-  const width = Math.min(180, Math.floor((input.width - 2 * margin - gap * (columns - 1)) / columns));
+  const width = cardWidth(input, { margin, gap });
   const hasLanes = input.height - top - PHONE_LANES.height >= LEAST_PHONE_CARD;
   const height = Math.floor(input.height - top - (hasLanes ? PHONE_LANES.height : 10));
   const start = Math.round((input.width - columns * width - (columns - 1) * gap) / 2);
@@ -47,7 +60,7 @@ function phoneClients(input: StageInput, below: { readonly top: number; readonly
   const lane = (index: number): number[] => [below.top + PHONE_LANES.first + index * PHONE_LANES.apart];
   const line = { x: below.margin, y: below.top + PHONE_LANES.line, width: input.width - 2 * below.margin, height: PHONE_LANES.lineHeight };
   return {
-    ...layoutCells({ left: input.producers, right: input.consumers }, line),
+    ...layoutCellsWithAdd({ left: input.producers, right: input.consumers }, line),
     lanes: [{ brokers: lane(0), consumers: lane(1), producers: lane(2) }],
   };
 }
@@ -57,13 +70,14 @@ export function phoneCard(card: CardLayout): CardLayout {
   const tankTop = 64;
   const hasBelief = card.height >= LEAST_HEIGHT_FOR_BELIEF;
   const tankHeight = Math.max(28, card.height - tankTop - (hasBelief ? 92 : 24));
+  const tank: Partial<Rect> = card.width < ROOMY_PHONE_CARD ? { x: 7, width: 32 } : {};
   return {
     ...card,
     density: 'compact',
     tankTop,
     tankHeight,
     rows: clamp(Math.floor(tankHeight / LEAST_ROW_HEIGHT), 2, 14),
-    slots: card.slots.map((slot) => ({ ...slot, top: tankTop, height: tankHeight })),
+    slots: card.slots.map((slot) => ({ ...slot, ...tank, top: tankTop, height: tankHeight })),
     beliefTop: tankTop + tankHeight + (hasBelief ? 30 : 20),
     beliefHeight: hasBelief ? 50 : 0,
     diskTop: null,

@@ -1,12 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { placeBlockHead, placeHead } from './card-labels.ts';
+import { brokerPairs, cutLabel } from './cut-label.ts';
 import { bottomOf, overlaps, rightOf, type Rect } from './geometry.ts';
 import { FIELD_CAP, fieldPlaces } from './replica-field.ts';
 import { routeOf } from './routes.ts';
 import { layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
+import { placeTags, type TagWish } from './tag-placement.ts';
+import { placeTankTags, TANK_TAG_HEIGHT, tankWindow } from './tank-window.ts';
 import { roughMeasure } from './text-measure.ts';
+import { placeMarkLabels } from './timeline-layout.ts';
+import { pointAlong } from './track.ts';
 
 /** Of the stage on a page of 1440 by 900, 1024 by 768 and 390 by 844 pixels, and within another page. */
 const SIZES = [
@@ -103,6 +108,23 @@ function textRect(label: { readonly x: number; readonly width: number }, baselin
   return { x: label.x, y: baseline - size * 0.8, width: label.width, height: size };
 }
 
+/** A share between 0 and 1 for each `i`, evenly spread; another `seed` gives others. */
+function scattered(i: number, seed: number): number {
+  return ((i + seed) * 0.618034) % 1;
+}
+
+/** A packet somewhere on each way to a broker. */
+function packetsOn(layout: StageLayout, seed: number): TagWish[] {
+  const hosts = [...layout.cards, ...(layout.left?.boxes.slice(0, 2) ?? []), ...(layout.right?.boxes.slice(0, 2) ?? [])].map(({ host }) => host);
+  const routes = hosts.flatMap((from) =>
+    layout.cards.flatMap(({ host }) => (host === from ? [] : (['fetch', 'control'] as const).flatMap((kind) => routeOf(layout, from, host, kind) ?? []))),
+  );
+  return routes.map(({ track, tag, tagRoom }, id) => {
+    const at = pointAlong(track, scattered(id, seed) * track.length);
+    return { id, at, tag, room: tagRoom, width: 24 + ((id * 13) % 90), weight: id % 5, before: undefined };
+  });
+}
+
 describe('on 100 random clusters, at four sizes', () => {
   test('[R1] no two boxes overlap, and none is clipped', () => {
     const fault = faultOnRandomClusters((layout) => {
@@ -146,6 +168,62 @@ describe('on 100 random clusters, at four sizes', () => {
         expectApart([...tanks, ...places], 0.01);
       }
       expectWithin(card.field, { x: 0, y: 0, width: card.width, height: card.height });
+    });
+    expect(fault).toBeNull();
+  });
+
+  test('[R11] the tags of a tank stand apart, beside it and clear of the name below it, wherever the water is', () => {
+    const fault = faultOnRandomClusters(({ card }, input) => {
+      const end = input.partitions.length;
+      for (const slot of card.slots.filter(({ form }) => form === 'focus'))
+        for (const water of [0, Math.floor(end / 2), end - 1, end]) {
+          const tags = [end, water, water, 0, end].map((at) => ({ at }));
+          const placed = placeTankTags(tags, tankWindow(end, card.rows, water), slot);
+          const texts = placed.map(({ y }) => ({ x: 0, y: y - 6, width: 1, height: 12 }));
+          for (const text of texts) expectWithin(text, { x: 0, y: slot.top, width: 1, height: slot.height });
+          expectApart(
+            texts.map((text) => ({ ...text, height: TANK_TAG_HEIGHT })),
+            0.01,
+          );
+        }
+    });
+    expect(fault).toBeNull();
+  });
+
+  test('[R9] the tags of packets cover no text, no cut cable’s label and no other tag', () => {
+    let count = 0;
+    const fault = faultOnRandomClusters((layout, input) => {
+      if (layout.traffic === 'matrix') return;
+      const texts = brokerPairs(layout)
+        .slice(1, 2)
+        .flatMap((pair) => cutLabel(layout, pair, roughMeasure) ?? []);
+      const tags = placeTags(packetsOn(layout, input.partitions.length), { texts }).map(({ rect }) => rect);
+      count += tags.length;
+      for (const tag of tags) expectWithin(tag, { x: 0, y: 0, width: layout.width, height: layout.height });
+      expectApart([...tags, ...texts]);
+      // A box keeps its edge free of text.
+      for (const tag of tags) if (boxesOf(layout).some((box) => overlaps(tag, box, 7))) throw new Error(`${JSON.stringify(tag)} covers a box`);
+    });
+    expect(fault).toBeNull();
+    expect(count).toBeGreaterThan(500);
+  });
+
+  test('[R13] the labels of the timeline stand apart, within it, and each over its mark', () => {
+    const fault = faultOnRandomClusters(({ width }, input) => {
+      const wishes = input.consumers.map((_, i) => ({
+        x: scattered(i, input.partitions.length) * width,
+        width: 30 + ((i * 37) % 110),
+        weight: 3 + (i % 8),
+        stepsAside: i % 2 === 1,
+      }));
+      const labels = placeMarkLabels(wishes, 0, width).flatMap((spot, i) => {
+        const wish = wishes[i];
+        if (spot === null || wish === undefined) return [];
+        if (wish.x < spot.x - 7 || wish.x > spot.x + wish.width + 7) throw new Error(`the label of ${wish.x} stands at ${spot.x}`);
+        return [textRect({ x: spot.x, width: wish.width }, 10)];
+      });
+      for (const label of labels) expectWithin(label, { x: 0, y: 0, width, height: 20 });
+      expectApart(labels, -4);
     });
     expect(fault).toBeNull();
   });

@@ -150,14 +150,14 @@ describe('a stage', () => {
     }
   });
 
-  test('[R6] a phone shows one partition on up to three brokers; of more it shows all replicas and who copies from whom', () => {
-    for (const brokers of [1, 2, 3, 5, 8, 12]) {
+  test('[R6] a phone shows one partition on up to four brokers; of more it shows all replicas and who copies from whom', () => {
+    for (const brokers of [1, 2, 3, 4, 5, 8, 12]) {
       const layout = layoutStage(inputOf({ width: 390, height: 514, brokers }));
       expect(layout.form).toBe('phone');
       expect(layout.left).not.toBeNull();
-      expect(layout.traffic).toBe(brokers > 3 ? 'matrix' : 'packets');
-      expect(layout.card.slots).toHaveLength(brokers > 3 ? 0 : 1);
-      expect(layout.matrix === null).toBe(brokers <= 3);
+      expect(layout.traffic).toBe(brokers > 4 ? 'matrix' : 'packets');
+      expect(layout.card.slots).toHaveLength(brokers > 4 ? 0 : 1);
+      expect(layout.matrix === null).toBe(brokers <= 4);
       const boxes = boxesOf(layout);
       boxes.forEach((box, i) => boxes.slice(i + 1).forEach((other) => expect(overlaps(box, other)).toBe(false)));
       expect(layout.card.beliefTop + layout.card.beliefHeight).toBeLessThanOrEqual(layout.card.height);
@@ -189,4 +189,12 @@ test.each([
   expect(places).toHaveLength(producers + consumers - hiddenCount);
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   for (const side of [left, right]) expect(side?.more === undefined).toBe(side?.hiddenCount === 0);
+});
+
+test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
+  const layout = layoutStage(inputOf({ width: 390, height: 370, brokers: 3, producers: 1, consumers: 3 }));
+  expect(layout.card.rows).toBeGreaterThanOrEqual(5);
+  expect(routeOf(layout, 'b1', 'b3', 'fetch')).not.toBeNull();
+  expect(layout.right?.boxes).toHaveLength(3);
+  expect(layout.right?.add?.width).toBeGreaterThanOrEqual(44);
 });

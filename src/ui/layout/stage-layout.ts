@@ -1,7 +1,7 @@
 import { layoutCard } from './broker-card.ts';
 import { layoutCrowd, layoutPhoneCrowd } from './crowd-layout.ts';
 import { clamp } from './geometry.ts';
-import { layoutPhone } from './phone-layout.ts';
+import { hasRoomSideBySide, layoutPhone } from './phone-layout.ts';
 import { layoutColumn } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type RowLanes, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, SIDE_GUTTER, STRIP_HEIGHT, STRIP_TOP } from './strip-layout.ts';
@@ -9,7 +9,6 @@ import { layoutStrip, SIDE_GUTTER, STRIP_HEIGHT, STRIP_TOP } from './strip-layou
 export const PHONE_WIDTH = 860;
 /** From so many brokers on, messages become a table. */
 export const CROWD = 7;
-const PHONE_CROWD = 4;
 const MARGIN = 14;
 const TOP_LANES = 50;
 const LANE = 17;
@@ -19,7 +18,7 @@ const GREATEST_CARD = 300;
 const ADMIN_HEIGHT = 40;
 
 export function layoutStage(input: StageInput): StageLayout {
-  if (input.width < PHONE_WIDTH) return input.brokers.length >= PHONE_CROWD ? layoutPhoneCrowd(input) : layoutPhone(input);
+  if (input.width < PHONE_WIDTH) return input.brokers.length < CROWD && hasRoomSideBySide(input) ? layoutPhone(input) : layoutPhoneCrowd(input);
   return input.brokers.length >= CROWD ? layoutCrowd(input) : layoutWide(input);
 }
 

@@ -21,13 +21,19 @@ export interface PlacedTag {
   readonly rect: Rect;
 }
 
+export interface TagLimits {
+  readonly mostInLane?: number;
+  /** What stands in the lanes besides packets. */
+  readonly texts?: readonly Rect[];
+}
+
 export const TAG_HEIGHT = 18;
 const BESIDE = 11;
 /** More would find no place, and nobody could read them. */
 const MOST_TAGS = 40;
 
 /** Tags in the first place of each that is free. A tag that finds none is left out: it never covers text or another tag. */
-export function placeTags(wishes: readonly TagWish[]): PlacedTag[] {
+export function placeTags(wishes: readonly TagWish[], { mostInLane = MOST_TAGS, texts = [] }: TagLimits = {}): PlacedTag[] {
   const placed: PlacedTag[] = [];
   const inOrder = wishes
     .filter((wish) => wish.tag !== 'none')
@@ -38,6 +44,8 @@ export function placeTags(wishes: readonly TagWish[]): PlacedTag[] {
       const rect = rectOf(wish, candidate);
       return (
         rect !== null &&
+        texts.every((text) => !overlaps(text, rect, -1)) &&
+        placed.filter((other) => Math.abs(other.rect.y - rect.y) < TAG_HEIGHT / 2).length < mostInLane &&
         placed.every((other) => !overlaps(other.rect, rect, -1)) &&
         wishes.every((other) => other.id === wish.id || !overlaps(packetRect(other.at), rect, 0))
       );

@@ -1,25 +1,49 @@
+import { clamp } from './geometry.ts';
+
 /** Which offsets a partition's tanks show. All replicas of a partition share it, so that levels can be compared by eye. */
 export interface TankWindow {
   /** The first offset shown. */
   readonly base: number;
   /** Rows from the bottom to the rim. */
   readonly rows: number;
+  /** Dry records that share one row, so that the water stays in sight; `end` is not among them. */
+  readonly fold: { readonly first: number; readonly end: number } | null;
 }
 
 /** Rows that stay free above the highest record, so that there is room to see one arrive. */
 const HEADROOM_ROWS = 2;
 /** A tank with fewer rows spares only one: it needs the others for what is not committed yet. */
 const LEAST_ROOMY_ROWS = 10;
+/** With fewer, the line at the bottom is all the water that a folded tank shows; with fewer than the second, nothing can be folded. */
+const LEAST_ROWS = { wet: 6, folded: 3 } as const;
 
 /**
  * The window that holds the newest record of the longest replica. It moves up in steps of a quarter of its height, so that the
- * picture stands still while records arrive.
+ * picture stands still while records arrive. Where that would lose sight of `water`, the greatest high watermark, the dry middle is folded.
  */
-export function tankWindow(greatestEnd: number, rows: number): TankWindow {
+export function tankWindow(greatestEnd: number, rows: number, water = Number.POSITIVE_INFINITY): TankWindow {
   const fits = rows - (rows < LEAST_ROOMY_ROWS ? 1 : HEADROOM_ROWS);
-  if (greatestEnd <= fits) return { base: 0, rows };
+  if (greatestEnd <= fits) return { base: 0, rows, fold: null };
   const step = Math.max(1, Math.floor(rows / 4));
-  return { base: Math.ceil((greatestEnd - fits) / step) * step, rows };
+  const unfolded = Math.ceil((greatestEnd - fits) / step) * step;
+  const wetRows = rows < LEAST_ROWS.wet ? 0 : Math.floor(rows / 5);
+  if (water > unfolded + wetRows || rows < LEAST_ROWS.folded) return { base: unfolded, rows, fold: null };
+  const base = Math.max(0, water - wetRows - 1);
+  const first = water + Math.min(1, wetRows);
+  return { base, rows, fold: { first, end: first + 1 + unfolded - base } };
+}
+
+/** How many rows above offset 0 an offset stands: as many as it says, unless some below it are folded. */
+export function levelOf({ fold }: TankWindow, offset: number): number {
+  if (fold === null || offset <= fold.first) return offset;
+  return fold.first + 1 + Math.max(0, offset - fold.end);
+}
+
+/** The one record that a row has, counted from the bottom; null for the folded row. */
+export function offsetInRow({ base, fold }: TankWindow, row: number): number | null {
+  const level = base + row;
+  if (fold === null || level < fold.first) return level;
+  return level === fold.first ? null : level - fold.first - 1 + fold.end;
 }
 
 /** The leader epoch of the record at `offset`; 0 when the cache is empty. */
@@ -69,4 +93,31 @@ export function centreLabels(wished: readonly number[], bounds: { readonly apart
     clusters.push(cluster);
   }
   return clusters.flatMap((cluster) => Array.from({ length: cluster.count }, (_, i) => startOf(cluster) + i * apart));
+}
+
+export const TANK_TAG_HEIGHT = 16;
+/** From the rim and from the floor to the middle of a tag: under the tank stands its name. */
+const TAG_INSET = 6;
+const LEAST_TAGS = 2;
+
+/** A tag at the wall of a tank: the height of what it marks, and that of its middle. */
+export interface PlacedTankTag<Tag> {
+  readonly tag: Tag;
+  readonly level: number;
+  readonly y: number;
+}
+
+/** From the top down, apart and beside the tank. Those that come last are left out where it is too low for all. */
+export function placeTankTags<Tag extends { readonly at: number }>(
+  tags: readonly Tag[],
+  window: TankWindow,
+  tank: { readonly top: number; readonly height: number },
+): PlacedTankTag<Tag>[] {
+  const bottom = tank.top + tank.height;
+  const [highest, lowest] = [tank.top + TAG_INSET, bottom - TAG_INSET];
+  const fitting = Math.max(LEAST_TAGS, Math.floor((lowest - highest) / TANK_TAG_HEIGHT) + 1);
+  const inOrder = tags.slice(0, fitting).sort((a, b) => b.at - a.at);
+  const levels = inOrder.map(({ at }) => clamp(bottom - ((levelOf(window, at) - window.base) * tank.height) / window.rows, tank.top, bottom));
+  const heights = centreLabels(levels, { apart: TANK_TAG_HEIGHT, highest, lowest });
+  return inOrder.map((tag, i) => ({ tag, level: levels[i] ?? bottom, y: heights[i] ?? lowest }));
 }

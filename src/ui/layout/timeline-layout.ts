@@ -93,6 +93,8 @@ export interface LabelWish {
   readonly x: number;
   readonly width: number;
   readonly weight: number;
+  /** Rather beside the middle of its mark than not at all. */
+  readonly stepsAside?: boolean;
 }
 
 export interface LabelSpot {
@@ -101,8 +103,10 @@ export interface LabelSpot {
 }
 
 const LABEL_GAP = 8;
+/** A label that ends this near to the middle of its mark still stands over it. */
+const MARK_REACH = 7;
 
-/** Labels centred over their marks, shifted to stay within; where two would touch, the weightier stays and the other is null. */
+/** Labels centred over their marks, shifted to stay within; where two would touch, the weightier stays and the other is null, unless it steps aside as far as its mark reaches. */
 export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: number): (LabelSpot | null)[] {
   const spots: (LabelSpot | null)[] = wishes.map(() => null);
   const taken: { from: number; to: number }[] = [];
@@ -110,9 +114,12 @@ export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: nu
   for (const i of order) {
     const wish = wishes[i];
     if (wish === undefined || wish.x < x0 - 1 || wish.x > x1 + 1) continue;
-    const x = Math.max(x0, Math.min(x1 - wish.width, wish.x - wish.width / 2));
-    const free = taken.every((other) => x + wish.width + LABEL_GAP <= other.from || x >= other.to + LABEL_GAP);
-    if (!free) continue;
+    const centred = Math.max(x0, Math.min(x1 - wish.width, wish.x - wish.width / 2));
+    const aside = (wish.stepsAside === true ? taken : [])
+      .flatMap(({ from, to }) => [from - LABEL_GAP - wish.width, to + LABEL_GAP])
+      .filter((left) => left >= Math.max(x0, wish.x - wish.width - MARK_REACH) && left <= Math.min(x1 - wish.width, wish.x + MARK_REACH));
+    const x = [centred, ...aside].find((left) => taken.every(({ from, to }) => left <= from - LABEL_GAP - wish.width || left >= to + LABEL_GAP));
+    if (x === undefined) continue;
     spots[i] = { x };
     taken.push({ from: x, to: x + wish.width });
   }

@@ -41,8 +41,16 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
       <Icon name={isRight ? 'check' : 'info'} size={15} />
       <div>
         <b>{isRight ? words.right : words.wrong}</b>
-        <p>{isRight ? answer(came) : words.youSaid(answer(open.chosen))}</p>
-        {isRight ? null : <p>{words.itWas(answer(came))}</p>}
+        {isRight ? (
+          <p>{answer(came)}</p>
+        ) : (
+          <dl>
+            <dt>{words.predicted}</dt>
+            <dd>{answer(open.chosen)}</dd>
+            <dt>{words.happened}</dt>
+            <dd>{answer(came)}</dd>
+          </dl>
+        )}
       </div>
     </div>
   );

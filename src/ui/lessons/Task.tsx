@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react';
 import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
 import { textsOf, type LessonText } from '../../playground/lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
@@ -15,8 +16,15 @@ export function Task({ open }: { readonly open: OpenLesson }) {
     const text = at(place);
     return text === undefined ? '' : (say(text) ?? '');
   };
+  const task = useRef<HTMLElement>(null);
+  // The task is read from its beginning; a new hint comes into sight, with the buttons below it where both fit.
+  useEffect(() => {
+    const newest = Array.from(task.current?.querySelectorAll('.lesson-turn, .lesson-hint') ?? []).at(-1);
+    if (open.hints > 0) task.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    newest?.scrollIntoView({ block: 'nearest' });
+  }, [open.hints]);
   return (
-    <section className="lesson-task">
+    <section ref={task} className="lesson-task">
       <div className="lesson-turn">
         <Icon name="hexagon" size={16} />
         <p>
@@ -33,12 +41,12 @@ export function Task({ open }: { readonly open: OpenLesson }) {
           </li>
         ))}
       </ul>
-      <Help open={open} />
       {open.lesson.task.hints.slice(0, open.hints).map((_, i) => (
         <p key={i} className="lesson-hint">
           <Prose text={sayAt(`task.hints[${i}]`)} />
         </p>
       ))}
+      <Help open={open} />
     </section>
   );
 }

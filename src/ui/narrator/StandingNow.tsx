@@ -28,7 +28,7 @@ export function StandingNow() {
   return (
     <span className={`standing ${level}`} title={said}>
       <Icon name={icon} size={13} />
-      <span>{said}</span>
+      <span key={said}>{said}</span>
     </span>
   );
 }

@@ -7,7 +7,7 @@ import { showFiles } from '../../playground/store/panels.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { epochAt, spreadLabels, tankWindow } from '../layout/tank-window.ts';
+import { epochAt, levelOf, offsetInRow, spreadLabels, tankWindow } from '../layout/tank-window.ts';
 import { brokerLook, replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
 import { SvgText } from '../stage/SvgText.tsx';
@@ -140,13 +140,14 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const truth = usePlayground((state) => state.view.truth);
   const rows = useReplicas(partition);
   const greatestEnd = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
-  const window = tankWindow(greatestEnd, LENS_ROWS);
+  const window = tankWindow(greatestEnd, LENS_ROWS, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
   const leading = leadingReplica(rows, partition);
   const step = Math.min(64, (LENS_WIDTH - LENS_LEFT - LABELS_WIDTH) / Math.max(1, rows.length));
   const tankWidth = Math.min(52, step - 10);
   const rowHeight = LENS_HEIGHT / LENS_ROWS;
-  const heightOf = (offset: number): number => LENS_TOP + LENS_HEIGHT - (offset - window.base) * rowHeight;
-  const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) => window.base + i * 2);
+  const heightOf = (offset: number): number => LENS_TOP + LENS_HEIGHT - (levelOf(window, offset) - window.base) * rowHeight;
+  // Once the window has moved, the lowest row stands for all that are below it, and has no one offset.
+  const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) => (i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []))).flat();
   const epochs = epochsOf(rows.map((row) => row.replica));
   const right = LENS_LEFT + rows.length * step;
   return (

@@ -2,6 +2,7 @@ import { Glyph } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
+import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
 import type { Belief, BrokerLook } from './appearance.ts';
 import { SvgText } from './SvgText.tsx';
 
@@ -26,7 +27,7 @@ interface BeliefBoxProps {
 /** What this broker itself holds to be true of the partition in focus. */
 export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
   const style = BELIEFS[belief.kind];
-  const pad = form === 'phone' ? 7 : CARD_PAD;
+  const pad = form === 'wide' ? CARD_PAD : card.width < ROOMY_PHONE_CARD ? 4 : 7;
   const width = card.width - 2 * pad;
   const top = card.beliefTop;
   const ink = belief.kind === 'stale' ? 'var(--stale)' : look === 'dead' ? 'var(--ink-2)' : 'var(--ink)';
@@ -44,22 +45,17 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
     />
   );
   if (form === 'phone') {
+    const captions = card.width < ROOMY_PHONE_CARD ? words.stage.belief.least : words.stage.belief.short;
+    const [long, short] = belief.who ?? [belief.short, belief.least];
     return (
       <g>
         {frame}
         <Glyph name={style.icon} x={pad + 7} y={top + 10} size={12} color={style.color} weight={2} />
-        <SvgText
-          x={pad + 24}
-          y={top + 20}
-          text={belief.kind === 'disk' ? words.stage.belief.short.disk : words.stage.belief.short.believes}
-          size={11}
-          color="var(--ink-2)"
-          room={width - 30}
-        />
+        <SvgText x={pad + 24} y={top + 20} text={belief.kind === 'disk' ? captions.disk : captions.believes} size={11} color="var(--ink-2)" room={width - 30} />
         <SvgText
           x={pad + 7}
           y={top + 39}
-          text={measure(belief.short, { size: 11.5, bold: true }) <= width - 12 ? belief.short : belief.least}
+          text={measure(long, { size: 11.5, bold: true }) <= width - 12 ? long : short}
           size={11.5}
           bold
           color={ink}

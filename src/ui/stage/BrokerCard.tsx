@@ -8,6 +8,7 @@ import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
+import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
 import { beliefOf, lookOf, type Belief, type BrokerLook } from './appearance.ts';
 import { BeliefBox, NARROW_CARD } from './BeliefBox.tsx';
@@ -90,7 +91,6 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const start = (): void => void playground.session.send({ type: 'start', machine: broker.host });
   const isDead = look === 'dead';
   const compact = card.density === 'compact';
-  const fontSize = compact ? 14 : 15;
   const label = words.stage.brokerAria({
     id: broker.brokerId,
     process: words.stage.processes[broker.process],
@@ -98,8 +98,11 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   });
   // A narrow card has a button only where it says something else than its head does.
   const hasButton = form === 'wide' && (isDead || card.width >= NARROW_CARD);
-  const marksRoom = compact && broker.isController ? 20 : 0;
-  const nameRoom = card.width - 34 - marksRoom - (hasButton ? 40 : 4);
+  // The narrowest card has its marks beside the cap of its tank.
+  const isTight = form === 'phone' && card.width < ROOMY_PHONE_CARD;
+  const fontSize = isTight ? LEAST_TITLE : compact ? 14 : 15;
+  const marksRoom = compact && broker.isController && !isTight ? 20 : 0;
+  const nameRoom = card.width - 34 - marksRoom - (hasButton ? 40 : isTight ? 0 : 4);
   const title = fittingTitle({ text: name, id: broker.brokerId, size: fontSize }, nameRoom);
   // Where there is no line for chips, the state's word comes before the rack.
   const rack = !compact ? null : look !== 'live' ? stateWord(words, look, broker.process) : broker.rack === null ? null : words.stage.rack(broker.rack);
@@ -121,10 +124,11 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
           />
         )}
         {compact ? (
-          <CompactMarks broker={broker} x={card.width - (hasButton ? 54 : 25)} />
+          <CompactMarks broker={broker} x={card.width - (hasButton ? 54 : 25)} y={isTight ? card.tankTop - 23 : 12} />
         ) : (
           <Chips chips={chips} x={CARD_PAD} y={36} room={card.width - 2 * CARD_PAD} />
         )}
+        {form === 'phone' && look === 'zombie' && broker.process === 'paused' ? <PausedNote card={card} /> : null}
       </g>
       {!hasButton ? null : (
         <g
@@ -150,6 +154,14 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   );
 }
 
+/** Why a zombie is one, beside the cap of its tank: a phone's card has no line for chips. */
+function PausedNote({ card }: { readonly card: CardLayout }) {
+  const { paused } = useWords().stage.chips;
+  const y = card.tankTop - 21;
+  if (card.width < ROOMY_PHONE_CARD) return <Glyph name="pause" x={46} y={y} size={12} color="var(--ink-2)" />;
+  return <SvgText x={60} y={y + 10} text={paused} size={11} bold color="var(--ink-2)" room={card.width - 64} />;
+}
+
 const LEAST_TITLE = 12;
 
 /** A title that loses its number says nothing: it grows smaller first, and is the number alone where that does not do. */
@@ -162,16 +174,16 @@ function fittingTitle(
 }
 
 /** The controller's mark and that of a bad disk alone, where there is no line for chips. */
-function CompactMarks({ broker, x }: { readonly broker: BrokerView; readonly x: number }) {
+function CompactMarks({ broker, x, y }: { readonly broker: BrokerView; readonly x: number; readonly y: number }) {
   const words = useWords();
   const trouble = diskTrouble(broker);
   return (
     <>
-      {broker.isController ? <Glyph name="hexagon" x={x} y={12} size={16} color="var(--control)" /> : null}
+      {broker.isController ? <Glyph name="hexagon" x={x} y={y} size={16} color="var(--control)" /> : null}
       {trouble === null ? null : (
         <g>
           <title>{`${words.stage.diskTrouble.word(trouble)}: ${words.stage.diskTrouble.meaning(trouble)}`}</title>
-          <Glyph name="warning" x={x - (broker.isController ? 19 : 0)} y={12} size={16} color={troubleColor(trouble)} />
+          <Glyph name="warning" x={x - (broker.isController ? 19 : 0)} y={y} size={16} color={troubleColor(trouble)} />
         </g>
       )}
     </>

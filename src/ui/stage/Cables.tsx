@@ -8,6 +8,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
+import { brokerPairs, cutLabel } from '../layout/cut-label.ts';
 import { gutterY, haveGutter, routeOf, sessionRoute } from '../layout/routes.ts';
 import type { PlacedCard, StageLayout } from '../layout/stage-types.ts';
 import { pointAlong, trackPath } from '../layout/track.ts';
@@ -35,12 +36,6 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
 export const CableLabels = memo(function CableLabels({ layout }: { readonly layout: StageLayout }) {
   return brokerPairs(layout).map(([a, b]) => (haveGutter(layout, a, b) ? null : <NamedBreak key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />));
 });
-
-function brokerPairs(layout: StageLayout): [PlacedCard, PlacedCard][] {
-  const pairs: [PlacedCard, PlacedCard][] = [];
-  layout.cards.forEach((a, i) => layout.cards.slice(i + 1).forEach((b) => pairs.push([a, b])));
-  return pairs;
-}
 
 function openLink(playground: ReturnType<typeof usePage>['playground'], a: string, b: string): (at: { readonly x: number; readonly y: number }) => void {
   return (at) => changeLook(playground.store, { menu: { kind: 'link', host: a, peer: b, at }, selected: { kind: 'link', a, b } });
@@ -110,22 +105,18 @@ function BrokenMark({ x, y }: { readonly x: number; readonly y: number }) {
   );
 }
 
-/** The middle of a long cable lies by a broker that has no part in it, so the mark says whose it is. */
 function NamedBreak({ layout, a, b }: { readonly layout: StageLayout; readonly a: PlacedCard; readonly b: PlacedCard }) {
   const cut = usePlayground((state) => isCut(state.view.links, a.host, b.host));
   const { playground } = usePage();
-  const route = cut ? routeOf(layout, a.host, b.host, 'fetch') : null;
-  if (route === null) return null;
-  const { x, y } = pointAlong(route.track, route.track.length / 2);
-  const text = `${a.brokerId}–${b.brokerId}`;
-  const width = measure(text, { size: 11 }) + 26;
-  const left = x - width / 2;
+  const label = cut ? cutLabel(layout, [a, b], measure) : null;
+  if (label === null) return null;
+  const { text, x, y, width, height } = label;
   return (
     // The cable itself is the stop for the keyboard.
     <g onClick={pressable(openLink(playground, a.host, b.host)).onClick} aria-hidden="true" className="pressable">
-      <rect x={left} y={y - 8} width={width} height={16} rx={8} fill="var(--bg)" stroke="var(--out)" strokeWidth={1.3} />
-      <Glyph name="cross" x={left + 5} y={y - 5} size={10} color="var(--out)" weight={2.4} />
-      <SvgText x={left + 19} y={y + 4} text={text} size={11} color="var(--out)" />
+      <rect x={x} y={y} width={width} height={height} rx={8} fill="var(--bg)" stroke="var(--out)" strokeWidth={1.3} />
+      <Glyph name="cross" x={x + 5} y={y + 3} size={10} color="var(--out)" weight={2.4} />
+      <SvgText x={x + 19} y={y + 12} text={text} size={11} color="var(--out)" />
     </g>
   );
 }

@@ -334,7 +334,9 @@ function AddButton({ box, dialog, text, more }: { readonly box: Rect; readonly d
   const { playground } = usePage();
   const words = useWords();
   const label = more > 0 ? `${text} · ${words.stage.more(more)}` : text;
-  const textWidth = measure(label, { size: 12 }) + 18;
+  const hasWord = box.width >= LEAST_NAMED_WIDTH;
+  const textWidth = hasWord ? measure(label, { size: 12 }) + 18 : 12;
+  const middle = box.y + box.height / 2;
   const x = box.x + Math.max(6, box.width / 2 - textWidth / 2);
   return (
     <g data-button {...pressable(() => changeLook(playground.store, { dialog }))} aria-label={words.stage.add(text)} className="pressable">
@@ -349,8 +351,8 @@ function AddButton({ box, dialog, text, more }: { readonly box: Rect; readonly d
         stroke="var(--line-2)"
         strokeDasharray="4 4"
       />
-      <Glyph name="plus" x={x} y={box.y + 11} size={12} color="var(--ink-2)" weight={1.8} />
-      <SvgText x={x + 18} y={box.y + 21} text={label} size={12} color="var(--ink-2)" room={box.width - 30} />
+      <Glyph name="plus" x={x} y={middle - 6} size={12} color="var(--ink-2)" weight={1.8} />
+      {hasWord ? <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" room={box.width - 26} /> : null}
     </g>
   );
 }

@@ -1,9 +1,12 @@
 import { useEffect, useRef, type RefObject } from 'react';
-import type { MessageView } from '../../projection/view.ts';
+import type { MessageView, View } from '../../projection/view.ts';
+import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import { focusKey, isCut } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { useMedia } from '../interactions/use-media.ts';
-import type { Point } from '../layout/geometry.ts';
+import { brokerPairs, cutLabel } from '../layout/cut-label.ts';
+import type { Point, Rect } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import type { Zoom } from '../layout/zoom.ts';
 import type { TagPlace } from '../layout/tag-placement.ts';
@@ -54,8 +57,12 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     const shown = zoom.current;
     if (ways.current?.layout !== layout || ways.current.zoom !== shown) ways.current = { layout, zoom: shown, routes: routeCache(layout, shown) };
     const { routes } = ways.current;
-    const packets = packetsAt({ layout, messages: playground.store.getState().view.messages, nowUs, routes, still });
-    const tags = tagsFor(packets, places.current, measure);
+    const state = playground.store.getState();
+    const packets = packetsAt({ layout, messages: state.view.messages, nowUs, routes, still });
+    const tags = tagsFor(packets, places.current, measure, {
+      leaders: layout.form === 'phone' ? leadersInFocus(state) : null,
+      texts: cutLabelsInSight(layout, state.view.links, shown),
+    });
     const sprites = spritesOf({ packets, tags, colors: colors.current, still }, layout);
     pools.current.packets.show(sprites.packets);
     pools.current.tags.show(sprites.tags);
@@ -78,6 +85,18 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
       <div ref={tagsAre} />
     </div>
   );
+}
+
+function leadersInFocus(state: PlaygroundState): string[] {
+  const focus = focusKey(state);
+  return state.view.brokers.filter(({ replicas }) => replicas.some(({ key, role }) => key === focus && role === 'leader')).map(({ host }) => host);
+}
+
+function cutLabelsInSight(layout: StageLayout, links: View['links'], { k, x, y }: Zoom): Rect[] {
+  if (links.length === 0) return [];
+  return brokerPairs(layout)
+    .flatMap((pair) => (isCut(links, pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : []))
+    .map((label) => ({ x: label.x * k + x, y: label.y * k + y, width: label.width * k, height: label.height * k }));
 }
 
 function readColors(element: Element): PacketColors {

@@ -2,7 +2,7 @@ import { range } from 'd3-array';
 import { memo } from 'react';
 import type { ReplicaView } from '../../projection/view.ts';
 import type { Rect } from '../layout/geometry.ts';
-import { epochAt } from '../layout/tank-window.ts';
+import { epochAt, type TankWindow } from '../layout/tank-window.ts';
 import { HoleMark, isHole } from './Holes.tsx';
 import { roundedBox } from './shapes.ts';
 
@@ -11,14 +11,39 @@ interface RecordsProps {
   readonly isDead: boolean;
   /** The first one that is drawn as a block of its own. */
   readonly first: number;
+  readonly fold: TankWindow['fold'];
   readonly width: number;
   readonly rowHeight: number;
   readonly numbered: boolean;
 }
 
 /** The records of a tank as blocks, upwards from offset 0 at height 0. Neighbours that look alike are one path: a stage has hundreds. */
-export function Records({ replica, isDead, first, ...sizes }: RecordsProps) {
-  return runsOf(replica, first, isDead).map((run, i) => <Blocks key={i} {...run} {...sizes} />);
+export function Records({ replica, isDead, first, fold, ...sizes }: RecordsProps) {
+  const blocks = (from: number, end: number) =>
+    runsOf(replica, { first: Math.max(first, from), end: Math.min(end, replica.logEndOffset) }, isDead).map((run, i) => <Blocks key={i} {...run} {...sizes} />);
+  if (fold === null) return blocks(first, replica.logEndOffset);
+  const last = Math.min(fold.end, replica.logEndOffset) - 1;
+  return (
+    <>
+      {blocks(first, fold.first)}
+      {last < fold.first ? null : <Folded level={fold.first} count={last + 1 - fold.first} state={blockState(replica, last, isDead)} {...sizes} />}
+      <g transform={`translate(0 ${(fold.end - fold.first - 1) * sizes.rowHeight})`}>{blocks(fold.end, replica.logEndOffset)}</g>
+    </>
+  );
+}
+
+type FoldedProps = Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'> & { readonly level: number; readonly count: number; readonly state: BlockState };
+
+/** Many records in one row: no block, but their number; in a narrow tank the break of an axis. */
+function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps) {
+  const y = -(level + 0.5) * rowHeight;
+  const { ink, stroke } = BLOCKS[state];
+  if (!numbered) return <path d={`M0 ${y}l${width} -4M0 ${y + 4}l${width} -4`} stroke={stroke} strokeWidth={1.2} />;
+  return (
+    <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
+      {`+${count}`}
+    </text>
+  );
 }
 
 /** Records that follow one another and look alike; `end` is not among them. */
@@ -33,9 +58,9 @@ interface Run {
   readonly isAtRisk: boolean;
 }
 
-function runsOf(replica: ReplicaView, first: number, isDead: boolean): Run[] {
+function runsOf(replica: ReplicaView, { first, end }: Pick<Run, 'first' | 'end'>, isDead: boolean): Run[] {
   const runs: Run[] = [];
-  for (let offset = first; offset < replica.logEndOffset; offset++) {
+  for (let offset = first; offset < end; offset++) {
     const [epoch, state] = [epochAt(replica.epochs, offset), blockState(replica, offset, isDead)];
     const [isGone, isAtRisk] = [isHole(replica.holes, offset), isDead && offset >= replica.flushedOffset];
     const last = runs.at(-1);

@@ -8,7 +8,7 @@ import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import type { CardLayout, TankSlot } from '../layout/broker-card.ts';
 import { spreadOver } from '../layout/spread.ts';
-import { tankWindow } from '../layout/tank-window.ts';
+import { tankWindow, type TankWindow } from '../layout/tank-window.ts';
 import { dropsOf, replicaLook, type BrokerLook, type ReplicaLook } from './appearance.ts';
 import { FieldParts } from './FieldParts.tsx';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
@@ -78,8 +78,8 @@ interface ReplicaTankProps {
 }
 
 /** Of all replicas of a partition: their tanks share a window. */
-function greatestEndOf(brokers: readonly BrokerView[], key: string): number {
-  return brokers.reduce((end, broker) => Math.max(end, broker.replicas.find((row) => row.key === key)?.logEndOffset ?? 0), 0);
+function greatestOf(brokers: readonly BrokerView[], key: string, mark: 'logEndOffset' | 'highWatermark'): number {
+  return brokers.reduce((end, broker) => Math.max(end, broker.replicas.find((row) => row.key === key)?.[mark] ?? 0), 0);
 }
 
 const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
@@ -87,7 +87,13 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const { playground } = usePage();
   const words = useWords();
   const partition = usePlayground((state) => state.view.partitions.find((row) => row.key === slot.key) ?? null);
-  const end = usePlayground((state) => greatestEndOf(state.view.brokers, slot.key));
+  const end = usePlayground((state) => greatestOf(state.view.brokers, slot.key, 'logEndOffset'));
+  // Water that is high enough leaves the window as it is, and so need not draw anything anew.
+  const water = usePlayground((state) => {
+    const greatest = greatestOf(state.view.brokers, slot.key, 'highWatermark');
+    return tankWindow(end, card.rows, greatest).fold === null ? undefined : greatest;
+  });
+  const window = tankWindow(end, card.rows, water);
   const bottom = card.tankTop + card.tankHeight;
   if (partition === null) return null;
   if (replica === null) return <EmptySlot slot={slot} top={slot.top} height={slot.height} />;
@@ -129,19 +135,9 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
       ) : (
         <ReplicaCap look={look} x={isFocus ? slot.x : slot.x - 1} y={card.tankTop - 24} width={isFocus ? slot.width : slot.width + 2} />
       )}
-      <Tank
-        replica={replica}
-        look={look}
-        isDead={isDead}
-        window={tankWindow(end, card.rows)}
-        x={slot.x}
-        y={slot.top}
-        width={slot.width}
-        height={slot.height}
-        numbered={isFocus}
-      />
+      <Tank replica={replica} look={look} isDead={isDead} window={window} x={slot.x} y={slot.top} width={slot.width} height={slot.height} numbered={isFocus} />
       {isFocus ? (
-        <FocusNotes {...props} replica={replica} partition={partition} greatestEnd={end} />
+        <FocusNotes {...props} replica={replica} partition={partition} window={window} />
       ) : slot.form === 'narrow' ? (
         <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition.partition} />
       ) : null}
@@ -196,18 +192,16 @@ const LEAST_DROP_ROOM = 44;
 interface FocusNotesProps extends ReplicaTankProps {
   readonly replica: ReplicaView;
   readonly partition: PartitionView;
-  readonly greatestEnd: number;
+  readonly window: TankWindow;
 }
 
 /** Name and epoch under the wide tank, tags at its right wall. */
-function FocusNotes({ slot, partition, replica, brokerId, isDead, card, greatestEnd, form }: FocusNotesProps) {
+function FocusNotes({ slot, partition, replica, brokerId, isDead, card, window, form }: FocusNotesProps) {
   const words = useWords();
   const consumers = usePlayground((state) => state.view.consumers);
-  const window = tankWindow(greatestEnd, card.rows);
   const bottom = card.tankTop + card.tankHeight;
-  const rowHeight = card.tankHeight / window.rows;
   const stale = partition.leaderEpoch !== replica.leaderEpoch;
-  const centre = slot.x + slot.width / 2;
+  const epoch = words.stage.epoch(replica.leaderEpoch);
   const tagRoom = (form === 'phone' ? card.width - 3 : slot.hit.x + slot.hit.width) - slot.x - slot.width;
   const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter((tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM);
   return (
@@ -225,35 +219,24 @@ function FocusNotes({ slot, partition, replica, brokerId, isDead, card, greatest
       )}
       {form === 'phone' ? (
         <SvgText
-          x={centre}
+          x={Math.max(7, slot.x + (slot.width - measure(epoch, { size: 11 })) / 2)}
           y={bottom + 17}
-          text={words.stage.epoch(replica.leaderEpoch)}
+          text={epoch}
           size={11}
-          anchor="middle"
           color={stale && !isDead ? 'var(--stale)' : 'var(--ink-3)'}
         />
       ) : card.density === 'full' ? (
         <SvgText
           x={slot.hit.x + slot.hit.width / 2 - 2}
           y={bottom + 31}
-          text={words.stage.epoch(replica.leaderEpoch)}
+          text={epoch}
           size={11}
           anchor="middle"
           color={isDead ? 'var(--ink-3)' : stale ? 'var(--stale)' : 'var(--ink-2)'}
           room={slot.hit.width - 8}
         />
       ) : null}
-      {tagRoom < LEAST_TAG_ROOM ? null : (
-        <TankTags
-          tags={tags}
-          x={slot.x + slot.width}
-          room={tagRoom}
-          zeroY={bottom + window.base * rowHeight}
-          rowHeight={rowHeight}
-          lowest={bottom}
-          highest={card.tankTop + 6}
-        />
-      )}
+      {tagRoom < LEAST_TAG_ROOM ? null : <TankTags tags={tags} x={slot.x + slot.width} room={tagRoom} window={window} tank={slot} />}
     </g>
   );
 }

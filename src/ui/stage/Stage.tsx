@@ -20,7 +20,7 @@ import { PacketLayer, type PacketHitTest } from './PacketLayer.tsx';
 import { StageMarks } from './StageMarks.tsx';
 import { StageInWords } from './StageInWords.tsx';
 import { StageSkeleton } from './StageSkeleton.tsx';
-import { TrafficMatrix } from './TrafficMatrix.tsx';
+import { CaptionedMatrix } from './TrafficMatrix.tsx';
 import { useCarry } from './use-carry.ts';
 import { useZoom, type StageZoom } from './use-zoom.ts';
 import { ZoomTools } from './ZoomTools.tsx';
@@ -140,7 +140,7 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
       ))}
       <Clients layout={layout} />
       <StageMarks layout={layout} />
-      {layout.matrix === null ? null : <TrafficMatrix room={layout.matrix} />}
+      {layout.matrix === null ? null : <CaptionedMatrix room={layout.matrix} stageWidth={layout.width} />}
       {layout.legend === null ? null : <Legend room={layout.legend} field={density === 'dense' ? (field?.form ?? null) : null} />}
     </>
   );

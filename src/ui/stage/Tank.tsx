@@ -68,6 +68,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window, x, y, wi
             replica={replica}
             isDead={isDead}
             first={below ? window.base + 1 : replica.logStartOffset}
+            fold={window.fold}
             width={width}
             rowHeight={rowHeight}
             numbered={numbered}
@@ -113,14 +114,15 @@ interface WaterProps {
 /** Drawn downwards from its surface, so that a rise is one translation. */
 function Water({ replica, isDead, width, rowHeight, wide, depth }: WaterProps) {
   if (replica.highWatermark <= replica.logStartOffset) return null;
-  const amplitude = wide ? 1.9 : 1.3;
+  // Between two numerals there is room for a ripple only.
+  const amplitude = wide ? 0.7 : 1.3;
   const surface = replica.highWatermark * rowHeight;
   const kept = isDead ? Math.min(replica.flushedOffset, replica.highWatermark) : 0;
   return (
     <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
       <path d={waveClosed(width, amplitude, depth + surface)} fill={isDead ? 'var(--dead-fill)' : 'url(#water)'} fillOpacity={isDead ? 0.45 : 1} />
       {isDead && kept > 0 ? <rect x={0} y={(replica.highWatermark - kept) * rowHeight} width={width} height={depth + surface} fill="url(#dead-water)" /> : null}
-      <path d={waveOpen(width, amplitude)} fill="none" stroke={isDead ? 'var(--dead)' : 'var(--surf)'} strokeWidth={wide ? 2 : 1.6} />
+      <path d={waveOpen(width, amplitude)} fill="none" stroke={isDead ? 'var(--dead)' : 'var(--surf)'} strokeWidth={wide ? 1.8 : 1.6} />
     </Eased>
   );
 }
@@ -157,7 +159,7 @@ interface BelowProps {
 }
 
 /** Where the surface stands in a line whose records are partly under water: under the numbers, as the last of them is not committed. */
-const PARTLY_WET = 0.22;
+const PARTLY_WET = 0.14;
 
 /** The records below the window and the lowest row of it, in one line at the bottom, with water up to the high watermark among them. */
 function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowProps) {
@@ -173,9 +175,8 @@ function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowPr
         <rect x={x} y={y - height} width={width} height={height} fill="var(--dry-fill)" stroke="var(--dry)" strokeDasharray="3 2" />
       )}
       {wet === 0 || isDead ? null : <rect x={x} y={y - depth} width={width} height={depth} fill="var(--water-2)" />}
-      {wet > 0 && wet < 1 ? <path d={`M${x} ${y - depth}h${width}`} stroke={isDead ? 'var(--dead)' : 'var(--surf)'} strokeWidth={1.4} /> : null}
       {numbered ? (
-        <text x={x + width / 2} y={y - height / 2 + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink }}>
+        <text x={x + width / 2} y={y - height / 2 + (wet === PARTLY_WET ? 2.6 : 3.6)} textAnchor="middle" className="numeral" style={{ fill: ink }}>
           {rangeText(replica, end)}
         </text>
       ) : null}

@@ -98,3 +98,14 @@ function Square({ x, y, side, isBehind }: { readonly x: number; readonly y: numb
     />
   );
 }
+
+/** On the stage, where no heading says what it is. */
+export function CaptionedMatrix({ room, stageWidth }: { readonly room: Rect; readonly stageWidth: number }) {
+  const { matrixCaption } = useWords().stage.crowd;
+  return (
+    <>
+      <SvgText x={room.x} y={room.y - 7} text={matrixCaption} size={11} color="var(--ink-2)" room={stageWidth - 2 * room.x} />
+      <TrafficMatrix room={room} />
+    </>
+  );
+}

@@ -61,6 +61,8 @@ export function replicaLook(replica: ReplicaView, partition: PartitionView, brok
 }
 
 function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): ReplicaLook {
+  // A partition that is being created has no ISR yet that anybody could be out of.
+  if (partition.leader === null) return 'coming';
   if (partition.removing.includes(broker.brokerId)) return 'going';
   if (partition.adding.includes(broker.brokerId) && !partition.isr.includes(broker.brokerId)) return 'coming';
   return partition.isr.includes(broker.brokerId) ? 'isr' : 'out';
@@ -76,6 +78,8 @@ export interface Belief {
   readonly short: string;
   /** In fewer still, for a narrow card. */
   readonly least: string;
+  /** Who leads, at length and in short, for where the epoch stands beside it. */
+  readonly who?: readonly [string, string];
 }
 
 /** What a broker holds to be true of a partition, beside what the cluster says. */
@@ -103,6 +107,11 @@ export function beliefOf(
     ...(agrees ? { detail: input.isLeaderSilent ? belief.leaderSilent : belief.agrees } : clusterSays(words, partition, truth)),
     short: leads ? belief.short.leads(replica.leaderEpoch) : belief.short.follows(replica.leader, replica.leaderEpoch),
     least: leads ? belief.least.leads(replica.leaderEpoch) : belief.least.follows(replica.leader, replica.leaderEpoch),
+    who: leads
+      ? [belief.who.itself, belief.who.itself]
+      : replica.leader < 0
+        ? [belief.who.nobody, belief.who.nobody]
+        : [belief.who.other(replica.leader), belief.who.otherShort(replica.leader)],
   };
 }
 

@@ -29,6 +29,16 @@ describe('a broker among many', () => {
     expect(marksOf(7).every((mark) => mark.isDead)).toBe(true);
   });
 
+  test('[R7] replicas of a partition that is being created are new, not out of the ISR', () => {
+    const partitions = VIEW.partitions.map((row) => ({ ...row, leader: null, isr: [] }));
+    const [broker] = VIEW.brokers;
+    if (broker === undefined) throw new Error('expected a broker');
+    const untold = { ...broker, replicas: broker.replicas.map((replica) => ({ ...replica, role: 'none' as const })) };
+    const marks = fieldMarks(untold, fieldPlaces(FIELD, { brokerId: 1, partitions }), { index: indexCluster(partitions, VIEW.brokers), isDead: false });
+    expect(countReplicas(1, partitions)).toEqual({ leaders: 0, inSync: 0, out: 0 });
+    expect(new Set(marks.map((mark) => mark.look))).toEqual(new Set(['coming']));
+  });
+
   test('[R7] a press reaches the mark under it, or the nearest when it is a little off', () => {
     const places = fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions });
     for (const place of places) expect(placeAt(FIELD, places, { x: place.x + place.width / 2, y: place.y + 2 })?.key).toBe(place.key);

@@ -55,7 +55,7 @@ export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], in
   return marks;
 }
 
-/** How many replicas of a broker lead, are in sync, and are not; whoever is down has none that leads or is in sync. */
+/** How many replicas of a broker lead, are in sync, and are not; whoever is down has none that leads or is in sync. Those of a partition that is being created are none of these. */
 export interface ReplicaCounts {
   readonly leaders: number;
   readonly inSync: number;
@@ -65,7 +65,7 @@ export interface ReplicaCounts {
 export function countReplicas(brokerId: number, partitions: readonly PartitionView[]): ReplicaCounts {
   let [leaders, inSync, out] = [0, 0, 0];
   for (const partition of partitions) {
-    if (!partition.replicas.includes(brokerId)) continue;
+    if (partition.leader === null || !partition.replicas.includes(brokerId)) continue;
     if (partition.leader === brokerId) leaders++;
     else if (partition.isr.includes(brokerId)) inSync++;
     else out++;

@@ -66,6 +66,16 @@ describe('packets of a frame', () => {
     expect(at([message({ from: 'nobody', to: 'b1' })], 1500)).toEqual([]);
   });
 
+  test('[R5] on a phone only traffic with the leader in focus has a tag, one a lane, and it keeps it', () => {
+    const far = { from: 'b3', to: 'b1' };
+    const packets = at([message({ id: 1, from: 'b1', to: 'b2' }), message({ id: 2, ...far }), message({ id: 3, ...far, sentUs: 1600, arrivesUs: 2000 })], 1700);
+    const tagged = (before: ReadonlyMap<number, 'right'>, leaders: readonly string[] | null) =>
+      tagsFor(packets, before, roughMeasure, { leaders }).map((tag) => tag.id);
+    expect(tagged(new Map(), null)).toEqual([1, 2, 3]);
+    expect(tagged(new Map(), ['b1'])).toEqual([2]);
+    expect(tagged(new Map([[3, 'right']]), ['b1'])).toEqual([3]);
+  });
+
   test('[R6] ZooKeeper packets have no tag; a press finds the packet or its tag', () => {
     const packets = at([message({}), message({ id: 2, kind: 'zk', from: 'b1', to: 'zk1', label: 'getData' })], 1500);
     const tags = tagsFor(packets, new Map(), roughMeasure);

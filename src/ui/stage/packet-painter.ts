@@ -91,22 +91,39 @@ const WEIGHTS: Readonly<Record<MessageKind, number>> = { control: 5, data: 4, pr
 const TAG_PAD = 14;
 export const TAG_TEXT = { size: 11, bold: true } as const;
 
+/** Who speaks about the partition in focus: a produce or fetch is asked of one of its `leaders`, each in its own belief. */
+function concernsLeaders({ kind, answer, from, to }: MessageView, leaders: readonly string[]): boolean {
+  return kind === 'control' || leaders.includes(answer ? from : to);
+}
+
+export interface TagSetting {
+  /** Of the one partition that a phone shows: only their traffic has tags there, one a lane, which keeps it until it arrives. */
+  readonly leaders?: readonly string[] | null;
+  /** The labels of cut cables. */
+  readonly texts?: readonly Rect[];
+}
+
 /** Tags for the packets of a frame; `before` remembers where each stood. */
-export function tagsFor(packets: readonly DrawnPacket[], before: ReadonlyMap<number, TagPlace>, measure: Measure): PlacedTag[] {
+export function tagsFor(
+  packets: readonly DrawnPacket[],
+  before: ReadonlyMap<number, TagPlace>,
+  measure: Measure,
+  { leaders = null, texts = [] }: TagSetting = {},
+): PlacedTag[] {
   const wishes = packets.map((packet): TagWish => {
     const { id, kind, label } = packet.message;
-    const hasTag = kind !== 'zk' && label !== '';
+    const hasTag = kind !== 'zk' && label !== '' && (leaders === null || concernsLeaders(packet.message, leaders));
     return {
       id,
       at: packet.at,
       width: hasTag ? measure(label, TAG_TEXT) + TAG_PAD : 0,
       tag: hasTag ? packet.route.tag : 'none',
       room: packet.route.tagRoom,
-      weight: WEIGHTS[kind],
+      weight: WEIGHTS[kind] + (leaders !== null && before.has(id) ? WEIGHTS.control : 0),
       before: before.get(id),
     };
   });
-  return placeTags(wishes);
+  return placeTags(wishes, leaders === null ? { texts } : { texts, mostInLane: 1 });
 }
 
 export const TAIL_PIXELS = 46;

@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react';
-import { markerOf, type Marker, type MarkerTone } from '../../projection/narration/markers.ts';
+import { FAULT_WEIGHT, markerOf, type Marker, type MarkerTone } from '../../projection/narration/markers.ts';
 import type { EventView } from '../../projection/view.ts';
 import { usePlayground } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
@@ -43,7 +43,12 @@ export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
     return placed;
   }, [events, language, window, x0, x1]);
   const labels = useMemo(() => {
-    const wishes = marks.map((mark) => ({ x: mark.x, width: measure(mark.marker.label, { size: 11 }), weight: mark.marker.weight }));
+    const wishes = marks.map((mark) => ({
+      x: mark.x,
+      width: measure(mark.marker.label, { size: 11 }),
+      weight: mark.marker.weight,
+      stepsAside: mark.marker.weight >= FAULT_WEIGHT,
+    }));
     return placeMarkLabels(wishes, 2, x1 + PAD - 2);
   }, [marks, x1]);
   return (

@@ -53,24 +53,28 @@ function GroupFacts({ group }: { readonly group: GroupView }) {
   const words = useWords();
   const { clients, details } = words;
   return (
-    <dl className="facts group-facts">
-      <div>
-        <dt>{clients.generation}</dt>
-        <dd>{group.generationId}</dd>
-      </div>
-      <div>
-        <dt>{clients.assignor}</dt>
-        <dd className="mono">{group.protocolName ?? '–'}</dd>
-      </div>
-      <div>
-        <dt>{clients.coordinator}</dt>
-        <dd>{group.coordinator ?? details.none}</dd>
-      </div>
-      <div>
-        <dt>{clients.lag}</dt>
-        <dd>{group.lag}</dd>
-      </div>
-    </dl>
+    <>
+      {' '}
+      <dl className="facts group-facts">
+        <div>
+          <dt>{clients.generation}</dt>
+          <dd>{group.generationId}</dd>
+        </div>
+        <div>
+          <dt>{clients.assignor}</dt>
+          <dd className="mono">{group.protocolName ?? '–'}</dd>
+        </div>
+        <div>
+          <dt>{clients.coordinator}</dt>
+          <dd>{group.coordinator ?? details.none}</dd>
+        </div>
+        <div>
+          <dt>{clients.lag}</dt>
+          <dd>{group.lag}</dd>
+        </div>
+      </dl>
+      <p className="note">{clients.lagSinceCommit}</p>
+    </>
   );
 }
 

@@ -83,7 +83,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
         {assignment.map((key) => (
           <span key={key} className="owned-partition mono">
             {key}
-            {lagOf(key) > 0 ? <small title={clients.lagOf(key, lagOf(key))}>−{lagOf(key)}</small> : null}
+            {lagOf(key) > 0 ? <small title={clients.lagOf(key, lagOf(key))}>{clients.lagShort(lagOf(key))}</small> : null}
           </span>
         ))}
         {assignment.length > 0 ? null : (

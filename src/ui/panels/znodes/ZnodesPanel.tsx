@@ -13,7 +13,7 @@ import { ZnodeTree } from './ZnodeTree.tsx';
 export function ZnodesPanel() {
   const { playground } = usePage();
   const words = useWords();
-  const host = usePlayground((state) => state.look.znodes.host ?? state.view.ensemble.servers[0]?.host ?? null);
+  const host = usePlayground((state) => state.look.znodes.host ?? firstToAsk(state.view.ensemble.servers));
   const chosen = usePlayground((state) => state.look.znodes.path);
   const partition = usePlayground(focusPartition);
   const znodes = usePlayground((state) => (state.znodes?.head.host === host ? state.znodes : null));
@@ -41,6 +41,11 @@ export function ZnodesPanel() {
       )}
     </div>
   );
+}
+
+/** Until the reader picks one: a server that can answer. */
+function firstToAsk(servers: readonly { readonly host: string; readonly process: string }[]): string | null {
+  return (servers.find(({ process }) => process === 'running' || process === 'paused') ?? servers[0])?.host ?? null;
 }
 
 function ServerPicks({ host }: { readonly host: string | null }) {
