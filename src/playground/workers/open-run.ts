@@ -26,6 +26,8 @@ export interface OpenEvents {
   failed(run: Live, failure: RunFailure): void;
   /** Storage failed; the run goes on in memory, from where it stood. */
   movedToMemory(run: Live): void;
+  /** The history has replayed the run; the machines are started when this resolves. */
+  replayed(): Promise<void>;
 }
 
 export interface Opened {
@@ -64,7 +66,7 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, s
     script.some((one) => one.atUs === issued.atUs && JSON.stringify(one.command) === JSON.stringify(issued.command));
   const branches = new Branches(plan.branches, plan.open.branch, isScripted);
   const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
-  const replayed = await bootRun(live, plan, () => moving);
+  const replayed = await bootRun(live, plan, { movingToMemory: () => moving, replayed: () => events.replayed() });
   branches.open.commands.splice(0, Infinity, ...replayed.commands);
   live.openingUs = null;
   return { live, hash: replayed.hash, resumed: plan.runId !== null, passedOver: withoutIssued(plan.commands, replayed.commands) };
@@ -81,14 +83,19 @@ function withoutIssued(given: readonly SharedCommand[], issued: readonly SharedC
   });
 }
 
+interface BootWaits {
+  readonly movingToMemory: () => Promise<void> | null;
+  readonly replayed: OpenEvents['replayed'];
+}
+
 /** Replays and boots; when only storage fails on the way, the run is opened all the same, in memory. */
-async function bootRun({ conductor, keeping }: Live, plan: Plan, movingToMemory: () => Promise<void> | null): Promise<OpenedRun> {
+async function bootRun({ conductor, keeping }: Live, plan: Plan, { movingToMemory, replayed }: BootWaits): Promise<OpenedRun> {
   const { given, commands, atUs, open } = plan;
   const replay: { opened: OpenedRun | null } = { opened: null };
   try {
     await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, async (opened) => {
       replay.opened = opened;
-      await keeping.journal.appendCommands(opened.commands.slice(plan.journalled));
+      await Promise.all([replayed(), keeping.journal.appendCommands(opened.commands.slice(plan.journalled))]);
     });
   } catch (error) {
     if (movingToMemory() === null) throw error;

@@ -14,6 +14,8 @@ import type { StartedHistory } from './spawn-workers.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './travel.ts';
 
 const HORIZON_US = 120_000_000;
+/** A hidden tab draws nothing; its run opens all the same. */
+const LONGEST_DRAWING_MS = 250;
 
 /** The inside of the Worker that drives a run. */
 export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: StartedHistory): void {
@@ -21,6 +23,13 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
   let failureTold = false;
   /** What was asked for before the run was open: it is done as soon as that stands. */
   const early: CommandMessage[] = [];
+  /** Ends the wait for the page's next frame. */
+  let onFrame: (() => void) | null = null;
+  const nextFrame = (): Promise<void> =>
+    new Promise((resolve) => {
+      onFrame = resolve;
+      setTimeout(resolve, LONGEST_DRAWING_MS);
+    });
   const statusOf = ({ keeping }: Live): RunStatus => ({
     playing: pace.playing,
     needsFrames: pace.needsFrames,
@@ -51,7 +60,9 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
-    const { live: run, hash, resumed, passedOver } = await openRun(message, history, { failed, movedToMemory: tell });
+    // The moment of a link is drawn before the machines read their scripts, which takes every core of a small computer.
+    const replayed = (): Promise<void> => (message.choice.kind === 'given' ? nextFrame() : Promise.resolve());
+    const { live: run, hash, resumed, passedOver } = await openRun(message, history, { failed, movedToMemory: tell, replayed });
     live = run;
     // A link to an exact moment is shown at that moment, before anything moves, and so is the opening of a lesson.
     pace.begin(message.choice.kind !== 'given' || (message.choice.traceHash === null && message.choice.standsStill !== true));
@@ -69,6 +80,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
         void open(message).catch(notOpened);
         return;
       case 'frame':
+        onFrame?.();
+        onFrame = null;
         return pace.frame(message.wallMs);
       case 'play':
       case 'pause':

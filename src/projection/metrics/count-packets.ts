@@ -2,12 +2,14 @@ import type { Packet } from '../../engine/machine/contract.ts';
 import { baseTimestamp, recordCount } from '../../engine/protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { seriesOf } from './jmx.ts';
-import { count, type Tally } from './tally.ts';
+import { joinedNames } from './joined-names.ts';
+import { count, countsOf, type Counts, type Tally } from './tally.ts';
 
 const US_PER_MS = 1000;
 /** Requests without an answer (their connection ended) are forgotten when there are so many. */
 const GREATEST_OPEN = 20_000;
+
+const ofApi = joinedNames((counter, api) => `${counter}.${api}`);
 
 /** Requests under way or being handled, by client, socket and correlation id. */
 export type OpenRequests = Map<string, { readonly sentUs: number; readonly arrivesUs: number }>;
@@ -22,25 +24,25 @@ export function countPacket(tally: Tally, open: OpenRequests, world: World, pack
 
 function countRequest(tally: Tally, open: OpenRequests, world: World, { packet, frame }: { readonly packet: Packet; readonly frame: RequestFrame }): void {
   const { hosts, kinds } = world.surroundings;
-  const sender = hosts[packet.from] ?? '';
+  const sender = countsOf(tally, hosts[packet.from] ?? '');
   if (open.size >= GREATEST_OPEN) open.clear();
   open.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, { sentUs: packet.sentUs, arrivesUs: packet.arrivesUs });
-  count(tally, seriesOf(hosts[packet.to] ?? '', `requests.${requestName(frame.api, kinds[packet.from] === 'broker')}`));
+  count(countsOf(tally, hosts[packet.to] ?? ''), ofApi('requests', requestName(frame.api, kinds[packet.from] === 'broker')));
   if (kinds[packet.from] !== 'client') return;
-  count(tally, seriesOf(sender, 'requests'));
-  count(tally, seriesOf(sender, `requests.${frame.api}`));
-  count(tally, seriesOf(sender, 'bytesSent'), frame.sizeBytes);
+  count(sender, 'requests');
+  count(sender, ofApi('requests', frame.api));
+  count(sender, 'bytesSent', frame.sizeBytes);
   if (frame.api !== 'Produce') return;
   for (const topic of frame.body.topicData) {
-    for (const part of topic.partitionData) for (const batch of part.records ?? []) countBatch(tally, sender, { batch, sentMs: msOf(world, packet.sentUs) });
+    for (const part of topic.partitionData) for (const batch of part.records ?? []) countBatch(sender, { batch, sentMs: msOf(world, packet.sentUs) });
   }
 }
 
-function countBatch(tally: Tally, sender: string, { batch, sentMs }: { readonly batch: Uint8Array; readonly sentMs: number }): void {
-  count(tally, seriesOf(sender, 'batchesSent'));
-  count(tally, seriesOf(sender, 'batchBytes'), batch.length);
-  count(tally, seriesOf(sender, 'recordsSent'), recordCount(batch));
-  count(tally, seriesOf(sender, 'queueMs'), Math.max(0, sentMs - baseTimestamp(batch)));
+function countBatch(sender: Counts, { batch, sentMs }: { readonly batch: Uint8Array; readonly sentMs: number }): void {
+  count(sender, 'batchesSent');
+  count(sender, 'batchBytes', batch.length);
+  count(sender, 'recordsSent', recordCount(batch));
+  count(sender, 'queueMs', Math.max(0, sentMs - baseTimestamp(batch)));
 }
 
 function countResponse(tally: Tally, open: OpenRequests, world: World, { packet, frame }: { readonly packet: Packet; readonly frame: ResponseFrame }): void {
@@ -48,24 +50,24 @@ function countResponse(tally: Tally, open: OpenRequests, world: World, { packet,
   const key = `${packet.to} ${packet.toSocket} ${frame.correlationId}`;
   const asked = open.get(key);
   open.delete(key);
-  const broker = hosts[packet.from] ?? '';
-  const client = hosts[packet.to] ?? '';
+  const broker = countsOf(tally, hosts[packet.from] ?? '');
+  const client = countsOf(tally, hosts[packet.to] ?? '');
   const toBroker = kinds[packet.to] === 'broker';
   const name = requestName(frame.api, toBroker);
   if (asked !== undefined) {
-    count(tally, seriesOf(broker, `answers.${name}`));
-    count(tally, seriesOf(broker, `totalMs.${name}`), (packet.sentUs - asked.arrivesUs) / US_PER_MS);
+    count(broker, ofApi('answers', name));
+    count(broker, ofApi('totalMs', name), (packet.sentUs - asked.arrivesUs) / US_PER_MS);
     if (!toBroker) {
-      count(tally, seriesOf(client, `answers.${frame.api}`));
-      count(tally, seriesOf(client, `latencyMs.${frame.api}`), (packet.arrivesUs - asked.sentUs) / US_PER_MS);
+      count(client, ofApi('answers', frame.api));
+      count(client, ofApi('latencyMs', frame.api), (packet.arrivesUs - asked.sentUs) / US_PER_MS);
     }
   }
   if (frame.api !== 'Fetch') return;
   let bytes = 0;
   for (const topic of frame.body.responses) for (const part of topic.partitions) for (const batch of part.records ?? []) bytes += batch.length;
   if (bytes === 0) return;
-  count(tally, seriesOf(broker, toBroker ? 'replicationBytesOut' : 'bytesOut'), bytes);
-  if (!toBroker) count(tally, seriesOf(client, 'bytesFetched'), bytes);
+  count(broker, toBroker ? 'replicationBytesOut' : 'bytesOut', bytes);
+  if (!toBroker) count(client, 'bytesFetched', bytes);
 }
 
 /** RequestMetrics tells fetches of consumers from those of followers. */

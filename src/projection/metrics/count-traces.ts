@@ -1,6 +1,5 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { seriesOf } from './jmx.ts';
-import { count, type Tally } from './tally.ts';
+import { count, countsOf, type Tally } from './tally.ts';
 
 /**
  * Appends that failed in a way that ReplicaManager does not expect. A leader that moved, a batch that is too large and their like are none; neither is what was
@@ -25,7 +24,7 @@ function isUnexpected({ api, error }: { readonly api: string; readonly error: st
 
 /** Counts what a domain event says, for the machine that it happened on. */
 export function countTrace(tally: Tally, { host, event }: TraceRecord): void {
-  const add = (name: string, by = 1): void => count(tally, seriesOf(host, name), by);
+  const add = (name: string, by = 1): void => count(countsOf(tally, host), name, by);
   switch (event.type) {
     case 'RecordsAppended':
       if (event.role === 'follower') return add('replicationBytesIn', event.sizeBytes);

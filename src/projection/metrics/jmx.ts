@@ -1,3 +1,5 @@
+import { joinedNames } from './joined-names.ts';
+
 /** Who has a metric. */
 export type MetricOwner = 'broker' | 'producer' | 'consumer';
 
@@ -140,31 +142,21 @@ export function partitionMetrics(partition: string): readonly Metric[] {
 }
 
 /** The series of a metric of a machine. */
-export function seriesOf(host: string, id: string): string {
-  return `${host} ${id}`;
-}
+export const seriesOf = joinedNames((host, id) => `${host} ${id}`);
 
 /** Where a partition stands: of its leader, and by whoever reads it. */
 export type OffsetSeries = 'logEnd' | 'highWatermark' | 'lastStable';
 
 export function offsetSeries(partition: string, what: OffsetSeries): string {
-  return `${partition} ${what}`;
+  return seriesOf(partition, what);
 }
 
-export function positionSeries(partition: string, consumer: string): string {
-  return `${partition} position ${consumer}`;
-}
+export const positionSeries = joinedNames((partition, consumer) => `${partition} position ${consumer}`);
 
 /** `records-lag` of one partition, as its consumer has it. */
-export function lagSeries(partition: string, consumer: string): string {
-  return seriesOf(consumer, `records-lag ${partition}`);
-}
+export const lagSeries = joinedNames((partition, consumer) => seriesOf(consumer, `records-lag ${partition}`));
 
 /** `records-lead`: how far it is from the log's start. */
-export function leadSeries(partition: string, consumer: string): string {
-  return seriesOf(consumer, `records-lead ${partition}`);
-}
+export const leadSeries = joinedNames((partition, consumer) => seriesOf(consumer, `records-lead ${partition}`));
 
-export function committedSeries(partition: string, group: string): string {
-  return `${partition} committed ${group}`;
-}
+export const committedSeries = joinedNames((partition, group) => `${partition} committed ${group}`);

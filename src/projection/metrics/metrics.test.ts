@@ -49,7 +49,7 @@ function refusal(api: 'Produce' | 'Fetch', error: string): TraceRecord['event'] 
 function counted(events: readonly TraceRecord['event'][], name: string): number {
   const tally: Tally = new Map();
   for (const event of events) countTrace(tally, { id: { atUs: 0, machine: 0, step: 0 }, host: 'b1', event });
-  return tally.get(seriesOf('b1', name))?.total ?? 0;
+  return tally.get('b1')?.get(name)?.total ?? 0;
 }
 
 describe('metrics', () => {

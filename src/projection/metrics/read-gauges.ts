@@ -65,10 +65,12 @@ function readBroker({ broker, controller }: KafkaServerState, leaders: ReadonlyM
   own('PurgatorySize.Fetch', broker.delayedFetch.operations.length);
 }
 
+const COUNTED_STATES: readonly GroupState[] = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Empty'];
+const GROUPS_IN_STATE = COUNTED_STATES.map((state) => ({ state, id: `NumGroups${state}` }));
+
 function readGroups(groups: readonly Group[], own: Write): void {
-  const inState = (state: GroupState): number => groups.filter((group) => group.state === state).length;
   own('NumGroups', groups.length);
-  for (const state of ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Empty'] as const) own(`NumGroups${state}`, inState(state));
+  for (const { state, id } of GROUPS_IN_STATE) own(id, groups.filter((group) => group.state === state).length);
   own(
     'NumOffsets',
     groups.reduce((sum, group) => sum + group.offsets.size, 0),

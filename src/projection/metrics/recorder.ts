@@ -6,7 +6,7 @@ import { countTrace } from './count-traces.ts';
 import { addSample, newHistory, sampleCount, type MetricsHistory } from './history.ts';
 import { METRICS, seriesOf, type Metric } from './jmx.ts';
 import { readGauges, type Write } from './read-gauges.ts';
-import { moveWindow, risen, WINDOW_SAMPLES, type Tally } from './tally.ts';
+import { countsOf, moveWindow, risen, WINDOW_SAMPLES, type Counts, type Tally } from './tally.ts';
 
 /** Virtual time from one sample to the next. */
 export const SAMPLE_US = 500_000;
@@ -51,23 +51,24 @@ function writeCounted(world: World, tally: Tally, { sample, write }: { readonly 
     const { host } = environment.spec;
     const kind = state.process.state?.kind;
     const metrics = kind === 'kafka' ? METRICS.broker : kind === 'producer' || kind === 'consumer' ? METRICS[kind] : [];
+    const counts = countsOf(tally, host);
     for (const metric of metrics) {
-      const value = countedValue(tally, host, metric, sample);
+      const value = countedValue(counts, metric, sample);
       if (value !== null) write(seriesOf(host, metric.id), value);
     }
   }
 }
 
 /** Null for what is read from state, and for an average of nothing. */
-function countedValue(tally: Tally, host: string, { from }: Metric, sample: number): number | null {
+function countedValue(counts: Counts, { from }: Metric, sample: number): number | null {
   switch (from.kind) {
     case 'gauge':
       return null;
     case 'rate':
-      return risen(tally, seriesOf(host, from.counter), sample) / WINDOW_S;
+      return risen(counts, from.counter, sample) / WINDOW_S;
     case 'average': {
-      const times = risen(tally, seriesOf(host, from.counter), sample);
-      return times === 0 ? null : risen(tally, seriesOf(host, from.sum), sample) / times;
+      const times = risen(counts, from.counter, sample);
+      return times === 0 ? null : risen(counts, from.sum, sample) / times;
     }
   }
 }
