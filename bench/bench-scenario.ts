@@ -23,3 +23,27 @@ export function benchScenario(timing: 'classroom' | 'kafka'): Scenario {
     untilMs: 60_000,
   };
 }
+
+const CROWD_TOPICS = ['orders', 'clicks', 'payments', 'audit'];
+
+/** The most that the stage is made for: 12 brokers of 200 replicas, each topic written and read, which keeps some 300 messages under way. */
+export function crowdScenario(): Scenario {
+  const small = benchScenario('classroom');
+  return {
+    ...small,
+    name: 'bench-crowd',
+    cluster: {
+      ...small.cluster,
+      brokers: Array.from({ length: 12 }, (_, i) => ({ brokerId: i + 1 })),
+      topics: CROWD_TOPICS.map((topic) => ({ topic, partitionCount: 200, replicationFactor: 3 })),
+      producers: [...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
+        name: `producer-${i + 1}`,
+        config: { configs: { acks: 'all' }, topic, recordsPerSecond: 25, keyCount: 1000, valueBytes: 100 },
+      })),
+      consumers: [...CROWD_TOPICS, ...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
+        name: `consumer-${i + 1}`,
+        config: { configs: { 'auto.offset.reset': 'earliest' }, topic },
+      })),
+    },
+  };
+}

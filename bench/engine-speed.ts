@@ -76,7 +76,9 @@ export function measureWatched(timing: Plan['timing'], say: (text: string) => vo
     const elapsedMs = processorMs(() => {
       for (let frame = 0; frame < seconds * FRAMES_PER_SECOND; frame++) {
         playOn(player, 1 / FRAMES_PER_SECOND);
-        shownView = diffViews(shownView, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] })).view;
+        const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+        diffViews(shownView, view);
+        shownView = view;
       }
     });
     speeds.push((seconds * 1000) / elapsedMs);

@@ -6,6 +6,8 @@ import { build, preview, type PreviewServer } from 'vite';
 import { findBrowser } from '../.ci/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import { encodeLink } from '../src/playground/sharing/link.ts';
+import type { SharedRun } from '../src/playground/sharing/shared-run.ts';
+import { crowdScenario } from './bench-scenario.ts';
 import { median, quantile, shown, type Line } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
 import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
@@ -14,8 +16,8 @@ const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code; they are told with the start. */
 const SETTLE_MS = 3_000;
 const OPENINGS = 5;
-/** The most that the stage is made for. */
-const CROWD = 'cluster:brokers=12,servers=3,replicas=200,topics=4,messages=300';
+/** In classroom timing the controller takes that long to make 800 partitions. */
+const CROWD_STANDS_US = 200_000_000;
 
 /** The built page in Chromium, its default scene playing on the live engine: how long until a picture, how much script a frame. */
 export async function measurePage(say: (text: string) => void): Promise<Line[]> {
@@ -32,8 +34,8 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
     browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
     return [
       ...(await measureStart(browser, url, say)),
-      ...(await measureFrames(browser, { url, scene: 'page', limitMs: 6, say })),
-      ...(await measureFrames(browser, { url: `${url}?fixture=${CROWD}`, scene: 'page, 12 brokers of 200 replicas, 300 messages', limitMs: 4, say })),
+      ...(await measureFrames(browser, { url, scene: 'page', limits: { script: 6 }, say })),
+      ...(await measureFrames(browser, { url: url + crowdLink(), scene: 'page, 12 brokers of 200 replicas', limits: { all: 4 }, say })),
       await measureInput(browser, url, say),
       ...(await measureMemory(browser, url, say)),
       await measureBranch(browser, url, say),
@@ -43,6 +45,16 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
     await server?.close();
     rmSync(outDir, { recursive: true, force: true });
   }
+}
+
+function linkOf(run: SharedRun): string {
+  const encoded = encodeLink(run);
+  if (!encoded.ok) throw new Error(encoded.reason);
+  return encoded.link;
+}
+
+function crowdLink(): string {
+  return linkOf({ ...runOfManyCommands(), scenario: crowdScenario(), commands: [], momentUs: CROWD_STANDS_US });
 }
 
 /** Notes when the cluster is first seen and when it can be played, closer than the test driver looks. Text, since the page forbids code made of it. */
@@ -79,14 +91,14 @@ async function measureStart(browser: Browser, url: string, say: (text: string) =
   const openings = await measureOpenings(browser, url);
   const [pictures, lives] = [openings.map((seen) => seen.picture), openings.map((seen) => seen.live)];
   say(`page: a picture of the cluster after ${pictures.map(shown).join(', ')} ms, the cluster runs after ${lives.map(shown).join(', ')} ms`);
-  const encoded = encodeLink(runOfManyCommands());
-  if (!encoded.ok) throw new Error(encoded.reason);
-  const moments = (await measureOpenings(browser, url + encoded.link)).map((seen) => seen.picture);
+  const linked = await measureOpenings(browser, url + linkOf(runOfManyCommands()));
+  const moments = linked.map((seen) => seen.picture);
   say(`page: a link of 200 commands shows its moment, 10 virtual minutes in, after ${moments.map(shown).join(', ')} ms`);
   return [
     { name: 'page: from opening it to a picture of the cluster', value: median(pictures), unit: 'ms', limit: { below: 1000 } },
-    { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms' },
-    { name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes', value: median(moments), unit: 'ms' },
+    { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms', limit: { below: 1000 } },
+    { name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes', value: median(moments), unit: 'ms', limit: { below: 1000 } },
+    { name: 'page: the same until its machines can go on from there', value: median(linked.map((seen) => seen.live)), unit: 'ms' },
   ];
 }
 
@@ -186,10 +198,19 @@ async function measureMemory(browser: Browser, url: string, say: (text: string) 
   ];
 }
 
-async function measureFrames(
-  browser: Browser,
-  { url, scene, limitMs, say }: { readonly url: string; readonly scene: string; readonly limitMs: number; readonly say: (text: string) => void },
-): Promise<Line[]> {
+interface Watched {
+  readonly url: string;
+  readonly scene: string;
+  /** Milliseconds a frame at p95: of script, and of all work with style, layout and paint. */
+  readonly limits: { readonly script?: number; readonly all?: number };
+  readonly say: (text: string) => void;
+}
+
+function below(limit: number | undefined): Pick<Line, 'limit'> {
+  return limit === undefined ? {} : { limit: { below: limit } };
+}
+
+async function measureFrames(browser: Browser, { url, scene, limits, say }: Watched): Promise<Line[]> {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await openPage(page, url);
   const play = page.getByRole('button', { name: 'Play', exact: true });
@@ -208,9 +229,9 @@ async function measureFrames(
   return [
     { name: `${scene}: frames a second`, value: (frames.length * 1000) / WATCHED_MS, unit: '' },
     { name: `${scene}: main-thread script a frame, p50`, value: p50 ?? Number.NaN, unit: 'ms' },
-    { name: `${scene}: main-thread script a frame, p95`, value: p95 ?? Number.NaN, unit: 'ms', limit: { below: limitMs } },
+    { name: `${scene}: main-thread script a frame, p95`, value: p95 ?? Number.NaN, unit: 'ms', ...below(limits.script) },
     { name: `${scene}: main-thread script a frame, p99`, value: p99 ?? Number.NaN, unit: 'ms' },
     { name: `${scene}: all main-thread work a frame, p50`, value: median(whole), unit: 'ms' },
-    { name: `${scene}: all main-thread work a frame, p95`, value: quantile(whole, 0.95), unit: 'ms' },
+    { name: `${scene}: all main-thread work a frame, p95`, value: quantile(whole, 0.95), unit: 'ms', ...below(limits.all) },
   ];
 }

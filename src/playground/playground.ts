@@ -9,8 +9,7 @@ import { shareFlow } from '../projection/flow/share-flow.ts';
 import { applyZnodes } from '../projection/znodes/znodes-state.ts';
 import { EMPTY_VIEW } from '../projection/view.ts';
 import type { WhyQuestion } from '../projection/why/why-view.ts';
-import { askWhy } from './ask-why.ts';
-import { askWhatIsOpen } from './ask-why.ts';
+import { askWhatIsOpen, askWhy } from './ask-why.ts';
 import type { Session, ScenarioChoice } from './session/contract.ts';
 import { takeLook } from './sharing/page-look.ts';
 import type { SharedRun } from './sharing/shared-run.ts';
@@ -78,9 +77,10 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       askWhatIsOpen(store, session);
     },
     view: (delta) => {
-      // What is looked at again has been counted.
-      if (delta.messages !== undefined && store.getState().time.standing === 'live') traffic.see(delta.messages);
       applyView(store, delta);
+      const { time, view } = store.getState();
+      // What is looked at again has been counted.
+      if (delta.messages !== undefined && time.standing === 'live') traffic.see(view.messages);
     },
     files: (files) => store.setState({ files }),
     znodes: (delta) => store.setState((state) => ({ znodes: applyZnodes(state.znodes, delta) })),

@@ -1,8 +1,10 @@
 import { emptyTree } from '../engine/kernel/files.ts';
 import { emptyDisk } from '../engine/machine/disk-state.ts';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyDelta, wholeView } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
+import { patched, patchOf } from './patch.ts';
 import { share } from './share.ts';
 import { EMPTY_VIEW, type BrokerView, type View } from './view.ts';
 
@@ -34,21 +36,49 @@ describe('a delta', () => {
   });
 
   test('[R1] one changed row leaves the other rows the same objects', () => {
-    const next = applyDelta(TWO, { nowUs: 5, brokers: { changed: [broker(2, 7)] } });
+    const next = applyDelta(TWO, { nowUs: 5, brokers: { whole: [broker(2, 7)], patches: [] } });
     expect(next.brokers[0]).toBe(TWO.brokers[0]);
     expect(next.brokers[1]?.disk.flushedBytes).toBe(7);
   });
 
   test('[R1] an equal copy is no news', () => {
-    const next = applyDelta(TWO, { nowUs: 5, brokers: { changed: [structuredClone(broker(2))] }, truth: structuredClone(TWO.truth) });
+    const next = applyDelta(TWO, { nowUs: 5, brokers: { whole: [structuredClone(broker(2))], patches: [] }, truth: structuredClone(TWO.truth) });
     expect(next.brokers).toBe(TWO.brokers);
     expect(next.truth).toBe(TWO.truth);
   });
 
+  test('[R2] of a row that is known only what changed in it crosses', () => {
+    const delta = diffViews(TWO, { ...TWO, brokers: [broker(1), broker(2, 7)] });
+    expect(delta).toEqual({ nowUs: 0, brokers: { whole: [], patches: [['b2', { disk: { flushedBytes: 7 } }]] } });
+    const [, second] = applyDelta(TWO, delta).brokers;
+    expect(second).toEqual(broker(2, 7));
+    expect(second?.disk.counters).toBe(TWO.brokers[1]?.disk.counters);
+  });
+
+  test('[R2] a patch leads from any plain data to any other, and leaves the first as it was', () => {
+    const { data } = fc.letrec((tie) => ({
+      data: fc.oneof(
+        { maxDepth: 3 },
+        fc.constantFrom(null, undefined, 0, 1, Infinity, 'a', false),
+        fc.array(tie('data'), { maxLength: 2 }),
+        fc.dictionary(fc.constantFrom('a', 'b'), tie('data'), { noNullPrototype: true }),
+      ),
+    }));
+    fc.assert(
+      fc.property(data, data, (before, after) => {
+        const copy = structuredClone(before);
+        const patch = patchOf(before, after);
+        expect(patch === undefined ? copy : patched(copy, structuredClone(patch))).toEqual(after);
+        expect(copy).toStrictEqual(before);
+      }),
+      { numRuns: 2000, seed: 1 },
+    );
+  });
+
   test('[R2] rows come and go by the order', () => {
-    const grown = applyDelta(TWO, { nowUs: 1, brokers: { order: ['b1', 'b2', 'b3'], changed: [broker(3)] } });
+    const grown = applyDelta(TWO, { nowUs: 1, brokers: { order: ['b1', 'b2', 'b3'], whole: [broker(3)], patches: [] } });
     expect(grown.brokers.map((row) => row.brokerId)).toEqual([1, 2, 3]);
-    expect(applyDelta(grown, { nowUs: 2, brokers: { order: ['b2'], changed: [] } }).brokers.map((row) => row.brokerId)).toEqual([2]);
+    expect(applyDelta(grown, { nowUs: 2, brokers: { order: ['b2'], whole: [], patches: [] } }).brokers.map((row) => row.brokerId)).toEqual([2]);
   });
 
   test('[R3] events are cut and grow again', () => {
@@ -63,9 +93,9 @@ describe('a delta', () => {
     const shared = [event(0, 'b1'), event(1, 'b1')];
     const here: View = { ...EMPTY_VIEW, events: [...shared, event(2, 'b2')] };
     const there: View = { ...EMPTY_VIEW, events: [...shared, event(2, 'b3'), event(3, 'b3')] };
-    expect(applyDelta(here, diffViews(here, there).delta).events).toEqual(there.events);
-    expect(applyDelta(there, diffViews(there, here).delta).events).toEqual(here.events);
-    expect(diffViews(here, here).delta.events).toBeUndefined();
+    expect(applyDelta(here, diffViews(here, there)).events).toEqual(there.events);
+    expect(applyDelta(there, diffViews(there, here)).events).toEqual(here.events);
+    expect(diffViews(here, here).events).toBeUndefined();
   });
 
   test('[R4] the whole view as a delta gives the view', () => {

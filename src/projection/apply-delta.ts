@@ -1,5 +1,7 @@
+import { required } from '../engine/kernel/assert.ts';
+import { patched } from './patch.ts';
 import { share } from './share.ts';
-import type { Grown, Rows, View, ViewDelta } from './view.ts';
+import { ROW_KEYS, type Grown, type RowKey, type Rows, type View, type ViewDelta } from './view.ts';
 
 /** The view after a delta. Whatever did not change is the same object as before, so that selectors see no news. */
 export function applyDelta(view: View, delta: ViewDelta): View {
@@ -9,14 +11,14 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     ensemble: section(view.ensemble, delta.ensemble),
     truth: section(view.truth, delta.truth),
     topics: section(view.topics, delta.topics),
-    partitions: rows(view.partitions, delta.partitions, (row) => row.key),
-    brokers: rows(view.brokers, delta.brokers, (row) => row.host),
-    producers: rows(view.producers, delta.producers, (row) => row.host),
-    consumers: rows(view.consumers, delta.consumers, (row) => row.host),
-    groups: rows(view.groups, delta.groups, (row) => row.groupId),
+    partitions: rows(view.partitions, delta.partitions, ROW_KEYS.partitions),
+    brokers: rows(view.brokers, delta.brokers, ROW_KEYS.machines),
+    producers: rows(view.producers, delta.producers, ROW_KEYS.machines),
+    consumers: rows(view.consumers, delta.consumers, ROW_KEYS.machines),
+    groups: rows(view.groups, delta.groups, ROW_KEYS.groups),
     admins: section(view.admins, delta.admins),
     links: section(view.links, delta.links),
-    messages: delta.messages ?? view.messages,
+    messages: rows(view.messages, delta.messages, ROW_KEYS.messages),
     unseenMessageCount: delta.unseenMessageCount ?? view.unseenMessageCount,
     events: grown(view.events, delta.events),
     invariants: section(view.invariants, delta.invariants),
@@ -28,10 +30,11 @@ function section<T>(previous: T, next: T | undefined): T {
   return next === undefined ? previous : share(previous, next);
 }
 
-function rows<Row>(previous: readonly Row[], delta: Rows<Row> | undefined, keyOf: (row: Row) => string): readonly Row[] {
-  if (delta === undefined || (delta.order === undefined && delta.changed.length === 0)) return previous;
+function rows<Row>(previous: readonly Row[], delta: Rows<Row> | undefined, keyOf: (row: Row) => RowKey): readonly Row[] {
+  if (delta === undefined) return previous;
   const known = new Map(previous.map((row) => [keyOf(row), row]));
-  for (const row of delta.changed) known.set(keyOf(row), share(known.get(keyOf(row)), row));
+  for (const row of delta.whole) known.set(keyOf(row), share(known.get(keyOf(row)), row));
+  for (const [key, patch] of delta.patches) known.set(key, patched(required(known.get(key), 'the row that a patch was made from'), patch));
   const order = delta.order ?? previous.map(keyOf);
   const next: Row[] = [];
   for (const key of order) {
@@ -51,11 +54,16 @@ function grown<T>(previous: readonly T[], delta: Grown<T> | undefined): readonly
 export function wholeView(view: View): ViewDelta {
   return {
     ...view,
-    partitions: { order: view.partitions.map((row) => row.key), changed: view.partitions },
-    brokers: { order: view.brokers.map((row) => row.host), changed: view.brokers },
-    producers: { order: view.producers.map((row) => row.host), changed: view.producers },
-    consumers: { order: view.consumers.map((row) => row.host), changed: view.consumers },
-    groups: { order: view.groups.map((row) => row.groupId), changed: view.groups },
+    partitions: wholeRows(view.partitions, ROW_KEYS.partitions),
+    brokers: wholeRows(view.brokers, ROW_KEYS.machines),
+    producers: wholeRows(view.producers, ROW_KEYS.machines),
+    consumers: wholeRows(view.consumers, ROW_KEYS.machines),
+    groups: wholeRows(view.groups, ROW_KEYS.groups),
+    messages: wholeRows(view.messages, ROW_KEYS.messages),
     events: { keep: 0, added: view.events },
   };
+}
+
+function wholeRows<Row>(all: readonly Row[], keyOf: (row: Row) => RowKey): Rows<Row> {
+  return { order: all.map(keyOf), whole: all, patches: [] };
 }

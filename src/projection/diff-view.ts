@@ -1,51 +1,53 @@
-import { share } from './share.ts';
-import type { Rows, View, ViewDelta } from './view.ts';
+import { patchOf, type Patch } from './patch.ts';
+import { ROW_KEYS, type RowKey, type Rows, type View, type ViewDelta } from './view.ts';
 
-/**
- * What changed from one view to the next. Give it the view that it returned last time: parts that are equal are taken over
- * from there, so that the comparison is by identity and nothing that is as it was crosses again.
- */
-export function diffViews(previous: View, projected: View): { readonly view: View; readonly delta: ViewDelta } {
-  const events = projected.events;
-  const view: View = { ...share({ ...previous, events: [] as View['events'] }, { ...projected, events: [] as View['events'] }), events };
-  const delta: ViewDelta = {
-    nowUs: view.nowUs,
-    ...changed('run', previous, view),
-    ...changed('ensemble', previous, view),
-    ...changed('truth', previous, view),
-    ...changed('topics', previous, view),
-    ...changed('admins', previous, view),
-    ...changed('links', previous, view),
-    ...changed('messages', previous, view),
-    ...changed('unseenMessageCount', previous, view),
-    ...changed('invariants', previous, view),
-    ...changed('configs', previous, view),
-    ...rows('partitions', previous.partitions, view.partitions, (row) => row.key),
-    ...rows('brokers', previous.brokers, view.brokers, (row) => row.host),
-    ...rows('producers', previous.producers, view.producers, (row) => row.host),
-    ...rows('consumers', previous.consumers, view.consumers, (row) => row.host),
-    ...rows('groups', previous.groups, view.groups, (row) => row.groupId),
-    ...grownEvents(previous, view),
+/** What changed from one view to the next. It costs what is not the same object in both, and nothing that is equal crosses again. */
+export function diffViews(previous: View, next: View): ViewDelta {
+  return {
+    nowUs: next.nowUs,
+    ...changed('run', previous, next),
+    ...changed('ensemble', previous, next),
+    ...changed('truth', previous, next),
+    ...changed('topics', previous, next),
+    ...changed('admins', previous, next),
+    ...changed('links', previous, next),
+    ...changed('unseenMessageCount', previous, next),
+    ...changed('invariants', previous, next),
+    ...changed('configs', previous, next),
+    ...rows('partitions', previous.partitions, next.partitions, ROW_KEYS.partitions),
+    ...rows('brokers', previous.brokers, next.brokers, ROW_KEYS.machines),
+    ...rows('producers', previous.producers, next.producers, ROW_KEYS.machines),
+    ...rows('consumers', previous.consumers, next.consumers, ROW_KEYS.machines),
+    ...rows('groups', previous.groups, next.groups, ROW_KEYS.groups),
+    ...rows('messages', previous.messages, next.messages, ROW_KEYS.messages),
+    ...grownEvents(previous, next),
   };
-  return { view, delta };
 }
 
 function changed<Key extends keyof View>(key: Key, previous: View, next: View): Partial<Pick<View, Key>> {
-  return Object.is(previous[key], next[key]) ? {} : ({ [key]: next[key] } as unknown as Pick<View, Key>);
+  return patchOf(previous[key], next[key]) === undefined ? {} : ({ [key]: next[key] } as unknown as Pick<View, Key>);
 }
 
 function rows<Name extends string, Row>(
   name: Name,
   previous: readonly Row[],
   next: readonly Row[],
-  keyOf: (row: Row) => string,
+  keyOf: (row: Row) => RowKey,
 ): Partial<Record<Name, Rows<Row>>> {
   if (Object.is(previous, next)) return {};
   const known = new Map(previous.map((row) => [keyOf(row), row]));
-  const changedRows = next.filter((row) => !Object.is(known.get(keyOf(row)), row));
+  const whole: Row[] = [];
+  const patches: (readonly [RowKey, Patch])[] = [];
+  for (const row of next) {
+    const before = known.get(keyOf(row));
+    const patch = before === undefined ? undefined : patchOf(before, row);
+    if (before === undefined) whole.push(row);
+    else if (patch !== undefined) patches.push([keyOf(row), patch]);
+  }
   const order = next.map(keyOf);
-  const sameOrder = order.length === previous.length && previous.every((row, i) => keyOf(row) === order[i]);
-  const value: Rows<Row> = sameOrder ? { changed: changedRows } : { order, changed: changedRows };
+  const isSameOrder = order.length === previous.length && previous.every((row, i) => keyOf(row) === order[i]);
+  if (isSameOrder && patches.length === 0) return {};
+  const value: Rows<Row> = isSameOrder ? { whole, patches } : { order, whole, patches };
   return { [name]: value } as Partial<Record<Name, Rows<Row>>>;
 }
 

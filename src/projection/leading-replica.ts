@@ -1,6 +1,6 @@
 import type { ConsumerView } from './clients/machines-view.ts';
-import { remember } from './remember.ts';
-import type { BrokerView, PartitionView, ReplicaView, View } from './view.ts';
+import { partitionsByKey, replicaOn } from './look-up.ts';
+import type { BrokerView, PartitionKey, PartitionView, ReplicaView, View } from './view.ts';
 
 export interface ReplicaRow {
   readonly broker: BrokerView;
@@ -29,28 +29,31 @@ export function standInOf(rows: readonly ReplicaRow[], partition: Pick<Partition
   return leadingReplica(rows, partition) === leader.replica ? 'checkpoint' : 'follower';
 }
 
-/** The replica that stands for each partition, by its key. */
-export const leadingReplicas = remember(
-  (brokers: readonly BrokerView[], partitions: readonly PartitionView[]): Readonly<Record<string, ReplicaView | undefined>> => {
-    const rows = new Map<string, ReplicaRow[]>();
-    for (const broker of brokers)
-      for (const replica of broker.replicas) {
-        const known = rows.get(replica.key);
-        if (known === undefined) rows.set(replica.key, [{ broker, replica }]);
-        else known.push({ broker, replica });
-      }
-    return Object.fromEntries(partitions.map((partition) => [partition.key, leadingReplica(rows.get(partition.key) ?? [], partition)]));
-  },
-);
+/** Every copy that there is of a partition, by broker. */
+export function replicaRows(brokers: readonly BrokerView[], key: PartitionKey): ReplicaRow[] {
+  const rows: ReplicaRow[] = [];
+  for (const broker of brokers) {
+    const replica = replicaOn(broker, key);
+    if (replica !== undefined) rows.push({ broker, replica });
+  }
+  return rows;
+}
+
+/** `leadingReplica` by the partition's key; undefined for one that the cluster does not have. */
+export function leadingReplicaOf({ partitions, brokers }: Pick<View, 'partitions' | 'brokers'>, key: PartitionKey): ReplicaView | undefined {
+  const partition = partitionsByKey(partitions).get(key);
+  if (partition === undefined) return undefined;
+  const leader = brokers.find((broker) => broker.brokerId === partition.leader && !isDown(broker));
+  return replicaOn(leader, key) ?? leadingReplica(replicaRows(brokers, key), partition);
+}
 
 /** Records that a reader may read and has not, whatever its last fetch has told it: with `read_committed` none from the last stable offset on. */
-export function unreadOf(
-  { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
-  { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>,
-): number {
-  const leading = leadingReplicas(brokers, partitions);
+export function unreadOf(view: Pick<View, 'partitions' | 'brokers'>, { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>): number {
   const end = isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
-  return positions.reduce((sum, { key, position, lag }) => sum + (position === null ? 0 : Math.max(lag ?? 0, (leading[key]?.[end] ?? 0) - position)), 0);
+  return positions.reduce(
+    (sum, { key, position, lag }) => sum + (position === null ? 0 : Math.max(lag ?? 0, (leadingReplicaOf(view, key)?.[end] ?? 0) - position)),
+    0,
+  );
 }
 
 function isDown(broker: BrokerView): boolean {

@@ -12,6 +12,7 @@ import { configsOf } from './configs.ts';
 import { consumerOf, producerOf } from './clients/project-machines.ts';
 import { groupsOf } from './groups/project-groups.ts';
 import { linksOf } from './links.ts';
+import { partitionsByKey, replicaOn } from './look-up.ts';
 import { messagesOf } from './messages.ts';
 import { remember } from './remember.ts';
 import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from './replica-rows.ts';
@@ -171,28 +172,22 @@ function sessionOf(state: KafkaServerState | null): BrokerView['session'] {
   return /^0+$/.test(state.session.sessionId) && state.registeredSessionId !== null ? 'expired' : 'connecting';
 }
 
-const byKey = remember((replicas: readonly ReplicaView[]): ReadonlyMap<string, ReplicaView> => new Map(replicas.map((replica) => [replica.key, replica])));
-
 /** Marks where replicas part from the log of the leader that the cluster has. Brokers without any that do stay as they are. */
 function markDivergence(brokers: readonly BrokerView[], partitions: readonly PartitionView[]): BrokerView[] {
-  const replicasOf = new Map(brokers.map((broker) => [broker.brokerId, byKey(broker.replicas)]));
-  const leaders = new Map<string, ReplicaView>();
-  for (const { key, leader } of partitions) {
-    const replica = leader === null ? undefined : replicasOf.get(leader)?.get(key);
-    if (replica !== undefined) leaders.set(key, replica);
-  }
+  const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));
+  const truths = partitionsByKey(partitions);
   return brokers.map((broker) => {
-    let isMarked = false;
-    const replicas = broker.replicas.map((replica) => {
-      const leader = leaders.get(replica.key);
-      const divergedFrom = leader === undefined || leader === replica ? null : divergence(replica, leader);
-      if (divergedFrom === null) return replica;
-      isMarked = true;
-      return { ...replica, divergedFrom };
-    });
-    return isMarked ? { ...broker, replicas } : broker;
+    let marked: ReplicaView[] | null = null;
+    for (const [i, replica] of broker.replicas.entries()) {
+      const leader = replicaOn(byId.get(truths.get(replica.key)?.leader ?? -1), replica.key);
+      const divergedFrom = leader === undefined || leader === replica ? null : divergenceOf(replica, leader);
+      if (divergedFrom !== null) (marked ??= broker.replicas.slice())[i] = { ...replica, divergedFrom };
+    }
+    return marked === null ? broker : { ...broker, replicas: marked };
   });
 }
+
+const divergenceOf = remember(divergence);
 
 function adminOf(runner: Runner): AdminView[] {
   const { spec } = runner.environment;

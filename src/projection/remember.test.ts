@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { newPlayer, playUntil, type Player } from '../host/in-process/player.ts';
 import { killTheLeader } from '../playground/scenarios/kill-the-leader.ts';
+import { applyDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
 import { projectView } from './project.ts';
 import { divergence } from './replica-rows.ts';
@@ -18,13 +19,15 @@ test('[R9] an answer is kept while everything it was made of is the same', () =>
   expect(sum({ n: 1 }, 2)).toEqual({ value: 3, nth: 3 });
 });
 
-test('[R9] a view that was projected frame by frame is the one that is projected only once', () => {
+test('[R9] a view that was projected and told frame by frame is the one that is projected only once', () => {
   const watched = newPlayer(killTheLeader);
-  let shown = EMPTY_VIEW;
+  let [told, shown] = [EMPTY_VIEW, EMPTY_VIEW];
   for (const untilMs of [20_000, 45_000]) {
     for (let ms = untilMs - 2000; ms <= untilMs; ms += 100) {
       playUntil(watched, ms);
-      shown = diffViews(shown, viewOf(watched)).view;
+      const view = viewOf(watched);
+      shown = applyDelta(shown, structuredClone(diffViews(told, view)));
+      told = view;
     }
     const fresh = newPlayer(killTheLeader);
     playUntil(fresh, untilMs);

@@ -1,11 +1,10 @@
 import type { Codecs } from '../engine/kernel/codecs.ts';
 import { EMPTY_BYTES } from '../engine/kernel/bytes.ts';
 import { namesInFolder, readFile, type FileImage, type FileTree } from '../engine/kernel/files.ts';
-import { mapGet, mapValues } from '../engine/kernel/persistent-map.ts';
+import { mapGet, mapHas, mapValues } from '../engine/kernel/persistent-map.ts';
 import type { BrokerId, Offset } from '../engine/kernel/units.ts';
 import { isOffline, type BrokerState } from '../engine/broker/broker-state.ts';
 import type { LogDir } from '../engine/broker/logs/log-dirs.ts';
-import { lastCaughtUpMs } from '../engine/broker/replication/follower-replica.ts';
 import { leaderOf, type Partition } from '../engine/broker/replication/partition.ts';
 import { batchAt, emptyBatches, lastOffsetAt, positionAt } from '../engine/log/batch-list.ts';
 import { NO_DAMAGE } from '../engine/log/damage.ts';
@@ -33,63 +32,73 @@ export interface ReplicaSource {
  */
 export function replicasOfRunning(broker: BrokerState, source: ReplicaSource, order: readonly PartitionView[]): ReplicaView[] {
   const readFiles = readerOfFiles(source, broker.config.logDirs);
-  return order.flatMap((truth) => {
+  const rows: ReplicaView[] = [];
+  for (const truth of mayBeOn(broker, order)) {
     const partition = mapGet(broker.partitions, truth.key);
-    if (partition !== undefined) return [replicaOf(broker, partition, source)];
+    if (partition !== undefined) {
+      rows.push(replicaOf(broker, partition, source));
+      continue;
+    }
     const failed = isOffline(broker, truth.key);
     const kept = readFiles(truth);
-    if (kept === null && !failed && !truth.replicas.includes(broker.identity.brokerId)) return [];
+    if (kept === null && !failed && !truth.replicas.includes(broker.identity.brokerId)) continue;
     const shown = kept ?? emptyReplica(truth.key);
-    return [failed ? { ...shown, role: 'failed' } : shown];
-  });
+    rows.push(failed ? { ...shown, role: 'failed' } : shown);
+  }
+  return rows;
+}
+
+/** Those that are assigned to a broker, where it knows of nothing else on its disk; else all. */
+function mayBeOn(broker: BrokerState, order: readonly PartitionView[]): readonly PartitionView[] {
+  if (broker.idleLogs.size > 0 || broker.logDirs.offline.length > 0) return order;
+  const assigned = assignedTo(broker.identity, order);
+  return hostsNoOther(broker.partitions, assigned) ? assigned : order;
+}
+
+const assignedTo = remember(({ brokerId }: BrokerState['identity'], order: readonly PartitionView[]) =>
+  order.filter((truth) => truth.replicas.includes(brokerId)),
+);
+
+function hostsNoOther(hosted: BrokerState['partitions'], assigned: readonly PartitionView[]): boolean {
+  let count = 0;
+  for (const { key } of assigned) if (mapHas(hosted, key)) count++;
+  return count === hosted.size;
 }
 
 function replicaOf(broker: BrokerState, partition: Partition, { device, codecs }: ReplicaSource): ReplicaView {
-  const { brokerId } = broker.identity;
-  const flushed = flushedOffset(partition.log, device);
-  if (partition.role.kind === 'leader') return replicaRow(partition, brokerId, flushed, codecs, partition.role.committedIsr, broker.fetchSessions);
-  const believed = findPartition(broker.metadata, partition.topic, partition.partition);
-  return replicaRow(partition, brokerId, flushed, codecs, believed?.isr ?? NOBODY, null);
+  const { role, topic, log } = partition;
+  const isr = role.kind === 'leader' ? role.committedIsr : (findPartition(broker.metadata, topic, partition.partition)?.isr ?? NOBODY);
+  return replicaRow(partition, broker.identity.brokerId, flushedOffset(log, device), codecs, isr);
 }
 
 const NOBODY: readonly number[] = [];
 
-/** Most partitions of a broker that is at work have no news in a frame. `sessions` is the leader's, which knows when followers were last caught up. */
-const replicaRow = remember(
-  (
-    partition: Partition,
-    brokerId: BrokerId,
-    flushed: Offset,
-    codecs: Codecs,
-    isr: readonly BrokerId[],
-    sessions: BrokerState['fetchSessions'] | null,
-  ): ReplicaView => {
-    const { log, role } = partition;
-    return {
-      key: partition.key,
-      role: role.kind,
-      leaderEpoch: partition.leaderEpoch,
-      leader: leaderOf(partition, brokerId),
-      isr,
-      logStartOffset: log.logStartOffset,
-      highWatermark: log.highWatermark,
-      lastStableOffset: lastStableOffset(log),
-      logEndOffset: log.logEndOffset,
-      holes: holesOfLog(log, codecs),
-      flushedOffset: flushed,
-      epochs: log.leaderEpochs.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })),
-      divergedFrom: null,
-      followers:
-        role.kind === 'leader' && sessions !== null
-          ? role.followers.map((follower): FollowerView => ({
-              brokerId: follower.brokerId,
-              logEndOffset: follower.logEndOffset < 0 ? null : follower.logEndOffset,
-              lastCaughtUpUs: lastCaughtUpMs(follower, sessions) * 1000,
-            }))
-          : [],
-    };
-  },
-);
+/** Most partitions of a broker that is at work have no news in a frame. */
+const replicaRow = remember((partition: Partition, brokerId: BrokerId, flushed: Offset, codecs: Codecs, isr: readonly BrokerId[]): ReplicaView => {
+  const { log, role } = partition;
+  return {
+    key: partition.key,
+    role: role.kind,
+    leaderEpoch: partition.leaderEpoch,
+    leader: leaderOf(partition, brokerId),
+    isr,
+    logStartOffset: log.logStartOffset,
+    highWatermark: log.highWatermark,
+    lastStableOffset: lastStableOffset(log),
+    logEndOffset: log.logEndOffset,
+    holes: holesOfLog(log, codecs),
+    flushedOffset: flushed,
+    epochs: log.leaderEpochs.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })),
+    divergedFrom: null,
+    followers:
+      role.kind === 'leader'
+        ? role.followers.map((follower): FollowerView => ({
+            brokerId: follower.brokerId,
+            logEndOffset: follower.logEndOffset < 0 ? null : follower.logEndOffset,
+          }))
+        : [],
+  };
+});
 
 const holesOfLog = remember((log: LogState, codecs: Codecs) => holesOf(segmentList(log), { from: log.logStartOffset, end: log.logEndOffset }, codecs));
 

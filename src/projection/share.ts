@@ -41,6 +41,7 @@ function shareRecords(previous: PlainRecord, next: PlainRecord): PlainRecord {
   return same && keys.length === Object.keys(previous).length ? previous : (shared ?? next);
 }
 
-function isRecord(value: unknown): value is PlainRecord {
+/** An object that is no list. */
+export function isRecord(value: unknown): value is PlainRecord {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,4 +1,4 @@
-import type { PartitionView, ProcessView, View } from './view.ts';
+import type { BrokerView, PartitionView, ProcessView, View } from './view.ts';
 
 /** How the cluster stands, by the worst that is so now. `keys`: of the partitions that it concerns; the one in focus comes first. */
 export type Standing =
@@ -19,7 +19,12 @@ export function isAtWork(process: ProcessView): boolean {
 }
 
 export function standingOf(
-  { partitions, brokers, topics, ensemble }: Pick<View, 'partitions' | 'brokers' | 'topics' | 'ensemble'>,
+  {
+    partitions,
+    brokers,
+    topics,
+    ensemble,
+  }: Pick<View, 'partitions' | 'topics' | 'ensemble'> & { readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process'>[] },
   focus: string | null,
 ): Standing {
   const known = partitions.filter(({ leader }) => leader !== null);

@@ -6,6 +6,7 @@ import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
 import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
 import type { ConsumerView, ProducerView } from './clients/machines-view.ts';
 import type { GroupView } from './groups/groups-view.ts';
+import type { Patch } from './patch.ts';
 
 /**
  * All that the page may know of a run, as plain data. It is projected from engine state by whoever holds a whole world,
@@ -210,7 +211,6 @@ export interface FollowerView {
   readonly brokerId: BrokerId;
   /** Its log end as its last fetch told it; null: it has not fetched in this epoch. */
   readonly logEndOffset: Offset | null;
-  readonly lastCaughtUpUs: InstantUs;
 }
 
 export interface AdminView {
@@ -305,11 +305,22 @@ export interface Grown<T> {
   readonly added: readonly T[];
 }
 
-/** Tables whose rows change one by one: only the rows that changed cross, by their key. */
+export type RowKey = string | number;
+
+/** What tells the rows of each table apart. */
+export const ROW_KEYS = {
+  partitions: (row: PartitionView): RowKey => row.key,
+  machines: (row: { readonly host: HostName }): RowKey => row.host,
+  groups: (row: GroupView): RowKey => row.groupId,
+  messages: (row: MessageView): RowKey => row.id,
+} as const;
+
+/** Tables whose rows change one by one: a row crosses once, and from then on what changed in it. */
 export interface Rows<Row> {
   /** Keys in order, when rows came or went; absent: the same as before. */
-  readonly order?: readonly string[];
-  readonly changed: readonly Row[];
+  readonly order?: readonly RowKey[];
+  readonly whole: readonly Row[];
+  readonly patches: readonly (readonly [RowKey, Patch])[];
 }
 
 /** What changed since the view before. Everything that is absent is as it was. */
@@ -326,7 +337,7 @@ export interface ViewDelta {
   readonly groups?: Rows<GroupView>;
   readonly admins?: readonly AdminView[];
   readonly links?: readonly LinkView[];
-  readonly messages?: readonly MessageView[];
+  readonly messages?: Rows<MessageView>;
   readonly unseenMessageCount?: number;
   readonly events?: Grown<EventView>;
   readonly invariants?: readonly InvariantView[];

@@ -33,7 +33,7 @@ export function readShape(text: string): ClusterShape {
 }
 
 /** Records come in beats of half a second. */
-export function beatOf(elapsedUs: number): number {
+function beatOf(elapsedUs: number): number {
   return Math.floor(elapsedUs / 500_000);
 }
 

@@ -1,4 +1,4 @@
-import { applyDelta, wholeView } from '../../projection/apply-delta.ts';
+import { wholeView } from '../../projection/apply-delta.ts';
 import { EMPTY_VIEW, type BrokerView, type EventView, type LinkView, type View } from '../../projection/view.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { killTheLeader } from '../scenarios/kill-the-leader.ts';
@@ -7,8 +7,7 @@ import type { CommandOutcome, Session, SessionListener, SessionStatus, Speed } f
 import { NO_PAST } from './time.ts';
 import { fixtureMessages } from './fixture-messages.ts';
 import { fixturePanels } from './fixture-panels.ts';
-import { beatOf } from './fixture-cluster.ts';
-import { FIXTURE_NOW_US, fixtureView, isClusterScene, type FixtureScene } from './fixture-view.ts';
+import { FIXTURE_NOW_US, fixtureView, type FixtureScene } from './fixture-view.ts';
 
 /** What the fixture needs of its surroundings. */
 export interface FixtureClock {
@@ -49,18 +48,12 @@ export function fixtureSession(scene: FixtureScene, clock: FixtureClock): Sessio
     sinceMs = clock.nowMs();
   };
   let shown: View = EMPTY_VIEW;
-  const isNews = newsOf(scene);
   const show = (): void => {
     const nowUs = presentUs();
-    const messages = fixtureMessages(scene, nowUs, FIXTURE_NOW_US);
-    if (!isNews(nowUs, changes)) {
-      listener?.view({ nowUs, messages });
-      return;
-    }
-    const base = fixtureView(scene, nowUs - FIXTURE_NOW_US);
-    const changed = changes.reduce<View>((view, change) => change(view), { ...base, messages });
-    shown = applyDelta(EMPTY_VIEW, wholeView({ ...changed, events: [...changed.events, ...events.map((event, i) => ({ ...event, id: 1000 + i }))] }));
-    listener?.view({ ...wholeView(shown), nowUs });
+    const base = { ...fixtureView(scene, nowUs - FIXTURE_NOW_US), nowUs, messages: fixtureMessages(scene, nowUs, FIXTURE_NOW_US) };
+    const changed = changes.reduce<View>((view, change) => change(view), base);
+    shown = { ...changed, events: [...changed.events, ...events.map((event, i) => ({ ...event, id: 1000 + i }))] };
+    listener?.view(wholeView(shown));
   };
   const tell = (change: Partial<SessionStatus>): void => {
     settle();
@@ -118,17 +111,6 @@ export function fixtureSession(scene: FixtureScene, clock: FixtureClock): Sessio
     openRun: beginAnew,
     continueInMemory: () => undefined,
     close: () => stop(),
-  };
-}
-
-/** Whether more than messages has changed since the last question. As a real run does, a large cluster tells only what is new. */
-function newsOf(scene: FixtureScene): (nowUs: number, changes: unknown) => boolean {
-  let told: { readonly beat: number; readonly changes: unknown } | null = null;
-  return (nowUs, changes) => {
-    const beat = beatOf(nowUs - FIXTURE_NOW_US);
-    const isNews = !isClusterScene(scene) || told?.beat !== beat || told.changes !== changes;
-    told = { beat, changes };
-    return isNews;
   };
 }
 

@@ -237,8 +237,8 @@ function brokerOne(zombie: boolean): BrokerView {
     holes: NO_HOLES,
     divergedFrom: 17,
     followers: [
-      { brokerId: 2, logEndOffset: 17, lastCaughtUpUs: 20_000_000 },
-      { brokerId: 3, logEndOffset: 16, lastCaughtUpUs: 20_000_000 },
+      { brokerId: 2, logEndOffset: 17 },
+      { brokerId: 3, logEndOffset: 16 },
     ],
   };
   return {
@@ -276,7 +276,7 @@ function broker(input: { brokerId: number; rack: string; isController: boolean; 
         epochs: EPOCHS_TO_4,
         holes: NO_HOLES,
         divergedFrom: null,
-        followers: [{ brokerId: 3, logEndOffset: input.arrived > 0 ? 17 + input.arrived : null, lastCaughtUpUs: 23_980_000 }],
+        followers: [{ brokerId: 3, logEndOffset: input.arrived > 0 ? 17 + input.arrived : null }],
       }
     : {
         key: 'orders-0',

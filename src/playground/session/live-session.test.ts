@@ -215,7 +215,7 @@ test('[R12] nothing of that picture stays when another run comes in its place', 
   const page = openedAt('', false);
   const [asked] = page.asked;
   if (asked?.type !== 'open') throw new Error('expected a run to be opened');
-  asked.viewPort.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], changed: [] } } });
+  asked.viewPort.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } } });
   await vi.waitFor(() => expect(page.told).toHaveLength(2));
   const views = page.told.map(([, delta]) => delta as ViewDelta);
   expect(applyDelta(EMPTY_VIEW, openingPicture).consumers).not.toEqual([]);

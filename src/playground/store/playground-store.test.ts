@@ -20,7 +20,7 @@ function partition(topic: string, number: number): PartitionView {
 
 function storeWith(...rows: readonly PartitionView[]): ReturnType<typeof createPlaygroundStore> {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-  applyView(store, { nowUs: 1, partitions: { order: rows.map((row) => row.key), changed: rows } });
+  applyView(store, { nowUs: 1, partitions: { order: rows.map((row) => row.key), patches: [], whole: rows } });
   return store;
 }
 
@@ -28,7 +28,7 @@ describe('the store', () => {
   test('[R1] a frame without news leaves every selected thing as it was', () => {
     const store = storeWith(partition('orders', 0));
     const before = focusPartition(store.getState());
-    applyView(store, { nowUs: 2, partitions: { changed: [partition('orders', 0)] } });
+    applyView(store, { nowUs: 2, partitions: { patches: [], whole: [partition('orders', 0)] } });
     expect(focusPartition(store.getState())).toBe(before);
     expect(store.getState().view.nowUs).toBe(2);
   });

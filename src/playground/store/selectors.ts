@@ -1,3 +1,4 @@
+import { remember } from '../../projection/remember.ts';
 import { EMPTY_VIEW, type BrokerView, type EventView, type PartitionView, type View } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
 
@@ -27,6 +28,18 @@ export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
 
 export function brokerByHost(view: View, host: string): BrokerView | null {
   return view.brokers.find((broker) => broker.host === host) ?? null;
+}
+
+/** A broker without what changes with every record. */
+export type BrokerOutline = Pick<BrokerView, 'host' | 'brokerId' | 'rack' | 'process'>;
+
+const outlinesOf = remember((_run: View['run'], brokers: readonly BrokerView[]): readonly BrokerOutline[] =>
+  brokers.map(({ host, brokerId, rack, process }) => ({ host, brokerId, rack, process })),
+);
+
+/** The same list for as long as no broker comes, goes, starts or ends. */
+export function brokerOutlines({ view }: Pick<PlaygroundState, 'view'>): readonly BrokerOutline[] {
+  return outlinesOf(view.run, view.brokers);
 }
 
 /** True when at least one direction of the cable between two machines is cut. */

@@ -20,7 +20,7 @@ export interface SpreadRow {
 }
 
 /** Null where no broker has a rack, or there is no such topic. */
-export function rackSpread(brokers: readonly BrokerView[], partitions: readonly PartitionView[], topic: string): RackSpread | null {
+export function rackSpread(brokers: readonly Pick<BrokerView, 'brokerId' | 'rack'>[], partitions: readonly PartitionView[], topic: string): RackSpread | null {
   const rackOf = new Map(brokers.map((broker) => [broker.brokerId, broker.rack]));
   const named = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].toSorted();
   const own = partitions.filter((partition) => partition.topic === topic);

@@ -76,8 +76,8 @@ export class ToldView {
   private view: View = EMPTY_VIEW;
 
   next(projected: View): ViewDelta {
-    const { view, delta } = diffViews(this.view, projected);
-    this.view = view;
+    const delta = diffViews(this.view, projected);
+    this.view = projected;
     return delta;
   }
 }

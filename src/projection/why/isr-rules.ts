@@ -1,5 +1,8 @@
-import type { BrokerId } from '../../engine/kernel/units.ts';
+import { lastCaughtUpMs } from '../../engine/broker/replication/follower-replica.ts';
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import type { BrokerId, EpochMs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { runningBrokers } from '../leaders.ts';
 import type { PartitionView } from '../view.ts';
 import { lastFetch, lastWordOn, replicaOn } from './evidence.ts';
 import { factStep, hostOfBroker, lastTold, type Inquiry } from './inquiry.ts';
@@ -76,14 +79,22 @@ export function followerBehind(inquiry: Inquiry, partition: PartitionView, fact:
 function patience(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId): readonly WhyStep[] {
   const { key, leader } = partition;
   const { world, told } = inquiry;
-  const known = replicaOn(inquiry, leader, key)?.followers.find((row) => row.brokerId === brokerId);
+  const caughtUpMs = caughtUpAt(inquiry, partition, brokerId);
   const maxLagMs = leader === null ? undefined : brokerConfig(inquiry, leader)?.replicaLagTimeMaxMs;
   const host = hostOfBroker(inquiry, brokerId);
-  if (known === undefined || maxLagMs === undefined || host === null) return [];
-  const untilUs = Math.max(0, known.lastCaughtUpUs - world.scenario.cluster.epochMs * US_PER_MS) + maxLagMs * US_PER_MS;
+  if (caughtUpMs === null || maxLagMs === undefined || host === null) return [];
+  const untilUs = (Math.max(0, caughtUpMs - world.scenario.cluster.epochMs) + maxLagMs) * US_PER_MS;
   const isSilent = silencedBy(told, host, world.nowUs) !== null;
   const fact: WhyFact = isSilent ? { type: 'mayLag', brokerId, maxLagMs, untilUs, isOver: untilUs <= world.nowUs } : { type: 'staysWhile', maxLagMs };
   return [factStep(inquiry, fact, { host, key, by: lastFetch(inquiry, partition, brokerId) })];
+}
+
+/** When a follower last had all that its leader had, as that one knows it; null where it knows no such follower. */
+function caughtUpAt({ world }: Inquiry, { key, leader }: PartitionView, brokerId: BrokerId): EpochMs | null {
+  const broker = runningBrokers(world).find(({ identity }) => identity.brokerId === leader);
+  const role = broker === undefined ? undefined : mapGet(broker.partitions, key)?.role;
+  const follower = role?.kind === 'leader' ? role.followers.find((one) => one.brokerId === brokerId) : undefined;
+  return broker === undefined || follower === undefined ? null : lastCaughtUpMs(follower, broker.fetchSessions);
 }
 
 /** Replicas that are not in the ISR, each with what took it away, or how far it has come back. */

@@ -36,7 +36,7 @@ describe('what holds the water, told as it changes', () => {
   });
 
   test('[R6] a follower that is behind, all level, too few in sync', () => {
-    const behind = leading(VIEW, { followers: [{ brokerId: 3, logEndOffset: 17, lastCaughtUpUs: 0 }] });
+    const behind = leading(VIEW, { followers: [{ brokerId: 3, logEndOffset: 17 }] });
     expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 last asked for offset 17; the leader’s log ends at 20.');
     expect(waterFacts(leading(VIEW, { highWatermark: 20 }), PARTITION)).toEqual([{ type: 'allHave', offset: 20 }]);
     expect(waterFacts(leading(VIEW, { isr: [2] }), { ...PARTITION, isr: [2] })).toEqual([{ type: 'underMinIsr', count: 1, minIsr: 2 }]);

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { standingOf, type Standing } from '../../projection/standing.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+import { brokerOutlines, focusKey } from '../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -17,7 +17,7 @@ const LOOKS = {
 export function StandingNow() {
   const words = useWords().narrator.standing;
   const partitions = usePlayground((state) => state.view.partitions);
-  const brokers = usePlayground((state) => state.view.brokers);
+  const brokers = usePlayground(brokerOutlines);
   const topics = usePlayground((state) => state.view.topics);
   const ensemble = usePlayground((state) => state.view.ensemble);
   const focus = usePlayground(focusKey);

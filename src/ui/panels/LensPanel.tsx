@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { leadingReplica, standInOf, type ReplicaRow } from '../../projection/leading-replica.ts';
+import { leadingReplica, replicaRows, standInOf, type ReplicaRow } from '../../projection/leading-replica.ts';
 import type { PartitionView, ReplicaView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { focusPartition } from '../../playground/store/selectors.ts';
@@ -51,14 +51,7 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
 
 function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
   const brokers = usePlayground((state) => state.view.brokers);
-  return useMemo(() => {
-    const rows: ReplicaRow[] = [];
-    for (const broker of brokers) {
-      const replica = broker.replicas.find((row) => row.key === partition.key);
-      if (replica !== undefined) rows.push({ broker, replica });
-    }
-    return rows;
-  }, [brokers, partition.key]);
+  return useMemo(() => replicaRows(brokers, partition.key), [brokers, partition.key]);
 }
 
 function Facts({ partition }: { readonly partition: PartitionView }) {

@@ -1,4 +1,5 @@
-import { memo, useMemo, type ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
+import { partitionsByKey } from '../../projection/look-up.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import type { View } from '../../projection/view.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
@@ -25,8 +26,15 @@ interface Entry {
 /** The marks of the stage with their names, in one line. */
 export const Legend = memo(function Legend({ room, field }: { readonly room: Rect; readonly field: ReplicaField['form'] | null }) {
   const words = useWords();
-  const tankEntries = useTankEntries();
-  const entries = field === null ? tankEntries : fieldEntries(words, field);
+  return field === null ? <TankLegend room={room} /> : <Entries room={room} entries={fieldEntries(words, field)} />;
+});
+
+function TankLegend({ room }: { readonly room: Rect }) {
+  return <Entries room={room} entries={useTankEntries()} />;
+}
+
+function Entries({ room, entries }: { readonly room: Rect; readonly entries: readonly Entry[] }) {
+  const words = useWords();
   const { legend } = words.stage;
   const y = room.y + room.height / 2;
   const placed = placeMarks(
@@ -46,7 +54,7 @@ export const Legend = memo(function Legend({ room, field }: { readonly room: Rec
       })}
     </g>
   );
-});
+}
 
 /** For replicas as bars or cells. */
 function fieldEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaField['form']): Entry[] {
@@ -94,21 +102,19 @@ const CAP_WIDTH = 17;
 /** One that ZooKeeper names and that is not there, or one that has not heard that another leads. */
 function isSomebodyLeaderInNameOnly({ brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
   const atWork = new Set(brokers.filter(({ process }) => isAtWork(process)).map(({ brokerId }) => brokerId));
-  const leaders = new Map(partitions.map(({ key, leader }) => [key, leader]));
+  const truths = partitionsByKey(partitions);
   return (
     partitions.some(({ leader }) => leader !== null && leader >= 0 && !atWork.has(leader)) ||
-    brokers.some(({ brokerId, replicas }) => replicas.some(({ key, role }) => role === 'leader' && leaders.get(key) !== brokerId))
+    brokers.some(({ brokerId, replicas }) => replicas.some(({ key, role }) => role === 'leader' && truths.get(key)?.leader !== brokerId))
   );
 }
 
 function useTankEntries(): Entry[] {
   const words = useWords();
-  const brokers = usePlayground((state) => state.view.brokers);
-  const partitions = usePlayground((state) => state.view.partitions);
-  const hasGhost = useMemo(() => isSomebodyLeaderInNameOnly({ brokers, partitions }), [brokers, partitions]);
-  const hasHoles = brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0));
-  const hasOpen = brokers.some((broker) => broker.replicas.some((replica) => replica.lastStableOffset < replica.highWatermark));
-  const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
+  const hasGhost = usePlayground(({ view }) => isSomebodyLeaderInNameOnly(view));
+  const hasHoles = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)));
+  const hasOpen = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((one) => one.lastStableOffset < one.highWatermark)));
+  const isMoving = usePlayground(({ view }) => view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0));
   const { legend } = words.stage;
   const caps: readonly ReplicaLook[] = ['leader', ...(hasGhost ? (['ghost'] as const) : []), 'isr', 'out', ...(isMoving ? (['coming', 'going'] as const) : [])];
   return [

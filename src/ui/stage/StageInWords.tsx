@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { leadingReplica } from '../../projection/leading-replica.ts';
+import { leadingReplica, replicaRows } from '../../projection/leading-replica.ts';
 import { idList } from '../../projection/narration/words.ts';
 import type { BrokerView, PartitionView } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
@@ -48,10 +48,6 @@ function whoInWords(partition: PartitionView, brokers: readonly BrokerView[], { 
 }
 
 function waterInWords(partition: PartitionView, brokers: readonly BrokerView[], { narrator }: Dictionary): string {
-  const rows = brokers.flatMap((broker) => {
-    const replica = broker.replicas.find((one) => one.key === partition.key);
-    return replica === undefined ? [] : [{ broker, replica }];
-  });
-  const leading = leadingReplica(rows, partition);
+  const leading = leadingReplica(replicaRows(brokers, partition.key), partition);
   return leading === undefined ? '' : narrator.committed(leading.highWatermark, leading.logEndOffset);
 }

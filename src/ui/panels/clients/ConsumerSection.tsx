@@ -1,4 +1,4 @@
-import { leadingReplicas, unreadOf } from '../../../projection/leading-replica.ts';
+import { leadingReplicaOf, unreadOf } from '../../../projection/leading-replica.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -13,7 +13,6 @@ export function ConsumerSection({ host }: { readonly host: string }) {
   const brokers = usePlayground((state) => state.view.brokers);
   const partitions = usePlayground((state) => state.view.partitions);
   if (consumer === undefined) return null;
-  const leading = leadingReplicas(brokers, partitions);
   const { clients, stage, details } = words;
   return (
     <>
@@ -46,7 +45,9 @@ export function ConsumerSection({ host }: { readonly host: string }) {
                   {row.key}
                 </th>
                 <td className="num">{row.position ?? '–'}</td>
-                <td className="num">{row.position === null ? '–' : Math.max(row.highWatermark ?? 0, leading[row.key]?.highWatermark ?? 0)}</td>
+                <td className="num">
+                  {row.position === null ? '–' : Math.max(row.highWatermark ?? 0, leadingReplicaOf({ brokers, partitions }, row.key)?.highWatermark ?? 0)}
+                </td>
                 <td className="num">{row.position === null ? '–' : unreadOf({ brokers, partitions }, { ...consumer, positions: [row] })}</td>
               </tr>
             ))}

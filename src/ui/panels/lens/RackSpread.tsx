@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { brokerOutlines } from '../../../playground/store/selectors.ts';
 import { rackSpread } from '../../../playground/topics/rack-spread.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 
@@ -8,7 +9,7 @@ const SHOWN = 12;
 /** On which racks the replicas of a topic are; nothing where brokers have none. */
 export function RackSpread({ topic }: { readonly topic: string }) {
   const words = useWords();
-  const brokers = usePlayground((state) => state.view.brokers);
+  const brokers = usePlayground(brokerOutlines);
   const partitions = usePlayground((state) => state.view.partitions);
   const spread = useMemo(() => rackSpread(brokers, partitions, topic), [brokers, partitions, topic]);
   if (spread === null) return null;
