@@ -188,3 +188,45 @@ describe('isolation', () => {
     expect(polls(cluster).flat()).toEqual(['committed', 'again']);
   });
 });
+
+describe('a position that moves', () => {
+  const often = { 'metadata.max.age.ms': '500' };
+
+  test('[R4] records that are given back while a new leader is heard of are read again, and none is skipped', () => {
+    const brokers = newTestBrokers([1, 2], 1);
+    const cluster = start(brokers, { configs: { ...often, 'auto.offset.reset': 'latest' }, processingMs: 3000, failEvery: 1 });
+    appendValues(only(brokers), ['a', 'b']);
+    cluster.runUntilMs(2500);
+    // What a leader says of the epoch -1.
+    Object.assign(only(brokers), { leader: 2, leaderEpoch: 1, epochEnd: { leaderEpoch: -1, endOffset: -1 } });
+    cluster.runUntilMs(6000);
+    expect(polls(cluster)).toEqual([
+      ['a', 'b'],
+      ['a', 'b'],
+    ]);
+    expect(cluster.requests.map(({ frame }) => frame.api)).not.toContain('OffsetForLeaderEpoch');
+  });
+
+  test.each([
+    ['truncation', { leaderEpoch: 0, endOffset: 2 }, ['new2', 'new3', 'new4']],
+    ['reset', { leaderEpoch: -1, endOffset: -1 }, ['a', 'b', 'new2', 'new3', 'new4']],
+  ])('[R11] what was fetched before a %s is not given out after it', (_, epochEnd, expected) => {
+    const brokers = newTestBrokers([1, 2], 1);
+    for (const value of ['a', 'b', 'lost2', 'lost3']) appendValues(only(brokers), [value]);
+    const cluster = start(brokers, { configs: { ...often, 'max.poll.records': '3' }, processingMs: 1000 });
+    cluster.command({ type: 'pauseConsumer', commandId: 1 });
+    Object.assign(only(brokers), { leader: 2, leaderEpoch: 1, highWatermark: 2, batches: only(brokers).batches.slice(0, 2), epochEnd });
+    appendValues(only(brokers), ['new2', 'new3', 'new4']);
+    cluster.runUntilMs(5000);
+    cluster.command({ type: 'resumeConsumer', commandId: 2 });
+    cluster.runUntilMs(12_000);
+    expect(polls(cluster).flat()).toEqual(['a', 'b', 'lost2', ...expected]);
+  });
+
+  test('[R11] of two seeks at once the later one counts', () => {
+    const cluster = start(brokersWith('a', 'b'));
+    for (const to of ['latest', 'earliest'] as const) cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to });
+    cluster.runUntilMs(4000);
+    expect(polls(cluster).flat()).toEqual(['a', 'b', 'a', 'b']);
+  });
+});

@@ -1,13 +1,12 @@
-import { changed } from '../../kernel/mutable.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { below } from '../../kernel/random.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import type { ClientTrace } from '../trace.ts';
 import { worksOnRecords, type Application, type PolledRecord } from './application-state.ts';
-import { copyConsumed, type Work } from './consumer-state.ts';
+import type { Work } from './consumer-state.ts';
 import { allConsumed, sendCommit } from './group/commits.ts';
 import { isMember } from './group/group-member.ts';
-import { putPartition } from './put-partition.ts';
+import { seekTo } from './put-partition.ts';
 
 /** The loop around the consumer, as most people write it: poll, process one record after another, commit, poll. */
 
@@ -123,6 +122,6 @@ export function giveBack(work: Work, records: readonly PolledRecord[]): void {
     const part = mapGet(work.state.partitions, key);
     if (seen.has(key) || part === undefined) continue;
     seen.add(key);
-    putPartition(work, changed(copyConsumed(part), { position: offset, positionEpoch: -1, fetched: null }));
+    seekTo(work, part, offset);
   }
 }

@@ -3,7 +3,7 @@ import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { changeApplication } from './application.ts';
 import { copyConsumed, type Work } from './consumer-state.ts';
-import { putPartition } from './put-partition.ts';
+import { putPartition, seekTo } from './put-partition.ts';
 
 /** What a person may ask of a consumer's application. */
 export type ConsumerCommand =
@@ -45,7 +45,7 @@ function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerC
     putPartition(work, changed(copyConsumed(part), { status: 'needsOffset', resetTo: to, fetched: null }));
     return trace(work, commandId, `seek ${topic}-${partition} to the ${to} offset`);
   }
-  putPartition(work, changed(copyConsumed(part), { status: 'fetching', resetTo: null, position: to, positionEpoch: -1, fetched: null, notBeforeUs: 0 }));
+  seekTo(work, part, to);
   work.scope.effects.push({ type: 'trace', event: { type: 'PositionReset', client: clientId, topic, partition, offset: to, reason: 'seek' } });
   trace(work, commandId, `seek ${topic}-${partition} to ${to}`);
 }

@@ -11,6 +11,7 @@ import { copyConsumed, type ConsumedPartition } from './consumer-state.ts';
 import { askCoordinator, failConsumer, retryUs } from './group/ask-coordinator.ts';
 import type { MemberWork } from './group/group-member.ts';
 import { loseCoordinator } from './group/membership.ts';
+import { takeEpoch } from '../shared/client-network.ts';
 import { partitionOf } from '../shared/metadata.ts';
 import { putPartition } from './put-partition.ts';
 
@@ -58,6 +59,8 @@ function onCommittedOffset(work: MemberWork, part: ConsumedPartition, answer: Of
   if (answer.committedOffset < 0) return putPartition(work, changed(copyConsumed(part), { status: 'needsOffset' }));
   const { topic, partition } = part;
   const { committedOffset: offset, committedLeaderEpoch: epoch } = answer;
+  // A leader of an earlier epoch knows nothing of this one, and its answer would reset the position.
+  takeEpoch(work, { topic, partition, leaderEpoch: epoch });
   const leaderEpoch = partitionOf(work.state.metadata, topic, partition)?.leaderEpoch ?? -1;
   putPartition(
     work,

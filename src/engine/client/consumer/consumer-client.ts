@@ -149,7 +149,7 @@ function onResponse(work: Work, event: Extract<RequestEvent, { type: 'response' 
     case 'Metadata':
       return onNewMetadata(work);
     case 'ListOffsets':
-      return onListedOffsets(work, frame.body);
+      return onListedOffsets(work, asked, frame.body);
     case 'OffsetForLeaderEpoch':
       return onEpochEndOffsets(work, asked, frame.body);
     default:

@@ -69,6 +69,8 @@ export interface ConsumedPartition {
 export interface Fetched {
   /** Who came first is handed out first. */
   readonly order: number;
+  /** The position that it goes on from (CompletedFetch.nextFetchOffset); at any other it is of no use. */
+  readonly nextOffset: Offset;
   readonly batches: readonly Uint8Array[];
   /** Transactions that were aborted, of the records in `batches`. */
   readonly aborted: readonly FetchResponseAbortedTransaction[];
@@ -100,6 +102,8 @@ export interface ConsumerState {
 export interface AskedPartition {
   readonly key: string;
   readonly offset: Offset;
+  /** Which end of the log a ListOffsets asks for. */
+  readonly reset: ConsumerSettings['reset'];
 }
 
 export type ConsumerScope = Scope<SystemEffect<WireMessage, ClientTrace>>;

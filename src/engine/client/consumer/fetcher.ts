@@ -204,7 +204,7 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
   told.lastStableOffset = lastStableOffset;
   told.logStartOffset = logStartOffset;
   if (batches.length === 0) return putPartition(work, told);
-  const fetched = { order: work.state.nextTag, batches, aborted: data.abortedTransactions ?? NONE_ABORTED };
+  const fetched = { order: work.state.nextTag, nextOffset: part.position ?? 0, batches, aborted: data.abortedTransactions ?? NONE_ABORTED };
   if (!part.paused && !hasWork(work) && !isPendingRevocation(work.state)) {
     takeRecords(work, told, fetched, Infinity);
     return;

@@ -45,7 +45,11 @@ export function sendOffsetRequests(work: Work): NetworkResult {
   for (const status of ['needsOffset', 'needsValidation'] as const) {
     for (const { node, parts } of byLeader(work, status)) {
       const tag = `${status}-${work.state.nextTag}`;
-      const asked: AskedPartition[] = parts.map((part) => ({ key: `${part.topic}-${part.partition}`, offset: part.position ?? -1 }));
+      const asked: AskedPartition[] = parts.map((part) => ({
+        key: `${part.topic}-${part.partition}`,
+        offset: part.position ?? -1,
+        reset: resetOf(work, part),
+      }));
       for (const part of parts) putPartition(work, changed(copyConsumed(part), { status: status === 'needsOffset' ? 'listing' : 'validating' }));
       work.state.nextTag = work.state.nextTag + 1;
       work.state.asked = mapSet(work.state.asked, tag, asked);
@@ -143,11 +147,14 @@ function validationRequest(work: Work, node: NodeAddress, parts: readonly Consum
   };
 }
 
-export function onListedOffsets(work: Work, response: ListOffsetsResponse): void {
+export function onListedOffsets(work: Work, asked: readonly AskedPartition[], response: ListOffsetsResponse): void {
   for (const topic of response.topics) {
     for (const answer of topic.partitions) {
-      const part = mapGet(work.state.partitions, `${topic.name}-${answer.partitionIndex}`);
+      const key = `${topic.name}-${answer.partitionIndex}`;
+      const part = mapGet(work.state.partitions, key);
       if (part === undefined || part.status !== 'listing') continue;
+      // A later seek wants the other end, and has asked for it (SubscriptionState.maybeSeekUnvalidated).
+      if (asked.find((one) => one.key === key)?.reset !== resetOf(work, part)) continue;
       const error = errorName(answer.errorCode);
       if (error !== 'NONE') {
         tryAgain(work, part, 'needsOffset');

@@ -1,11 +1,21 @@
 import { changed } from '../../kernel/mutable.ts';
 import { mapSet } from '../../kernel/persistent-map.ts';
+import type { Offset } from '../../kernel/units.ts';
 import { partitionOf } from '../shared/metadata.ts';
 import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './consumer-state.ts';
 
 /** Replaces one assigned partition's state. */
 export function putPartition(work: Work, part: ConsumedPartition): void {
   work.state.partitions = mapSet(work.state.partitions, `${part.topic}-${part.partition}`, part);
+}
+
+/** KafkaConsumer.seek: an offset without an epoch has nothing to be compared by, so a validation or a reset that was due is called off. */
+export function seekTo(work: Work, part: ConsumedPartition, position: Offset): void {
+  const validatedEpoch = partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
+  putPartition(
+    work,
+    changed(copyConsumed(part), { status: 'fetching', resetTo: null, position, positionEpoch: -1, validatedEpoch, fetched: null, notBeforeUs: 0 }),
+  );
 }
 
 /** poll() throws: the application hears the error, and this partition is not fetched any more. */

@@ -24,7 +24,7 @@ export function pollRecords(work: Work, limit: number): PolledRecord[] {
     const part = firstFetched(work);
     if (part?.fetched === undefined || part.fetched === null) break;
     // The position became doubtful, or moved: what is there is fetched again from the right place.
-    if (part.status !== 'fetching') putPartition(work, changed(copyConsumed(part), { fetched: null }));
+    if (part.status !== 'fetching' || part.fetched.nextOffset !== part.position) putPartition(work, changed(copyConsumed(part), { fetched: null }));
     else for (const record of takeRecords(work, copyConsumed(part), part.fetched, limit - records.length)) records.push(record);
   }
   return records;
@@ -44,7 +44,7 @@ export function takeRecords(work: Work, part: Mutable<ConsumedPartition>, fetche
   part.position = read.nextOffset;
   part.positionEpoch = read.epoch;
   part.consumed += read.values.length;
-  part.fetched = read.isLimited ? fetched : null;
+  part.fetched = read.isLimited ? { ...fetched, nextOffset: read.nextOffset } : null;
   putPartition(work, part);
   // poll() throws a KafkaException here; fetching the same bytes again would find them no better.
   if (read.corrupt) stop(work, part, 'CORRUPT_MESSAGE');

@@ -11,6 +11,7 @@ import {
   onNodeChange,
   onUpdateFailed,
   requestUpdate,
+  updateLastSeenEpoch,
   updateLeadership,
   type ClientMetadata,
   type LeaderNews,
@@ -54,6 +55,11 @@ export function keepMetadataFresh(work: ClientWork): void {
 /** The leaders that a refusal names are believed at once (KIP-951). */
 export function takeLeaders(work: ClientWork, news: readonly LeaderNews[], nodes: readonly NodeAddress[]): void {
   if (news.length > 0) believe(work, updateLeadership(work.state.metadata, news, nodes));
+}
+
+/** An epoch that was heard of without its leader (KIP-320). */
+export function takeEpoch(work: ClientWork, seen: Omit<LeaderNews, 'leaderId'>): void {
+  believe(work, updateLastSeenEpoch(work.state.metadata, seen));
 }
 
 function believe(work: ClientWork, metadata: ClientMetadata): void {

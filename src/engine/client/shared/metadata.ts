@@ -236,6 +236,18 @@ function withoutLeader(partition: PartitionId): PartitionMetadata {
   return { partition, leader: -1, leaderEpoch: -1, replicas: [], isr: [], offlineReplicas: [], error: 'LEADER_NOT_AVAILABLE' };
 }
 
+/**
+ * Metadata.updateLastSeenEpochIfNewer: somebody has seen a later epoch, so the leader that is believed in is none any more. Answers of older epochs are not taken,
+ * and the partition is without a leader until one of this epoch comes.
+ */
+export function updateLastSeenEpoch(metadata: ClientMetadata, seen: Omit<LeaderNews, 'leaderId'>): ClientMetadata {
+  const topic = topicOf(metadata, seen.topic);
+  const known = topic?.partitions[seen.partition];
+  if (topic === undefined || known === undefined || seen.leaderEpoch <= known.leaderEpoch) return metadata;
+  const partitions = topic.partitions.map((other) => (other === known ? { ...known, leader: -1, leaderEpoch: seen.leaderEpoch } : other));
+  return changed(copyMetadata(metadata), { topics: mapSet(metadata.topics, seen.topic, { ...topic, partitions }), needsUpdate: true });
+}
+
 export interface LeaderNews {
   readonly topic: string;
   readonly partition: PartitionId;

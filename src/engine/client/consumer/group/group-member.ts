@@ -42,6 +42,8 @@ export type RebalanceStep =
   /** Nothing is left to do before JoinGroup. */
   | { readonly type: 'prepared' }
   | { readonly type: 'joining' }
+  /** The answer to JoinGroup lies unread until the next poll(). */
+  | { readonly type: 'answered'; readonly answer: JoinGroupResponse }
   /** The leader waits until it knows all topics of the group. */
   | { readonly type: 'assigning'; readonly answer: JoinGroupResponse }
   | { readonly type: 'syncing' }

@@ -71,6 +71,18 @@ describe('joining', () => {
     expect(cluster.state().group).toMatchObject({ state: 'STABLE', isLeader: true, generation: { id: 1, memberId: 'member-1', protocol: 'range' } });
   });
 
+  test('[R1] a committed offset is not validated with a leader of an earlier epoch: the member waits until it hears of a later one', () => {
+    const brokers = brokersWith([['a', 'b']]);
+    const partition = brokers.partitions[0] as TestPartition;
+    partition.epochEnd = { leaderEpoch: -1, endOffset: -1 };
+    const { cluster } = start(brokers, { coordinator: (it) => void Object.assign(it, { committedEpoch: 1 }).committed.set(`${TOPIC}-0`, 3) });
+    expect(asked(cluster, 'OffsetForLeaderEpoch')).toEqual([]);
+    Object.assign(partition, { leader: 2, leaderEpoch: 1, epochEnd: null });
+    appendValues(partition, ['c', 'd']);
+    cluster.runUntilMs(3000);
+    expect(consumed(cluster)).toEqual(['d']);
+  });
+
   test('[R2] the leader hands out partitions to all members, and more when the topic grows', () => {
     const brokers = brokersWith([[], [], [], []]);
     const { cluster } = start(brokers, { coordinator: (it) => void it.others.push(another('member-2')), configs: { 'metadata.max.age.ms': '2000' } });
@@ -141,6 +153,23 @@ describe('rebalances', () => {
     cluster.runUntilMs(10_000);
     expect(traced(cluster, 'PartitionsRevoked')).toMatchObject([{ partitions: ['orders-1'] }]);
     expect(asked(cluster, 'JoinGroup').at(-1)?.reason).toBe('need to revoke partitions and re-join');
+  });
+
+  test.each(['member-1', 'member-0'])('[R4] cooperative: the answer to JoinGroup waits for the next poll(), and so do heartbeats (%s leads)', (leader) => {
+    const assignment = encodeAssignment([{ topic: TOPIC, partition: 0 }]);
+    const configs = { ...cooperative, 'max.poll.records': '1', 'enable.auto.commit': 'false' };
+    const { cluster, coordinator } = start(brokersWith([['a', 'b', 'c']]), {
+      configs,
+      processingMs: 10_000,
+      coordinator: (it) => void Object.assign(it, { leader, assignment }),
+    });
+    coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
+    cluster.runUntilMs(19_000);
+    expect(consumed(cluster)).toEqual(['a', 'b']);
+    expect(cluster.requests.at(-1)?.frame.api).toBe('JoinGroup');
+    cluster.runUntilMs(21_000);
+    expect(asked(cluster, 'SyncGroup')).toHaveLength(2);
+    expect(cluster.state().group).toMatchObject({ state: 'STABLE', generation: { id: 2 } });
   });
 });
 

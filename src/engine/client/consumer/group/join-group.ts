@@ -49,6 +49,8 @@ export function sendJoinGroup(work: MemberWork): void {
 
 export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
   if (work.state.group.step.type !== 'joining') return;
+  // The heartbeat thread rests from JoinGroup until its answer is read, so nobody reads the network while the application is at work.
+  if (work.state.application.status === 'processing') return changeMember(work, { step: { type: 'answered', answer } });
   const error = errorName(answer.errorCode);
   if (error !== 'NONE') return onJoinRefused(work, error, answer.memberId);
   enter(work, 'COMPLETING_REBALANCE');

@@ -59,7 +59,7 @@ export function loseCoordinator(work: MemberWork, error: ErrorName): void {
     commits: [],
     next: next === null ? null : { ...next, isAsking: false, tells: 'all' },
   });
-  if (step.type === 'joining' || step.type === 'syncing') retryRebalance(work, error, 'afterBackoff');
+  if (step.type === 'joining' || step.type === 'answered' || step.type === 'syncing') retryRebalance(work, error, 'afterBackoff');
   for (const commit of commits) failCommit(work, commit, error);
   for (const part of mapValues(work.state.partitions))
     if (part.status === 'askingCommitted') putPartition(work, changed(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));

@@ -6,7 +6,7 @@ import { failConsumer } from './ask-coordinator.ts';
 import { maybeAutoCommit, sendCommit } from './commits.ts';
 import { decodeAssignment } from './consumer-protocol.ts';
 import { changeMember, type GroupMember, type MemberWork } from './group-member.ts';
-import { assignAsLeader, sendJoinGroup } from './join-group.ts';
+import { assignAsLeader, onJoined, sendJoinGroup } from './join-group.ts';
 import { requestRejoin } from './membership.ts';
 import { isOfNextGeneration, pollMembership } from './next-generation.ts';
 import { giveUpPartitions, ownedPartitions, takePartitions } from './partitions.ts';
@@ -51,6 +51,10 @@ function advance(work: MemberWork): boolean {
     case 'prepared':
       sendJoinGroup(work);
       return false;
+    case 'answered':
+      changeMember(work, { step: { type: 'joining' } });
+      onJoined(work, step.answer);
+      return work.state.group.coordinator.node !== null;
     case 'assigning':
       assignAsLeader(work);
       return false;

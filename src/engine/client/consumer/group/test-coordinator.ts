@@ -29,6 +29,8 @@ export interface TestCoordinator {
   commitAfterUs: number;
   /** By `topic-partition`. */
   readonly committed: Map<string, number>;
+  /** The leader epoch that all of them are said to have. */
+  committedEpoch: number;
   readonly handler: Handler;
 }
 
@@ -43,6 +45,7 @@ export function newTestCoordinator(brokers: TestBrokers, nodeId = 1): TestCoordi
     joinAfterUs: 0,
     commitAfterUs: 0,
     committed: new Map(),
+    committedEpoch: -1,
     handler: (request) => answer(coordinator, request) ?? brokers.handler(request),
   };
   return coordinator;
@@ -125,7 +128,11 @@ function committedOffsets(coordinator: TestCoordinator, asked: RequestBodies['Of
       topics: (topics ?? []).map(({ name, partitionIndexes }) => ({
         name,
         partitions: partitionIndexes.map((partitionIndex) =>
-          offsetFetchResponseOffsetFetchResponsePartitions({ partitionIndex, committedOffset: coordinator.committed.get(`${name}-${partitionIndex}`) ?? -1 }),
+          offsetFetchResponseOffsetFetchResponsePartitions({
+            partitionIndex,
+            committedOffset: coordinator.committed.get(`${name}-${partitionIndex}`) ?? -1,
+            committedLeaderEpoch: coordinator.committedEpoch,
+          }),
         ),
       })),
     }),
