@@ -125,7 +125,7 @@ export const configMeaningsEn = {
       'Numbers each batch, so that a broker knows one that it has already written. On unless acks, retries or the requests under way forbid it.',
     'transactional.id': 'The name under which a producer’s transactions go on after a restart; whoever starts with it fences the one before.',
     'transaction.timeout.ms': 'A transaction that is open longer is aborted by its coordinator.',
-    'partitioner.class': 'Who chooses the partition; empty is Kafka’s own way, RoundRobinPartitioner takes turns.',
+    'partitioner.class': 'Who chooses the partition; empty is Kafka’s own way, RoundRobinPartitioner takes turns, whatever the key.',
     'partitioner.ignore.keys': 'Records with a key go wherever those without one go.',
     'partitioner.adaptive.partitioning.enable': 'Records without a key go less often to partitions whose broker lags behind.',
     'partitioner.availability.timeout.ms': 'A partition whose broker takes nothing for this long gets no records without a key; 0 waits for ever.',

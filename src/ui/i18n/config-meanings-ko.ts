@@ -126,7 +126,7 @@ export const configMeaningsKo: Meanings = {
     'enable.idempotence': '배치마다 번호를 붙여 브로커가 이미 쓴 배치를 알아보게 합니다. acks, retries, 동시 요청 수가 맞지 않으면 꺼집니다.',
     'transactional.id': '프로듀서가 재시작한 뒤에도 트랜잭션을 이어 가는 이름입니다. 같은 이름으로 새로 시작하면 이전 프로듀서는 펜싱됩니다.',
     'transaction.timeout.ms': '이보다 오래 열려 있는 트랜잭션은 코디네이터가 중단합니다.',
-    'partitioner.class': '파티션을 고르는 클래스입니다. 비워 두면 Kafka 기본 방식이고, RoundRobinPartitioner는 차례로 돌립니다.',
+    'partitioner.class': '파티션을 고르는 클래스입니다. 비워 두면 Kafka 기본 방식이고, RoundRobinPartitioner는 키와 상관없이 차례로 돌립니다.',
     'partitioner.ignore.keys': '키가 있는 레코드도 키가 없는 레코드처럼 파티션을 고릅니다.',
     'partitioner.adaptive.partitioning.enable': '키가 없는 레코드를 밀려 있는 브로커의 파티션에는 덜 보냅니다.',
     'partitioner.availability.timeout.ms': '이 시간 동안 아무것도 받지 않은 브로커의 파티션에는 키 없는 레코드를 보내지 않습니다. 0이면 계속 기다립니다.',

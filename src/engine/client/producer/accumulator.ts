@@ -4,7 +4,7 @@ import { mapEntries, mapGet, mapLeast, mapSet } from '../../kernel/persistent-ma
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { BATCH_OVERHEAD_BYTES, type RecordToWrite } from '../../protocol/record-batch.ts';
 import { exactRecordSize, recordSizeUpperBound } from '../../protocol/record-size.ts';
-import { requestUpdate, topicOf, wantTopic } from '../shared/metadata.ts';
+import { requestUpdate, topicOf, wantTopic, type TopicMetadata } from '../shared/metadata.ts';
 import { estimatedBytes, estimatedRatio } from './compression.ts';
 import { failTransaction, hasSequence } from './idempotence.ts';
 import { queueKey } from './partition-names.ts';
@@ -65,7 +65,7 @@ function failSend(work: Work, record: OutgoingRecord, exception: ProducerExcepti
 }
 
 /** A record that never came into a batch. */
-function failRecord(work: Work, record: OutgoingRecord, failure: ProducerException): void {
+export function failRecord(work: Work, record: OutgoingRecord, failure: ProducerException): void {
   work.scope.effects.push({
     type: 'trace',
     event: {
@@ -83,8 +83,8 @@ function failRecord(work: Work, record: OutgoingRecord, failure: ProducerExcepti
 
 /** False when it has to block; a record that fails at once (RecordTooLargeException) does not. */
 function appendRecord(work: Work, record: OutgoingRecord): boolean {
-  const known = topicOf(work.state.metadata, record.topic);
-  if (known === undefined || known.partitions.length === 0 || (record.partition !== null && record.partition >= known.partitions.length)) {
+  const known = metadataFor(work, record);
+  if (known === null) {
     work.state.metadata = requestUpdate(wantTopic(work.state.metadata, record.topic));
     return false;
   }
@@ -107,6 +107,18 @@ function appendRecord(work: Work, record: OutgoingRecord): boolean {
   if (appended === null) return false;
   noteProduced(work, topic, appended);
   return true;
+}
+
+/** KafkaProducer.waitOnMetadata: null while the topic, or the partition that the record names, is not known. */
+function metadataFor(work: Work, record: OutgoingRecord): TopicMetadata | null {
+  const known = topicOf(work.state.metadata, record.topic);
+  return known !== undefined && (record.partition ?? 0) < known.partitions.length ? known : null;
+}
+
+/** BufferPool.queued: a send() waits, and not for metadata. */
+export function isMemoryExhausted(work: Work): boolean {
+  const first = work.state.blocked[0];
+  return first !== undefined && metadataFor(work, first.record) !== null;
 }
 
 /** KafkaProducer.ensureValidRecordSize. */

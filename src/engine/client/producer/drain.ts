@@ -2,7 +2,7 @@ import { changed } from '../../kernel/mutable.ts';
 import { mapDelete, mapEntries, mapForEach, mapGet, mapLeast, mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { leaderOf, partitionOf, requestUpdate } from '../shared/metadata.ts';
-import { copyBatch } from './accumulator.ts';
+import { copyBatch, isMemoryExhausted } from './accumulator.ts';
 import { estimatedBytes } from './compression.ts';
 import { assignSequence, mayDrain } from './idempotence.ts';
 import type { ProducerBatch, Work } from './producer-state.ts';
@@ -113,10 +113,10 @@ function leaderEpochOf(work: Work, batch: ProducerBatch): number {
 function readyAtUs(work: Work, queue: readonly ProducerBatch[]): InstantUs {
   const first = queue[0];
   if (first === undefined) return Infinity;
-  const { settings, blocked, transactionManager, successor } = work.state;
+  const { settings, transactionManager, successor } = work.state;
   if (first.attempts > 0) return leaderEpochOf(work, first) > first.sentLeaderEpoch ? 0 : first.notBeforeUs;
   const full = queue.length > 1 || first.closed || estimatedBytes(work, first) >= first.bufferBytes;
-  const isWanted = blocked.length > 0 || successor !== null || (transactionManager !== null && isCompleting(transactionManager));
+  const isWanted = isMemoryExhausted(work) || successor !== null || (transactionManager !== null && isCompleting(transactionManager));
   return full || isWanted ? 0 : first.createdUs + msToUs(settings.lingerMs);
 }
 

@@ -28,6 +28,7 @@ export function newProducer({ config, incarnation }: Pick<ProcessStart<ProducerC
     requests: emptyMap(),
     muted: [],
     blocked: [],
+    deferredCalls: [],
     sticky: emptyMap(),
     turns: emptyMap(),
     unreadySinceUs: emptyMap(),

@@ -17,11 +17,15 @@ export interface Topic {
   readonly partitionCount: number;
 }
 
-/** KafkaProducer.partition: the record's own, else by the hash of its key over all partitions, with or without a leader; null where the sticky one is meant. */
+/**
+ * KafkaProducer.partition: the record's own, else by the hash of its key over all partitions, with or without a leader; null where the sticky one is meant,
+ * or the next in turn: a `partitioner.class` is asked before any key is looked at.
+ */
 export function ownPartition(work: Work, record: OutgoingRecord, partitionCount: number): number | null {
   const { key } = record.record;
   if (record.partition !== null) return record.partition;
-  return key === null || work.state.settings.partitioner.ignoresKeys ? null : partitionForKey(key, partitionCount);
+  const { ignoresKeys, isRoundRobin } = work.state.settings.partitioner;
+  return key === null || ignoresKeys || isRoundRobin ? null : partitionForKey(key, partitionCount);
 }
 
 /**

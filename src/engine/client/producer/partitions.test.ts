@@ -84,6 +84,42 @@ describe('the partitioner', () => {
     expect(brokers.partitions.map((partition) => valuesOf(partition).length)).toEqual([0, 6, 0, 6]);
   });
 
+  test('[R1] the RoundRobinPartitioner does not look at keys', () => {
+    const brokers = newTestBrokers([1], 3);
+    const cluster = start(brokers, { configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' } });
+    for (let i = 0; i < 6; i++) {
+      put(cluster, `${i}`, { partition: null, key: 'same' });
+      cluster.runUntilMs(cluster.nowUs() / 1000 + 20);
+    }
+    expect(brokers.partitions.map((partition) => valuesOf(partition).length)).toEqual([2, 2, 2]);
+  });
+
+  test('[R1] a leader that has taken nothing for partitioner.availability.timeout.ms gets no more records, until it takes some again', () => {
+    const lateRecordsOfDeadLeader = (timeoutMs: string): { readonly whileDead: number; readonly afterwards: number } => {
+      const brokers = newTestBrokers([1, 2], 2);
+      const cluster = start(brokers, { configs: { 'batch.size': '100', 'partitioner.availability.timeout.ms': timeoutMs } });
+      const send = (name: string): void => {
+        for (let i = 0; i < 40; i++) {
+          put(cluster, name.padEnd(100, '.'), { partition: null });
+          cluster.runUntilMs(cluster.nowUs() / 1000 + 10);
+        }
+      };
+      send('before');
+      cluster.kill(2);
+      send('early');
+      send('late');
+      cluster.start(2);
+      cluster.runUntilMs(5000);
+      send('back');
+      const count = (name: string): number => valuesOf(brokers.partitions[1] as never).filter((value) => value.startsWith(name)).length;
+      return { whileDead: count('late'), afterwards: count('back') };
+    };
+    expect(lateRecordsOfDeadLeader('0').whileDead).toBeGreaterThan(0);
+    const { whileDead, afterwards } = lateRecordsOfDeadLeader('100');
+    expect(whileDead).toBe(0);
+    expect(afterwards).toBeGreaterThan(10);
+  });
+
   test('[R1] partitioner.ignore.keys treats keyed records as if they had none', () => {
     const brokers = newTestBrokers([1], 4);
     const cluster = start(brokers, { configs: { 'partitioner.ignore.keys': 'true' } });

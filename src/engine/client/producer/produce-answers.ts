@@ -146,7 +146,9 @@ export function failExpired(work: Work, batch: ProducerBatch): void {
   const sequence = sequenceOf(work, batch);
   const message = `Expiring ${batch.records.length} record(s) for ${batch.topic}-${batch.partition}:${waitedMs} ms has passed since batch creation`;
   fail(work, batch, { error: 'TimeoutException', message }, { adjustSequences: false });
-  if (sequence !== null) markUnresolved(work, batch, sequence);
+  // Kafka marks only a batch that was tried again. Closing the gap of another one early must not leave an abort without its way back to READY.
+  const isLeftOpen = batch.attempts === 0 && work.state.transactionManager?.state === 'ABORTING_TRANSACTION';
+  if (sequence !== null && !isLeftOpen) markUnresolved(work, batch, sequence);
 }
 
 function fail(work: Work, batch: ProducerBatch, exception: ProducerException, how: { readonly adjustSequences: boolean }): void {

@@ -296,6 +296,18 @@ describe('send() blocks', () => {
     expect(traced(cluster, 'RecordsFailed')[0]?.message).toBe(`Partition 7 of topic ${TOPIC} with partition count 2 is not present in metadata after 3000 ms.`);
   });
 
+  test.each([
+    ['metadata', 7, 0],
+    ['memory', 1, 1],
+  ])('[R2] only a wait for memory ends the lingering of others: one for %s', (_, partition, requestCount) => {
+    const brokers = newTestBrokers([1], 2);
+    const cluster = start(brokers, { configs: { 'linger.ms': '5000', 'buffer.memory': '300', 'batch.size': '200' } });
+    put(cluster, 'lingers');
+    put(cluster, 'blocks', { partition });
+    cluster.runUntilMs(1000);
+    expect(produces(cluster)).toHaveLength(requestCount);
+  });
+
   test('[R8] while memory is full; blocked records keep their order', () => {
     const brokers = newTestBrokers([1], 1);
     const slow: Handler = (request) => {

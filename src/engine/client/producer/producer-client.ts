@@ -1,18 +1,16 @@
 import { unreachable } from '../../kernel/assert.ts';
-import { utf8Encode } from '../../kernel/bytes.ts';
 import type { Machine } from '../../kernel/machine-contract.ts';
 import type { ProcessStart, SystemEffect, SystemInput } from '../../kernel/system.ts';
 import { onNetworkInput } from '../../network-client/network-client.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import { takeNetwork } from '../shared/client-network.ts';
 import type { ClientTrace } from '../trace.ts';
-import { sendRecord } from './accumulator.ts';
+import { call, mayResumeCalls } from './calls.ts';
 import { newProducer } from './new-producer.ts';
 import { copyProducer, type ProducerCommand, type ProducerConfig, type ProducerState, type Work } from './producer-state.ts';
 import { onRequest, runSender } from './sender.ts';
 import { abortOpenTransaction, alter, hasSentAll, succeed, terminate } from './succession.ts';
-import type { ProducerException } from './transaction-manager.ts';
-import { abortTransaction, beginTransaction, commitTransaction, initTransactions, sendOffsetsToTransaction } from './transactions.ts';
+import { initTransactions } from './transactions.ts';
 
 export type { ProducerCommand, ProducerConfig, ProducerState };
 
@@ -40,7 +38,8 @@ function onInput(work: Work, input: Input): void {
       terminate(work);
       return run(work);
     case 'command':
-      onCommand(work, input.command);
+      if (input.command.type === 'alterProducer') alter(work, input.command);
+      else call(work, input.command);
       return run(work);
     case 'timer':
       if (input.name !== 'sender') takeNetwork(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
@@ -63,6 +62,7 @@ function run(work: Work): void {
   const manager = work.state.transactionManager;
   if (manager?.transactionalId !== null && manager?.state === 'UNINITIALIZED') initTransactions(work);
   runSender(work);
+  if (mayResumeCalls(work)) return run(work);
   if (work.state.successor === null || !hasSentAll(work)) return;
   if (abortOpenTransaction(work)) return run(work);
   if (work.state.successor === 'nobody') {
@@ -71,39 +71,4 @@ function run(work: Work): void {
   }
   succeed(work, work.state.successor);
   run(work);
-}
-
-function onCommand(work: Work, command: ProducerCommand): void {
-  switch (command.type) {
-    case 'produce':
-      return sendByHand(work, command);
-    case 'alterProducer':
-      return alter(work, command);
-    case 'beginTransaction':
-      return answer(work, command, beginTransaction(work));
-    case 'sendOffsetsToTransaction':
-      return answer(work, command, sendOffsetsToTransaction(work, command.group, command.offsets));
-    case 'commitTransaction':
-      return answer(work, command, commitTransaction(work));
-    case 'abortTransaction':
-      return answer(work, command, abortTransaction(work));
-    default:
-      return unreachable(command);
-  }
-}
-
-function answer(work: Work, { commandId }: ProducerCommand, exception: ProducerException | null): void {
-  if (exception === null) return;
-  work.scope.effects.push({ type: 'trace', event: { type: 'CommandRefused', client: work.state.config.clientId, commandId, ...exception } });
-}
-
-function sendByHand(work: Work, command: Extract<ProducerCommand, { type: 'produce' }>): void {
-  const { topic, partition, key, value } = command;
-  const record = {
-    timestamp: work.scope.context.nowMs,
-    key: key === null ? null : utf8Encode(key),
-    value: value === null ? null : utf8Encode(value),
-    headers: (command.headers ?? []).map((header) => ({ key: header.key, value: utf8Encode(header.value) })),
-  };
-  sendRecord(work, { topic, partition, record, value: value ?? '' });
 }

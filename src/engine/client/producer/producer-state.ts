@@ -95,7 +95,10 @@ export interface SendOffsetsCommand {
   readonly commandId: number;
 }
 
-export type ProducerCommand = ProduceCommand | AlterProducerCommand | TransactionCommand | SendOffsetsCommand;
+/** A call of a KafkaProducer's method. */
+export type ProducerCall = ProduceCommand | TransactionCommand | SendOffsetsCommand;
+
+export type ProducerCommand = ProducerCall | AlterProducerCommand;
 
 /** A record on its way into a batch. */
 export interface OutgoingRecord {
@@ -162,6 +165,8 @@ export interface ProducerState {
   readonly muted: readonly string[];
   /** Records whose send() blocks: no metadata yet, or no memory. First in, first out. */
   readonly blocked: readonly { readonly record: OutgoingRecord; readonly sinceUs: InstantUs }[];
+  /** A transactional call that came while send() blocked, and all calls since. First in, first out. */
+  readonly deferredCalls: readonly ProducerCall[];
   /** Where records without a key go, by topic. */
   readonly sticky: PersistentMap<StickyPartition>;
   /** Calls of the RoundRobinPartitioner, by topic. */
@@ -208,6 +213,7 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
     requests: state.requests,
     muted: state.muted,
     blocked: state.blocked,
+    deferredCalls: state.deferredCalls,
     sticky: state.sticky,
     turns: state.turns,
     unreadySinceUs: state.unreadySinceUs,

@@ -8,6 +8,7 @@ import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch } from '../../pr
 import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
 import { METADATA_TAG, nextUpdateUs } from '../shared/metadata.ts';
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
+import { resumeCalls } from './calls.ts';
 import { noteCompressed } from './compression.ts';
 import { drain, noteReadiness } from './drain.ts';
 import { takeExpired, takeExpiredInFlight } from './expiry.ts';
@@ -26,6 +27,7 @@ import { generateRecords } from './workload.ts';
 /** One turn of the Sender: new records, expiry, the transaction manager's own requests, what is ready goes out, and the timer for the next turn. */
 export function runSender(work: Work): void {
   unblock(work);
+  resumeCalls(work);
   endTransactionWhenDue(work);
   const generateUs = generateRecords(work);
   const waiting = takeExpired(work);

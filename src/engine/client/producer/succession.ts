@@ -1,5 +1,6 @@
 import { mapValues } from '../../kernel/persistent-map.ts';
 import { failAllBlocked, hasIncompleteBatches } from './accumulator.ts';
+import { refuseDeferredCalls } from './calls.ts';
 import { newProducer, OWNER } from './new-producer.ts';
 import type { AlterProducerCommand, ProducerConfig, Work } from './producer-state.ts';
 import { abortTransaction } from './transactions.ts';
@@ -27,6 +28,7 @@ export function alter(work: Work, { config, fromFirstLine }: AlterProducerComman
 export function terminate(work: Work): void {
   work.state.successor = 'nobody';
   failAllBlocked(work);
+  refuseDeferredCalls(work);
 }
 
 function sameConfigs(a: ProducerConfig['configs'], b: ProducerConfig['configs']): boolean {
@@ -37,7 +39,8 @@ function sameConfigs(a: ProducerConfig['configs'], b: ProducerConfig['configs'])
 /** KafkaProducer.close: everything has been sent or given up, and no transaction is being ended. */
 export function hasSentAll(work: Work): boolean {
   const state = work.state.transactionManager?.state;
-  return state !== 'COMMITTING_TRANSACTION' && state !== 'ABORTING_TRANSACTION' && work.state.blocked.length === 0 && !hasIncompleteBatches(work);
+  const isCalling = work.state.blocked.length > 0 || work.state.deferredCalls.length > 0;
+  return state !== 'COMMITTING_TRANSACTION' && state !== 'ABORTING_TRANSACTION' && !isCalling && !hasIncompleteBatches(work);
 }
 
 /** A transaction that is still open when its producer has sent all is aborted (Sender.run); false when there is none. */

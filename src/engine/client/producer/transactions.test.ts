@@ -3,10 +3,20 @@ import { give, newPlayer, playUntil, type Player } from '../../../host/in-proces
 import { threeBrokers } from '../../../playground/scenarios/building-blocks.ts';
 import { breachesOf } from '../../invariants/checker.ts';
 import type { Packet, TraceRecord } from '../../machine/contract.ts';
+import { addPartitionsToTxnResponse } from '../../protocol/generated/add-partitions-to-txn-response.ts';
+import { endTxnResponse } from '../../protocol/generated/end-txn-response.ts';
+import { findCoordinatorResponse, findCoordinatorResponseCoordinator } from '../../protocol/generated/find-coordinator-response.ts';
+import { produceResponse } from '../../protocol/generated/produce-response.ts';
 import type { Command } from '../../world/command.ts';
+import { newTestBrokers, TOPIC } from '../shared/test-brokers.ts';
+import type { Handler } from '../shared/test-cluster.ts';
+import { put, start as startScripted, traced } from './test-producer.ts';
 
 /** A program that reads `in` and writes `out`, with its offsets in the same transaction. */
-function start(more: Readonly<Record<string, string>> = {}): {
+function start(
+  more: Readonly<Record<string, string>> = {},
+  brokerConfigs: Readonly<Record<string, string>> = {},
+): {
   readonly player: Player;
   readonly events: TraceRecord['event'][];
   readonly packets: Packet[];
@@ -20,6 +30,7 @@ function start(more: Readonly<Record<string, string>> = {}): {
     topics: ['in', 'out'].map((topic) => ({ topic, partitionCount: 1, replicationFactor: 3 })),
     producers: [{ name: 'copier', config: { configs, topic: 'out', recordsPerSecond: 0, keyCount: 0, valueBytes: 0 } }],
     consumers: [],
+    brokerConfigs,
   });
   const scenario = { format: 1, name: 'copier', title: { en: '', ko: '' }, seed: 3, cluster, commands: [], claims: [], untilMs: 60_000 } as const;
   const player = newPlayer(scenario, { onTrace: ({ event }) => void events.push(event), sink: { packets: (sent) => void packets.push(...sent) } });
@@ -184,3 +195,95 @@ test('[R17] a producer that is closed aborts its open transaction also when what
   expect(events.filter((event) => event.type === 'RecordsFailed')).toMatchObject([{ values: ['b'], error: 'TimeoutException' }]);
   expect(events.filter((event) => event.type === 'TransactionAborted' || event.type === 'ProcessExited')).toHaveLength(2);
 });
+
+const BEGIN: Command = { type: 'beginTransaction', client: 'copier' };
+const COMMIT: Command = { type: 'commitTransaction', client: 'copier' };
+const ABORT: Command = { type: 'abortTransaction', client: 'copier' };
+
+function produce(topic: string, value: string, partition = 0): Command {
+  return { type: 'produce', client: 'copier', topic, partition, key: null, value };
+}
+
+/** What became of records, calls and transactions, in order. */
+function outcomes(events: readonly TraceRecord['event'][]): string[] {
+  return events.flatMap((event) => {
+    if (event.type === 'RecordsAcknowledged') return event.values;
+    if (event.type === 'RecordsFailed') return event.values.map((value) => `${value} failed`);
+    return ['TransactionCommitted', 'TransactionAborted', 'CommandRefused'].includes(event.type) ? [event.type] : [];
+  });
+}
+
+test('[R21] a commit waits for a send() that blocks, and what comes after the commit stays behind it', () => {
+  const { player, events, does } = start();
+  does(BEGIN);
+  does(produce('out', 'debit'));
+  for (const command of [produce('in', 'credit'), COMMIT, BEGIN, produce('out', 'next')]) does(command, 0);
+  does(COMMIT);
+  expect(outcomes(events)).toEqual(['debit', 'credit', 'TransactionCommitted', 'next', 'TransactionCommitted']);
+  expect(breachesOf(player.checker)).toEqual([]);
+});
+
+test.each([
+  ['gives up', ABORT],
+  ['is ended by SIGTERM', { type: 'stopProcess', machine: 'copier' } as const],
+])('[R21] a commit that waits for a send() which %s is refused', (_, last) => {
+  const { events, does } = start({ 'max.block.ms': '2000' });
+  does(BEGIN);
+  does(produce('out', 'debit'));
+  does(produce('out', 'credit', 7), 100);
+  does(COMMIT, 100);
+  does(last);
+  expect(outcomes(events)).toEqual(['debit', 'credit failed', 'CommandRefused', 'TransactionAborted']);
+});
+
+test.each([
+  ['between two transactions', [BEGIN, ABORT], [BEGIN, produce('out', 'lost'), ABORT], ['TransactionAborted', 'lost failed']],
+  ['after a transaction timed out, which is then committed', [BEGIN, produce('out', 'old')], [COMMIT, ABORT], ['old']],
+  ['after a transaction timed out, which is then aborted', [BEGIN, produce('out', 'old')], [ABORT], ['old']],
+])('[R22] a transactional id that expired %s: after the abort the producer goes on', (_, before, after, first) => {
+  const { player, events, does } = start(
+    { 'transaction.timeout.ms': '4000' },
+    {
+      'transactional.id.expiration.ms': '20000',
+      'transaction.remove.expired.transaction.cleanup.interval.ms': '1000',
+      'transaction.abort.timed.out.transaction.cleanup.interval.ms': '1000',
+    },
+  );
+  for (const command of before) does(command, command === BEGIN ? 0 : 30_000);
+  for (const command of [...after, BEGIN, produce('out', 'new'), COMMIT]) does(command, 500);
+  expect(outcomes(events)).toEqual([...first, 'TransactionAborted', 'new', 'TransactionCommitted']);
+  expect(breachesOf(player.checker)).toEqual([]);
+});
+
+test.each([
+  ['under its first request leaves the producer READY', 2000, 'READY'],
+  ['after a retry leaves it INITIALIZING, as in Kafka 3.9', 0, 'INITIALIZING'],
+])('[R23] a batch that expires during an abort %s', (_, addingMs, state) => {
+  const brokers = newTestBrokers([1], 1);
+  const coordinator = newScriptedCoordinator(brokers.handler, addingMs);
+  const configs = { 'transactional.id': 'copier', 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' };
+  const cluster = startScripted(brokers, { configs, handler: coordinator });
+  cluster.runUntilMs(500);
+  cluster.command({ type: 'beginTransaction', commandId: 1 });
+  put(cluster, 'a');
+  cluster.runUntilMs(3000);
+  cluster.command({ type: 'abortTransaction', commandId: 2 });
+  cluster.runUntilMs(15_000);
+  expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'TimeoutException' }]);
+  expect(traced(cluster, 'TransactionAborted')).toHaveLength(1);
+  expect(cluster.state().transactionManager?.state).toBe(state);
+});
+
+/** Broker 1 as a transaction coordinator that agrees to everything and takes its time to add a partition, and as a leader that answers too late. */
+function newScriptedCoordinator(others: Handler, addingMs: number): Handler {
+  return (request) => {
+    const { api } = request.frame;
+    if (api === 'Produce') return { kind: 'body', body: produceResponse(), afterUs: 60_000_000 };
+    if (api === 'EndTxn') return { kind: 'body', body: endTxnResponse() };
+    if (api === 'FindCoordinator')
+      return { kind: 'body', body: findCoordinatorResponse({ coordinators: [findCoordinatorResponseCoordinator({ nodeId: 1, host: 'b1', port: 9092 })] }) };
+    if (api !== 'AddPartitionsToTxn') return others(request);
+    const resultsByTopicV3AndBelow = [{ name: TOPIC, resultsByPartition: [{ partitionIndex: 0, partitionErrorCode: 0 }] }];
+    return { kind: 'body', body: addPartitionsToTxnResponse({ resultsByTopicV3AndBelow }), afterUs: addingMs * 1000 };
+  };
+}

@@ -50,26 +50,23 @@ export function abortTransaction(work: Work): ProducerException | null {
   const before = work.state.transactionManager;
   const refusal = before?.state === 'ABORTABLE_ERROR' ? null : whyNot(work, 'IN_TRANSACTION', 'ABORTING_TRANSACTION');
   if (refusal !== null) return refusal;
-  const { lastError } = managerOf(work);
   transitionTo(work, 'ABORTING_TRANSACTION');
   const manager = copyManager(managerOf(work));
   manager.newPartitions = [];
   // The Sender has failed what waited when the error came, above all the commit that the application gave up.
   if (before?.state === 'ABORTABLE_ERROR') manager.pending = manager.pending.filter((request) => request.kind === 'FindCoordinator');
   work.state.transactionManager = manager;
-  endTransaction(work, false, lastError);
+  endTransaction(work, false);
   return null;
 }
 
 /** TransactionManager.beginCompletingTransaction: the end, and after an error a new epoch, so that nothing late can be written. */
-function endTransaction(work: Work, committed: boolean, lastError: ProducerException | null = null): void {
+function endTransaction(work: Work, committed: boolean): void {
   awaitResult(work, `EndTxn(${committed})`);
   const { newPartitions, epochBumpRequired } = managerOf(work);
   if (newPartitions.length > 0) addPartitions(work);
-  // The coordinator has forgotten this producer: there is nothing to end.
-  const isForgotten = lastError?.error === 'INVALID_PRODUCER_ID_MAPPING';
-  if (!isForgotten) enqueue(work, { kind: 'EndTxn', committed });
-  if (isForgotten || epochBumpRequired) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
+  enqueue(work, { kind: 'EndTxn', committed });
+  if (epochBumpRequired) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
 }
 
 function whyNot(work: Work, from: TransactionManager['state'], to: TransactionManager['state']): ProducerException | null {

@@ -179,7 +179,17 @@ function traceOffsets(work: Work, group: string, offsets: readonly OffsetToCommi
 
 function onEnded(work: Work, request: TxnRequest, error: ErrorName): void {
   if (error === 'NONE') return completeTransaction(work);
+  if (error === 'INVALID_PRODUCER_ID_MAPPING' && managerOf(work).state === 'ABORTING_TRANSACTION') return onForgottenWhileAborting(work);
   onRefused(work, request, error, 'Unhandled error in EndTxnResponse: ');
+}
+
+/** The transaction timed out, and then the transactional id expired: nothing is left to abort, and the producer begins anew. */
+function onForgottenWhileAborting(work: Work): void {
+  const manager = copyManager(managerOf(work));
+  manager.epochBumpRequired = true;
+  work.state.transactionManager = manager;
+  if (!manager.pending.some(({ kind }) => kind === 'InitProducerId')) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
+  completeTransaction(work);
 }
 
 /** What all handlers say to an error: ask again, elsewhere if need be; or the transaction, or the producer, is done for. */

@@ -1,0 +1,77 @@
+import { unreachable } from '../../kernel/assert.ts';
+import { utf8Encode } from '../../kernel/bytes.ts';
+import { failRecord, sendRecord } from './accumulator.ts';
+import type { OutgoingRecord, ProduceCommand, ProducerCall, Work } from './producer-state.ts';
+import type { ProducerException } from './transaction-manager.ts';
+import { abortTransaction, beginTransaction, commitTransaction, sendOffsetsToTransaction } from './transactions.ts';
+import { isCompleting } from './txn-state.ts';
+
+/** What a person has the application call. It has one thread: while send() blocks it, nothing that comes later can overtake. */
+
+export function call(work: Work, command: ProducerCall): void {
+  const { blocked, deferredCalls, settings } = work.state;
+  // Records keep their order among those that block.
+  const wouldOvertake = command.type !== 'produce' && settings.transactionalId !== null && blocked.length > 0;
+  if (wouldOvertake || deferredCalls.length > 0) work.state.deferredCalls = [...deferredCalls, command];
+  else makeCall(work, command);
+}
+
+/** Calls that had to wait are made one after the other, each when the one before it has returned. */
+export function resumeCalls(work: Work): void {
+  while (mayResumeCalls(work)) {
+    const [first, ...rest] = work.state.deferredCalls;
+    work.state.deferredCalls = rest;
+    if (first !== undefined) makeCall(work, first);
+  }
+}
+
+export function mayResumeCalls({ state }: Work): boolean {
+  const manager = state.transactionManager;
+  if (state.deferredCalls.length === 0 || state.blocked.length > 0 || manager === null) return false;
+  const awaitsEpoch = manager.state === 'INITIALIZING' && (manager.underWay !== null || manager.pending.length > 0);
+  return !isCompleting(manager) && !awaitsEpoch;
+}
+
+const CLOSED: ProducerException = { error: 'IllegalStateException', message: 'Cannot perform operation after producer has been closed' };
+
+/** KafkaProducer.throwIfProducerClosed: above all no commit follows the records that the close has failed. */
+export function refuseDeferredCalls(work: Work): void {
+  for (const command of work.state.deferredCalls) {
+    if (command.type === 'produce') failRecord(work, recordOf(work, command), CLOSED);
+    else answer(work, command, CLOSED);
+  }
+  work.state.deferredCalls = [];
+}
+
+function makeCall(work: Work, command: ProducerCall): void {
+  switch (command.type) {
+    case 'produce':
+      return sendRecord(work, recordOf(work, command));
+    case 'beginTransaction':
+      return answer(work, command, beginTransaction(work));
+    case 'sendOffsetsToTransaction':
+      return answer(work, command, sendOffsetsToTransaction(work, command.group, command.offsets));
+    case 'commitTransaction':
+      return answer(work, command, commitTransaction(work));
+    case 'abortTransaction':
+      return answer(work, command, abortTransaction(work));
+    default:
+      return unreachable(command);
+  }
+}
+
+function answer(work: Work, { commandId }: ProducerCall, exception: ProducerException | null): void {
+  if (exception === null) return;
+  work.scope.effects.push({ type: 'trace', event: { type: 'CommandRefused', client: work.state.config.clientId, commandId, ...exception } });
+}
+
+function recordOf(work: Work, command: ProduceCommand): OutgoingRecord {
+  const { topic, partition, key, value } = command;
+  const record = {
+    timestamp: work.scope.context.nowMs,
+    key: key === null ? null : utf8Encode(key),
+    value: value === null ? null : utf8Encode(value),
+    headers: (command.headers ?? []).map((header) => ({ key: header.key, value: utf8Encode(header.value) })),
+  };
+  return { topic, partition, record, value: value ?? '' };
+}
