@@ -4,7 +4,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { steadyProducer, threeBrokers } from './building-blocks.ts';
 
 const JOIN_MS = 44_000;
-const END_MS = 90_000;
+const END_MS = 100_000;
 
 const ASSIGNORS = { eager: 'RangeAssignor', cooperative: 'CooperativeStickyAssignor' } as const;
 type Group = keyof typeof ASSIGNORS;
