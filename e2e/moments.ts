@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { toPrediction } from './reader.ts';
+import { playhead, toPrediction } from './reader.ts';
 
 /** A moment that the page can be judged by: what a link opens. */
 export interface Moment {
@@ -29,31 +29,37 @@ export const MOMENTS: readonly Moment[] = [
   { name: 'open-transaction', hash: '#/1/transactions?t=46s&focus=debits-0' },
   { name: 'compacted', hash: '#/1/compaction?t=80s&focus=prices-0' },
   { name: 'lost-record', hash: '#/1/acks1-loses-data?t=64100ms&panel=events' },
-  { name: 'cut-cable', hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&t=33s&select=b1,b3' },
+  {
+    name: 'cut-cable',
+    hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&do=32s:cutLink(from=b2;to=b3)&t=33s&select=b1,b3',
+    reach: stageSays('cut off'),
+  },
   { name: 'bytes', hash: '#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61', filled: '.meaning-row' },
   { name: 'flow', hash: '#/1/first-look?t=24s&view=flow', filled: '.flow [role=option]' },
-  { name: 'states', hash: '#/1/kill-the-leader?t=42s&select=b2&panel=states' },
+  // So small a log is read through in some microseconds, from its event `BrokerStarting` on.
+  { name: 'states', hash: '#/1/kill-the-leader?t=51686710us&select=b1&panel=states', reach: stageSays('recovering') },
   { name: 'large-cluster', query: 'fixture=cluster:brokers=12,replicas=200' },
-  { name: 'lesson', hash: '#/1/lesson/high-watermark?seed=7', reach: toOutcome },
+  { name: 'lesson', hash: '#/1/lesson/what-a-broker-remembers', reach: toOutcome },
 ];
 
-/** A wrong prediction, the cut while it stands, and on by presses on the timeline: no clock has a say in where it ends. */
-async function toOutcome(page: Page): Promise<void> {
-  await toPrediction(page);
-  await page.getByLabel(/Nothing until broker 3 is back/).check();
-  await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
-  await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
-  await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeAttached();
-  await page.getByRole('button', { name: 'Run it' }).click();
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await pressTimeline(page, 0.87);
-  await expect(page.locator('.goal-reached')).toHaveCount(1);
-  await pressTimeline(page, 0.97);
-  await expect(page.locator('.lesson-verdict')).toBeVisible();
+/** A moment that is there for one state of a broker fails when a change of the engine has moved that state elsewhere. */
+function stageSays(word: string): (page: Page) => Promise<void> {
+  return (page) => expect(page.locator('svg.stage').getByText(word, { exact: true })).toBeVisible();
 }
 
-async function pressTimeline(page: Page, share: number): Promise<void> {
-  const scrubber = page.locator('.scrubber');
-  const width = await scrubber.evaluate((element) => element.clientWidth);
-  await scrubber.click({ position: { x: Math.round(width * share), y: 30 } });
+/** A wrong prediction, the start while the run stands, and on from event to event: no clock has a say in where it ends. */
+async function toOutcome(page: Page): Promise<void> {
+  await toPrediction(page);
+  await page.locator('.lesson-answers input').last().check();
+  await page.getByRole('button', { name: 'Start Broker 2' }).click();
+  await expect(page.getByRole('button', { name: /^Broker 2, starting/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  while (!(await page.locator('[data-host=b2] [data-partition=orders-0][aria-label*="in ISR"]').isVisible())) {
+    const before = await playhead(page).textContent();
+    await page.keyboard.press('n');
+    await expect(playhead(page)).not.toHaveText(before ?? '');
+  }
+  await expect(page.locator('.lesson-verdict.wrong')).toBeVisible();
 }

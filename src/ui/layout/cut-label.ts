@@ -1,21 +1,40 @@
 import type { Rect } from './geometry.ts';
 import { haveGutter, routeOf } from './routes.ts';
 import type { PlacedCard, StageLayout } from './stage-types.ts';
+import { centreLabels } from './tank-window.ts';
 import type { Measure } from './text-measure.ts';
 import { pointAlong } from './track.ts';
 
 export interface CutLabel extends Rect {
   readonly text: string;
+  readonly hosts: readonly [string, string];
+}
+
+const GAP = 4;
+
+/** The labels of cut cables. Those of one lane stand side by side, as many as it has room for. */
+export function cutLabels(layout: StageLayout, isCut: (a: string, b: string) => boolean, measure: Measure): CutLabel[] {
+  const wished = brokerPairs(layout).flatMap((pair) => (isCut(pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : []));
+  return [...new Set(wished.map(({ y }) => y))].flatMap((y) => {
+    const all = wished.filter((label) => label.y === y);
+    const apart = Math.max(...all.map(({ width }) => width)) + GAP;
+    const inLane = all.slice(0, Math.floor((layout.width - GAP) / apart)).sort((a, b) => a.x - b.x);
+    const lefts = centreLabels(
+      inLane.map(({ x }) => x),
+      { apart, highest: GAP, lowest: layout.width - apart },
+    );
+    return inLane.map((label, i) => ({ ...label, x: lefts[i] ?? label.x }));
+  });
 }
 
 /** The middle of a long cable lies by a broker that has no part in it, so a cut says whose it is. Null between neighbours, and where no cable is drawn. */
-export function cutLabel(layout: StageLayout, [a, b]: readonly [PlacedCard, PlacedCard], measure: Measure): CutLabel | null {
+function cutLabel(layout: StageLayout, [a, b]: readonly [PlacedCard, PlacedCard], measure: Measure): CutLabel | null {
   const route = haveGutter(layout, a, b) ? null : routeOf(layout, a.host, b.host, 'fetch');
   if (route === null) return null;
   const { x, y } = pointAlong(route.track, route.track.length / 2);
   const text = `${a.host} ↔ ${b.host}`;
   const width = measure(text, { size: 11 }) + 28;
-  return { text, x: x - width / 2, y: y - 8, width, height: 16 };
+  return { text, hosts: [a.host, b.host], x: x - width / 2, y: y - 8, width, height: 16 };
 }
 
 export function brokerPairs(layout: StageLayout): [PlacedCard, PlacedCard][] {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { placeBlockHead, placeHead } from './card-labels.ts';
-import { brokerPairs, cutLabel } from './cut-label.ts';
+import { cutLabels } from './cut-label.ts';
 import { bottomOf, overlaps, rightOf, type Rect } from './geometry.ts';
 import { FIELD_CAP, fieldPlaces } from './replica-field.ts';
 import { routeOf } from './routes.ts';
@@ -194,9 +194,7 @@ describe('on 100 random clusters, at four sizes', () => {
     let count = 0;
     const fault = faultOnRandomClusters((layout, input) => {
       if (layout.traffic === 'matrix') return;
-      const texts = brokerPairs(layout)
-        .slice(1, 2)
-        .flatMap((pair) => cutLabel(layout, pair, roughMeasure) ?? []);
+      const texts = cutLabels(layout, (a, b) => [a, b].includes('b3'), roughMeasure);
       const tags = placeTags(packetsOn(layout, input.partitions.length), { texts }).map(({ rect }) => rect);
       count += tags.length;
       for (const tag of tags) expectWithin(tag, { x: 0, y: 0, width: layout.width, height: layout.height });

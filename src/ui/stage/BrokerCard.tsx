@@ -112,11 +112,11 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
       <g {...pressable(openMenu)} aria-label={label} aria-haspopup="menu" className="pressable">
         <rect className="hit" x={3} y={3} width={card.width - (hasButton ? 42 : 6)} height={compact ? 34 : CHIPS_BOTTOM} rx={11} fill="transparent" />
         <StateGlyph look={look} />
-        <SvgText x={30} y={rack === null || rackBeside ? 25 : 19} text={title.text} size={title.size} bold color={isDead ? 'var(--ink-2)' : 'var(--ink)'} />
+        <SvgText x={30} y={rack === null || rackBeside ? 25 : 21} text={title.text} size={title.size} bold color={isDead ? 'var(--ink-2)' : 'var(--ink)'} />
         {rack === null ? null : (
           <SvgText
             x={rackBeside ? 30 + measure(title.text, { size: title.size, bold: true }) + 10 : 30}
-            y={rackBeside ? 25 : 33}
+            y={rackBeside ? 25 : 34}
             text={rack}
             size={11}
             color={STATE_INKS[look]}

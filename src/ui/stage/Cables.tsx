@@ -8,7 +8,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
-import { brokerPairs, cutLabel } from '../layout/cut-label.ts';
+import { brokerPairs, cutLabels, type CutLabel } from '../layout/cut-label.ts';
 import { gutterY, haveGutter, routeOf, sessionRoute } from '../layout/routes.ts';
 import type { PlacedCard, StageLayout } from '../layout/stage-types.ts';
 import { pointAlong, trackPath } from '../layout/track.ts';
@@ -34,7 +34,8 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
 
 /** The labels of cut cables stand in a lane, so they are drawn above the packets that travel it. */
 export const CableLabels = memo(function CableLabels({ layout }: { readonly layout: StageLayout }) {
-  return brokerPairs(layout).map(([a, b]) => (haveGutter(layout, a, b) ? null : <NamedBreak key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />));
+  const links = usePlayground((state) => state.view.links);
+  return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => <NamedBreak key={label.text} label={label} />);
 });
 
 function openLink(playground: ReturnType<typeof usePage>['playground'], a: string, b: string): (at: { readonly x: number; readonly y: number }) => void {
@@ -105,15 +106,11 @@ function BrokenMark({ x, y }: { readonly x: number; readonly y: number }) {
   );
 }
 
-function NamedBreak({ layout, a, b }: { readonly layout: StageLayout; readonly a: PlacedCard; readonly b: PlacedCard }) {
-  const cut = usePlayground((state) => isCut(state.view.links, a.host, b.host));
+function NamedBreak({ label: { text, hosts, x, y, width, height } }: { readonly label: CutLabel }) {
   const { playground } = usePage();
-  const label = cut ? cutLabel(layout, [a, b], measure) : null;
-  if (label === null) return null;
-  const { text, x, y, width, height } = label;
   return (
     // The cable itself is the stop for the keyboard.
-    <g onClick={pressable(openLink(playground, a.host, b.host)).onClick} aria-hidden="true" className="pressable">
+    <g onClick={pressable(openLink(playground, ...hosts)).onClick} aria-hidden="true" className="pressable">
       <rect x={x} y={y} width={width} height={height} rx={8} fill="var(--bg)" stroke="var(--out)" strokeWidth={1.3} />
       <Glyph name="cross" x={x + 5} y={y + 3} size={10} color="var(--out)" weight={2.4} />
       <SvgText x={x + 19} y={y + 12} text={text} size={11} color="var(--out)" />

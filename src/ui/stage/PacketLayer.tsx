@@ -5,7 +5,7 @@ import { focusKey, isCut } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { useMedia } from '../interactions/use-media.ts';
-import { brokerPairs, cutLabel } from '../layout/cut-label.ts';
+import { cutLabels } from '../layout/cut-label.ts';
 import type { Point, Rect } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import type { Zoom } from '../layout/zoom.ts';
@@ -94,9 +94,12 @@ function leadersInFocus(state: PlaygroundState): string[] {
 
 function cutLabelsInSight(layout: StageLayout, links: View['links'], { k, x, y }: Zoom): Rect[] {
   if (links.length === 0) return [];
-  return brokerPairs(layout)
-    .flatMap((pair) => (isCut(links, pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : []))
-    .map((label) => ({ x: label.x * k + x, y: label.y * k + y, width: label.width * k, height: label.height * k }));
+  return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => ({
+    x: label.x * k + x,
+    y: label.y * k + y,
+    width: label.width * k,
+    height: label.height * k,
+  }));
 }
 
 function readColors(element: Element): PacketColors {
