@@ -1,7 +1,7 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { PartitionView } from '../view.ts';
-import { lastFetch, lastWordOn, replicaOn } from './evidence.ts';
+import { lastCommitOn, lastFetch, lastWordOn, replicaOn } from './evidence.ts';
 import { factStep, hostOfBroker, lastTold, type Inquiry } from './inquiry.ts';
 import { epochSteps, leaderless, quorumSteps, unheard } from './leader-rules.ts';
 import { silencedBy } from './silence.ts';
@@ -18,6 +18,7 @@ export function explainReplica(inquiry: Inquiry, partition: PartitionView, broke
   if (subject.type === 'outOfIsr') return { subject, steps: outside(inquiry, partition, brokerId) };
   const host = hostOfBroker(inquiry, brokerId);
   if (brokerId === leader) {
+    if (lastWord(inquiry, partition)?.leader !== brokerId) return { subject, steps: unheard(inquiry, partition) };
     const leads = factStep(inquiry, { type: 'isLeader', brokerId }, { host, key, by: lastWordOn(inquiry, partition) });
     return { subject, steps: [leads, ...epochSteps(inquiry, partition)] };
   }
@@ -53,8 +54,19 @@ function outside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId)
   if (partition.leader === null) return leaderless(inquiry, partition);
   const host = hostOfBroker(inquiry, brokerId);
   const runs = host !== null && silencedBy(inquiry.told, host, inquiry.world.nowUs) === null;
+  const now = runs ? comesBack(inquiry, partition, brokerId) : [];
+  // ZooKeeper has a change before the controller, which tells of it, has the answer.
+  const commit = lastWord(inquiry, partition)?.isr.includes(brokerId) === true ? lastCommitOn(inquiry, partition) : null;
+  if (commit !== null) return [...now, ...storyOf(inquiry, commit).slice(1)];
   const change = isrChange(inquiry, partition, (before, after) => before.includes(brokerId) && !after.includes(brokerId));
-  return [...(runs ? comesBack(inquiry, partition, brokerId) : []), ...(change === null ? [] : storyOf(inquiry, change))];
+  // Who never was in the ISR is out for what keeps him from fetching.
+  return [...now, ...(change === null ? silenceStory(inquiry, host ?? '', inquiry.world.nowUs) : storyOf(inquiry, change))];
+}
+
+/** Who leads and who is in sync, as the controller told it last. */
+function lastWord(inquiry: Inquiry, partition: PartitionView): { readonly leader: BrokerId; readonly isr: readonly BrokerId[] } | null {
+  const event = lastWordOn(inquiry, partition)?.event;
+  return event?.type === 'IsrChanged' || event?.type === 'LeaderElected' ? event : null;
 }
 
 /** An in-sync replica that lacks records: how far it has fetched, how long it may lag, and why it says nothing. */

@@ -213,3 +213,15 @@ test('[R4] the controller changed as the one before stood still', () => {
   expect(types(answer)).toEqual(['ControllerElected', 'sessionExpired', 'ProcessPaused']);
   sound(run, run.askEvent('ControllerElected'));
 });
+
+test('[R2] [R4] what ZooKeeper has committed and the controller has yet to hear of leads to the kill, too', () => {
+  const run = askedRun(zookeeperMajority);
+  const why = (key: string, brokerId: number) => types(sound(run, run.ask({ kind: 'replica', key, brokerId })));
+  const story = ['BrokerFailureHandled', 'sessionExpired', 'ProcessKilled'];
+  run.playTo(75_000);
+  expect(why('orders-0', 1)).toEqual(story);
+  expect(why('orders-0', 2)).toEqual(['hearsLater', ...story]);
+  run.playTo(76_000);
+  expect(why('orders-0', 1)).toEqual(['LeaderElected', ...story]);
+  expect(why('orders-1', 1)).toEqual(story);
+});
