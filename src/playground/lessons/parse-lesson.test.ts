@@ -24,6 +24,7 @@ test.each<[string, object]>([
   ['one hint', { task: { ...highWatermark.task, hints: highWatermark.task.hints.slice(1) } }],
   ['a command without its machine', { solution: [{ command: { type: 'killProcess' } }] }],
   ['a cluster without anything', { run: { ...highWatermark.run, cluster: {} } }],
+  ['an opening that no link leads to', { run: { ...highWatermark.run, openMs: 7_200_001 } }],
   ['a timeline that nobody recorded', { recorded: 'nothing' }],
 ])('[R12] schema and parser both refuse %s', (_, wrong) => {
   const file = { ...highWatermark, ...wrong };

@@ -15,11 +15,13 @@ import {
   optional,
   refuse,
   schemaOf,
+  real,
   text,
   type JsonSchema,
   type Optional,
   type Parser,
 } from '../scenarios/schema.ts';
+import { LINK_LIMITS } from '../sharing/shared-run.ts';
 import { lookParser } from '../sharing/look-parser.ts';
 import type { LessonProblem } from './check-lesson.ts';
 import type { Answer, Goal, Lesson, LessonRun, Move, Prediction, Statement, Task, Words } from './lesson.ts';
@@ -56,7 +58,8 @@ const run: Parser<LessonRun> = object({
   seed: integer({ least: 0, most: 4_294_967_295 }),
   cluster: clusterParser,
   commands: list(timedCommand, MOST_COMMANDS),
-  openMs: instantMs,
+  // A lesson travels as a link.
+  openMs: real({ least: 0, most: LINK_LIMITS.momentUs / 1000 }),
   speed: optional<Speed>(oneOf(...SPEEDS)),
 });
 const prediction: Parser<Prediction> = object({ question: words, answers: atLeast(2, list(answer, 5)) });

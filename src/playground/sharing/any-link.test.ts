@@ -2,10 +2,20 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
+import { issueCommand, newWorld, runUntil } from '../../engine/world/world.ts';
+import { codecs } from '../../host/codecs/loaded-codecs.ts';
+import { highWatermark } from '../lessons/course/commits/high-watermark.ts';
+import { ALL_LESSONS } from '../lessons/course/course.ts';
+import { decodeLessonLink, encodeLessonLink } from '../lessons/lesson-link.ts';
+import { runOfLesson } from '../lessons/lesson-run.ts';
 import { builtInScenarios } from '../scenarios/built-in-scenarios.ts';
 import { MAIN_VIEWS, PANEL_TABS } from '../store/playground-store.ts';
+import { commandsOf } from '../workers/script.ts';
 import { decodeLink, encodeLink } from './link.ts';
+import { packJson, unpackJson, writePacked } from './packed-link.ts';
 import type { SharedLook, SharedRun } from './shared-run.ts';
+
+const LESSON = '#/1/lesson/';
 
 const name = fc.string({ minLength: 1, maxLength: 12, unit: 'grapheme' });
 const path = fc.option(fc.string({ minLength: 1, maxLength: 30, unit: 'grapheme' }));
@@ -88,6 +98,52 @@ const changes: fc.Arbitrary<Change[]> = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
+/** A value somewhere in the JSON is replaced, left out, or gets a neighbour. */
+interface Edit {
+  readonly at: number;
+  readonly how: 'replace' | 'remove' | 'add';
+  readonly value: unknown;
+}
+
+const ODD_VALUES = [
+  null,
+  true,
+  0,
+  1,
+  2,
+  7,
+  -1,
+  0.5,
+  1000,
+  2 ** 31,
+  1e300,
+  '',
+  '0',
+  '-1',
+  'b1',
+  'b9',
+  'zk1',
+  'orders',
+  '__proto__',
+  '<script>',
+  '\ud83d',
+  [],
+  [1, 1],
+  {},
+];
+
+const edits: fc.Arbitrary<Edit[]> = fc.array(
+  fc.record({
+    at: fc.noBias(fc.nat()),
+    how: fc.constantFrom('replace', 'replace', 'replace', 'remove', 'add'),
+    value: fc.noBias(fc.constantFrom(...ODD_VALUES)),
+  }),
+  { minLength: 1, maxLength: 2 },
+);
+
+/** Samples are drawn from a seed, so that what they must cover is always covered. */
+const SEED = 1;
+
 describe('links from anywhere', () => {
   test('[R7] any run comes back as it was, with everything that was looked at', () => {
     fc.assert(
@@ -109,6 +165,47 @@ describe('links from anywhere', () => {
       { numRuns: 500 },
     );
   });
+
+  test('[R7] so are 2,000 whose JSON was changed behind a right checksum; of those that are read, 24 are played', () => {
+    const links = fc
+      .sample(fc.tuple(runArbitrary, fc.boolean(), fc.array(edits, { minLength: 20, maxLength: 20 })), { numRuns: 100, seed: SEED })
+      .flatMap(([run, isWhole, damages]) => {
+        // Claims would draw most of the changes, and nothing is played by them.
+        const json = unpackJson(writePacked(run, isWhole ? { ...run.scenario, claims: [] } : run.scenario.name), 0);
+        return damages.map((damage) => `#/1/~${packJson(edited(json, damage))}`);
+      });
+    expect(links.map(problemOf).filter((problem) => problem !== null)).toEqual([]);
+    const read = links.filter((link) => decodeLink(link).ok);
+    expect(read.length).toBeGreaterThan(200);
+    expect(read.length).toBeLessThan(1800);
+    for (const link of someOf(read, 24)) {
+      const decoded = decodeLink(link);
+      if (decoded.ok) expect(() => playALittle(decoded.run), link).not.toThrow();
+    }
+  });
+
+  test('[R7] links to lessons, changed in their text or behind their checksum, are read whole or refused; of those that are read, 8 are played', () => {
+    const own = { ...highWatermark, id: 'mine' };
+    const texts = fc.sample(fc.tuple(fc.constantFrom(...ALL_LESSONS), fc.nat(9), changes), { numRuns: 1000, seed: SEED });
+    const links = [
+      ...texts.map(([lesson, seed, damage]) => LESSON + changed(encodeLessonLink(lesson, seed).slice(LESSON.length), damage)),
+      ...fc.sample(changes, { numRuns: 50, seed: SEED }).map((damage) => LESSON + changed(encodeLessonLink(own, 3).slice(LESSON.length), damage)),
+      ...fc.sample(edits, { numRuns: 300, seed: SEED }).map((damage) => `${LESSON}~${packJson(edited(own, damage))}`),
+    ];
+    const runs = links.flatMap((link) => {
+      const decoded = decodeLessonLink(link);
+      if (!decoded.ok) {
+        expect(decoded.reason !== '' && decoded.position >= LESSON.length && decoded.position <= link.length, link).toBe(true);
+        return [];
+      }
+      const again = encodeLessonLink(decoded.lesson, decoded.seed);
+      expect(again).toMatch(/^#\/1\/lesson\/[\w~?=-]+$/);
+      expect(decodeLessonLink(again)).toEqual(decoded);
+      return link.includes('~') ? [runOfLesson(decoded.lesson, decoded.seed)] : [];
+    });
+    expect(runs.length).toBeGreaterThan(20);
+    for (const run of someOf(runs, 8)) playALittle(run);
+  });
 });
 
 function changed(link: string, damage: readonly Change[]): string {
@@ -116,6 +213,37 @@ function changed(link: string, damage: readonly Change[]): string {
     const from = at % (text.length + 1);
     return text.slice(0, from) + insert + text.slice(from + length);
   }, link);
+}
+
+function edited(json: unknown, damage: readonly Edit[]): object {
+  const copy = JSON.parse(JSON.stringify(json)) as object;
+  for (const { at, how, value } of damage) {
+    const places = placesIn(copy);
+    const [holder, key] = places[at % places.length] ?? [copy, 'seed'];
+    const fresh: unknown = structuredClone(value);
+    if (Array.isArray(holder)) holder.splice(Number(key), how === 'add' ? 0 : 1, ...(how === 'remove' ? [] : [fresh]));
+    else if (how === 'remove') Reflect.deleteProperty(holder, key);
+    else Reflect.set(holder, how === 'add' ? `${key}2` : key, fresh);
+  }
+  return copy;
+}
+
+function placesIn(holder: unknown): (readonly [holder: object, key: string])[] {
+  if (typeof holder !== 'object' || holder === null) return [];
+  return Object.entries(holder).flatMap(([key, value]) => [[holder, key] as const, ...placesIn(value)]);
+}
+
+/** So many, evenly from all. */
+function someOf<T>(all: readonly T[], count: number): T[] {
+  return all.filter((_, i) => (i * count) % all.length < count);
+}
+
+/** The cluster starts, is given all commands at once, and goes on with them for a while. */
+function playALittle(run: SharedRun): void {
+  const world = newWorld(run.scenario, run.seed, { codecs });
+  runUntil(world, 3_000_000);
+  for (const { command } of commandsOf(run)) issueCommand(world, command);
+  runUntil(world, 4_000_000);
 }
 
 /** Null when a link is read whole and comes out safe, or is refused with its place. */

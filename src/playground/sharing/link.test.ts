@@ -5,6 +5,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { firstLook } from '../scenarios/first-look.ts';
 import { toBase64Url } from './base64url.ts';
 import { decodeLink, encodeLink } from './link.ts';
+import { writePacked } from './packed-link.ts';
 import { readTime, writeTime } from './readable-link.ts';
 import { LINK_LIMITS, type SharedRun } from './shared-run.ts';
 
@@ -123,6 +124,7 @@ describe('readable links', () => {
     ['#/1/first-look?t=soon', 17, /a time such as/],
     ['#/1/first-look?t=1.5us', 17, /finer than a microsecond/],
     ['#/1/first-look?t=86401s', 17, /past the end of a day/],
+    ['#/1/first-look?seed=7&t=7200.000001s', 24, /past the first two hours/],
     ['#/1/first-look?hash=XYZ', 20, /16 hexadecimal/],
     ['#/1/first-look?script=on', 22, /can only be off/],
     ['#/1/first-look?do=killProcess(b1)', 18, /a time and a command/],
@@ -234,6 +236,14 @@ describe('compressed links', () => {
     }));
     expect(encodeLink({ ...RUN, commands: many })).toMatchObject({ ok: false, reason: expect.stringMatching(/characters; at most 65536/) });
     expect(decodeLink(`#/1/${'a'.repeat(LINK_LIMITS.chars)}`)).toMatchObject({ ok: false, position: LINK_LIMITS.chars });
+  });
+
+  test('[R6] a link leads to the first two hours and no further; its commands may come later', () => {
+    expect(decodeLink('#/1/first-look?do=86400s:killProcess(b1)&t=7200s')).toMatchObject({ ok: true });
+    const late = { ...RUN, momentUs: LINK_LIMITS.momentUs + 1 };
+    const reason = expect.stringMatching(/past the first two hours/);
+    expect(encodeLink(late)).toEqual({ ok: false, reason });
+    expect(decodeLink(`#/1/~${writePacked(late, 'first-look')}`)).toEqual({ ok: false, position: 5, reason });
   });
 
   test('[R6] a small link that holds a flood of bytes is refused before it fills the memory', () => {

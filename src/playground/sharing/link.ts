@@ -3,7 +3,7 @@ import { builtInScenario } from '../scenarios/built-in-scenarios.ts';
 import { readPacked, writePacked } from './packed-link.ts';
 import { quoted } from './readable-command.ts';
 import { readReadable, writeReadable } from './readable-link.ts';
-import { indexOutOfOrder, LINK_LIMITS, LinkProblem, type DecodedLink, type EncodedLink, type SharedRun } from './shared-run.ts';
+import { indexOutOfOrder, LINK_LIMITS, LinkProblem, momentProblem, type DecodedLink, type EncodedLink, type SharedRun } from './shared-run.ts';
 
 export const LINK_VERSION = 1;
 
@@ -13,6 +13,8 @@ export const LINK_VERSION = 1;
  */
 export function encodeLink(run: SharedRun): EncodedLink {
   assert(indexOutOfOrder(run.commands) < 0, 'commands in the order of their times');
+  const far = momentProblem(run.momentUs);
+  if (far !== null) return { ok: false, reason: `The run does not fit in a link: ${far}. Save it as a file instead.` };
   const builtIn = isBuiltIn(run);
   const readable = builtIn ? writeReadable(run) : null;
   const head = `#/${LINK_VERSION}/`;

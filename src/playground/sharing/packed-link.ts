@@ -7,7 +7,7 @@ import { demanding, integer, list, nullable, object, oneOf, optional, refuse, te
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { lookParser } from './look-parser.ts';
-import { forkProblem, indexOutOfOrder, LINK_LIMITS, LinkProblem, type SharedRun } from './shared-run.ts';
+import { forkProblem, indexOutOfOrder, LINK_LIMITS, LinkProblem, momentProblem, type SharedRun } from './shared-run.ts';
 
 const CHECKSUM_BYTES = 4;
 /** Deflate grows a byte to about a thousand at most, so a slice of this many cannot exhaust memory before it is counted. */
@@ -39,6 +39,8 @@ const packedRun = demanding(
   (run) => {
     const late = indexOutOfOrder(run.commands);
     if (late >= 0) return { path: `commands[${late}].atUs`, reason: 'is earlier than the command before it' };
+    const far = momentProblem(run.momentUs);
+    if (far !== null) return { path: 'momentUs', reason: far };
     const problem = forkProblem(run.branch ?? null, run.momentUs);
     return problem === null ? null : { path: 'branch.forkUs', reason: problem };
   },

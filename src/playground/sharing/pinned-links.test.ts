@@ -1,5 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { lessonOf } from '../lessons/course/course.ts';
+import { decodeLessonLink } from '../lessons/lesson-link.ts';
+import type { Lesson } from '../lessons/lesson.ts';
 import { builtInScenario } from '../scenarios/built-in-scenarios.ts';
 import { decodeLink } from './link.ts';
 import type { SharedRun } from './shared-run.ts';
@@ -12,6 +15,16 @@ interface Pinned {
 
 const PINNED = JSON.parse(readFileSync(new URL('./pinned-links.json', import.meta.url), 'utf8')) as Pinned[];
 
+/** The same to lessons; one of the course by its id. */
+interface PinnedLesson {
+  readonly link: string;
+  readonly lesson: Lesson | string;
+  /** Null: the lesson's own. */
+  readonly seed: number | null;
+}
+
+const PINNED_LESSONS = JSON.parse(readFileSync(new URL('./pinned-lesson-links.json', import.meta.url), 'utf8')) as PinnedLesson[];
+
 describe('links made by earlier pages', () => {
   test('[R8] there are readable and compressed ones', () => {
     expect(PINNED.filter(({ link }) => link.startsWith('#/1/~')).length).toBeGreaterThan(1);
@@ -21,5 +34,10 @@ describe('links made by earlier pages', () => {
   test.each(PINNED)('[R8] $link', ({ link, run }) => {
     const scenario = typeof run.scenario === 'string' ? builtInScenario(run.scenario) : run.scenario;
     expect(decodeLink(link)).toEqual({ ok: true, run: { ...run, scenario } });
+  });
+
+  test.each(PINNED_LESSONS)('[R8] $link', ({ link, lesson: carried, seed }) => {
+    const lesson = typeof carried === 'string' ? lessonOf(carried) : carried;
+    expect(decodeLessonLink(link)).toEqual({ ok: true, lesson, seed: seed ?? lesson?.run.seed });
   });
 });

@@ -4,7 +4,7 @@ import { MOST_COMMANDS } from '../scenarios/parse-scenario.ts';
 import { quoted, readCommand, unescapeText } from './readable-command.ts';
 import { escapeText, writeCommand } from './write-command.ts';
 import { LOOK_FIELDS, readLook, writeLook, type Field } from './readable-look.ts';
-import { forkProblem, indexOutOfOrder, LINK_LIMITS, LinkProblem, type SharedBranch, type SharedCommand, type SharedRun } from './shared-run.ts';
+import { forkProblem, indexOutOfOrder, LINK_LIMITS, LinkProblem, momentProblem, type SharedBranch, type SharedCommand, type SharedRun } from './shared-run.ts';
 
 const US_PER_SECOND = 1_000_000;
 const TIME = /^(\d{1,11})(?:\.(\d{1,6}))?(s|ms|us)$/;
@@ -70,7 +70,7 @@ export function readReadable(source: string, start: number): SharedRun {
   }
   const late = indexOutOfOrder(commands);
   if (late >= 0) throw new LinkProblem(positions[late] ?? start, 'this command is earlier than the one before it');
-  const momentUs = readIfGiven(single.get('t'), readTime) ?? 0;
+  const momentUs = readIfGiven(single.get('t'), readMoment) ?? 0;
   const branch = readIfGiven(single.get('branch'), readBranch);
   const problem = forkProblem(branch, momentUs);
   if (problem !== null) throw new LinkProblem(single.get('branch')?.position ?? start, problem);
@@ -104,6 +104,13 @@ function splitFields(source: string, start: number): Field[] {
 
 function readIfGiven<T>(field: Field | undefined, read: (value: string, position: number) => T): T | null {
   return field === undefined ? null : read(field.value, field.position);
+}
+
+function readMoment(value: string, position: number): InstantUs {
+  const momentUs = readTime(value, position);
+  const problem = momentProblem(momentUs);
+  if (problem !== null) throw new LinkProblem(position, problem);
+  return momentUs;
 }
 
 function readTimedCommand({ value, position }: Field): SharedCommand {

@@ -70,6 +70,8 @@ export const LINK_LIMITS = {
   jsonBytes: 1_000_000,
   /** A day of virtual time. */
   instantUs: 86_400_000_000,
+  /** Two hours. All that comes before the moment is played before anything is shown. */
+  momentUs: 7_200_000_000,
   branchNameChars: 60,
 } as const;
 
@@ -87,6 +89,11 @@ export class LinkProblem extends Error {
 /** Commands must come in the order in which they were given. */
 export function indexOutOfOrder(commands: readonly SharedCommand[]): number {
   return commands.findIndex((one, i) => i > 0 && one.atUs < (commands[i - 1]?.atUs ?? 0));
+}
+
+/** Why no link leads to that moment; null when one does. */
+export function momentProblem(momentUs: InstantUs): string | null {
+  return momentUs > LINK_LIMITS.momentUs ? 'the moment is past the first two hours of the run, and all before it would have to be played first' : null;
 }
 
 /** A branch has left its line before the moment that is looked at. */

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { contentsOf } from '../../playground/sharing/describe-link.ts';
 import { encodeLink } from '../../playground/sharing/link.ts';
 import { runNow } from '../../playground/sharing/run-now.ts';
-import type { SharedLook, SharedRun } from '../../playground/sharing/shared-run.ts';
+import { momentProblem, type SharedLook, type SharedRun } from '../../playground/sharing/shared-run.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -24,7 +24,8 @@ export function ShareDialog() {
   const [said, setSaid] = useState<'nothing' | 'copied' | 'notCopied'>('nothing');
   const encoded = useMemo(() => (run === null ? null : encodeLink(run)), [run]);
   const text = encoded === null || !encoded.ok ? '' : form === 'link' ? pageAddress() + encoded.link : embedding(encoded.link);
-  const problem = encoded?.ok === false ? encoded.reason : error;
+  const isTooLate = run !== null && momentProblem(run.momentUs) !== null;
+  const problem = isTooLate ? words.tooLate : encoded?.ok === false ? encoded.reason : error;
   const copy = async (): Promise<void> => setSaid((await copyText(text)) ? 'copied' : 'notCopied');
   return (
     <Modal

@@ -28,6 +28,8 @@ export const sharingEn = {
   copyEmbed: 'Copy the HTML',
   copied: 'Copied',
   notCopied: 'The browser does not let the page copy: take the text above.',
+  tooLate:
+    'A link leads to the first two hours of a run: whoever opens it has to play all that came before. Go back to an earlier moment, or save the run as a file.',
   openWhole: 'Open this moment in the whole page',
   gone: {
     replaced: 'Another run was opened meanwhile. Try again for that one.',

@@ -30,6 +30,8 @@ export const sharingKo: Dictionary['sharing'] = {
   copyEmbed: 'HTML 복사',
   copied: '복사했습니다',
   notCopied: '브라우저가 복사를 허용하지 않습니다. 위의 글을 직접 복사하세요.',
+  tooLate:
+    '링크로는 실행의 처음 두 시간까지만 공유할 수 있습니다. 링크를 열 때 그 순간까지 모두 다시 재생해야 하기 때문입니다. 더 이른 순간으로 돌아가거나 파일로 저장하세요.',
   openWhole: '이 순간을 전체 화면에서 열기',
   gone: {
     replaced: '그사이 다른 실행이 열렸습니다. 새 실행으로 다시 시도하세요.',
