@@ -7,6 +7,7 @@ import { startPlayground, type Playground } from '../../playground/playground.ts
 import type { ScenarioChoice, Session } from '../../playground/session/contract.ts';
 import { fixtureSession } from '../../playground/session/fixture-session.ts';
 import type { FixtureScene } from '../../playground/session/fixture-view.ts';
+import { decodeLink } from '../../playground/sharing/link.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { mountPage } from './mount.tsx';
 import { loadParts } from './parts.ts';
@@ -37,7 +38,7 @@ afterEach(() => {
   document.body.innerHTML = '';
 });
 
-async function show(scene: FixtureScene, language: 'en' | 'ko' = 'en'): Promise<Shown> {
+async function show(scene: FixtureScene, language: 'en' | 'ko' = 'en', own: Partial<Session> = {}): Promise<Shown> {
   const commands: Command[] = [];
   const inner = fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined });
   const watched: (string | null)[] = [];
@@ -49,6 +50,7 @@ async function show(scene: FixtureScene, language: 'en' | 'ko' = 'en'): Promise<
     send: (command) => (commands.push(command), inner.send(command)),
     watchZnodes: (host) => (watched.push(host), inner.watchZnodes(host)),
     watchControllers: (watch) => (watched.push(watch === null ? null : 'controller'), inner.watchControllers(watch)),
+    ...own,
   };
   const container = document.createElement('div');
   document.body.append(container);
@@ -305,4 +307,33 @@ describe('the page', () => {
     expect(document.querySelector('img')).toBeNull();
     expect(document.querySelector('.crumb')?.textContent).toContain('<img src=x');
   });
+});
+
+test('the timeline draws the latest futures, each leading there, and counts the others, leading to the list', async () => {
+  const gone: number[] = [];
+  const { store } = (await show('failover', 'en', { openBranch: (id) => gone.push(id) })).playground;
+  const { time, view } = store.getState();
+  const branch = (id: number) => ({ id, parent: 0, forkUs: view.nowUs - id * 100_000, edgeUs: view.nowUs, name: `future ${id}`, firstCommand: null });
+  const drawn = (): HTMLElement[] => Array.from(document.querySelectorAll('.branch-end'));
+  const having = (ids: readonly number[]): void => act(() => store.setState({ time: { ...time, branches: [...time.branches, ...ids.map(branch)] } }));
+  having([1, 2]);
+  expect(drawn().map((one) => one.textContent)).toEqual(['future 1', 'future 2']);
+  having([1, 2, 3, 4, 5]);
+  expect(drawn().map((one) => one.textContent)).toEqual(['future 4', 'future 5', '+3']);
+  await press(drawn()[0] ?? document.body);
+  expect(gone).toEqual([4]);
+  await press(labelled(/3 futures that are not drawn/));
+  expect(document.querySelectorAll('.branch-list li')).toHaveLength(6);
+});
+
+test('Share says so when the moment is later than any link leads', async () => {
+  const decoded = decodeLink('#/1/first-look');
+  if (!decoded.ok) throw new Error(decoded.reason);
+  const { store } = (await show('failover', 'ko', { requestRun: () => Promise.resolve({ ...decoded.run, momentUs: 7_200_000_001 }) })).playground;
+  await act(async () => {
+    changeLook(store, { dialog: 'share' });
+    await Promise.resolve();
+  });
+  expect(document.querySelector('dialog [role="alert"]')?.textContent).toContain('처음 두 시간까지만');
+  expect(document.querySelector('.shared-text')).toBeNull();
 });

@@ -8,6 +8,7 @@ export const timeEn = {
   branching: 'Another future begins.',
   branches: 'Futures of this run',
   branchesHint: 'Go back to any moment and do something else there: that is a branch. What was before it stays the same.',
+  moreBranches: (count: number) => `+${count} ${count === 1 ? 'future that is' : 'futures that are'} not drawn here: show all`,
   branchCount: (count: number) => (count === 1 ? 'Futures: only this one' : `${count} futures`),
   trunk: 'the original run',
   whatIf: (what: string) => `what if: ${what}`,

@@ -10,6 +10,7 @@ export const timeKo: typeof timeEn = {
   branching: '다른 미래를 시작하는 중입니다.',
   branches: '이 실행의 미래들',
   branchesHint: '어느 시점으로든 돌아가 다르게 해 보세요. 그것이 분기이며, 그 이전은 그대로입니다.',
+  moreBranches: (count) => `여기에 그리지 않은 미래 +${count}개: 모두 보기`,
   branchCount: (count) => (count === 1 ? '미래: 지금 이것 하나' : `미래 ${count}개`),
   trunk: '원래 실행',
   whatIf: (what) => `만약: ${what}`,

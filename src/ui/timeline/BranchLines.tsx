@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { branchPaths } from '../layout/branch-lines.ts';
@@ -10,7 +11,7 @@ const ROWS = [LINE_Y + 30, LINE_Y + 41] as const;
 const NAME = { size: 11 } as const;
 const MOST_NAME = 230;
 
-/** Other futures: a dashed line down from where each parts from the open one, with its name at the end, which leads there. */
+/** Other futures: a dashed line down from where each parts from the open one, with its name at the end, which leads there. Those that are not drawn are counted. */
 export function BranchLines(span: Span) {
   const { playground } = usePage();
   const words = useWords();
@@ -19,6 +20,7 @@ export function BranchLines(span: Span) {
   const { window, x0, x1 } = span;
   // The latest ones, where there are more than rows; all are in the list of branches.
   const seen = paths.filter((path) => path.fromUs < window.toUs && path.toUs > window.fromUs).slice(-ROWS.length);
+  const moreCount = branches.length - 1 - seen.length;
   return (
     <>
       <svg className="branch-lines" width={x1 + 200} height={80} aria-hidden="true">
@@ -52,6 +54,18 @@ export function BranchLines(span: Span) {
           </button>
         );
       })}
+      {moreCount === 0 ? null : (
+        <button
+          type="button"
+          className="branch-end branch-more"
+          style={{ top: LINE_Y - 14 }}
+          aria-label={words.time.moreBranches(moreCount)}
+          title={words.time.moreBranches(moreCount)}
+          onClick={() => changeLook(playground.store, { dialog: 'branches' })}
+        >
+          +{moreCount}
+        </button>
+      )}
     </>
   );
 }
