@@ -4,14 +4,27 @@ import { openPage, openPanel, sharedLink } from './reader.ts';
 
 /** Ways out of the page and back into it: the same picture by a link, files, and a cluster that Kafka's tools described. */
 
-async function saved(page: Page, kind: string): Promise<{ readonly name: string; readonly text: string }> {
+async function saved(page: Page, kind: string): Promise<{ readonly name: string; readonly text: string; readonly bytes: Buffer }> {
   const waiting = page.waitForEvent('download');
   await page
     .getByRole('dialog')
     .getByRole('button', { name: `Save as ${kind}`, exact: true })
     .click();
   const download = await waiting;
-  return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
+  const bytes = await readFile(await download.path());
+  return { name: download.suggestedFilename(), text: bytes.toString('utf8'), bytes };
+}
+
+/** A picture as the browser reads it: its size, and how much of it is not of the colour of its corner. */
+function drawnOf(page: Page, png: Buffer): Promise<{ readonly size: readonly number[]; readonly drawnShare: number }> {
+  return page.evaluate(async (base64) => {
+    const image = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))]));
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+    if (context === null) throw new Error('a canvas expected');
+    context.drawImage(image, 0, 0);
+    const pixels = new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer);
+    return { size: [image.width, image.height], drawnShare: pixels.filter((pixel) => pixel !== pixels[0]).length / pixels.length };
+  }, png.toString('base64'));
 }
 
 test('whoever opens a link sees what its sender looked at, in the sender’s language', async ({ page, browser }) => {
@@ -48,7 +61,11 @@ test('a run is saved as a scenario, a trace, a picture and a cluster for docker;
   // Nothing in it needs the page: no variables, classes or addresses.
   expect(picture.text).not.toMatch(/var\(| class=| style=|https?:\/\/(?!www\.w3\.org)|<script/);
   expect(picture.text).toMatch(/>Broker 1<[\s\S]*>orders-0</);
-  expect((await saved(page, 'PNG')).name).toBe('first-look.png');
+  const png = await saved(page, 'PNG');
+  expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['first-look.png', '89504e470d0a1a0a']);
+  const { size, drawnShare } = await drawnOf(page, png.bytes);
+  expect(size).toEqual(['width', 'height'].map((side) => Math.floor(2 * Number(new RegExp(`<svg[^>]* ${side}="([\\d.]+)"`).exec(picture.text)?.[1]))));
+  expect(drawnShare).toBeGreaterThan(0.1);
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
 
   const dropped = await page.evaluateHandle(

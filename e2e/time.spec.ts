@@ -68,7 +68,11 @@ test('what if broker 3 had died instead: a branch from the past, both futures si
   await page.getByRole('dialog').getByRole('button', { name: 'Compare' }).click();
   const other = page.getByRole('region', { name: 'the original run' });
   await expect(other.getByText(/^Broker 3: killed here, running there/)).toBeVisible({ timeout: 30_000 });
+  const markedCards = page.getByRole('group', { name: 'Cluster' }).getByText('≠').locator('xpath=../..');
+  // On both stages.
+  await expect(markedCards.filter({ hasText: 'Broker 3' })).toHaveCount(2);
   await other.getByRole('button', { name: 'Stop comparing' }).click();
+  await expect(markedCards).toHaveCount(0);
 
   await page.getByRole('button', { name: 'Undo the last thing you did' }).click();
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible({ timeout: 30_000 });

@@ -4,6 +4,7 @@ import { checkpointWorld, issueCommand, newWorld, traceHash } from '../../engine
 import { firstLook } from '../../playground/scenarios/first-look.ts';
 import { codecs } from '../codecs/loaded-codecs.ts';
 import { Line } from './line.ts';
+import { newMoments } from './moments.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -31,6 +32,22 @@ describe('a line of commands', () => {
     expect(again).toEqual(told.filter((record) => record.id.atUs >= 21 * SECOND_US && record.id.atUs < 33 * SECOND_US));
     expect(again.some((record) => record.event.type === 'ProcessKilled')).toBe(true);
     expect(traceHash(world)).toBe(hashes.get(33));
+  });
+
+  test('[R1] [R3] the past is as it was also where its moments were let go, with commands in the gaps', () => {
+    const made = newWorld(firstLook, 7, { codecs });
+    const thinned = new Line(made, newMoments(made, { everySteps: 100, everyUs: SECOND_US, bytes: 1_000_000 }));
+    for (const { atUs, command } of line.world.commands) {
+      thinned.run(atUs, {});
+      issueCommand(thinned.world, command);
+    }
+    thinned.run(40 * SECOND_US, {});
+    expect(thinned.moments.kept.length).toBeLessThan(8);
+    expect(thinned.moments.kept.filter(({ atUs }) => atUs >= 23 * SECOND_US && atUs <= 25 * SECOND_US)).toEqual([]);
+    for (const s of [39, 26, 25, 24, 23, 12, 33]) {
+      thinned.forgetNear();
+      expect([s, traceHash(thinned.worldAt(s * SECOND_US))]).toEqual([s, hashes.get(s)]);
+    }
   });
 
   test('[R5] a past that comes out otherwise than the run was is told as a bug', () => {

@@ -26,16 +26,19 @@ interface Live {
   /** Hosts in order of the Workers started for them, and of those ended from outside. */
   readonly started: string[];
   readonly ended: string[];
+  /** All that any machine was told. */
+  readonly posted: ToMachine[];
   hash(): string;
 }
 
 /** The live host with every Worker in this thread: the same code, messages cloned as between Workers. */
-async function live(seed: number, corrupt?: string, journalling: () => void = () => undefined): Promise<Live> {
+async function live(seed: number, corrupt?: string, journalling: () => Promise<void> | void = () => undefined): Promise<Live> {
   const failures: RunFailure[] = [];
   const journal: IssuedCommand[] = [];
   const marks: number[] = [];
   const started: string[] = [];
   const ended: string[] = [];
+  const posted: ToMachine[] = [];
   let hash = (): string => '';
   const [historyPort, historyEnd] = portPair<ToHistory, FromHistory>();
   serveHistory(
@@ -63,11 +66,11 @@ async function live(seed: number, corrupt?: string, journalling: () => void = ()
         codecsFor,
       );
       started.push(host);
-      return { ...port, close: () => void ended.push(host) };
+      return { ...port, post: (message, transfer) => (posted.push(message), port.post(message, transfer)), close: () => void ended.push(host) };
     },
     journal: {
       appendCommands: async (issued) => {
-        journalling();
+        await journalling();
         journal.push(...issued);
       },
       mark: async (mark) => void marks.push(mark.atUs),
@@ -77,7 +80,7 @@ async function live(seed: number, corrupt?: string, journalling: () => void = ()
     failed: (failure) => failures.push(failure),
   });
   await conductor.open({ scenario, seed, commands: [], atUs: 20_000_000 }, async () => undefined);
-  return { conductor, failures, journal, marks, started, ended, hash: () => hash() };
+  return { conductor, failures, journal, marks, started, ended, posted, hash: () => hash() };
 }
 
 const STORY: readonly [number, Command][] = [
@@ -200,6 +203,29 @@ describe('live host', () => {
     ];
     await expectAsInOneThread(run, 7, story);
     expect([run.ended, run.started.slice(machines)]).toEqual([['consumer-1'], ['consumer-1']]);
+  });
+
+  test('[R2] no machine hears of a command, and no time passes, before the journal has it', async () => {
+    const held: (() => void)[] = [];
+    let holds = false;
+    const run = await live(6, undefined, () => (holds ? new Promise((resolve) => held.push(resolve)) : undefined));
+    holds = true;
+    for (const command of [
+      { type: 'killProcess', machine: 'b1' },
+      { type: 'powerOff', machine: 'b2' },
+      { type: 'addBroker', brokerId: 4 },
+    ] as const) {
+      const { nowUs } = run.conductor;
+      run.posted.length = 0;
+      const done = Promise.all([run.conductor.command(command), run.conductor.advanceTo(nowUs + 1000)]);
+      // Ports speak in microtasks: by then all has happened that can.
+      await new Promise((resolve) => setImmediate(resolve));
+      expect([held.length, run.posted, run.conductor.nowUs]).toEqual([1, [], nowUs]);
+      held.pop()?.();
+      await done;
+      expect(run.posted).not.toEqual([]);
+    }
+    expect(run.failures).toEqual([]);
   });
 
   test('[R6] after its storage failed a run goes on from the history, where it stood, with the command that met the failure', async () => {
