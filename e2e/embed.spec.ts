@@ -8,7 +8,7 @@ function lessonWith(server: PageServer, link: string): string {
   return `${server.address.replace('localhost', '127.0.0.1')}embedding.html?${encodeURIComponent(server.address + link)}`;
 }
 
-test('a page that embeds a moment plays it, hears its time, and kills the leader by a message', async ({ page }) => {
+test('a page that embeds a moment plays it, hears its time, kills the leader by a message, and seeks back and beyond the edge', async ({ page }) => {
   const server = await startPageServer({ beside: 'e2e/embedding.html' });
   try {
     await page.goto(lessonWith(server, '?embed=minimal&lang=en#/1/first-look?select=b1&t=22s'));
@@ -24,6 +24,16 @@ test('a page that embeds a moment plays it, hears its time, and kills the leader
     await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
     await frame.getByRole('button', { name: 'Pause' }).click();
     await expect.poll(() => page.evaluate('told.at(-1).playing')).toBe(false);
+
+    const seek = async (atUs: number, standing: string): Promise<void> => {
+      await page.evaluate(`say({ type: 'seek', atUs: ${atUs} })`);
+      await expect.poll(() => page.evaluate('told.at(-1)'), { timeout: 60_000 }).toEqual({ highwater: 1, type: 'state', atUs, playing: false, standing });
+    };
+    const edgeUs = await page.evaluate<number>('told.at(-1).atUs');
+    await seek(21_000_000, 'history');
+    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    await seek(edgeUs + 15_000_000, 'live');
+    await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
   } finally {
     await page.goto('about:blank');
     server.close();

@@ -5,7 +5,7 @@ import type { TestProjectConfiguration } from 'vitest/config';
 const ISOLATED = [
   'src/engine/{machine,process,zookeeper}/**/*.test.ts',
   'src/host/{codecs,storage,workers}/**/*.test.ts',
-  'src/playground/workers/lesson-worker.test.ts',
+  'src/playground/workers/{lesson-worker,serve-run,travel}.test.ts',
   'src/ui/{app,palette,shortcuts,panels/files}/*.test.ts',
   'src/**/*.test.tsx',
 ];

@@ -68,7 +68,12 @@ class IndexedDbRuns implements RunsStore {
   createRun(run: Omit<RunRecord, 'id'>): Promise<{ run: RunRecord; forgotten: readonly RunId[] }> {
     return this.serial.run(async () => {
       const transaction = this.database.transaction(STORES, 'readwrite', { durability: 'strict' });
-      const row: Omit<RunRecord, 'id'> = { engineVersion: run.engineVersion, seed: run.seed, scenario: run.scenario };
+      const row: Omit<RunRecord, 'id'> = {
+        engineVersion: run.engineVersion,
+        seed: run.seed,
+        scenario: run.scenario,
+        ...(run.script === undefined ? {} : { script: run.script }),
+      };
       const id = await transaction.objectStore('runs').add(row);
       await transaction.objectStore('branches').add({ run: id, branch: 0, parent: null, commandCount: 0, ...FIRST_BRANCH }, [id, 0]);
       const ids = await transaction.objectStore('runs').getAllKeys();

@@ -12,6 +12,8 @@ export interface RunRecord {
   readonly engineVersion: number;
   readonly seed: number;
   readonly scenario: Scenario;
+  /** What the run does by itself, in order of time; the scenario's commands when absent. */
+  readonly script?: readonly Pick<IssuedCommand, 'atUs' | 'command'>[];
 }
 
 /** A moment at which every machine agreed with the history, and which device flush each had reached. */

@@ -31,7 +31,12 @@ export const EXAMPLE_SCENARIO: Scenario = {
   untilMs: 1000,
 };
 
-const RUN: Omit<RunRecord, 'id'> = { engineVersion: 1, seed: 7, scenario: EXAMPLE_SCENARIO };
+const RUN: Omit<RunRecord, 'id'> = {
+  engineVersion: 1,
+  seed: 7,
+  scenario: EXAMPLE_SCENARIO,
+  script: [{ atUs: 900_000, command: { type: 'start', machine: 'b1' } }],
+};
 
 export function issuedCommand(id: number, atUs = id * 10): IssuedCommand {
   const command: Command = id % 2 === 0 ? { type: 'killProcess', machine: 'b1' } : { type: 'start', machine: 'b1' };

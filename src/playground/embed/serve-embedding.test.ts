@@ -13,7 +13,7 @@ function embedded(origin: string | null = null) {
   const session = {
     play: () => done.push('play'),
     pause: () => done.push('pause'),
-    seekTo: (atUs: number) => done.push(atUs),
+    reach: (atUs: number) => done.push(atUs),
     send: (command: { readonly type: string }) => {
       done.push(command);
       return Promise.resolve(command.type === 'killProcess' ? { ok: true, commandId: 3 } : { ok: false, reason: 'b9 does not exist' });

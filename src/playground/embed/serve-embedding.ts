@@ -43,7 +43,7 @@ export function serveEmbedding(playground: Playground, window: EmbeddedWindow, o
       case 'pause':
         return session.pause();
       case 'seek':
-        return session.seekTo(message.atUs);
+        return session.reach(message.atUs);
       case 'command': {
         const { id } = message;
         void session.send(message.command).then((outcome) => tell({ highwater: 1, type: 'answer', id, ...(outcome.ok ? { ok: true } : outcome) }));

@@ -7,7 +7,7 @@ import { ENGINE_VERSION } from '../engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../sharing/shared-run.ts';
 import type { GivenRun, RunChoice, RunStatus } from '../workers/messages.ts';
 import { runChannel, type RunChannelOptions } from './run-channel.ts';
-import { liveTime } from './live-time.ts';
+import { liveTime, type LiveTime } from './live-time.ts';
 import { restingFrames } from './resting-frames.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
 import { viewChannel } from './view-channel.ts';
@@ -78,6 +78,8 @@ export function liveSession(surroundings: LiveSurroundings): Session {
         return time.branches(message.status);
       case 'travelled':
         return time.keeper.travelled(message.arrived);
+      case 'ranPast':
+        return time.keeper.ranPast(message.atUs);
       case 'failed':
         return listener?.failed(!isOpen && linked !== null && isOtherEngine(linked) ? { ...message.failure, kind: 'otherEngine' } : message.failure);
     }
@@ -106,9 +108,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       if (says !== null) to.linkLooksAt(says.look);
     },
     ...watching,
-    ...time.calls,
-    seekTo: (atUs) => (isOpen ? time.calls.seekTo(atUs) : undefined),
-    stepToPreviousEvent: (of) => (isOpen ? time.calls.stepToPreviousEvent(of) : undefined),
+    ...onceOpen(time.calls, () => isOpen),
     setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
     send: (command) => worker.command(command, time.leaveForCommand()),
     requestRun,
@@ -123,6 +123,16 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       frames.stop();
       post({ type: 'close' });
     },
+  };
+}
+
+/** A run that is not open yet has no other moment to look at. */
+function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['calls'] {
+  return {
+    ...calls,
+    seekTo: (atUs) => (isOpen() ? calls.seekTo(atUs) : undefined),
+    reach: (atUs) => (isOpen() ? calls.reach(atUs) : undefined),
+    stepToPreviousEvent: (of) => (isOpen() ? calls.stepToPreviousEvent(of) : undefined),
   };
 }
 

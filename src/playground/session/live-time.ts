@@ -35,6 +35,7 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
     look,
     hold: () => post({ type: 'hold' }),
     release: (playOn) => post({ type: 'release', playOn }),
+    runTo: (atUs) => post({ type: 'runTo', atUs }),
     tell: (status) => {
       wake();
       listener()?.time(status);
@@ -67,6 +68,7 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
       play: () => (isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: presentUs() })),
       pause: () => (isLive() ? post({ type: 'pause' }) : keeper.stay()),
       seekTo: (atUs) => keeper.seekTo(atUs),
+      reach: (atUs) => keeper.reach(atUs),
       stepToPreviousEvent: (of) => keeper.step('previousEvent', of),
       stepToNextEvent: (of) => (isLive() ? post({ type: 'stepToNextEvent', of }) : keeper.step('nextEvent', of)),
       returnToLive: () => keeper.returnToLive(true),

@@ -21,6 +21,7 @@ function scene(): Scene {
     look: (at) => looks.push(at),
     hold: () => machines.push('hold'),
     release: (playOn) => machines.push(playOn ? 'play on' : 'stand'),
+    runTo: (atUs) => machines.push(`run to ${atUs}`),
     tell: (status) => told.push(status),
   });
   return {
@@ -63,6 +64,20 @@ describe('where the reader stands in time', () => {
     answer(true);
     expect(machines).toEqual(['hold', 'play on']);
     expect(time.status.standing).toBe('live');
+  });
+
+  test('[R6] a moment that is reached for is looked at when it is past, and run to when it is not; a later wish takes its place', () => {
+    const { time, looks, machines, answer } = scene();
+    time.reach(EDGE_US + 9);
+    answer(true);
+    expect(machines.splice(0)).toEqual(['hold', 'stand', `run to ${EDGE_US + 9}`]);
+    time.ranPast(EDGE_US + 9);
+    answer();
+    expect([looks.length, time.status.standing]).toEqual([2, 'history']);
+    time.returnToLive(true);
+    answer(true);
+    time.ranPast(EDGE_US + 9);
+    expect(machines).toEqual(['hold', 'play on']);
   });
 
   test('[R6] a step beyond the last event comes to the edge and stands there', () => {

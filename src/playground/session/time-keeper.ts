@@ -10,6 +10,8 @@ export interface TimeKeeperOptions {
   readonly hold: () => void;
   /** Lets them go on; with `playOn` as they were doing when they were held. */
   readonly release: (playOn: boolean) => void;
+  /** Lets them hurry on to a moment and stand there; `ranPast` is the answer when they are beyond it already. */
+  readonly runTo: (atUs: InstantUs) => void;
   readonly tell: (status: TimeStatus) => void;
 }
 
@@ -31,6 +33,8 @@ export class TimeKeeper {
   private asked = false;
   private playOn = true;
   private watchedUs = 0;
+  /** The moment of the latest `reach`, until something else is wished for. */
+  private reachedForUs: InstantUs | null = null;
   private leftFrom: 'live' | 'history' = 'live';
 
   constructor(options: TimeKeeperOptions) {
@@ -39,6 +43,18 @@ export class TimeKeeper {
 
   seekTo(atUs: InstantUs): void {
     if (this.leavePresent()) this.lookNextAt(atUs);
+  }
+
+  reach(atUs: InstantUs): void {
+    if (!this.leavePresent()) return;
+    this.playOn = false;
+    this.reachedForUs = atUs;
+    this.lookNextAt(atUs);
+  }
+
+  /** The machines were further than the history knew. */
+  ranPast(atUs: InstantUs): void {
+    if (atUs === this.reachedForUs && this.status.standing === 'live') this.reach(atUs);
   }
 
   step(kind: 'previousEvent' | 'nextEvent', of: EventsOf): void {
@@ -53,6 +69,7 @@ export class TimeKeeper {
     // Else the next frame of what is watched again would take the place of this wish.
     this.stay();
     this.playOn = playOn;
+    this.reachedForUs = null;
     this.wishes = [{ kind: 'edge' }];
     this.lookNext();
   }
@@ -61,6 +78,7 @@ export class TimeKeeper {
   watchAgain(fromUs: InstantUs): void {
     if (this.status.standing !== 'history') return;
     this.watchedUs = fromUs;
+    this.reachedForUs = null;
     this.tell({ standing: 'replaying' });
   }
 
@@ -84,6 +102,7 @@ export class TimeKeeper {
     if (atEdge && this.status.standing === 'replaying') this.wishes = [];
     if (atEdge && this.wishes.length === 0) {
       this.options.release(this.playOn);
+      if (this.reachedForUs !== null) this.options.runTo(this.reachedForUs);
       return this.tell({ standing: 'live', edgeUs, kept });
     }
     if (edgeUs !== this.status.edgeUs || kept.momentCount !== this.status.kept.momentCount) this.tell({ edgeUs, kept });
@@ -135,6 +154,7 @@ export class TimeKeeper {
   private leavePresent(): boolean {
     const { standing } = this.status;
     if (standing === 'branching') return false;
+    this.reachedForUs = null;
     if (standing === 'live') {
       this.options.hold();
       this.playOn = true;

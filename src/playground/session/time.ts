@@ -23,7 +23,7 @@ export interface Branch {
   readonly edgeUs: InstantUs;
   /** As the reader named it; empty when nobody has. */
   readonly name: string;
-  /** What parts it from its parent first; null while nothing does. */
+  /** What the reader did there first; null while he has done nothing. */
   readonly firstCommand: Command | null;
 }
 
@@ -69,6 +69,8 @@ export interface TimeTravel {
    * after the edge is the present.
    */
   seekTo(atUs: InstantUs): void;
+  /** The same, but the run hurries on to a moment beyond its edge, and stands there. Play, pause or another moment call that off. */
+  reach(atUs: InstantUs): void;
   /** To just after the event before the moment that is shown; to the beginning when there is none. */
   stepToPreviousEvent(of: EventsOf): void;
   /** To just after the next event. In the past that is one that happened; at the edge the run goes on to it, and pauses there. */
@@ -108,6 +110,7 @@ export interface ComparedDelta {
 /** For a session that keeps no past, as a prepared picture. */
 export const NO_PAST: Omit<TimeTravel, 'stepToNextEvent'> = {
   seekTo: () => undefined,
+  reach: () => undefined,
   stepToPreviousEvent: () => undefined,
   returnToLive: () => undefined,
   watchAgain: () => undefined,

@@ -9,7 +9,7 @@ function lived(): Branches {
   const commands = [kill(0, 10, 'b1'), kill(1, 30, 'b2'), kill(2, 50, 'b3')];
   const pending = [{ atUs: 70, command: { type: 'start', machine: 'b1' } as const }];
   const first: BranchLine = { id: 0, parent: null, forkUs: 0, name: '', edgeUs: 60, commands, sharedCount: 0, pending, scriptFromUs: 0 };
-  return new Branches([first], 0, (issued) => issued.atUs === 10);
+  return new Branches([first], 0, [kill(0, 10, 'b1'), ...pending]);
 }
 
 describe('the futures of a run', () => {
@@ -29,12 +29,12 @@ describe('the futures of a run', () => {
     const branches = lived();
     expect(branches.lastOwn()).toMatchObject({ atUs: 50 });
     branches.begin(branches.forkAt(50));
-    branches.undoing(0);
+    branches.undoing({ from: 0, made: 1 });
     branches.begin(branches.forkAt(30));
-    branches.undoing(1);
+    branches.undoing({ from: 1, made: 2 });
     expect(branches.lastOwn()).toBeNull();
     expect(branches.status()).toMatchObject({ canUndo: false, canRedo: true });
-    expect([branches.redo(), branches.redo(), branches.redo()]).toEqual([1, 0, null]);
+    expect([branches.redo(), branches.redo(), branches.redo()]).toEqual([{ from: 1, made: 2 }, { from: 0, made: 1 }, null]);
   });
 
   test('[R3] a branch goes with all that grew from it; never the open one, nor what that came from', () => {

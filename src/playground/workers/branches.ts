@@ -3,6 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { BranchId, TimeStatus } from '../session/time.ts';
 import type { SharedCommand } from '../sharing/shared-run.ts';
+import { isAmong, stillToCome } from './script.ts';
 
 /** A line of commands from virtual zero, and where it parts from the one it came from. */
 export interface BranchLine {
@@ -15,9 +16,17 @@ export interface BranchLine {
   /** All that were given, those that it shares with its parent first. */
   readonly commands: IssuedCommand[];
   readonly sharedCount: number;
-  /** The scenario's commands that are still to come; those up to `scriptFromUs` belong to the past of another branch. */
+  /** The script's commands that are still to come; those up to `scriptFromUs` belong to the past of another branch. */
   readonly pending: SharedCommand[];
   readonly scriptFromUs: InstantUs;
+}
+
+/** An undo that can be taken back. */
+export interface Undone {
+  /** The branch that was open. */
+  readonly from: BranchId;
+  /** The one that it began; null once that is deleted. */
+  readonly made: BranchId | null;
 }
 
 /** Nobody wants to undo a question, nor a reload of the page. */
@@ -32,19 +41,19 @@ const CHANGES_NOTHING: ReadonlySet<Command['type']> = new Set([
 
 /**
  * The futures of a run, and which one is open. A branch has none of the commands that its parent had after the fork, be they the reader's or the scenario's: it is
- * the future in which they were not given. What the scenario has still to do comes in every branch.
+ * the future in which they were not given. What the scenario has still to do comes in every branch, and an undo takes nothing from the scenario.
  */
 export class Branches {
   private readonly lines: BranchLine[];
   private openId: BranchId;
-  /** Where `redo` leads back to, the latest last. */
-  private undone: BranchId[] = [];
-  private readonly isScripted: (issued: IssuedCommand) => boolean;
+  /** What `redo` takes back, the latest last. */
+  private undone: Undone[] = [];
+  private readonly script: readonly SharedCommand[];
 
-  constructor(lines: readonly BranchLine[], openId: BranchId, isScripted: (issued: IssuedCommand) => boolean) {
+  constructor(lines: readonly BranchLine[], openId: BranchId, script: readonly SharedCommand[]) {
     this.lines = lines.slice();
     this.openId = openId;
-    this.isScripted = isScripted;
+    this.script = script;
   }
 
   get open(): BranchLine {
@@ -76,8 +85,16 @@ export class Branches {
       commands,
       sharedCount: commands.length,
       pending: open.pending.slice(),
-      scriptFromUs: Math.max(open.edgeUs, open.scriptFromUs),
+      // What is due at the very edge may be still to come.
+      scriptFromUs: Math.min(Math.max(open.edgeUs, open.scriptFromUs), (open.pending[0]?.atUs ?? Infinity) - 1),
     };
+  }
+
+  /** The same, but the script goes on from that moment as it did in the branch where that moment was lived. */
+  forkWithScriptAt(atUs: InstantUs): BranchLine {
+    const line = this.forkAt(atUs);
+    const withScript = { ...line, scriptFromUs: this.line(line.parent ?? 0).scriptFromUs };
+    return { ...withScript, pending: stillToCome(this.script, withScript) };
   }
 
   begin(line: BranchLine): void {
@@ -96,16 +113,22 @@ export class Branches {
 
   /** The reader's last command in the open branch; null when there is none to undo. */
   lastOwn(): IssuedCommand | null {
-    return this.open.commands.findLast((issued) => !CHANGES_NOTHING.has(issued.command.type) && !this.isScripted(issued)) ?? null;
+    return this.open.commands.findLast((issued) => !CHANGES_NOTHING.has(issued.command.type) && !isAmong(this.script, issued)) ?? null;
   }
 
-  undoing(from: BranchId): void {
-    this.undone.push(from);
+  undoing(undone: Undone): void {
+    this.undone.push(undone);
   }
 
-  /** The branch to go back to; it is asked for once. */
-  redo(): BranchId | null {
+  /** The latest undo; it is asked for once. */
+  redo(): Undone | null {
     return this.undone.pop() ?? null;
+  }
+
+  /** Nobody has named it or done anything in it, and nothing grew from it. */
+  isUntouched(id: BranchId): boolean {
+    const line = this.line(id);
+    return line.name === '' && this.firstOwn(line) === null && !this.lines.some((one) => one.parent === id);
   }
 
   /** The branch and all that part from it; empty when the open one is among them, or it is where the run began. */
@@ -121,23 +144,25 @@ export class Branches {
         this.lines.findIndex((one) => one.id === id),
         1,
       );
-      this.undone = this.undone.filter((one) => one !== id);
+      // A later branch may get the same number.
+      this.undone = this.undone.filter(({ from }) => from !== id).map(({ from, made }) => ({ from, made: made === id ? null : made }));
     }
   }
 
   status(): Pick<TimeStatus, 'openBranch' | 'branches' | 'canUndo' | 'canRedo'> {
     return {
       openBranch: this.openId,
-      branches: this.lines.map(({ id, parent, forkUs, edgeUs, name, commands, sharedCount }) => ({
-        id,
-        parent,
-        forkUs,
-        edgeUs,
-        name,
-        firstCommand: parent === null ? null : (commands[sharedCount]?.command ?? null),
-      })),
+      branches: this.lines.map((line) => {
+        const { id, parent, forkUs, edgeUs, name } = line;
+        return { id, parent, forkUs, edgeUs, name, firstCommand: parent === null ? null : this.firstOwn(line) };
+      }),
       canUndo: this.lastOwn() !== null,
       canRedo: this.undone.length > 0,
     };
+  }
+
+  /** What the script does is not what sets a branch apart. */
+  private firstOwn({ commands, sharedCount }: BranchLine): Command | null {
+    return commands.slice(sharedCount).find((issued) => !isAmong(this.script, issued))?.command ?? null;
   }
 }

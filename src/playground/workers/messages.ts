@@ -40,6 +40,8 @@ export type ToRunWorker =
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: Speed }
   | { readonly type: 'stepToNextEvent'; readonly of: EventsOf }
+  /** Hurries on to that moment and stands there. */
+  | { readonly type: 'runTo'; readonly atUs: InstantUs }
   /** The machines wait where they are until `release`; with `playOn` a run that played goes on then. */
   | { readonly type: 'hold' }
   | { readonly type: 'release'; readonly playOn: boolean }
@@ -68,6 +70,8 @@ export type FromRunWorker =
     }
   | { readonly type: 'status'; readonly status: RunStatus }
   | { readonly type: 'branches'; readonly status: BranchesStatus }
+  /** The moment of a `runTo` is past already. */
+  | { readonly type: 'ranPast'; readonly atUs: InstantUs }
   /** The run has left for another line of commands and is there, or has stayed. */
   | { readonly type: 'travelled'; readonly arrived: boolean }
   | {

@@ -6,7 +6,7 @@ import type { SharedCommand } from '../sharing/shared-run.ts';
 import { Branches } from './branches.ts';
 import { Keeping, type KeptRun } from './keeping.ts';
 import type { GivenRun, ToRunWorker } from './messages.ts';
-import { newRun, planOf, scriptOf, type Plan } from './plan-run.ts';
+import { newRun, planOf, type Plan } from './plan-run.ts';
 import { spawnMachine, type StartedHistory } from './spawn-workers.ts';
 
 const MARK_EVERY_US = 250_000;
@@ -59,10 +59,7 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, s
       else events.failed(live, failure);
     },
   });
-  const script = scriptOf(plan.given);
-  const isScripted = (issued: SharedCommand): boolean =>
-    script.some((one) => one.atUs === issued.atUs && JSON.stringify(one.command) === JSON.stringify(issued.command));
-  const branches = new Branches(plan.branches, plan.open.branch, isScripted);
+  const branches = new Branches(plan.branches, plan.open.branch, plan.script);
   const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
   const replayed = await bootRun(live, plan, () => moving);
   branches.open.commands.splice(0, Infinity, ...replayed.commands);

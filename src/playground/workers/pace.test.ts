@@ -35,3 +35,25 @@ test('[R5] one that cannot keep up tells the speed that it reaches, until anothe
 test('[R5] a tab that was hidden is no slow computer', async () => {
   expect((await played({ speed: 1, mostUs: Infinity, frames: 200, hiddenMs: 60_000 })).reachedSpeed).toBeNull();
 });
+
+test('[R8] a run is sent ahead in short stretches and stands exactly there; a pause calls it off', async () => {
+  const edges = [0];
+  const nowUs = (): number => edges.at(-1) ?? 0;
+  const run = new Pace({ nowUs, advance: async (toUs) => void edges.push(toUs), changed: () => undefined, hasStopped: () => false });
+  let wallMs = 0;
+  const frames = async (count: number): Promise<void> => {
+    for (let frame = 0; frame < count; frame++) {
+      run.frame((wallMs += 500));
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+  };
+  run.begin(true);
+  await run.runTo(300_000_001);
+  await frames(40);
+  expect([nowUs(), run.needsFrames]).toEqual([300_000_001, false]);
+  await run.runTo(86_400_000_000);
+  await frames(3);
+  run.play(false);
+  await frames(3);
+  expect(nowUs()).toBe(320_000_001);
+});

@@ -5,6 +5,8 @@ import type { Speed } from '../session/contract.ts';
 const LONGEST_FRAME_MS = 100;
 /** A step to the next event is shown in about this much of the reader's time. */
 const STEP_MS = 1200;
+/** A long way is gone no faster: no frame takes so much of it that it could not be called off. */
+const MOST_US_PER_MS = 100_000;
 /** The speed that is reached is measured over so much of the reader's time. */
 const MEASURED_MS = 1500;
 /** Told only when it is less than this of the one that was asked for. */
@@ -81,8 +83,14 @@ export class Pace {
     const { orders } = this;
     const atUs = await found;
     if (atUs === null || orders !== this.orders) return;
-    this.stopAt = { atUs, usPerMs: Math.max(1000 * this.speed, (atUs - nowUs()) / STEP_MS) };
+    this.stopAt = { atUs, usPerMs: Math.max(1000 * this.speed, Math.min(MOST_US_PER_MS, (atUs - nowUs()) / STEP_MS)) };
     this.options.changed();
+  }
+
+  /** The same to a moment. Resolves when what was under way is done: that may have led beyond it. */
+  runTo(atUs: InstantUs): Promise<void> {
+    this.play(false);
+    return this.stepTo(Promise.resolve(this.advancing).then(() => atUs));
   }
 
   frame(wallMs: number): void {

@@ -1,17 +1,18 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { destroyMachineDatabases } from '../../host/storage/open-runs.ts';
 import { OPENED_AS_IT_WAS, type OpenBranch, type RunId, type RunsStore, type StoredBranch } from '../../host/storage/runs-contract.ts';
 import { ENGINE_VERSION } from '../engine-version.ts';
-import { builtInScenario } from '../scenarios/built-in-scenarios.ts';
 import type { SharedCommand } from '../sharing/shared-run.ts';
 import type { BranchLine } from './branches.ts';
 import type { GivenRun, RunChoice } from './messages.ts';
+import { commandsOf, scriptOf, sharedOf, stillToCome } from './script.ts';
 import { edgeOf, findLeftBehind } from './stored-run.ts';
 
 /** What a run begins with: from where it was left, or as it is given. */
 export interface Plan {
   readonly given: GivenRun;
+  /** What the run does by itself. */
+  readonly script: readonly SharedCommand[];
   /** Of the branch to go on with. */
   readonly commands: readonly SharedCommand[];
   readonly atUs: InstantUs;
@@ -36,7 +37,7 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
   if (left === 'other-engine') return { ...planOfGiven(choice.otherwise), afterOtherEngine: true };
   const { run, open } = left.stored;
   const given: GivenRun = {
-    scenario: knownScenario(run.scenario),
+    scenario: run.scenario,
     seed: run.seed,
     script: 'played',
     commands: [],
@@ -44,10 +45,11 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
     traceHash: null,
     branch: null,
   };
-  const script = run.scenario.commands.map(sharedOf);
+  const script = run.script ?? run.scenario.commands.map(sharedOf);
   const lived = left.branch.commands.map((issued): SharedCommand => ({ atUs: issued.atUs, command: issued.command }));
   return {
     given,
+    script,
     atUs: left.atUs,
     runId: run.id,
     journalled: lived.length,
@@ -64,30 +66,15 @@ function lineOf(
   script: readonly SharedCommand[],
   edgeUs: InstantUs,
 ): BranchLine {
-  const pending = script.filter((one) => one.atUs > Math.max(edgeUs, scriptFromUs));
+  const pending = stillToCome(script, { edgeUs, scriptFromUs, commands });
   return { id: branch, parent, forkUs, name, edgeUs, commands: commands.slice(), sharedCount: commandCount, pending, scriptFromUs };
 }
 
-function sharedOf({ atMs, command }: TimedCommand): SharedCommand {
-  return { atUs: Math.round(atMs * 1000), command };
-}
-
-/** The built-in scenario that a kept one is, apart from a script that was replaced: links then need only its name. */
-function knownScenario(kept: Scenario): Scenario {
-  const builtIn = builtInScenario(kept.name);
-  return builtIn !== undefined && JSON.stringify({ ...builtIn, commands: [] }) === JSON.stringify({ ...kept, commands: [] }) ? builtIn : kept;
-}
-
-/** What the scenario does by itself. */
-export function scriptOf({ script, scenario }: GivenRun): SharedCommand[] {
-  return script === 'played' ? scenario.commands.map(sharedOf) : [];
-}
-
 function planOfGiven(given: GivenRun): Plan {
-  const script = scriptOf(given);
-  const all = [...script, ...given.commands].sort((a, b) => a.atUs - b.atUs);
+  const all = commandsOf(given);
   return {
     given,
+    script: scriptOf(given),
     commands: all.filter((one) => one.atUs <= given.momentUs),
     branches: [
       {
@@ -113,10 +100,7 @@ function planOfGiven(given: GivenRun): Plan {
 
 /** Writes a new run down, and lets the oldest go. */
 export async function newRun(store: RunsStore, given: GivenRun): Promise<RunId> {
-  // A script that was replaced must not come again when the run is resumed; what replaces it and is still to come, must.
-  const toCome = given.commands.filter((one) => one.atUs > given.momentUs).map(({ atUs, command }) => ({ atMs: atUs / 1000, command }));
-  const scenario = given.script === 'replaced' ? { ...given.scenario, commands: toCome } : given.scenario;
-  const { run, forgotten } = await store.createRun({ engineVersion: ENGINE_VERSION, seed: given.seed, scenario });
+  const { run, forgotten } = await store.createRun({ engineVersion: ENGINE_VERSION, seed: given.seed, scenario: given.scenario, script: scriptOf(given) });
   for (const id of forgotten) await destroyMachineDatabases(id);
   return run.id;
 }

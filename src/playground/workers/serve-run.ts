@@ -112,6 +112,9 @@ async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven,
     case 'stepToNextEvent':
       pace.play(false);
       return pace.stepTo(nextEventOf(run, message.of));
+    case 'runTo':
+      await pace.runTo(message.atUs);
+      return run.conductor.nowUs > message.atUs ? port.post({ type: 'ranPast', atUs: message.atUs }) : undefined;
     case 'share':
       return share(port, run, message);
     case 'branch':
@@ -138,12 +141,16 @@ interface Travel {
   readonly go: () => Promise<{ readonly ok: boolean }>;
 }
 
-/** Takes the run to another line of commands; the page is told when it is there, or has stayed where it was. */
+/** Takes the run to another line of commands; the page is told when it is there, or has stayed where it was. What is thrown on the way ends the run. */
 async function travel(port: Port<FromRunWorker, ToRunWorker>, { run, pace }: Driven, { playOn, go }: Travel): Promise<void> {
-  const outcome = await pace.travel(go).catch(() => ({ ok: false }));
-  if (outcome.ok) pace.play(playOn);
-  port.post({ type: 'branches', status: run.branches.status() });
-  port.post({ type: 'travelled', arrived: outcome.ok });
+  let arrived = false;
+  try {
+    arrived = (await pace.travel(go)).ok;
+    if (arrived) pace.play(playOn);
+  } finally {
+    port.post({ type: 'branches', status: run.branches.status() });
+    port.post({ type: 'travelled', arrived });
+  }
 }
 
 /** The run up to the moment that is shown, with the trace hash there; one that has stopped has none to give. */

@@ -8,12 +8,8 @@ type Outcome = { readonly ok: true } | { readonly ok: false; readonly reason: st
 
 /** Begins a branch at a moment of the open one and goes on there; refused when `trial` would make no sense there. */
 export async function beginBranch(run: Live, atUs: InstantUs, trial: Command | null): Promise<Outcome> {
-  const { branches } = run;
   leave(run);
-  const line = branches.forkAt(atUs);
-  const outcome = await goTo(run, line, { isNew: true, trial });
-  if (outcome.ok) branches.begin(line);
-  return outcome;
+  return begin(run, run.branches.forkAt(atUs), trial);
 }
 
 /** Goes on with a branch where it was left. */
@@ -26,26 +22,28 @@ export async function openBranch(run: Live, id: BranchId): Promise<Outcome> {
   return outcome;
 }
 
-/** To the moment before the reader's last command, on a branch without it. */
+/** To the moment before the reader's last command, on a branch without it; what the scenario did since is to come again. */
 export async function undo(run: Live): Promise<Outcome> {
   const { branches } = run;
   const last = branches.lastOwn();
   if (last === null) return { ok: false, reason: 'There is nothing to undo.' };
   const from = branches.open.id;
-  const outcome = await beginBranch(run, last.atUs, null);
-  if (outcome.ok) branches.undoing(from);
+  leave(run);
+  const line = branches.forkWithScriptAt(last.atUs);
+  const outcome = await begin(run, line, null);
+  if (outcome.ok) branches.undoing({ from, made: line.id });
   return outcome;
 }
 
 /** Back to where the last `undo` was called. */
 export async function redo(run: Live): Promise<Outcome> {
   const { branches } = run;
-  const left = branches.open;
-  const to = branches.redo();
-  if (to === null) return { ok: false, reason: 'There is nothing to do again.' };
-  const outcome = await openBranch(run, to);
+  const undone = branches.redo();
+  if (undone === null) return { ok: false, reason: 'There is nothing to do again.' };
+  const { from, made } = undone;
+  const outcome = await openBranch(run, from);
   // What `undo` began and nobody did anything in is not worth keeping.
-  if (outcome.ok && left.name === '' && left.commands.length === left.sharedCount) await deleteBranch(run, left.id);
+  if (outcome.ok && made !== null && branches.isUntouched(made)) await deleteBranch(run, made);
   return outcome;
 }
 
@@ -72,6 +70,12 @@ export function compare({ branches, conductor }: Live, id: BranchId | null): voi
 
 function leave({ branches, conductor }: Live): void {
   branches.open.edgeUs = conductor.nowUs;
+}
+
+async function begin(run: Live, line: BranchLine, trial: Command | null): Promise<Outcome> {
+  const outcome = await goTo(run, line, { isNew: true, trial });
+  if (outcome.ok) run.branches.begin(line);
+  return outcome;
 }
 
 async function goTo(

@@ -1,0 +1,42 @@
+import { expect, test, vi } from 'vitest';
+import { portPair } from '../../host/workers/test-ports.ts';
+import { firstLook } from '../scenarios/first-look.ts';
+import { Branches } from './branches.ts';
+import type { FromRunWorker, GivenRun, ToRunWorker } from './messages.ts';
+import { planOf } from './plan-run.ts';
+import { serveRun } from './serve-run.ts';
+
+const given: GivenRun = { scenario: firstLook, seed: 1, script: 'played', commands: [], momentUs: 9_000_000, traceHash: null, branch: null };
+
+vi.mock('./open-run.ts', () => ({
+  openRun: async () => {
+    const { branches, script, atUs } = await planOf({ kind: 'given', ...given }, null);
+    const conductor = { nowUs: atUs, goTo: () => Promise.resolve({ ok: true }) };
+    const keeping = { storage: 'memory', reason: null, arrived: () => Promise.reject(new Error('no such branch is kept')) };
+    return { live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null }, hash: '', resumed: false, passedOver: [] };
+  },
+}));
+
+/** A run that stands at 9 s, and what it tells its page. */
+async function served() {
+  const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
+  const told: FromRunWorker[] = [];
+  page.onMessage((message) => told.push(message));
+  serveRun(worker, () => {
+    throw new Error('no history expected');
+  });
+  const viewPort = new MessageChannel().port1;
+  page.post({ type: 'open', choice: { kind: 'given', ...given }, viewPort, inMemory: true }, [viewPort]);
+  await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));
+  return { page, told };
+}
+
+test('[R7] what is thrown on the way to a branch, and not by the machines, is told with a link; the page does not wait on', async () => {
+  const { page, told } = await served();
+  page.post({ type: 'branch', atUs: 5_000_000 });
+  await vi.waitUntil(() => told.some(({ type }) => type === 'travelled'));
+  expect(told).toContainEqual({ type: 'travelled', arrived: false });
+  expect(told.find(({ type }) => type === 'failed')).toMatchObject({
+    failure: { where: 'branch', message: 'no such branch is kept', replayLink: expect.stringMatching(/^#\/1\/first-look/) },
+  });
+});
