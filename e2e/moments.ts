@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { playhead, toPrediction } from './reader.ts';
+import { toPrediction } from './reader.ts';
 
 /** A moment that the page can be judged by: what a link opens. */
 export interface Moment {
@@ -50,16 +50,19 @@ function stageSays(word: string): (page: Page) => Promise<void> {
 /** A wrong prediction, the start while the run stands, and on from event to event: no clock has a say in where it ends. */
 async function toOutcome(page: Page): Promise<void> {
   await toPrediction(page);
-  await page.locator('.lesson-answers input').last().check();
+  await page.locator('.lesson-answers input').nth(1).check();
   await page.getByRole('button', { name: 'Start Broker 2' }).click();
   await expect(page.getByRole('button', { name: /^Broker 2, starting/ })).toBeVisible();
   await page.getByRole('button', { name: 'Run it' }).click();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  while (!(await page.locator('[data-host=b2] [data-partition=orders-0][aria-label*="in ISR"]').isVisible())) {
-    const before = await playhead(page).textContent();
+  // The lesson stops the run on the way to its last event. A further press goes the rest, and one too many finds no event to go to.
+  const stepOn = async (): Promise<string | null> => {
     await page.keyboard.press('n');
-    await expect(playhead(page)).not.toHaveText(before ?? '');
-  }
+    return page.locator('.scrubber').textContent();
+  };
+  await expect.poll(stepOn, { intervals: [1300], timeout: 60_000 }).toContain('ISR gains 2');
   await expect(page.locator('.lesson-verdict.wrong')).toBeVisible();
+  await expect(page.locator('.narrator-line')).toContainText('caught up');
+  await page.getByRole('button', { name: 'Play', exact: true }).blur();
 }

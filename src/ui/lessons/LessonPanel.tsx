@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { canGoOn, textsAt } from '../../playground/lessons/lesson-guide.ts';
-import { partAt, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
+import { firstStepOf, partAt, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
 import { placeInCourse } from '../../playground/lessons/place-in-course.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -53,11 +53,13 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
   const body = useRef<HTMLDivElement>(null);
   const part = partAt(open);
   const kind = open.steps[open.at]?.kind;
-  // What came last is read next.
+  const isVerdictNew = open.at === firstStepOf(open, 'after');
+  // What came last is read next; a verdict before what explains it.
   useEffect(() => {
+    if (isVerdictNew) return body.current?.scrollTo({ top: 0 });
     const newest = body.current?.querySelectorAll('[data-newest]') ?? [];
     Array.from(newest).at(-1)?.scrollIntoView({ block: 'nearest' });
-  }, [open.at]);
+  }, [open.at, isVerdictNew]);
   return (
     <div ref={body} className="lesson-body" aria-live="polite">
       {part === 'before' ? (
