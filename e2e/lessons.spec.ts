@@ -1,6 +1,9 @@
 import { expect, test, type Page } from '@playwright/test';
+import { highWatermark } from '../src/playground/lessons/course/commits/high-watermark.ts';
 import { whatABrokerRemembers } from '../src/playground/lessons/course/crashes/what-a-broker-remembers.ts';
+import { twoReplicas } from '../src/playground/lessons/course/replicas/two-replicas.ts';
 import { packJson } from '../src/playground/sharing/packed-link.ts';
+import { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
 import { choose } from './reader.ts';
 
 /** Lessons, played as a person plays them. */
@@ -11,12 +14,21 @@ test('a lesson from the map: predict, cut a cable, see what came of it; what was
   test.setTimeout(180_000);
   await page.goto('/?lang=en');
   await page.getByRole('button', { name: 'Lessons' }).click();
-  await page.getByRole('button', { name: /Consumers drink only committed water/ }).click();
+  const entry = page.getByRole('button', { name: /Consumers drink only committed water/ });
+  await expect(entry.locator('b')).toHaveText(highWatermark.title.en);
+  await page.getByRole('radio', { name: 'By question' }).click();
+  await expect(entry.locator('b')).toHaveText(highWatermark.question.en);
+  await entry.click();
   const next = panel(page).getByRole('button', { name: 'Next' });
   await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
-  await next.click();
-  await next.click();
-  await next.click();
+  const second = panel(page).getByText(/Records below the surface/);
+  for (const back of [() => panel(page).getByRole('button', { name: 'Back' }).click(), () => page.keyboard.press('ArrowLeft')]) {
+    await next.click();
+    await expect(second).toBeVisible();
+    await back();
+    await expect(second).toBeHidden();
+  }
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   // Nothing moves before there is a prediction.
   const run = panel(page).getByRole('button', { name: 'Run it' });
   await expect(run).toBeDisabled();
@@ -52,6 +64,10 @@ test('a class gets a link with a seed of its own; a broker is killed and started
   await expect(lesson.locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
   await page.getByRole('button', { name: '브로커 1 시작' }).click();
   await expect(lesson.getByText('예측한 대로입니다')).toBeVisible({ timeout: 90_000 });
+  for (let step = 0; step < 4; step++) await page.keyboard.press('ArrowRight');
+  await lesson.getByRole('button', { name: twoReplicas.title.ko }).click();
+  await expect(lesson.getByRole('heading', { name: twoReplicas.title.ko })).toBeVisible();
+  await expect(lesson.getByText(/min\.insync\.replicas/)).toBeVisible({ timeout: 60_000 });
 });
 
 test('hints in three grades, the last of which does it; a reload forgets nothing; and back to the start at once', async ({ page }) => {
@@ -71,6 +87,10 @@ test('hints in three grades, the last of which does it; a reload forgets nothing
   await page.reload();
   await expect(panel(page).getByRole('button', { name: 'Back to the start' })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
+  // The reload was no power cut for it: the lesson ends as it would have.
+  await expect(panel(page).getByText('As you said')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/tab was reloaded/i)).toHaveCount(0);
+  await panel(page).getByRole('button', { name: 'Back', exact: true }).click();
   await panel(page).getByRole('button', { name: 'Back to the start' }).click();
   await expect(panel(page).getByRole('button', { name: 'Run it' })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: whole/ })).toBeVisible();
@@ -101,7 +121,7 @@ test('a teacher opens a lesson of their own by its link, gets through it by keys
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3$/);
 });
 
-test('a teacher writes a lesson: its errors are listed by place, and it opens by a file’s text', async ({ page }) => {
+test('a teacher writes a lesson: its errors are listed by place, and it opens from a file', async ({ page }) => {
   test.setTimeout(240_000);
   await page.goto('/?lang=en');
   await page.getByRole('button', { name: 'Lessons' }).click();
@@ -114,7 +134,10 @@ test('a teacher writes a lesson: its errors are listed by place, and it opens by
   await text.fill(JSON.stringify({ ...(JSON.parse(example) as object), remember: { en: 'Broker {leader("x")}', ko: '' }, seed: 3 }));
   await expect(dialog.getByText(/^2 problems$/)).toBeVisible();
   await expect(dialog.getByRole('listitem').filter({ hasText: 'remember.en' })).toBeVisible();
-  await text.fill(example);
+  const chooser = page.waitForEvent('filechooser');
+  await dialog.getByRole('button', { name: 'Choose a file…' }).click();
+  await (await chooser).setFiles({ name: 'lesson.json', mimeType: 'application/json', buffer: Buffer.from(example) });
+  await expect(text).toHaveValue(example);
   await dialog.getByRole('button', { name: 'Play it on five seeds' }).click();
   await expect(dialog.getByRole('status')).toContainText('Everything it says is true on five seeds', { timeout: 150_000 });
   await dialog.getByRole('button', { name: 'Play it', exact: true }).click();
@@ -130,4 +153,8 @@ test('the course on paper has every lesson with its link, and a plan of 50 minut
   await expect(page.getByRole('rowheader').last()).toHaveText(/–50 min$/);
   await page.getByLabel('Seed in links for a class').selectOption('4');
   await expect(links.first()).toHaveAttribute('href', /\?seed=4$/);
+  await page.goto('/?handout&lang=ko');
+  await expect(page.getByRole('heading', { name: lessonsKo.paper.plan })).toBeVisible();
+  await expect(page.getByText(twoReplicas.remember.ko).first()).toBeVisible();
+  await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });

@@ -1,17 +1,22 @@
 import { expect, test } from 'vitest';
+import { assert } from '../../engine/kernel/assert.ts';
 import { startPlayground } from '../playground.ts';
 import type { Session, SessionListener } from '../session/contract.ts';
 import { fixtureSession } from '../session/fixture-session.ts';
+import type { SharedRun } from '../sharing/shared-run.ts';
 import type { ReadingsWatch } from '../workers/readings.ts';
 import { highWatermark } from './course/commits/high-watermark.ts';
-import { openedUsOf } from './lesson-run.ts';
+import { openedUsOf, runOfLesson } from './lesson-run.ts';
 import { lessonGuide } from './lesson-guide.ts';
-import { expressionsOf } from './open-lesson.ts';
+import { expressionsOf, type OpenLesson } from './open-lesson.ts';
 
 /** A lesson that was opened, on a session that answers what the test says. */
 function opened() {
   const watched: (ReadingsWatch | null)[] = [];
   const finished: (readonly string[])[] = [];
+  /** Of the transport; a number is a moment that is sought. */
+  const asked: (string | number)[] = [];
+  const runs: SharedRun[] = [];
   let listener: SessionListener | null = null;
   const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const session: Session = {
@@ -21,6 +26,10 @@ function opened() {
       inner.open(to);
     },
     watchReadings: (watch) => watched.push(watch),
+    play: () => asked.push('play'),
+    pause: () => asked.push('pause'),
+    seekTo: (atUs) => asked.push(atUs),
+    openRun: (run) => runs.push(run),
   };
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
   const guide = lessonGuide(playground, { read: () => [], write: (ids) => finished.push(ids) });
@@ -30,11 +39,27 @@ function opened() {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, true]));
     listener?.readings({ values, atUs: openedUsOf(highWatermark) + 1 });
   };
-  return { playground, guide, watched, finished, reachAll };
+  const predict = (): void => {
+    guide.choose(1);
+    while (step() !== 'task') guide.next();
+  };
+  const open = (): OpenLesson => {
+    const now = guide.store.getState().open;
+    assert(now !== null, 'an open lesson');
+    return now;
+  };
+  const step = () => open().steps[open().at]?.kind;
+  /** As the button of the transport does. */
+  const pressPlay = (): void => {
+    playground.store.setState({ phase: 'paused' });
+    playground.store.setState({ phase: 'playing' });
+  };
+  return { playground, guide, watched, finished, asked, runs, reachAll, predict, open, step, pressPlay };
 }
 
 test('[R9] a lesson is finished once its goals are reached, and remembered', () => {
-  const { guide, finished, reachAll } = opened();
+  const { guide, finished, reachAll, predict } = opened();
+  predict();
   reachAll();
   expect(guide.store.getState().open?.end).not.toBeNull();
   expect(finished).toEqual([[highWatermark.id]]);
@@ -56,4 +81,66 @@ test('[R9] one lesson may follow another at once', () => {
   expect(guide.store.getState().open?.lesson.id).toBe('next-one');
   expect(playground.store.getState().look.lesson).toBe('next-one');
   expect(watched.at(-1)).not.toBeNull();
+});
+
+const OPENED_US = openedUsOf(highWatermark);
+
+test('[R15] a run that moves before the prediction reaches no goal, and is taken back to the opening', () => {
+  const { finished, asked, reachAll, open, step } = opened();
+  reachAll();
+  expect(open()).toMatchObject({ reached: [null, null], end: null });
+  expect(finished).toEqual([]);
+  expect(step()).toBe('prediction');
+  expect(asked).toEqual(['pause', OPENED_US]);
+});
+
+test('[R15] Play leads to the prediction, and with an answer it runs the lesson', () => {
+  const { guide, asked, step, pressPlay } = opened();
+  pressPlay();
+  expect([step(), asked]).toEqual(['prediction', ['pause']]);
+  guide.choose(0);
+  pressPlay();
+  expect([step(), asked]).toEqual(['task', ['pause', 'play']]);
+});
+
+test('[R15] back from the task the cluster stands as it opened; back from the outcome it stays', () => {
+  const { guide, asked, predict, reachAll, open, step } = opened();
+  guide.previous();
+  expect(open().at).toBe(0);
+  predict();
+  guide.previous();
+  expect([step(), open().chosen, asked]).toEqual(['prediction', 1, ['play', OPENED_US]]);
+  guide.next();
+  reachAll();
+  asked.length = 0;
+  guide.previous();
+  expect([step(), asked]).toEqual(['task', []]);
+});
+
+const CUT = { atUs: OPENED_US + 1000, command: { type: 'cutLink', from: 'b1', to: 'b3' } } as const;
+const RELOAD = { atUs: OPENED_US + 5000, command: { type: 'siteReload', flushSequences: {} } } as const;
+const RELOADED: SharedRun = {
+  ...runOfLesson(highWatermark),
+  script: 'replaced',
+  commands: [CUT, RELOAD, { ...RELOAD, atUs: RELOAD.atUs + 1000 }],
+  momentUs: OPENED_US + 9000,
+  traceHash: 'abc',
+};
+
+test('[R16] a lesson that was left before its prediction is at its opening again, and stands still', () => {
+  const { guide, runs, open } = opened();
+  guide.next();
+  guide.resume(open(), RELOADED);
+  expect(runs.at(-1)).toEqual(runOfLesson(highWatermark));
+  expect(open().at).toBe(1);
+});
+
+test('[R16] one that was left later has the learner’s deeds, and not the power cut of the reload', () => {
+  const { guide, runs, open, predict, reachAll } = opened();
+  predict();
+  guide.resume(open(), RELOADED);
+  expect(runs.at(-1)).toMatchObject({ commands: [CUT], momentUs: RELOAD.atUs, traceHash: null, standsStill: false });
+  reachAll();
+  guide.resume(open(), RELOADED);
+  expect(runs.at(-1)).toMatchObject({ commands: [CUT], standsStill: true });
 });

@@ -1,9 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { changeLook, type StageMark } from '../store/playground-store.ts';
+import type { SharedRun } from '../sharing/shared-run.ts';
 import type { Lesson } from './lesson.ts';
 import { openedUsOf, runOfLesson } from './lesson-run.ts';
-import { expressionsOf, firstStepOf, openLesson, partAt, withNextMove, withReadings, type OpenLesson } from './open-lesson.ts';
+import { atPrediction, expressionsOf, firstStepOf, openLesson, partAt, withNextMove, withReadings, type OpenLesson } from './open-lesson.ts';
 import { partsOf, targetIn } from './target.ts';
 import { pointedAt, said, textsOf, type LessonText } from './texts.ts';
 
@@ -18,8 +19,8 @@ export interface LessonGuide {
   readonly store: StoreApi<LessonsState>;
   /** `hasRun`: the page already stands at its opening moment, as a link had it. */
   open(lesson: Lesson, seed?: number, hasRun?: boolean): void;
-  /** Goes on with a lesson that was left as it is here; the page already has its run. */
-  resume(left: OpenLesson): void;
+  /** Goes on with a lesson that was left as it is here; `run` is its run as the page found it again (R16). */
+  resume(left: OpenLesson, run: SharedRun): void;
   choose(answer: number): void;
   /** One step on or back. Past the prediction the cluster begins to run; back from there it stands as the lesson opened. */
   next(): void;
@@ -53,7 +54,7 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
     store.setState({ finished: [...finished, lesson.id] });
     kept.write(store.getState().finished);
   };
-  playground.store.subscribe(({ readings, view, look }, before) => {
+  playground.store.subscribe(({ readings, view, look, phase }, before) => {
     // Whoever opens another run leaves the lesson too: its goals mean nothing there.
     if (look.lesson === null && before.look.lesson !== null) {
       playground.watchReadings(null);
@@ -61,12 +62,17 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
       return;
     }
     const { open } = store.getState();
+    if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing') return playedEarly(open);
     const hasNews = readings !== null && readings !== before.readings;
     // Answers come when they change; a move may wait for nothing but time.
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
     if (open === null || (!hasNews && !isDue)) return;
     const { open: now, command } = hasNews ? withReadings(open, readings) : withNextMove(open, view.nowUs);
     change(now);
+    if (hasNews && partAt(open) === 'before' && readings.atUs > openedUsOf(open.lesson)) {
+      session.pause();
+      again();
+    }
     if (command !== null) void session.send(command);
     if (open.end === null && now.end !== null) finish(now);
   });
@@ -76,6 +82,20 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
   };
   const stepTo = (open: OpenLesson, at: number): void => {
     if (open.steps[at] !== undefined) change({ ...open, at });
+  };
+  const next = (): void => {
+    const { open } = store.getState();
+    if (open === null || !canGoOn(open)) return;
+    stepTo(open, open.at + 1);
+    if (open.steps[open.at]?.kind !== 'prediction') return;
+    session.setSpeed(open.lesson.run.speed ?? 1);
+    session.play();
+  };
+  /** Play stands for "Run it" once there is an answer; until then it leads to the question (R15). */
+  const playedEarly = (open: OpenLesson): void => {
+    change(atPrediction(open));
+    if (open.chosen === null) session.pause();
+    else next();
   };
   const begin = (open: OpenLesson): void => {
     changeLook(playground.store, { lesson: open.lesson.id });
@@ -88,20 +108,16 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
       if (!hasRun) playground.openRun(runOfLesson(lesson, seed));
       begin(openLesson(lesson, seed));
     },
-    resume: begin,
+    resume: (left, run) => {
+      playground.openRun(runToResume(left, run));
+      session.setSpeed(left.lesson.run.speed ?? 1);
+      begin(left);
+    },
     choose: (answer) => {
       const { open } = store.getState();
       if (open !== null && partAt(open) === 'before') change({ ...open, chosen: answer });
     },
-    next: () => {
-      const { open } = store.getState();
-      if (open === null || !canGoOn(open)) return;
-      if (open.steps[open.at]?.kind === 'prediction') {
-        session.setSpeed(open.lesson.run.speed ?? 1);
-        session.play();
-      }
-      stepTo(open, open.at + 1);
-    },
+    next,
     previous: () => {
       const { open } = store.getState();
       if (open === null || open.at === 0) return;
@@ -121,6 +137,17 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
     again,
     leave: () => changeLook(playground.store, { lesson: null, marks: [] }),
   };
+}
+
+/** A reload cuts the power of a run, and that is not the learner's deed: the run is played anew up to there, without it. */
+function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
+  const part = partAt(left);
+  if (part === 'before') return runOfLesson(left.lesson, left.seed);
+  const scriptedUs = left.lesson.run.commands.filter(({ command }) => command.type === 'siteReload').map(({ atMs }) => Math.round(atMs * 1000));
+  // A page may have been reloaded again before it got here.
+  const reloads = run.commands.filter(({ atUs, command }) => command.type === 'siteReload' && !scriptedUs.includes(atUs));
+  const commands = run.commands.filter((one) => !reloads.includes(one));
+  return { ...run, commands, momentUs: reloads[0]?.atUs ?? run.momentUs, traceHash: null, look: left.lesson.look ?? {}, standsStill: part === 'after' };
 }
 
 /** Nobody gets past the prediction without one, nor to the end before the goals are reached. */

@@ -55,6 +55,10 @@ export function firstStepOf({ steps }: OpenLesson, part: Part): number {
   return steps.findIndex((step) => partOf(step) === part);
 }
 
+export function atPrediction(open: OpenLesson): OpenLesson {
+  return { ...open, at: firstStepOf(open, 'doing') - 1 };
+}
+
 /** Everything that a lesson asks of its run. */
 export function expressionsOf(lesson: Lesson): readonly string[] {
   const { prediction, task } = lesson;
@@ -62,10 +66,11 @@ export function expressionsOf(lesson: Lesson): readonly string[] {
   return [...new Set([...textsOf(lesson).flatMap(neededFor), ...conditions, ...neededForSolution(lesson)])];
 }
 
-/** The lesson after the run has answered, and the command that is to be given for it. */
+/** The lesson after the run has answered, and the command that is to be given for it. Before the prediction no goal counts (R15). */
 export function withReadings(open: OpenLesson, { values, atUs }: Readings): { readonly open: OpenLesson; readonly command: Command | null } {
   const { lesson } = open;
   if (atUs === openedUsOf(lesson)) return { open: { ...begunAgain(open), values }, command: null };
+  if (partAt(open) === 'before') return { open: { ...atPrediction(open), values }, command: null };
   if (open.end !== null) return { open: { ...open, values }, command: null };
   const reached = reachedAfter(open.reached, lesson.task, values, atUs);
   if (isAllReached(reached)) return { open: { ...open, values, reached, end: values, isShowing: false, at: firstStepOf(open, 'after') }, command: null };
@@ -74,7 +79,7 @@ export function withReadings(open: OpenLesson, { values, atUs }: Readings): { re
 
 /** At the moment at which it opens nothing has happened yet. */
 function begunAgain(open: OpenLesson): OpenLesson {
-  const at = partAt(open) === 'before' ? open.at : firstStepOf(open, 'doing') - 1;
+  const at = partAt(open) === 'before' ? open.at : atPrediction(open).at;
   return { ...open, at, reached: noneReached(open.lesson.task), end: null, progress: NOTHING_GIVEN, isShowing: false };
 }
 

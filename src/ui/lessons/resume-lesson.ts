@@ -10,8 +10,8 @@ export function resumeLesson(playground: Playground): void {
     if (phase === 'loading') return;
     forget();
     playground.session.requestRun().then(
-      ({ scenario, seed }) => {
-        if (scenario.name === left.lesson.id && seed === left.seed) guideOf(playground).resume(left);
+      (run) => {
+        if (run.scenario.name === left.lesson.id && run.seed === left.seed) guideOf(playground).resume(left, run);
       },
       // The page says why the run is gone, and its lesson goes with it.
       () => undefined,
