@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { checkLesson } from './check-lesson.ts';
+import { rollingUpgrade } from './course/at-work/rolling-upgrade.ts';
 import { highWatermark } from './course/commits/high-watermark.ts';
 import type { Lesson } from './lesson.ts';
+import { OUTAGES } from './outages.ts';
 
 const SEED = 1;
 
@@ -53,4 +55,10 @@ test('[R10] a statement that is true for a quick reader only', () => {
 test('[R11] an anchor that the recording or the run does not have', () => {
   expect(placesOf({ anchor: { real: 'KILL b3', here: ['LinkCut'] } })).toEqual(['anchor.real']);
   expect(placesOf({ anchor: { real: 'STOP b3', here: ['ProcessKilled'] } })).toEqual(['anchor.here']);
+});
+
+test('[R14] goals that an outage reaches, with a wrong answer coming true', () => {
+  const { task } = rollingUpgrade;
+  const { problems } = checkLesson({ ...rollingUpgrade, task: { ...task, goals: task.goals.slice(0, 3) } }, rollingUpgrade.run.seed);
+  expect(problems).toEqual(OUTAGES.map(({ name }) => ({ place: 'task.goals', reason: expect.stringContaining(name) as string })));
 });

@@ -3,9 +3,10 @@ import type { View } from '../../projection/view.ts';
 import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
 import type { Lesson } from './lesson.ts';
 import { openedUsOf } from './lesson-run.ts';
+import { isWonBy, OUTAGES } from './outages.ts';
 import { LessonPlayer } from './play-lesson.ts';
 import type { Value } from './reading/value.ts';
-import { anchorIn, realAnchorOf } from './recorded/anchor.ts';
+import { anchorIn, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
 import { neededForSolution, nextMove, NOTHING_GIVEN } from './solution.ts';
 import { isOnStage } from './target.ts';
 import { neededFor, pointedAt, said, textsOf, type LessonText, type SaidAt } from './texts.ts';
@@ -39,12 +40,13 @@ export function seedsOf({ run }: Lesson, count: number): readonly number[] {
 
 /**
  * Plays the solution of a lesson, and holds everything that the lesson says against that run (R2); then plays it without doing anything (R3), and on its own
- * seed also as a slow reader (R10).
+ * seed also as a slow reader (R10) and through outages (R14).
  */
 export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   const player = LessonPlayer.open(lesson, seed);
   const idle = player.fork();
   const slow = seed === lesson.run.seed ? player.fork() : null;
+  const shaken = seed === lesson.run.seed ? player.fork() : null;
   const texts = textsOf(lesson);
   const problems = [...refusals(player, 'run.commands'), ...untrue(texts, player, 'opening')];
   const missed = missedGoals(solve(lesson, player));
@@ -54,6 +56,7 @@ export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   problems.push(...reachedByNothing(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
   // What is wrong already would only be told twice.
   if (slow !== null && problems.length === 0) problems.push(...wrongWhenLate(lesson, slow, trueAnswers(lesson, player)));
+  if (shaken !== null && problems.length === 0) problems.push(...wrongAfterOutage(lesson, shaken, trueAnswers(lesson, player)));
   return { problems, solvedS: (player.nowUs - openedUsOf(lesson)) / 1_000_000 };
 }
 
@@ -88,6 +91,17 @@ function wrongWhenLate(lesson: Lesson, player: LessonPlayer, expected: readonly 
     if (trueAnswers(lesson, player).join() !== expected.join()) problems.push({ place: 'prediction.answers', reason: 'not the same one comes true' });
   }
   return problems.map(({ place, reason }) => ({ place, reason: `when the first move comes ${READING_S} seconds late, ${reason}` }));
+}
+
+/** An outage may reach the goals, but then it must teach what the solution does: the same answer, with its reply. */
+function wrongAfterOutage(lesson: Lesson, opened: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
+  const replies = textsOf(lesson).filter(({ place }) => expected.some((i) => place === `prediction.answers[${i}].reply`));
+  return OUTAGES.flatMap((outage) => {
+    const player = opened.fork();
+    if (!isWonBy(outage, lesson.task, player)) return [];
+    const isTrue = trueAnswers(lesson, player).join() === expected.join() && untrue(replies, player, 'end').length === 0;
+    return isTrue ? [] : [{ place: 'task.goals', reason: `are reached when ${outage.name}, and then the right answer or its reply is not true` }];
+  });
 }
 
 function refusals({ refusals: given }: LessonPlayer, place: string): LessonProblem[] {
@@ -130,9 +144,13 @@ function wrongAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonProb
 }
 
 function looseAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
-  if (lesson.anchor === undefined) return [];
-  if (realAnchorOf(lesson) === undefined) return [{ place: 'anchor.real', reason: 'is no deed of the recorded timeline' }];
-  return anchorIn(lesson, player.view().events) === undefined ? [{ place: 'anchor.here', reason: 'does not happen in the solution' }] : [];
+  const loose = (place: string, shown: Lesson): readonly LessonProblem[] => {
+    if (shown.anchor === undefined) return [];
+    if (realAnchorOf(shown) === undefined) return [{ place: `${place}.real`, reason: 'is no deed of the recorded timeline' }];
+    return anchorIn(shown, player.view().events) === undefined ? [{ place: `${place}.here`, reason: 'does not happen in the solution' }] : [];
+  };
+  const second = withSecondRecording(lesson);
+  return [...loose('anchor', lesson), ...(second === null ? [] : loose('alsoRecorded.anchor', second))];
 }
 
 function reachedByNothing(lesson: Lesson, player: LessonPlayer, untilUs: InstantUs): readonly LessonProblem[] {

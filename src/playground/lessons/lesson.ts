@@ -35,6 +35,8 @@ export interface Lesson {
   readonly recorded?: string;
   /** Where the clocks of both stand at zero; absent: at the first thing that happened in each. */
   readonly anchor?: Anchor;
+  /** A second timeline, where the lesson has two halves. */
+  readonly alsoRecorded?: { readonly title: Words; readonly recorded: string; readonly anchor: Anchor };
 }
 
 /** The same deed in a recorded timeline and in the learner's run. */
@@ -64,6 +66,8 @@ export interface LessonRun {
 export interface Statement extends Words {
   /** What must hold for this to be true, asked of the run when it is said. Every statement that depends on the run has one. */
   readonly holds?: string;
+  /** In place of `holds`: it is true whatever the run does, of Kafka at large or of the story around the lesson. */
+  readonly general?: boolean;
   /** What it is about, marked on the stage. */
   readonly at?: Target;
 }

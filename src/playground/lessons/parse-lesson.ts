@@ -22,7 +22,7 @@ import {
 } from '../scenarios/schema.ts';
 import { lookParser } from '../sharing/look-parser.ts';
 import type { LessonProblem } from './check-lesson.ts';
-import type { Answer, Goal, Lesson, LessonRun, Move, Prediction, Statement, Task, Words } from './lesson.ts';
+import type { Anchor, Answer, Goal, Lesson, LessonRun, Move, Prediction, Statement, Task, Words } from './lesson.ts';
 import { parseExpression } from './reading/expression.ts';
 import { patternIn } from './reading/pattern.ts';
 import { textProblem } from './reading/words.ts';
@@ -47,7 +47,7 @@ const event: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (s
 const plainWords: Parser<Words> = object({ en: plain, ko: plain });
 const inBoth = { en: speaking, ko: speaking } as const;
 const words: Parser<Words> = object(inBoth);
-const statement: Parser<Statement> = object({ ...inBoth, holds: optional(expression), at: optional(speaking) });
+const statement: Parser<Statement> = object({ ...inBoth, holds: optional(expression), general: optional(flag), at: optional(speaking) });
 const answer: Parser<Answer> = object({ ...inBoth, holds: expression, reply: statement });
 const goal: Parser<Goal> = object({ ...inBoth, when: expression });
 const move: Parser<Move> = object({ when: optional(expression), afterMs: optional(instantMs), command: commandParser });
@@ -74,6 +74,7 @@ const task: Parser<Task> = object({
   inOrder: optional(flag),
   hints: twoHints,
 });
+const anchor: Parser<Anchor> = object({ real: text({ least: 1, most: 60 }), here: atLeast(1, list(event, 5)), sinceMs: optional(instantMs) });
 
 const FIELDS: { readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Name]>> | Optional<NonNullable<Lesson[Name]>> } = {
   format: oneOf(1),
@@ -93,7 +94,8 @@ const FIELDS: { readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Nam
   simplified: optional(plainWords),
   documentation: list(text({ least: 1, most: 200 }), 20),
   recorded: optional(oneOf(...RECORDED_NAMES)),
-  anchor: optional(object({ real: text({ least: 1, most: 60 }), here: atLeast(1, list(event, 5)), sinceMs: optional(instantMs) })),
+  anchor: optional(anchor),
+  alsoRecorded: optional(object({ title: plainWords, recorded: oneOf(...RECORDED_NAMES), anchor })),
 };
 
 /** The format as JSON Schema, for a teacher's editor (R12). Expressions, and what one field demands of another, are the parser's alone. */

@@ -48,6 +48,10 @@ export class LessonPlayer {
     return this.shown.line.world.nowUs;
   }
 
+  get hosts(): readonly string[] {
+    return this.shown.line.world.surroundings.hosts;
+  }
+
   view(): View {
     return this.shown.project();
   }

@@ -36,8 +36,8 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
   ];
 }
 
-function statement(place: string, { holds, at, ...words }: Statement, saidAt: SaidAt): LessonText {
-  return { place, words, saidAt, ...(holds === undefined ? {} : { holds }), ...(at === undefined ? {} : { at }) };
+function statement(place: string, { holds, at, en, ko }: Statement, saidAt: SaidAt): LessonText {
+  return { place, words: { en, ko }, saidAt, ...(holds === undefined ? {} : { holds }), ...(at === undefined ? {} : { at }) };
 }
 
 /** An expression as it is asked for a text: what is said of the opening stays true while the run goes on. */

@@ -65,7 +65,7 @@ function Rest({ open }: { readonly open: OpenLesson }) {
           <Prose text={inLanguage(lesson.remember)} />
         </p>
       </div>
-      {lesson.recorded === undefined ? null : <RecordedBeside lesson={lesson} />}
+      <RecordedBeside lesson={lesson} />
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
           <summary>{words.simplified}</summary>

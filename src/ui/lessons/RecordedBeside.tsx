@@ -1,17 +1,30 @@
 import { useMemo } from 'react';
 import type { Lesson } from '../../playground/lessons/lesson.ts';
+import { withSecondRecording } from '../../playground/lessons/recorded/anchor.ts';
 import { onOneClock } from '../../playground/lessons/recorded/one-clock.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { useInLanguage } from './use-lesson.ts';
 
-/** What a real cluster did beside what this one did, on one clock. */
+/** What a real cluster did beside what this one did, on one clock; a second timeline is folded under its title. */
 export function RecordedBeside({ lesson }: { readonly lesson: Lesson }) {
+  const inLanguage = useInLanguage();
+  const second = useMemo(() => withSecondRecording(lesson), [lesson]);
+  return (
+    <>
+      {lesson.recorded === undefined ? null : <Timeline lesson={lesson} />}
+      {second?.alsoRecorded === undefined ? null : <Timeline lesson={second} title={inLanguage(second.alsoRecorded.title)} />}
+    </>
+  );
+}
+
+function Timeline({ lesson, title }: { readonly lesson: Lesson; readonly title?: string }) {
   const words = useWords().lessons;
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
   const rows = useMemo(() => onOneClock(lesson, events, language), [lesson, events, language]);
   return (
-    <details className="lesson-more recorded" open>
-      <summary>{words.recorded}</summary>
+    <details className="lesson-more recorded" open={title === undefined}>
+      <summary>{title ?? words.recorded}</summary>
       <p className="note">{words.recordedHint}</p>
       {rows.every(({ isReal }) => isReal) ? <p className="note">{words.recordedAlone}</p> : null}
       <ol>

@@ -1,12 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { seedsOf } from '../check-lesson.ts';
 import { CLASS_SEEDS } from '../lesson-link.ts';
-import { fillIn } from '../reading/words.ts';
+import { expressionsIn, fillIn } from '../reading/words.ts';
+import { RECORDED_NAMES } from '../recorded/recorded.ts';
 import { textsOf } from '../texts.ts';
 import { ALL_LESSONS } from './course.ts';
 
 const MOST_WORDS = 30;
 const sentencesOf = (text: string): readonly string[] => fillIn(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
+
+test('[R11] every recorded timeline is shown by a lesson', () => {
+  const shown = ALL_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
+  expect(RECORDED_NAMES.filter((name) => !shown.includes(name))).toEqual([]);
+});
 
 describe.each(ALL_LESSONS)('$id', (lesson) => {
   test('[R13] each answer has its own reply of two sentences, which points at the stage', () => {
@@ -27,6 +33,12 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     expect(lesson.documentation.join()).not.toContain('://');
     expect(new Set(lesson.task.hints.flatMap(({ en, ko }) => [en, ko])).size).toBe(4);
     expect(lesson.solution).not.toEqual([]);
+  });
+
+  test('[R1] a statement says what must hold for it, or that it is true of every run and takes nothing from this one', () => {
+    const statements = [...lesson.situation, ...lesson.prediction.answers.map(({ reply }) => reply), ...lesson.explanation];
+    expect(statements.filter(({ holds, general = false }) => general === (holds !== undefined))).toEqual([]);
+    expect(statements.filter(({ general, en, ko }) => general === true && expressionsIn(en + ko).length > 0)).toEqual([]);
   });
 
   test('[R11] a recording comes with its anchor', () => {

@@ -1,3 +1,4 @@
+import { FEATURES } from '../../../engine/protocol/features.ts';
 import type { BrokerView, ProcessView, View } from '../../../projection/view.ts';
 import type { ReadingFunction } from './functions.ts';
 
@@ -35,6 +36,7 @@ export const CLUSTER_FUNCTIONS = {
   dirtyBytes: { least: 1, most: 1, read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.dirtyBytes ?? null },
   flushedBytes: { least: 1, most: 1, read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.flushedBytes ?? null },
   isDiskFull: { least: 1, most: 1, read: ({ view }, [host]) => isFull(view.brokers.find((one) => one.host === host)) },
+  truncation: { least: 0, most: 0, read: ({ view }) => view.run.features.truncation ?? FEATURES.truncation },
   lost: { least: 0, most: 0, read: ({ lostCount }) => lostCount },
 } satisfies Readonly<Record<string, ReadingFunction>>;
 

@@ -1,6 +1,8 @@
 import { threeBrokers } from '../../../scenarios/building-blocks.ts';
 import type { Lesson } from '../../lesson.ts';
 
+const RATE = 'metric("producer-1", "record-send-rate")';
+const LINGER_MS = 'setting("producer-1", "linger.ms")';
 const ANSWERED = 'count("RecordsAcknowledged client=producer-1")';
 const IN_LAST = 'latest("RecordsAcknowledged client=producer-1", "recordCount")';
 const RECORDS = 'sum("RecordsAcknowledged client=producer-1", "recordCount")';
@@ -30,8 +32,9 @@ export const batches: Lesson = {
   look: { selected: { kind: 'machine', host: 'producer-1' } },
   situation: [
     {
-      en: 'The application makes two records a second.',
-      ko: '애플리케이션은 1초에 레코드 두 개를 만듭니다.',
+      en: `The application makes {round(${RATE})} records a second.`,
+      ko: `애플리케이션은 1초에 레코드 {round(${RATE})}개를 만듭니다.`,
+      holds: `round(${RATE}) > 1`,
       at: 'producer-1',
     },
     {
@@ -119,8 +122,9 @@ export const batches: Lesson = {
       at: 'producer-1',
     },
     {
-      en: 'Five seconds are long, so that you can watch. With thousands of records a second a few milliseconds are enough: Kafka 3.9 waits 0 by default, Kafka 4 waits 5.',
-      ko: '5초는 지켜보기 위해 길게 잡은 값입니다. 1초에 수천 개를 보내는 프로듀서라면 몇 밀리초로도 충분합니다. 기본값은 카프카 3.9에서 0, 카프카 4에서 5입니다.',
+      en: `{${LINGER_MS}} milliseconds are long, so that you can watch. With thousands of records a second a few milliseconds are enough: Kafka 3.9 waits 0 by default, Kafka 4 waits 5.`,
+      ko: `{${LINGER_MS}}밀리초는 지켜보기 위해 길게 잡은 값입니다. 1초에 수천 개를 보내는 프로듀서라면 몇 밀리초로도 충분합니다. 기본값은 카프카 3.9에서 0, 카프카 4에서 5입니다.`,
+      holds: `${LINGER_MS} >= 1000`,
     },
   ],
   remember: {

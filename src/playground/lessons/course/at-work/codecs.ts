@@ -67,8 +67,9 @@ export const codecs: Lesson = {
       at: 'gzip',
     },
     {
-      en: 'A codec works on a whole batch. Here a batch gathers lines for ten seconds.',
-      ko: '압축은 배치 단위로 합니다. 여기서는 배치 하나가 10초 동안 줄을 모읍니다.',
+      en: 'A codec works on a whole batch. Here a batch gathers lines for {setting("gzip", "linger.ms") / 1000} seconds.',
+      ko: '압축은 배치 단위로 합니다. 여기서는 배치 하나가 {setting("gzip", "linger.ms") / 1000}초 동안 줄을 모읍니다.',
+      holds: `${CODECS.map((codec) => `setting("${codec}", "linger.ms") == setting("gzip", "linger.ms")`).join(' && ')}`,
       at: 'lz4',
     },
   ],
@@ -137,6 +138,7 @@ export const codecs: Lesson = {
     {
       en: 'What the producer saves once is saved on each cable and each disk: followers and consumers get the same compressed batch.',
       ko: '프로듀서가 한 번 줄인 만큼 모든 네트워크와 모든 디스크에서 아낍니다. 팔로워도 컨슈머도 압축된 배치를 그대로 받습니다.',
+      general: true,
       at: 'b1',
     },
   ],

@@ -41,6 +41,7 @@ export const newBroker: Lesson = {
     {
       en: 'More records will come soon. A third broker is to share the work, and no client may have to wait meanwhile.',
       ko: '곧 레코드가 더 많이 들어옵니다. 서비스를 멈추지 않고 세 번째 브로커를 넣어 일을 나누려 합니다.',
+      general: true,
       at: 'producer-1',
     },
   ],

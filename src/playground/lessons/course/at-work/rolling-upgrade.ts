@@ -10,6 +10,8 @@ const STILL_RAN = `round(${TO_EXIT} - ${TO_ELECTION}, 1)`;
 const HANDED_OVER = `${TO_ELECTION} <= ${TO_EXIT}`;
 const isBack = (brokerId: number): string => `count("ProcessStarted host=b${brokerId}") > 0`;
 const ALL_IN_SYNC = 'size(isr("orders-0")) == 3';
+/** ZooKeeper still lists a broker that was killed a moment ago, so each must have left and come in again. */
+const tookItsTurn = (brokerId: number): string => `count("ProcessStopping host=b${brokerId}") > 0 && count("IsrExpanded topic=orders added=${brokerId}") > 0`;
 /** No leader died, and no write waited for want of replicas. */
 const UNNOTICED = 'count("LeaderElected strategy=offline") == 0 && count("ProduceRetried error=NOT_ENOUGH_REPLICAS") == 0 && failed("producer-1") == 0';
 
@@ -49,6 +51,7 @@ export const rollingUpgrade: Lesson = {
     {
       en: 'Each broker gets a new version tonight, and must restart for it. Records keep coming.',
       ko: '오늘 밤 모든 브로커를 새 버전으로 바꿉니다. 그러려면 브로커를 재시작해야 하는데, 레코드는 계속 들어옵니다.',
+      holds: 'metric("producer-1", "record-send-rate") > 0',
       at: 'producer-1',
     },
     {
@@ -105,9 +108,9 @@ export const rollingUpgrade: Lesson = {
     goals: [
       ...BROKERS.map((id) => ({ en: `Broker ${id} has restarted`, ko: `브로커 ${id} 재시작`, when: isBack(id) })),
       {
-        en: 'All are in sync again. No leader died, and no write had to wait for replicas',
-        ko: '모두 다시 동기화된다. 죽은 리더도, 복제본이 모자라 기다린 쓰기도 없다',
-        when: `${BROKERS.map(isBack).join(' && ')} && ${ALL_IN_SYNC} && ${UNNOTICED}`,
+        en: 'Each went in good order and is in sync again. No leader died, and no write had to wait for replicas',
+        ko: '모두 정상 종료했다가 다시 동기화된다. 죽은 리더도, 복제본이 모자라 기다린 쓰기도 없다',
+        when: `${BROKERS.map(tookItsTurn).join(' && ')} && ${ALL_IN_SYNC} && ${UNNOTICED}`,
       },
     ],
     hints: [
@@ -144,6 +147,7 @@ export const rollingUpgrade: Lesson = {
     {
       en: 'An upgrade takes two such rounds. The first brings the new software and keeps inter.broker.protocol.version at the old version. The second raises it.',
       ko: '버전을 올릴 때는 이런 롤링 재시작을 두 번 합니다. 첫 번째에는 inter.broker.protocol.version을 이전 버전에 둔 채 소프트웨어만 바꾸고, 두 번째에 그 값을 올립니다.',
+      general: true,
     },
   ],
   remember: {

@@ -2,14 +2,17 @@ import type { ConsumerSpec } from '../../../../engine/world/command.ts';
 import type { TimedCommand } from '../../../../engine/world/scenario.ts';
 import { oneBroker, steadyProducer } from '../../../scenarios/building-blocks.ts';
 import type { Lesson } from '../../lesson.ts';
+import { ranOn } from '../ran-on.ts';
 
 /** Names find room on a client's box. */
 const GROUPS = { eager: 'RangeAssignor', coop: 'CooperativeStickyAssignor' } as const;
 type Group = keyof typeof GROUPS;
 
+const strategyOf = (group: Group): string => `org.apache.kafka.clients.consumer.${GROUPS[group]}`;
+const goesBy = (group: Group): string => `setting("${group}-1", "partition.assignment.strategy") == "${strategyOf(group)}"`;
+
 function member(group: Group, processingMs: number): ConsumerSpec {
-  const strategy = `org.apache.kafka.clients.consumer.${GROUPS[group]}`;
-  const configs = { 'auto.offset.reset': 'latest', 'max.poll.records': '4', 'partition.assignment.strategy': strategy };
+  const configs = { 'auto.offset.reset': 'latest', 'max.poll.records': '4', 'partition.assignment.strategy': strategyOf(group) };
   return { configs, topic: 'orders', group, processingMs };
 }
 
@@ -27,7 +30,7 @@ const thirdOf = (group: Group): readonly TimedCommand[] => [
 
 /** The stage shows an assignment once the members have heard of it. */
 const joined = (group: Group): string =>
-  `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2`;
+  `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2 && ${ranOn(`${group}-1`)}`;
 const gaveUp = (client: string): string => `count("PartitionsRevoked client=${client}") > 0`;
 const STOOD_S = '{seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1")}';
 
@@ -56,6 +59,7 @@ export const whoStops: Lesson = {
     {
       en: 'They differ in one setting, partition.assignment.strategy. eager has RangeAssignor, coop has CooperativeStickyAssignor.',
       ko: '다른 것은 설정 partition.assignment.strategy 하나입니다. eager는 RangeAssignor, coop은 CooperativeStickyAssignor를 씁니다.',
+      holds: `${goesBy('eager')} && ${goesBy('coop')}`,
       at: 'group:coop',
     },
   ],
@@ -104,8 +108,12 @@ export const whoStops: Lesson = {
     en: 'Start the third member of each group, and watch who goes on reading.',
     ko: '두 그룹의 세 번째 멤버를 시작하고, 누가 계속 읽는지 보세요.',
     goals: [
-      { en: 'Three members of eager have work', ko: 'eager의 멤버 셋이 일한다', when: joined('eager') },
-      { en: 'Three members of coop have work', ko: 'coop의 멤버 셋이 일한다', when: joined('coop') },
+      {
+        en: 'Three members of eager have work, and eager-1 was not restarted',
+        ko: 'eager-1을 재시작하지 않고 eager의 멤버 셋이 일한다',
+        when: joined('eager'),
+      },
+      { en: 'Three members of coop have work, and coop-1 was not restarted', ko: 'coop-1을 재시작하지 않고 coop의 멤버 셋이 일한다', when: joined('coop') },
     ],
     hints: [
       { en: 'eager-3 and coop-3 are there, but do not run.', ko: 'eager-3과 coop-3은 있지만 돌고 있지 않습니다.' },

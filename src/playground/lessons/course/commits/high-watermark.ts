@@ -66,6 +66,7 @@ export const highWatermark: Lesson = {
         reply: {
           en: 'The leader had them, but did not hand them out: broker 3 was still in the ISR. They waited above the surface in the leader’s tank.',
           ko: '브로커 3이 ISR에 있는 동안 리더는 새 레코드를 내주지 않았습니다. 그 레코드는 리더 수조의 수면 위에서 기다렸습니다.',
+          holds: `${WITHOUT_B3}`,
           at: 'orders-0@b{leader("orders-0")}',
         },
       },
@@ -111,6 +112,7 @@ export const highWatermark: Lesson = {
     {
       en: 'The leader took new records, but the surface stands at the lowest end among the replicas in sync.',
       ko: '리더는 새 레코드를 받았지만, 수면은 동기화된 복제본 가운데 가장 뒤처진 것의 로그 끝에 머뭅니다.',
+      holds: 'logEndOffset("orders-0") > logEndOffset("orders-0", 3) && count("IsrChanged topic=orders partition=0") > 0',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {

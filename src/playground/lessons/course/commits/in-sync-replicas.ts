@@ -105,6 +105,7 @@ export const inSyncReplicas: Lesson = {
     {
       en: 'Kafka counts time, not records: a follower is out when it has not reached the end of the leader’s log for replica.lag.time.max.ms.',
       ko: '카프카는 레코드 수가 아니라 시간을 셉니다. replica.lag.time.max.ms 동안 리더의 로그 끝을 한 번도 따라잡지 못한 팔로워를 뺍니다.',
+      general: true,
       at: 'orders-0@b2',
     },
     {

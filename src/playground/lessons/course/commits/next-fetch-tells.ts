@@ -58,6 +58,7 @@ export const nextFetchTells: Lesson = {
         reply: {
           en: 'The follower does not know what is committed: others might still lack the record. It confirms nothing, it only asks for the next one.',
           ko: '다른 복제본에는 아직 없을 수도 있어서 팔로워는 커밋 여부를 모릅니다. 브로커 2는 확인을 보내지 않고 그저 다음 레코드를 달라고 합니다.',
+          holds: `seconds("${LEADER_RISES}", "${FOLLOWER_RISES}") > 0`,
           at: 'orders-0@b2',
         },
       },

@@ -2,7 +2,8 @@ import { consumerOf, controllerFirst, steadyProducer, threeBrokers } from '../..
 import type { Lesson } from '../../lesson.ts';
 
 const END = 'logEndOffset("orders-0")';
-const WENT_ON = 'acknowledged("producer-1") > opening(acknowledged("producer-1")) + 5';
+const WRITTEN = 'sum("RecordsAcknowledged client=producer-1", "recordCount")';
+const WENT_ON = `${WRITTEN} > 5`;
 const isBehind = (offset: string): string => `position("consumer-1", "orders-0") >= ${offset} + 12`;
 /** A consumer that is down has no position: then it counts how far it had read. */
 const FELL_BEHIND = [
@@ -66,8 +67,8 @@ export const pullNotPush: Lesson = {
         ko: '프로듀서. 가장 느린 컨슈머를 기다려야 하니까',
         holds: `!(${WENT_ON})`,
         reply: {
-          en: 'The producer went on: {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records were acknowledged meanwhile. No producer waits for a consumer.',
-          ko: '프로듀서는 계속 썼고, 그동안 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개가 승인되었습니다. 프로듀서는 컨슈머를 기다리지 않습니다.',
+          en: `The producer went on: {${WRITTEN}} records were acknowledged meanwhile. No producer waits for a consumer.`,
+          ko: `프로듀서는 계속 썼고, 그동안 레코드 {${WRITTEN}}개가 승인되었습니다. 프로듀서는 컨슈머를 기다리지 않습니다.`,
           holds: WENT_ON,
           at: 'producer-1',
         },
@@ -93,7 +94,7 @@ export const pullNotPush: Lesson = {
       {
         en: 'consumer-2 is 12 records behind consumer-1',
         ko: 'consumer-2가 consumer-1보다 레코드 12개 뒤에 있다',
-        when: FELL_BEHIND,
+        when: `(${FELL_BEHIND}) && ${WENT_ON}`,
       },
       {
         en: 'consumer-2 has caught up with consumer-1',
@@ -120,6 +121,7 @@ export const pullNotPush: Lesson = {
     {
       en: 'While consumer-2 was silent nobody sent it anything unasked. The leader answers who asks, and needs to know nothing of the others.',
       ko: 'consumer-2가 조용한 동안에는 요청하지 않은 레코드를 아무도 보내지 않았습니다. 리더는 달라는 쪽에만 답하면 되고, 나머지는 몰라도 됩니다.',
+      holds: 'count("RecordsConsumed client=consumer-2") < count("RecordsConsumed client=consumer-1")',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
@@ -131,11 +133,13 @@ export const pullNotPush: Lesson = {
     {
       en: 'Followers do the same. With push, the leader would have to know how much each of them can take.',
       ko: '팔로워도 마찬가지입니다. 리더가 밀어 주는 방식이라면 각자 얼마나 받을 수 있는지를 리더가 알아야 합니다.',
+      general: true,
       at: 'orders-0@b2',
     },
     {
       en: 'One thing is different with followers: a producer with acks=all does wait for those in the ISR.',
       ko: '팔로워가 컨슈머와 다른 점이 하나 있습니다. acks=all 프로듀서는 ISR에 있는 팔로워를 기다립니다.',
+      general: true,
       at: 'orders-0@b2',
     },
   ],

@@ -58,6 +58,7 @@ export const uncleanElection: Lesson = {
         reply: {
           en: 'Who comes back as a follower takes over the log of its leader. Records that only the follower has are cut off.',
           ko: '팔로워로 돌아온 브로커는 리더의 로그를 그대로 따릅니다. 팔로워에만 있는 레코드는 잘려 나갑니다.',
+          holds: 'count("LogTruncated topic=orders brokerId=1") > 0',
           at: 'orders-0@b1',
         },
       },

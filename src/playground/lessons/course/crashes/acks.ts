@@ -40,11 +40,13 @@ export const acks: Lesson = {
     {
       en: 'producer-0 waits for no answer (acks=0). producer-1 waits for the leader (acks=1).',
       ko: 'producer-0은 응답을 기다리지 않습니다(acks=0). producer-1은 리더의 응답만 기다립니다(acks=1).',
+      holds: 'setting("producer-0", "acks") == 0 && setting("producer-1", "acks") == 1',
       at: 'producer-1',
     },
     {
       en: 'producer-all waits until every replica in the ISR has its record (acks=all).',
       ko: 'producer-all은 ISR의 모든 복제본이 레코드를 가질 때까지 기다립니다(acks=all).',
+      holds: 'setting("producer-all", "acks") == "all"',
       at: 'producer-all',
     },
   ],

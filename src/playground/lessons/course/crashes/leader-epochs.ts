@@ -106,6 +106,7 @@ export const beforeLeaderEpochs: Lesson = {
     {
       en: 'This cluster goes by the rules of Kafka 0.10. A follower of a new leader cuts its log to its own high watermark.',
       ko: '이 클러스터는 카프카 0.10의 규칙을 따릅니다. 리더가 바뀌면 팔로워는 자기 하이워터마크까지 로그를 잘라 냅니다.',
+      holds: 'truncation() == "highWatermark"',
       at: 'payments-0',
     },
     {
@@ -191,7 +192,7 @@ export const leaderEpochs: Lesson = {
     {
       en: 'The same cluster, the same broken cable, but the rules of today. Each record carries the epoch of the leader that took it.',
       ko: '클러스터도 끊긴 선도 앞의 레슨과 같지만, 규칙은 지금의 것입니다. 레코드마다 그것을 받은 리더의 에포크가 붙어 있습니다.',
-      holds: 'isCut("b1", "b2") && leaderEpoch("payments-0") == 0',
+      holds: 'truncation() == "fetch" && isCut("b1", "b2") && leaderEpoch("payments-0") == 0',
       at: 'payments-0',
     },
     {
@@ -239,6 +240,7 @@ export const leaderEpochs: Lesson = {
     {
       en: 'A follower names the epoch of its last record with every fetch. If the logs part there, the leader answers where that epoch ended in its own log, and only what lies beyond is cut off.',
       ko: '팔로워는 페치할 때마다 자기 마지막 레코드의 에포크를 알립니다. 로그가 서로 다르면 리더는 그 에포크가 자기 로그의 어디에서 끝났는지 답하고, 팔로워는 그 뒤만 잘라 냅니다.',
+      general: true,
       at: 'payments-0',
     },
     {

@@ -55,6 +55,7 @@ export const pageCache: Lesson = {
         reply: {
           en: 'kill -9 ends the process, not the operating system. The page cache stayed, and the broker found its records there.',
           ko: 'kill -9는 프로세스를 끝낼 뿐 운영체제를 끝내지 않습니다. 페이지 캐시가 그대로 남아 브로커는 거기 있던 레코드를 되찾았습니다.',
+          holds: `count("ProcessKilled host=b1") > 0 && ${KILL_TOOK_NONE}`,
           at: 'b1',
         },
       },
@@ -65,6 +66,7 @@ export const pageCache: Lesson = {
         reply: {
           en: 'That is what happened. The page cache outlives the process, but not the machine.',
           ko: '그대로 되었습니다. 페이지 캐시는 프로세스가 죽어도 남지만, 머신의 전원이 나가면 사라집니다.',
+          holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
           at: 'b1',
         },
       },
@@ -120,6 +122,7 @@ export const pageCache: Lesson = {
     {
       en: 'A broker hands records to the operating system and acknowledges them. When they reach the disk is up to the system.',
       ko: '브로커는 레코드를 운영체제에 넘기고 승인합니다. 언제 디스크에 닿을지는 운영체제에 달려 있습니다.',
+      general: true,
       at: 'b1',
     },
     {
@@ -131,6 +134,7 @@ export const pageCache: Lesson = {
     {
       en: 'Kafka relies on other replicas for that, not on the disk. With three replicas in sync, the other two still have the records.',
       ko: '카프카는 이런 때 디스크가 아니라 다른 복제본에 의지합니다. 동기화된 복제본이 셋이면 나머지 둘에 레코드가 남아 있습니다.',
+      general: true,
     },
   ],
   remember: {

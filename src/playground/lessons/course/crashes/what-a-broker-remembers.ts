@@ -112,6 +112,7 @@ export const whatABrokerRemembers: Lesson = {
     {
       en: 'leader-epoch-checkpoint says in which epoch each record was written. With it a follower finds out whether its log is still the leader’s.',
       ko: 'leader-epoch-checkpoint에는 어느 오프셋부터 어느 리더에포크인지가 적혀 있습니다. 팔로워는 이것으로 자기 로그가 리더의 로그와 같은지 알아냅니다.',
+      general: true,
       at: 'b2',
     },
   ],

@@ -41,6 +41,7 @@ export const controllerFailover: Lesson = {
     {
       en: 'The state of each partition is a node of its own in ZooKeeper. Whoever becomes controller reads them all.',
       ko: '파티션마다 상태가 ZooKeeper의 노드 하나에 담겨 있습니다. 새로 컨트롤러가 된 브로커는 그것을 모두 읽습니다.',
+      general: true,
       at: 'zookeeper',
     },
   ],
@@ -141,6 +142,7 @@ export const controllerFailover: Lesson = {
     {
       en: 'In KRaft the controllers keep a log of all decisions, and each of them has read it already. A successor has nothing to load.',
       ko: 'KRaft에서는 컨트롤러들이 모든 결정을 로그로 남기고, 저마다 이미 그 로그를 읽어 두었습니다. 후임은 새로 읽어 올 것이 없습니다.',
+      general: true,
     },
   ],
   remember: {

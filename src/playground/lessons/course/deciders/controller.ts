@@ -1,5 +1,6 @@
 import { threeBrokers } from '../../../scenarios/building-blocks.ts';
 import type { Lesson } from '../../lesson.ts';
+import { ranOn } from '../ran-on.ts';
 
 /** Two records a second; a pause of four seconds would be seen. */
 const FLOWED = 'acknowledged("producer-1") - opening(acknowledged("producer-1")) > 2 * now() - 8';
@@ -29,8 +30,8 @@ export const controller: Lesson = {
       at: 'b{controller()}',
     },
     {
-      en: 'Broker {leader("orders-0")} leads orders-0, and takes two records a second.',
-      ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 1초에 레코드를 두 개씩 받습니다.',
+      en: 'Broker {leader("orders-0")} leads orders-0, and takes {round(metric("producer-1", "record-send-rate"))} records a second.',
+      ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 1초에 레코드를 {round(metric("producer-1", "record-send-rate"))}개씩 받습니다.',
       holds: 'leader("orders-0") == 2',
       at: 'orders-0@b{leader("orders-0")}',
     },
@@ -78,9 +79,9 @@ export const controller: Lesson = {
     ko: '컨트롤러를 강제 종료하고 레코드를 지켜보세요.',
     goals: [
       {
-        en: 'Another broker is the controller',
-        ko: '다른 브로커가 컨트롤러가 된다',
-        when: 'count("ControllerElected") > 0 && controller() >= 0 && controller() != opening(controller())',
+        en: 'Another broker is the controller, while broker 2 and the producer run on',
+        ko: '브로커 2와 프로듀서는 그대로인 채 다른 브로커가 컨트롤러가 된다',
+        when: `count("ControllerElected") > 0 && controller() >= 0 && controller() != opening(controller()) && ${ranOn('b2')} && ${ranOn('producer-1')}`,
       },
     ],
     hints: [

@@ -73,6 +73,7 @@ export const isrInZookeeper: Lesson = {
         reply: {
           en: 'Broker 1 had every change of the ISR written to ZooKeeper. It is there for whoever becomes controller.',
           ko: '브로커 1은 ISR이 바뀔 때마다 ZooKeeper에 남겼습니다. 누가 컨트롤러가 되든 거기서 읽을 수 있습니다.',
+          holds: 'opening(isr("orders-0")) == [1, 2] && count("ControllerElected") > 0 && leader("orders-0") == 2',
           at: 'zookeeper',
         },
       },

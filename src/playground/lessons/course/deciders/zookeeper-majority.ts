@@ -47,6 +47,7 @@ export const zookeeperMajority: Lesson = {
         reply: {
           en: 'One of three is no majority, so it answers nobody. Otherwise two halves of a cut network could decide differently.',
           ko: '셋 중 하나는 과반수가 아니므로 아무에게도 응답하지 않습니다. 그러지 않으면 네트워크가 갈라졌을 때 양쪽이 서로 다른 결정을 내릴 수 있습니다.',
+          holds: 'count("ZooKeeperQuorumLost") > 0',
           at: 'zookeeper',
         },
       },
@@ -57,6 +58,7 @@ export const zookeeperMajority: Lesson = {
         reply: {
           en: 'That is what happened. The leader went on taking records, but when it died nobody could replace it.',
           ko: '그대로 되었습니다. 리더는 계속 레코드를 받았지만, 그 리더가 죽자 아무도 대신할 수 없었습니다.',
+          holds: `${NEXT_RECORD_S} < 4 && since("LeaderElected topic=orders") < since("ZooKeeperQuorumLost")`,
           at: 'orders-0',
         },
       },
@@ -131,6 +133,7 @@ export const zookeeperMajority: Lesson = {
     {
       en: 'Four servers would not be safer: a majority of four is three, so they may lose one as well. Five may lose two.',
       ko: '네 대라고 더 안전하지는 않습니다. 넷의 과반수는 셋이므로 역시 하나만 잃을 수 있습니다. 다섯 대면 둘까지 잃을 수 있습니다.',
+      general: true,
       at: 'zookeeper',
     },
   ],
@@ -145,4 +148,9 @@ export const zookeeperMajority: Lesson = {
   documentation: ['Operations: ZooKeeper', 'ZooKeeper Administrator’s Guide: Clustered Setup', 'zookeeper.session.timeout.ms'],
   recorded: 'zookeeper-majority',
   anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
+  alsoRecorded: {
+    title: { en: 'A real cluster that lost only one of three', ko: '셋 중 하나만 잃은 실제 클러스터의 기록' },
+    recorded: 'zookeeper-minority',
+    anchor: { real: 'KILL zk1', here: [1, 2, 3].map((server) => `ProcessKilled host=zk${server}`) },
+  },
 };

@@ -101,6 +101,7 @@ export const diskFull: Lesson = {
     {
       en: 'For Kafka a full disk is a broken one. A log directory that cannot be written to goes offline, and a broker without any other halts.',
       ko: '카프카에게 가득 찬 디스크는 고장 난 디스크와 같습니다. 쓸 수 없는 로그 디렉터리는 오프라인이 되고, 다른 디렉터리가 없는 브로커는 멈춥니다.',
+      general: true,
       at: 'b3',
     },
     {
@@ -112,6 +113,7 @@ export const diskFull: Lesson = {
     {
       en: 'On a real machine make room by a larger volume, or by moving partitions away in good time. Never delete .log files by hand: records go with them.',
       ko: '실제 서버라면 볼륨을 늘리거나, 미리 파티션을 다른 브로커로 옮겨 자리를 만드세요. .log 파일을 직접 지우면 안 됩니다. 레코드도 함께 사라집니다.',
+      general: true,
     },
   ],
   remember: {

@@ -53,6 +53,7 @@ export const lagAfterDeploy: Lesson = {
         reply: {
           en: 'The group had settled again: each of its members had a partition. Look at the group: both were busy all the time.',
           ko: '그룹은 다시 안정되어 멤버마다 파티션을 맡고 있었습니다. 표시된 두 멤버 모두 쉬지 않고 일했습니다.',
+          holds: 'opening(groupState("billing") == "Stable" && members("billing") == 2 && idle("billing") == 0)',
           at: 'group:billing',
         },
       },
@@ -63,6 +64,7 @@ export const lagAfterDeploy: Lesson = {
         reply: {
           en: 'orders had {opening(partitions("orders"))} partitions and as many consumers, so a third would have been idle. Before the deploy the same number was enough.',
           ko: 'orders의 파티션은 {opening(partitions("orders"))}개이고 컨슈머도 그만큼 있었으므로 세 번째는 놀았을 것입니다. 배포 전에는 그 수로도 충분했습니다.',
+          holds: 'opening(partitions("orders") == 2 && members("billing") == 2)',
           at: 'orders-0',
         },
       },
@@ -73,6 +75,7 @@ export const lagAfterDeploy: Lesson = {
         reply: {
           en: `That is it. Each record took {opening(work("consumer-1"))} ms, so both consumers managed {opening(round(${MANAGED}, 1))} a second, and {opening(round(${COME}))} came.`,
           ko: `맞습니다. 레코드 하나에 {opening(work("consumer-1"))}ms가 걸려 둘이 초당 {opening(round(${MANAGED}, 1))}개를 처리했는데, {opening(round(${COME}))}개가 왔습니다.`,
+          holds: `opening(${MANAGED} < ${COME})`,
           at: 'consumer-1',
         },
       },

@@ -116,11 +116,13 @@ export const notEnoughReplicas: Lesson = {
     {
       en: `The producer gives a record up after {${TIMEOUT_S}} seconds (delivery.timeout.ms). Here that happened to {failed("producer-1")} records.`,
       ko: `프로듀서는 {${TIMEOUT_S}}초가 지나도록 보내지 못한 레코드를 포기합니다(delivery.timeout.ms). 이번에 포기한 레코드는 {failed("producer-1")}개입니다.`,
+      holds: 'failed("producer-1") == sum("RecordsFailed client=producer-1", "recordCount")',
       at: 'producer-1',
     },
     {
       en: 'Lowering min.insync.replicas would let the producer write, too. But then a record may be on one broker only, and die with it.',
       ko: 'min.insync.replicas를 낮추어도 쓸 수는 있습니다. 하지만 그러면 레코드가 브로커 한 대에만 있다가 함께 사라질 수 있습니다.',
+      general: true,
       at: 'orders-0',
     },
     {

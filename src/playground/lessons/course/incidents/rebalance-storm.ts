@@ -89,7 +89,7 @@ export const rebalanceStorm: Lesson = {
       {
         en: 'No rebalance for 20 seconds, and both partitions are read',
         ko: '20초 동안 리밸런싱이 없고 두 파티션을 모두 읽는다',
-        when: `quiet("GroupRebalanceStarted groupId=billing") > 20 && groupState("billing") == "Stable" && ${BOTH_ARE_READ}`,
+        when: `quiet("GroupRebalanceStarted groupId=billing") > 20 && quiet("GroupLoaded groupId=billing") > 20 && groupState("billing") == "Stable" && ${BOTH_ARE_READ}`,
       },
     ],
     hints: [
@@ -108,11 +108,13 @@ export const rebalanceStorm: Lesson = {
     {
       en: `A consumer that does not poll for {opening(${ALLOWED_S})} seconds leaves its group, as it may have hung. When it comes back, the group rebalances again.`,
       ko: `{opening(${ALLOWED_S})}초 동안 poll하지 않는 컨슈머는 멈춘 것일 수 있으므로 그룹에서 나갑니다. 돌아오면 그룹은 또 리밸런싱합니다.`,
+      holds: `opening(${POLL_S} > ${ALLOWED_S})`,
       at: 'group:billing',
     },
     {
       en: 'What it worked on meanwhile cannot be committed any more, so the same records are read again. The group is busy, and gets nowhere.',
       ko: '그동안 처리한 것은 더는 커밋할 수 없어 같은 레코드를 다시 읽습니다. 그룹은 바쁘기만 하고 나아가지 못합니다.',
+      general: true,
       at: 'orders-0',
     },
     {

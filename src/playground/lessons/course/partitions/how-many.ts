@@ -61,23 +61,24 @@ export const howMany: Lesson = {
         reply: {
           en: 'Consumers without a partition do not help. Look at the group: more members got work only when there were more partitions.',
           ko: '파티션이 없는 컨슈머는 도움이 되지 않습니다. 그룹을 보면 파티션이 늘어난 뒤에야 일하는 멤버가 늘었습니다.',
+          holds: 'partitions("orders") > 1 && members("billing") - idle("billing") > opening(members("billing") - idle("billing"))',
           at: 'group:billing',
         },
       },
       {
-        en: 'Two',
-        ko: '둘',
+        en: 'Two: the consumers share them in pairs',
+        ko: '둘. 컨슈머가 둘씩 나누어 읽으니까',
         holds: 'partitions("orders") == 2',
         reply: {
-          en: `Two consumers manage {round(2 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come. The lag would grow more slowly, and still grow.`,
-          ko: `컨슈머 둘은 초당 {round(2 * ${ONE_MANAGES}, 1)}개를 처리하는데 {round(${COME})}개가 옵니다. 랙은 더디게 늘 뿐 계속 늘어납니다.`,
+          en: `A partition has one reader in a group, so only two would work. They manage {round(2 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come.`,
+          ko: `한 그룹에서 파티션 하나는 한 멤버만 읽으므로 둘만 일하게 됩니다. 둘은 초당 {round(2 * ${ONE_MANAGES}, 1)}개를 처리하는데 {round(${COME})}개가 옵니다.`,
           holds: `2 * ${ONE_MANAGES} < ${COME}`,
           at: 'group:billing',
         },
       },
       {
-        en: 'Three',
-        ko: '셋',
+        en: 'Three: each keeps one consumer busy',
+        ko: '셋. 파티션마다 컨슈머 하나가 읽으니까',
         holds: 'partitions("orders") >= 3',
         reply: {
           en: `That is right: three consumers manage {round(3 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come. The lag of the group fell from {${PEAK}} to {lag("billing")}.`,
@@ -128,6 +129,7 @@ export const howMany: Lesson = {
     {
       en: 'Too few can be mended later, too many cannot: partitions never go away. Each also costs files, and time when a broker fails.',
       ko: '모자라면 나중에 늘리면 되지만, 넘치면 줄일 수 없습니다. 파티션마다 파일이 들고, 브로커가 죽었을 때 시간도 더 걸립니다.',
+      general: true,
       at: 'orders-0',
     },
   ],

@@ -46,6 +46,7 @@ export const oneRecord: Lesson = {
         reply: {
           en: `The producer sends it to the leader alone. The others fetched it from there, ${COPIED_S} s later: look at their tanks.`,
           ko: `프로듀서는 리더에게만 보냅니다. 다른 수조의 레코드는 ${COPIED_S}초 뒤에 리더에게서 가져온 것입니다.`,
+          holds: `count("${APPENDED} role=leader") == 1 && count("${APPENDED} role=follower") > 0`,
           at: 'orders-0@b2',
         },
       },
@@ -56,6 +57,7 @@ export const oneRecord: Lesson = {
         reply: {
           en: 'Copying is no work for later. While the record was dry, no consumer could get it, and it stayed dry until the other brokers had it.',
           ko: '복제는 나중으로 미루는 일이 아닙니다. 다른 브로커가 받을 때까지 레코드는 물 밖에 있었고, 그동안 컨슈머는 읽을 수 없었습니다.',
+          holds: `seconds("${APPENDED} role=follower", "${READ}") > 0`,
           at: 'orders-0@b{leader("orders-0")}',
         },
       },

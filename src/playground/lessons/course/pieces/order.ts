@@ -53,6 +53,7 @@ export const order: Lesson = {
         reply: {
           en: 'Nobody keeps an order of the whole topic. Look at both tanks: each knows only its own records.',
           ko: '토픽 전체의 순서는 아무도 기억하지 않습니다. 두 수조를 보면 저마다 자기 레코드만 담고 있습니다.',
+          holds: `logEndOffset("orders-0") >= 3 && logEndOffset("orders-1") >= 3 && ${FIRST_RUN} >= 3`,
           at: 'orders-0',
         },
       },
@@ -63,6 +64,7 @@ export const order: Lesson = {
         reply: {
           en: 'Each partition counts for itself, so offset 0 is there twice: {value("orders-0", 0)} and {value("orders-1", 0)}. Comparing the two says nothing.',
           ko: '오프셋은 파티션마다 따로 세므로 {value("orders-0", 0)}(과)와 {value("orders-1", 0)} 모두 오프셋이 0입니다. 두 수조의 오프셋은 비교해도 아무 뜻이 없습니다.',
+          holds: 'value("orders-0", 0) != value("orders-1", 0)',
           at: 'orders-1',
         },
       },
@@ -73,6 +75,7 @@ export const order: Lesson = {
         reply: {
           en: 'That is what happened. This time orders-{first("RecordsConsumed topic=orders", "partition")} came first.',
           ko: '그대로 되었습니다. 이번에는 orders-{first("RecordsConsumed topic=orders", "partition")}(이)가 먼저였습니다.',
+          holds: `${FIRST_RUN} >= 3`,
           at: 'consumer-1',
         },
       },
@@ -101,6 +104,7 @@ export const order: Lesson = {
     {
       en: 'Within a partition offsets are the order: no record is ever read before one with a smaller offset.',
       ko: '한 파티션 안에서는 오프셋이 곧 순서입니다. 오프셋이 작은 레코드보다 먼저 읽히는 일은 없습니다.',
+      general: true,
       at: 'orders-0',
     },
   ],

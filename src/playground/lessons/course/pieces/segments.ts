@@ -108,6 +108,7 @@ export const segments: Lesson = {
     {
       en: 'Nothing is added to a closed segment. When records are too old, Kafka deletes whole segments and never a single record.',
       ko: '닫힌 세그먼트에는 더 쓰지 않습니다. 레코드가 너무 오래되면 카프카는 레코드 하나가 아니라 세그먼트를 통째로 지웁니다.',
+      general: true,
       at: 'orders-0',
     },
   ],

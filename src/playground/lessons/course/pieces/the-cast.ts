@@ -88,7 +88,7 @@ export const theCast: Lesson = {
       {
         en: 'Records come, and nobody reads them',
         ko: '레코드는 오는데 아무도 읽지 않는다',
-        when: 'quiet("RecordsConsumed topic=orders") > 4 && since("RecordsAppended topic=orders role=leader") < 2',
+        when: `quiet("RecordsConsumed topic=orders") > 4 && since("RecordsAppended topic=orders role=leader") < 2 && ${WRITTEN} >= now()`,
       },
       {
         en: 'All of them have been read',
@@ -112,6 +112,7 @@ export const theCast: Lesson = {
     {
       en: 'Producer and consumer never meet. One writes to the log, the other reads from it, each in its own time.',
       ko: '프로듀서와 컨슈머는 서로 만나지 않습니다. 한쪽은 로그에 쓰고 다른 쪽은 로그에서 읽으며, 저마다 제 속도로 일합니다.',
+      general: true,
       at: 'orders-0',
     },
     {
@@ -123,6 +124,7 @@ export const theCast: Lesson = {
     {
       en: 'Records go when they are old, whether somebody has read them or not. By default they stay for 7 days (log.retention.hours).',
       ko: '레코드는 누가 읽었는지와 상관없이 오래되면 지워집니다. 기본값으로는 7일 동안 남습니다(log.retention.hours).',
+      general: true,
       at: 'orders-0',
     },
   ],

@@ -29,6 +29,7 @@ export const topicNames: Lesson = {
     {
       en: 'Another team does not know that, and wants a topic orders for itself.',
       ko: '다른 팀은 그것을 모르고 orders라는 토픽을 새로 만들려고 합니다.',
+      general: true,
     },
   ],
   prediction: {

@@ -61,8 +61,8 @@ export const oneReplica: Lesson = {
         },
       },
       {
-        en: 'Nothing of it is left',
-        ko: '아무것도 남지 않는다',
+        en: 'Its records die with the process',
+        ko: '레코드가 프로세스와 함께 사라진다',
         holds: `leader("orders-0") != 2 && !(${FIRST_IS_THERE})`,
         reply: {
           en: 'What is on a disk outlives the process, and broker 1 still has the record at offset {logStartOffset("orders-0")}. Had the disk been destroyed, no other copy would exist.',

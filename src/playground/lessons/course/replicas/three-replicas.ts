@@ -135,6 +135,7 @@ export const threeReplicas: Lesson = {
     {
       en: 'Two brokers that are alone in sync must not lose power at the same moment: their last records would be gone. So keep replicas on different racks (broker.rack).',
       ko: 'ISR에 두 대만 남았을 때 그 두 대의 전원이 동시에 나가면 마지막 레코드들은 사라집니다. 그래서 복제본은 서로 다른 랙에 둡니다(broker.rack).',
+      general: true,
       at: 'orders-0',
     },
   ],
