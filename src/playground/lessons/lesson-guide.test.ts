@@ -7,7 +7,7 @@ import type { SharedRun } from '../sharing/shared-run.ts';
 import type { ReadingsWatch } from '../workers/readings.ts';
 import { highWatermark } from './course/commits/high-watermark.ts';
 import { openedUsOf, runOfLesson } from './lesson-run.ts';
-import { lessonGuide } from './lesson-guide.ts';
+import { lessonGuide, textsAt } from './lesson-guide.ts';
 import { expressionsOf, type OpenLesson } from './open-lesson.ts';
 
 /** A lesson that was opened, on a session that answers what the test says. */
@@ -34,9 +34,9 @@ function opened() {
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
   const guide = lessonGuide(playground, { read: () => [], write: (ids) => finished.push(ids) });
   guide.open(highWatermark);
-  /** The run answers that everything the lesson asks is so. */
-  const reachAll = (): void => {
-    const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, true]));
+  /** The run answers that everything the lesson asks is so, but for `untrue`. */
+  const reachAll = (untrue?: string): void => {
+    const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, source !== untrue]));
     listener?.readings({ values, atUs: openedUsOf(highWatermark) + 1 });
   };
   const predict = (): void => {
@@ -81,6 +81,16 @@ test('[R9] one lesson may follow another at once', () => {
   expect(guide.store.getState().open?.lesson.id).toBe('next-one');
   expect(playground.store.getState().look.lesson).toBe('next-one');
   expect(watched.at(-1)).not.toBeNull();
+});
+
+test('[R1] an explanation that does not hold is no step, and leaves no gap among the numbers', () => {
+  const { guide, predict, reachAll, open, step } = opened();
+  predict();
+  reachAll(highWatermark.explanation[0]?.holds);
+  guide.next();
+  expect(textsAt(open()).map(({ place }) => place)).toEqual(['prediction.answers[1].reply', 'explanation[1]']);
+  guide.previous();
+  expect(step()).toBe('reply');
 });
 
 const OPENED_US = openedUsOf(highWatermark);

@@ -4,7 +4,7 @@ import { changeLook, type StageMark } from '../store/playground-store.ts';
 import type { SharedRun } from '../sharing/shared-run.ts';
 import type { Lesson } from './lesson.ts';
 import { openedUsOf, runOfLesson } from './lesson-run.ts';
-import { atPrediction, expressionsOf, firstStepOf, openLesson, partAt, withNextMove, withReadings, type OpenLesson } from './open-lesson.ts';
+import { atPrediction, expressionsOf, firstStepOf, openLesson, partAt, valuesAt, withNextMove, withReadings, type OpenLesson } from './open-lesson.ts';
 import { partsOf, targetIn } from './target.ts';
 import { pointedAt, said, textsOf, type LessonText } from './texts.ts';
 
@@ -80,13 +80,17 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
     const { open } = store.getState();
     if (open !== null) session.seekTo(openedUsOf(open.lesson));
   };
-  const stepTo = (open: OpenLesson, at: number): void => {
-    if (open.steps[at] !== undefined) change({ ...open, at });
+  /** An explanation that does not hold in this run is no step. */
+  const stepBy = (open: OpenLesson, by: 1 | -1): void => {
+    const moved = { ...open, at: open.at + by };
+    const step = open.steps[moved.at];
+    if (step?.kind === 'explanation' && !isSaid(moved, step.text)) stepBy(moved, by);
+    else if (step !== undefined) change(moved);
   };
   const next = (): void => {
     const { open } = store.getState();
     if (open === null || !canGoOn(open)) return;
-    stepTo(open, open.at + 1);
+    stepBy(open, 1);
     if (open.steps[open.at]?.kind !== 'prediction') return;
     session.setSpeed(open.lesson.run.speed ?? 1);
     session.play();
@@ -122,7 +126,7 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
       const { open } = store.getState();
       if (open === null || open.at === 0) return;
       if (partAt(open) === 'doing') again();
-      stepTo(open, open.at - 1);
+      stepBy(open, -1);
     },
     hint: () => {
       const { open } = store.getState();
@@ -158,22 +162,26 @@ export function canGoOn(open: OpenLesson): boolean {
   return open.at < open.steps.length - 1;
 }
 
-/** Texts that are to be read at this step: those of its part up to it. */
+/** Texts that are to be read at this step: those of its part up to it that hold. */
 export function textsAt(open: OpenLesson): readonly LessonText[] {
   const part = partAt(open);
   const first = firstStepOf(open, part);
   const texts = open.steps.slice(first, open.at + 1).flatMap((step) => ('text' in step ? [step.text] : []));
   const reply =
     part === 'after' && open.chosen !== null ? textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${open.chosen}].reply`) : undefined;
-  return reply === undefined ? texts : [reply, ...texts];
+  return (reply === undefined ? texts : [reply, ...texts]).filter((text) => isSaid(open, text));
+}
+
+function isSaid(open: OpenLesson, text: LessonText): boolean {
+  return said(text, 'en', valuesAt(open)) !== null;
 }
 
 /** What a text speaks of is marked on the stage with the text's number, and its partition is the one in focus. */
 function mark(playground: Playground, open: OpenLesson): void {
   const { view, look } = playground.store.getState();
-  const values = partAt(open) === 'after' ? (open.end ?? open.values) : open.values;
+  const values = valuesAt(open);
   const marks = textsAt(open).flatMap((text, i): readonly StageMark[] => {
-    const pointed = said(text, 'en', values) === null ? null : pointedAt(text, values);
+    const pointed = pointedAt(text, values);
     const target = pointed === null ? null : targetIn(pointed, view);
     return target === null ? [] : partsOf(target, view).map((one) => ({ number: i + 1, target: one }));
   });

@@ -55,6 +55,11 @@ export function firstStepOf({ steps }: OpenLesson, part: Part): number {
   return steps.findIndex((step) => partOf(step) === part);
 }
 
+/** What the texts of this step go by. */
+export function valuesAt(open: OpenLesson): OpenLesson['values'] {
+  return partAt(open) === 'after' ? (open.end ?? open.values) : open.values;
+}
+
 export function atPrediction(open: OpenLesson): OpenLesson {
   return { ...open, at: firstStepOf(open, 'doing') - 1 };
 }

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { LessonGuide, LessonsState } from '../../playground/lessons/lesson-guide.ts';
 import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import { partAt } from '../../playground/lessons/open-lesson.ts';
+import { valuesAt } from '../../playground/lessons/open-lesson.ts';
 import type { Words } from '../../playground/lessons/lesson.ts';
 import { said, type LessonText } from '../../playground/lessons/texts.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
@@ -18,7 +18,7 @@ export function useLessons<T>(selector: (state: LessonsState) => T): T {
 /** Says a text of the open lesson in the reader's language; null where it does not hold. */
 export function useSaid(open: OpenLesson): (text: LessonText) => string | null {
   const language = usePlayground((state) => state.preferences.language);
-  const values = partAt(open) === 'after' ? (open.end ?? open.values) : open.values;
+  const values = valuesAt(open);
   return (text) => said(text, language, values);
 }
 

@@ -63,8 +63,8 @@ export const newBroker: Lesson = {
         },
       },
       {
-        en: 'Nothing at all',
-        ko: '아무것도 저장되지 않는다',
+        en: 'Nothing, until somebody moves a partition there',
+        ko: '누가 파티션을 옮겨 줄 때까지 아무것도 저장되지 않는다',
         holds: ONLY_BY_ORDER,
         reply: {
           en: 'That is what happened. A new broker stays empty until somebody moves partitions to it, or creates new ones.',

@@ -16,7 +16,8 @@ export const highWatermark: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(2, 1, 3),
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      // With acks=all the leader would take one request and wait, and nobody would be seen to fall behind.
+      producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: '1' } } }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],

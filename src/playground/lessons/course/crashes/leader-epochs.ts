@@ -81,7 +81,7 @@ function answersWith(replies: readonly [Statement, Statement, Statement]): reado
     },
     { en: 'A record is lost that all three had', ko: '세 브로커 모두 갖고 있던 레코드를 잃는다', holds: LOST, reply: something },
     {
-      en: 'Nobody leads: two of three replicas are no majority',
+      en: 'Nobody leads: one of three replicas is no majority',
       ko: '리더가 없어진다. 복제본 셋 가운데 둘이 죽으면 과반수가 아니니까',
       holds: 'leader("payments-0") == -1',
       reply: nobody,

@@ -95,8 +95,8 @@ export const controller: Lesson = {
   solution: [{ command: { type: 'killProcess', machine: 'b{controller()}' } }],
   explanation: [
     {
-      en: 'The node /controller in ZooKeeper belonged to the session of broker 1. Session and node were gone {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after its death.',
-      ko: 'ZooKeeper의 /controller 노드는 브로커 1의 세션에 딸려 있었습니다. 브로커 1이 죽고 {seconds("ProcessKilled host=b1", "ControllerElected")}초 만에 세션이 끝나고 노드도 사라졌습니다.',
+      en: 'The node /controller in ZooKeeper belonged to the session of broker 1. Both ended, and {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after its death there was a new controller.',
+      ko: 'ZooKeeper의 /controller 노드는 브로커 1의 세션에 딸려 있었습니다. 세션이 끝나자 노드도 사라졌고, 브로커 1이 죽은 지 {seconds("ProcessKilled host=b1", "ControllerElected")}초 만에 새 컨트롤러가 나왔습니다.',
       holds: 'seconds("ProcessKilled host=b1", "ControllerElected") > 0',
       at: 'zookeeper',
     },

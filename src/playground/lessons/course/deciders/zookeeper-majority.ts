@@ -67,7 +67,7 @@ export const zookeeperMajority: Lesson = {
         ko: '아무것도 안 된다. 레코드마다 ZooKeeper가 필요하니까',
         holds: `${NEXT_RECORD_S} >= 4`,
         reply: {
-          en: `The next acknowledgement came after {${NEXT_RECORD_S}} s. Records go between producers, brokers and consumers, and never through ZooKeeper.`,
+          en: `The next acknowledgement came after {${NEXT_RECORD_S}} seconds. Records go between producers, brokers and consumers, and never through ZooKeeper.`,
           ko: `다음 승인은 {${NEXT_RECORD_S}}초 뒤에 왔습니다. 레코드는 프로듀서, 브로커, 컨슈머 사이에서만 오가고 ZooKeeper를 거치지 않습니다.`,
           holds: `${NEXT_RECORD_S} < 4`,
           at: 'producer-1',

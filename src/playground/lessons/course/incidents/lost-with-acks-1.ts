@@ -114,8 +114,8 @@ export const lostWithAcks1: Lesson = {
   ],
   explanation: [
     {
-      en: 'With acks=1 only the leader answers for a message. The next leader was in the ISR but some messages behind, and those were gone without an error.',
-      ko: 'acks=1이면 리더 혼자 메시지를 책임집니다. 다음 리더는 ISR에 있었지만 메시지 몇 개가 뒤처져 있었고, 그 메시지들은 오류 하나 없이 사라졌습니다.',
+      en: 'With acks=1 only the leader answers for a message. In the first crash the next leader was in the ISR but some messages behind, and those were gone without an error.',
+      ko: 'acks=1이면 리더 혼자 메시지를 책임집니다. 첫 장애 때 다음 리더는 ISR에 있었지만 메시지 몇 개가 뒤처져 있었고, 그 메시지들은 오류 하나 없이 사라졌습니다.',
       holds: 'opening(acknowledged("producer-1") > logEndOffset("orders-0") && failed("producer-1") == 0)',
       at: 'orders-0',
     },

@@ -108,8 +108,8 @@ export const notEnoughReplicas: Lesson = {
   solution: [{ command: { type: 'start', machine: 'b2' } }],
   explanation: [
     {
-      en: 'With acks=all the leader takes a record only while at least min.insync.replicas are in sync. Now {isr("orders-0")} are.',
-      ko: 'acks=all이면 리더는 동기화된 복제본 수가 min.insync.replicas 이상일 때만 레코드를 받습니다. 지금은 {isr("orders-0")}(이)가 동기화되어 있습니다.',
+      en: 'With acks=all the leader takes a record only while at least min.insync.replicas are in sync. Now brokers {isr("orders-0")} are.',
+      ko: 'acks=all이면 리더는 동기화된 복제본 수가 min.insync.replicas 이상일 때만 레코드를 받습니다. 지금은 브로커 {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: 'size(isr("orders-0")) >= 2',
       at: 'orders-0',
     },

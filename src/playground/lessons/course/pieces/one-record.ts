@@ -44,7 +44,7 @@ export const oneRecord: Lesson = {
         ko: '모든 브로커로 한꺼번에 간 다음 컨슈머로',
         holds: `count("${APPENDED} role=leader") > 1`,
         reply: {
-          en: `The producer sends it to the leader alone. The others fetched it from there, ${COPIED_S} s later: look at their tanks.`,
+          en: `The producer sends it to the leader alone. The others fetched it from there, ${COPIED_S} seconds later: look at their tanks.`,
           ko: `프로듀서는 리더에게만 보냅니다. 다른 수조의 레코드는 ${COPIED_S}초 뒤에 리더에게서 가져온 것입니다.`,
           holds: `count("${APPENDED} role=leader") == 1 && count("${APPENDED} role=follower") > 0`,
           at: 'orders-0@b2',
@@ -66,7 +66,7 @@ export const oneRecord: Lesson = {
         ko: '리더로, 다른 브로커로, 그다음 컨슈머로',
         holds: `seconds("${APPENDED} role=follower", "${READ}") > 0 && count("${APPENDED} role=leader") == 1`,
         reply: {
-          en: `That is what happened. The consumer got it ${READ_S} s after the leader.`,
+          en: `That is what happened. The consumer got it ${READ_S} seconds after the leader.`,
           ko: `그대로 되었습니다. 컨슈머는 리더보다 ${READ_S}초 늦게 받았습니다.`,
           holds: `seconds("${APPENDED} role=leader", "${READ}") > 0`,
           at: 'consumer-1',
@@ -103,13 +103,13 @@ export const oneRecord: Lesson = {
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: `${COPIED_S} s later the first of the others had fetched it. When all in sync had it, it went under water at the leader: committed. The others hear of that later.`,
+      en: `${COPIED_S} seconds later the first of the others had fetched it. When all in sync had it, it went under water at the leader: committed. The others hear of that later.`,
       ko: `${COPIED_S}초 뒤 다른 브로커가 처음으로 그것을 가져갔습니다. 동기화된 복제본이 모두 받자 리더의 레코드가 물에 잠겼습니다. 커밋된 것입니다. 다른 브로커는 이 사실을 나중에 압니다.`,
       holds: `highWatermark("orders-0") > 0 && count("${APPENDED} role=follower") > 0`,
       at: 'orders-0@b2',
     },
     {
-      en: `The commit had two effects: the producer was told that its record is safe, and the consumer got it, ${READ_S} s after the leader.`,
+      en: `The commit had two effects: the producer was told that its record is safe, and the consumer got it, ${READ_S} seconds after the leader.`,
       ko: `커밋되자 두 가지 일이 일어났습니다. 프로듀서는 레코드가 안전하다는 답을 받았고, 컨슈머는 리더보다 ${READ_S}초 늦게 레코드를 받았습니다.`,
       holds: `acknowledged("producer-1") > 0 && seconds("${APPENDED} role=leader", "${READ}") > 0`,
       at: 'consumer-1',

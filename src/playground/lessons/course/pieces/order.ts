@@ -2,10 +2,10 @@ import type { TimedCommand } from '../../../../engine/world/scenario.ts';
 import { consumerOf, producerByHand, threeBrokers } from '../../../scenarios/building-blocks.ts';
 import type { Lesson } from '../../lesson.ts';
 
-/** The records 1 to 6, each to its partition. */
+/** The records A to F, each to its partition. Numbers would be taken for the offsets on the tanks. */
 const written: readonly TimedCommand[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({
   atMs: 13_000 + 1000 * i,
-  command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value: String(i + 1) },
+  command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value: 'ABCDEF'.charAt(i) },
 }));
 
 const FIRST_RUN = 'first("RecordsConsumed topic=orders", "nextOffset")';
@@ -31,8 +31,8 @@ export const order: Lesson = {
   },
   situation: [
     {
-      en: `Six records were sent one after another, 1 to 6. orders-0 has ${listOf('orders-0')}.`,
-      ko: `레코드 여섯 개를 1부터 6까지 차례로 보냈습니다. orders-0에는 ${listOf('orders-0')}(이)가 있습니다.`,
+      en: `Six records were sent one after another, A to F. orders-0 has ${listOf('orders-0')}.`,
+      ko: `레코드 여섯 개를 A부터 F까지 차례로 보냈습니다. orders-0에는 ${listOf('orders-0')}(이)가 있습니다.`,
       holds: 'logEndOffset("orders-0") == 3 && logEndOffset("orders-1") == 3',
       at: 'orders-0',
     },
@@ -47,8 +47,8 @@ export const order: Lesson = {
     question: { en: 'consumer-1 starts and reads both partitions. In which order?', ko: 'consumer-1이 시작해 두 파티션을 읽습니다. 어떤 순서일까요?' },
     answers: [
       {
-        en: '1, 2, 3, 4, 5, 6: as they were sent',
-        ko: '1, 2, 3, 4, 5, 6: 보낸 순서대로',
+        en: 'A, B, C, D, E, F: as they were sent',
+        ko: 'A, B, C, D, E, F: 보낸 순서대로',
         holds: `${FIRST_RUN} == 2`,
         reply: {
           en: 'Nobody keeps an order of the whole topic. Look at both tanks: each knows only its own records.',

@@ -108,7 +108,7 @@ export const oneReplica: Lesson = {
       at: 'b1',
     },
     {
-      en: 'A broken disk would have taken every record below {opening(highWatermark("orders-0"))}, too.',
+      en: 'A broken disk would have taken every record below offset {opening(highWatermark("orders-0"))}, too.',
       ko: '디스크가 망가졌다면 오프셋 {opening(highWatermark("orders-0"))} 앞의 레코드도 모두 사라졌을 것입니다.',
       holds: 'size(replicas("orders-0")) == 1',
       at: 'orders-0@b1',
