@@ -141,7 +141,7 @@ test('[R16] a lesson that was left before its prediction is at its opening again
   const { guide, runs, open } = opened();
   guide.next();
   guide.resume(open(), RELOADED);
-  expect(runs.at(-1)).toEqual(runOfLesson(highWatermark));
+  expect(runs.slice(1)).toEqual([runOfLesson(highWatermark)]);
   expect(open().at).toBe(1);
 });
 

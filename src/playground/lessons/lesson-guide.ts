@@ -47,60 +47,19 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
     store.setState({ open: to });
     mark(playground, to);
   };
-  const finish = ({ lesson }: OpenLesson): void => {
-    session.pause();
-    const { finished } = store.getState();
-    if (finished.includes(lesson.id)) return;
-    store.setState({ finished: [...finished, lesson.id] });
-    kept.write(store.getState().finished);
-  };
-  playground.store.subscribe(({ readings, view, look, phase }, before) => {
-    // Whoever opens another run leaves the lesson too: its goals mean nothing there.
-    if (look.lesson === null && before.look.lesson !== null) {
-      playground.watchReadings(null);
-      store.setState({ open: null });
-      return;
-    }
-    const { open } = store.getState();
-    if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing') return playedEarly(open);
-    const hasNews = readings !== null && readings !== before.readings;
-    // Answers come when they change; a move may wait for nothing but time.
-    const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
-    if (open === null || (!hasNews && !isDue)) return;
-    const { open: now, command } = hasNews ? withReadings(open, readings) : withNextMove(open, view.nowUs);
-    change(now);
-    if (hasNews && partAt(open) === 'before' && readings.atUs > openedUsOf(open.lesson)) {
-      session.pause();
-      again();
-    }
-    if (command !== null) void session.send(command);
-    if (open.end === null && now.end !== null) finish(now);
-  });
   const again = (): void => {
     const { open } = store.getState();
     if (open !== null) session.seekTo(openedUsOf(open.lesson));
   };
-  /** An explanation that does not hold in this run is no step. */
-  const stepBy = (open: OpenLesson, by: 1 | -1): void => {
-    const moved = { ...open, at: open.at + by };
-    const step = open.steps[moved.at];
-    if (step?.kind === 'explanation' && !isSaid(moved, step.text)) stepBy(moved, by);
-    else if (step !== undefined) change(moved);
-  };
   const next = (): void => {
     const { open } = store.getState();
     if (open === null || !canGoOn(open)) return;
-    stepBy(open, 1);
+    change(stepped(open, 1));
     if (open.steps[open.at]?.kind !== 'prediction') return;
     session.setSpeed(open.lesson.run.speed ?? 1);
     session.play();
   };
-  /** Play stands for "Run it" once there is an answer; until then it leads to the question (R15). */
-  const playedEarly = (open: OpenLesson): void => {
-    change(atPrediction(open));
-    if (open.chosen === null) session.pause();
-    else next();
-  };
+  followRun(playground, kept, { store, change, next, again });
   const begin = (open: OpenLesson): void => {
     changeLook(playground.store, { lesson: open.lesson.id });
     change(open);
@@ -126,7 +85,7 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
       const { open } = store.getState();
       if (open === null || open.at === 0) return;
       if (partAt(open) === 'doing') again();
-      stepBy(open, -1);
+      change(stepped(open, -1));
     },
     hint: () => {
       const { open } = store.getState();
@@ -143,6 +102,50 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
   };
 }
 
+interface Guiding extends Pick<LessonGuide, 'store' | 'next' | 'again'> {
+  readonly change: (to: OpenLesson) => void;
+}
+
+/** Keeps the open lesson up with what its run does. */
+function followRun(playground: Playground, kept: KeptProgress, { store, change, next, again }: Guiding): void {
+  const { session } = playground;
+  const finish = ({ lesson }: OpenLesson): void => {
+    session.pause();
+    const { finished } = store.getState();
+    if (finished.includes(lesson.id)) return;
+    store.setState({ finished: [...finished, lesson.id] });
+    kept.write(store.getState().finished);
+  };
+  /** Play stands for "Run it" once there is an answer; until then it leads to the question (R15). */
+  const playedEarly = (open: OpenLesson): void => {
+    change(atPrediction(open));
+    if (open.chosen === null) session.pause();
+    else next();
+  };
+  playground.store.subscribe(({ readings, view, look, phase }, before) => {
+    // Whoever opens another run leaves the lesson too: its goals mean nothing there.
+    if (look.lesson === null && before.look.lesson !== null) {
+      playground.watchReadings(null);
+      store.setState({ open: null });
+      return;
+    }
+    const { open } = store.getState();
+    if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing') return playedEarly(open);
+    const hasNews = readings !== null && readings !== before.readings;
+    // Answers come when they change; a move may wait for nothing but time.
+    const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
+    if (open === null || (!hasNews && !isDue)) return;
+    const { open: now, command } = hasNews ? withReadings(open, readings) : withNextMove(open, view.nowUs);
+    change(now);
+    if (hasNews && partAt(open) === 'before' && readings.atUs > openedUsOf(open.lesson)) {
+      session.pause();
+      again();
+    }
+    if (command !== null) void session.send(command);
+    if (open.end === null && now.end !== null) finish(now);
+  });
+}
+
 /** A reload cuts the power of a run, and that is not the learner's deed: the run is played anew up to there, without it. */
 function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
   const part = partAt(left);
@@ -152,6 +155,13 @@ function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
   const reloads = run.commands.filter(({ atUs, command }) => command.type === 'siteReload' && !scriptedUs.includes(atUs));
   const commands = run.commands.filter((one) => !reloads.includes(one));
   return { ...run, commands, momentUs: reloads[0]?.atUs ?? run.momentUs, traceHash: null, look: left.lesson.look ?? {}, standsStill: part === 'after' };
+}
+
+/** An explanation that does not hold in this run is no step. */
+function stepped(open: OpenLesson, by: 1 | -1): OpenLesson {
+  const moved = { ...open, at: open.at + by };
+  const step = open.steps[moved.at];
+  return step?.kind === 'explanation' && !isSaid(moved, step.text) ? stepped(moved, by) : moved;
 }
 
 /** Nobody gets past the prediction without one, nor to the end before the goals are reached. */

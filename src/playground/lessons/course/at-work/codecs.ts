@@ -69,7 +69,7 @@ export const codecs: Lesson = {
     {
       en: 'A codec works on a whole batch. Here a batch gathers lines for {setting("gzip", "linger.ms") / 1000} seconds.',
       ko: '압축은 배치 단위로 합니다. 여기서는 배치 하나가 {setting("gzip", "linger.ms") / 1000}초 동안 줄을 모읍니다.',
-      holds: `${CODECS.map((codec) => `setting("${codec}", "linger.ms") == setting("gzip", "linger.ms")`).join(' && ')}`,
+      holds: CODECS.map((codec) => `setting("${codec}", "linger.ms") == setting("gzip", "linger.ms")`).join(' && '),
       at: 'lz4',
     },
   ],

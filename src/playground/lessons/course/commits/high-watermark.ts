@@ -67,7 +67,7 @@ export const highWatermark: Lesson = {
         reply: {
           en: 'The leader had them, but did not hand them out: broker 3 was still in the ISR. They waited above the surface in the leader’s tank.',
           ko: '브로커 3이 ISR에 있는 동안 리더는 새 레코드를 내주지 않았습니다. 그 레코드는 리더 수조의 수면 위에서 기다렸습니다.',
-          holds: `${WITHOUT_B3}`,
+          holds: WITHOUT_B3,
           at: 'orders-0@b{leader("orders-0")}',
         },
       },
