@@ -41,6 +41,7 @@ export const newBroker: Lesson = {
     {
       en: 'More records will come soon. A third broker is to share the work, and no client may have to wait meanwhile.',
       ko: '곧 레코드가 더 많이 들어옵니다. 서비스를 멈추지 않고 세 번째 브로커를 넣어 일을 나누려 합니다.',
+      general: true,
       at: 'producer-1',
     },
   ],
@@ -62,8 +63,8 @@ export const newBroker: Lesson = {
         },
       },
       {
-        en: 'Nothing at all',
-        ko: '아무것도 저장되지 않는다',
+        en: 'Nothing, until somebody moves a partition there',
+        ko: '누가 파티션을 옮겨 줄 때까지 아무것도 저장되지 않는다',
         holds: ONLY_BY_ORDER,
         reply: {
           en: 'That is what happened. A new broker stays empty until somebody moves partitions to it, or creates new ones.',

@@ -14,7 +14,8 @@ export const inSyncReplicas: Lesson = {
       brokers: controllerFirst(1, 2, 3),
       brokerConfigs: { 'zookeeper.session.timeout.ms': '18000' },
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      // With acks=all the leader would take one request and wait, and nobody would be seen to fall behind.
+      producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: '1' } } }],
       consumers: [],
     }),
     commands: [],
@@ -105,6 +106,7 @@ export const inSyncReplicas: Lesson = {
     {
       en: 'Kafka counts time, not records: a follower is out when it has not reached the end of the leader’s log for replica.lag.time.max.ms.',
       ko: '카프카는 레코드 수가 아니라 시간을 셉니다. replica.lag.time.max.ms 동안 리더의 로그 끝을 한 번도 따라잡지 못한 팔로워를 뺍니다.',
+      general: true,
       at: 'orders-0@b2',
     },
     {

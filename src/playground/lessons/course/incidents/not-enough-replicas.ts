@@ -108,19 +108,21 @@ export const notEnoughReplicas: Lesson = {
   solution: [{ command: { type: 'start', machine: 'b2' } }],
   explanation: [
     {
-      en: 'With acks=all the leader takes a record only while at least min.insync.replicas are in sync. Now {isr("orders-0")} are.',
-      ko: 'acks=all이면 리더는 동기화된 복제본 수가 min.insync.replicas 이상일 때만 레코드를 받습니다. 지금은 {isr("orders-0")}(이)가 동기화되어 있습니다.',
+      en: 'With acks=all the leader takes a record only while at least min.insync.replicas are in sync. Now brokers {isr("orders-0")} are.',
+      ko: 'acks=all이면 리더는 동기화된 복제본 수가 min.insync.replicas 이상일 때만 레코드를 받습니다. 지금은 브로커 {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: 'size(isr("orders-0")) >= 2',
       at: 'orders-0',
     },
     {
       en: `The producer gives a record up after {${TIMEOUT_S}} seconds (delivery.timeout.ms). Here that happened to {failed("producer-1")} records.`,
       ko: `프로듀서는 {${TIMEOUT_S}}초가 지나도록 보내지 못한 레코드를 포기합니다(delivery.timeout.ms). 이번에 포기한 레코드는 {failed("producer-1")}개입니다.`,
+      holds: 'failed("producer-1") == sum("RecordsFailed client=producer-1", "recordCount")',
       at: 'producer-1',
     },
     {
       en: 'Lowering min.insync.replicas would let the producer write, too. But then a record may be on one broker only, and die with it.',
       ko: 'min.insync.replicas를 낮추어도 쓸 수는 있습니다. 하지만 그러면 레코드가 브로커 한 대에만 있다가 함께 사라질 수 있습니다.',
+      general: true,
       at: 'orders-0',
     },
     {

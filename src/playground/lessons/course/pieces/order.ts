@@ -2,10 +2,10 @@ import type { TimedCommand } from '../../../../engine/world/scenario.ts';
 import { consumerOf, producerByHand, threeBrokers } from '../../../scenarios/building-blocks.ts';
 import type { Lesson } from '../../lesson.ts';
 
-/** The records 1 to 6, each to its partition. */
+/** The records A to F, each to its partition. Numbers would be taken for the offsets on the tanks. */
 const written: readonly TimedCommand[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({
   atMs: 13_000 + 1000 * i,
-  command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value: String(i + 1) },
+  command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value: 'ABCDEF'.charAt(i) },
 }));
 
 const FIRST_RUN = 'first("RecordsConsumed topic=orders", "nextOffset")';
@@ -31,8 +31,8 @@ export const order: Lesson = {
   },
   situation: [
     {
-      en: `Six records were sent one after another, 1 to 6. orders-0 has ${listOf('orders-0')}.`,
-      ko: `레코드 여섯 개를 1부터 6까지 차례로 보냈습니다. orders-0에는 ${listOf('orders-0')}(이)가 있습니다.`,
+      en: `Six records were sent one after another, A to F. orders-0 has ${listOf('orders-0')}.`,
+      ko: `레코드 여섯 개를 A부터 F까지 차례로 보냈습니다. orders-0에는 ${listOf('orders-0')}(이)가 있습니다.`,
       holds: 'logEndOffset("orders-0") == 3 && logEndOffset("orders-1") == 3',
       at: 'orders-0',
     },
@@ -47,12 +47,13 @@ export const order: Lesson = {
     question: { en: 'consumer-1 starts and reads both partitions. In which order?', ko: 'consumer-1이 시작해 두 파티션을 읽습니다. 어떤 순서일까요?' },
     answers: [
       {
-        en: '1, 2, 3, 4, 5, 6: as they were sent',
-        ko: '1, 2, 3, 4, 5, 6: 보낸 순서대로',
+        en: 'A, B, C, D, E, F: as they were sent',
+        ko: 'A, B, C, D, E, F: 보낸 순서대로',
         holds: `${FIRST_RUN} == 2`,
         reply: {
           en: 'Nobody keeps an order of the whole topic. Look at both tanks: each knows only its own records.',
           ko: '토픽 전체의 순서는 아무도 기억하지 않습니다. 두 수조를 보면 저마다 자기 레코드만 담고 있습니다.',
+          holds: `logEndOffset("orders-0") >= 3 && logEndOffset("orders-1") >= 3 && ${FIRST_RUN} >= 3`,
           at: 'orders-0',
         },
       },
@@ -63,6 +64,7 @@ export const order: Lesson = {
         reply: {
           en: 'Each partition counts for itself, so offset 0 is there twice: {value("orders-0", 0)} and {value("orders-1", 0)}. Comparing the two says nothing.',
           ko: '오프셋은 파티션마다 따로 세므로 {value("orders-0", 0)}(과)와 {value("orders-1", 0)} 모두 오프셋이 0입니다. 두 수조의 오프셋은 비교해도 아무 뜻이 없습니다.',
+          holds: 'value("orders-0", 0) != value("orders-1", 0)',
           at: 'orders-1',
         },
       },
@@ -73,6 +75,7 @@ export const order: Lesson = {
         reply: {
           en: 'That is what happened. This time orders-{first("RecordsConsumed topic=orders", "partition")} came first.',
           ko: '그대로 되었습니다. 이번에는 orders-{first("RecordsConsumed topic=orders", "partition")}(이)가 먼저였습니다.',
+          holds: `${FIRST_RUN} >= 3`,
           at: 'consumer-1',
         },
       },
@@ -101,6 +104,7 @@ export const order: Lesson = {
     {
       en: 'Within a partition offsets are the order: no record is ever read before one with a smaller offset.',
       ko: '한 파티션 안에서는 오프셋이 곧 순서입니다. 오프셋이 작은 레코드보다 먼저 읽히는 일은 없습니다.',
+      general: true,
       at: 'orders-0',
     },
   ],
