@@ -22,6 +22,7 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     unseenMessageCount: delta.unseenMessageCount ?? view.unseenMessageCount,
     events: grown(view.events, delta.events),
     invariants: section(view.invariants, delta.invariants),
+    lostRecordCount: delta.lostRecordCount ?? view.lostRecordCount,
     configs: section(view.configs, delta.configs),
   };
 }

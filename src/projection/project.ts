@@ -34,7 +34,7 @@ import type {
 /** What a projection needs besides the world. */
 export interface ProjectionInput {
   readonly world: World;
-  readonly ghosts: Pick<Ghosts, 'breaches'>;
+  readonly ghosts: Pick<Ghosts, 'breaches' | 'losses'>;
   readonly events: readonly EventView[];
 }
 
@@ -63,6 +63,7 @@ export function projectView(input: ProjectionInput): View {
     ...messagesOf(world),
     events: input.events,
     invariants: invariantsOf(input.ghosts),
+    lostRecordCount: input.ghosts.losses.reduce((sum, loss) => sum + loss.recordCount, 0),
     configs: configsOf(world, tree),
   };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { emptyTree, listPaths } from '../engine/kernel/files.ts';
 import { newPlayer, playUntil } from '../host/in-process/player.ts';
 import { oneDiskOfTwo } from '../playground/scenarios/one-disk-of-two.ts';
 import { firstLook } from '../playground/scenarios/first-look.ts';
@@ -45,4 +46,21 @@ test('[R6] replicas of a log dir that failed stay in view, as failed; those of a
   };
   expect(rolesAt(35_000)).toEqual(['orders-0 leader', 'orders-1 failed', 'orders-2 follower', 'orders-3 failed']);
   expect(rolesAt(58_900)).toEqual(['later-0 none, empty', 'orders-0 none', 'orders-1 none', 'orders-2 none', 'orders-3 none']);
+});
+
+test('[R12] segments begin where the files of the log say, also when the broker is dead', () => {
+  const topics = firstLook.cluster.topics.map((topic) => ({ ...topic, configs: { 'segment.bytes': '500' } }));
+  const player = newPlayer({
+    ...firstLook,
+    cluster: { ...firstLook.cluster, topics },
+    commands: [{ atMs: 40_000, command: { type: 'killProcess', machine: 'b1' } }],
+  });
+  for (const atMs of [39_999, 40_001]) {
+    playUntil(player, atMs);
+    const [broker] = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }).brokers;
+    const files = player.world.runners.find(({ environment }) => environment.spec.host === 'b1')?.state.disk.cache ?? emptyTree();
+    const named = listPaths(files, 'orders-0/').flatMap((path) => /(\d+)\.log$/.exec(path)?.[1] ?? []);
+    expect(named.length).toBeGreaterThan(2);
+    expect(broker?.replicas[0]?.rolledAt).toEqual(named.slice(1).map(Number));
+  }
 });

@@ -15,7 +15,7 @@ import { scanBatches } from '../engine/log/scan.ts';
 import { emptyIndex } from '../engine/log/segment-index.ts';
 import { findPartition } from '../engine/broker/metadata/metadata-cache.ts';
 import type { DiskState } from '../engine/machine/contract.ts';
-import { holesOf, NO_HOLES, type LogPart } from './log-holes.ts';
+import { holesOf, NEWEST_OFFSETS, NO_HOLES, type LogPart } from './log-holes.ts';
 import { remember } from './remember.ts';
 import type { DiskView, EpochSpan, FollowerView, PartitionView, ReplicaView } from './view.ts';
 
@@ -87,6 +87,10 @@ const replicaRow = remember((partition: Partition, brokerId: BrokerId, flushed: 
     lastStableOffset: lastStableOffset(log),
     logEndOffset: log.logEndOffset,
     holes: holesOfLog(log, codecs),
+    rolledAt: newestRolls(
+      segmentList(log).map((segment) => segment.baseOffset),
+      log.logEndOffset,
+    ),
     flushedOffset: flushed,
     epochs: log.leaderEpochs.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })),
     divergedFrom: null,
@@ -102,6 +106,10 @@ const replicaRow = remember((partition: Partition, brokerId: BrokerId, flushed: 
 
 const holesOfLog = remember((log: LogState, codecs: Codecs) => holesOf(segmentList(log), { from: log.logStartOffset, end: log.logEndOffset }, codecs));
 
+function newestRolls(baseOffsets: readonly Offset[], logEndOffset: Offset): readonly Offset[] {
+  return baseOffsets.filter((baseOffset, i) => i > 0 && baseOffset > logEndOffset - NEWEST_OFFSETS);
+}
+
 function emptyReplica(key: string): ReplicaView {
   return {
     key,
@@ -114,6 +122,7 @@ function emptyReplica(key: string): ReplicaView {
     lastStableOffset: 0,
     logEndOffset: 0,
     holes: NO_HOLES,
+    rolledAt: [],
     flushedOffset: 0,
     epochs: [],
     divergedFrom: null,
@@ -194,6 +203,10 @@ function replicaOfFiles(source: ReplicaSource, dir: ReadDir, truth: PartitionVie
     lastStableOffset: Math.min(Math.max(checkpointed, logStartOffset), logEndOffset),
     logEndOffset,
     holes: holesOf(segments, { from: logStartOffset, end: logEndOffset }, source.codecs),
+    rolledAt: newestRolls(
+      logs.map((path) => offsetOfFileName(path.slice(folder.length + 1)) ?? 0),
+      logEndOffset,
+    ),
     flushedOffset: endOf(
       logs.map((path) => readLog(device, path)),
       logStartOffset,

@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { newPlayer, playUntil } from '../host/in-process/player.ts';
+import { beforeLeaderEpochs } from '../playground/scenarios/before-leader-epochs.ts';
 import { fixtureView } from '../playground/session/fixture-view.ts';
+import { projectView } from './project.ts';
 import { standingOf } from './standing.ts';
 import type { PartitionView, ProcessView, View } from './view.ts';
 
@@ -12,17 +15,26 @@ function cluster(given: {
   readonly partition?: Partial<PartitionView>;
   readonly servers?: number;
   readonly minIsr?: string;
-}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'ensemble'> {
+}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'ensemble' | 'lostRecordCount'> {
   const partition = { ...ORDERS, leader: 1, isr: [1, 2, 3], replicas: [1, 2, 3], adding: [], removing: [], ...given.partition };
   return {
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
     brokers: VIEW.brokers.map((broker) => ({ ...broker, process: given.down?.[broker.brokerId] ?? 'running' })),
     topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': given.minIsr ?? '2' } })),
     ensemble: { ...VIEW.ensemble, inQuorumCount: given.servers ?? 3 },
+    lostRecordCount: 0,
   };
 }
 
 describe('how the cluster stands', () => {
+  test('[R11] copies that are in sync again do not hide that acknowledged records are gone', () => {
+    const player = newPlayer(beforeLeaderEpochs);
+    playUntil(player, beforeLeaderEpochs.untilMs);
+    const { lostRecordCount } = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+    expect(lostRecordCount).toBeGreaterThan(0);
+    expect(standingOf({ ...cluster({}), lostRecordCount }, null)).toEqual({ kind: 'lost', recordCount: lostRecordCount });
+  });
+
   test('[R11] whole, while every copy is in sync; a copy that is still being made is not missed', () => {
     expect(standingOf(cluster({}), null)).toEqual({ kind: 'whole' });
     expect(standingOf(cluster({ partition: { replicas: [1, 2, 3, 4], adding: [4] } }), null)).toEqual({ kind: 'whole' });

@@ -9,6 +9,8 @@ export type Standing =
   | { readonly kind: 'belowMinIsr'; readonly keys: readonly string[]; readonly inSync: number; readonly wanted: number }
   /** In sync and wanted: copies of each partition, or of all together where they differ. */
   | { readonly kind: 'underReplicated'; readonly keys: readonly string[]; readonly inSync: number; readonly wanted: number }
+  /** Whole again, but not with all that was promised. */
+  | { readonly kind: 'lost'; readonly recordCount: number }
   | { readonly kind: 'whole' }
   /** There is no partition yet. */
   | { readonly kind: 'empty' };
@@ -18,15 +20,11 @@ export function isAtWork(process: ProcessView): boolean {
   return process === 'running' || process === 'stopping';
 }
 
-export function standingOf(
-  {
-    partitions,
-    brokers,
-    topics,
-    ensemble,
-  }: Pick<View, 'partitions' | 'topics' | 'ensemble'> & { readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process'>[] },
-  focus: string | null,
-): Standing {
+interface Cluster extends Pick<View, 'partitions' | 'topics' | 'ensemble' | 'lostRecordCount'> {
+  readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process'>[];
+}
+
+export function standingOf({ partitions, brokers, topics, ensemble, lostRecordCount }: Cluster, focus: string | null): Standing {
   const known = partitions.filter(({ leader }) => leader !== null);
   if (known.length === 0) return { kind: 'empty' };
   const serving = new Set(brokers.filter(({ process }) => isAtWork(process)).map(({ brokerId }) => brokerId));
@@ -47,7 +45,8 @@ export function standingOf(
     return { kind: 'belowMinIsr', keys: keysOf(below.filter((row) => row.isr.length === inSync && minIsrOf(row) === wanted)), inSync, wanted };
   }
   const under = thoseThat((row) => row.isr.length < copiesOf(row));
-  return under.length === 0 ? { kind: 'whole' } : { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under) };
+  if (under.length > 0) return { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under) };
+  return lostRecordCount > 0 ? { kind: 'lost', recordCount: lostRecordCount } : { kind: 'whole' };
 }
 
 function copiesOf({ replicas, adding }: PartitionView): number {

@@ -37,6 +37,8 @@ export interface View {
   /** Events worth a word, oldest first: narrator, log and timeline read them. */
   readonly events: readonly EventView[];
   readonly invariants: readonly InvariantView[];
+  /** Records that were acknowledged with acks=all and are gone, as faults voided the promise. */
+  readonly lostRecordCount: number;
   readonly configs: ConfigsView;
 }
 
@@ -179,6 +181,8 @@ export interface ReplicaView {
   readonly lastStableOffset: Offset;
   readonly logEndOffset: Offset;
   readonly holes: HolesView;
+  /** The base offset of each segment but the first, ascending, among the last offsets of the log (as many as any picture shows). */
+  readonly rolledAt: readonly Offset[];
   /** Records below this are on the device; from here on only in the page cache. */
   readonly flushedOffset: Offset;
   /** The leader epoch cache: each epoch with the offset of its first record, ascending. */
@@ -341,6 +345,7 @@ export interface ViewDelta {
   readonly unseenMessageCount?: number;
   readonly events?: Grown<EventView>;
   readonly invariants?: readonly InvariantView[];
+  readonly lostRecordCount?: number;
   readonly configs?: ConfigsView;
 }
 
@@ -362,5 +367,6 @@ export const EMPTY_VIEW: View = {
   unseenMessageCount: 0,
   events: [],
   invariants: [],
+  lostRecordCount: 0,
   configs: { brokers: [], clients: [], timing: { broker: {}, producer: {}, consumer: {} } },
 };

@@ -171,6 +171,7 @@ function brokerOf(input: { brokerId: number; shape: ClusterShape; partitions: re
         flushedOffset: Math.min(4, logEndOffset),
         epochs: [{ epoch: 1, startOffset: 0 }],
         holes: NO_HOLES,
+        rolledAt: [],
         divergedFrom: null,
         followers: [],
       };

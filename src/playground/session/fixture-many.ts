@@ -32,6 +32,7 @@ export function withMoreBrokers(view: View): View {
         flushedOffset: 4,
         epochs: [{ epoch: 1, startOffset: 0 }],
         holes: NO_HOLES,
+        rolledAt: [],
         divergedFrom: null,
         followers: [],
       }));

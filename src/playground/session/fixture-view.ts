@@ -144,6 +144,7 @@ export function fixtureView(scene: FixtureScene, elapsedUs: number): View {
     ],
     events,
     invariants: INVARIANTS,
+    lostRecordCount: 0,
     configs: {
       brokers: [1, 2, 3].map((brokerId) => ({
         brokerId,
@@ -214,6 +215,7 @@ function otherReplicas(brokerId: number, stale: boolean): ReplicaView[] {
       flushedOffset: ends[2],
       epochs: row.epochs,
       holes: NO_HOLES,
+      rolledAt: [],
       divergedFrom: null,
       followers: [],
     });
@@ -235,6 +237,7 @@ function brokerOne(zombie: boolean): BrokerView {
     flushedOffset: 12,
     epochs: EPOCHS_TO_3,
     holes: NO_HOLES,
+    rolledAt: [],
     divergedFrom: 17,
     followers: [
       { brokerId: 2, logEndOffset: 17 },
@@ -275,6 +278,7 @@ function broker(input: { brokerId: number; rack: string; isController: boolean; 
         flushedOffset: 14,
         epochs: EPOCHS_TO_4,
         holes: NO_HOLES,
+        rolledAt: [],
         divergedFrom: null,
         followers: [{ brokerId: 3, logEndOffset: input.arrived > 0 ? 17 + input.arrived : null }],
       }
@@ -291,6 +295,7 @@ function broker(input: { brokerId: number; rack: string; isController: boolean; 
         flushedOffset: 14,
         epochs: input.told ? EPOCHS_TO_4 : EPOCHS_TO_3,
         holes: NO_HOLES,
+        rolledAt: [],
         divergedFrom: null,
         followers: [],
       };

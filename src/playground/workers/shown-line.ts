@@ -43,7 +43,7 @@ export class ShownLine {
 
   project(): View {
     const { events, breaches } = this.written();
-    return projectView({ world: this.world(), ghosts: { breaches: breaches.slice() }, events });
+    return projectView({ world: this.world(), ghosts: { breaches: breaches.slice(), losses: this.losses().slice() }, events });
   }
 
   explain(question: WhyQuestion): WhyAnswer | null {

@@ -40,6 +40,7 @@ export const narratorEn = {
   },
   standing: {
     whole: 'All copies are in sync.',
+    lost: (count: number) => `In sync, but ${count} acknowledged ${count === 1 ? 'record is' : 'records are'} lost.`,
     undecidable: 'No ZooKeeper majority: nothing can be decided.',
     leaderless: (key: string, isDecidable: boolean) => `${key}: no leader${isDecidable ? ' now.' : ', none can be chosen.'}`,
     manyLeaderless: (count: number, isDecidable: boolean) => `${count} partitions: no leader${isDecidable ? ' now.' : ', none can be chosen.'}`,

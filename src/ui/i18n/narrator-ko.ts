@@ -42,6 +42,7 @@ export const narratorKo: Dictionary['narrator'] = {
   },
   standing: {
     whole: '모든 복제본이 동기화되어 있습니다.',
+    lost: (count) => `동기화됐지만 승인된 레코드 ${count}개를 잃었습니다.`,
     undecidable: 'ZooKeeper 과반수가 없어 아무것도 결정할 수 없습니다.',
     leaderless: (key, isDecidable) => `${key}: ${isDecidable ? '지금 리더가 없습니다.' : '리더가 없고, 뽑을 수도 없습니다.'}`,
     manyLeaderless: (count, isDecidable) => `파티션 ${count}개: ${isDecidable ? '지금 리더가 없습니다.' : '리더가 없고, 뽑을 수도 없습니다.'}`,

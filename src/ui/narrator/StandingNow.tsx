@@ -10,6 +10,7 @@ const LOOKS = {
   undecidable: { icon: 'cross', level: 'bad' },
   belowMinIsr: { icon: 'warning', level: 'poor' },
   underReplicated: { icon: 'warning', level: 'poor' },
+  lost: { icon: 'warning', level: 'poor' },
   whole: { icon: 'check', level: 'good' },
 } as const;
 
@@ -20,8 +21,12 @@ export function StandingNow() {
   const brokers = usePlayground(brokerOutlines);
   const topics = usePlayground((state) => state.view.topics);
   const ensemble = usePlayground((state) => state.view.ensemble);
+  const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
   const focus = usePlayground(focusKey);
-  const standing = useMemo(() => standingOf({ partitions, brokers, topics, ensemble }, focus), [partitions, brokers, topics, ensemble, focus]);
+  const standing = useMemo(
+    () => standingOf({ partitions, brokers, topics, ensemble, lostRecordCount }, focus),
+    [partitions, brokers, topics, ensemble, lostRecordCount, focus],
+  );
   if (standing.kind === 'empty') return <span className="standing" />;
   const said = inWords(standing, words);
   const { icon, level } = LOOKS[standing.kind];
@@ -35,6 +40,7 @@ export function StandingNow() {
 
 function inWords(standing: Exclude<Standing, { kind: 'empty' }>, words: Dictionary['narrator']['standing']): string {
   if (standing.kind === 'undecidable' || standing.kind === 'whole') return words[standing.kind];
+  if (standing.kind === 'lost') return words.lost(standing.recordCount);
   const [first = ''] = standing.keys;
   const { length } = standing.keys;
   if (standing.kind === 'leaderless') return length === 1 ? words.leaderless(first, standing.isDecidable) : words.manyLeaderless(length, standing.isDecidable);
