@@ -1,12 +1,11 @@
 import type { TraceRecord } from '../engine/machine/contract.ts';
-import { runnerOf } from '../engine/world/world-state.ts';
 import { give, playUntil, type Player } from '../host/in-process/player.ts';
 import { isTransactional } from './fault-generator.ts';
 import { LASTING } from './operator.ts';
+import { PAYER, transactionStateOf } from './producers.ts';
 
 /** Exactly once: offsets that go with a transaction count with it or not at all. Each one of a seed is another number, so each can be followed. */
 const GROUP = 'copiers';
-const CLIENT = 'payer';
 const EVERY_MS = 250;
 
 function copiesOffsets(seed: number): boolean {
@@ -20,12 +19,11 @@ export function copyingPlay(player: Player, seed: number): (untilMs: number) => 
     const firstMs = (Math.floor(player.world.nowUs / 1000 / EVERY_MS) + 1) * EVERY_MS;
     for (let atMs = firstMs; copiesOffsets(seed) && atMs < untilMs; atMs += EVERY_MS) {
       playUntil(player, atMs);
-      const process = runnerOf(player.world, CLIENT)?.state.process.state;
-      const state = process?.kind === 'producer' ? process.state.transactionManager?.state : undefined;
-      if (state === 'FATAL_ERROR') give(player, { type: 'killProcess', machine: CLIENT });
-      else if (stateBefore === 'FATAL_ERROR') give(player, { type: 'start', machine: CLIENT });
+      const state = transactionStateOf(player.world, PAYER);
+      if (state === 'FATAL_ERROR') give(player, { type: 'killProcess', machine: PAYER });
+      else if (stateBefore === 'FATAL_ERROR') give(player, { type: 'start', machine: PAYER });
       else if (state === 'IN_TRANSACTION' && stateBefore !== state)
-        give(player, { type: 'sendOffsetsToTransaction', client: CLIENT, group: GROUP, offsets: [{ topic: LASTING, partition: 0, offset: atMs / EVERY_MS }] });
+        give(player, { type: 'sendOffsetsToTransaction', client: PAYER, group: GROUP, offsets: [{ topic: LASTING, partition: 0, offset: atMs / EVERY_MS }] });
       stateBefore = state;
     }
     playUntil(player, untilMs);

@@ -5,12 +5,13 @@ import type { Scenario } from '../engine/world/scenario.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { groupOf } from './members.ts';
 import { FLEETING, LASTING, type Dice } from './operator.ts';
+import { PAYER } from './producers.ts';
 
 /** Trouble by chance: a small cluster, and what happens to it, both functions of the seed. */
 export const TROUBLE_STARTS_MS = 22_000;
 const BROKERS = ['b1', 'b2', 'b3'];
 
-/** Servers, those that were added too; clients have no trouble of their own. */
+/** Servers, those that were added too; what happens to clients is in `members.ts` and `producers.ts`. */
 function machinesOf(world: World): readonly string[] {
   return world.runners.filter((_, rank) => world.surroundings.kinds[rank] !== 'client').map((runner) => runner.environment.spec.host);
 }
@@ -53,7 +54,7 @@ export function troubledScenario(seed: number, features: FeatureSwitches = {}): 
         { name: 'all', config: producer('all', LASTING) },
         // In every other seed it writes to the topic that comes and goes.
         { name: 'other', config: seed % 2 === 0 ? producer('1', LASTING) : producer(seed % 4 === 1 ? 'all' : '1', FLEETING) },
-        ...(isTransactional(seed) ? [{ name: 'payer', config: payer(producer('all', LASTING)) }] : []),
+        ...(isTransactional(seed) ? [{ name: PAYER, config: payer(producer('all', LASTING)) }] : []),
       ],
       consumers: [
         { name: 'reader', config: isTransactional(seed) ? committedOnly(consumer(LASTING)) : consumer(LASTING) },

@@ -73,7 +73,8 @@ export function nextMemberTrouble(world: World, dice: Dice): Command | null {
   }
 }
 
-function isLinkCut(world: World, from: string, to: string): boolean {
+/** In either direction. */
+export function isLinkCut(world: World, from: string, to: string): boolean {
   const [a, b] = [runnerOf(world, from), runnerOf(world, to)];
   return a !== undefined && b !== undefined && (isCut(a, b) || isCut(b, a));
 }

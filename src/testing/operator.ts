@@ -10,7 +10,7 @@ export interface Dice {
   below(bound: number): number;
 }
 
-export function diceOf(seed: number, purpose: 'trouble' | 'operator' | 'members' = 'trouble'): Dice {
+export function diceOf(seed: number, purpose: 'trouble' | 'operator' | 'members' | 'producers' = 'trouble'): Dice {
   const key = streamKey({ seed, owner: 'fault-generator', purpose });
   let n = 0;
   return { below: (bound) => drawAt(key, n++) % bound };

@@ -16,12 +16,16 @@ import { recordsOfReplica } from '../projection/facts.ts';
 import { committedTree, topicsOf } from '../projection/truth.ts';
 import type { PartitionView } from '../projection/view.ts';
 import { copyingPlay, noteCopiedOffsets, wronglyCounted, type CopiedOffsets } from './copied-offsets.ts';
-import { healing, nextTrouble, TROUBLE_STARTS_MS, troubledScenario } from './fault-generator.ts';
+import { healing, isTransactional, nextTrouble, TROUBLE_STARTS_MS, troubledScenario } from './fault-generator.ts';
 import { forgetfulLeader, formerCoordinator, GROUP, healMembers, nextMemberTrouble } from './members.ts';
 import { diceOf, LASTING, nextOperation, revival, stuckDeletion } from './operator.ts';
+import { healProducers, isProducerClosing, nextProducerTrouble, PAYER } from './producers.ts';
+import { STORIES } from './stories.ts';
 
 const ROUNDS = 14;
 const SHUTDOWN_MS = 40_000;
+/** Enough for a producer that closes until `delivery.timeout.ms` is over. */
+const MOST_PASSES = 8;
 const HEAL_MS = 75_000;
 /** Longer than any member's session. */
 const SESSION_MS = 60_000;
@@ -55,7 +59,7 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   const { lineCount = LAST_LINES, features = {}, ...playing } = options;
   const lines: TraceRecord[] = [];
   const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
-  const last: Progress = { written: new Map(), read: new Map(), readInGroup: new Map() };
+  const last: Progress = { written: new Map(), read: new Map(), readInGroup: new Map(), committedUs: 0 };
   const onTrace = (record: TraceRecord): void => {
     noteProgress(last, record);
     noteCopiedOffsets(copied, record);
@@ -88,6 +92,7 @@ function trouble(player: Player, seed: number): Command[] {
   const dice = diceOf(seed);
   const operator = diceOf(seed, 'operator');
   const members = diceOf(seed, 'members');
+  const producers = diceOf(seed, 'producers');
   const commands: Command[] = [];
   const take = (command: Command | null): void => {
     if (command !== null && give(player, command) === null) commands.push(command);
@@ -98,6 +103,7 @@ function trouble(player: Player, seed: number): Command[] {
   for (let round = 0; round < ROUNDS; round++) {
     take(nextTrouble(player.world, dice));
     if (members.below(2) === 0) take(nextMemberTrouble(player.world, members));
+    if (STORIES[seed] === undefined && producers.below(2) === 0) take(nextProducerTrouble(player.world, producers));
     const pauseMs = 200 + dice.below(5000);
     if (operator.below(3) > 0) {
       playOn(atMs + operator.below(pauseMs));
@@ -106,11 +112,11 @@ function trouble(player: Player, seed: number): Command[] {
     playOn((atMs += pauseMs));
   }
   // Who was on the way down when everything healed is started once it is down; who has to stop for its disk's sake is on the way down.
-  for (let pass = 0, stops = true; pass < 2 || stops; pass++) {
+  for (let pass = 0, stops = true; pass < 2 || (stops && pass < MOST_PASSES); pass++) {
     if (pass > 0) playUntil(player, (atMs += SHUTDOWN_MS));
-    const cures = [...healing(player.world), ...healMembers(player.world)];
+    const cures = [...healing(player.world), ...healMembers(player.world), ...healProducers(player.world)];
     for (const command of cures) give(player, command);
-    stops = cures.some((command) => command.type === 'stopProcess');
+    stops = cures.some((command) => command.type === 'stopProcess') || isProducerClosing(player.world);
   }
   take(revival(player.world, operator));
   // Where the coordinator assigns, a member whose first answer got lost joins again as another one, and the partitions of the first are nobody's until its session is over
@@ -132,21 +138,28 @@ interface Progress {
   readonly read: Map<string, number>;
   /** By members of the group. */
   readonly readInGroup: Map<string, number>;
+  /** When a transaction was last committed. */
+  committedUs: number;
 }
 
 function noteProgress(last: Progress, { event, id }: TraceRecord): void {
   if (event.type === 'RecordsAcknowledged' && event.acks === -1) last.written.set(`${event.topic}-${event.partition}`, id.atUs);
+  if (event.type === 'TransactionCommitted') last.committedUs = id.atUs;
   if (event.type === 'RecordsConsumed') (event.client.startsWith('member-') ? last.readInGroup : last.read).set(`${event.topic}-${event.partition}`, id.atUs);
 }
 
-/** After healing everybody leads, is in sync, holds the same records and every promised one; writing and reading go on. */
+/** After healing everybody leads, is in sync, holds the same records and every promised one; writing, reading and transactions go on. */
 function unhealed(player: Player, last: Progress): string[] {
   const tree = committedTree(player.world);
   const { partitions } = topicsOf(tree);
   const lasting = partitions.filter((part) => part.topic === LASTING);
   if (lasting.length < 3) return [`expected 3 partitions of ${LASTING} or more, ZooKeeper has ${lasting.length}`];
   const deletions = tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
-  return [...deletions.map((topic) => `${topic} is still to be deleted after healing`), ...partitions.flatMap((part) => unhealedPartition(player, last, part))];
+  return [...deletions.map((topic) => `${topic} is still to be deleted after healing`), ...partitions.flatMap((part) => unhealedPartition(player, last, part)), ...unhealedPayer(player, last)];
+}
+
+function unhealedPayer({ world }: Player, last: Progress): string[] {
+  return isTransactional(world.scenario.seed) && last.committedUs < world.nowUs - LATELY_US ? [`${PAYER} commits no transaction any more after healing`] : [];
 }
 
 function unhealedPartition(player: Player, last: Progress, part: PartitionView): string[] {

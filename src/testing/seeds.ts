@@ -1,19 +1,7 @@
 import { expect, test } from 'vitest';
 import { playSeed, type SeedReport } from './play-seed.ts';
-
-/** Seeds that once failed, and why: they stay. */
-export const STORIES: { readonly [seed: number]: string } = {
-  6: 'a broker was still stopping when everything healed, and nobody started it afterwards',
-  33: 'a leader lost its tail and went on in the same epoch; a longer follower failed for good',
-  50: 'the same, but the followers fitted on: replicas differ in silence below the high watermark',
-  77: 'the same with min.insync.replicas out of reach afterwards',
-  64: 'a leader started with the marker of a transaction above its high watermark; Kafka then gives the records below it',
-  139: 'a producer whose batches expired in a commit aborted, and the commit went out before the abort',
-  85: 'the same after ZooKeeper had no majority',
-  490: 'a topic grew while the static leader of its group was away, and nobody read the new partition',
-  234: 'a commit was tried again after a new leader had made the position doubtful, and was taken for one of nothing',
-  215: 'a leader asked for the ISR of a deleted topic, did not find the answer, and asked again at once, for ever',
-};
+import { PAYER } from './producers.ts';
+import { STORIES } from './stories.ts';
 
 /** The tests of some seeds. They are in several files because a file is played by one thread. */
 export function demandSeeds(from: number, to: number): void {
@@ -50,6 +38,11 @@ export function demandSeeds(from: number, to: number): void {
         'stopProcess',
       ]),
     );
+    const commands = reports.flatMap((report) => report.commands);
+    for (const producer of ['all', 'other', PAYER]) {
+      expect(commands).toContainEqual({ type: 'killProcess', machine: producer });
+      expect(commands).toContainEqual(expect.objectContaining({ type: 'cutLink', to: producer }));
+    }
     expect(reports.filter((report) => report.remade).length).toBeGreaterThanOrEqual(reports.length / 5);
     expect(reports.flatMap(({ copied }) => copied.counted).length).toBeGreaterThan(20);
     expect(reports.flatMap(({ copied }) => copied.aborted).length).toBeGreaterThan(10);
