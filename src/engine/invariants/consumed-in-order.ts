@@ -1,6 +1,7 @@
 import type { ClientTrace, OneRecord } from '../client/trace.ts';
-import { nameOf } from './as-clients-see-it.ts';
-import type { Invariant } from './invariant.ts';
+import { isWrittenAnew, nameOf } from './as-clients-see-it.ts';
+import { cleanedBelow } from './cleaned-below.ts';
+import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
 
 /** How far one consumer has come in one partition. */
 interface Reading {
@@ -18,16 +19,19 @@ interface Consumer {
   works: boolean;
   /** By `topic-partition`; null where it may stand in more than one place until its next poll(). */
   readonly readings: Map<string, Reading | null>;
+  /** By `topic-partition`, the lowest offset that it may stand at; only of a position that the log has had. */
+  readonly places: Map<string, number>;
 }
 
 /**
  * At least once, and in order: from where it was put (a committed offset, `auto.offset.reset`, seek(), a truncation) a consumer leaves no offset out, goes back
- * only for what it has not processed, and processes records in the order in which it was given them.
+ * only for what it has not processed, and processes records in the order in which it was given them. `auto.offset.reset` is for one that has no position, or
+ * one that the log does not have.
  */
 export function consumedInOrder(): Invariant {
   const consumers = new Map<string, Consumer>();
   const named = (client: string): Consumer => {
-    const consumer = consumers.get(client) ?? { works: false, readings: new Map<string, Reading | null>() };
+    const consumer: Consumer = consumers.get(client) ?? { works: false, readings: new Map(), places: new Map() };
     consumers.set(client, consumer);
     return consumer;
   };
@@ -36,8 +40,8 @@ export function consumedInOrder(): Invariant {
     onTrace({ event, id, host }, ghosts) {
       let detail: string | null = null;
       if (event.type === 'ProcessStarting') consumers.delete(host);
-      else if (event.type === 'PartitionsAssigned') named(event.client).works = event.works;
-      else if (event.type === 'PositionReset') onReset(named(event.client), event);
+      else if (event.type === 'PartitionsAssigned') onAssigned(named(event.client), event);
+      else if (event.type === 'PositionReset') detail = onReset(named(event.client), event, ghosts);
       else if (event.type === 'RecordsConsumed') detail = onGiven(named(event.client), event);
       else if (event.type === 'RecordProcessed') detail = onProcessed(named(event.client), event);
       else if (event.type === 'ProcessingFailed') onFailed(named(event.client), event);
@@ -50,11 +54,24 @@ function isUnfinished({ works }: Consumer, reading: Reading | undefined): boolea
   return works && reading !== undefined && reading.doneCount < reading.values.length;
 }
 
-function onReset(consumer: Consumer, event: Extract<ClientTrace, { type: 'PositionReset' }>): void {
+function onAssigned(consumer: Consumer, { works, added }: Extract<ClientTrace, { type: 'PartitionsAssigned' }>): void {
+  consumer.works = works;
+  for (const key of added) consumer.places.delete(key);
+}
+
+function onReset(consumer: Consumer, event: Extract<ClientTrace, { type: 'PositionReset' }>, ghosts: Ghosts): string | null {
+  const { client, offset, reason } = event;
   const key = nameOf(event);
   const before = consumer.readings.get(key);
   // An application that is still at work may yet seek back to a record that it fails at.
-  consumer.readings.set(key, before === null || isUnfinished(consumer, before) ? null : standingAt(event.offset));
+  consumer.readings.set(key, before === null || isUnfinished(consumer, before) ? null : standingAt(offset));
+  const place = consumer.places.get(key);
+  // Whoever seeks has no leader epoch to go with the offset: a deposed leader that lacks it can only say that it is out of range.
+  if (reason === 'seek' || offset > (ghosts.highWatermarks.get(partitionKey(event)) ?? 0)) consumer.places.delete(key);
+  else consumer.places.set(key, offset);
+  if (!reason.startsWith('auto.offset.reset') || place === undefined) return null;
+  if (place < cleanedBelow(ghosts, partitionKey(event)) || isWrittenAnew(ghosts, event)) return null;
+  return `${client} was put to offset ${offset} of ${key} by ${reason}, though the log has all from ${place} on`;
 }
 
 /** The application seeks back to the record that it failed at, and to what waited behind it in other partitions. */
@@ -79,6 +96,7 @@ function onGiven(consumer: Consumer, event: Extract<ClientTrace, { type: 'Record
   const key = nameOf(event);
   const before = consumer.readings.get(key);
   consumer.readings.set(key, { position: nextOffset, doneBelow: baseOffset, values, doneCount: 0 });
+  consumer.places.set(key, baseOffset);
   if (before === undefined || before === null) return null;
   if (!isUnfinished(consumer, before))
     return baseOffset === before.position ? null : `${client} read ${key} on from ${baseOffset}, and stood at ${before.position}`;

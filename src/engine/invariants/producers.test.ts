@@ -6,10 +6,10 @@ import { breachesOf, newChecker, observe } from './checker.ts';
 type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
 
-/** Breaches of these events, in their order. */
-function breaches(events: readonly Event[]): readonly string[] {
+/** Breaches of these events, in their order; a microsecond apart unless `timeOf` says otherwise. */
+function breaches(events: readonly Event[], timeOf = (i: number): number => i): readonly string[] {
   const checker = newChecker();
-  events.forEach((event, i) => observe(checker, { id: { atUs: i, rank: 0, step: i }, host: 'b1', event } as unknown as TraceRecord));
+  events.forEach((event, i) => observe(checker, { id: { atUs: timeOf(i), rank: 0, step: i }, host: 'b1', event } as unknown as TraceRecord));
   return breachesOf(checker).map((breach) => breach.invariant);
 }
 
@@ -116,5 +116,76 @@ describe('read-committed', () => {
     const restarted: Event = { type: 'BrokerStarting', brokerId: 1, cleanShutdownFound: true, logCount: 1 };
     expect(found(...ended, committedUpTo(2), read(['a', 'b'], 2))).toBe(true);
     expect(found(...ended, restarted, committedUpTo(2), read(['a', 'b'], 2))).toBe(false);
+  });
+
+  const told = (type: 'TransactionBegun' | 'TransactionCommitted' | 'TransactionAborted'): Event => ({
+    type,
+    client: 'p',
+    transactionalId: 't',
+    producerId: 7,
+    producerEpoch: 0,
+    partitions: [],
+  });
+  const [begun, committed, aborted] = [told('TransactionBegun'), told('TransactionCommitted'), told('TransactionAborted')];
+
+  test('[R13] markers say what the application was told, whichever comes first', () => {
+    const sent = [begun, acknowledged(0, 'a', 'b')];
+    expect(found(...sent, committed, ...transaction('COMMIT'))).toBe(false);
+    expect(found(...sent, aborted, ...transaction('ABORT'))).toBe(false);
+    expect(found(...sent, committed, ...transaction('ABORT'))).toBe(true);
+    expect(found(...sent, aborted, ...transaction('COMMIT'))).toBe(true);
+    expect(found(...sent, ...transaction('ABORT'), committed)).toBe(true);
+  });
+
+  test('[R13] markers say the same in all partitions, also of a producer that is told nothing', () => {
+    const here = [acknowledged(0, 'a', 'b'), ...transaction('COMMIT')];
+    const there = (marker: 'COMMIT' | 'ABORT'): Event[] => [acknowledged(0, 'c', 'd'), ...transaction(marker)].map((event) => ({ ...event, partition: 1 }));
+    expect(found(begun, ...here, ...there('COMMIT'))).toBe(false);
+    expect(found(begun, ...here, ...there('ABORT'))).toBe(true);
+  });
+
+  test('[R13] a commit ends the records of its transaction, and no others', () => {
+    expect(found(begun, acknowledged(0, 'a', 'b'), acknowledged(3, 'c'), committed, ...transaction('COMMIT'))).toBe(true);
+    expect(found(begun, aborted, begun, acknowledged(1, 'b'), committed, ...transaction('COMMIT'))).toBe(true);
+  });
+
+  test('[R13] no transaction is committed without a record that was sent in it', () => {
+    const failed = (error: string): Event => ({ type: 'RecordsFailed', client: 'p', ...ORDERS, recordCount: 1, values: ['a'], error, message: '' });
+    expect(found(begun, failed('TimeoutException'), committed)).toBe(true);
+    expect(found(begun, failed('TimeoutException'), aborted, begun, committed)).toBe(false);
+    const metadata: Event = { type: 'MetadataUpdated', client: 'p', partitions: [{ ...ORDERS, leader: 1, leaderEpoch: 0 }] };
+    const overtaken = [begun, metadata, failed('IllegalStateException'), committed];
+    expect(breaches(overtaken, () => 0)).toEqual(['read-committed']);
+    expect(breaches(overtaken)).toEqual([]);
+  });
+
+  describe('offsets of a transaction', () => {
+    const offsets = [{ ...ORDERS, offset: 5 }];
+    const ofGroup = { brokerId: 1, groupId: 'g' };
+    const sent: Event = { type: 'TransactionOffsetsSent', client: 'p', transactionalId: 't', group: 'g', offsets };
+    const counted: Event = { type: 'OffsetsCommitted', ...ofGroup, memberId: '', generationId: -1, offsets };
+    const complete: Event = {
+      type: 'TransactionStateChanged',
+      brokerId: 1,
+      transactionalId: 't',
+      producerId: 7,
+      producerEpoch: 0,
+      state: 'CompleteCommit',
+      partitions: [],
+    };
+
+    test('[R13] count when its markers are written', () => {
+      expect(found(begun, sent, committed, counted, complete)).toBe(false);
+      expect(found(begun, sent, committed, complete)).toBe(true);
+      expect(found(begun, sent, committed, begun, complete)).toBe(true);
+      expect(found(begun, sent, aborted, begun, committed, complete)).toBe(false);
+    });
+
+    test('[R13] or are loaded by a new coordinator, before it takes the next ones', () => {
+      const moved = [begun, sent, { ...leads, topic: '__consumer_offsets' }, committed, begun, complete];
+      const loaded = (offset: number): Event => ({ type: 'GroupLoaded', ...ofGroup, generationId: 0, memberCount: 0, offsets: { 'orders-0': offset } });
+      expect(found(...moved, loaded(5), sent)).toBe(false);
+      expect(found(...moved, loaded(4), sent)).toBe(true);
+    });
   });
 });

@@ -1,19 +1,28 @@
 import { isWrittenAnew } from './as-clients-see-it.ts';
 import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
-import type { ShadowBatch } from './shadow-logs.ts';
+import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
+import { newTransactionOffsets, uncountedOffset } from './transaction-offsets.ts';
+import { newWholeTransactions, tornTransaction } from './whole-transactions.ts';
 
 /**
  * K12: a consumer with `isolation.level=read_committed` is given no record of a transaction that is open or was aborted. It is given as many values as its range of
  * offsets has records outside transactions and in committed ones. A broker that starts takes a transaction for ended whose marker its log has, even where the
  * marker is above the high watermark (the producer snapshot at the log's end knows no open transaction, and none that is ended but not replicated).
+ * That is exactly once only if the markers are true: so a transaction must also be whole, and its offsets must count with it.
  */
 export function readCommitted(): Invariant {
   /** By replica, the log end at its broker's last start. */
   const endAtStart = new Map<string, number>();
+  const whole = newWholeTransactions();
+  const offsets = newTransactionOffsets();
   return {
     id: 'read-committed',
     onTrace(record, ghosts) {
       const { event } = record;
+      const torn = tornTransaction(whole, record, ghosts);
+      const uncounted = uncountedOffset(offsets, event, ghosts);
+      if (torn !== null) ghosts.breaches.push({ invariant: 'read-committed', at: record.id, detail: torn });
+      if (uncounted !== null) ghosts.breaches.push({ invariant: 'read-committed', at: record.id, detail: uncounted });
       if (event.type === 'BrokerStarting') noteStart(endAtStart, event.brokerId, ghosts);
       if (event.type !== 'RecordsConsumed' || event.isolation !== 'read_committed') return;
       const key = partitionKey(event);
@@ -65,17 +74,6 @@ function visibleCount(
     covered = end;
   }
   return covered < range.nextOffset ? null : count;
-}
-
-function firstWithin(log: readonly ShadowBatch[], offset: number): number {
-  let low = 0;
-  let high = log.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((log[middle] as ShadowBatch).endOffset > offset) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** How the transaction of a batch ended: by the next marker of its producer. */

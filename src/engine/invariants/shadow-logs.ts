@@ -68,3 +68,15 @@ export function batchAt(log: readonly ShadowBatch[], offset: number): ShadowBatc
   }
   return null;
 }
+
+/** The place of the first batch that ends above `offset`. */
+export function firstWithin(log: readonly ShadowBatch[], offset: number): number {
+  let low = 0;
+  let high = log.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((log[middle] as ShadowBatch).endOffset > offset) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

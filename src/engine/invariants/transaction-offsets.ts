@@ -1,0 +1,82 @@
+import type { TraceRecord } from '../machine/contract.ts';
+import { losesGroups } from './groups-outlive-coordinators.ts';
+import { partitionKey, type Ghosts } from './invariant.ts';
+
+type Event = TraceRecord['event'];
+
+/** An offset that a group's coordinator took with a transaction, and that does not count yet. */
+interface SentOffset {
+  readonly transactionalId: string;
+  readonly group: string;
+  /** As in `orders-0`. */
+  readonly partition: string;
+  readonly offset: number;
+  /** Its application was told of the commit. */
+  isCommitted: boolean;
+}
+
+/** What the observer keeps of offsets that go with transactions. */
+export interface TransactionOffsets {
+  sent: readonly SentOffset[];
+  /** Transactional ids whose waiting offsets have seen no new leader of `__consumer_offsets`, which may still be loading. */
+  readonly undisturbed: Set<string>;
+}
+
+export function newTransactionOffsets(): TransactionOffsets {
+  return { sent: [], undisturbed: new Set() };
+}
+
+/**
+ * The offsets of a committed transaction count: when its markers are written, or, where the group has got another coordinator, before that one takes the
+ * offsets of the next transaction. Returns what is wrong, or null.
+ */
+export function uncountedOffset(offsets: TransactionOffsets, event: Event, ghosts: Ghosts): string | null {
+  if (event.type === 'TransactionOffsetsSent') return onSent(offsets, event);
+  if (event.type === 'TransactionBegun' && !offsets.sent.some((sent) => sent.isCommitted && sent.transactionalId === event.transactionalId))
+    offsets.undisturbed.add(event.transactionalId);
+  if (event.type === 'BecameLeader' && event.topic === '__consumer_offsets') offsets.undisturbed.clear();
+  if (offsets.sent.length === 0) return null;
+  if (event.type === 'TransactionCommitted') for (const sent of offsets.sent) if (sent.transactionalId === event.transactionalId) sent.isCommitted = true;
+  if (event.type === 'TransactionStateChanged' && event.state === 'CompleteCommit' && offsets.undisturbed.has(event.transactionalId))
+    return demand(offsets, (sent) => sent.transactionalId === event.transactionalId);
+  offsets.sent = losesGroups(ghosts, event) ? [] : offsets.sent.filter((sent) => !settles(event, sent));
+  return null;
+}
+
+function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'TransactionOffsetsSent' }>): string | null {
+  const { transactionalId, group } = event;
+  const isOwn = (sent: SentOffset): boolean => sent.transactionalId === transactionalId && sent.group === group;
+  const wrong = demand(offsets, isOwn);
+  const added = event.offsets.map((one) => ({ transactionalId, group, partition: partitionKey(one), offset: one.offset, isCommitted: false }));
+  offsets.sent = [...offsets.sent.filter((sent) => !isOwn(sent) || added.every(({ partition }) => partition !== sent.partition)), ...added];
+  return wrong;
+}
+
+/** Of these, none that was committed may still wait. */
+function demand(offsets: TransactionOffsets, isDue: (sent: SentOffset) => boolean): string | null {
+  const lacking = offsets.sent.find((sent) => sent.isCommitted && isDue(sent));
+  if (lacking === undefined) return null;
+  offsets.sent = offsets.sent.filter((sent) => !sent.isCommitted || !isDue(sent));
+  return `offset ${lacking.offset} of ${lacking.partition} does not count for group ${lacking.group}, though its transaction was committed`;
+}
+
+/** It counts now, or has been replaced or removed, or its transaction ended without a commit that anybody was told of. */
+function settles(event: Event, sent: SentOffset): boolean {
+  switch (event.type) {
+    case 'TransactionBegun':
+      return event.transactionalId === sent.transactionalId && !sent.isCommitted;
+    case 'OffsetsCommitted':
+      return (
+        event.groupId === sent.group &&
+        event.offsets.some((one) => partitionKey(one) === sent.partition && (one.offset === sent.offset || event.memberId !== ''))
+      );
+    case 'GroupLoaded':
+      return event.groupId === sent.group && event.offsets[sent.partition] === sent.offset;
+    case 'OffsetsRemoved':
+      return event.groupId === sent.group && event.partitions.includes(sent.partition);
+    case 'GroupDeleted':
+      return event.groupId === sent.group;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,163 @@
+import type { ClientTrace, ClientTransaction } from '../client/trace.ts';
+import type { TraceRecord } from '../machine/contract.ts';
+import { isWrittenAnew } from './as-clients-see-it.ts';
+import { partitionKey, type Ghosts } from './invariant.ts';
+import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
+
+type Outcome = 'COMMIT' | 'ABORT';
+
+/** One transaction as its application knows it. */
+interface Transaction {
+  readonly client: string;
+  readonly producerId: number;
+  /** By partition. */
+  readonly shares: Map<string, Share>;
+  /** A record that was sent in it and failed. */
+  failed: string | null;
+  /** What its application was told, or else its first marker says. */
+  outcome: Outcome | null;
+}
+
+/** What was acknowledged of one transaction in one partition. */
+interface Share {
+  readonly transaction: Transaction;
+  readonly firstOffset: number;
+  recordCount: number;
+}
+
+/** What the observer keeps to hold the logs against what applications did. */
+export interface WholeTransactions {
+  /** By client. */
+  readonly open: Map<string, Transaction>;
+  /** By partition, shares whose marker is not committed yet. */
+  readonly unended: Map<string, Share[]>;
+  /** By partition, where the last marker ends that a leader appended, until it is committed. */
+  readonly markerEnds: Map<string, number>;
+  /** By client and topic, when the client first had its metadata. */
+  readonly knownSinceUs: Map<string, number>;
+  /** A leader of `__transaction_state` lacked what was committed there: a coordinator may decide anew what was decided. */
+  hasLostDecisions: boolean;
+}
+
+export function newWholeTransactions(): WholeTransactions {
+  return { open: new Map(), unended: new Map(), markerEnds: new Map(), knownSinceUs: new Map(), hasLostDecisions: false };
+}
+
+/**
+ * All or nothing: no transaction is committed of which a record failed; its markers say the same in every partition, and what its application was told; and a
+ * commit marker ends just those records that were acknowledged in it. Returns what is wrong, or null.
+ */
+export function tornTransaction(whole: WholeTransactions, { event, id, host }: TraceRecord, ghosts: Ghosts): string | null {
+  switch (event.type) {
+    case 'ProcessStarting':
+      whole.open.delete(host);
+      return null;
+    case 'ProducerReplaced':
+      whole.open.delete(event.client);
+      return null;
+    case 'MetadataUpdated':
+      for (const { topic } of event.partitions)
+        if (!whole.knownSinceUs.has(`${event.client} ${topic}`)) whole.knownSinceUs.set(`${event.client} ${topic}`, id.atUs);
+      return null;
+    case 'TransactionBegun':
+      whole.open.set(event.client, { client: event.client, producerId: event.producerId, shares: new Map(), failed: null, outcome: null });
+      return null;
+    case 'RecordsAcknowledged':
+      onAcknowledged(whole, event);
+      return null;
+    case 'RecordsFailed':
+      onFailed(whole, event, id.atUs);
+      return null;
+    case 'TransactionCommitted':
+      return onEnded(whole, event, 'COMMIT');
+    case 'TransactionAborted':
+      return onEnded(whole, event, 'ABORT');
+    case 'BecameLeader':
+      if (event.topic === '__transaction_state' && event.logEndOffset < (ghosts.highWatermarks.get(partitionKey(event)) ?? 0)) whole.hasLostDecisions = true;
+      return null;
+    case 'RecordsAppended':
+      if (event.role === 'leader' && event.producer !== null && event.producer.marker !== null) whole.markerEnds.set(partitionKey(event), event.logEndOffset);
+      return null;
+    case 'HighWatermarkAdvanced':
+      return whole.markerEnds.size > 0 && event.role === 'leader' ? onMarkersCommitted(whole, event, ghosts) : null;
+    default:
+      return null;
+  }
+}
+
+function onAcknowledged(whole: WholeTransactions, event: Extract<ClientTrace, { type: 'RecordsAcknowledged' }>): void {
+  const transaction = whole.open.get(event.client);
+  if (transaction === undefined) return;
+  const key = partitionKey(event);
+  const known = transaction.shares.get(key);
+  if (known !== undefined) {
+    known.recordCount += event.recordCount;
+    return;
+  }
+  const share = { transaction, firstOffset: event.baseOffset, recordCount: event.recordCount };
+  transaction.shares.set(key, share);
+  whole.unended.set(key, [...(whole.unended.get(key) ?? []), share]);
+}
+
+/**
+ * A send() that is refused because the commit has begun is in no transaction. The trace does not tell when it was called: one that is refused just as the
+ * metadata of its topic comes has waited for that, and is taken to have been called before the commit.
+ */
+function onFailed(whole: WholeTransactions, event: Extract<ClientTrace, { type: 'RecordsFailed' }>, atUs: number): void {
+  const transaction = whole.open.get(event.client);
+  const cameTooLate = event.error === 'IllegalStateException' && whole.knownSinceUs.get(`${event.client} ${event.topic}`) !== atUs;
+  if (transaction !== undefined && !cameTooLate) transaction.failed ??= event.values[0] ?? '';
+}
+
+function onEnded(whole: WholeTransactions, { client }: ClientTransaction, outcome: Outcome): string | null {
+  const transaction = whole.open.get(client);
+  if (transaction === undefined) return null;
+  whole.open.delete(client);
+  if (outcome === 'COMMIT' && transaction.failed !== null) return `${client} committed a transaction without its record ${transaction.failed}`;
+  return agrees(whole, transaction, outcome) ? null : `${client} was told of the ${outcome} of a transaction whose markers say otherwise`;
+}
+
+/** The first word on how a transaction ended stands. */
+function agrees(whole: WholeTransactions, transaction: Transaction, outcome: Outcome): boolean {
+  transaction.outcome ??= outcome;
+  return transaction.outcome === outcome || whole.hasLostDecisions;
+}
+
+function onMarkersCommitted(whole: WholeTransactions, part: { readonly topic: string; readonly partition: number }, ghosts: Ghosts): string | null {
+  const key = partitionKey(part);
+  const log = ghosts.committed.get(key) ?? [];
+  if ((log.at(-1)?.endOffset ?? 0) < (whole.markerEnds.get(key) ?? Infinity)) return null;
+  whole.markerEnds.delete(key);
+  const shares = isWrittenAnew(ghosts, part) ? [] : (whole.unended.get(key) ?? []);
+  const unended: Share[] = [];
+  whole.unended.set(key, unended);
+  let wrong: string | null = null;
+  for (const share of shares) {
+    const { transaction, firstOffset, recordCount } = share;
+    const logged = loggedAround(log, share);
+    const what = `the transaction of ${transaction.client} at offset ${firstOffset} of ${key}`;
+    if (logged === null) unended.push(share);
+    else if (!agrees(whole, transaction, logged.outcome)) wrong ??= `${what} has a marker of ${logged.outcome}, and ended otherwise`;
+    else if (logged.outcome === 'COMMIT' && logged.recordCount !== recordCount && !whole.hasLostDecisions)
+      wrong ??= `${what} is committed with ${logged.recordCount} records, and ${recordCount} were acknowledged`;
+  }
+  return wrong;
+}
+
+/** The transaction that the log has there, from one marker of its producer to the next; null while it has no end. */
+function loggedAround(log: readonly ShadowBatch[], { transaction, firstOffset }: Share): { readonly outcome: Outcome; readonly recordCount: number } | null {
+  const markerAt = (i: number): Outcome | null => {
+    const producer = log[i]?.producer;
+    return producer?.producerId === transaction.producerId ? producer.marker : null;
+  };
+  let first = firstWithin(log, firstOffset);
+  while (first > 0 && markerAt(first - 1) === null) first--;
+  let recordCount = 0;
+  for (let i = first; i < log.length; i++) {
+    const outcome = markerAt(i);
+    if (outcome !== null) return { outcome, recordCount };
+    const batch = log[i] as ShadowBatch;
+    if (batch.producer?.producerId === transaction.producerId) recordCount += batch.endOffset - batch.baseOffset;
+  }
+  return null;
+}
