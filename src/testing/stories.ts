@@ -4,7 +4,7 @@ export const STORIES: { readonly [seed: number]: string } = {
   33: 'a leader lost its tail and went on in the same epoch; a longer follower failed for good',
   50: 'the same, but the followers fitted on: replicas differ in silence below the high watermark',
   77: 'the same with min.insync.replicas out of reach afterwards',
-  64: 'a leader started with the marker of a transaction above its high watermark; Kafka then gives the records below it',
+  64: 'a leader started with the marker of a transaction above its high watermark; Kafka then gives the records below it. Also, a coordinator that had just started knew no topic, and completed a commit without its markers',
   139: 'a producer whose batches expired in a commit aborted, and the commit went out before the abort',
   85: 'the same after ZooKeeper had no majority',
   490: 'a topic grew while the static leader of its group was away, and nobody read the new partition',

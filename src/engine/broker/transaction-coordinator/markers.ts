@@ -10,6 +10,7 @@ import type { WriteTxnMarkersResponse } from '../../protocol/generated/write-txn
 import type { WireMessage } from '../../protocol/wire.ts';
 import { partitionKey, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
+import { TRANSACTION_STATE_TOPIC } from '../coordinators/internal-topics.ts';
 import { findPartition, nodeOf } from '../metadata/metadata-cache.ts';
 import { networkScope } from '../network.ts';
 import { TRANSACTION_MARKERS } from '../owners.ts';
@@ -80,17 +81,22 @@ export function sendMarkers(
   return maybeComplete(flush(enqueue(pending, marker, scope), scope), transactionalId, scope);
 }
 
-/** One marker for each leader. Partitions that nobody knows have been deleted: they need none. */
+/**
+ * One marker for each leader. Partitions that nobody knows have been deleted: they need none.
+ * `Simplified:` a broker that has just started may be made coordinator before it is told of any topic, and waits for that. Kafka would take every partition for
+ * deleted; but there UpdateMetadata comes a moment after LeaderAndIsr, while the log is still being read, and here a whole latency after it has been.
+ */
 function enqueue(state: BrokerState, marker: Marker, scope: BrokerScope): BrokerState {
   const byLeader = new Map<BrokerId, TopicPartition[]>();
+  const knowsTopics = findPartition(state.metadata, TRANSACTION_STATE_TOPIC, marker.partition) !== null;
   let next = state;
   for (const part of marker.partitions) {
     const known = findPartition(state.metadata, part.topic, part.partition);
-    if (known === null) {
+    if (known === null && knowsTopics) {
       next = withoutPartition(next, marker.transactionalId, part);
       continue;
     }
-    const leader = nodeOf(state.metadata, known.leader) === null ? NO_LEADER : known.leader;
+    const leader = known === null || nodeOf(state.metadata, known.leader) === null ? NO_LEADER : known.leader;
     byLeader.set(leader, [...(byLeader.get(leader) ?? []), part]);
   }
   for (const [leader, partitions] of byLeader) next = addToQueue(next, leader, { ...marker, partitions });
