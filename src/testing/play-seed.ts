@@ -116,7 +116,7 @@ function trouble(player: Player, seed: number): Command[] {
     if (pass > 0) playUntil(player, (atMs += SHUTDOWN_MS));
     const cures = [...healing(player.world), ...healMembers(player.world), ...healProducers(player.world)];
     for (const command of cures) give(player, command);
-    stops = cures.some((command) => command.type === 'stopProcess') || isProducerClosing(player.world);
+    stops = cures.some((command) => command.type === 'stopProcess' || command.type === 'killProcess') || isProducerClosing(player.world);
   }
   take(revival(player.world, operator));
   // Where the coordinator assigns, a member whose first answer got lost joins again as another one, and the partitions of the first are nobody's until its session is over
@@ -155,7 +155,11 @@ function unhealed(player: Player, last: Progress): string[] {
   const lasting = partitions.filter((part) => part.topic === LASTING);
   if (lasting.length < 3) return [`expected 3 partitions of ${LASTING} or more, ZooKeeper has ${lasting.length}`];
   const deletions = tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
-  return [...deletions.map((topic) => `${topic} is still to be deleted after healing`), ...partitions.flatMap((part) => unhealedPartition(player, last, part)), ...unhealedPayer(player, last)];
+  return [
+    ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
+    ...partitions.flatMap((part) => unhealedPartition(player, last, part)),
+    ...unhealedPayer(player, last),
+  ];
 }
 
 function unhealedPayer({ world }: Player, last: Progress): string[] {

@@ -34,7 +34,7 @@ export function nextProducerTrouble(world: World, dice: Dice): Command | null {
   }
 }
 
-/** Every producer runs and reaches every broker. One that was fenced is started anew, as applications are. */
+/** Every producer runs and reaches every broker. One that was fenced is killed, to be started anew the next time, as applications are. */
 export function healProducers(world: World): Command[] {
   const commands: Command[] = [];
   for (const machine of producersOf(world)) {
@@ -42,7 +42,7 @@ export function healProducers(world: World): Command[] {
       if (isLinkCut(world, machine, environment.spec.host)) commands.push({ type: 'healLink', from: environment.spec.host, to: machine });
     const status = runnerOf(world, machine)?.state.process.status;
     if (status === 'paused') commands.push({ type: 'resumeProcess', machine });
-    else if (status === 'running' && transactionStateOf(world, machine) === 'FATAL_ERROR') commands.push({ type: 'killProcess', machine }, { type: 'start', machine });
+    else if (status === 'running' && transactionStateOf(world, machine) === 'FATAL_ERROR') commands.push({ type: 'killProcess', machine });
     else if (status !== 'running' && status !== 'starting') commands.push({ type: 'start', machine });
   }
   return commands;
