@@ -2,10 +2,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { ALL_LESSONS } from '../playground/lessons/course/course.ts';
 import { builtInScenarios } from '../playground/scenarios/built-in-scenarios.ts';
 import { firstLook } from '../playground/scenarios/first-look.ts';
+import { oneConsumerTooMany } from '../playground/scenarios/one-consumer-too-many.ts';
 import { parseDuration } from './arguments.ts';
 import { runCli } from './cli.ts';
 
@@ -213,6 +215,44 @@ describe('--describe-group', () => {
   test('[R6] a group that there is not is told as Kafka’s tool tells it', () => {
     const { out } = run('run', 'first-look', '--until', '1s', '--describe-group', 'nobody');
     expect(out).toContain("Error: Consumer group 'nobody' does not exist.");
+  });
+
+  test('[R6] a group at work: the columns of Kafka’s tool, what was committed, and the lag behind the end', () => {
+    const scenario = file('group.json', { ...oneConsumerTooMany, untilMs: 45_000, commands: oneConsumerTooMany.commands.slice(0, 1), claims: [] });
+    const traced = join(folder, 'group.jsonl');
+    const { status, out } = run('run', scenario, '--describe-group', 'billing', '--trace-out', traced);
+    expect(status).toBe(0);
+    const tablesOf = (lines: readonly string[]): string[][] => lines.filter((line) => /^(GROUP|billing) /.test(line)).map((line) => line.trim().split(/ +/));
+    const headsOf = (rows: readonly string[][]): string[][] => rows.filter(([first]) => first === 'GROUP').slice(0, 3);
+    const recorded = readFileSync(new URL('../testing/goldens/cli/groups.txt', import.meta.url), 'utf8').split('\n');
+    const rows = tablesOf(out);
+    expect(headsOf(rows)).toEqual(headsOf(tablesOf(recorded)));
+
+    const events = readFileSync(traced, 'utf8')
+      .trimEnd()
+      .split('\n')
+      .map((line) => (JSON.parse(line) as TraceRecord).event);
+    const offsets = [0, 1, 2].map((partition) => {
+      const committed =
+        events.flatMap((event) => (event.type === 'OffsetsCommitted' ? event.offsets : [])).findLast((one) => one.partition === partition)?.offset ?? 0;
+      const end = Math.max(
+        ...events.map((event) =>
+          event.type === 'HighWatermarkAdvanced' && event.topic === 'orders' && event.partition === partition ? event.highWatermark : 0,
+        ),
+      );
+      return { partition, committed, end, client: `consumer-${partition + 1}` };
+    });
+    expect(offsets.some(({ committed, end }) => committed > 0 && committed < end)).toBe(true);
+    expect(rows.slice(1, 4)).toEqual(
+      offsets.map(({ partition, committed, end, client }): unknown[] => [
+        ...['billing', 'orders', partition, committed, end, end - committed].map(String),
+        expect.stringMatching(`^${client}-[0-9a-f-]{36}$`),
+        `/${client}`,
+        client,
+      ]),
+    );
+    expect(rows.slice(5, 9).map((row) => row.slice(3).join(' '))).toEqual(['consumer-1 1 (0)', 'consumer-2 1 (1)', 'consumer-3 1 (2)', 'consumer-4 0 -']);
+    expect(rows.at(-1)?.slice(-3)).toEqual(['range', 'Stable', '4']);
   });
 });
 
