@@ -10,10 +10,11 @@ import { checkDumps } from './dump-check.ts';
 import { checkPlays } from './log-plays.ts';
 import { checkMetrics } from './metrics-check.ts';
 import { Checks, say } from './report.ts';
+import { checkStoredRecords } from './stored-records-check.ts';
 import { checkZnodes } from './znodes-check.ts';
 
 /**
- * `npm run test:kafka`: files that Highwater wrote, in the hands of a real Kafka. With `-- --record` it writes the recorded znodes and names of metrics anew, with
+ * `npm run test:kafka`: files that Highwater wrote, in the hands of a real Kafka. With `-- --record` it writes the recorded znodes, coordinators' records and names of metrics anew, with
  * `-- --plays 200` it does nothing but play that many logs, with `-- --clusters` it leaves out all that needs no running broker.
  */
 process.exitCode = await testKafka();
@@ -53,6 +54,8 @@ async function checkFiles(classPath: string, folder: string, checks: Checks): Pr
   checkPlays(classPath, folder, checks);
   say(`Kafka ${KAFKA_VERSION}: its configs beside ours`);
   await checkConfigs(classPath, mkdtempSync(join(folder, 'configs-')), checks);
+  say(`Kafka ${KAFKA_VERSION}: what its coordinators write down`);
+  checkStoredRecords({ classPath, records: process.argv.includes('--record') }, checks);
   say(`Kafka ${KAFKA_VERSION}: its tools and our docker-compose file`);
   checkComposeCommands(classPath, checks);
 }
