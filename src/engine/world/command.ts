@@ -164,6 +164,8 @@ export type ConsumerCommand =
       readonly client: string;
       readonly configs?: Readonly<Record<string, string | null>>;
       readonly processingMs?: number;
+      /** One in so many records fails; 0: none. */
+      readonly failEvery?: number;
       /** `never`: somebody else does, as a producer with its transaction. */
       readonly commit?: 'auto' | 'beforeProcessing' | 'afterProcessing' | 'never';
     }

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { give, newPlayer, playUntil } from '../../host/in-process/player.ts';
 import { firstLook } from '../../playground/scenarios/first-look.ts';
 import { groupsOf } from '../../projection/groups/project-groups.ts';
+import type { TraceRecord } from '../machine/contract.ts';
 import { programOf } from '../machine/runner.ts';
 import type { Command } from './command.ts';
 import { runnerOf } from './world-state.ts';
@@ -37,6 +38,19 @@ describe('a consumer that is altered', () => {
     const before = Math.max(...committed());
     playUntil(player, 70_000);
     expect(Math.max(...committed())).toBeGreaterThan(before);
+  });
+
+  test('[R11] fails at records from when it is told to, whatever else is changed, until it is told not to', () => {
+    const failedAtMs: number[] = [];
+    const onTrace = ({ id, event }: TraceRecord): void => {
+      if (event.type === 'ProcessingFailed') failedAtMs.push(id.atUs / 1000);
+    };
+    const alter = (atMs: number, change: { readonly failEvery?: number; readonly processingMs?: number }) =>
+      ({ atMs, command: { type: 'alterConsumer', client: 'consumer-2', ...change } }) as const;
+    const commands = [{ atMs: 22_000, command: READER }, alter(40_000, { failEvery: 2 }), alter(60_000, { processingMs: 20 }), alter(90_000, { failEvery: 0 })];
+    playUntil(newPlayer({ ...firstLook, commands }, { onTrace }), 120_000);
+    const failsIn = (fromMs: number, toMs: number): boolean => failedAtMs.some((atMs) => fromMs <= atMs && atMs < toMs);
+    expect([failsIn(0, 40_000), failsIn(40_000, 60_000), failsIn(65_000, 90_000), failsIn(95_000, 120_000)]).toEqual([false, true, true, false]);
   });
 
   test('[R11] stays down when it is stopped while it closes for its new configs', () => {

@@ -20,18 +20,20 @@ export function consumerAlteration(world: World, command: AlterConsumer): readon
   return config === null ? [] : [{ type: 'install', program: { kind: 'consumer', config } }, { type: 'restart' }];
 }
 
-function alteredConsumer(world: World, { client, configs: changes = {}, processingMs, commit }: AlterConsumer): ConsumerConfig | null {
+function alteredConsumer(world: World, { client, configs: changes = {}, processingMs, failEvery, commit }: AlterConsumer): ConsumerConfig | null {
   const program = programAt(world, client);
   if (program?.kind !== 'consumer') return null;
-  const { commit: committed, ...before } = program.config;
+  const { commit: committed, failEvery: failedEvery = 0, ...before } = program.config;
   // An application that commits by itself turns Kafka's commits off; one that does so no more has them again.
   const committing = commit === undefined ? {} : { 'enable.auto.commit': commit === 'auto' ? null : 'false' };
   const configs = alteredConfigs(before.configs, { ...committing, ...changes }, world.profile.consumerConfigs);
   const commits = commit ?? committed;
+  const failsEvery = failEvery ?? failedEvery;
   return {
     ...before,
     configs,
     ...(processingMs === undefined ? {} : { processingMs }),
+    ...(failsEvery === 0 ? {} : { failEvery: failsEvery }),
     ...(commits === undefined || commits === 'auto' || commits === 'never' ? {} : { commit: commits }),
   };
 }

@@ -210,6 +210,7 @@ export const COMMAND_PARSERS = {
     client: machineName,
     configs: optional(record(nullable(text({ most: LIMITS.textChars })), LIMITS.configEntries)),
     processingMs: optional(integer({ least: 0, most: 3_600_000 })),
+    failEvery: optional(integer({ least: 0, most: 1_000_000 })),
     commit: optional(oneOf('auto', 'beforeProcessing', 'afterProcessing', 'never')),
   }),
   seek: object({ type: oneOf('seek'), client: machineName, topic: topicName, partition: integer({ least: 0, most: 1_000_000 }), to: offsetOrEnd }),

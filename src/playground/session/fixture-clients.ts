@@ -30,7 +30,16 @@ export function producers(zombie: boolean, arrived: number): ProducerView[] {
 }
 
 export function consumers(arrived: number): ConsumerView[] {
-  const application = { status: 'polling', isPaused: false, waitingCount: 0, processingMs: 0, commit: 'auto', processedCount: 0, failedCount: 0 } as const;
+  const application = {
+    status: 'polling',
+    isPaused: false,
+    waitingCount: 0,
+    processingMs: 0,
+    failEvery: 0,
+    commit: 'auto',
+    processedCount: 0,
+    failedCount: 0,
+  } as const;
   const base = { process: 'running', group: null, member: null, application, isolation: 'read_uncommitted', consumedCount: 16 } as const;
   return [
     {

@@ -79,6 +79,8 @@ export interface ApplicationView {
   readonly waitingCount: number;
   /** Its work for each record. */
   readonly processingMs: number;
+  /** On average one in so many records fails, and is read again; 0: none. */
+  readonly failEvery: number;
   /** When it commits what it has read; `never`: that is left to somebody else. */
   readonly commit: 'auto' | 'beforeProcessing' | 'afterProcessing' | 'never';
   readonly processedCount: number;

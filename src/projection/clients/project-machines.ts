@@ -88,10 +88,10 @@ function memberOf({ group }: ConsumerState): MemberView | null {
   };
 }
 
-function applicationOf(state: ConsumerState | null, { processingMs = 0, commit, configs }: ConsumerConfig): ApplicationView {
+function applicationOf(state: ConsumerState | null, { processingMs = 0, failEvery = 0, commit, configs }: ConsumerConfig): ApplicationView {
   const otherwise = configs['enable.auto.commit'] === 'false' ? 'never' : 'auto';
   const { status, isPaused, records, next, processedCount, failedCount } = state?.application ?? NEW_APPLICATION;
-  return { status, isPaused, waitingCount: records.length - next, processingMs, commit: commit ?? otherwise, processedCount, failedCount };
+  return { status, isPaused, waitingCount: records.length - next, processingMs, failEvery, commit: commit ?? otherwise, processedCount, failedCount };
 }
 
 function positionOf(state: ConsumerState, key: string, part: ConsumedPartition): PositionView {

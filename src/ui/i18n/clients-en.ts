@@ -168,6 +168,10 @@ export const clientsEn = {
   consumerConfigs: 'How they read',
   consumerConfigsNote: 'A KafkaConsumer reads its configs once: with others every consumer of the group starts again.',
   memberControls: 'What its consumers do',
+  failures: 'Failures',
+  failuresHint: 'How often the application fails at a record. It then seeks back to that record and reads it again.',
+  failsEvery: (count: number) => (count === 0 ? 'none' : `1 in ${count}`),
+  failedSoFar: (count: number) => `Failed and read again since they were started: ${count}`,
   commitShort: { auto: 'by time', beforeProcessing: 'before', afterProcessing: 'after', never: 'never' },
   commitNotes: {
     auto: 'Each auto.commit.interval.ms, in poll(): what was read since is read again after a crash.',

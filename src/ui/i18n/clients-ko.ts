@@ -151,6 +151,10 @@ export const clientsKo: Dictionary['clients'] = {
   consumerConfigs: '읽는 방법',
   consumerConfigsNote: 'KafkaConsumer는 설정을 한 번만 읽습니다. 설정을 바꾸면 그룹의 컨슈머가 모두 다시 시작합니다.',
   memberControls: '컨슈머가 하는 일',
+  failures: '처리 실패',
+  failuresHint: '애플리케이션이 레코드 처리에 실패하는 빈도입니다. 실패하면 그 레코드로 되돌아가 다시 읽습니다.',
+  failsEvery: (count) => (count === 0 ? '없음' : `${count}개 중 1개`),
+  failedSoFar: (count) => `시작한 뒤 처리에 실패해 다시 읽은 횟수: ${count}`,
   commitShort: { auto: '주기적', beforeProcessing: '처리 전', afterProcessing: '처리 후', never: '안 함' },
   commitNotes: {
     auto: 'auto.commit.interval.ms마다 poll()에서 커밋합니다. 그 뒤에 읽은 레코드는 비정상 종료 후 다시 읽습니다.',

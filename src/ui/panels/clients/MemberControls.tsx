@@ -4,9 +4,11 @@ import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
 
 const WORK_MS = [0, 20, 100, 300, 1000, 3000, 10_000];
+/** Of a hundred records; so that more is further right, as with the other sliders. */
+const FAILING_PERCENT = [0, 1, 2, 5, 10, 20, 50];
 const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as const;
 
-/** What the application of every member does with a record, and when it commits. */
+/** What the application of every member does with a record, how often that fails, and when it commits. */
 export function MemberControls({ groupId }: { readonly groupId: string }) {
   const words = useWords();
   const alter = useAlterGroup(groupId);
@@ -16,9 +18,10 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
   const [first] = own;
   if (first === undefined) return null;
   const { clients } = words;
-  const { processingMs, commit } = first.application;
+  const { processingMs, failEvery, commit } = first.application;
   const works = own.map((row) => row.application.processingMs);
   const [least, most] = [Math.min(...works), Math.max(...works)];
+  const failedCount = own.reduce((sum, row) => sum + row.application.failedCount, 0);
   return (
     <section className="sec controls">
       <h3>{clients.memberControls}</h3>
@@ -29,6 +32,15 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
         format={(ms) => (least === most ? String(ms) : `${least}–${most}`)}
         onChange={(ms) => alter({ processingMs: ms })}
       />
+      <StepSlider
+        label={clients.failures}
+        hint={clients.failuresHint}
+        value={inverse(failEvery)}
+        steps={FAILING_PERCENT}
+        format={(percent) => clients.failsEvery(Math.round(inverse(percent)))}
+        onChange={(percent) => alter({ failEvery: Math.round(inverse(percent)) })}
+      />
+      {failedCount === 0 ? null : <p className="note">{clients.failedSoFar(failedCount)}</p>}
       <Choice
         label={words.dialog.commits}
         value={commit}
@@ -49,4 +61,9 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
       )}
     </section>
   );
+}
+
+/** From one in so many to percent, and back; 0 is none in both. */
+function inverse(number: number): number {
+  return number === 0 ? 0 : 100 / number;
 }
