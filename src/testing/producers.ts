@@ -50,7 +50,10 @@ export function healProducers(world: World): Command[] {
 
 /** close() waits for the records that are under way. */
 export function isProducerClosing(world: World): boolean {
-  return producersOf(world).some((machine) => runnerOf(world, machine)?.state.process.status === 'stopping');
+  return producersOf(world).some((machine) => {
+    const process = runnerOf(world, machine)?.state.process.state;
+    return process?.kind === 'producer' && process.state.successor === 'nobody';
+  });
 }
 
 export function transactionStateOf(world: World, machine: string): string | undefined {

@@ -44,7 +44,7 @@ export function readIsolated(segments: ReadonlyMap<string, Uint8Array>, isolatio
     const read = readLog(log, { startOffset, maxBytes: FETCH_BYTES, upperBound: endOffset, minOneMessage: true });
     if (read.error !== null) throw new BadInput(read.message);
     part.position = startOffset;
-    const fetched = { order: 0, batches: read.batches, aborted: abortedTransactions(log, read, startOffset) };
+    const fetched = { order: 0, nextOffset: startOffset, batches: read.batches, aborted: abortedTransactions(log, read, startOffset) };
     for (const { offset, value } of takeRecords(work, part, fetched, POLL_RECORDS)) records.push(`${offset}:${value}`);
     if (part.position === startOffset) throw new BadInput(`nothing can be read at offset ${startOffset}`);
   }
