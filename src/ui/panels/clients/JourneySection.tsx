@@ -30,7 +30,10 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
   const shown = usePlayground((state) => state.look.clients.shown);
   const { clients } = words;
   const section = useRef<HTMLElement>(null);
-  useEffect(() => section.current?.scrollIntoView({ block: 'nearest' }), [record]);
+  // Newer browsers answer scrollIntoView with a promise, which React would call as the clean-up.
+  useEffect(() => {
+    section.current?.scrollIntoView({ block: 'nearest' });
+  }, [record]);
   return (
     <section ref={section} className="sec journey" aria-live="polite">
       <h3>
