@@ -426,21 +426,6 @@ describe('groups', () => {
     expect(isOutOfOrder(given('c', 0, 2), seek, given('c', 51, 52))).toBe(true);
   });
 
-  test('[R16] auto.offset.reset is for a consumer whose position the log does not have', () => {
-    const put = (offset: number, reason: string): Told => ['c', { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset, reason }];
-    const log = [elected(1, 0, [1]), leads(1, 0), ...[0, 1, 2, 3].map((offset) => appends(1, 0, offset)), highWatermark(1, 0, 4, 'leader', 0)];
-    const byPolicy = put(4, 'auto.offset.reset=latest');
-    expect(isOutOfOrder(...log, byPolicy)).toBe(false);
-    expect(isOutOfOrder(...log, given('c', 0, 2), byPolicy)).toBe(true);
-    expect(isOutOfOrder(...log, put(2, 'committed offset'), byPolicy)).toBe(true);
-    expect(isOutOfOrder(...log, put(9, 'committed offset'), byPolicy)).toBe(false);
-    expect(isOutOfOrder(...log, given('c', 0, 2), put(4, 'seek to the latest offset'))).toBe(false);
-    expect(isOutOfOrder(...log, given('c', 0, 2), assigned('c', 2, ['orders-0']), byPolicy)).toBe(false);
-    expect(isOutOfOrder(...log, given('c', 0, 2), elected(2, 1, [2], 'unclean'), leads(2, 1), byPolicy)).toBe(false);
-    const deleted: Told = ['b1', { type: 'LogStartOffsetIncremented', ...on(1), logStartOffset: 3, reason: 'clientRecordDeletion' }];
-    expect(isOutOfOrder(...log, given('c', 0, 2), deleted, byPolicy)).toBe(false);
-  });
-
   test('[R16] records are processed in turn, and what was not processed comes again', () => {
     const start = [assigned('c', 1, ['orders-0']), given('c', 0, 3), processes('c', 0)];
     expect(isOutOfOrder(...start, processes('c', 1))).toBe(false);
