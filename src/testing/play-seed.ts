@@ -1,7 +1,8 @@
 import { breachesOf, lossesOf, type Checker } from '../engine/invariants/checker.ts';
 import { cleanedBelow } from '../engine/invariants/cleaned-below.ts';
 import { isRewritten } from '../engine/invariants/lost-tails.ts';
-import type { ShadowBatch } from '../engine/invariants/shadow-logs.ts';
+import { outcomeOf } from '../engine/invariants/read-committed.ts';
+import { firstWithin, type ShadowBatch } from '../engine/invariants/shadow-logs.ts';
 import { presentKey } from '../engine/invariants/own-topics.ts';
 import { emptyMap, mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
 import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
@@ -19,13 +20,14 @@ import { copyingPlay, noteCopiedOffsets, wronglyCounted, type CopiedOffsets } fr
 import { healing, isTransactional, nextTrouble, TROUBLE_STARTS_MS, troubledScenario } from './fault-generator.ts';
 import { forgetfulLeader, formerCoordinator, GROUP, healMembers, nextMemberTrouble } from './members.ts';
 import { diceOf, LASTING, nextOperation, revival, stuckDeletion } from './operator.ts';
-import { healProducers, isProducerClosing, nextProducerTrouble, PAYER } from './producers.ts';
-import { STORIES } from './stories.ts';
+import { healProducers, isProducerClosing, nextProducerTrouble, PAYER, transactionStateOf } from './producers.ts';
+import { SPARES_PRODUCERS } from './stories.ts';
 
 const ROUNDS = 14;
 const SHUTDOWN_MS = 40_000;
 /** Enough for a producer that closes until `delivery.timeout.ms` is over. */
 const MOST_PASSES = 8;
+const RESTART_MS = 1000;
 const HEAL_MS = 75_000;
 /** Longer than any member's session. */
 const SESSION_MS = 60_000;
@@ -103,7 +105,7 @@ function trouble(player: Player, seed: number): Command[] {
   for (let round = 0; round < ROUNDS; round++) {
     take(nextTrouble(player.world, dice));
     if (members.below(2) === 0) take(nextMemberTrouble(player.world, members));
-    if (STORIES[seed] === undefined && producers.below(2) === 0) take(nextProducerTrouble(player.world, producers));
+    if (!SPARES_PRODUCERS.has(seed) && producers.below(2) === 0) take(nextProducerTrouble(player.world, producers));
     const pauseMs = 200 + dice.below(5000);
     if (operator.below(3) > 0) {
       playOn(atMs + operator.below(pauseMs));
@@ -123,6 +125,13 @@ function trouble(player: Player, seed: number): Command[] {
   // (KIP-1082 mends that in 4.0).
   const hasLostMembers = player.world.scenario.cluster.features?.consumerGroupProtocol === true;
   playOn((atMs += HEAL_MS + (hasLostMembers ? SESSION_MS : 0)));
+  // A transaction that ran out of time in the trouble may be found out only now.
+  if (transactionStateOf(player.world, PAYER) === 'FATAL_ERROR') {
+    give(player, { type: 'killProcess', machine: PAYER });
+    playUntil(player, (atMs += RESTART_MS));
+    give(player, { type: 'start', machine: PAYER });
+    playUntil(player, (atMs += SHUTDOWN_MS));
+  }
   const leader = forgetfulLeader(player.world);
   const stuck = stuckDeletion(player.world) ?? formerCoordinator(player.world) ?? leader;
   if (stuck === null) return commands;
@@ -158,11 +167,13 @@ function unhealed(player: Player, last: Progress): string[] {
   return [
     ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
     ...partitions.flatMap((part) => unhealedPartition(player, last, part)),
-    ...unhealedPayer(player, last),
+    ...unhealedPayer(player, last, lasting),
   ];
 }
 
-function unhealedPayer({ world }: Player, last: Progress): string[] {
+function unhealedPayer({ world, checker: { ghosts } }: Player, last: Progress, lasting: readonly PartitionView[]): string[] {
+  // A partition whose followers have failed for good takes no marker, and the next transaction waits for that.
+  if (lasting.some((part) => part.isr.length === 1 && ghosts.lostTails.rewritten.has(presentKey(ghosts, part)))) return [];
   return isTransactional(world.scenario.seed) && last.committedUs < world.nowUs - LATELY_US ? [`${PAYER} commits no transaction any more after healing`] : [];
 }
 
@@ -227,7 +238,7 @@ function lackingPromised(checker: Checker, part: PartitionView, leader: readonly
   return missing === undefined ? [] : [`the leader of ${part.key} lacks the acknowledged record at offset ${missing.baseOffset} after healing`];
 }
 
-/** However far each replica's cleaner has come: of every key they must hold the same newest record that is committed. */
+/** However far each replica's cleaner has come: of every key they must hold the same newest record that is committed. Those of aborted transactions one may have removed already. */
 function differentlyCleaned(player: Player, part: PartitionView): string[] {
   const { key, isr } = part;
   const { ghosts } = player.checker;
@@ -235,10 +246,15 @@ function differentlyCleaned(player: Player, part: PartitionView): string[] {
   if (cleanedBelow(ghosts, own) === 0 || ghosts.lostTails.rewritten.has(own)) return [];
   const ends = isr.map((id) => batchesOf(player, id, key).at(-1)?.endOffset ?? 0);
   const end = Math.min(...ends);
+  const committed = ghosts.committed.get(own) ?? [];
+  const isAborted = (offset: number): boolean => {
+    const at = firstWithin(committed, offset);
+    return committed[at]?.producer?.isTransactional === true && outcomeOf(committed, at) === 'ABORT';
+  };
   const newest = isr.map((id) => {
     const byKey = new Map<string, string>();
     for (const record of recordsOfReplica(player.world, id, key) ?? [])
-      if (record.offset < end) byKey.set(record.key ?? '', `${record.offset} ${record.value ?? ''}`);
+      if (record.offset < end && !isAborted(record.offset)) byKey.set(record.key ?? '', `${record.offset} ${record.value ?? ''}`);
     return JSON.stringify([...byKey].sort(([a], [b]) => (a < b ? -1 : 1)));
   });
   return newest.every((one) => one === newest[0]) ? [] : [`the replicas of ${key} hold other newest records after healing: ${newest.join(' | ')}`];

@@ -1,4 +1,4 @@
-/** Seeds that once failed, and why: they stay. Their producers have no trouble of their own, which would make other runs of them. */
+/** Seeds that once failed, and why: they stay. */
 export const STORIES: { readonly [seed: number]: string } = {
   6: 'a broker was still stopping when everything healed, and nobody started it afterwards',
   33: 'a leader lost its tail and went on in the same epoch; a longer follower failed for good',
@@ -10,4 +10,11 @@ export const STORIES: { readonly [seed: number]: string } = {
   490: 'a topic grew while the static leader of its group was away, and nobody read the new partition',
   234: 'a commit was tried again after a new leader had made the position doubtful, and was taken for one of nothing',
   215: 'a leader asked for the ISR of a deleted topic, did not find the answer, and asked again at once, for ever',
+  40: 'a producer was still closing when everything healed, and nobody started it afterwards',
+  232: 'a partition whose followers had failed for good took no marker, and the transactional producer could not begin again',
+  241: 'one cleaner had removed the records of an aborted transaction, which were taken for the newest of their keys',
+  265: 'a producer heard that it was fenced only after everything had healed, and nobody started it anew',
 };
+
+/** Their stories happened to producers without trouble of their own; with it they would be other runs. */
+export const SPARES_PRODUCERS: ReadonlySet<number> = new Set([6, 33, 50, 64, 77, 85, 139, 215, 234, 490]);

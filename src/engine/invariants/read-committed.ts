@@ -77,7 +77,7 @@ function visibleCount(
 }
 
 /** How the transaction of a batch ended: by the next marker of its producer. */
-function outcomeOf(log: readonly ShadowBatch[], at: number): 'COMMIT' | 'ABORT' | null {
+export function outcomeOf(log: readonly ShadowBatch[], at: number): 'COMMIT' | 'ABORT' | null {
   const producerId = log[at]?.producer?.producerId;
   for (let i = at + 1; i < log.length; i++) {
     const other = log[i]?.producer ?? null;
