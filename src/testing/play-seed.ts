@@ -1,7 +1,8 @@
 import { breachesOf, lossesOf, type Checker } from '../engine/invariants/checker.ts';
 import { cleanedBelow } from '../engine/invariants/cleaned-below.ts';
 import { isRewritten } from '../engine/invariants/lost-tails.ts';
-import type { ShadowBatch } from '../engine/invariants/shadow-logs.ts';
+import { outcomeOf } from '../engine/invariants/read-committed.ts';
+import { firstWithin, type ShadowBatch } from '../engine/invariants/shadow-logs.ts';
 import { presentKey } from '../engine/invariants/own-topics.ts';
 import { emptyMap, mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
 import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
@@ -16,12 +17,17 @@ import { recordsOfReplica } from '../projection/facts.ts';
 import { committedTree, topicsOf } from '../projection/truth.ts';
 import type { PartitionView } from '../projection/view.ts';
 import { copyingPlay, noteCopiedOffsets, wronglyCounted, type CopiedOffsets } from './copied-offsets.ts';
-import { healing, nextTrouble, TROUBLE_STARTS_MS, troubledScenario } from './fault-generator.ts';
+import { healing, isTransactional, nextTrouble, TROUBLE_STARTS_MS, troubledScenario } from './fault-generator.ts';
 import { forgetfulLeader, formerCoordinator, GROUP, healMembers, nextMemberTrouble } from './members.ts';
 import { diceOf, LASTING, nextOperation, revival, stuckDeletion } from './operator.ts';
+import { healProducers, isProducerClosing, nextProducerTrouble, PAYER, transactionStateOf } from './producers.ts';
+import { SPARES_PRODUCERS } from './stories.ts';
 
 const ROUNDS = 14;
 const SHUTDOWN_MS = 40_000;
+/** Enough for a producer that closes until `delivery.timeout.ms` is over. */
+const MOST_PASSES = 8;
+const RESTART_MS = 1000;
 const HEAL_MS = 75_000;
 /** Longer than any member's session. */
 const SESSION_MS = 60_000;
@@ -55,7 +61,7 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   const { lineCount = LAST_LINES, features = {}, ...playing } = options;
   const lines: TraceRecord[] = [];
   const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
-  const last: Progress = { written: new Map(), read: new Map(), readInGroup: new Map() };
+  const last: Progress = { written: new Map(), read: new Map(), readInGroup: new Map(), committedUs: 0 };
   const onTrace = (record: TraceRecord): void => {
     noteProgress(last, record);
     noteCopiedOffsets(copied, record);
@@ -88,6 +94,7 @@ function trouble(player: Player, seed: number): Command[] {
   const dice = diceOf(seed);
   const operator = diceOf(seed, 'operator');
   const members = diceOf(seed, 'members');
+  const producers = diceOf(seed, 'producers');
   const commands: Command[] = [];
   const take = (command: Command | null): void => {
     if (command !== null && give(player, command) === null) commands.push(command);
@@ -98,6 +105,7 @@ function trouble(player: Player, seed: number): Command[] {
   for (let round = 0; round < ROUNDS; round++) {
     take(nextTrouble(player.world, dice));
     if (members.below(2) === 0) take(nextMemberTrouble(player.world, members));
+    if (!SPARES_PRODUCERS.has(seed) && producers.below(2) === 0) take(nextProducerTrouble(player.world, producers));
     const pauseMs = 200 + dice.below(5000);
     if (operator.below(3) > 0) {
       playOn(atMs + operator.below(pauseMs));
@@ -106,17 +114,24 @@ function trouble(player: Player, seed: number): Command[] {
     playOn((atMs += pauseMs));
   }
   // Who was on the way down when everything healed is started once it is down; who has to stop for its disk's sake is on the way down.
-  for (let pass = 0, stops = true; pass < 2 || stops; pass++) {
+  for (let pass = 0, stops = true; pass < 2 || (stops && pass < MOST_PASSES); pass++) {
     if (pass > 0) playUntil(player, (atMs += SHUTDOWN_MS));
-    const cures = [...healing(player.world), ...healMembers(player.world)];
+    const cures = [...healing(player.world), ...healMembers(player.world), ...healProducers(player.world)];
     for (const command of cures) give(player, command);
-    stops = cures.some((command) => command.type === 'stopProcess');
+    stops = cures.some((command) => command.type === 'stopProcess' || command.type === 'killProcess') || isProducerClosing(player.world);
   }
   take(revival(player.world, operator));
   // Where the coordinator assigns, a member whose first answer got lost joins again as another one, and the partitions of the first are nobody's until its session is over
   // (KIP-1082 mends that in 4.0).
   const hasLostMembers = player.world.scenario.cluster.features?.consumerGroupProtocol === true;
   playOn((atMs += HEAL_MS + (hasLostMembers ? SESSION_MS : 0)));
+  // A transaction that ran out of time in the trouble may be found out only now.
+  if (transactionStateOf(player.world, PAYER) === 'FATAL_ERROR') {
+    give(player, { type: 'killProcess', machine: PAYER });
+    playUntil(player, (atMs += RESTART_MS));
+    give(player, { type: 'start', machine: PAYER });
+    playUntil(player, (atMs += SHUTDOWN_MS));
+  }
   const leader = forgetfulLeader(player.world);
   const stuck = stuckDeletion(player.world) ?? formerCoordinator(player.world) ?? leader;
   if (stuck === null) return commands;
@@ -132,21 +147,34 @@ interface Progress {
   readonly read: Map<string, number>;
   /** By members of the group. */
   readonly readInGroup: Map<string, number>;
+  /** When a transaction was last committed. */
+  committedUs: number;
 }
 
 function noteProgress(last: Progress, { event, id }: TraceRecord): void {
   if (event.type === 'RecordsAcknowledged' && event.acks === -1) last.written.set(`${event.topic}-${event.partition}`, id.atUs);
+  if (event.type === 'TransactionCommitted') last.committedUs = id.atUs;
   if (event.type === 'RecordsConsumed') (event.client.startsWith('member-') ? last.readInGroup : last.read).set(`${event.topic}-${event.partition}`, id.atUs);
 }
 
-/** After healing everybody leads, is in sync, holds the same records and every promised one; writing and reading go on. */
+/** After healing everybody leads, is in sync, holds the same records and every promised one; writing, reading and transactions go on. */
 function unhealed(player: Player, last: Progress): string[] {
   const tree = committedTree(player.world);
   const { partitions } = topicsOf(tree);
   const lasting = partitions.filter((part) => part.topic === LASTING);
   if (lasting.length < 3) return [`expected 3 partitions of ${LASTING} or more, ZooKeeper has ${lasting.length}`];
   const deletions = tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
-  return [...deletions.map((topic) => `${topic} is still to be deleted after healing`), ...partitions.flatMap((part) => unhealedPartition(player, last, part))];
+  return [
+    ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
+    ...partitions.flatMap((part) => unhealedPartition(player, last, part)),
+    ...unhealedPayer(player, last, lasting),
+  ];
+}
+
+function unhealedPayer({ world, checker: { ghosts } }: Player, last: Progress, lasting: readonly PartitionView[]): string[] {
+  // A partition whose followers have failed for good takes no marker, and the next transaction waits for that.
+  if (lasting.some((part) => part.isr.length === 1 && ghosts.lostTails.rewritten.has(presentKey(ghosts, part)))) return [];
+  return isTransactional(world.scenario.seed) && last.committedUs < world.nowUs - LATELY_US ? [`${PAYER} commits no transaction any more after healing`] : [];
 }
 
 function unhealedPartition(player: Player, last: Progress, part: PartitionView): string[] {
@@ -210,7 +238,7 @@ function lackingPromised(checker: Checker, part: PartitionView, leader: readonly
   return missing === undefined ? [] : [`the leader of ${part.key} lacks the acknowledged record at offset ${missing.baseOffset} after healing`];
 }
 
-/** However far each replica's cleaner has come: of every key they must hold the same newest record that is committed. */
+/** However far each replica's cleaner has come: of every key they must hold the same newest record that is committed. Those of aborted transactions one may have removed already. */
 function differentlyCleaned(player: Player, part: PartitionView): string[] {
   const { key, isr } = part;
   const { ghosts } = player.checker;
@@ -218,10 +246,15 @@ function differentlyCleaned(player: Player, part: PartitionView): string[] {
   if (cleanedBelow(ghosts, own) === 0 || ghosts.lostTails.rewritten.has(own)) return [];
   const ends = isr.map((id) => batchesOf(player, id, key).at(-1)?.endOffset ?? 0);
   const end = Math.min(...ends);
+  const committed = ghosts.committed.get(own) ?? [];
+  const isAborted = (offset: number): boolean => {
+    const at = firstWithin(committed, offset);
+    return committed[at]?.producer?.isTransactional === true && outcomeOf(committed, at) === 'ABORT';
+  };
   const newest = isr.map((id) => {
     const byKey = new Map<string, string>();
     for (const record of recordsOfReplica(player.world, id, key) ?? [])
-      if (record.offset < end) byKey.set(record.key ?? '', `${record.offset} ${record.value ?? ''}`);
+      if (record.offset < end && !isAborted(record.offset)) byKey.set(record.key ?? '', `${record.offset} ${record.value ?? ''}`);
     return JSON.stringify([...byKey].sort(([a], [b]) => (a < b ? -1 : 1)));
   });
   return newest.every((one) => one === newest[0]) ? [] : [`the replicas of ${key} hold other newest records after healing: ${newest.join(' | ')}`];
