@@ -88,7 +88,7 @@ test('hints in three grades, the last of which does it; a reload forgets nothing
   await expect(panel(page).getByRole('button', { name: 'Back to the start' })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
   // The reload was no power cut for it: the lesson ends as it would have.
-  await expect(panel(page).getByText('As you said')).toBeVisible({ timeout: 60_000 });
+  await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/tab was reloaded/i)).toHaveCount(0);
   await panel(page).getByRole('button', { name: 'Back', exact: true }).click();
   await panel(page).getByRole('button', { name: 'Back to the start' }).click();
