@@ -52,6 +52,9 @@ for (const theme of ['dark', 'light'] as const) {
     await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
     await expect(page.getByRole('menuitem').first()).toBeVisible();
     found['menu'] = await findings(page, '.menu');
+    await page.getByRole('menuitem', { name: /^Cables/ }).click();
+    found['submenu'] = await findings(page, '.menu');
+    await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     for (const name of ['Add a topic', 'Add a broker', 'Scenarios', 'Share']) {
       await page.getByRole('button', { name, exact: true }).click();
@@ -126,6 +129,48 @@ test('nothing serious in Korean, in a lesson, on the map of lessons, and embedde
   await page.setViewportSize({ width: 600, height: 400 });
   await page.goto('/?embed=minimal&fixture=failover&lang=en');
   await expectNothingSerious(page, { part: 'html', filled: '[aria-label^="Broker 2, running"]' });
+});
+
+test('nothing serious in a lesson’s prediction, task and outcome; on a phone the narrator is still read out', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/?lang=en&theme=light#/1/lesson/what-a-broker-remembers');
+  await expect(page.getByText(/Broker 2 was killed/)).toBeVisible({ timeout: 60_000 });
+  for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowRight');
+  await page.locator('.left-dock').getByRole('radio').last().check();
+  await expectNothingSerious(page, { part: '.left-dock', filled: '.lesson-answers .term' });
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await expectNothingSerious(page, { part: '.left-dock', filled: '.lesson-task' });
+  await page.keyboard.press('ArrowRight');
+  await expectNothingSerious(page, { part: '.left-dock', filled: '.lesson-verdict' });
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.locator('.phone .narrator').getByRole('status')).toHaveText(/\w/);
+});
+
+test('with reduced motion the water is at its new level at once, and no style moves', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s');
+  const tag = page.locator('[data-host=b1] [data-term=highWatermark]');
+  /** Plays until the high watermark changes, and says whether its tag has yet to leave its place then. */
+  const glides = (): Promise<boolean> =>
+    tag.evaluate(
+      (text) =>
+        new Promise<boolean>((resolve) => {
+          const place = (): string | null | undefined => text.parentElement?.getAttribute('transform');
+          const before = place();
+          const watch = new MutationObserver(() => {
+            watch.disconnect();
+            resolve(place() === before);
+          });
+          watch.observe(text, { characterData: true, childList: true, subtree: true });
+        }),
+    );
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const stepped = glides();
+  await page.locator('.transport .play').click();
+  expect(await stepped).toBe(false);
+  const moving = await page
+    .locator('body *')
+    .evaluateAll((all) => all.filter((one) => getComputedStyle(one).transitionDuration !== '0s' || one.getAnimations().length > 0).length);
+  expect(moving).toBe(0);
 });
 
 test('wherever Tab leads on the page, the focus is seen', async ({ page }) => {

@@ -140,7 +140,7 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toHaveText(/\.log−\d.*last page torn/);
   // The menu corrupts a page without a byte being picked; one that is dirty only after a power cut.
   await page.getByRole('button', { name: /^Close Files/ }).click();
-  await choose(page, 'Menu of Broker 2', /^Corrupt a page/);
+  await choose(page, 'Menu of Broker 2', /^Disk/, /^Corrupt a page/);
   await expect(page.getByRole('radio', { name: /^Right now/ })).toContainText('the page is dirty');
   await expect(page.getByRole('button', { name: 'Corrupt the page' })).toBeDisabled();
   await page.getByRole('radio', { name: /^After a power cut/ }).click();
@@ -227,11 +227,11 @@ test('by a topic’s settings segments are rolled, age out and are cleaned: seen
 test('a full disk is on its broker’s card with what it means, and its files are marked, not gone', async ({ page }) => {
   await openPage(page);
   await speed(page, '5×');
-  await choose(page, 'Menu of Broker 1', /^Fill the disk/);
+  await choose(page, 'Menu of Broker 1', /^Disk/, /^Fill the disk/);
   const stage = page.getByRole('group', { name: 'Cluster' });
   await expect(stage.getByText('disk full')).toBeVisible();
   await expect(stage.getByText('all 3 replicas are down')).toBeVisible({ timeout: 60_000 });
-  await choose(page, 'Menu of Broker 2', /^Break the disk/);
+  await choose(page, 'Menu of Broker 2', /^Disk/, /^Break the disk/);
   // It is down within moments; its name opens the menu all the same.
   await page.getByRole('button', { name: /^Broker 2,/ }).click();
   await page.getByRole('menuitem', { name: /^Files/ }).click();

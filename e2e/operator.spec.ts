@@ -98,7 +98,7 @@ test('a cable, or all of a machine, are slowed and given their speed back', asyn
   await expect(slow).toHaveCount(2);
   await byPalette(page, 'b1 b3 full speed');
   await expect(slow).toHaveCount(0);
-  await choose(page, 'Menu of Broker 2', /^Slow all cables/);
+  await choose(page, 'Menu of Broker 2', /^Cables/, /^Slow all cables/);
   await expect(slow).toHaveCount(3);
   await choose(page, 'Menu of Broker 2', /^All cables at full speed/);
   await expect(slow).toHaveCount(0);

@@ -19,6 +19,10 @@ test('Kafka’s command lines answer as in a terminal, complete, and come back f
   await openPalette(page);
   await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
   await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
+  // What the lines do is watched on the stage: nothing lies over it, or dims it.
+  const [stage, palette] = [await page.locator('.stage-frame').boundingBox(), await page.getByRole('dialog').boundingBox()];
+  expect(palette?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
+  expect(await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor)).toBe('rgba(0, 0, 0, 0)');
   await page.keyboard.type('kafka-top');
   await page.keyboard.press('Tab');
   await page.keyboard.type('--create --topic t --partitions 3 --replication-factor 3');
@@ -58,12 +62,23 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog')).toContainText('키보드 단축키');
 });
 
-test('with text at 200 % nothing of the page’s frame is cut off or covered', async ({ browser }) => {
+test('with text at 200 %, and on a phone held sideways, the brokers are seen and nothing of the page’s frame is cut off or covered', async ({ browser }) => {
   // A window of 1440 by 900 at 200 % has room for half as many pixels, each drawn twice as large.
   const page = await browser.newPage({ viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
-  for (const language of ['en', 'ko']) {
+  for (const [language, width, height] of [
+    ['en', 720, 450],
+    ['ko', 720, 450],
+    ['en', 844, 390],
+    ['ko', 932, 430],
+  ] as const) {
+    await page.setViewportSize({ width, height });
     await page.goto(`/?fixture=failover&lang=${language}`);
     await expect(page.locator('.nav button').first()).toBeVisible();
+    for (const host of ['b1', 'b2', 'b3']) {
+      const card = page.locator(`[data-host=${host}]`);
+      await expect(card).toBeInViewport({ ratio: 0.99 });
+      expect((await card.boundingBox())?.height).toBeGreaterThan(200);
+    }
     const troubles = await page.evaluate(() => {
       const controls = [...document.querySelectorAll<HTMLElement>('.top button, .top summary, .transport button, .transport select, .nav button, .why-button')];
       const shown = controls.filter((control) => control.checkVisibility());
@@ -98,10 +113,23 @@ test('a term under the pointer explains itself; for a projector all is larger an
   await expect(card).toContainText(/broker/);
   await page.mouse.move(0, 0);
   await expect(card).toBeHidden();
+  await page.getByRole('tab', { name: 'Lens' }).click();
+  const stage = page.locator('svg.stage');
+  for (const [word, name] of [
+    [stage.getByText('LEO 20'), 'Log end offset'],
+    [stage.getByText('epoch 4', { exact: true }), 'Leader epoch'],
+    [stage.getByText('in ISR', { exact: true }), 'ISR'],
+    [page.locator('.facts').getByText('HW / end'), 'High watermark'],
+    [page.locator('.narrator-line em').getByText('broker', { exact: true }), 'Broker'],
+  ] as const) {
+    await word.hover();
+    await expect(page.locator('.term-card b')).toContainText(name, { ignoreCase: true });
+    await page.keyboard.press('Escape');
+  }
 
   const height = async (): Promise<number> => (await page.locator('.transport .play').boundingBox())?.height ?? 0;
   const usual = await height();
   await byPalette(page, 'projector');
   await expect.poll(height).toBeGreaterThan(usual * 1.2);
-  for (const part of await page.locator('.top button:visible, .transport, .stage-frame, .side').all()) await expect(part).toBeInViewport({ ratio: 0.99 });
+  for (const part of await page.locator('.top button:visible, .transport, .stage-frame').all()) await expect(part).toBeInViewport({ ratio: 0.99 });
 });

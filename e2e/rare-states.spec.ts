@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { choose, openMoment, openPanel, runs } from './reader.ts';
 
 /** States that people forget. What a browser does to storage and Workers is in bad-host.spec.ts. */
 
@@ -16,6 +17,48 @@ test.describe('somebody who was never here', () => {
     await expect(page.locator('.narrator-line')).toContainText('broker 2');
     await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeHidden();
   });
+
+  test('is told the moment of a link, and what comes of a first command', async ({ page }) => {
+    const line = page.getByRole('status', { name: 'Narrator' });
+    await page.goto('/?lang=en');
+    await runs(page);
+    await expect(line).toContainText('Water is what is committed');
+    const region = await line.elementHandle();
+    await choose(page, 'Menu of Broker 2', /^Kill/);
+    await expect(line).toContainText(/broker 2/i);
+    expect(await region.evaluate((element) => element.isConnected)).toBe(true);
+    await page.evaluate(() => localStorage.removeItem('highwater.greeted'));
+    await openMoment(page, 'kill-the-leader?t=42s');
+    await expect(line).toContainText(/broker \d/i);
+  });
+});
+
+test('without a topic the page says so, and offers one; with too many clients it counts the rest', async ({ page }) => {
+  await openMoment(page, 'first-look?t=12s');
+  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await expect(page.getByRole('tabpanel')).toHaveText('There is no topic yet. Create one.');
+  await expect(page.getByRole('button', { name: 'Add a topic' })).toBeEnabled();
+  await page.goto('/?lang=en&fixture=cluster:consumers=40');
+  const rest = /\+ (\d+) more/.exec((await page.getByRole('button', { name: 'Add a consumer' }).textContent()) ?? '');
+  await expect(page.getByRole('button', { name: /^consumer / })).toHaveCount(40 - Number(rest?.[1]));
+});
+
+test('the log is searched and filtered; where nothing is left it says so, and shows all again', async ({ page }) => {
+  await openMoment(page, 'kill-the-leader?t=42s');
+  await openPanel(page, 'Events');
+  const panel = page.getByRole('tabpanel');
+  const lines = panel.getByRole('listitem');
+  await expect(lines.nth(8)).toBeVisible();
+  const all = await lines.count();
+  await panel.getByRole('searchbox').fill('to lead');
+  await expect(lines.filter({ hasNotText: 'lead' })).toHaveCount(0);
+  await expect(lines.filter({ hasText: 'orders-1' })).not.toHaveCount(0);
+  await panel.getByRole('combobox').last().selectOption('orders-0');
+  await expect(lines.filter({ hasNotText: 'orders-0' })).toHaveCount(0);
+  await expect(lines).not.toHaveCount(0);
+  await panel.getByRole('searchbox').fill('no such word');
+  await panel.locator('.empty').getByRole('button').click();
+  await expect(lines).toHaveCount(all);
 });
 
 test('a hidden tab says on return that the cluster stood still; a lost network, that it goes on', async ({ page, context }) => {
@@ -63,4 +106,6 @@ test('the gallery shows a component in each theme and language', async ({ page }
   await expect(page.locator('[data-exhibit]')).toHaveCount(4);
   await expect(page.locator('[data-exhibit="lens-light-ko"]')).toContainText('리더');
   await expect(page.locator('[data-exhibit="lens-dark-en"]')).toContainText('Leader');
+  await page.goto('/?gallery=dialog-topic');
+  await expect(page.getByRole('dialog')).toHaveCount(4);
 });

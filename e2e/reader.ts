@@ -86,9 +86,10 @@ export async function openPanel(page: Page, name: string): Promise<void> {
   await side.getByRole('menuitemradio', { name }).click();
 }
 
-export async function choose(page: Page, machine: string, action: RegExp): Promise<void> {
+/** Opens a machine's menu and presses an item, or a submenu and then its item. */
+export async function choose(page: Page, machine: string, ...items: readonly RegExp[]): Promise<void> {
   await page.getByRole('button', { name: machine }).click();
-  await page.getByRole('menuitem', { name: action }).click();
+  for (const name of items) await page.getByRole('menuitem', { name }).click();
 }
 
 /** Every invariant that the page counts holds. */

@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { lens } from './reader.ts';
+import { lens, openMoment } from './reader.ts';
 
 /** The stage by hand: dragging, zooming, the small map; and that nothing on it overlaps, as the browser draws it. */
 
@@ -49,6 +49,7 @@ test('a drag from one broker to another cuts their cable, the same again heals i
 test('the label of a cut cable lies above the packets, and stays on its cable when the stage is zoomed', async ({ page }) => {
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await broker(page, 1).click();
+  await page.getByRole('menuitem', { name: /^Cables/ }).click();
   await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
   // So a press reaches only what is drawn above the packets.
   await page.locator('.sprites').evaluate((layer) => layer.style.setProperty('pointer-events', 'auto'));
@@ -111,6 +112,7 @@ test('the wheel brings a broker’s tanks out of its bars, the map shows where o
 
 const SHOWN = [
   { size: { width: 1440, height: 900 }, scenes: { failover: 'en', 'cluster:brokers=6,replicas=9,states=1,consumers=3': 'ko', [MANY]: 'en' } },
+  { size: { width: 1280, height: 720 }, scenes: { failover: 'ko', zombie: 'en' } },
   { size: { width: 1024, height: 768 }, scenes: { 'cluster:brokers=5,servers=5,replicas=8': 'en', [MANY]: 'ko' } },
   { size: { width: 390, height: 844 }, scenes: { zombie: 'ko', 'cluster:brokers=5,replicas=9': 'en', [MANY]: 'ko' } },
 ];
@@ -124,6 +126,66 @@ for (const { size, scenes } of SHOWN)
       expect(await page.evaluate(textFaults), `${scene} in ${language}`).toEqual([]);
     }
   });
+
+test('on a laptop of 1280 by 720 no name of the first scene is cut, and groups stand in frames', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openMoment(page, 'first-look?t=24s');
+  const cut = page.locator('svg.stage text', { hasText: '…' });
+  await expect(page.locator('svg.stage')).toContainText('admin client');
+  await expect(cut).toHaveCount(0);
+  await page.getByRole('button', { name: '한국어' }).click();
+  await expect(page.locator('svg.stage')).toContainText('관리 클라이언트');
+  await expect(cut).toHaveCount(0);
+  await page.getByRole('button', { name: 'English' }).click();
+  await openMoment(page, 'rebalance?t=50s');
+  await page.getByRole('button', { name: 'group cooperative: rebalancing, gen 1' }).click();
+  await expect(page.getByRole('tabpanel', { name: 'Clients' })).toContainText('coop-3');
+  await expect(page.getByRole('button', { name: /^consumer (eager|coop)-/ })).toHaveCount(6);
+  expect(await page.evaluate(textFaults)).toEqual([]);
+});
+
+test('a broker’s menu is small; the keyboard leads into its submenus and out again', async ({ page }) => {
+  await openScene(page, 'cluster:brokers=3,replicas=4');
+  await broker(page, 1).press('Enter');
+  const item = (name: RegExp): Locator => page.getByRole('menuitem', { name });
+  const press = async (...keys: readonly string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await expect(item(/^Why/)).toBeFocused();
+  await expect(item(/./)).toHaveCount(10);
+  await press('End', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowRight', 'ArrowDown');
+  await expect(item(/^Fill the disk/)).toBeFocused();
+  await press('ArrowLeft');
+  await expect(item(/^Disk/)).toBeFocused();
+  await press('ArrowDown', 'Enter', 'Escape');
+  await expect(item(/^Cables/)).toBeFocused();
+  await press('ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft', 'Enter');
+  await expect(cable(page, 'cut')).toBeVisible();
+  await expect(broker(page, 1)).toBeFocused();
+});
+
+test('on a projector the stage’s text is larger, also beside a lesson, and the pointer still finds its place', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const nameWidth = async (): Promise<number> => (await page.locator('svg.stage').getByText('Broker 2', { exact: true }).boundingBox())?.width ?? 0;
+  await openScene(page, 'cluster:brokers=3,replicas=4');
+  const usual = await nameWidth();
+  await page.goto('/?lang=en&projector&fixture=cluster:brokers=3,replicas=4');
+  expect(await nameWidth()).toBeGreaterThan(usual * 1.2);
+  await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
+  expect(await page.evaluate(textFaults)).toEqual([]);
+  const at = await middleOf(broker(page, 3));
+  await hold(page, broker(page, 1), broker(page, 3));
+  const hand = await middleOf(page.locator('.carry circle').last());
+  expect(Math.hypot(hand.x - at.x, hand.y - at.y)).toBeLessThan(3);
+  await page.mouse.up();
+  await page.mouse.wheel(0, -200);
+  await expect(page.locator('.stage-layers')).toHaveClass(/zoomed/);
+  expect(Math.abs((await middleOf(broker(page, 3))).x - at.x)).toBeLessThan(20);
+  await page.goto('/?lang=en&projector#/1/lesson/high-watermark?seed=7');
+  await expect(page.getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
+  expect(await nameWidth()).toBeGreaterThan(usual * 1.08);
+});
 
 /** Runs in the page: each pair of texts that overlap, and each text that leaves the stage. Letters are lower than their lines. */
 function textFaults(): string[] {

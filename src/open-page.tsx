@@ -31,6 +31,7 @@ import './ui/theme/sharing.css';
 import './ui/theme/flow.css';
 import './ui/theme/lessons.css';
 import './ui/theme/glossary.css';
+import './ui/theme/low.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
 

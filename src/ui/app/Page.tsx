@@ -21,7 +21,8 @@ import { usePage, usePlayground } from './playground-context.tsx';
 import { showPreferences } from './preferences.ts';
 import { Failed, LinkRefused, Loading, MemoryBanner, MomentBanner } from './RunStates.tsx';
 
-const PHONE = '(max-width: 899px)';
+/** Too narrow or too low for the wide page; the style sheets ask the same. */
+const PHONE = '(max-width: 899px), (max-height: 559px)';
 
 /** The whole page, in its two forms. */
 export function Page() {

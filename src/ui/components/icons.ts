@@ -44,6 +44,8 @@ export const ICONS = {
   cable: { stroke: 'M2 8h12M4 6v4M12 6v4' },
   gear: { stroke: 'M2.6 4.6h6M11.8 4.6h1.6M2.6 11.4h1.6M7.4 11.4h6M10.2 2.8v3.6M5.8 9.6v3.6' },
   chevronDown: { stroke: 'M3.6 5.6 8 10.4l4.4-4.8' },
+  chevronRight: { stroke: 'M5.6 3.6 10.4 8l-4.8 4.4' },
+  chevronLeft: { stroke: 'M10.4 3.6 5.6 8l4.8 4.4' },
   whole: { stroke: 'M2.4 5.8V2.4h3.4M10.2 2.4h3.4v3.4M13.6 10.2v3.4h-3.4M5.8 13.6H2.4v-3.4' },
   plus: { stroke: 'M8 3v10M3 8h10' },
   minus: { stroke: 'M3 8h10' },

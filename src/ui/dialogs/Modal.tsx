@@ -2,6 +2,7 @@ import { useEffect, useRef, type FormEvent, type ReactNode } from 'react';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
+import { openDialog } from './open-dialog.ts';
 
 interface ModalProps {
   readonly title: string;
@@ -20,10 +21,7 @@ export function Modal({ title, children, submit, dismiss, disabled = false, onSu
   const words = useWords();
   const dialog = useRef<HTMLDialogElement>(null);
   const close = (): void => changeLook(playground.store, { dialog: null });
-  useEffect(() => {
-    const element = dialog.current;
-    if (element !== null && !element.open) element.showModal();
-  }, []);
+  useEffect(() => openDialog(dialog.current), []);
   const onFormSubmit = (event: FormEvent): void => {
     event.preventDefault();
     onSubmit?.();

@@ -2,9 +2,19 @@ import type { ReactNode } from 'react';
 import type { FixtureScene } from '../../playground/session/fixture-view.ts';
 import type { Look } from '../../playground/store/playground-store.ts';
 import { Failed, Loading, MemoryBanner } from '../app/RunStates.tsx';
-import { ConfigsPanel, ControllerPanel, DetailsPanel, EventsPanel, MetricsPanel, StatesPanel, ZnodesPanel, ClientsPanel } from '../app/parts.ts';
-import { Greeting } from '../narrator/Greeting.tsx';
-import { Narrator } from '../narrator/Narrator.tsx';
+import {
+  ConfigsPanel,
+  ControllerPanel,
+  DetailsPanel,
+  EventsPanel,
+  MetricsPanel,
+  StatesPanel,
+  ZnodesPanel,
+  ClientsPanel,
+  Dialogs,
+  StageMenu,
+} from '../app/parts.ts';
+import { NarratorLine } from '../narrator/Narrator.tsx';
 import { LensPanel } from '../panels/LensPanel.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { Transport } from '../timeline/Transport.tsx';
@@ -22,6 +32,18 @@ export interface Exhibit {
 const PANEL = { width: 340, height: 560 } as const;
 const STAGE = { width: 1000, height: 560 } as const;
 const LINE = { width: 1000, height: 46 } as const;
+const CORNER = { x: 8, y: 8 } as const;
+/** A menu takes the focus, and the page would scroll there. */
+const MENU = {
+  scene: 'failover',
+  width: 350,
+  height: 440,
+  content: (
+    <div inert>
+      <StageMenu />
+    </div>
+  ),
+} as const;
 
 export const EXHIBITS: readonly Exhibit[] = [
   { name: 'stage-failover', scene: 'failover', ...STAGE, content: <Stage /> },
@@ -41,8 +63,13 @@ export const EXHIBITS: readonly Exhibit[] = [
   { name: 'configs', scene: 'failover', ...PANEL, content: <ConfigsPanel /> },
   { name: 'controller', scene: 'failover', ...PANEL, content: <ControllerPanel /> },
   { name: 'states', scene: 'failover', ...PANEL, look: { selected: { kind: 'machine', host: 'b1' } }, content: <StatesPanel /> },
-  { name: 'narrator', scene: 'failover', ...LINE, content: <Narrator /> },
-  { name: 'greeting', scene: 'failover', ...LINE, content: <Greeting step={1} onStep={() => undefined} /> },
+  { name: 'narrator', scene: 'failover', ...LINE, content: <NarratorLine greeting={null} /> },
+  { name: 'greeting', scene: 'failover', ...LINE, content: <NarratorLine greeting={{ step: 1, onStep: () => undefined }} /> },
+  { name: 'menu-broker', ...MENU, look: { menu: { kind: 'machine', host: 'b2', peer: null, at: CORNER } } },
+  { name: 'menu-dead-broker', ...MENU, look: { menu: { kind: 'machine', host: 'b1', peer: null, at: CORNER } } },
+  { name: 'menu-partition', ...MENU, look: { menu: { kind: 'partition', at: CORNER } } },
+  { name: 'palette', scene: 'failover', width: 740, height: 740, look: { dialog: 'palette' }, content: <Dialogs /> },
+  { name: 'dialog-topic', scene: 'failover', width: 480, height: 460, look: { dialog: 'createTopic' }, content: <Dialogs /> },
   { name: 'transport', scene: 'failover', ...LINE, content: <Transport /> },
   { name: 'loading', scene: 'loading', width: 480, height: 260, content: <Loading /> },
   { name: 'memory-only', scene: 'memory', ...LINE, content: <MemoryBanner /> },

@@ -11,10 +11,11 @@ import {
   type KeyboardEvent,
   type MouseEvent,
   type PointerEvent,
+  type RefObject,
 } from 'react';
 import { usePlayground } from '../app/playground-context.tsx';
 import { markTerms, type MarkedPart } from './mark-terms.ts';
-import type { TermId } from './terms.ts';
+import { TERM_IDS, type TermId } from './terms.ts';
 
 const TermCard = lazy(async () => ({ default: (await import('./TermCard.tsx')).TermCard }));
 
@@ -43,7 +44,8 @@ const LONG_PRESS_MS = 450;
 /** Only one card is open at a time. */
 let closeOther: (() => void) | null = null;
 
-function Term({ id, text, isStop }: { readonly id: TermId; readonly text: string; readonly isStop: boolean }) {
+/** A word that stands for a term, in whatever form. */
+export function Term({ id, text, isStop }: { readonly id: TermId; readonly text: string; readonly isStop: boolean }) {
   const [word, setWord] = useState<HTMLSpanElement | null>(null);
   const timer = useRef(0);
   const wasLong = useRef(false);
@@ -111,5 +113,42 @@ function Term({ id, text, isStop }: { readonly id: TermId; readonly text: string
         </Suspense>
       ) : null}
     </>
+  );
+}
+
+/** Texts of a drawing explain themselves under the pointer: those within `drawing` that name their term in `data-term`. A press stays that of what they stand on. */
+export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElement | null> }) {
+  const [shown, setShown] = useState<{ readonly word: SVGElement; readonly term: TermId } | null>(null);
+  const timer = useRef(0);
+  const cardId = useId();
+  const close = useCallback(() => setShown(null), []);
+  const after = useCallback((ms: number, act: () => void) => {
+    clearTimeout(timer.current);
+    timer.current = window.setTimeout(act, ms);
+  }, []);
+  useEffect(() => {
+    const done = new AbortController();
+    const onOver = ({ target: word, pointerType, buttons }: globalThis.PointerEvent): void => {
+      if (pointerType === 'touch' || buttons !== 0 || !(word instanceof SVGElement)) return;
+      const term = TERM_IDS.find((id) => id === word.dataset['term']);
+      if (term === undefined) return after(CLOSES_AFTER_MS, close);
+      after(OPENS_AFTER_MS, () => {
+        if (closeOther !== close) closeOther?.();
+        closeOther = close;
+        setShown({ word, term });
+      });
+    };
+    drawing.current?.addEventListener('pointerover', onOver, { signal: done.signal });
+    drawing.current?.addEventListener('pointerleave', () => after(CLOSES_AFTER_MS, close), { signal: done.signal });
+    drawing.current?.addEventListener('pointerdown', () => after(0, close), { signal: done.signal, capture: true });
+    return () => {
+      done.abort();
+      clearTimeout(timer.current);
+    };
+  }, [drawing, after, close]);
+  return shown === null ? null : (
+    <Suspense fallback={null}>
+      <TermCard id={cardId} {...shown} onStay={() => clearTimeout(timer.current)} onLeave={() => after(CLOSES_AFTER_MS, close)} onClose={close} />
+    </Suspense>
   );
 }

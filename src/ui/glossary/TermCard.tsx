@@ -15,7 +15,7 @@ interface TermCardProps {
   readonly id: string;
   readonly term: TermId;
   /** What it stands beside. */
-  readonly word: HTMLElement;
+  readonly word: HTMLElement | SVGElement;
   readonly onStay: () => void;
   readonly onLeave: () => void;
   readonly onClose: () => void;

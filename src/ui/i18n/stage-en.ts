@@ -95,9 +95,12 @@ export const stageEn = {
   waiting: 'waiting',
   acknowledged: 'acked',
   failed: 'failed',
+  refused: 'refused',
   /** Of a consumer; “lag” is what a group has not committed. */
   unread: 'unread',
   group: 'group',
+  groupStates: { empty: 'no members', stable: 'stable', rebalancing: 'rebalancing' },
+  generation: (id: number) => `gen ${id}`,
   idle: 'idle: no partition',
   noPosition: 'no position',
   joining: 'joining its group',

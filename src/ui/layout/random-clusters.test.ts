@@ -8,9 +8,10 @@ import { layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
 import { roughMeasure } from './text-measure.ts';
 
-/** Of the stage on a page of 1440 by 900, 1024 by 768 and 390 by 844 pixels, and within another page. */
+/** Of the stage on a page of 1440 by 900, 1280 by 720, 1024 by 768 and 390 by 844 pixels, and within another page. */
 const SIZES = [
   { width: 1109, height: 716 },
+  { width: 960, height: 536 },
   { width: 1024, height: 584 },
   { width: 390, height: 467 },
   { width: 600, height: 340 },
@@ -55,7 +56,7 @@ function clusterOf(shape: Shape): Omit<StageInput, 'width' | 'height'> {
     brokers: Array.from({ length: shape.brokers }, (_, i) => ({ host: `b${i + 1}`, brokerId: i + 1 })),
     servers: Array.from({ length: shape.servers }, (_, i) => `zk${i + 1}`),
     producers: list(shape.producers, 'producer').map((host) => ({ host, height: 130 })),
-    consumers: list(shape.consumers, 'consumer').map((host, i) => ({ host, height: 72 + (i % 5) * 18 })),
+    consumers: list(shape.consumers, 'consumer').map((host, i) => ({ host, height: 72 + (i % 5) * 18, group: i % 4 === 3 ? null : `group-${i % 4}` })),
     admins: list(shape.admins, 'admin'),
     partitions,
     focus: partitions[shape.focus % partitions.length]?.key ?? null,
@@ -103,7 +104,7 @@ function textRect(label: { readonly x: number; readonly width: number }, baselin
   return { x: label.x, y: baseline - size * 0.8, width: label.width, height: size };
 }
 
-describe('on 100 random clusters, at four sizes', () => {
+describe('on 100 random clusters, at five sizes', () => {
   test('[R1] no two boxes overlap, and none is clipped', () => {
     const fault = faultOnRandomClusters((layout) => {
       const boxes = boxesOf(layout);

@@ -7,7 +7,22 @@ export interface ColumnBox extends Rect {
   readonly form: 'full' | 'line';
 }
 
+export interface ColumnClient {
+  readonly host: string;
+  /** Of its box in full. */
+  readonly height: number;
+  /** The consumer group that it is of. */
+  readonly group?: string | null;
+}
+
+/** Around the boxes of a consumer group, with a head above them. */
+export interface GroupFrame extends Rect {
+  readonly group: string;
+}
+
 export interface ColumnLayout {
+  /** Absent where clients stand in a line. */
+  readonly frames?: readonly GroupFrame[];
   readonly boxes: readonly ColumnBox[];
   /** Null where there is no room for a button that adds one more. */
   readonly add: Rect | null;
@@ -78,18 +93,59 @@ function fillCells(hosts: Hosts, cells: readonly Rect[]): ColumnLayout {
   return { boxes, add: null, hiddenCount: hosts.length - boxes.length, ...(more === undefined ? {} : { more }) };
 }
 
-/** Boxes from the top down. When they do not fit they become lines, and when those do not fit the last ones are only counted. */
-export function layoutColumn(boxes: readonly { readonly host: string; readonly height: number }[], room: Rect): ColumnLayout & { readonly add: Rect } {
-  const left = room.height - ADD_HEIGHT;
-  const wanted = boxes.reduce((sum, box) => sum + box.height + GAP, 0);
-  const form = wanted <= left ? 'full' : 'line';
-  const placed: ColumnBox[] = [];
+/** Height of a group's name and state. */
+export const GROUP_HEAD = 36;
+const FRAME_PAD = 4;
+/** Between boxes, between those of one group, and the height of a box as a line. */
+const SPACINGS = {
+  full: { form: 'full', gap: GAP, within: 6, line: LINE_HEIGHT },
+  line: { form: 'line', gap: GAP, within: 6, line: LINE_HEIGHT },
+  close: { form: 'line', gap: 6, within: 3, line: 44 },
+} as const;
+
+type Column = ColumnLayout & { readonly add: Rect };
+
+/**
+ * Boxes from the top down, those of a group together in a frame. When they do not fit they become lines; those move closer and begin up to `above` pixels higher,
+ * and when that is not enough the last ones are only counted.
+ */
+export function layoutColumn(clients: readonly ColumnClient[], room: Rect, above = 0): Column {
+  const roomy = [SPACINGS.full, SPACINGS.line].map((spacing) => stack(clients, room, spacing)).find((column) => column.hiddenCount === 0);
+  return roomy ?? stack(clients, { ...room, y: room.y - above, height: room.height + above }, SPACINGS.close);
+}
+
+function stack(clients: readonly ColumnClient[], room: Rect, { form, gap, within, line }: (typeof SPACINGS)[keyof typeof SPACINGS]): Column {
+  const { x, width } = room;
+  const lowest = room.y + room.height - ADD_HEIGHT - gap;
+  const boxes: ColumnBox[] = [];
+  const frames: GroupFrame[] = [];
   let y = room.y;
-  for (const box of boxes) {
-    const height = form === 'full' ? box.height : LINE_HEIGHT;
-    if (y + height + GAP > room.y + left) break;
-    placed.push({ host: box.host, form, x: room.x, y, width: room.width, height });
-    y += height + GAP;
+  for (const { group, members } of byGroup(clients)) {
+    const [head, pad] = group === null ? [0, 0] : [GROUP_HEAD, FRAME_PAD];
+    const before = boxes.length;
+    let next = y + head;
+    for (const member of members) {
+      const height = form === 'full' ? member.height : line;
+      if (next + height + pad > lowest) break;
+      boxes.push({ host: member.host, form, x, y: next, width, height });
+      next += height + within;
+    }
+    if (boxes.length === before) break;
+    const bottom = next - within + pad;
+    if (group !== null) frames.push({ group, x: x - pad, y, width: width + 2 * pad, height: bottom - y });
+    y = bottom + gap;
   }
-  return { boxes: placed, add: { x: room.x, y, width: room.width, height: ADD_HEIGHT }, hiddenCount: boxes.length - placed.length };
+  return { boxes, frames, add: { x, y, width, height: ADD_HEIGHT }, hiddenCount: clients.length - boxes.length };
+}
+
+/** A group stands where its first member does; whoever is of none stands alone. */
+function byGroup(clients: readonly ColumnClient[]): readonly { readonly group: string | null; readonly members: readonly ColumnClient[] }[] {
+  const runs: { readonly group: string | null; readonly members: ColumnClient[] }[] = [];
+  for (const client of clients) {
+    const group = client.group ?? null;
+    const known = group === null ? undefined : runs.find((run) => run.group === group);
+    if (known === undefined) runs.push({ group, members: [client] });
+    else known.members.push(client);
+  }
+  return runs;
 }

@@ -17,6 +17,14 @@ const SESSION_CHANNEL = 18;
 const LEAST_CARD = 166;
 const GREATEST_CARD = 300;
 const ADMIN_HEIGHT = 40;
+/** Of the columns of clients. Their names need the width, so the space around them gives way first; four brokers and more need that for their ways. */
+const SIDES = {
+  roomy: { margin: MARGIN, sideWidth: 124, gutter: SIDE_GUTTER },
+  close: { margin: 10, sideWidth: 124, gutter: 38 },
+  narrow: { margin: MARGIN, sideWidth: 108, gutter: SIDE_GUTTER },
+} as const;
+/** On a lower stage the tanks get the legend's line. */
+const LEAST_FOR_LEGEND = 470;
 
 export function layoutStage(input: StageInput): StageLayout {
   if (input.width < PHONE_WIDTH) return input.brokers.length >= PHONE_CROWD ? layoutPhoneCrowd(input) : layoutPhone(input);
@@ -33,14 +41,14 @@ interface Grid {
 }
 
 function layoutWide(input: StageInput): StageLayout {
-  const sideWidth = input.width >= 1000 ? 124 : 108;
-  const gutter = SIDE_GUTTER;
-  const middle = { x: MARGIN + sideWidth + gutter, width: input.width - 2 * (MARGIN + sideWidth + gutter) };
+  const { margin, sideWidth, gutter } = input.width >= 1000 ? SIDES.roomy : input.brokers.length <= 3 ? SIDES.close : SIDES.narrow;
+  const middle = { x: margin + sideWidth + gutter, width: input.width - 2 * (margin + sideWidth + gutter) };
+  const legendHeight = input.height >= LEAST_FOR_LEGEND ? LEGEND : 0;
   const grid = layoutGrid(input.brokers.length, middle);
   const top = STRIP_TOP + STRIP_HEIGHT + TOP_LANES;
   const laneCount = lanesNeeded(input, grid);
   const laneHeight = 14 + laneCount.total * LANE;
-  const cardHeight = Math.floor((input.height - top - LEGEND - grid.rowCount * laneHeight) / grid.rowCount);
+  const cardHeight = Math.floor((input.height - top - legendHeight - grid.rowCount * laneHeight) / grid.rowCount);
   const card = layoutCard({ width: grid.cardWidth, height: cardHeight, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus });
   const cards = input.brokers.map((broker, i) => {
     const row = Math.floor(i / grid.columns);
@@ -60,9 +68,9 @@ function layoutWide(input: StageInput): StageLayout {
   const beside = grid.rowCount > 1 ? SESSION_CHANNEL : 0;
   const strip = layoutStrip({ x: grid.x - beside, width: span + 2 * beside, servers: input.servers, greatest: input.width - 2 * MARGIN });
   // Ways run between the cards and these columns, so beside them there is room down to the legend.
-  const sideRoom = { y: top + 36, height: input.height - LEGEND - 8 - top - 36 };
+  const sideRoom = { y: top + 36, height: input.height - LEGEND - 2 - top - 36 };
   const adminRoom = input.admins.length * (ADMIN_HEIGHT + 10);
-  const left = layoutColumn(input.producers, { x: MARGIN, width: sideWidth, y: sideRoom.y, height: sideRoom.height - adminRoom });
+  const left = layoutColumn(input.producers, { x: margin, width: sideWidth, y: sideRoom.y, height: sideRoom.height - adminRoom });
   return {
     form: 'wide',
     cardForm: 'wide',
@@ -76,10 +84,10 @@ function layoutWide(input: StageInput): StageLayout {
     rowCount: grid.rowCount,
     gap: grid.gap,
     left,
-    right: layoutColumn(input.consumers, { x: input.width - MARGIN - sideWidth, width: sideWidth, ...sideRoom }),
+    right: layoutColumn(input.consumers, { x: input.width - margin - sideWidth, width: sideWidth, ...sideRoom }, sideRoom.y - STRIP_TOP - STRIP_HEIGHT - 6),
     admins: input.admins.map((host, i) => ({
       host,
-      x: MARGIN,
+      x: margin,
       width: sideWidth,
       height: ADMIN_HEIGHT,
       y: left.add.y + left.add.height + 16 + i * (ADMIN_HEIGHT + 10),
@@ -88,7 +96,7 @@ function layoutWide(input: StageInput): StageLayout {
     controlLaneY: top - 15,
     sessionTextY: STRIP_TOP + STRIP_HEIGHT + 17,
     lanes: rowsOfLanes({ count: laneCount, rowCount: grid.rowCount, top, cardHeight, laneHeight }),
-    legend: { x: grid.x, y: input.height - LEGEND, width: input.width - grid.x - MARGIN - ZOOM_BUTTONS, height: LEGEND },
+    legend: legendHeight === 0 ? null : { x: grid.x, y: input.height - LEGEND, width: input.width - grid.x - MARGIN - ZOOM_BUTTONS, height: LEGEND },
   };
 }
 

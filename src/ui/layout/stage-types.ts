@@ -1,7 +1,7 @@
 import type { CardLayout } from './broker-card.ts';
 import type { Rect } from './geometry.ts';
 import type { TopicLoad } from './replica-field.ts';
-import type { ColumnLayout } from './side-column.ts';
+import type { ColumnClient, ColumnLayout } from './side-column.ts';
 
 /** What the layout needs to know of a cluster: who is there, not how they are. So it changes only when somebody comes. */
 export interface StageInput {
@@ -10,7 +10,7 @@ export interface StageInput {
   readonly brokers: readonly { readonly host: string; readonly brokerId: number }[];
   readonly servers: readonly string[];
   readonly producers: readonly { readonly host: string; readonly height: number }[];
-  readonly consumers: readonly { readonly host: string; readonly height: number }[];
+  readonly consumers: readonly ColumnClient[];
   readonly admins: readonly string[];
   readonly partitions: readonly StagePartition[];
   readonly focus: string | null;

@@ -1,6 +1,7 @@
 import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
 import { textsOf } from '../../playground/lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
+import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useSaid } from './use-lesson.ts';
 
 /** What the learner expects, before anything moves. */
@@ -14,14 +15,14 @@ export function Prediction({ open }: { readonly open: OpenLesson }) {
     <fieldset className="lesson-answers" data-newest="">
       <legend>
         <small>{words.predict}</small>
-        {question === undefined ? null : say(question)}
+        {question === undefined ? null : <Prose text={say(question) ?? ''} within="control" />}
       </legend>
       {open.lesson.prediction.answers.map((_, i) => {
         const text = texts.find(({ place }) => place === `prediction.answers[${i}]`);
         return (
           <label key={i} className={open.chosen === i ? 'chosen' : ''}>
             <input type="radio" name="prediction" checked={open.chosen === i} onChange={() => guide.choose(i)} />
-            <span>{text === undefined ? null : say(text)}</span>
+            <span>{text === undefined ? null : <Prose text={say(text) ?? ''} within="control" />}</span>
           </label>
         );
       })}

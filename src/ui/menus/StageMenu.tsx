@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { showZnode } from '../../playground/store/panels.ts';
 import { changeLook, type MachineMenuPlace, type WindowPlace } from '../../playground/store/playground-store.ts';
 import { isCut } from '../../playground/store/selectors.ts';
@@ -5,7 +6,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Icon } from '../components/Icon.tsx';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import { peersOf } from './machine-actions.ts';
-import { cableItems, machineItems } from './menu-items.ts';
+import { cableItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
 import { PartitionMenu } from './PartitionMenu.tsx';
 import { Item, Popover } from './Popover.tsx';
 import { useSend } from './use-send.ts';
@@ -19,42 +20,67 @@ export function StageMenu() {
   return menu.kind === 'machine' ? <MachineMenu key={menu.host} menu={menu} /> : <LinkMenu key={`${menu.host} ${menu.peer ?? ''}`} menu={menu} />;
 }
 
+const SUBMENUS = [
+  { name: 'disk', icon: 'disk' },
+  { name: 'cables', icon: 'cable' },
+] as const;
+/** They change nothing, and stand last. */
+const LOOKING: ReadonlySet<string> = new Set(['files', 'details']);
+
 function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
   const { playground } = usePage();
   const words = useWords();
-  const send = useSend();
   const view = usePlayground((state) => state.view);
+  const [opened, setOpened] = useState<Submenu | undefined>(undefined);
   const { host } = menu;
   const brokerId = brokerIdOf(host);
+  const all = machineItems(playground, words, view, host);
+  const items = all.filter((item) => item.under === opened);
+  const submenus = opened === undefined ? SUBMENUS.filter(({ name }) => name === 'cables' || all.some((item) => item.under === name)) : [];
+  const line = (item: MenuItem) => <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />;
   return (
-    <Popover at={menu.at} title={brokerId === null ? host : words.stage.broker(brokerId)}>
-      {machineItems(playground, words, view, host).map((item) => (
-        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
+    <Popover
+      at={menu.at}
+      title={brokerId === null ? host : words.stage.broker(brokerId)}
+      submenu={opened === undefined ? undefined : { name: opened, title: words.menu[opened], onBack: () => setOpened(undefined) }}
+    >
+      {opened === 'cables' ? <CableChips host={host} /> : null}
+      {items.filter(({ id }) => !LOOKING.has(id)).map(line)}
+      {opened === undefined ? <hr className="menu-rule" /> : null}
+      {submenus.map(({ name, icon }) => (
+        <Item key={name} icon={icon} text={words.menu[name]} hint={words.menu[`${name}Hint`]} opens={name} onPress={() => setOpened(name)} />
       ))}
-      <p className="menu-head" role="presentation">
-        {words.menu.cables}
-      </p>
-      <div className="cables" role="presentation">
-        {peersOf(view, host).map((peer) => {
-          const cut = isCut(view.links, host, peer);
-          return (
-            <button
-              key={peer}
-              type="button"
-              role="menuitemcheckbox"
-              aria-checked={!cut}
-              tabIndex={-1}
-              className={cut ? 'cable-chip cut' : 'cable-chip'}
-              aria-label={words.stage.linkAria(host, peer, cut ? words.stage.linkCut : words.stage.linkWhole)}
-              onClick={() => send([{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }])}
-            >
-              <Icon name={cut ? 'cross' : 'cable'} size={12} />
-              {peer}
-            </button>
-          );
-        })}
-      </div>
+      {items.filter(({ id }) => LOOKING.has(id)).map(line)}
     </Popover>
+  );
+}
+
+/** A press cuts the cable to that machine, or heals it. */
+function CableChips({ host }: { readonly host: string }) {
+  const words = useWords();
+  const send = useSend();
+  const view = usePlayground((state) => state.view);
+  return (
+    <div className="cables" role="presentation">
+      {peersOf(view, host).map((peer) => {
+        const cut = isCut(view.links, host, peer);
+        return (
+          <button
+            key={peer}
+            type="button"
+            role="menuitemcheckbox"
+            aria-checked={!cut}
+            tabIndex={-1}
+            className={cut ? 'cable-chip cut' : 'cable-chip'}
+            aria-label={words.stage.linkAria(host, peer, cut ? words.stage.linkCut : words.stage.linkWhole)}
+            onClick={() => send([{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }])}
+          >
+            <Icon name={cut ? 'cross' : 'cable'} size={12} />
+            {peer}
+          </button>
+        );
+      })}
+    </div>
   );
 }
 

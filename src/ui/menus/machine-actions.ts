@@ -3,7 +3,12 @@ import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
 import { isCut } from '../../playground/store/selectors.ts';
 
 export type MachineActionId = 'stop' | 'kill' | 'pause' | 'resume' | 'powerOff' | 'start' | 'isolate' | 'rejoin' | 'remove' | DiskActionId;
-type DiskActionId = 'tearPages' | 'fillDisk' | 'freeDisk' | 'failDisk' | 'healDisk' | 'slowDisk' | 'speedDisk';
+const DISK_FAULTS = ['tearPages', 'fillDisk', 'failDisk', 'slowDisk'] as const;
+type DiskActionId = (typeof DISK_FAULTS)[number] | 'freeDisk' | 'healDisk' | 'speedDisk';
+
+export function isDiskFault({ id }: MachineAction): boolean {
+  return DISK_FAULTS.some((one) => one === id);
+}
 
 /** How much slower a disk gets by one press. */
 const SLOW_FACTOR = 20;

@@ -6,7 +6,7 @@ import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { atFullSpeed, isSlow, slowed, type Cable } from '../../playground/configs/cable-speed.ts';
-import { actionText, keepsFiles, machineActions, peersOf } from './machine-actions.ts';
+import { actionText, isDiskFault, keepsFiles, machineActions, peersOf } from './machine-actions.ts';
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';
 
@@ -18,7 +18,11 @@ export interface MenuItem {
   readonly text: string;
   readonly hint: string;
   readonly press: () => void;
+  /** The submenu that it stands in; absent: it is one of the main deeds, or mends what was broken. */
+  readonly under?: Submenu;
 }
+
+export type Submenu = 'disk' | 'cables';
 
 /** All that can be done with a machine as it is now, but for its single cables. */
 export function machineItems(playground: Playground, words: Dictionary, view: View, host: string): readonly MenuItem[] {
@@ -47,9 +51,10 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
       text: actionText(words, action),
       hint: hintOf(words, action.id, !hasFiles),
       press: () => sendCommands(playground, action.commands),
+      ...(isDiskFault(action) ? ({ under: 'disk' } as const) : {}),
     })),
-    ...only(isBroker, { id: 'corrupt', icon: 'warning', text: words.menu.corrupt, hint: words.menu.corruptHint, press: corrupt }),
-    ...speedItems(playground, words, view, cables),
+    ...only(isBroker, { id: 'corrupt', icon: 'warning', text: words.menu.corrupt, hint: words.menu.corruptHint, press: corrupt, under: 'disk' }),
+    ...speedItems(playground, words, view, cables).map((item): MenuItem => (item.id === 'slow' ? { ...item, under: 'cables' } : item)),
     ...only(hasFiles, { id: 'files', icon: 'list', text: words.files.open, hint: words.files.openHint, press: () => showFiles(store, host) }),
     { id: 'details', icon: 'info', text: words.menu.details, hint: '', press: look },
   ];

@@ -1,11 +1,12 @@
-import { useWords } from '../app/playground-context.tsx';
+import { useEffect, useState } from 'react';
+import { hasNoPicture } from '../../playground/store/selectors.ts';
+import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { StandingNow } from './StandingNow.tsx';
 
 const KEY = 'highwater.greeted';
 
 /** Whether somebody is here for the first time. Where storage is refused nobody is greeted, as it would be each time. */
-export function isFirstVisit(): boolean {
+function isFirstVisit(): boolean {
   try {
     return localStorage.getItem(KEY) === null;
   } catch {
@@ -21,33 +22,40 @@ function remember(): void {
   }
 }
 
-interface GreetingProps {
+/** Three sentences for a first visit, where the narrator speaks: they cover nothing, and never come again. */
+export interface Greeting {
   /** From 0. */
   readonly step: number;
+  /** Null ends it. */
   readonly onStep: (step: number | null) => void;
 }
 
-/** Three sentences for a first visit, where the narrator speaks: they cover nothing, and never come again. */
-export function Greeting({ step, onStep }: GreetingProps) {
-  const words = useWords();
-  const { steps, next, done, skip } = words.greeting;
+/**
+ * Null when there is none. It ends with the first command, as what comes of that must be told. Whoever follows a link came for its moment, and is greeted
+ * another time; a lesson has its own words.
+ */
+export function useGreeting(): Greeting | null {
+  const [step, setStep] = useState(() => (isFirstVisit() ? 0 : null));
+  const hasActed = usePlayground(({ time }) => time.canUndo || time.canRedo);
+  // Until there is a picture, it may be a link that is being opened.
+  const isHeldBack = usePlayground((state) => state.look.lesson !== null || state.linkedMoment !== null || hasNoPicture(state));
+  const [isDue] = useState(step !== null);
+  if (hasActed && !isHeldBack && step !== null) setStep(null);
+  useEffect(() => {
+    if (isDue && step === null) remember();
+  }, [isDue, step]);
+  return step === null || isHeldBack ? null : { step, onStep: setStep };
+}
+
+export function GreetingButtons({ step, onStep }: Greeting) {
+  const { steps, next, done, skip } = useWords().greeting;
   const isLast = step === steps.length - 1;
-  const end = (): void => {
-    remember();
-    onStep(null);
-  };
   return (
-    <div className="narrator greeting">
-      <span className="mono greeting-step">{`${step + 1}/${steps.length}`}</span>
-      <p className="narrator-line" role="status">
-        {steps[step]}
-      </p>
-      {/* Whoever breaks something before reading on sees that it did something. */}
-      <StandingNow />
-      <button type="button" className="btn pri" onClick={() => (isLast ? end() : onStep(step + 1))}>
+    <>
+      <button type="button" className="btn pri" onClick={() => onStep(isLast ? null : step + 1)}>
         {isLast ? done : next}
       </button>
-      {isLast ? null : <IconButton icon="cross" className="ghost" size="small" label={skip} onPress={end} />}
-    </div>
+      {isLast ? null : <IconButton icon="cross" className="ghost greeting-skip" size="small" label={skip} onPress={() => onStep(null)} />}
+    </>
   );
 }

@@ -1,5 +1,4 @@
 import { useMemo } from 'react';
-import { useState } from 'react';
 import { narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
@@ -11,7 +10,7 @@ import { clockText } from '../layout/timeline-layout.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../glossary/terms.ts';
-import { Greeting, isFirstVisit } from './Greeting.tsx';
+import { GreetingButtons, useGreeting, type Greeting } from './Greeting.tsx';
 import { StandingNow } from './StandingNow.tsx';
 import { useReading } from './use-reading.ts';
 
@@ -26,12 +25,17 @@ const TONES: Readonly<Record<Tone, string | undefined>> = {
   water: 'var(--surf)',
 };
 
+/** There are many kinds of epochs; one in gold is a leader's. */
+const EPOCH = /^(?:epoch|에포크) \d+$/;
+
 /** A sentence in its colours. Its terms explain themselves, but are no stops for the keyboard: there are many sentences. */
 export function Told({ sentence }: { readonly sentence: Sentence }) {
   const language = usePlayground((state) => state.preferences.language);
   const marked = useMemo(() => {
     const seen = new Set<TermId>();
-    return sentence.map((part) => (part.tone === 'plain' ? markTerms(language, part.text, seen) : []));
+    return sentence.map(({ tone, text }) =>
+      tone === 'leader' && EPOCH.test(text) ? [{ text, term: 'leaderEpoch' } as const] : markTerms(language, text, seen),
+    );
   }, [language, sentence]);
   return (
     <>
@@ -43,7 +47,7 @@ export function Told({ sentence }: { readonly sentence: Sentence }) {
           </span>
         ) : (
           <em key={i} style={{ color }}>
-            {part.text}
+            <Marked parts={marked[i] ?? []} within="control" />
           </em>
         );
       })}
@@ -53,13 +57,11 @@ export function Told({ sentence }: { readonly sentence: Sentence }) {
 
 /** One sentence for the latest thing worth a word, as long as it takes to read it; also the live region for screen readers. */
 export function Narrator() {
-  const [greeting, setGreeting] = useState(() => (isFirstVisit() ? 0 : null));
-  // A lesson has its own words, and its own button for the next ones.
-  const isLesson = usePlayground((state) => state.look.lesson !== null);
-  return greeting === null || isLesson ? <NarratorLine /> : <Greeting step={greeting} onStep={setGreeting} />;
+  return <NarratorLine greeting={useGreeting()} />;
 }
 
-function NarratorLine() {
+/** A greeting speaks through the same live region: one that is new to the page is not read out. */
+export function NarratorLine({ greeting }: { readonly greeting: Greeting | null }) {
   const { playground } = usePage();
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
@@ -69,14 +71,20 @@ function NarratorLine() {
   const question: WhyQuestion | null = told !== null ? { kind: 'event', id: told.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
   const more = alike === 0 ? '' : ` ${words.narrator.alike(alike)}`;
   const whole = sentence === null ? words.narrator.quiet : plainText(sentence) + more;
+  const { steps } = words.greeting;
+  const greets = greeting === null ? undefined : steps[greeting.step];
   return (
-    <div className="narrator">
-      <span className="mono narrator-clock">{told === null ? '' : clockText(told.atUs, 'millis')}</span>
-      <p className="narrator-line" role="status" aria-live="polite" aria-label={words.narrator.label} title={whole}>
-        {sentence === null ? whole : <Told sentence={sentence} />}
-        {more}
+    <div className={greeting === null ? 'narrator' : 'narrator greeting'}>
+      {greeting === null ? (
+        <span className="mono narrator-clock">{told === null ? '' : clockText(told.atUs, 'millis')}</span>
+      ) : (
+        <span className="mono greeting-step">{`${greeting.step + 1}/${steps.length}`}</span>
+      )}
+      <p className="narrator-line" role="status" aria-live="polite" aria-label={words.narrator.label} title={greets ?? whole}>
+        {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
+        {greeting === null ? more : null}
       </p>
-      {passedOver === 0 ? null : (
+      {passedOver === 0 || greeting !== null ? null : (
         <button
           type="button"
           className="btn ghost passed-over"
@@ -87,7 +95,7 @@ function NarratorLine() {
           {`+${passedOver}`}
         </button>
       )}
-      <StandingNow />
+      {greeting === null ? <StandingNow /> : <GreetingButtons {...greeting} />}
       <button type="button" className="btn why-button" disabled={question === null} onClick={() => playground.askWhy(question)}>
         <Icon name="search" size={13} />
         {words.narrator.why}

@@ -3,23 +3,22 @@ import { useStore } from 'zustand';
 import { withWord } from '../../playground/tools/complete-line.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
+import { openDialog } from '../dialogs/open-dialog.ts';
 import { ActionList, optionId } from './ActionList.tsx';
 import { terminal } from './terminal.ts';
 import { TerminalLines } from './TerminalLines.tsx';
 import { usePalette, type PaletteState } from './use-palette.ts';
 import '../theme/palette.css';
 
-/** Everything that can be done, by its name, and Kafka's own tools by their command lines. */
+/** Everything that can be done, by its name, and Kafka's own tools by their command lines. Once a line runs it stands below the stage, where that shows. */
 export function PaletteDialog() {
   const words = useWords();
   const id = useId();
   const dialog = useRef<HTMLDialogElement>(null);
   const isPast = usePlayground((state) => state.time.standing === 'history');
   const palette = usePalette();
-  const { text, isLine, completions, close } = palette;
-  useEffect(() => {
-    if (dialog.current?.open === false) dialog.current.showModal();
-  }, []);
+  const { text, isLine, hasRun, completions, close } = palette;
+  useEffect(() => openDialog(dialog.current), []);
   const complete = (word: string): void => {
     palette.write(withWord(text, word));
     dialog.current?.querySelector('input')?.focus();
@@ -27,7 +26,7 @@ export function PaletteDialog() {
   return (
     <dialog
       ref={dialog}
-      className="palette"
+      className={hasRun ? 'palette console' : 'palette'}
       aria-label={words.palette.title}
       onClose={close}
       onClick={(event) => (event.target === event.currentTarget ? close() : undefined)}
@@ -35,7 +34,7 @@ export function PaletteDialog() {
       <div className="palette-box">
         <Field id={id} palette={palette} />
         {isPast ? <p className="palette-past">{words.palette.inPast}</p> : null}
-        {completions.length === 0 ? null : (
+        {completions.length === 0 || (hasRun && text === '') ? null : (
           <div className="completions" role="group" aria-label={words.palette.completions}>
             {completions.slice(0, 12).map((word) => (
               <button key={word} type="button" onClick={() => complete(word)}>

@@ -12,6 +12,8 @@ export interface PaletteState {
   readonly text: string;
   /** A command line is typed, or what a tool reads; else an action is looked for. */
   readonly isLine: boolean;
+  /** A line was run since the palette opened. */
+  readonly hasRun: boolean;
   readonly found: readonly PaletteAction[];
   /** Which of them Enter does. */
   readonly chosen: number;
@@ -78,5 +80,5 @@ export function usePalette(): PaletteState {
     else setChosen(Math.max(0, Math.min(found.length - 1, chosen + (isUp ? -1 : 1))));
     event.preventDefault();
   };
-  return { text, isLine, found, chosen, completions, write, press, onKeyDown, close };
+  return { text, isLine, hasRun, found, chosen, completions, write, press, onKeyDown, close };
 }

@@ -7,6 +7,7 @@ import { showFiles } from '../../playground/store/panels.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
+import { Term } from '../glossary/Prose.tsx';
 import { epochAt, spreadLabels, tankWindow } from '../layout/tank-window.ts';
 import { brokerLook, replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
@@ -88,24 +89,32 @@ function Facts({ partition }: { readonly partition: PartitionView }) {
       </h3>
       <dl className="facts">
         <div>
-          <dt>{words.panel.leader}</dt>
+          <dt>
+            <Term id="leader" text={words.panel.leader} isStop={false} />
+          </dt>
           <dd className={standIn === null ? 'gold' : 'down'}>
             <Icon name={standIn === null ? 'crown' : 'cross'} size={16} />
             <span className="ink">{partition.leader === null || partition.leader < 0 ? '–' : partition.leader}</span>
           </dd>
         </div>
         <div>
-          <dt>{words.panel.epoch}</dt>
+          <dt>
+            <Term id="leaderEpoch" text={words.panel.epoch} isStop={false} />
+          </dt>
           <dd>{partition.leaderEpoch}</dd>
         </div>
         <div>
-          <dt>{words.panel.isr}</dt>
+          <dt>
+            <Term id="isr" text={words.panel.isr} isStop={false} />
+          </dt>
           <dd className="rings">
             <IsrRings partition={partition} />
           </dd>
         </div>
         <div>
-          <dt>{words.panel.highWatermarkAndEnd}</dt>
+          <dt>
+            <Term id="highWatermark" text={words.panel.highWatermarkAndEnd} isStop={false} />
+          </dt>
           <dd>{leading === undefined ? '–' : `${leading.highWatermark} / ${leading.logEndOffset}`}</dd>
         </div>
       </dl>

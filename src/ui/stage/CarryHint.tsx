@@ -20,10 +20,9 @@ const HINT_WIDTH = 250;
 export function CarryHint({ layout, zoom, carrying }: CarryHintProps) {
   const words = useWords();
   const view = usePlayground((state) => state.view);
-  const { load, over, at, corner } = carrying;
+  const { load, over, at: hand } = carrying;
   const boxes = machineBoxes(layout);
   const from = boxes.find((box) => box.host === load.host);
-  const hand = { x: at.x - corner.x, y: at.y - corner.y };
   const drop = over === null ? null : dropOn(view, load, over);
   return (
     <div className="carry">

@@ -17,7 +17,9 @@ import { machineLook, type MachineLook } from './appearance.ts';
 import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
-import { GREATEST_POSITIONS, ROW } from './client-sizes.ts';
+import { refusalOf, shownPositions } from './client-facts.ts';
+import { ROW } from './client-sizes.ts';
+import { GroupBox } from './GroupBox.tsx';
 import { SvgText } from './SvgText.tsx';
 
 /** Producers at the left, consumers at the right, and the buttons that add more. */
@@ -35,10 +37,15 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
         const producer = producers.find((row) => row.host === box.host);
         return producer === undefined ? null : <ProducerBox key={box.host} producer={producer} box={box} port={port} />;
       })}
+      {right.frames?.map((frame) => (
+        <GroupBox key={frame.group} frame={frame} />
+      ))}
       {right.boxes.map((box) => {
         const consumer = consumers.findIndex((row) => row.host === box.host);
         const row = consumers[consumer];
-        return row === undefined ? null : <ConsumerBox key={box.host} consumer={row} box={box} short={`C${consumer + 1}`} port={port} />;
+        return row === undefined ? null : (
+          <ConsumerBox key={box.host} consumer={row} box={box} short={`C${consumer + 1}`} isFramed={right.frames !== undefined} port={port} />
+        );
       })}
       {left.add === null ? null : <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />}
       {right.add === null ? null : <AddButton box={right.add} dialog="addConsumer" text={words.stage.consumer} more={right.hiddenCount} />}
@@ -140,24 +147,41 @@ const ProducerBox = memo(function ProducerBox({
   // Whoever is not well says so where else its requests are counted.
   const word = stateWord(words, look, producer.process);
   if (word !== '') rows[rows.length - 2] = { name: word, value: '', color: STATE_INKS[look] };
+  const refusal = usePlayground((state) => refusalOf(state.view, producer.name));
+  const failed = producer.failedCount === 0 ? '' : `${words.stage.failed} ${producer.failedCount}`;
+  const trouble = refusal === null ? failed : failed === '' ? words.stage.refused : `${words.stage.refused}, ${failed}`;
+  const lastY = box.y + 41 + rows.length * ROW - 5;
   return (
     <g>
-      <g {...pressable(openMenu)} data-host={producer.host} aria-label={`${words.stage.producer} ${producer.name}`} aria-haspopup="menu" className="pressable">
+      <g
+        {...pressable(openMenu)}
+        data-host={producer.host}
+        aria-label={`${words.stage.producer} ${producer.name}${trouble === '' ? '' : `: ${trouble}`}`}
+        aria-haspopup="menu"
+        className="pressable"
+      >
         <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 18} />
+        {refusal === null ? null : (
+          <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
+            <title>{refusal}</title>
+          </rect>
+        )}
         {box.form === 'line' ? (
           <SvgText
             x={box.x + 14}
             y={box.y + 38}
-            text={word === '' ? `acks=${acksText(producer)}` : word}
+            text={word === '' ? `acks=${acksText(producer)}${refusal === null ? '' : `, ${words.stage.refused}`}` : word}
             room={box.width - 18}
             size={11}
-            color="var(--ink-2)"
+            color={word === '' && refusal !== null ? 'var(--out)' : 'var(--ink-2)'}
           />
         ) : (
           <FactRows rows={rows} box={box} top={41} inset={14} />
         )}
-        {box.form === 'line' ? null : (
-          <WaitingMeter count={producer.waitingRecordCount} x={box.x + 14} y={box.y + 41 + rows.length * ROW - 5} width={box.width - 25} />
+        {box.form === 'line' ? null : trouble === '' ? (
+          <WaitingMeter count={producer.waitingRecordCount} x={box.x + 14} y={lastY} width={box.width - 25} />
+        ) : (
+          <SvgText x={box.x + 14} y={lastY + 6} text={trouble} size={11} bold color="var(--out)" room={box.width - 20} />
         )}
       </g>
       <ClientPort box={box} side={side === 'side' ? 'right' : side} color="var(--produce)" />
@@ -245,22 +269,25 @@ interface ConsumerBoxProps {
   readonly consumer: ConsumerView;
   readonly box: ColumnBox;
   readonly short: string;
+  /** A frame around it names its group. */
+  readonly isFramed: boolean;
   readonly port: PortSide;
 }
 
 /** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
 const LEAST_NAMED_WIDTH = 96;
 
-const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, port: side }: ConsumerBoxProps) {
+const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, isFramed, port: side }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
   const look = usePlayground((state) => machineLook(consumer, state.view.brokers, state.view.links));
-  const inOrder = consumer.positions.slice().sort((a, b) => Number(b.key === focus) - Number(a.key === focus) || (a.key < b.key ? -1 : 1));
   const unread = usePlayground((state) => unreadOf(state.view, consumer));
-  const rows: FactRow[] = inOrder
-    .slice(0, GREATEST_POSITIONS)
-    .map((row) => ({ name: row.key, value: row.position === null ? '–' : String(row.position), color: 'var(--fetch)' }));
+  const rows: FactRow[] = shownPositions(consumer.positions, focus).map((row) => ({
+    name: row.key,
+    value: row.position === null ? '–' : String(row.position),
+    color: 'var(--fetch)',
+  }));
   const isNarrow = box.form === 'line' && box.width < LEAST_NAMED_WIDTH;
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
   const shortWidth = measure(short, { size: 11, bold: true });
@@ -268,10 +295,9 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, port: side
   const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
   const state = `${words.stage.unread} ${unread}`;
   const ofGroup = `${state}, ${consumer.group}`;
-  const hasRoom = consumer.group !== null && measure(ofGroup, { size: 11 }) <= box.width - 22;
+  const hasRoom = !isFramed && consumer.group !== null && measure(ofGroup, { size: 11 }) <= box.width - 22;
   const line = rows.length === 0 && consumer.member !== null ? nothing : hasRoom ? ofGroup : state;
   if (rows.length === 0) rows.push({ name: nothing, value: '', color: 'var(--ink-3)' });
-  if (consumer.group !== null) rows.unshift({ name: words.stage.group, value: consumer.group, color: 'var(--ink-2)' });
   const word = stateWord(words, look, consumer.process);
   rows.push(
     word === ''

@@ -3,6 +3,7 @@ import { isAtWork } from '../../projection/standing.ts';
 import type { View } from '../../projection/view.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
+import { legendTerm } from '../glossary/legend-terms.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import type { Rect } from '../layout/geometry.ts';
@@ -40,7 +41,7 @@ export const Legend = memo(function Legend({ room, field }: { readonly room: Rec
         return entry === undefined ? null : (
           <g key={entry.text} transform={`translate(${room.x + place.x} 0)`}>
             {entry.mark(y)}
-            <SvgText x={entry.markWidth + MARK_TO_TEXT} y={y + 4} text={place.text} size={11} color="var(--ink-2)" />
+            <SvgText x={entry.markWidth + MARK_TO_TEXT} y={y + 4} text={place.text} term={legendTerm(legend, entry.text)} size={11} color="var(--ink-2)" />
           </g>
         );
       })}

@@ -228,6 +228,7 @@ function FocusNotes({ slot, partition, replica, brokerId, isDead, card, greatest
           x={centre}
           y={bottom + 17}
           text={words.stage.epoch(replica.leaderEpoch)}
+          term="leaderEpoch"
           size={11}
           anchor="middle"
           color={stale && !isDead ? 'var(--stale)' : 'var(--ink-3)'}
@@ -237,6 +238,7 @@ function FocusNotes({ slot, partition, replica, brokerId, isDead, card, greatest
           x={slot.hit.x + slot.hit.width / 2 - 2}
           y={bottom + 31}
           text={words.stage.epoch(replica.leaderEpoch)}
+          term="leaderEpoch"
           size={11}
           anchor="middle"
           color={isDead ? 'var(--ink-3)' : stale ? 'var(--stale)' : 'var(--ink-2)'}
@@ -263,6 +265,7 @@ function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: n
   const tags: TankTag[] = [
     {
       id: 'logEnd',
+      term: 'logEndOffset',
       at: replica.logEndOffset,
       text: words.stage.logEnd(replica.logEndOffset),
       short: String(replica.logEndOffset),
@@ -270,6 +273,7 @@ function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: n
     },
     {
       id: 'highWatermark',
+      term: 'highWatermark',
       at: replica.highWatermark,
       text: words.stage.highWatermark(replica.highWatermark),
       short: String(replica.highWatermark),
@@ -278,7 +282,7 @@ function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: n
   ];
   if (!isDead && replica.lastStableOffset < replica.highWatermark) {
     const { lastStableOffset: at } = replica;
-    tags.push({ id: 'lastStable', at, text: words.stage.lastStable(at), short: String(at), color: 'var(--ink)' });
+    tags.push({ id: 'lastStable', term: 'lastStableOffset', at, text: words.stage.lastStable(at), short: String(at), color: 'var(--ink)' });
   }
   if (isDead) {
     // Its high watermark is that of the last checkpoint, not the last that it knew.

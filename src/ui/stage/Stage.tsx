@@ -2,6 +2,7 @@ import { memo, useMemo, useRef, type FocusEvent, type KeyboardEvent, type MouseE
 import { selectMessage } from '../../playground/show-message.ts';
 import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { DrawnTerms } from '../glossary/Prose.tsx';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import type { Point, Rect } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
@@ -24,7 +25,7 @@ import { TrafficMatrix } from './TrafficMatrix.tsx';
 import { useCarry } from './use-carry.ts';
 import { useZoom, type StageZoom } from './use-zoom.ts';
 import { ZoomTools } from './ZoomTools.tsx';
-import { pointerWithin } from '../interactions/pointer-within.ts';
+import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
 
 /** The cluster: the ensemble with the truth, brokers with their tanks, clients at the sides, messages between them. */
 export function Stage() {
@@ -60,10 +61,9 @@ const SizedStage = memo(function SizedStage({ size }: { readonly size: Size }) {
     event.stopPropagation();
     selectMessage(playground, message.id);
   };
-  const corner = (): Point => layers.current?.getBoundingClientRect() ?? { x: 0, y: 0 };
   const onFocusCapture = (event: FocusEvent<HTMLDivElement>): void => {
     carry.onFocusCapture(event);
-    if (event.target.matches(':focus-visible') && event.target !== event.currentTarget) reveal(event.target, corner(), zoom, layout);
+    if (event.target.matches(':focus-visible') && event.target !== event.currentTarget) reveal(event.target, event.currentTarget, zoom, layout);
   };
   return (
     <>
@@ -87,6 +87,7 @@ const SizedStage = memo(function SizedStage({ size }: { readonly size: Size }) {
           <g className="world">{layout.traffic === 'packets' ? <CableLabels layout={layout} /> : null}</g>
         </svg>
       </div>
+      <DrawnTerms drawing={layers} />
       <ZoomTools layout={layout} zoom={zoom} />
       {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}
     </>
@@ -114,11 +115,12 @@ function onZoomKey(event: KeyboardEvent, zoom: StageZoom, layout: StageLayout): 
 const ARROWS: Readonly<Record<string, Point>> = { ArrowLeft: { x: 1, y: 0 }, ArrowRight: { x: -1, y: 0 }, ArrowUp: { x: 0, y: 1 }, ArrowDown: { x: 0, y: -1 } };
 
 /** Whoever goes on by keyboard sees where. */
-function reveal(element: Element, corner: Point, zoom: StageZoom, layout: StageLayout): void {
+function reveal(element: Element, stage: Element, zoom: StageZoom, layout: StageLayout): void {
   const now = zoom.live.current;
   if (now.k === 1) return;
   const box = element.getBoundingClientRect();
-  const part: Rect = { ...toStage(now, { x: box.left - corner.x, y: box.top - corner.y }), width: box.width / now.k, height: box.height / now.k };
+  const scale = now.k * zoomOf(stage);
+  const part: Rect = { ...toStage(now, pointerWithin(stage, { clientX: box.left, clientY: box.top })), width: box.width / scale, height: box.height / scale };
   zoom.to(revealing(now, part, layout));
 }
 

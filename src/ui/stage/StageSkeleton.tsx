@@ -9,7 +9,7 @@ const USUAL = {
   brokers: [1, 2, 3].map((brokerId) => ({ host: `b${brokerId}`, brokerId })),
   servers: ['zk1', 'zk2', 'zk3'],
   producers: [{ host: 'producer-1', height: PRODUCER_HEIGHT }],
-  consumers: [{ host: 'consumer-1', height: consumerHeight(3, true) }],
+  consumers: [{ host: 'consumer-1', height: consumerHeight(3) }],
   admins: ['admin'],
   partitions: [],
   focus: null,

@@ -1,4 +1,5 @@
 import { memo, type CSSProperties } from 'react';
+import type { TermId } from '../glossary/terms.ts';
 import { measure } from '../interactions/measure.ts';
 import { fitName, fitText } from '../layout/text-measure.ts';
 
@@ -15,6 +16,8 @@ interface SvgTextProps {
   readonly room?: number;
   /** A name that ends with a number keeps that when it is cut. */
   readonly isName?: boolean;
+  /** What explains it under the pointer. */
+  readonly term?: TermId | undefined;
 }
 
 /** One line of text on the stage. */
@@ -29,11 +32,12 @@ export const SvgText = memo(function SvgText({
   anchor = 'start',
   room,
   isName = false,
+  term,
 }: SvgTextProps) {
   const shown = room === undefined ? text : (isName ? fitName : fitText)(text, { size, bold, mono }, { width: room, measure });
   const style: CSSProperties = { fontSize: size, fill: color, ...(bold ? { fontWeight: 700 } : {}), ...(mono ? { fontFamily: 'var(--mono)' } : {}) };
   return (
-    <text x={x} y={y} textAnchor={anchor} style={style}>
+    <text x={x} y={y} textAnchor={anchor} style={style} data-term={term}>
       {shown}
       {shown === text ? null : <title>{text}</title>}
     </text>

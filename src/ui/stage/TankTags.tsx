@@ -1,5 +1,6 @@
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
+import type { TermId } from '../glossary/terms.ts';
 import { measure } from '../interactions/measure.ts';
 import { centreLabels } from '../layout/tank-window.ts';
 import { Eased } from './Eased.tsx';
@@ -13,6 +14,7 @@ export interface TankTag {
   readonly short: string;
   readonly color: string;
   readonly icon?: IconName;
+  readonly term?: TermId;
   /** Of the tag before it, whose tie serves both. */
   readonly isSecondLine?: boolean;
 }
@@ -52,7 +54,7 @@ export function TankTags({ tags, x, room, zeroY, rowHeight, lowest, highest }: T
           <Eased key={tag.id} x={0} y={y} scale={scale}>
             {tag.isSecondLine === true ? null : <path d={`M1 ${level - y}L7 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />}
             {tag.icon === undefined ? null : <Glyph name={tag.icon} x={11} y={-5} size={10} color={tag.color} />}
-            <text x={textX} y={3.9} style={{ fontSize: 11, fontWeight: 700, fill: tag.color }}>
+            <text x={textX} y={3.9} data-term={tag.term} style={{ fontSize: 11, fontWeight: 700, fill: tag.color }}>
               {measure(tag.text, { size: 11, bold: true }) > room - textX ? tag.short : tag.text}
             </text>
           </Eased>

@@ -2,6 +2,7 @@ import type { PointerEvent } from 'react';
 import { useRef } from 'react';
 import { useFrame, usePlayground, useWords } from '../app/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
+import { pointerWithin } from '../interactions/pointer-within.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, WHOLE, zoomedBy, type Zoom } from '../layout/zoom.ts';
 import { lookOf, type BrokerLook } from './appearance.ts';
@@ -41,8 +42,8 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
   const look = (event: PointerEvent<SVGSVGElement>): void => {
     if (event.buttons === 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    const box = event.currentTarget.getBoundingClientRect();
-    zoom.to(centredOn({ x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }, zoom.live.current, layout));
+    const { x, y } = pointerWithin(event.currentTarget, event);
+    zoom.to(centredOn({ x: x / scale, y: y / scale }, zoom.live.current, layout));
   };
   return (
     <svg

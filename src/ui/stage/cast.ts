@@ -24,7 +24,7 @@ export function castKeeper(): (state: PlaygroundState) => Cast {
       brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),
       servers: view.ensemble.servers.map((row) => row.host),
       producers: view.producers.map(({ host }) => ({ host, height: PRODUCER_HEIGHT })),
-      consumers: view.consumers.map((row) => ({ host: row.host, height: consumerHeight(row.positions.length, row.group !== null) })),
+      consumers: view.consumers.map((row) => ({ host: row.host, height: consumerHeight(row.positions.length), group: row.group })),
       admins: view.admins.map((row) => row.host),
       partitions:
         kept !== null && isSeen

@@ -4,7 +4,7 @@ export const GREATEST_POSITIONS = 4;
 export const ROW = 18;
 const CONSUMER_HEAD = 30;
 
-/** A consumer's box is as high as it has positions to show, and a group to name. */
-export function consumerHeight(positionCount: number, hasGroup: boolean): number {
-  return CONSUMER_HEAD + Math.min(GREATEST_POSITIONS, Math.max(1, positionCount)) * ROW + (hasGroup ? 2 : 1) * ROW + 6;
+/** A consumer's box is as high as it has positions to show. */
+export function consumerHeight(positionCount: number): number {
+  return CONSUMER_HEAD + Math.min(GREATEST_POSITIONS, Math.max(1, positionCount)) * ROW + ROW + 6;
 }

@@ -1,6 +1,11 @@
-/** One canvas pixel a device pixel, cleared. */
+/** Canvas pixels for one of the stage. A projector's stage is enlarged; to ask by how much would make the browser work out styles in each frame. */
+export function pixelRatio(): number {
+  return window.devicePixelRatio * (document.documentElement.dataset['projector'] === 'true' ? 2 : 1);
+}
+
+/** As sharp as the screen, cleared. */
 export function fitCanvas(canvas: HTMLCanvasElement, context: CanvasRenderingContext2D, size: { readonly width: number; readonly height: number }): void {
-  const ratio = window.devicePixelRatio;
+  const ratio = pixelRatio();
   const width = Math.round(size.width * ratio);
   const height = Math.round(size.height * ratio);
   if (canvas.width !== width || canvas.height !== height) {

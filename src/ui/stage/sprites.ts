@@ -1,5 +1,5 @@
 import type { Rect } from '../layout/geometry.ts';
-import { fitCanvas } from './layer-canvas.ts';
+import { fitCanvas, pixelRatio } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
 
 /** Something that is painted on a canvas of its own. */
@@ -61,7 +61,7 @@ export class SpritePool {
 function place(slot: Slot, sprite: Sprite): void {
   const { canvas } = slot;
   const { x, y, width, height } = sprite.box;
-  const ratio = window.devicePixelRatio;
+  const ratio = pixelRatio();
   // Between two pixels it would be blurred.
   const whole = (pixels: number): string => `${Math.round(pixels * ratio) / ratio}px`;
   slot.id = sprite.id;

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent, type RefObject } from 'react';
 import { usePage } from '../app/playground-context.tsx';
+import { pointerWithin } from '../interactions/pointer-within.ts';
 import type { Point } from '../layout/geometry.ts';
 import { useSend } from '../menus/use-send.ts';
 import { dropOn, type Load } from './carry.ts';
@@ -11,11 +12,9 @@ export interface Carrying {
   readonly load: Load;
   /** The machine that it is held over. */
   readonly over: string | null;
-  /** Where it is, in pixels of the window. */
+  /** Where it is, from the stage's top left corner. */
   readonly at: Point;
   readonly by: 'pointer' | 'keys';
-  /** The stage's top left corner, in the same pixels. */
-  readonly corner: Point;
 }
 
 interface Carry {
@@ -63,7 +62,7 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
         .on('drag', ({ sourceEvent, subject }: { readonly sourceEvent: MouseEvent; readonly subject: Load }) => {
           const at = placeOf(sourceEvent);
           if (held === null && Math.hypot(at.x - start.x, at.y - start.y) <= CLICK_PIXELS) return;
-          held = { load: subject, over: hostOf(document.elementFromPoint(at.x, at.y), subject), at, by: 'pointer', corner: element.getBoundingClientRect() };
+          held = { load: subject, over: hostOf(document.elementFromPoint(at.x, at.y), subject), at: pointerWithin(element, sourceEvent), by: 'pointer' };
           setCarrying(held);
         })
         .on('end', () => current.current.letGo(held));
@@ -80,7 +79,7 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
     if (target === null || event.ctrlKey || event.metaKey || event.altKey) return;
     if (carrying === null && event.key === CARRY_KEY) {
       const load = loadAt(target, null);
-      if (load !== null) setCarrying({ load, over: null, at: middleOf(target), by: 'keys', corner: event.currentTarget.getBoundingClientRect() });
+      if (load !== null) setCarrying({ load, over: null, at: middleOf(target, event.currentTarget), by: 'keys' });
     } else if (carrying !== null && event.key === 'Escape') letGo(null);
     else if (carrying?.by === 'keys' && (event.key === 'Enter' || event.key === ' ')) letGo(carrying);
     else return;
@@ -88,7 +87,7 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
     event.stopPropagation();
   };
   const onFocusCapture = (event: FocusEvent): void => {
-    if (carrying?.by === 'keys') setCarrying({ ...carrying, over: hostOf(event.target, carrying.load), at: middleOf(event.target) });
+    if (carrying?.by === 'keys') setCarrying({ ...carrying, over: hostOf(event.target, carrying.load), at: middleOf(event.target, event.currentTarget) });
   };
   return { carrying, onKeyDownCapture, onFocusCapture };
 }
@@ -97,9 +96,9 @@ function placeOf(event: MouseEvent): Point {
   return { x: event.clientX, y: event.clientY };
 }
 
-function middleOf(element: Element): Point {
+function middleOf(element: Element, stage: Element): Point {
   const box = element.getBoundingClientRect();
-  return { x: box.left + box.width / 2, y: box.top + Math.min(box.height / 2, 40) };
+  return pointerWithin(stage, { clientX: box.left + box.width / 2, clientY: box.top + Math.min(box.height / 2, 40) });
 }
 
 function hostOf(element: Element | null, load: Load): string | null {

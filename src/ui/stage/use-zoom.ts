@@ -1,5 +1,6 @@
 import { useRef, useState, type RefObject } from 'react';
 import { usePage } from '../app/playground-context.tsx';
+import { zoomOf } from '../interactions/pointer-within.ts';
 import type { Size } from '../interactions/use-size.ts';
 import { GREATEST_ZOOM, WHOLE, within, type Zoom } from '../layout/zoom.ts';
 import { useGestures } from './gestures.ts';
@@ -24,9 +25,11 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
   useGestures(
     layers,
     (d3, element) => {
+      // D3 counts in pixels of the window.
+      const enlarged = zoomOf(element);
       const room: [[number, number], [number, number]] = [
         [0, 0],
-        [size.width, size.height],
+        [size.width * enlarged, size.height * enlarged],
       ];
       const worlds = element.querySelectorAll('.world');
       const zoom = d3
@@ -36,14 +39,15 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
         .scaleExtent([1, GREATEST_ZOOM])
         .clickDistance(CLICK_PIXELS)
         .filter(isOurs)
-        .on('zoom', ({ transform: { k, x, y } }: { readonly transform: Zoom }) => {
+        .on('zoom', ({ transform }: { readonly transform: Zoom }) => {
+          const [k, x, y] = [transform.k, transform.x / enlarged, transform.y / enlarged];
           live.current = { k, x, y };
           for (const world of worlds) world.setAttribute('transform', `translate(${x} ${y}) scale(${k})`);
           frames.wake();
         })
         .on('end', () => setSettled(live.current));
       const selection = d3.select(element).call(zoom).on('dblclick.zoom', null);
-      const move = ({ k, x, y }: Zoom): void => zoom.transform(d3.select(element), d3.zoomIdentity.translate(x, y).scale(k));
+      const move = ({ k, x, y }: Zoom): void => zoom.transform(d3.select(element), d3.zoomIdentity.translate(x * enlarged, y * enlarged).scale(k));
       moveTo.current = move;
       if (live.current.k > 1) move(within(live.current, size));
       return () => {

@@ -21,12 +21,14 @@ export const PANEL_ORDER: readonly PanelName[] = [
 ];
 
 /** A panel stands beside the stage where there is room, until the reader says otherwise. */
-const ROOMY = '(min-width: 1121px)';
-const ROOMY_FOR_TWO = '(min-width: 1700px)';
+const ROOMY = { alone: 1121, withLeft: 1700 } as const;
+/** For a projector the stage is larger, and comes first. */
+const ROOMY_ENLARGED = { alone: 1600, withLeft: 2125 } as const;
 
 export function useIsPanelOpen(): boolean {
   const hasLeft = usePlayground((state) => state.look.hasLeft);
-  const isRoomy = useMedia(hasLeft ? ROOMY_FOR_TWO : ROOMY);
+  const { alone, withLeft } = usePlayground((state) => (state.preferences.projector === true ? ROOMY_ENLARGED : ROOMY));
+  const isRoomy = useMedia(`(min-width: ${hasLeft ? withLeft : alone}px)`);
   return usePlayground((state) => state.look.panelOpen) ?? isRoomy;
 }
 

@@ -1,0 +1,26 @@
+import type { Dictionary } from '../i18n/en.ts';
+import type { TermId } from './terms.ts';
+
+type LegendWords = Dictionary['stage']['legend'];
+
+const EXPLAINED: readonly (readonly [keyof LegendWords, TermId])[] = [
+  ['committed', 'highWatermark'],
+  ['dry', 'highWatermark'],
+  ['open', 'transaction'],
+  ['cleaned', 'compaction'],
+  ['leader', 'leader'],
+  ['isr', 'isr'],
+  ['out', 'isr'],
+  ['ghost', 'zombie'],
+  ['coming', 'reassignment'],
+  ['going', 'reassignment'],
+  ['produce', 'producer'],
+  ['data', 'batch'],
+  ['control', 'controller'],
+  ['zk', 'zooKeeper'],
+];
+
+/** The term that explains an entry of the stage's legend, which seldom names it. */
+export function legendTerm(words: LegendWords, text: string): TermId | undefined {
+  return EXPLAINED.find(([entry]) => words[entry] === text)?.[1];
+}

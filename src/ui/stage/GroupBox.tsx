@@ -1,0 +1,42 @@
+import { memo } from 'react';
+import { showClient } from '../../playground/store/panels.ts';
+import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { pressable } from '../interactions/press.ts';
+import { GROUP_HEAD, type GroupFrame } from '../layout/side-column.ts';
+import { SvgText } from './SvgText.tsx';
+
+/** Around the members of a consumer group: its name, its state and its generation, as its coordinator has them. The head leads to the group's panel. */
+export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: GroupFrame }) {
+  const { store } = usePage().playground;
+  const { group: groupWord, groupStates, generation } = useWords().stage;
+  const { group, x, y, width, height } = frame;
+  const state = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.state);
+  const generationId = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.generationId);
+  const look = state === undefined || state === 'Empty' || state === 'Dead' ? 'empty' : state === 'Stable' ? 'stable' : 'rebalancing';
+  const said = generationId === undefined ? groupStates[look] : `${groupStates[look]}, ${generation(generationId)}`;
+  const open = (): void => {
+    const member = store.getState().view.consumers.find((row) => row.group === group);
+    if (member !== undefined) showClient(store, member.host);
+  };
+  return (
+    <g>
+      <rect
+        x={x + 0.5}
+        y={y + 0.5}
+        width={width - 1}
+        height={height - 1}
+        rx={15}
+        fill="none"
+        stroke={look === 'rebalancing' ? INKS[look] : 'var(--line-2)'}
+        strokeDasharray="2 3"
+      />
+      <g {...pressable(open)} aria-label={`${groupWord} ${group}: ${said}`} className="pressable">
+        <rect className="hit" x={x + 3} y={y + 3} width={width - 6} height={GROUP_HEAD - 5} rx={11} fill="transparent" />
+        <SvgText x={x + 12} y={y + 16} text={group} isName bold room={width - 20} />
+        <SvgText x={x + 12} y={y + 30} text={said} size={11} color={INKS[look]} room={width - 16} term={look === 'rebalancing' ? 'rebalance' : 'generation'} />
+      </g>
+    </g>
+  );
+});
+
+const INKS = { empty: 'var(--ink-3)', stable: 'var(--isr)', rebalancing: 'var(--control)' } as const;

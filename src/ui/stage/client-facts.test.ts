@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import type { EventView } from '../../projection/view.ts';
+import { refusalOf, shownPositions } from './client-facts.ts';
+
+function keysShown(partitions: readonly number[], focus: string): readonly string[] {
+  return shownPositions(
+    partitions.map((partition) => ({ key: `t-${partition}` })),
+    focus,
+  ).map(({ key }) => key);
+}
+
+test('[R13] a consumer’s rows keep their places whichever partition is in focus, and that one is among them', () => {
+  for (const focus of ['t-0', 't-2', 't-10']) expect(keysShown([10, 0, 2], focus)).toEqual(['t-0', 't-2', 't-10']);
+  expect(keysShown([0, 1, 2, 3, 4, 5], 't-5')).toEqual(['t-0', 't-1', 't-2', 't-5']);
+});
+
+test('[R13] a producer counts as refused for a while after its Produce was, and nobody else does', () => {
+  const event = { type: 'RequestRefused', brokerId: 1, api: 'Produce', from: 'p1', topic: 't', partition: 0, error: 'NOT_ENOUGH_REPLICAS' } as const;
+  const events: readonly EventView[] = [{ id: 0, atUs: 10_000_000, host: 'b1', event }];
+  expect(refusalOf({ events, nowUs: 11_000_000 }, 'p1')).toBe('NOT_ENOUGH_REPLICAS');
+  expect(refusalOf({ events, nowUs: 11_000_000 }, 'p2')).toBeNull();
+  expect(refusalOf({ events, nowUs: 14_000_000 }, 'p1')).toBeNull();
+});
