@@ -75,7 +75,7 @@ test('with text at 200 %, and on a phone held sideways, the brokers are seen and
     await page.goto(`/?fixture=failover&lang=${language}`);
     await expect(page.locator('.nav button').first()).toBeVisible();
     for (const host of ['b1', 'b2', 'b3']) {
-      const card = page.locator(`[data-host=${host}]`);
+      const card = page.locator(`[data-host=${host}] rect`).first();
       await expect(card).toBeInViewport({ ratio: 0.99 });
       expect((await card.boundingBox())?.height).toBeGreaterThan(200);
     }
