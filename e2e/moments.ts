@@ -47,15 +47,15 @@ function stageSays(word: string): (page: Page) => Promise<void> {
   return (page) => expect(page.locator('svg.stage').getByText(word, { exact: true })).toBeVisible();
 }
 
-/** A wrong prediction, the start while the run stands, and on from event to event: no clock has a say in where it ends. */
+/** A wrong prediction, the start at the opening moment, and on from event to event: no clock has a say in where it ends. */
 async function toOutcome(page: Page): Promise<void> {
   await toPrediction(page);
   await page.locator('.lesson-answers input').nth(1).check();
-  await page.getByRole('button', { name: 'Start Broker 2' }).click();
-  await expect(page.getByRole('button', { name: /^Broker 2, starting/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Run it' }).click();
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  // Both in one go, so that no frame passes between them.
+  const start = await page.getByRole('button', { name: 'Start Broker 2' }).elementHandle();
+  await page.getByRole('button', { name: 'Run it' }).evaluate((run, then) => {
+    for (const button of [run, then]) button?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  }, start);
   // The lesson stops the run on the way to its last event. A further press goes the rest, and one too many finds no event to go to.
   const stepOn = async (): Promise<string | null> => {
     await page.keyboard.press('n');
@@ -64,5 +64,4 @@ async function toOutcome(page: Page): Promise<void> {
   await expect.poll(stepOn, { intervals: [1300], timeout: 60_000 }).toContain('ISR gains 2');
   await expect(page.locator('.lesson-verdict.wrong')).toBeVisible();
   await expect(page.locator('.narrator-line')).toContainText('caught up');
-  await page.getByRole('button', { name: 'Play', exact: true }).blur();
 }

@@ -56,9 +56,9 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
   const isVerdictNew = open.at === firstStepOf(open, 'after');
   // What came last is read next; a verdict before what explains it.
   useEffect(() => {
-    if (isVerdictNew) return body.current?.scrollTo({ top: 0 });
     const newest = body.current?.querySelectorAll('[data-newest]') ?? [];
-    Array.from(newest).at(-1)?.scrollIntoView({ block: 'nearest' });
+    if (isVerdictNew) body.current?.scrollTo({ top: 0 });
+    else Array.from(newest).at(-1)?.scrollIntoView({ block: 'nearest' });
   }, [open.at, isVerdictNew]);
   return (
     <div ref={body} className="lesson-body" aria-live="polite">
