@@ -6,9 +6,8 @@ import { bottomOf, overlaps, rightOf, type Rect } from '../layout/geometry.ts';
 import { fieldPlaces, type ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
-import { brokerLook } from './appearance.ts';
 import { shownPartitions } from './cast.ts';
-import { fieldMarks, indexCluster, type ClusterIndex } from './field-marks.ts';
+import { fieldMarks } from './field-marks.ts';
 import { FIELD_TOKENS, onStage, paintField, paintRing, type FieldColors } from './field-painter.ts';
 import { readTokens } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
@@ -32,7 +31,6 @@ type PlacedCard = StageLayout['cards'][number];
 /** What every card's painting goes by. */
 interface Scene {
   readonly view: View;
-  readonly index: ClusterIndex;
   readonly shown: Shown;
   readonly zoom: Zoom;
   readonly colors: FieldColors;
@@ -75,17 +73,17 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     const isSamePlace = before !== null && before.scene.shown === shown && before.scene.zoom === zoom.live.current && before.scene.colors === colors.current;
     if (isSamePlace) {
       const isNews = before.scene.view.brokers !== view.brokers || before.scene.view.partitions !== view.partitions;
-      for (const placed of before.due.splice(0, CARDS_A_FRAME)) pool.current.update(cardSprite(placed, before.scene));
+      for (const placed of before.due.splice(0, CARDS_A_FRAME)) pool.current.update(cardSprite(placed, { ...before.scene, view }));
       if (!isNews && before.due.length === 0) return;
       frames.wake();
       if (before.due.length > 0 || performance.now() - before.atMs < LEAST_PAUSE_MS) return;
     }
-    const scene = newScene({ view, shown, zoom: zoom.live.current, colors: colors.current });
+    const scene = { view, shown, zoom: zoom.live.current, colors: colors.current };
     painted.current = { scene, due: isSamePlace ? cardsInSight(scene) : [], atMs: performance.now() };
     if (isSamePlace) return;
     pool.current.show(cardsInSight(scene).map((placed) => cardSprite(placed, scene)));
     drawn.paintFields = (pen, element) => {
-      const now = newScene({ view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) });
+      const now = { view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) };
       for (const placed of cardsInSight(now)) paintCard(pen, placed, now);
     };
   });
@@ -97,11 +95,6 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   );
 
   return <div ref={layer} className="sprites" aria-hidden="true" />;
-}
-
-function newScene({ view, shown, zoom, colors }: Pick<Scene, 'view' | 'shown' | 'zoom' | 'colors'>): Scene {
-  const index = indexCluster(view.partitions, view.brokers);
-  return { view, index, shown, zoom, colors };
 }
 
 function cardsInSight({ shown: { layout }, zoom }: Scene): PlacedCard[] {
@@ -123,13 +116,13 @@ const placesOf = remember(({ brokerId }: PlacedCard, field: ReplicaField, partit
   fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
 );
 
-function paintCard(pen: Pen, placed: PlacedCard, { view, index, shown, zoom, colors }: Scene): void {
+function paintCard(pen: Pen, placed: PlacedCard, { view, shown, zoom, colors }: Scene): void {
   const { focus, card, k } = shown;
   const { field } = card.card;
   const broker = view.brokers.find((row) => row.host === placed.host);
   if (field === null || broker === undefined) return;
   const places = placesOf(placed, field, view.partitions, focus);
-  const marks = fieldMarks(broker, places, { index, isDead: brokerLook(broker, view.truth) === 'dead' });
+  const marks = fieldMarks(broker, places, view);
   const frame = { x: placed.x * zoom.k + zoom.x, y: placed.y * zoom.k + zoom.y, scale: (card.scale * zoom.k) / k };
   paintField(pen, field, { marks, frame, colors });
   const chosen = marks.find((mark) => mark.key === focus);

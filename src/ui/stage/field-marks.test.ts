@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../../playground/session/fixture-view.ts';
 import { layoutField, placeAt, fieldPlaces } from '../layout/replica-field.ts';
 import { copyTable } from './copy-table.ts';
-import { countReplicas, fieldMarks, indexCluster } from './field-marks.ts';
+import { countReplicas, fieldMarks } from './field-marks.ts';
 
 const VIEW = fixtureView('cluster:brokers=8,replicas=60,topics=3', 0);
 const FIELD = layoutField({ x: 9, y: 50, width: 160, height: 200 }, [
@@ -15,7 +15,7 @@ function marksOf(brokerId: number): ReturnType<typeof fieldMarks> {
   const broker = VIEW.brokers.find((row) => row.brokerId === brokerId);
   if (broker === undefined) throw new Error(`expected a broker ${brokerId}`);
   const places = fieldPlaces(FIELD, { brokerId, partitions: VIEW.partitions });
-  return fieldMarks(broker, places, { index: indexCluster(VIEW.partitions, VIEW.brokers), isDead: broker.process === 'killed' });
+  return fieldMarks(broker, places, VIEW);
 }
 
 describe('a broker among many', () => {
@@ -34,7 +34,7 @@ describe('a broker among many', () => {
     const [broker] = VIEW.brokers;
     if (broker === undefined) throw new Error('expected a broker');
     const untold = { ...broker, replicas: broker.replicas.map((replica) => ({ ...replica, role: 'none' as const })) };
-    const marks = fieldMarks(untold, fieldPlaces(FIELD, { brokerId: 1, partitions }), { index: indexCluster(partitions, VIEW.brokers), isDead: false });
+    const marks = fieldMarks(untold, fieldPlaces(FIELD, { brokerId: 1, partitions }), { ...VIEW, partitions });
     expect(countReplicas(1, partitions)).toEqual({ leaders: 0, inSync: 0, out: 0 });
     expect(new Set(marks.map((mark) => mark.look))).toEqual(new Set(['coming']));
   });

@@ -1,8 +1,9 @@
-import type { BrokerView, PartitionView } from '../../projection/view.ts';
+import { partitionsByKey, replicaOn } from '../../projection/look-up.ts';
+import type { BrokerView, PartitionView, View } from '../../projection/view.ts';
 import type { Rect } from '../layout/geometry.ts';
 import type { FieldPlace } from '../layout/replica-field.ts';
 import { tankWindow } from '../layout/tank-window.ts';
-import { replicaLook, type ReplicaLook } from './appearance.ts';
+import { brokerLook, replicaLook, type ReplicaLook } from './appearance.ts';
 
 /** One replica among many: where it stands in its card, what part it plays, and how full it is. */
 export interface FieldMark extends Rect {
@@ -14,31 +15,22 @@ export interface FieldMark extends Rect {
   readonly full: number;
 }
 
-/** What marks of all brokers need to know of the cluster. */
-export interface ClusterIndex {
-  readonly partitions: ReadonlyMap<string, PartitionView>;
-  /** The greatest log end that any replica of a partition has. */
-  readonly ends: ReadonlyMap<string, number>;
-}
-
-export function indexCluster(partitions: readonly PartitionView[], brokers: readonly BrokerView[]): ClusterIndex {
-  const ends = new Map<string, number>();
-  for (const broker of brokers) for (const { key, logEndOffset } of broker.replicas) if (logEndOffset > (ends.get(key) ?? -1)) ends.set(key, logEndOffset);
-  return { partitions: new Map(partitions.map((row) => [row.key, row])), ends };
-}
-
 /** Rows of a bar: fewer than in a tank, so that a few records show. */
 const ROWS = 16;
 
 /** The marks of a broker. A place whose replica it has not been told of stays empty. */
-export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], input: { readonly index: ClusterIndex; readonly isDead: boolean }): FieldMark[] {
-  const replicas = new Map(broker.replicas.map((replica) => [replica.key, replica]));
+export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], view: Pick<View, 'brokers' | 'partitions' | 'truth'>): FieldMark[] {
+  const partitions = partitionsByKey(view.partitions);
+  const brokers = new Map(view.brokers.map((row) => [row.brokerId, row]));
+  const isDead = brokerLook(broker, view.truth) === 'dead';
   const marks: FieldMark[] = [];
   for (const { key, x, y, width, height } of places) {
-    const replica = replicas.get(key);
-    const partition = input.index.partitions.get(key);
+    const replica = replicaOn(broker, key);
+    const partition = partitions.get(key);
     if (replica === undefined || partition === undefined) continue;
-    const { base, rows } = tankWindow(input.index.ends.get(key) ?? 0, ROWS);
+    let greatestEnd = replica.logEndOffset;
+    for (const brokerId of partition.replicas) greatestEnd = Math.max(greatestEnd, replicaOn(brokers.get(brokerId), key)?.logEndOffset ?? 0);
+    const { base, rows } = tankWindow(greatestEnd, ROWS);
     const shareOf = (offset: number): number => Math.max(0, Math.min(1, (offset - base) / rows));
     marks.push({
       key,
@@ -46,8 +38,8 @@ export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], in
       y,
       width,
       height,
-      look: replicaLook(replica, partition, broker, input.isDead),
-      isDead: input.isDead || replica.role === 'failed',
+      look: replicaLook(replica, partition, broker, isDead),
+      isDead: isDead || replica.role === 'failed',
       wet: shareOf(replica.highWatermark),
       full: shareOf(replica.logEndOffset),
     });
