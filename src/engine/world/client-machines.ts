@@ -37,7 +37,17 @@ export function checkRemoval(world: World, client: string): string | null {
 /** What a machine runs, or would run at its next start; null where there is none. */
 export function programAt(world: World, host: string): ProcessSpec | null {
   const runner = runnerOf(world, host);
-  return runner === undefined || isGone(runner) ? null : programOf(runner);
+  return runner === undefined || isGone(runner) ? null : (programToCome(runner) ?? programOf(runner));
+}
+
+/** What the last command of this instant installs, which the machine has not handled yet. */
+function programToCome({ heap }: Runner): ProcessSpec | null {
+  let last: { readonly sequence: number; readonly program: ProcessSpec } | null = null;
+  for (const { input, sequence } of heap.items) {
+    if (input.type !== 'command' || input.command.type !== 'install') continue;
+    if (last === null || sequence > last.sequence) last = { sequence, program: input.command.program };
+  }
+  return last?.program ?? null;
 }
 
 export interface CommandFor {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { give, newPlayer, playUntil } from '../../host/in-process/player.ts';
 import { firstLook } from '../../playground/scenarios/first-look.ts';
 import { projectProducer } from '../../projection/producer/project-producer.ts';
+import { programAt } from './client-machines.ts';
 
 test('[R12] a producer that has long been sending is given lines, twice the same: it sends each as often as it was given, and nothing more', () => {
   const player = newPlayer(firstLook);
@@ -19,4 +20,19 @@ test('[R12] a producer that has long been sending is given lines, twice the same
   expect(give(player, { type: 'alterProducer', client: 'producer-1', workload: { lines: [] } })).toBeNull();
   playUntil(player, 45_000);
   expect(generated()).toBeGreaterThan(before + 10);
+});
+
+test('[R11] changes of a client that are given at one instant all count', () => {
+  const player = newPlayer(firstLook);
+  playUntil(player, 30_000);
+  for (const configs of [{ 'max.poll.records': '1' }, { 'fetch.min.bytes': '200' }, { 'fetch.max.wait.ms': '100' }])
+    expect(give(player, { type: 'alterConsumer', client: 'consumer-1', configs })).toBeNull();
+  for (const configs of [{ 'linger.ms': '7' }, { 'batch.size': '500' }])
+    expect(give(player, { type: 'alterProducer', client: 'producer-1', configs })).toBeNull();
+  playUntil(player, 35_000);
+  expect(programAt(player.world, 'consumer-1')).toMatchObject({
+    config: { configs: { 'max.poll.records': '1', 'fetch.min.bytes': '200', 'fetch.max.wait.ms': '100' } },
+  });
+  expect(programAt(player.world, 'producer-1')).toMatchObject({ config: { configs: { 'linger.ms': '7', 'batch.size': '500' } } });
+  expect(player.world.runners.map(({ state }) => state.process.status)).not.toContain('exited');
 });
