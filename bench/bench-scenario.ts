@@ -35,10 +35,12 @@ export function crowdScenario(): Scenario {
     cluster: {
       ...small.cluster,
       brokers: Array.from({ length: 12 }, (_, i) => ({ brokerId: i + 1 })),
+      // With Kafka's ten, the controller takes minutes of classroom timing to make the partitions.
+      brokerConfigs: { 'zookeeper.max.in.flight.requests': '200' },
       topics: CROWD_TOPICS.map((topic) => ({ topic, partitionCount: 200, replicationFactor: 3 })),
       producers: [...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
         name: `producer-${i + 1}`,
-        config: { configs: { acks: 'all' }, topic, recordsPerSecond: 25, keyCount: 1000, valueBytes: 100 },
+        config: { configs: { acks: 'all' }, topic, recordsPerSecond: 12, keyCount: 1000, valueBytes: 100 },
       })),
       consumers: [...CROWD_TOPICS, ...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
         name: `consumer-${i + 1}`,

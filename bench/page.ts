@@ -16,8 +16,8 @@ const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code; they are told with the start. */
 const SETTLE_MS = 3_000;
 const OPENINGS = 5;
-/** In classroom timing the controller takes that long to make 800 partitions. */
-const CROWD_STANDS_US = 200_000_000;
+/** All 800 partitions are written and read by then. */
+const CROWD_STANDS_US = 50_000_000;
 
 /** The built page in Chromium, its default scene playing on the live engine: how long until a picture, how much script a frame. */
 export async function measurePage(say: (text: string) => void): Promise<Line[]> {

@@ -1,9 +1,9 @@
 import type { ConsumerView } from './clients/machines-view.ts';
 import { partitionsByKey, replicaOn } from './look-up.ts';
-import type { BrokerView, PartitionKey, PartitionView, ReplicaView, View } from './view.ts';
+import type { BrokerOutline, BrokerView, PartitionKey, PartitionView, ReplicaView, View } from './view.ts';
 
 export interface ReplicaRow {
-  readonly broker: BrokerView;
+  readonly broker: BrokerOutline;
   readonly replica: ReplicaView;
 }
 
@@ -33,7 +33,7 @@ export function standInOf(rows: readonly ReplicaRow[], partition: Pick<Partition
 export function replicaRows(brokers: readonly BrokerView[], key: PartitionKey): ReplicaRow[] {
   const rows: ReplicaRow[] = [];
   for (const broker of brokers) {
-    const replica = replicaOn(broker, key);
+    const replica = broker.replicas.find((row) => row.key === key);
     if (replica !== undefined) rows.push({ broker, replica });
   }
   return rows;
@@ -56,6 +56,7 @@ export function unreadOf(view: Pick<View, 'partitions' | 'brokers'>, { isolation
   );
 }
 
-function isDown(broker: BrokerView): boolean {
+/** Its process is gone; its files are there. */
+export function isDown(broker: BrokerOutline): boolean {
   return broker.process === 'killed' || broker.process === 'stopped' || broker.process === 'off';
 }

@@ -1,4 +1,4 @@
-import type { BrokerView, PartitionView, ProcessView, View } from './view.ts';
+import type { BrokerOutline, PartitionView, ProcessView, View } from './view.ts';
 
 /** How the cluster stands, by the worst that is so now. `keys`: of the partitions that it concerns; the one in focus comes first. */
 export type Standing =
@@ -21,7 +21,7 @@ export function isAtWork(process: ProcessView): boolean {
 }
 
 interface Cluster extends Pick<View, 'partitions' | 'topics' | 'ensemble' | 'lostRecordCount'> {
-  readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process'>[];
+  readonly brokers: readonly BrokerOutline[];
 }
 
 export function standingOf({ partitions, brokers, topics, ensemble, lostRecordCount }: Cluster, focus: string | null): Standing {

@@ -157,6 +157,9 @@ export interface BrokerView {
   readonly replicas: readonly ReplicaView[];
 }
 
+/** A broker without what changes with every record. */
+export type BrokerOutline = Pick<BrokerView, 'host' | 'brokerId' | 'rack' | 'process'>;
+
 export interface DiskView {
   readonly flushedBytes: number;
   readonly dirtyBytes: number;

@@ -1,5 +1,5 @@
 import { remember } from '../../projection/remember.ts';
-import { EMPTY_VIEW, type BrokerView, type EventView, type PartitionView, type View } from '../../projection/view.ts';
+import { EMPTY_VIEW, type BrokerOutline, type BrokerView, type EventView, type PartitionView, type View } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
 
 /** Selectors build nothing: each gives something that already is in the state, so equal news causes no work. */
@@ -29,9 +29,6 @@ export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
 export function brokerByHost(view: View, host: string): BrokerView | null {
   return view.brokers.find((broker) => broker.host === host) ?? null;
 }
-
-/** A broker without what changes with every record. */
-export type BrokerOutline = Pick<BrokerView, 'host' | 'brokerId' | 'rack' | 'process'>;
 
 const outlinesOf = remember((_run: View['run'], brokers: readonly BrokerView[]): readonly BrokerOutline[] =>
   brokers.map(({ host, brokerId, rack, process }) => ({ host, brokerId, rack, process })),

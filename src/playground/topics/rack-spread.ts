@@ -1,5 +1,5 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
-import type { BrokerView, PartitionView } from '../../projection/view.ts';
+import type { BrokerOutline, PartitionView } from '../../projection/view.ts';
 
 /** Replicas of a topic by the rack of their broker. */
 export interface RackSpread {
@@ -20,7 +20,7 @@ export interface SpreadRow {
 }
 
 /** Null where no broker has a rack, or there is no such topic. */
-export function rackSpread(brokers: readonly Pick<BrokerView, 'brokerId' | 'rack'>[], partitions: readonly PartitionView[], topic: string): RackSpread | null {
+export function rackSpread(brokers: readonly BrokerOutline[], partitions: readonly PartitionView[], topic: string): RackSpread | null {
   const rackOf = new Map(brokers.map((broker) => [broker.brokerId, broker.rack]));
   const named = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].toSorted();
   const own = partitions.filter((partition) => partition.topic === topic);
@@ -43,7 +43,7 @@ export function rackSpread(brokers: readonly Pick<BrokerView, 'brokerId' | 'rack
 }
 
 /** For a broker that comes: the rack with the fewest brokers, so that Kafka can go on placing replicas; empty where no broker has one. */
-export function rackForNewBroker(brokers: readonly Pick<BrokerView, 'rack'>[]): string {
+export function rackForNewBroker(brokers: readonly Pick<BrokerOutline, 'rack'>[]): string {
   const counts = new Map<string, number>();
   for (const { rack } of brokers) if (rack !== null) counts.set(rack, (counts.get(rack) ?? 0) + 1);
   const [fewest] = [...counts].toSorted(([a, brokersOnA], [b, brokersOnB]) => brokersOnA - brokersOnB || (a < b ? -1 : 1));
@@ -51,7 +51,7 @@ export function rackForNewBroker(brokers: readonly Pick<BrokerView, 'rack'>[]): 
 }
 
 /** Whether some brokers have a rack and some have none once this one (without a rack: empty) is there. */
-export function leavesSomeWithoutRack(brokers: readonly Pick<BrokerView, 'rack'>[], added: string): boolean {
+export function leavesSomeWithoutRack(brokers: readonly Pick<BrokerOutline, 'rack'>[], added: string): boolean {
   const racks = [...brokers.map(({ rack }) => rack), added === '' ? null : added];
   return racks.includes(null) && racks.some((rack) => rack !== null);
 }

@@ -1,11 +1,15 @@
-import type { PartitionView, View } from '../view.ts';
+import type { BrokerView, PartitionView, View } from '../view.ts';
 import type { WaterFact } from './why-view.ts';
+
+interface Cluster extends Pick<View, 'topics' | 'run'> {
+  readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process' | 'replicas'>[];
+}
 
 /**
  * Why the water of a partition stands where it stands, by the leader's own rule (Partition.maybeIncrementLeaderHW): each fact as the engine has it, the
  * last the nearest to the reason. Made of the view alone, so the page can tell it as it changes.
  */
-export function waterFacts({ brokers, topics, run }: Pick<View, 'brokers' | 'topics' | 'run'>, partition: PartitionView): readonly WaterFact[] {
+export function waterFacts({ brokers, topics, run }: Cluster, partition: PartitionView): readonly WaterFact[] {
   const { leader: leaderId, key, leaderEpoch, replicas } = partition;
   if (leaderId === null) return [{ type: 'justCreated' }];
   if (leaderId < 0) return [{ type: 'noLeader', isr: partition.isr }];

@@ -8,6 +8,7 @@ const EXPLAINED: readonly (readonly [keyof LegendWords, TermId])[] = [
   ['dry', 'highWatermark'],
   ['open', 'transaction'],
   ['cleaned', 'compaction'],
+  ['segment', 'segment'],
   ['leader', 'leader'],
   ['isr', 'isr'],
   ['out', 'isr'],

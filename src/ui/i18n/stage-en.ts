@@ -122,6 +122,7 @@ export const stageEn = {
     openShort: 'open transaction',
     cleaned: 'cleaned away',
     cleanedShort: 'cleaned',
+    segment: 'new segment',
     leader: 'leader',
     isr: 'in ISR',
     out: 'out of ISR',

@@ -129,6 +129,7 @@ export const stageKo: Dictionary['stage'] = {
     openShort: '열린 트랜잭션',
     cleaned: '정리되어 사라짐',
     cleanedShort: '정리됨',
+    segment: '새 세그먼트',
     leader: '리더',
     isr: 'ISR 안',
     out: 'ISR 밖',

@@ -1,15 +1,17 @@
 import { useMemo } from 'react';
-import { leadingReplica, replicaRows, standInOf, type ReplicaRow } from '../../projection/leading-replica.ts';
+import { useShallow } from 'zustand/react/shallow';
+import { isDown, leadingReplica, standInOf, type ReplicaRow } from '../../projection/leading-replica.ts';
 import type { PartitionView, ReplicaView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
-import { focusPartition } from '../../playground/store/selectors.ts';
+import { brokerOutlines, focusPartition } from '../../playground/store/selectors.ts';
 import { showFiles } from '../../playground/store/panels.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { useSampled } from '../app/use-sampled.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Term } from '../glossary/Prose.tsx';
 import { epochAt, levelOf, offsetInRow, spreadLabels, tankWindow } from '../layout/tank-window.ts';
-import { brokerLook, replicaLook } from '../stage/appearance.ts';
+import { replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
 import { SvgText } from '../stage/SvgText.tsx';
 import { TrafficSection } from '../stage/TrafficSection.tsx';
@@ -50,9 +52,11 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
   );
 }
 
-function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
-  const brokers = usePlayground((state) => state.view.brokers);
-  return useMemo(() => replicaRows(brokers, partition.key), [brokers, partition.key]);
+/** The same rows while only other partitions change. */
+function useReplicas({ key }: PartitionView): readonly ReplicaRow[] {
+  const brokers = usePlayground(brokerOutlines);
+  const replicas = usePlayground(useShallow(({ view }) => view.brokers.map((broker) => broker.replicas.find((replica) => replica.key === key))));
+  return useMemo(() => brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])), [brokers, replicas]);
 }
 
 function Facts({ partition }: { readonly partition: PartitionView }) {
@@ -139,7 +143,6 @@ const LENS_WIDTH = 292;
 
 function Lens({ partition }: { readonly partition: PartitionView }) {
   const words = useWords();
-  const truth = usePlayground((state) => state.view.truth);
   const rows = useReplicas(partition);
   const greatestEnd = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
   const window = tankWindow(greatestEnd, LENS_ROWS, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
@@ -164,7 +167,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
           <SvgText key={offset} x={26} y={heightOf(offset) - rowHeight / 2 + 4} text={String(offset)} size={11} mono anchor="end" color="var(--ink-3)" />
         ))}
         {rows.map(({ broker, replica }, i) => {
-          const isDead = brokerLook(broker, truth) === 'dead' || replica.role === 'failed';
+          const isDead = isDown(broker) || replica.role === 'failed';
           const look = replicaLook(replica, partition, broker, isDead);
           return (
             <g key={broker.host}>
@@ -289,9 +292,9 @@ function epochsOf(replicas: readonly ReplicaView[]): number[] {
 function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();
-  const rows = useReplicas(partition);
+  const brokers = useSampled((state) => state.view.brokers).filter(({ replicas }) => replicas.some(({ key }) => key === partition.key));
   const storage = usePlayground((state) => state.status?.storage ?? 'memory');
-  if (rows.length === 0) return null;
+  if (brokers.length === 0) return null;
   return (
     <section className="sec">
       <h3>
@@ -299,7 +302,7 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
         <small>{words.panel.storage[storage]}</small>
       </h3>
       <div className="files">
-        {rows.map(({ broker }) => {
+        {brokers.map((broker) => {
           const all = broker.disk.flushedBytes + broker.disk.dirtyBytes;
           return (
             <div key={broker.host} className="file-row">

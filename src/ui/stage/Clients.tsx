@@ -6,6 +6,7 @@ import { showClient } from '../../playground/store/panels.ts';
 import { changeLook, type DialogName } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { useSampled, type Pace } from '../app/use-sampled.ts';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
@@ -24,8 +25,10 @@ import { SvgText } from './SvgText.tsx';
 
 /** Producers at the left, consumers at the right, and the buttons that add more. */
 export const Clients = memo(function Clients({ layout }: { readonly layout: StageLayout }) {
-  const producers = usePlayground((state) => state.view.producers);
-  const consumers = usePlayground((state) => state.view.consumers);
+  // Where packets are drawn, a number changes as its packet arrives.
+  const pace = layout.traffic === 'packets' ? 'exact' : 'sampled';
+  const producers = useSampled((state) => state.view.producers, pace);
+  const consumers = useSampled((state) => state.view.consumers, pace);
   const words = useWords();
   const { left, right } = layout;
   // Ways end at the side that faces the brokers; where none are drawn there is no port.
@@ -44,7 +47,7 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
         const consumer = consumers.findIndex((row) => row.host === box.host);
         const row = consumers[consumer];
         return row === undefined ? null : (
-          <ConsumerBox key={box.host} consumer={row} box={box} short={`C${consumer + 1}`} isFramed={right.frames !== undefined} port={port} />
+          <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} short={`C${consumer + 1}`} isFramed={right.frames !== undefined} port={port} />
         );
       })}
       {left.add === null ? null : <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />}
@@ -266,6 +269,7 @@ function WaitingMeter({ count, x, y, width }: { readonly count: number; readonly
 }
 
 interface ConsumerBoxProps {
+  readonly pace: Pace;
   readonly consumer: ConsumerView;
   readonly box: ColumnBox;
   readonly short: string;
@@ -277,12 +281,12 @@ interface ConsumerBoxProps {
 /** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
 const LEAST_NAMED_WIDTH = 96;
 
-const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, isFramed, port: side }: ConsumerBoxProps) {
+const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, isFramed, pace, port: side }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
   const look = usePlayground((state) => machineLook(consumer, state.view.brokers, state.view.links));
-  const unread = usePlayground((state) => unreadOf(state.view, consumer));
+  const unread = useSampled(({ view }) => unreadOf(view, view.consumers.find(({ host }) => host === consumer.host) ?? consumer), pace);
   const rows: FactRow[] = shownPositions(consumer.positions, focus).map((row) => ({
     name: row.key,
     value: row.position === null ? '–' : String(row.position),

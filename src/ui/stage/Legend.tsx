@@ -14,7 +14,7 @@ import type { ReplicaLook } from './appearance.ts';
 import { HoleMark } from './Holes.tsx';
 import { PacketShape } from './PacketShape.tsx';
 import { ReplicaCap } from './ReplicaCap.tsx';
-import { waveOpen } from './shapes.ts';
+import { seamPath, waveOpen } from './shapes.ts';
 import { SvgText } from './SvgText.tsx';
 
 interface Entry {
@@ -115,6 +115,7 @@ function useTankEntries(): Entry[] {
   const hasGhost = usePlayground(({ view }) => isSomebodyLeaderInNameOnly(view));
   const hasHoles = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)));
   const hasOpen = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((one) => one.lastStableOffset < one.highWatermark)));
+  const hasSeams = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((replica) => replica.rolledAt.length > 0)));
   const isMoving = usePlayground(({ view }) => view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0));
   const { legend } = words.stage;
   const caps: readonly ReplicaLook[] = ['leader', ...(hasGhost ? (['ghost'] as const) : []), 'isr', 'out', ...(isMoving ? (['coming', 'going'] as const) : [])];
@@ -127,6 +128,7 @@ function useTankEntries(): Entry[] {
       mark: (y) => <rect x={0.5} y={y - 5} width={15} height={10} rx={2} fill="var(--dry-fill)" stroke="var(--dry)" strokeDasharray="3 2" />,
     },
     ...(hasOpen ? [{ text: legend.open, short: legend.openShort, markWidth: 16, mark: (y: number) => <OpenMark y={y} /> }] : []),
+    ...(hasSeams ? [{ text: legend.segment, markWidth: 16, mark: (y: number) => <path d={seamPath(y, 16)} fill="var(--ink)" /> }] : []),
     ...(hasHoles
       ? [{ text: legend.cleaned, short: legend.cleanedShort, markWidth: 16, mark: (y: number) => <HoleMark x={8} y={y} color="var(--ink-2)" dots={3} /> }]
       : []),

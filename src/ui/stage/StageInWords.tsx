@@ -5,6 +5,7 @@ import type { BrokerView, PartitionView } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { focusPartition } from '../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { useSampled } from '../app/use-sampled.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
 /** A screen reader is told no more often than this; water that rises is little reason to interrupt it. */
@@ -15,7 +16,7 @@ const WATER_MS = 20_000;
 export function StageInWords() {
   const words = useWords();
   const partition = usePlayground(focusPartition);
-  const brokers = usePlayground((state) => state.view.brokers);
+  const brokers = useSampled((state) => state.view.brokers);
   const who = useUnhurried(partition === null ? '' : whoInWords(partition, brokers, words), WHO_MS);
   const water = useUnhurried(partition === null ? '' : waterInWords(partition, brokers, words), WATER_MS);
   return (

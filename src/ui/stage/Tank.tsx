@@ -1,7 +1,7 @@
 import { memo, useId } from 'react';
 import type { ReplicaView } from '../../projection/view.ts';
-import type { TankWindow } from '../layout/tank-window.ts';
-import { waveClosed, waveOpen, vesselPath } from './shapes.ts';
+import { levelOf, type TankWindow } from '../layout/tank-window.ts';
+import { seamPath, waveClosed, waveOpen, vesselPath } from './shapes.ts';
 import type { ReplicaLook } from './appearance.ts';
 import { Eased } from './Eased.tsx';
 import { holesBelow } from './Holes.tsx';
@@ -73,6 +73,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window, x, y, wi
             rowHeight={rowHeight}
             numbered={numbered}
           />
+          {wide ? <Seams replica={replica} window={window} width={width} rowHeight={rowHeight} /> : null}
           {isDead ? null : <Undecided replica={replica} width={width} rowHeight={rowHeight} />}
         </Eased>
         {below ? (
@@ -125,6 +126,12 @@ function Water({ replica, isDead, width, rowHeight, wide, depth }: WaterProps) {
       <path d={waveOpen(width, amplitude)} fill="none" stroke={isDead ? 'var(--dead)' : 'var(--surf)'} strokeWidth={wide ? 1.8 : 1.6} />
     </Eased>
   );
+}
+
+/** Where one segment ends and the next begins. */
+function Seams({ replica, window, width, rowHeight }: UndecidedProps & Pick<TankProps, 'window'>) {
+  const seams = replica.rolledAt.filter((offset) => offset > window.base).map((offset) => seamPath(-levelOf(window, offset) * rowHeight, width));
+  return seams.length === 0 ? null : <path className="seams" d={seams.join('')} fill="var(--ink)" />;
 }
 
 interface UndecidedProps {

@@ -31,3 +31,8 @@ export function roundedBox({ x, y, width, height }: Rect, radius: number): strin
   const [across, down] = [(width - 2 * r).toFixed(2), (height - 2 * r).toFixed(2)];
   return `M${x + r} ${y.toFixed(2)}h${across}q${r} 0 ${r} ${r}v${down}q0 ${r} -${r} ${r}h-${across}q-${r} 0 -${r} -${r}v-${down}q0 -${r} ${r} -${r}z`;
 }
+
+/** A line across a tank with a wedge at each wall, to be filled. */
+export function seamPath(y: number, width: number): string {
+  return `M0 ${y - 4}l5 3H${width - 5}l5 -3v8l-5 -3H5l-5 3z`;
+}

@@ -14,7 +14,7 @@ import { WhyButton } from './WhyButton.tsx';
 export function WaterSection({ partition, rows }: { readonly partition: PartitionView; readonly rows: readonly ReplicaRow[] }) {
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
-  const brokers = usePlayground((state) => state.view.brokers);
+  const brokers = useMemo(() => rows.map(({ broker, replica }) => ({ ...broker, replicas: [replica] })), [rows]);
   const topics = usePlayground((state) => state.view.topics);
   const run = usePlayground((state) => state.view.run);
   const facts = useMemo(() => waterFacts({ brokers, topics, run }, partition), [brokers, topics, run, partition]);
