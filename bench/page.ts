@@ -34,6 +34,7 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
     browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
     return [
       ...(await measureStart(browser, url, say)),
+      await measurePastedLink(browser, url, say),
       ...(await measureFrames(browser, { url, scene: 'page', limits: { script: 6 }, say })),
       ...(await measureFrames(browser, { url: url + crowdLink(), scene: 'page, 12 brokers of 200 replicas', limits: { all: 4 }, say })),
       await measureInput(browser, url, say),
@@ -105,6 +106,36 @@ async function measureStart(browser: Browser, url: string, say: (text: string) =
 async function openPage(page: Page, url: string): Promise<void> {
   await page.goto(url);
   await page.locator('.transport .play:enabled').waitFor({ timeout: 60_000 });
+}
+
+/** Presses Open, and answers when the clock shows the link's moment. Text, as `WATCH_START`. */
+const OPEN_PASTED = `(async () => {
+  const startMs = performance.now();
+  document.querySelector('dialog button[type=submit]').click();
+  while (!document.querySelector('.playhead span')?.textContent.startsWith('10:0')) await new Promise(requestAnimationFrame);
+  await new Promise((drawn) => setTimeout(drawn));
+  return performance.now() - startMs;
+})()`;
+
+/** The long link once more, given to a page that is open: its Workers are new, and compile the engine as they replay. */
+async function measurePastedLink(browser: Browser, url: string, say: (text: string) => void): Promise<Line> {
+  const taken: number[] = [];
+  for (let i = 0; i < OPENINGS; i++) {
+    const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
+    await openPage(page, url);
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page.getByRole('button', { name: 'Scenarios' }).click();
+    await page.getByRole('button', { name: /described cluster/ }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('textbox')
+      .fill(url + linkOf(runOfManyCommands()));
+    await page.waitForTimeout(SETTLE_MS);
+    taken.push(await page.evaluate<number>(OPEN_PASTED));
+    await page.context().close();
+  }
+  say(`page: the same link, pasted into an open page, shows its moment after ${taken.map(shown).join(', ')} ms`);
+  return { name: 'page: from pasting that link into an open page to its moment', value: median(taken), unit: 'ms', limit: { below: 1000 } };
 }
 
 /** From pressing play in the past until the machines of the new branch, with disks of their own, have moved on. */

@@ -52,11 +52,13 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     time.frame(wallMs, lastStatus?.speed ?? 1);
     post({ type: 'frame', wallMs });
     view.want();
+    // A timer that is set in a frame runs when that is on the screen.
+    if (!isOpen && view.hasShown()) setTimeout(() => post({ type: 'drawn' }));
     return isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
   });
   const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.presentUs(), listener: () => listener });
   const view = viewChannel({ listener: () => listener, heard: frames.wake, looked: (answer) => time.keeper.looked(answer) });
-  const { open: _open, leave: _leave, want: _want, look: _look, show: _show, ...watching } = view;
+  const { open: _open, leave: _leave, want: _want, look: _look, show: _show, hasShown: _hasShown, ...watching } = view;
 
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
   const whole = (status: RunStatus): SessionStatus => {
@@ -85,12 +87,12 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     }
   };
 
-  const start = (run: RunChoice, says: LinkSays | null, inMemory = !surroundings.keepsRuns): void => {
+  const start = (run: RunChoice, says: LinkSays | null, { inMemory = !surroundings.keepsRuns, isDrawn = false } = {}): void => {
     shelf.forgetWish();
     linked = says;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
-    worker.open({ type: 'open', choice: run, viewPort: view.open(), inMemory });
+    worker.open({ type: 'open', choice: run, viewPort: view.open(), inMemory, isDrawn });
     time.keeper.forget();
     frames.wake();
   };
@@ -102,8 +104,9 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     open: (to) => {
       listener = to;
       const { choice: opening, refusal, says } = choiceOf(surroundings);
-      start(opening, says);
-      if (says === null && !(surroundings.keepsRuns && surroundings.mayHaveRun())) view.show(openingPicture);
+      const isDrawn = says === null && !(surroundings.keepsRuns && surroundings.mayHaveRun());
+      start(opening, says, { isDrawn });
+      if (isDrawn) view.show(openingPicture);
       if (refusal !== null) to.linkRefused(refusal);
       if (says !== null) to.linkLooksAt(says.look);
     },
@@ -118,7 +121,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       void shelf.take(wanted.name, ownScenario, (scenario) => begin(givenScenario(wanted, scenario))).catch((error: unknown) => failed('page', String(error)));
     },
     openRun: (run) => begin(givenRun(run)),
-    continueInMemory: () => (choice === null ? undefined : start({ kind: 'given', ...choice }, linked, true)),
+    continueInMemory: () => (choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true })),
     close: () => {
       frames.stop();
       post({ type: 'close' });

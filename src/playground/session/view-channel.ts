@@ -21,6 +21,8 @@ export interface ViewChannel {
   readonly presentUs: () => InstantUs;
   /** Shows this until the run has something to show. */
   readonly show: (delta: ViewDelta) => void;
+  /** Whether the run that was opened last has shown anything. */
+  readonly hasShown: () => boolean;
   readonly want: () => void;
   readonly look: (at: LookAt) => void;
   readonly watchFiles: (watch: FilesWatch | null) => void;
@@ -53,6 +55,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   let nowUs = 0;
   /** What a run says first is all that it has; what it has not, it does not name. */
   let isPrepared = false;
+  let hasShown = false;
   const ask = (message: ToViewPort): void => port?.postMessage(message);
   const watch = (message: ToViewPort): void => {
     watches.set(message.type, message);
@@ -69,6 +72,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       case 'readingOn':
         return;
       case 'delta':
+        hasShown = true;
         return show(message.delta);
       case 'looked':
         return looked(message);
@@ -107,6 +111,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
     leave,
     open: () => {
       leave();
+      hasShown = false;
       const channel = new MessageChannel();
       port = channel.port1;
       port.onmessage = (event: MessageEvent) => onMessage(event.data as FromViewPort);
@@ -118,6 +123,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       show(delta);
       isPrepared = true;
     },
+    hasShown: () => hasShown,
     want: () => ask({ type: 'want' }),
     look: (at) => ask({ type: 'look', at }),
     watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),

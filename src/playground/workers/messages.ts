@@ -34,7 +34,16 @@ export interface GivenRun {
 }
 
 export type ToRunWorker =
-  | { readonly type: 'open'; readonly choice: RunChoice; readonly viewPort: MessagePort; readonly inMemory: boolean }
+  | {
+      readonly type: 'open';
+      readonly choice: RunChoice;
+      readonly viewPort: MessagePort;
+      readonly inMemory: boolean;
+      /** The page shows the moment already, from a picture that came with it. */
+      readonly isDrawn: boolean;
+    }
+  /** The page has drawn the first picture that this run gave it. */
+  | { readonly type: 'drawn' }
   | { readonly type: 'frame'; readonly wallMs: number }
   | { readonly type: 'play' }
   | { readonly type: 'pause' }

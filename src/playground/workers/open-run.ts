@@ -1,4 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
+import { buildCluster } from '../../engine/world/cluster.ts';
 import { Conductor, type OpenedRun, type RunFailure } from '../../host/workers/conductor.ts';
 import { StorageError, type StorageProblem } from '../../host/storage/contract.ts';
 import { openRuns } from '../../host/storage/open-runs.ts';
@@ -7,7 +8,7 @@ import { Branches } from './branches.ts';
 import { Keeping, type KeptRun } from './keeping.ts';
 import type { GivenRun, ToRunWorker } from './messages.ts';
 import { newRun, planOf, type Plan } from './plan-run.ts';
-import { spawnMachine, type StartedHistory } from './spawn-workers.ts';
+import { machinesAhead, type StartedHistory } from './spawn-workers.ts';
 
 const MARK_EVERY_US = 250_000;
 
@@ -52,7 +53,7 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, s
   });
   const conductor = new Conductor({
     history,
-    spawn: spawnMachine,
+    spawn: machinesAhead(message.isDrawn ? buildCluster(plan.given.scenario).machines.map(({ machine }) => machine.host) : []),
     journal: keeping.journal,
     storageOf: (host) => keeping.storageOf(host),
     markEveryUs: MARK_EVERY_US,

@@ -26,7 +26,7 @@ async function served() {
     throw new Error('no history expected');
   });
   const viewPort = new MessageChannel().port1;
-  page.post({ type: 'open', choice: { kind: 'given', ...given }, viewPort, inMemory: true }, [viewPort]);
+  page.post({ type: 'open', choice: { kind: 'given', ...given }, viewPort, inMemory: true, isDrawn: true }, [viewPort]);
   await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));
   return { page, told };
 }

@@ -7,6 +7,7 @@ import { ENGINE_VERSION } from '../engine-version.ts';
 import type { SessionFailure } from '../session/contract.ts';
 import { encodeLink } from '../sharing/link.ts';
 import type { SharedRun } from '../sharing/shared-run.ts';
+import { awaitedPicture } from './awaited-picture.ts';
 import type { FromRunWorker, RunStatus, ToRunWorker } from './messages.ts';
 import { openRun, type Live } from './open-run.ts';
 import { Pace } from './pace.ts';
@@ -14,8 +15,6 @@ import type { StartedHistory } from './spawn-workers.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './travel.ts';
 
 const HORIZON_US = 120_000_000;
-/** A hidden tab draws nothing; its run opens all the same. */
-const LONGEST_DRAWING_MS = 250;
 
 /** The inside of the Worker that drives a run. */
 export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: StartedHistory): void {
@@ -23,13 +22,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
   let failureTold = false;
   /** What was asked for before the run was open: it is done as soon as that stands. */
   const early: CommandMessage[] = [];
-  /** Ends the wait for the page's next frame. */
-  let onFrame: (() => void) | null = null;
-  const nextFrame = (): Promise<void> =>
-    new Promise((resolve) => {
-      onFrame = resolve;
-      setTimeout(resolve, LONGEST_DRAWING_MS);
-    });
+  const picture = awaitedPicture();
   const statusOf = ({ keeping }: Live): RunStatus => ({
     playing: pace.playing,
     needsFrames: pace.needsFrames,
@@ -60,8 +53,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
-    // The moment of a link is drawn before the machines read their scripts, which takes every core of a small computer.
-    const replayed = (): Promise<void> => (message.choice.kind === 'given' ? nextFrame() : Promise.resolve());
+    const replayed = message.isDrawn ? () => Promise.resolve() : picture.wait;
     const { live: run, hash, resumed, passedOver } = await openRun(message, history, { failed, movedToMemory: tell, replayed });
     live = run;
     // A link to an exact moment is shown at that moment, before anything moves, and so is the opening of a lesson.
@@ -79,9 +71,9 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
       case 'open':
         void open(message).catch(notOpened);
         return;
+      case 'drawn':
+        return picture.drawn();
       case 'frame':
-        onFrame?.();
-        onFrame = null;
         return pace.frame(message.wallMs);
       case 'play':
       case 'pause':
@@ -116,7 +108,7 @@ interface Driven {
   readonly pace: Pace;
 }
 
-type OpenMessage = Exclude<ToRunWorker, { type: 'open' | 'frame' | 'play' | 'pause' | 'hold' | 'release' | 'speed' | 'close' | 'command' }>;
+type OpenMessage = Exclude<ToRunWorker, { type: 'open' | 'drawn' | 'frame' | 'play' | 'pause' | 'hold' | 'release' | 'speed' | 'close' | 'command' }>;
 
 /** What only a run that is open can do. */
 async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven, message: OpenMessage): Promise<void> {

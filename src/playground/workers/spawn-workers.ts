@@ -1,7 +1,17 @@
 import type { FromHistory, FromMachine, Port, ToHistory, ToMachine } from '../../host/workers/messages.ts';
 import { portOf } from './worker-port.ts';
 
-export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
+/** Starts the Workers of these machines at once. Answers with what hands each out, once; whoever else is asked for gets a new one. */
+export function machinesAhead(hosts: readonly string[]): (host: string) => Port<ToMachine, FromMachine> {
+  const waiting = new Map(hosts.map((host) => [host, spawnMachine(host)]));
+  return (host) => {
+    const port = waiting.get(host) ?? spawnMachine(host);
+    waiting.delete(host);
+    return port;
+  };
+}
+
+function spawnMachine(host: string): Port<ToMachine, FromMachine> {
   const worker = new Worker(new URL('./machine-worker.ts', import.meta.url), { type: 'module', name: `machine ${host}` });
   const port = portOf<ToMachine, FromMachine>(worker, () => worker.terminate());
   return withDeath(port, worker, (message) => ({ type: 'failed', kind: 'assertion', problem: null, message, stack: '' }));
