@@ -3,6 +3,7 @@ import { CHROMIUM_ARGS } from './e2e/chromium-args.ts';
 
 const port = Number(process.env['HIGHWATER_PORT'] ?? 4183);
 const executablePath = process.env['HIGHWATER_BROWSER'] ?? '/usr/bin/chromium';
+const isRetaking = process.env['HIGHWATER_RETAKE'] !== undefined;
 
 /** A person's journeys through the built page, in a real browser. */
 export default defineConfig({
@@ -11,8 +12,8 @@ export default defineConfig({
   timeout: 120_000,
   expect: {
     timeout: 20_000,
-    // What another machine's text edges differ by.
-    toHaveScreenshot: { maxDiffPixelRatio: 0.003, threshold: 0.2, animations: 'disabled' },
+    // What another machine's text edges differ by. A whole label fits into that, so pictures are taken anew for much less.
+    toHaveScreenshot: { maxDiffPixelRatio: isRetaking ? 0.00005 : 0.003, threshold: 0.2, animations: 'disabled' },
   },
   snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
   workers: 1,

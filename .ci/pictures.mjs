@@ -14,7 +14,7 @@ process.exitCode = isReady ? await takePictures() : 1;
 async function takePictures() {
   const browser = await findBrowser();
   if (browser === null) return 1;
-  const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()) };
+  const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()), HIGHWATER_RETAKE: '1' };
   const status = await runPackage(programs.playwright, ['test', 'pictures', '--reporter=list', '--update-snapshots', ...process.argv.slice(2)], { env });
   for (const name of await readdir(folder)) if (name.endsWith('.png')) await shrink(join(folder, name));
   return status;

@@ -56,16 +56,16 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     if (!isOpen && view.hasShown()) setTimeout(() => post({ type: 'drawn' }));
     return isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
   });
-  const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.presentUs(), listener: () => listener });
+  const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.asking.presentUs(), listener: () => listener });
   const view = viewChannel({ listener: () => listener, heard: frames.wake, looked: (answer) => time.keeper.looked(answer) });
-  const { open: _open, leave: _leave, want: _want, look: _look, show: _show, hasShown: _hasShown, ...watching } = view;
 
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
   const whole = (status: RunStatus): SessionStatus => {
     lastStatus = status;
     return { ...status, host: 'workers', scenarios: shelf.titles() };
   };
-  const failed = (where: string, message: string): void => listener?.failed({ kind: 'assertion', where, message, atUs: view.presentUs(), replayLink: null });
+  const failed = (where: string, message: string): void =>
+    listener?.failed({ kind: 'assertion', where, message, atUs: view.asking.presentUs(), replayLink: null });
   const ownScenario = async (): Promise<Scenario> => (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
   const onMessage = (message: Parameters<RunChannelOptions['told']>[0]): void => {
     frames.wake();
@@ -110,7 +110,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       if (refusal !== null) to.linkRefused(refusal);
       if (says !== null) to.linkLooksAt(says.look);
     },
-    ...watching,
+    ...view.asking,
     ...onceOpen(time.calls, () => isOpen),
     setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
     send: (command) => worker.command(command, time.leaveForCommand()),

@@ -18,13 +18,18 @@ export interface ViewChannel {
   readonly open: () => MessagePort;
   /** Another run is on its way: what the one before still says is of no interest. */
   readonly leave: () => void;
-  readonly presentUs: () => InstantUs;
   /** Shows this until the run has something to show. */
   readonly show: (delta: ViewDelta) => void;
   /** Whether the run that was opened last has shown anything. */
   readonly hasShown: () => boolean;
   readonly want: () => void;
   readonly look: (at: LookAt) => void;
+  readonly asking: Asking;
+}
+
+/** What the page asks for itself. */
+interface Asking {
+  readonly presentUs: () => InstantUs;
   readonly watchFiles: (watch: FilesWatch | null) => void;
   readonly watchZnodes: (host: string | null) => void;
   readonly watchControllers: (watch: ControllersWatch | null) => void;
@@ -76,30 +81,14 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
         return show(message.delta);
       case 'looked':
         return looked(message);
-      case 'compared':
-        return listener()?.compared(message.compared);
-      case 'course':
-        return listener()?.course(message.events);
-      case 'files':
-        return listener()?.files(message.view);
-      case 'znodes':
-        return listener()?.znodes(message.delta);
-      case 'controllers':
-        return listener()?.controllers(message.view);
-      case 'clients':
-        return listener()?.clients(message.view);
-      case 'metrics':
-        return listener()?.metrics(message.delta);
-      case 'flow':
-        return listener()?.flow(message.view);
-      case 'readings':
-        return listener()?.readings(message.readings);
       case 'messageOpened':
         return messages.answer(message.request, message.opened);
       case 'fileContents':
         return readings.answer(message.request, message.contents);
       case 'whyAnswered':
         return whys.answer(message.request, message.answer);
+      default:
+        return tellPanel(listener(), message);
     }
   };
   const leave = (): void => {
@@ -118,7 +107,6 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       for (const message of watches.values()) ask(message);
       return channel.port2;
     },
-    presentUs: () => nowUs,
     show: (delta) => {
       show(delta);
       isPrepared = true;
@@ -126,15 +114,43 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
     hasShown: () => hasShown,
     want: () => ask({ type: 'want' }),
     look: (at) => ask({ type: 'look', at }),
-    watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),
-    watchZnodes: (host) => watch({ type: 'watchZnodes', host }),
-    watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),
-    watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
-    watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
-    watchFlow: (flow) => watch({ type: 'watchFlow', watch: flow }),
-    watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
-    openMessage: (id) => messages.ask((request) => ask({ type: 'openMessage', request, id })),
-    readFiles: (host, prefix) => readings.ask((request) => ask({ type: 'readFiles', request, host, prefix })),
-    askWhy: (question) => whys.ask((request) => ask({ type: 'askWhy', request, question })),
+    asking: {
+      presentUs: () => nowUs,
+      watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),
+      watchZnodes: (host) => watch({ type: 'watchZnodes', host }),
+      watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),
+      watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
+      watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
+      watchFlow: (flow) => watch({ type: 'watchFlow', watch: flow }),
+      watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
+      openMessage: (id) => messages.ask((request) => ask({ type: 'openMessage', request, id })),
+      readFiles: (host, prefix) => readings.ask((request) => ask({ type: 'readFiles', request, host, prefix })),
+      askWhy: (question) => whys.ask((request) => ask({ type: 'askWhy', request, question })),
+    },
   };
+}
+
+type PanelNews = Extract<FromViewPort, { type: 'compared' | 'course' | 'files' | 'znodes' | 'controllers' | 'clients' | 'metrics' | 'flow' | 'readings' }>;
+
+function tellPanel(listener: SessionListener | null, message: PanelNews): void {
+  switch (message.type) {
+    case 'compared':
+      return listener?.compared(message.compared);
+    case 'course':
+      return listener?.course(message.events);
+    case 'files':
+      return listener?.files(message.view);
+    case 'znodes':
+      return listener?.znodes(message.delta);
+    case 'controllers':
+      return listener?.controllers(message.view);
+    case 'clients':
+      return listener?.clients(message.view);
+    case 'metrics':
+      return listener?.metrics(message.delta);
+    case 'flow':
+      return listener?.flow(message.view);
+    case 'readings':
+      return listener?.readings(message.readings);
+  }
 }

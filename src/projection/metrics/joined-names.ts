@@ -6,7 +6,7 @@ export function joinedNames(join: (first: string, second: string) => string): (f
   const known = new Map<string, Map<string, string>>();
   return (first, second) => {
     let names = known.get(first);
-    if (names === undefined) known.set(first, (names = new Map()));
+    if (names === undefined) known.set(first, (names = new Map<string, string>()));
     let name = names.get(second);
     if (name === undefined) names.set(second, (name = join(first, second)));
     return name;

@@ -194,6 +194,8 @@ const ProducerBox = memo(function ProducerBox({
 
 interface FactRow {
   readonly name: string;
+  /** For where the name does not fit. */
+  readonly short?: string;
   readonly value: string;
   readonly color: string;
 }
@@ -212,7 +214,12 @@ function producerRows(
   if (shown !== undefined) {
     const truth = input.partitions.find((row) => row.key === shown.key);
     const fresh = truth?.leader === shown.leader;
-    rows.push({ name: stage.leaderOf(shown.key), value: shown.leader < 0 ? '?' : String(shown.leader), color: fresh ? 'var(--leader)' : 'var(--stale)' });
+    rows.push({
+      name: stage.leaderOf(shown.key),
+      short: stage.legend.leader,
+      value: shown.leader < 0 ? '?' : String(shown.leader),
+      color: fresh ? 'var(--leader)' : 'var(--stale)',
+    });
   }
   if (producer.lastError !== null) rows.push({ name: producer.lastError, value: '', color: 'var(--out)' });
   else rows.push({ name: stage.inFlight, value: String(producer.inFlightCount), color: 'var(--ink-2)' });
@@ -224,16 +231,16 @@ function FactRows({ rows, box, top, inset }: { readonly rows: readonly FactRow[]
   return (
     <g>
       {rows.map((row, i) => {
-        const valueWidth = measure(row.value, { size: 11 });
+        const room = box.width - inset - 16 - measure(row.value, { size: 11 });
         return (
           <g key={i}>
             <SvgText
               x={box.x + inset}
               y={box.y + top + i * ROW}
-              text={row.name}
+              text={measure(row.name, { size: 11 }) > room ? (row.short ?? row.name) : row.name}
               size={11}
               color={row.value === '' ? row.color : 'var(--ink-3)'}
-              room={box.width - inset - 16 - valueWidth}
+              room={room}
             />
             <SvgText x={box.x + box.width - 11} y={box.y + top + i * ROW} text={row.value} size={11} color={row.color} anchor="end" />
           </g>

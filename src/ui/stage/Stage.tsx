@@ -84,7 +84,10 @@ const SizedStage = memo(function SizedStage({ size }: { readonly size: Size }) {
         {shown.card.field === null ? null : <FieldLayer layout={layout} focus={focus} card={shown} zoom={zoom} />}
         {layout.traffic === 'packets' ? <PacketLayer layout={layout} hitTest={hitTest} zoom={zoom.live} /> : null}
         <svg className="cable-labels" width={layout.width} height={layout.height} aria-hidden="true">
-          <g className="world">{layout.traffic === 'packets' ? <CableLabels layout={layout} /> : null}</g>
+          <g className="world">
+            {layout.traffic === 'packets' ? <CableLabels layout={layout} /> : null}
+            <StageMarks layout={layout} />
+          </g>
         </svg>
       </div>
       <DrawnTerms drawing={layers} />
@@ -141,7 +144,6 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
         <BrokerCard key={placed.host} placed={placed} card={shown.card} scale={shown.scale / k} focus={focus} form={cardFormAt(layout, k)} />
       ))}
       <Clients layout={layout} />
-      <StageMarks layout={layout} />
       {layout.matrix === null ? null : <CaptionedMatrix room={layout.matrix} stageWidth={layout.width} />}
       {layout.legend === null ? null : <Legend room={layout.legend} field={density === 'dense' ? (field?.form ?? null) : null} />}
     </>
