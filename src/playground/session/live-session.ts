@@ -11,7 +11,7 @@ import { liveTime, type LiveTime } from './live-time.ts';
 import { restingFrames } from './resting-frames.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
 import { viewChannel } from './view-channel.ts';
-import type { LinkedMoment, LinkRefusal, ScenarioChoice, Session, SessionListener, SessionStatus } from './contract.ts';
+import type { LinkedMoment, LinkRefusal, ScenarioChoice, Session, SessionFailure, SessionListener, SessionStatus } from './contract.ts';
 
 /** What the session needs of the browser around it. */
 export interface LiveSurroundings {
@@ -64,8 +64,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     lastStatus = status;
     return { ...status, host: 'workers', scenarios: shelf.titles() };
   };
-  const failed = (where: string, message: string): void =>
-    listener?.failed({ kind: 'assertion', where, message, atUs: view.asking.presentUs(), replayLink: null });
+  const failed = (where: string, message: string): void => listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
   const ownScenario = async (): Promise<Scenario> => (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
   const onMessage = (message: Parameters<RunChannelOptions['told']>[0]): void => {
     frames.wake();
@@ -104,7 +103,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     open: (to) => {
       listener = to;
       const { choice: opening, refusal, says } = choiceOf(surroundings);
-      const isDrawn = says === null && !(surroundings.keepsRuns && surroundings.mayHaveRun());
+      const isDrawn = says === null && isFirstVisit(surroundings);
       start(opening, says, { isDrawn });
       if (isDrawn) view.show(openingPicture);
       if (refusal !== null) to.linkRefused(refusal);
@@ -137,6 +136,14 @@ function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['ca
     reach: (atUs) => (isOpen() ? calls.reach(atUs) : undefined),
     stepToPreviousEvent: (of) => (isOpen() ? calls.stepToPreviousEvent(of) : undefined),
   };
+}
+
+function ownFailure(told: Pick<SessionFailure, 'where' | 'message' | 'atUs'>): SessionFailure {
+  return { ...told, kind: 'assertion', replayLink: null };
+}
+
+function isFirstVisit({ keepsRuns, mayHaveRun }: LiveSurroundings): boolean {
+  return !(keepsRuns && mayHaveRun());
 }
 
 /** A scenario at its opening moment, with what the reader wants otherwise. */
