@@ -177,7 +177,8 @@ test('the accumulator shows what a producer’s sliders do: rate, keys, skew, va
   await slideTo(panel, 'linger.ms', 7, '5000 ms');
   await slideTo(panel, 'Records', 8, '50 a second');
   await slideTo(panel, 'Different keys', 1, '1');
-  await comesTo('records wait', ([most = 0, next]) => most > 150 && next === 0);
+  // A partition that has had no batch since the producer started anew has no row.
+  await comesTo('records wait', ([most = 0, next = 0]) => most > 150 && next === 0);
   await slideTo(panel, 'Different keys', 6, '1000');
   await comesTo('records wait', ([most = 0, , , least = 0]) => least > 25 && most < 2 * least);
   await slideTo(panel, 'Skew of keys', 5, '3');

@@ -77,7 +77,9 @@ test('with text at 200 %, and on a phone held sideways, the brokers are seen and
     for (const host of ['b1', 'b2', 'b3']) {
       const card = page.locator(`[data-host=${host}] rect`).first();
       await expect(card).toBeInViewport({ ratio: 0.99 });
-      expect((await card.boundingBox())?.height).toBeGreaterThan(200);
+      await expect(page.locator(`[data-host=${host}]`).getByText('HW 16')).toBeInViewport({ ratio: 1 });
+      // Tanks give way to the clients, as long as their newest records can be read.
+      expect(await page.locator(`[data-host=${host}] .numeral`).count()).toBeGreaterThanOrEqual(3);
     }
     const troubles = await page.evaluate(() => {
       const controls = [...document.querySelectorAll<HTMLElement>('.top button, .top summary, .transport button, .transport select, .nav button, .why-button')];
