@@ -1,4 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { firstLook } from '../src/playground/scenarios/first-look.ts';
+import { encodeLink } from '../src/playground/sharing/link.ts';
 import { lens, openMoment } from './reader.ts';
 
 /** The stage by hand: dragging, zooming, the small map; and that nothing on it overlaps, as the browser draws it. */
@@ -109,6 +111,59 @@ test('the wheel brings a broker’s tanks out of its bars, the map shows where o
   await expect(map).toBeHidden();
   await expect(tank).toHaveCount(0);
 });
+
+test('bars that were touched up one by one are those of a stage that is painted whole', async ({ page }) => {
+  const topics = [{ topic: 'orders', partitionCount: 90, replicationFactor: 3 }];
+  const scenario = { ...firstLook, name: 'bars', claims: [], cluster: { ...firstLook.cluster, topics } };
+  const encoded = encodeLink({
+    scenario,
+    seed: 1,
+    script: 'played',
+    commands: [],
+    momentUs: 50e6,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  });
+  if (!encoded.ok) throw new Error(encoded.reason);
+  await openMoment(page, encoded.link.replace('#/1/', ''));
+  await expect(page.locator(BARS)).toHaveCount(3);
+  await greatestChange(page, 'keep');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.locator('.playhead')).toHaveText(/^(00:5[3-9]|01:)/);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  expect(await greatestChange(page, 'keep')).toBeGreaterThan(100);
+  // The last cards are painted a few frames after the pause.
+  do await page.waitForTimeout(700);
+  while ((await greatestChange(page, 'keep')) > 0);
+  const theme = page.getByRole('button', { name: /^(Light|Dark) theme/ });
+  await theme.click();
+  await expect.poll(() => greatestChange(page, 'compare')).toBeGreaterThan(100);
+  await theme.click();
+  await expect.poll(() => greatestChange(page, 'compare'), { timeout: 5000 }).toBeLessThanOrEqual(ROUNDING);
+});
+
+const BARS = '.sprites[aria-hidden] canvas';
+/** Of 255. Under a clip the browser blends edges otherwise, by up to 17; a bar that is missed makes 249. */
+const ROUNDING = 32;
+
+/** By how much any colour of any pixel of the bars differs from those that were kept last. */
+function greatestChange(page: Page, then: 'keep' | 'compare'): Promise<number> {
+  return page.locator(BARS).evaluateAll((all: (HTMLCanvasElement & { kept?: Uint8ClampedArray })[], keeps) => {
+    let greatest = 0;
+    for (const canvas of all) {
+      const ground = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
+      if (ground === null) throw new Error('expected a canvas');
+      ground.fillRect(0, 0, canvas.width, canvas.height);
+      ground.drawImage(canvas, 0, 0);
+      const { data } = ground.getImageData(0, 0, canvas.width, canvas.height);
+      for (const [i, value] of data.entries()) greatest = Math.max(greatest, Math.abs(value - (canvas.kept?.[i] ?? 0)));
+      if (keeps) canvas.kept = data;
+    }
+    return greatest;
+  }, then === 'keep');
+}
 
 const SHOWN = [
   { size: { width: 1440, height: 900 }, scenes: { failover: 'en', 'cluster:brokers=6,replicas=9,states=1,consumers=3': 'ko', [MANY]: 'en' } },

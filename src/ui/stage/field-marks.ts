@@ -46,6 +46,18 @@ export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], vi
   return marks;
 }
 
+/** The marks that look otherwise than before; null when marks came, went or moved. */
+export function changedMarks(before: readonly FieldMark[], now: readonly FieldMark[]): FieldMark[] | null {
+  if (before.length !== now.length) return null;
+  const changed: FieldMark[] = [];
+  for (const [i, mark] of now.entries()) {
+    const was = before[i];
+    if (was?.key !== mark.key || was.x !== mark.x || was.y !== mark.y) return null;
+    if (was.look !== mark.look || was.isDead !== mark.isDead || was.wet !== mark.wet || was.full !== mark.full) changed.push(mark);
+  }
+  return changed;
+}
+
 /** How many replicas of a broker lead, are in sync, and are not; whoever is down has none that leads or is in sync. Those of a partition that is being created are none of these. */
 export interface ReplicaCounts {
   readonly leaders: number;

@@ -1,4 +1,4 @@
-import type { Rect } from '../layout/geometry.ts';
+import { bottomOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import { fitCanvas, pixelRatio } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
 
@@ -49,6 +49,21 @@ export class SpritePool {
     place(this.slotFor(sprite), sprite);
   }
 
+  /** Paints parts of one that is there anew, and leaves the rest of it. `paint` is told each part, grown to whole pixels, and cannot paint outside it. */
+  touchUp({ id, box }: Pick<Sprite, 'id' | 'box'>, parts: readonly Rect[], paint: (pen: Pen, part: Rect) => void): void {
+    const context = this.slots.find((slot) => slot.id === id)?.canvas.getContext('2d') ?? null;
+    if (context === null) return;
+    for (const part of parts.map((one) => onWholePixels(one, box))) {
+      context.save();
+      context.beginPath();
+      context.rect(part.x, part.y, part.width, part.height);
+      context.clip();
+      context.clearRect(part.x, part.y, part.width, part.height);
+      paint(context, part);
+      context.restore();
+    }
+  }
+
   private slotFor({ id }: Sprite): Slot {
     const known = this.slots.find((slot) => slot.id === id) ?? this.slots.find((slot) => slot.id === null);
     if (known !== undefined) return known;
@@ -56,6 +71,14 @@ export class SpritePool {
     this.slots.push(slot);
     return slot;
   }
+}
+
+/** Of the canvas whose corner is at `corner`. */
+function onWholePixels(rect: Rect, corner: Point): Rect {
+  const ratio = pixelRatio();
+  const snap = (at: number, from: number, round: (pixels: number) => number): number => from + round((at - from) * ratio) / ratio;
+  const [x, y] = [snap(rect.x, corner.x, Math.floor), snap(rect.y, corner.y, Math.floor)];
+  return { x, y, width: snap(rightOf(rect), corner.x, Math.ceil) - x, height: snap(bottomOf(rect), corner.y, Math.ceil) - y };
 }
 
 function place(slot: Slot, sprite: Sprite): void {
