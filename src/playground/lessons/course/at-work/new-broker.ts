@@ -39,7 +39,7 @@ export const newBroker: Lesson = {
       at: 'b1',
     },
     {
-      en: 'More records will come soon. A third broker is to share the work, and no client may have to wait meanwhile.',
+      en: 'More records will come soon. A third broker is to share the work, and the service must not stop.',
       ko: '곧 레코드가 더 많이 들어옵니다. 서비스를 멈추지 않고 세 번째 브로커를 넣어 일을 나누려 합니다.',
       general: true,
       at: 'producer-1',

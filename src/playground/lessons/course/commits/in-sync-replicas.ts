@@ -121,8 +121,8 @@ export const inSyncReplicas: Lesson = {
     ko: 'ISR은 리더를 잘 따라가는 복제본의 목록입니다. 늦으면 빠지고, 따라잡으면 저절로 돌아옵니다.',
   },
   simplified: {
-    en: 'A follower may be late for 6 seconds here, and for 30 by default.',
-    ko: '여기서는 팔로워가 6초까지 늦어도 됩니다. 기본값은 30초입니다.',
+    en: 'A follower may be late for 6 seconds here, and for 30 by default. With the defaults a paused broker is out sooner: its ZooKeeper session ends after 18 seconds.',
+    ko: '여기서는 팔로워가 6초까지 늦어도 됩니다. 기본값은 30초입니다. 다만 기본 설정에서는 완전히 멈춘 브로커가 더 일찍 빠집니다. ZooKeeper 세션이 18초 만에 끝나기 때문입니다.',
   },
   documentation: ['Design: Replication', 'replica.lag.time.max.ms', 'KIP-497'],
   recorded: 'isr-shrink-expand',

@@ -100,8 +100,8 @@ export const uncleanElection: Lesson = {
     ],
     hints: [
       {
-        en: 'Kafka does not elect broker 2 by itself. An operator can ask for it.',
-        ko: '카프카가 알아서 브로커 2를 선출하지는 않습니다. 운영자가 요청할 수는 있습니다.',
+        en: 'By default Kafka does not elect broker 2 by itself (unclean.leader.election.enable=false). An operator can ask for it.',
+        ko: '기본 설정에서는 카프카가 알아서 브로커 2를 선출하지 않습니다(unclean.leader.election.enable=false). 운영자가 요청할 수는 있습니다.',
       },
       {
         en: 'Open the menu of orders-0, then Elect its leader, and choose the unclean one. Later click broker 1 and press Start.',

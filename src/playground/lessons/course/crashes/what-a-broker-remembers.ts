@@ -117,8 +117,8 @@ export const whatABrokerRemembers: Lesson = {
     },
   ],
   remember: {
-    en: 'The log remembers the records; the checkpoints beside it remember how far they were committed, flushed and led.',
-    ko: '레코드는 로그가 기억합니다. 어디까지 커밋되고 디스크에 쓰였는지는 옆의 체크포인트 파일이 기억합니다.',
+    en: 'The log remembers the records. The checkpoints remember how far they were committed and flushed, and where each leader epoch began.',
+    ko: '레코드는 로그가 기억합니다. 어디까지 커밋되고 디스크에 쓰였는지, 리더에포크가 어디서 시작했는지는 체크포인트 파일이 기억합니다.',
   },
   simplified: {
     en: 'replication-offset-checkpoint is written every 10 seconds here, and every 5 by default.',

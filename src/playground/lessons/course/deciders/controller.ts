@@ -66,8 +66,8 @@ export const controller: Lesson = {
         ko: '계속 흐르고, ZooKeeper가 컨트롤러의 일을 맡는다',
         holds: 'controller() == -1',
         reply: {
-          en: 'ZooKeeper elects no leaders. It only keeps the node /controller, and whoever creates it is the controller: broker {controller()}.',
-          ko: 'ZooKeeper는 리더를 뽑지 않고 /controller 노드를 보관할 뿐입니다. 그 노드를 만든 브로커 {controller()}(이)가 지금 컨트롤러입니다.',
+          en: 'ZooKeeper elects no partition leaders. It only keeps the node /controller, and whoever creates it is the controller: broker {controller()}.',
+          ko: 'ZooKeeper는 파티션의 리더를 뽑지 않고 /controller 노드를 보관할 뿐입니다. 그 노드를 만든 브로커 {controller()}(이)가 지금 컨트롤러입니다.',
           holds: 'controller() >= 0',
           at: 'zookeeper',
         },

@@ -126,8 +126,8 @@ export const notEnoughReplicas: Lesson = {
       at: 'orders-0',
     },
     {
-      en: 'The metric to watch is UnderMinIsrPartitionCount. At broker 1 it stood at {opening(metric("b1", "UnderMinIsrPartitionCount"))}.',
-      ko: '지켜볼 지표는 UnderMinIsrPartitionCount입니다. 이 값이 0보다 크면 쓰기가 거절되는 파티션이 있다는 뜻이고, 시작할 때 브로커 1에서는 {opening(metric("b1", "UnderMinIsrPartitionCount"))}(이)라고 나왔습니다.',
+      en: 'The metric to watch is UnderMinIsrPartitionCount. Above 0, a partition refuses writes with acks=all. At broker 1 it stood at {opening(metric("b1", "UnderMinIsrPartitionCount"))}.',
+      ko: '지켜볼 지표는 UnderMinIsrPartitionCount입니다. 이 값이 0보다 크면 acks=all 쓰기가 거절되는 파티션이 있다는 뜻이고, 시작할 때 브로커 1에서는 {opening(metric("b1", "UnderMinIsrPartitionCount"))}(이)라고 나왔습니다.',
       holds: 'opening(metric("b1", "UnderMinIsrPartitionCount")) > 0',
       at: 'b1',
     },

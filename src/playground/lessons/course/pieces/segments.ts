@@ -33,8 +33,8 @@ export const segments: Lesson = {
   },
   situation: [
     {
-      en: 'orders-0 has {logEndOffset("orders-0")} records. Each keeps its offset, its timestamp, its key and its value: at offset {logEndOffset("orders-0") - 1} it is {key("orders-0", logEndOffset("orders-0") - 1)} with {value("orders-0", logEndOffset("orders-0") - 1)}.',
-      ko: 'orders-0에는 레코드가 {logEndOffset("orders-0")}개 있습니다. 레코드마다 오프셋, 타임스탬프, 키, 값이 담깁니다. 오프셋 {logEndOffset("orders-0") - 1}의 키는 {key("orders-0", logEndOffset("orders-0") - 1)}, 값은 {value("orders-0", logEndOffset("orders-0") - 1)}입니다.',
+      en: 'orders-0 has {logEndOffset("orders-0")} records. Each keeps its offset, its size, its timestamp, its key and its value: at offset {logEndOffset("orders-0") - 1} it is {key("orders-0", logEndOffset("orders-0") - 1)} with {value("orders-0", logEndOffset("orders-0") - 1)}.',
+      ko: 'orders-0에는 레코드가 {logEndOffset("orders-0")}개 있습니다. 레코드마다 오프셋, 크기, 타임스탬프, 키, 값이 담깁니다. 오프셋 {logEndOffset("orders-0") - 1}의 키는 {key("orders-0", logEndOffset("orders-0") - 1)}, 값은 {value("orders-0", logEndOffset("orders-0") - 1)}입니다.',
       holds: 'logEndOffset("orders-0") > 0',
       at: 'orders-0',
     },

@@ -133,15 +133,15 @@ export const threeReplicas: Lesson = {
       at: 'orders-0',
     },
     {
-      en: 'Two brokers that are alone in sync must not lose power at the same moment: their last records would be gone. So keep replicas on different racks (broker.rack).',
-      ko: 'ISR에 두 대만 남았을 때 그 두 대의 전원이 동시에 나가면 마지막 레코드들은 사라집니다. 그래서 복제본은 서로 다른 랙에 둡니다(broker.rack).',
+      en: 'If the last broker in the ISR loses power too, acknowledged records can be lost. It leads again with a shorter log, and the others cut theirs to match. So keep replicas on different racks (broker.rack).',
+      ko: 'ISR에 마지막으로 남은 브로커마저 전원이 나가면 승인된 레코드도 잃을 수 있습니다. 그 브로커가 짧아진 로그로 다시 리더가 되고, 나머지도 거기에 맞춰 로그를 자르기 때문입니다. 그래서 복제본은 서로 다른 랙에 둡니다(broker.rack).',
       general: true,
       at: 'orders-0',
     },
   ],
   remember: {
-    en: 'With three replicas, min.insync.replicas=2 and acks=all, one dead broker stops no write, and no record is acknowledged that only one broker has.',
-    ko: '복제 계수 3, min.insync.replicas=2, acks=all이면 한 대가 죽어도 계속 쓸 수 있고, 레코드는 두 대 이상에 있을 때만 승인됩니다.',
+    en: 'With three replicas, min.insync.replicas=2 and acks=all, one dead broker only delays writes, and no record is acknowledged that only one broker has.',
+    ko: '복제 계수 3, min.insync.replicas=2, acks=all이면 한 대가 죽어도 쓰기는 잠시 늦어질 뿐이고, 레코드는 두 대 이상에 있을 때만 승인됩니다.',
   },
   simplified: {
     en: 'The system writes page caches back after 6 seconds here, and after 30 by default on Linux.',
