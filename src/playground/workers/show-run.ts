@@ -75,8 +75,9 @@ export class RunShow implements HistoryObserver {
   compared(line: Line | null, upcoming: Companion['upcoming']): void {
     const recorded = line === null ? undefined : this.recordings.get(line);
     this.companion = line === null || recorded === undefined ? null : new Companion(line, recorded, upcoming);
-    if (this.companion === null) this.port.post({ type: 'compared', compared: null });
-    else this.showCompanion();
+    // A companion tells what it has, not what the one before had and it has not.
+    this.port.post({ type: 'compared', compared: null });
+    this.showCompanion();
   }
 
   private open(): ShownLine {

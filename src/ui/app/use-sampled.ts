@@ -3,8 +3,8 @@ import type { PlaygroundState } from '../../playground/store/playground-store.ts
 import { playsOn } from '../../playground/store/selectors.ts';
 import { usePlayground } from './playground-context.tsx';
 
-/** In the reader's time. */
-const SAMPLE_US = 500_000;
+/** By the clock on the wall: a run may be far slower than it was asked to be. */
+const SAMPLE_MS = 500;
 
 /**
  * A part of the state that changes faster than anybody reads. While the run plays it is looked at twice a second, by all who ask in the same frame; while time
@@ -13,7 +13,7 @@ const SAMPLE_US = 500_000;
 export function useSampled<T>(selector: (state: PlaygroundState) => T, pace: Pace = 'sampled'): T {
   const kept = useRef<{ readonly sample: number | null; readonly value: T } | null>(null);
   return usePlayground((state) => {
-    const sample = pace === 'sampled' && playsOn(state) ? Math.floor(state.view.nowUs / (SAMPLE_US * (state.status?.speed ?? 1))) : null;
+    const sample = pace === 'sampled' && playsOn(state) ? Math.floor(performance.now() / SAMPLE_MS) : null;
     if (sample === null || kept.current?.sample !== sample) kept.current = { sample, value: selector(state) };
     return kept.current.value;
   });

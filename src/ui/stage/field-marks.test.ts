@@ -39,6 +39,15 @@ describe('a broker among many', () => {
     expect(new Set(marks.map((mark) => mark.look))).toEqual(new Set(['coming']));
   });
 
+  test('[R7] is drawn low beside a longer replica, also when nobody leads', () => {
+    const partitions = VIEW.partitions.map((row) => ({ ...row, leader: -1 }));
+    const brokers = VIEW.brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, logEndOffset: row.brokerId === 1 ? 100 : 500 })) }));
+    const [behind] = brokers;
+    if (behind === undefined) throw new Error('expected a broker');
+    const marks = fieldMarks(behind, fieldPlaces(FIELD, { brokerId: 1, partitions }), { ...VIEW, brokers, partitions });
+    expect(new Set(marks.map((mark) => mark.full))).toEqual(new Set([0]));
+  });
+
   test('[R7] a press reaches the mark under it, or the nearest when it is a little off', () => {
     const places = fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions });
     for (const place of places) expect(placeAt(FIELD, places, { x: place.x + place.width / 2, y: place.y + 2 })?.key).toBe(place.key);

@@ -28,8 +28,9 @@ export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], vi
     const replica = replicaOn(broker, key);
     const partition = partitions.get(key);
     if (replica === undefined || partition === undefined) continue;
-    const leaderEnd = replicaOn(brokers.get(partition.leader ?? -1), key)?.logEndOffset ?? 0;
-    const { base, rows } = tankWindow(Math.max(replica.logEndOffset, leaderEnd), ROWS);
+    let greatestEnd = replica.logEndOffset;
+    for (const brokerId of partition.replicas) greatestEnd = Math.max(greatestEnd, replicaOn(brokers.get(brokerId), key)?.logEndOffset ?? 0);
+    const { base, rows } = tankWindow(greatestEnd, ROWS);
     const shareOf = (offset: number): number => Math.max(0, Math.min(1, (offset - base) / rows));
     marks.push({
       key,
