@@ -17,16 +17,17 @@ vi.mock('./open-run.ts', () => ({
   },
 }));
 
-/** A run that stands at 9 s, and what it tells its page. */
-async function served() {
+/** A run that stands at 9 s, and what it tells its page. `early` is said before it is open. */
+async function served(early: readonly ToRunWorker[] = []) {
   const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
   const told: FromRunWorker[] = [];
   page.onMessage((message) => told.push(message));
   serveRun(worker, () => {
     throw new Error('no history expected');
   });
+  for (const message of early) page.post(message);
   const viewPort = new MessageChannel().port1;
-  page.post({ type: 'open', choice: { kind: 'given', ...given }, viewPort, inMemory: true, isDrawn: true }, [viewPort]);
+  page.post({ type: 'open', choice: { kind: 'given', ...given, standsStill: true }, viewPort, inMemory: true, isDrawn: true }, [viewPort]);
   await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));
   return { page, told };
 }
@@ -39,4 +40,11 @@ test('[R7] what is thrown on the way to a branch, and not by the machines, is to
   expect(told.find(({ type }) => type === 'failed')).toMatchObject({
     failure: { where: 'branch', message: 'no such branch is kept', replayLink: expect.stringMatching(/^#\/1\/first-look/) },
   });
+});
+
+test('[R9] play that is asked for between the picture and the start of the machines is not forgotten', async () => {
+  const opened = async (early: readonly ToRunWorker[]): Promise<unknown> => (await served(early)).told.find(({ type }) => type === 'opened');
+  expect(await opened([])).toMatchObject({ status: { playing: false } });
+  expect(await opened([{ type: 'play' }])).toMatchObject({ status: { playing: true } });
+  expect(await opened([{ type: 'play' }, { type: 'pause' }])).toMatchObject({ status: { playing: false } });
 });

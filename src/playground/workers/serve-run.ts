@@ -8,7 +8,7 @@ import type { SessionFailure } from '../session/contract.ts';
 import { encodeLink } from '../sharing/link.ts';
 import type { SharedRun } from '../sharing/shared-run.ts';
 import { awaitedPicture } from './awaited-picture.ts';
-import type { FromRunWorker, RunStatus, ToRunWorker } from './messages.ts';
+import type { FromRunWorker, RunChoice, RunStatus, ToRunWorker } from './messages.ts';
 import { openRun, type Live } from './open-run.ts';
 import { Pace } from './pace.ts';
 import type { StartedHistory } from './spawn-workers.ts';
@@ -22,6 +22,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
   let failureTold = false;
   /** What was asked for before the run was open: it is done as soon as that stands. */
   const early: CommandMessage[] = [];
+  let earlyPlay: boolean | null = null;
   const picture = awaitedPicture();
   const statusOf = ({ keeping }: Live): RunStatus => ({
     playing: pace.playing,
@@ -56,8 +57,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
     const replayed = message.isDrawn ? () => Promise.resolve() : picture.wait;
     const { live: run, hash, resumed, passedOver } = await openRun(message, history, { failed, movedToMemory: tell, replayed });
     live = run;
-    // A link to an exact moment is shown at that moment, before anything moves, and so is the opening of a lesson.
-    pace.begin(message.choice.kind !== 'given' || (message.choice.traceHash === null && message.choice.standsStill !== true));
+    pace.begin(earlyPlay ?? playsAtOnce(message.choice));
     port.post({ type: 'opened', status: statusOf(run), traceHash: hash, resumed, passedOver });
     port.post({ type: 'branches', status: run.branches.status() });
     // Asked for at once, so that no time passes between them and nobody overtakes them.
@@ -77,6 +77,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
         return pace.frame(message.wallMs);
       case 'play':
       case 'pause':
+        if (live === null) earlyPlay = message.type === 'play';
         return pace.play(message.type === 'play');
       case 'hold':
         return pace.hold();
@@ -101,6 +102,11 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
         }
     }
   });
+}
+
+/** A link to an exact moment is shown at that moment, before anything moves, and so is the opening of a lesson. */
+function playsAtOnce(choice: RunChoice): boolean {
+  return choice.kind !== 'given' || (choice.traceHash === null && choice.standsStill !== true);
 }
 
 interface Driven {
