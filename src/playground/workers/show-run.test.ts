@@ -7,7 +7,7 @@ import { firstLook } from '../scenarios/first-look.ts';
 import type { FromViewPort } from './messages.ts';
 import { RunShow } from './show-run.ts';
 
-test('a branch that is compared after another one has nothing of that one', () => {
+test('[R10] a branch that is compared after another one has nothing of that one', () => {
   let beside = EMPTY_VIEW;
   const post = (message: FromViewPort): void => {
     if (message.type === 'compared') beside = message.compared === null ? EMPTY_VIEW : applyDelta(beside, message.compared.delta);
