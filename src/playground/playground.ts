@@ -113,7 +113,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   };
   return {
     store,
-    session,
+    session: notingDeeds(store, session),
     traffic,
     ...panelsOf(store, session),
     dismissLink,
@@ -134,6 +134,17 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       forgetFiles();
       session.close();
       lifecycle.stop();
+    },
+  };
+}
+
+/** Whichever way a command comes, the store knows which events were there before it. */
+function notingDeeds(store: PlaygroundStore, session: Session): Session {
+  return {
+    ...session,
+    send: (command) => {
+      store.setState(({ view }) => ({ lastBeforeDeed: view.events.at(-1)?.id ?? -1 }));
+      return session.send(command);
     },
   };
 }

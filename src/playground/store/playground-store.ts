@@ -39,6 +39,8 @@ export interface PlaygroundState {
   readonly readings: Readings | null;
   /** What the reader asked Why? about last, until he closes the answer. */
   readonly why: AskedWhy | null;
+  /** The id of the last event that was known when the reader last gave a command (-1: none); null: he gave none. */
+  readonly lastBeforeDeed: number | null;
   readonly phase: Phase;
   readonly status: SessionStatus | null;
   readonly failure: SessionFailure | null;
@@ -265,6 +267,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     flow: null,
     readings: null,
     why: null,
+    lastBeforeDeed: null,
     phase: 'loading',
     status: null,
     failure: null,
@@ -295,6 +298,7 @@ export function forgetView(store: PlaygroundStore): void {
     flow: null,
     readings: null,
     why: null,
+    lastBeforeDeed: null,
     failure: null,
     linkedMoment: null,
     look: { ...NOTHING_CHOSEN, ...staying(state.look) },

@@ -13,6 +13,7 @@ export const greetingEn = {
 export const narratorEn = {
   label: 'Narrator',
   quiet: 'Press play. Whatever is worth a word is told here.',
+  nothingNew: 'Nothing new just now. What happened earlier is under Events.',
   why: 'Why?',
   alike: (count: number) => `${count} more like it.`,
   passedOver: (count: number) => `${count} more sentences while you read: open the log`,

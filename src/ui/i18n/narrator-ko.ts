@@ -15,6 +15,7 @@ export const greetingKo: Dictionary['greeting'] = {
 export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
   quiet: '재생을 누르세요. 이야기할 만한 일이 여기에 나옵니다.',
+  nothingNew: '지금은 새 소식이 없습니다. 앞서 있었던 일은 ‘이벤트’에서 볼 수 있습니다.',
   why: '왜?',
   alike: (count) => `같은 일이 ${count}건 더 있습니다.`,
   passedOver: (count) => `읽는 동안 ${count}건이 더 있었습니다. 기록 열기`,

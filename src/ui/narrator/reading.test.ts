@@ -5,6 +5,7 @@ import type { EventView } from '../../projection/view.ts';
 import { NOTHING_READ, readingMs, readOn, type Reading } from './reading.ts';
 
 const FRAME_MS = 50;
+const UNTOUCHED = { lastBeforeDeed: null, oldestUs: 0 } as const;
 
 test('[R26] a run at four times its speed: each sentence stays until one has read it, and what came meanwhile is counted', () => {
   const run = askedRun(killTheLeader);
@@ -14,7 +15,7 @@ test('[R26] a run at four times its speed: each sentence stays until one has rea
   let reading = NOTHING_READ;
   for (let nowMs = 0; nowMs < 15_000; nowMs += FRAME_MS) {
     const events = all.filter((told) => told.atUs <= nowMs * 4 * 1000);
-    const next = readOn(reading, { events, focus: 'orders-0', language: 'en', nowMs, isPlaying: true });
+    const next = readOn(reading, { ...UNTOUCHED, events, focus: 'orders-0', language: 'en', nowMs, isPlaying: true });
     if (next !== reading) read.push({ reading: next, fromMs: nowMs });
     reading = next;
   }
@@ -30,7 +31,7 @@ test('[R26] who steps through time sees the sentence of each moment at once, als
   const run = askedRun(killTheLeader);
   run.playTo(30_000);
   const { events } = run.view();
-  const at = { focus: null, language: 'ko', nowMs: 0 } as const;
+  const at = { ...UNTOUCHED, focus: null, language: 'ko', nowMs: 0 } as const;
   const last = readOn(NOTHING_READ, { ...at, events, isPlaying: true });
   const earlier = readOn(last, { ...at, events: events.filter((told) => told.id < (last.told?.id ?? 0)), isPlaying: true });
   expect(earlier.told?.id).toBeLessThan(last.told?.id ?? 0);
@@ -39,8 +40,37 @@ test('[R26] who steps through time sees the sentence of each moment at once, als
 
 test('[R26] another branch tells its own sentence, also where its events have the same numbers', () => {
   const killed = (host: string): EventView => ({ id: 7, atUs: 5, host, event: { type: 'ProcessKilled' } });
-  const now = { focus: null, language: 'en', nowMs: 0, isPlaying: false } as const;
+  const now = { ...UNTOUCHED, focus: null, language: 'en', nowMs: 0, isPlaying: false } as const;
   const here = readOn(NOTHING_READ, { ...now, events: [killed('b1')] });
   expect(readOn(here, { ...now, events: [killed('b1')] })).toBe(here);
   expect(readOn(here, { ...now, events: [killed('b3')] }).told?.host).toBe('b3');
+});
+
+const OLD: EventView = { id: 0, atUs: 0, host: 'zk1', event: { type: 'ZooKeeperQuorumLost', server: 1 } };
+const KILLED: EventView = { id: 1, atUs: 100_000, host: 'b1', event: { type: 'ProcessKilled' } };
+const DONE: EventView = { id: 1, atUs: 100_000, host: 'admin', event: { type: 'CommandDone', client: 'admin', commandId: 1, text: 'Completed.' } };
+const PLAYING = { ...UNTOUCHED, focus: null, language: 'ko', nowMs: 100, isPlaying: true } as const;
+const OPENING = readOn(NOTHING_READ, { ...PLAYING, events: [OLD], nowMs: 0 });
+
+test('[R26] what the reader did is told at once, and is given its time; what a script does waits for its turn', () => {
+  expect(readOn(OPENING, { ...PLAYING, events: [OLD, KILLED] })).toBe(OPENING);
+  const killed = readOn(OPENING, { ...PLAYING, events: [OLD, KILLED], lastBeforeDeed: 0 });
+  expect(killed.told).toBe(KILLED);
+  expect(readOn(OPENING, { ...PLAYING, events: [OLD, { ...OLD, id: 1 }, { ...KILLED, id: 2 }], lastBeforeDeed: 1 }).passedOver).toBe(0);
+  expect(readOn(killed, { ...PLAYING, events: [OLD, KILLED, { ...OLD, id: 2, atUs: 200_000 }], lastBeforeDeed: 0, nowMs: 200 })).toBe(killed);
+});
+
+test('[R26] a command that makes no headline is answered too, until there is other news or the reader goes back', () => {
+  const answered = readOn(OPENING, { ...PLAYING, events: [OLD, DONE], lastBeforeDeed: 0 });
+  expect(answered.told).toBe(DONE);
+  expect(readOn(answered, { ...PLAYING, events: [OLD, DONE], lastBeforeDeed: 1 })).toBe(answered);
+  expect(readOn(answered, { ...PLAYING, events: [OLD], lastBeforeDeed: 0 }).told).toBe(OLD);
+});
+
+test('[R26] what is too old is not told as news, once it was read; something smaller that is fresh is', () => {
+  const late = { ...PLAYING, oldestUs: 50_000 };
+  expect(readOn(NOTHING_READ, { ...late, events: [OLD] }).told).toBeNull();
+  expect(readOn(OPENING, { ...late, events: [OLD] })).toBe(OPENING);
+  expect(readOn(OPENING, { ...late, events: [OLD], nowMs: OPENING.untilMs }).told).toBeNull();
+  expect(readOn(NOTHING_READ, { ...late, events: [OLD, DONE] }).told).toBe(DONE);
 });

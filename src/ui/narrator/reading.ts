@@ -1,7 +1,8 @@
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
-import { headlineOf, SAME_MOMENT_US } from './headline.ts';
+import { SAME_MOMENT_US } from './headline.ts';
+import { isAnswer, newsOf, type Heard } from './news.ts';
 
 /** The sentence that is being read. */
 export interface Reading {
@@ -16,29 +17,37 @@ export interface Reading {
 
 export const NOTHING_READ: Reading = { told: null, alike: 0, passedOver: 0, untilMs: 0 };
 
+const MS_PER_LETTER = 50;
 /** A syllable of Korean says as much as two letters. */
-const MS_PER_CHARACTER: Readonly<Record<Language, number>> = { en: 50, ko: 100 };
+const SYLLABLES = /[가-힣]/g;
 const LEAST_MS = 1500;
 
 export function readingMs(language: Language, told: EventView): number {
-  return Math.max(LEAST_MS, plainText(narrate(language, told)).length * MS_PER_CHARACTER[language]);
+  const text = plainText(narrate(language, told));
+  return Math.max(LEAST_MS, (text.length + (text.match(SYLLABLES)?.length ?? 0)) * MS_PER_LETTER);
 }
 
-interface ReadingNow {
-  readonly events: readonly EventView[];
-  readonly focus: string | null;
+interface ReadingNow extends Heard {
   readonly language: Language;
   readonly nowMs: number;
   /** Time runs by itself; who steps through it wants to see each moment at once. */
   readonly isPlaying: boolean;
 }
 
-/** What to read now: the sentence stays until one can have read it, and then the latest news follows; what came between is counted. */
-export function readOn(before: Reading, { events, focus, language, nowMs, isPlaying }: ReadingNow): Reading {
-  const latest = headlineOf(events, focus);
+/**
+ * What to read now: the sentence stays until one can have read it, and then the latest news follows; what came between is counted. Whoever gives a command
+ * has stopped reading: what comes of it is told at once.
+ */
+export function readOn(before: Reading, now: ReadingNow): Reading {
+  const { events, lastBeforeDeed, language, nowMs, isPlaying } = now;
+  const latest = newsOf(now);
   if (isSame(latest, before.told)) return before;
-  const goesOn = before.told !== null && latest !== null && latest.id > before.told.id;
-  if (goesOn && isPlaying && nowMs < before.untilMs) return before;
+  const read = events.findLast((told) => isSame(told, before.told));
+  const goesOn = read !== undefined && (latest === null || latest.id > read.id);
+  // The next command does not bring back the headline from before the last one's answer.
+  if (read !== undefined && !goesOn && isAnswer(read)) return before;
+  const isOfDeed = goesOn && latest !== null && lastBeforeDeed !== null && read.id <= lastBeforeDeed && latest.id > lastBeforeDeed;
+  if (goesOn && isPlaying && nowMs < before.untilMs && !isOfDeed) return before;
   if (latest === null) return NOTHING_READ;
   const alike =
     countBack(
@@ -52,12 +61,17 @@ export function readOn(before: Reading, { events, focus, language, nowMs, isPlay
       ? countBack(
           events,
           (told) => told.id > fromId,
-          (told) => importanceOf(told.event) === 'headline',
+          (told) => importanceOf(told.event) === 'headline' && !isAlike(told, before.told),
         ) -
         1 -
         alike
       : 0;
   return { told: latest, alike, passedOver: Math.max(0, between), untilMs: nowMs + readingMs(language, latest) };
+}
+
+/** Such were counted with that sentence, and so not passed over. */
+function isAlike(told: EventView, read: EventView | null): boolean {
+  return read !== null && told.event.type === read.event.type && told.atUs - read.atUs <= SAME_MOMENT_US;
 }
 
 /** Numbers alone do not tell: each branch counts on from its fork. */

@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react';
 import type { PlaygroundStore } from '../../playground/store/playground-store.ts';
-import { focusKey, playsOn } from '../../playground/store/selectors.ts';
+import { playsOn } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
-import { headlineOf } from './headline.ts';
+import { heardIn, newsOf } from './news.ts';
 import { NOTHING_READ, readOn, type Reading } from './reading.ts';
 
 /** The sentence to read now. It changes no faster than one can read. */
 export function useReading(): Reading {
   const { store } = usePage().playground;
-  const latest = usePlayground((state) => headlineOf(state.view.events, focusKey(state)));
+  const latest = usePlayground((state) => newsOf(heardIn(state)));
   const isPlaying = usePlayground(playsOn);
   const [reading, setReading] = useState(() => readNow(store, NOTHING_READ));
   useEffect(() => {
@@ -23,5 +23,5 @@ export function useReading(): Reading {
 function readNow(store: PlaygroundStore, before: Reading): Reading {
   const state = store.getState();
   const { language } = state.preferences;
-  return readOn(before, { events: state.view.events, focus: focusKey(state), language, nowMs: performance.now(), isPlaying: playsOn(state) });
+  return readOn(before, { ...heardIn(state), language, nowMs: performance.now(), isPlaying: playsOn(state) });
 }
