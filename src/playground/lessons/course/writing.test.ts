@@ -27,6 +27,11 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     expect(sentences.filter((one) => /[!！]/.test(one) || one.split(' ').length > MOST_WORDS)).toEqual([]);
   });
 
+  test('[R13] a button that a phone has in its ⋯ menu is said to be there', () => {
+    const texts = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko]);
+    expect(texts.filter((text) => /\+ (topic|broker|producer|consumer|토픽|브로커|프로듀서|컨슈머)/.test(text) && !text.includes('⋯'))).toEqual([]);
+  });
+
   test('[R13] it says what is simplified, names documentation without an address, and has hints in three grades', () => {
     expect(lesson.simplified?.ko).toMatch(/[가-힣]/);
     expect(lesson.documentation).not.toEqual([]);

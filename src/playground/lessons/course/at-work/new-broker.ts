@@ -103,8 +103,8 @@ export const newBroker: Lesson = {
         ko: '새 브로커는 일을 스스로 가져가지 않습니다. 어느 브로커가 파티션을 맡을지 정해 주어야 합니다.',
       },
       {
-        en: 'Press “+ broker” at the top. Once broker 3 runs, open the menu of orders-0, choose “Move its replicas…”, and leave brokers 2 and 3 picked.',
-        ko: '위쪽의 ‘+ 브로커’를 누르세요. 브로커 3이 뜨면 orders-0의 메뉴를 열고 ‘복제본 옮기기…’에서 브로커 2와 3만 고르세요.',
+        en: 'Press “+ broker” at the top (on a phone: in the ⋯ menu). Once broker 3 runs, open the menu of orders-0, choose “Move its replicas…”, and leave brokers 2 and 3 picked.',
+        ko: '위쪽의 ‘+ 브로커’를 누르세요(휴대폰에서는 ⋯ 메뉴에 있습니다). 브로커 3이 뜨면 orders-0의 메뉴를 열고 ‘복제본 옮기기…’에서 브로커 2와 3만 고르세요.',
       },
     ],
   },

@@ -84,8 +84,8 @@ export const idleConsumer: Lesson = {
     hints: [
       { en: 'A consumer belongs to the group whose name it is given.', ko: '컨슈머는 이름을 적어 준 그룹에 들어갑니다.' },
       {
-        en: 'Press + consumer after the last consumer, leave the group as billing, and choose Add. Do it twice.',
-        ko: '마지막 컨슈머 다음에 있는 ‘+ 컨슈머’를 누르고, 그룹은 billing 그대로 둔 채 ‘추가’를 고르세요. 두 번 하세요.',
+        en: 'Press + consumer after the last consumer (on a phone: in the ⋯ menu at the top), leave the group as billing, and choose Add. Do it twice.',
+        ko: '마지막 컨슈머 다음에 있는 ‘+ 컨슈머’를 누르고(휴대폰에서는 위쪽 ⋯ 메뉴에 있습니다), 그룹은 billing 그대로 둔 채 ‘추가’를 고르세요. 두 번 하세요.',
       },
     ],
   },

@@ -87,7 +87,7 @@ export const oneRecord: Lesson = {
       { en: 'The consumer has it', ko: '컨슈머가 받았다', when: 'count("RecordsConsumed topic=orders") > 0' },
     ],
     hints: [
-      { en: 'Records come from the producer, on the left.', ko: '레코드는 왼쪽에 있는 프로듀서가 보냅니다.' },
+      { en: 'Records come from the producer. Find it on the stage.', ko: '레코드는 프로듀서가 보냅니다. 무대에서 찾아보세요.' },
       {
         en: 'Click producer-1, choose Send a record…, type a value, and choose Send. The cluster must run.',
         ko: 'producer-1을 눌러 ‘레코드 보내기…’를 고르고, 값을 쓴 뒤 ‘보내기’를 누르세요. 클러스터는 돌고 있어야 합니다.',

@@ -87,8 +87,8 @@ export const topicNames: Lesson = {
     hints: [
       { en: 'Kafka judges a name only when it is asked, so ask.', ko: '이름은 카프카가 판단합니다. 그냥 요청해 보세요.' },
       {
-        en: 'Press + topic at the top of the page, type the name and the number of partitions, and choose Create.',
-        ko: '페이지 위쪽의 ‘+ 토픽’을 누르고, 이름과 파티션 수를 쓴 뒤 ‘만들기’를 고르세요.',
+        en: 'Press + topic at the top (on a phone: in the ⋯ menu), type the name and the number of partitions, and choose Create.',
+        ko: '위쪽의 ‘+ 토픽’을 누르고(휴대폰에서는 ⋯ 메뉴에 있습니다), 이름과 파티션 수를 쓴 뒤 ‘만들기’를 고르세요.',
       },
     ],
   },
