@@ -15,16 +15,16 @@ export function optionId(id: string, at: number): string {
   return `${id}-${at}`;
 }
 
-/** The focus stays in the field; what is chosen there is told by its id. */
+/** The focus stays in the field; what is chosen there is told by its id. A low list goes on in columns, and the wheel moves through those. */
 export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
   const words = useWords();
   const onMac = isMac();
   useEffect(() => {
-    document.getElementById(optionId(id, chosen))?.scrollIntoView({ block: 'nearest' });
+    document.getElementById(optionId(id, chosen))?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [id, chosen]);
   if (actions.length === 0) return <p className="empty">{words.palette.nothingFound}</p>;
   return (
-    <div id={id} className="palette-list" role="listbox" aria-label={words.palette.title}>
+    <div id={id} className="palette-list" role="listbox" aria-label={words.palette.title} onWheel={(event) => event.currentTarget.scrollBy(event.deltaY, 0)}>
       {actions.map((action, i) => (
         <div key={action.id} id={optionId(id, i)} role="option" aria-selected={i === chosen} tabIndex={-1} onClick={() => onPress(action)}>
           <Icon name={action.icon} size={15} />

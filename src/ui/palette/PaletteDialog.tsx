@@ -10,7 +10,7 @@ import { TerminalLines } from './TerminalLines.tsx';
 import { usePalette, type PaletteState } from './use-palette.ts';
 import '../theme/palette.css';
 
-/** Everything that can be done, by its name, and Kafka's own tools by their command lines. Once a line runs it stands below the stage, where that shows. */
+/** Everything that can be done, by its name, and Kafka's own tools by their command lines. It stands below the stage, where what it does shows. */
 export function PaletteDialog() {
   const words = useWords();
   const id = useId();
@@ -33,7 +33,11 @@ export function PaletteDialog() {
     >
       <div className="palette-box">
         <Field id={id} palette={palette} />
-        {isPast ? <p className="palette-past">{words.palette.inPast}</p> : null}
+        {isPast ? (
+          <p className="palette-past">{words.palette.inPast}</p>
+        ) : (
+          <p className="palette-hint">{isLine ? words.palette.lineHint : words.palette.actionHint}</p>
+        )}
         {completions.length === 0 || (hasRun && text === '') ? null : (
           <div className="completions" role="group" aria-label={words.palette.completions}>
             {completions.slice(0, 12).map((word) => (
@@ -44,7 +48,9 @@ export function PaletteDialog() {
           </div>
         )}
         {isLine ? <TerminalLines id={id} /> : <ActionList id={id} actions={palette.found} chosen={palette.chosen} onPress={palette.press} />}
-        <p className="palette-hint">{isLine ? words.palette.lineHint : words.palette.actionHint}</p>
+        <button type="button" className="btn icon ghost palette-close" onClick={close} aria-label={words.dialog.close}>
+          <Icon name="cross" size={15} />
+        </button>
       </div>
     </dialog>
   );
@@ -54,7 +60,7 @@ export function PaletteDialog() {
 function Field({ id, palette }: { readonly id: string; readonly palette: PaletteState }) {
   const words = useWords();
   const isReading = useStore(terminal, (state) => state.reading !== null);
-  const { text, isLine, found, chosen, write, onKeyDown, close } = palette;
+  const { text, isLine, found, chosen, write, onKeyDown } = palette;
   const asks = isReading ? words.palette.record : words.palette.find;
   return (
     <div className="palette-field">
@@ -75,9 +81,6 @@ function Field({ id, palette }: { readonly id: string; readonly palette: Palette
         onChange={(event) => write(event.currentTarget.value)}
         onKeyDown={onKeyDown}
       />
-      <button type="button" className="btn icon ghost" onClick={close} aria-label={words.dialog.close}>
-        <Icon name="cross" size={15} />
-      </button>
     </div>
   );
 }

@@ -47,6 +47,7 @@ export function paletteActions(playground: Playground, words: Dictionary): reado
     ...about(words.palette.page, pageActions(playground, words)),
     ...about(words.palette.panels, panelActions(playground, words)),
     ...machineActionsOf(playground, words, view),
+    ...about(words.palette.time, speedActions(playground, words)),
     ...view.partitions.flatMap((row) => [
       ...about(row.key, [
         { id: 'focus', icon: 'eye', text: words.palette.focus, press: () => changeLook(playground.store, { chosenPartition: row.key }) },
@@ -82,9 +83,12 @@ function timeActions(playground: Playground, words: Dictionary): readonly Made[]
     ...(time.canRedo ? [keyed('redo', 'redo', words.time.redo, shortcut('redo'))] : []),
     ...(time.standing === 'live' ? [] : [{ id: 'live', icon: 'next', text: words.timeline.now, press: () => session.returnToLive() } as const]),
     ...(phase === 'history' ? [{ id: 'again', icon: 'play', text: words.time.watchAgain, press: () => session.watchAgain() } as const] : []),
-    ...SPEEDS.map((speed) => ({ id: `speed${speed}`, icon: 'clock', text: words.palette.speed(String(speed)), press: () => session.setSpeed(speed) }) as const),
     ...(phase === 'loading' ? [] : [startOver]),
   ];
+}
+
+function speedActions({ session }: Playground, words: Dictionary): readonly Made[] {
+  return SPEEDS.map((speed) => ({ id: `speed${speed}`, icon: 'clock', text: words.palette.speed(String(speed)), press: () => session.setSpeed(speed) }));
 }
 
 function clusterActions(playground: Playground, words: Dictionary): readonly Made[] {
