@@ -106,6 +106,14 @@ test('the gallery shows a component in each theme and language', async ({ page }
   await expect(page.locator('[data-exhibit]')).toHaveCount(4);
   await expect(page.locator('[data-exhibit="lens-light-ko"]')).toContainText('리더');
   await expect(page.locator('[data-exhibit="lens-dark-en"]')).toContainText('Leader');
+  for (const [name, text] of [
+    ['lesson-explain', '브로커 3이 7초 동안'],
+    ['flow', 'LeaderAndIsr'],
+    ['files-segment', '00000000000000000000.log'],
+  ] as const) {
+    await page.goto(`/?gallery=${name}`);
+    await expect(page.locator(`[data-exhibit="${name}-light-ko"]`)).toContainText(text);
+  }
   await page.goto('/?gallery=dialog-topic');
   await expect(page.getByRole('dialog')).toHaveCount(4);
 });

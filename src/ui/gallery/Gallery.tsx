@@ -48,11 +48,12 @@ interface Shown {
 /** Time stands still in it, so that a picture of it can be compared. */
 function Frame({ exhibit, preferences }: { readonly exhibit: Exhibit; readonly preferences: Preferences }) {
   const { theme, language } = preferences;
-  const { scene, look } = exhibit;
+  const { scene, look, prepare } = exhibit;
   const [shown, setShown] = useState<Shown | null>(null);
   useEffect(() => {
     const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), { theme, language });
     if (look !== undefined) changeLook(playground.store, look);
+    prepare?.(playground);
     const frames = createFrameLoop({
       nowUs: () => playground.session.presentUs(),
       playing: () => false,
@@ -64,7 +65,11 @@ function Frame({ exhibit, preferences }: { readonly exhibit: Exhibit; readonly p
       frames.stop();
       playground.close();
     };
-  }, [scene, look, theme, language]);
+  }, [scene, look, prepare, theme, language]);
+  // Some parts take the focus or scroll into sight as they open; the gallery is read from its top.
+  useEffect(() => {
+    if (shown !== null) window.scrollTo(0, 0);
+  }, [shown]);
   return (
     <div
       className="gallery-frame"

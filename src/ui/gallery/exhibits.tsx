@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import type { Playground } from '../../playground/playground.ts';
 import type { FixtureScene } from '../../playground/session/fixture-view.ts';
 import type { Look } from '../../playground/store/playground-store.ts';
 import { Failed, Loading, MemoryBanner } from '../app/RunStates.tsx';
@@ -12,12 +13,18 @@ import {
   ZnodesPanel,
   ClientsPanel,
   Dialogs,
+  Flow,
   StageMenu,
 } from '../app/parts.ts';
+import { exhibitLesson } from '../lessons/guide.ts';
+import { LessonPanel } from '../lessons/parts.ts';
 import { NarratorLine } from '../narrator/Narrator.tsx';
+import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { LensPanel } from '../panels/LensPanel.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { Transport } from '../timeline/Transport.tsx';
+import { PREPARED_FLOW } from './prepared-flow.ts';
+import { LESSON_STATES } from './prepared-lesson.ts';
 
 /** A component in one of its states, from a prepared view. */
 export interface Exhibit {
@@ -26,6 +33,8 @@ export interface Exhibit {
   readonly width: number;
   readonly height: number;
   readonly look?: Partial<Look>;
+  /** Gives it what a prepared view does not have. */
+  readonly prepare?: (playground: Playground) => void;
   readonly content: ReactNode;
 }
 
@@ -45,6 +54,23 @@ const MENU = {
   ),
 } as const;
 
+/** Each in a form of its own, or all frames would share one chosen answer. */
+const LESSONS = Object.entries(LESSON_STATES).map(([state, open]): Exhibit => ({
+  name: `lesson-${state}`,
+  scene: 'failover',
+  width: 382,
+  height: 700,
+  prepare: (playground) => exhibitLesson(playground, open),
+  content: (
+    <form className="gallery-lesson">
+      <LessonPanel />
+    </form>
+  ),
+}));
+const FLOW = { scene: 'failover', prepare: ({ store }: Playground) => store.setState({ flow: PREPARED_FLOW }), content: <Flow /> } as const;
+const FILES = { scene: 'failover', ...STAGE, content: <PanelContent panel="files" /> } as const;
+const SEGMENT = { host: 'b2', path: 'orders-0/00000000000000000000.log', from: 0, dropped: null } as const;
+
 export const EXHIBITS: readonly Exhibit[] = [
   { name: 'stage-failover', scene: 'failover', ...STAGE, content: <Stage /> },
   { name: 'stage-zombie', scene: 'zombie', ...STAGE, content: <Stage /> },
@@ -63,12 +89,24 @@ export const EXHIBITS: readonly Exhibit[] = [
   { name: 'configs', scene: 'failover', ...PANEL, content: <ConfigsPanel /> },
   { name: 'controller', scene: 'failover', ...PANEL, content: <ControllerPanel /> },
   { name: 'states', scene: 'failover', ...PANEL, look: { selected: { kind: 'machine', host: 'b1' } }, content: <StatesPanel /> },
+  { name: 'flow', ...FLOW, width: 1000, height: 660 },
+  {
+    name: 'flow-empty',
+    scene: 'failover',
+    ...STAGE,
+    prepare: ({ store }) => store.setState({ flow: { ...PREPARED_FLOW, messages: [], waits: [] } }),
+    content: <Flow />,
+  },
+  { name: 'files-segment', ...FILES, look: { files: SEGMENT } },
+  { name: 'files-checkpoint', ...FILES, look: { files: { ...SEGMENT, path: 'orders-0/leader-epoch-checkpoint' } } },
+  { name: 'files-narrow', ...FILES, width: 390, look: { files: SEGMENT }, content: <PanelContent panel="files" isPhone /> },
+  ...LESSONS,
   { name: 'narrator', scene: 'failover', ...LINE, content: <NarratorLine greeting={null} /> },
   { name: 'greeting', scene: 'failover', ...LINE, content: <NarratorLine greeting={{ step: 1, onStep: () => undefined }} /> },
   { name: 'menu-broker', ...MENU, look: { menu: { kind: 'machine', host: 'b2', peer: null, at: CORNER } } },
   { name: 'menu-dead-broker', ...MENU, look: { menu: { kind: 'machine', host: 'b1', peer: null, at: CORNER } } },
   { name: 'menu-partition', ...MENU, look: { menu: { kind: 'partition', at: CORNER } } },
-  { name: 'palette', scene: 'failover', width: 740, height: 740, look: { dialog: 'palette' }, content: <Dialogs /> },
+  { name: 'palette', scene: 'failover', width: 1000, height: 138, look: { dialog: 'palette' }, content: <Dialogs /> },
   { name: 'dialog-topic', scene: 'failover', width: 480, height: 460, look: { dialog: 'createTopic' }, content: <Dialogs /> },
   { name: 'transport', scene: 'failover', ...LINE, content: <Transport /> },
   { name: 'loading', scene: 'loading', width: 480, height: 260, content: <Loading /> },
