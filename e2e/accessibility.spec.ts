@@ -55,6 +55,9 @@ for (const theme of ['dark', 'light'] as const) {
     await page.getByRole('menuitem', { name: /^Cables/ }).click();
     found['submenu'] = await findings(page, '.menu');
     await page.keyboard.press('Escape');
+    await page.getByRole('menuitem', { name: /^Terms/ }).click();
+    found['terms'] = await findings(page, '.menu');
+    await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     for (const name of ['Add a topic', 'Add a broker', 'Scenarios', 'Share']) {
       await page.getByRole('button', { name, exact: true }).click();

@@ -207,8 +207,8 @@ test('a broker’s menu is small; the keyboard leads into its submenus and out a
     for (const key of keys) await page.keyboard.press(key);
   };
   await expect(item(/^Why/)).toBeFocused();
-  await expect(item(/./)).toHaveCount(10);
-  await press('End', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowRight', 'ArrowDown');
+  await expect(item(/./)).toHaveCount(11);
+  await press('End', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowRight', 'ArrowDown');
   await expect(item(/^Fill the disk/)).toBeFocused();
   await press('ArrowLeft');
   await expect(item(/^Disk/)).toBeFocused();

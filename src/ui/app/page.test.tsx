@@ -9,6 +9,7 @@ import { fixtureSession } from '../../playground/session/fixture-session.ts';
 import type { FixtureScene } from '../../playground/session/fixture-view.ts';
 import { decodeLink } from '../../playground/sharing/link.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
+import { termsOf } from '../glossary/machine-terms.ts';
 import { mountPage } from './mount.tsx';
 import { loadParts } from './parts.ts';
 
@@ -159,6 +160,25 @@ describe('the page', () => {
     await press(labelled(/^Broker 3, running/), 'Enter');
     await press(labelled(/^Broker 3$/), 'Escape');
     expect(document.querySelector('[role="menu"]')).toBeNull();
+  });
+
+  test('[R21] the terms that are written on a broker are explained in its menu, by the keyboard', async () => {
+    const { playground } = await show('failover');
+    const written = new Set(Array.from(document.querySelectorAll('[data-host=b2] [data-term]'), (word) => word.getAttribute('data-term')));
+    expect(written.size).toBeGreaterThan(2);
+    expect(termsOf(playground.store.getState().view, 'b2')).toEqual(expect.arrayContaining([...written]));
+    await press(labelled(/^Broker 2, running/), 'Enter');
+    await press(menuItem('Terms'));
+    await press(labelled(/^Broker 2: Terms$/), 'ArrowRight');
+    expect(document.activeElement?.textContent).toMatch(/^Log end offset/i);
+    expect(document.querySelector('.menu-meanings .chosen')?.id).toBe(document.activeElement?.getAttribute('aria-describedby'));
+  });
+
+  test('[R26] a kill right after the page opened is told at once, also while time runs', async () => {
+    const { playground } = await show('failover', 'ko');
+    await act(async () => playground.session.play());
+    await act(async () => playground.session.send({ type: 'killProcess', machine: 'b3' }));
+    expect(document.querySelector('.narrator-line')?.textContent).toMatch(/브로커 3.*강제 종료/);
   });
 
   test('[R2] a cable is cut and healed by the keyboard', async () => {

@@ -116,7 +116,7 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
   );
 }
 
-/** Texts of a drawing explain themselves under the pointer: those within `drawing` that name their term in `data-term`. A press stays that of what they stand on. */
+/** Texts of a drawing explain themselves under the pointer: those within `drawing` that name their term in `data-term`. A press stays that of what they stand on, if that can be pressed. */
 export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElement | null> }) {
   const [shown, setShown] = useState<{ readonly word: SVGElement; readonly term: TermId } | null>(null);
   const timer = useRef(0);
@@ -128,16 +128,24 @@ export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElemen
   }, []);
   useEffect(() => {
     const done = new AbortController();
-    const onOver = ({ target: word, pointerType, buttons }: globalThis.PointerEvent): void => {
-      if (pointerType === 'touch' || buttons !== 0 || !(word instanceof SVGElement)) return;
-      const term = TERM_IDS.find((id) => id === word.dataset['term']);
-      if (term === undefined) return after(CLOSES_AFTER_MS, close);
-      after(OPENS_AFTER_MS, () => {
+    const termOf = (word: EventTarget | null): TermId | undefined =>
+      word instanceof SVGElement ? TERM_IDS.find((id) => id === word.dataset['term']) : undefined;
+    const explain = (word: EventTarget | null, afterMs: number): void => {
+      const term = termOf(word);
+      if (term === undefined || !(word instanceof SVGElement)) return;
+      after(afterMs, () => {
         if (closeOther !== close) closeOther?.();
         closeOther = close;
         setShown({ word, term });
       });
     };
+    // By moving there: a word that comes under a resting pointer, as a menu closes, was not asked about.
+    const onMove = ({ target, pointerType, buttons }: globalThis.PointerEvent): void =>
+      pointerType === 'touch' || buttons !== 0 ? undefined : explain(target, OPENS_AFTER_MS);
+    const onOver = ({ target }: Event): void => (termOf(target) === undefined ? after(CLOSES_AFTER_MS, close) : undefined);
+    const onClick = ({ target }: Event): void => (target instanceof Element && target.closest('.pressable') === null ? explain(target, 0) : undefined);
+    drawing.current?.addEventListener('click', onClick, { signal: done.signal });
+    drawing.current?.addEventListener('pointermove', onMove, { signal: done.signal });
     drawing.current?.addEventListener('pointerover', onOver, { signal: done.signal });
     drawing.current?.addEventListener('pointerleave', () => after(CLOSES_AFTER_MS, close), { signal: done.signal });
     drawing.current?.addEventListener('pointerdown', () => after(0, close), { signal: done.signal, capture: true });

@@ -36,6 +36,8 @@ export const menuEn = {
   rejoinHint: 'every cable whole again',
   disk: 'Disk',
   diskHint: 'fill, break, slow, corrupt',
+  terms: 'Terms',
+  termsHint: 'what its words mean',
   cables: 'Cables',
   cablesHint: 'cut one, slow all',
   back: (title: string) => `Back to ${title}`,

@@ -38,6 +38,8 @@ export const menuKo: Dictionary['menu'] = {
   rejoinHint: '모든 선을 다시 연결',
   disk: '디스크',
   diskHint: '채우기, 고장, 느리게, 손상',
+  terms: '용어',
+  termsHint: '여기 적힌 말의 뜻',
   cables: '선',
   cablesHint: '하나씩 끊기, 모두 느리게',
   back: (title) => `${title} 메뉴로 돌아가기`,

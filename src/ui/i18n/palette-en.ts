@@ -40,7 +40,10 @@ export const shortcutsEn = {
     panels: 'Open a panel, in the order of their names',
     leave: 'Close what is open, choose nothing',
     move: 'To the next thing that can be pressed',
-    open: 'Press it: machines and partitions open their menu',
+    open: 'Press it: machines and partitions open their menu; a machine’s explains its terms',
+    carry: 'On a machine or a replica: pick up its cable or the replica; Tab to another machine, and Enter',
+    zoom: 'On the stage: nearer and farther; arrow keys move it',
+    whole: 'On the stage: show all of it',
     scrub: 'On the timeline: back and forth; with Shift from event to event',
   },
 };

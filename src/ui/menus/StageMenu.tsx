@@ -7,6 +7,7 @@ import { Icon } from '../components/Icon.tsx';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import { peersOf } from './machine-actions.ts';
 import { cableItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
+import { MachineTerms } from './MachineTerms.tsx';
 import { PartitionMenu } from './PartitionMenu.tsx';
 import { Item, Popover } from './Popover.tsx';
 import { useSend } from './use-send.ts';
@@ -45,12 +46,14 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
       submenu={opened === undefined ? undefined : { name: opened, title: words.menu[opened], onBack: () => setOpened(undefined) }}
     >
       {opened === 'cables' ? <CableChips host={host} /> : null}
+      {opened === 'terms' ? <MachineTerms host={host} /> : null}
       {items.filter(({ id }) => !LOOKING.has(id)).map(line)}
       {opened === undefined ? <hr className="menu-rule" /> : null}
       {submenus.map(({ name, icon }) => (
         <Item key={name} icon={icon} text={words.menu[name]} hint={words.menu[`${name}Hint`]} opens={name} onPress={() => setOpened(name)} />
       ))}
       {items.filter(({ id }) => LOOKING.has(id)).map(line)}
+      {opened === undefined ? <Item icon="book" text={words.menu.terms} hint={words.menu.termsHint} opens="terms" onPress={() => setOpened('terms')} /> : null}
     </Popover>
   );
 }

@@ -22,7 +22,7 @@ export interface MenuItem {
   readonly under?: Submenu;
 }
 
-export type Submenu = 'disk' | 'cables';
+export type Submenu = 'disk' | 'cables' | 'terms';
 
 /** All that can be done with a machine as it is now, but for its single cables. */
 export function machineItems(playground: Playground, words: Dictionary, view: View, host: string): readonly MenuItem[] {

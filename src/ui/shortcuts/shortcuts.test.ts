@@ -58,3 +58,7 @@ describe('shortcuts', () => {
     expect([keyText('Mod+Shift+Z', false), keyText('Mod+K', true), keyText(' ', false)]).toEqual(['Ctrl Shift Z', '⌘ K', 'Space']);
   });
 });
+
+test('[R24] the sheet has the keys that the stage knows by itself', () => {
+  expect(SHORTCUTS.flatMap(({ keys }) => keys.map((key) => keyText(key, false)))).toEqual(expect.arrayContaining(['m', '+', '-', '0']));
+});

@@ -38,6 +38,9 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { id: 'leave', keys: ['Escape'], yieldsTo: 'never', press: ({ store }) => changeLook(store, { menu: null, selected: null }) },
   { id: 'move', keys: ['Tab'], yieldsTo: 'never', press: null },
   { id: 'open', keys: ['Enter'], yieldsTo: 'never', press: null },
+  { id: 'carry', keys: ['m'], yieldsTo: 'never', press: null },
+  { id: 'zoom', keys: ['+', '-'], yieldsTo: 'never', press: null },
+  { id: 'whole', keys: ['0'], yieldsTo: 'never', press: null },
   { id: 'scrub', keys: ['ArrowLeft', 'ArrowRight'], yieldsTo: 'never', press: null },
 ];
 
@@ -101,7 +104,7 @@ export function keyText(written: string, onMac: boolean): string {
     ArrowRight: '→',
   };
   return written
-    .split('+')
+    .split(/\+(?!$)/)
     .map((part) => names[part] ?? part)
     .join(' ');
 }

@@ -16,6 +16,11 @@ const BELIEFS = {
 /** Here a card has little room beside its words. */
 export const NARROW_CARD = 150;
 
+/** The epoch that a broker believes in is its leader's; it is written `e4` where room is short. */
+function termIn(text: string): 'leaderEpoch' | undefined {
+  return /epoch|에포크|\be\d/.test(text) ? 'leaderEpoch' : undefined;
+}
+
 interface BeliefBoxProps {
   readonly belief: Belief;
   readonly card: CardLayout;
@@ -74,8 +79,18 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
     <g>
       {frame}
       <Glyph name={style.icon} x={pad + (indent < 29 ? 5 : 8)} y={top + (single ? 5.5 : 11.5)} size={14} color={style.color} weight={1.8} />
-      <SvgText x={pad + indent} y={top + 16} text={title} size={12} bold color={ink} room={room} />
-      {single ? null : <SvgText x={pad + indent} y={top + 30} text={detail} size={11} color={look === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)'} room={room} />}
+      <SvgText x={pad + indent} y={top + 16} text={title} term={termIn(title)} size={12} bold color={ink} room={room} />
+      {single ? null : (
+        <SvgText
+          x={pad + indent}
+          y={top + 30}
+          text={detail}
+          term={termIn(detail)}
+          size={11}
+          color={look === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)'}
+          room={room}
+        />
+      )}
     </g>
   );
 }
