@@ -48,8 +48,12 @@ test('Kafka’s command lines answer as in a terminal, complete, and come back f
 test('an action is found by its name, in either language, and done', async ({ page }) => {
   await page.goto('/?lang=ko&fixture=failover');
   await expect(page.getByRole('button', { name: /^브로커 2, 실행 중/ })).toBeVisible();
+  const stage = await page.locator('.stage-frame').boundingBox();
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+  // The stage is neither covered nor moved.
+  expect(await page.locator('.stage-frame').boundingBox()).toEqual(stage);
+  expect((await page.getByRole('dialog').boundingBox())?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
   await page.keyboard.type('dark theme');
   await expect(page.getByRole('dialog').getByRole('option').first()).toContainText(/테마/);
   await page.keyboard.press('Enter');
@@ -62,7 +66,9 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog')).toContainText('키보드 단축키');
 });
 
-test('with text at 200 %, and on a phone held sideways, the brokers are seen and nothing of the page’s frame is cut off or covered', async ({ browser }) => {
+test('with text at 200 %, on a small phone and on one held sideways, the brokers are seen and nothing of the page’s frame is cut off or covered', async ({
+  browser,
+}) => {
   // A window of 1440 by 900 at 200 % has room for half as many pixels, each drawn twice as large.
   const page = await browser.newPage({ viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
   for (const [language, width, height] of [
@@ -70,6 +76,8 @@ test('with text at 200 %, and on a phone held sideways, the brokers are seen and
     ['ko', 720, 450],
     ['en', 844, 390],
     ['ko', 932, 430],
+    ['ko', 560, 500],
+    ['en', 320, 568],
   ] as const) {
     await page.setViewportSize({ width, height });
     await page.goto(`/?fixture=failover&lang=${language}`);
@@ -92,7 +100,9 @@ test('with text at 200 %, and on a phone held sideways, the brokers are seen and
       const cut = boxes
         .filter(({ control }) => control.tagName === 'BUTTON' && control.scrollWidth > control.clientWidth + 1)
         .map(({ name }) => `${name} is cut off`);
-      const outside = boxes.filter(({ box }) => box.top < 0 || box.bottom > window.innerHeight + 1).map(({ name }) => `${name} is outside`);
+      const outside = boxes
+        .filter(({ box }) => box.top < 0 || box.right > window.innerWidth || box.bottom > window.innerHeight + 1)
+        .map(({ name }) => `${name} is outside`);
       const covered = boxes.flatMap((a, i) =>
         boxes
           .slice(i + 1)
@@ -120,6 +130,7 @@ test('a term under the pointer explains itself; for a projector all is larger an
   for (const [word, name] of [
     [stage.getByText('LEO 20'), 'Log end offset'],
     [stage.getByText('epoch 4', { exact: true }), 'Leader epoch'],
+    [stage.getByText('believes it leads, epoch 4'), 'Leader epoch'],
     [stage.getByText('in ISR', { exact: true }), 'ISR'],
     [page.locator('.facts').getByText('HW / end'), 'High watermark'],
     [page.locator('.narrator-line em').getByText('broker', { exact: true }), 'Broker'],

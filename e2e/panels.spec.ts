@@ -65,3 +65,13 @@ test.describe('in the letters that the pictures have', () => {
     }
   });
 });
+
+test('in the narrowest wide window all of the header is in sight, and Files beside the stage has the whole width for a file', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'right' } })));
+  await page.setViewportSize({ width: 900, height: 700 });
+  await page.goto('/?fixture=failover&lang=en');
+  await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
+  await page.getByRole('menuitem', { name: /^Files/ }).click();
+  await expect.poll(async () => (await page.getByRole('tree', { name: 'Meaning' }).boundingBox())?.width).toBeGreaterThan(280);
+});

@@ -4,6 +4,8 @@ import { Glyph } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { pressable } from '../interactions/press.ts';
+import { measure } from '../interactions/measure.ts';
+import { fitText } from '../layout/text-measure.ts';
 import { AXIS_PIXELS, type FlowLayout, type PlacedWait } from '../layout/flow-layout.ts';
 import { flowTicks, secondsText, type PlacedStretch } from '../layout/flow-scale.ts';
 import { KIND_COLORS } from './FlowLines.tsx';
@@ -138,14 +140,16 @@ export const FlowFold = memo(function FlowFold({
       <rect className="hit" x={AXIS_PIXELS} y={top + 3} width={width - AXIS_PIXELS} height={bottom - top - 6} fill="var(--bg-2)" />
       <path d={zigzag(width, top + 5)} stroke="var(--line-2)" fill="none" />
       <path d={zigzag(width, bottom - 1)} stroke="var(--line-2)" fill="none" />
-      <text x={(AXIS_PIXELS + width) / 2} y={y + 5} textAnchor="middle">
-        {text}
+      <text x={(AXIS_PIXELS + width - PLUS_PIXELS) / 2} y={y + 5} textAnchor="middle">
+        {fitText(text, { size: 12 }, { width: width - AXIS_PIXELS - PLUS_PIXELS, measure })}
       </text>
       <Glyph name="plus" x={width - 26} y={y - 6} size={12} color="var(--ink-2)" />
     </g>
   );
 });
 
+/** At the right of a fold, for its plus. */
+const PLUS_PIXELS = 30;
 const MOST_COUNTS = 3;
 const SECOND_US = 1_000_000;
 

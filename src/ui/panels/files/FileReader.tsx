@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Codecs } from '../../../engine/protocol/compression.ts';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { CODECS_ON_THE_WAY, fileCodecs } from '../../../playground/files/file-codecs.ts';
@@ -10,7 +10,7 @@ import { byteSize } from '../../../projection/narration/words.ts';
 import { usePage, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
-import { useMedia } from '../../interactions/use-media.ts';
+import { useSize } from '../../interactions/use-size.ts';
 import { FileHead } from './FileHead.tsx';
 import { HexView } from './HexView.tsx';
 import { MeaningView } from './MeaningView.tsx';
@@ -28,12 +28,13 @@ interface FileReaderProps {
 
 type ReadPart = Pick<FilePart, 'from' | 'bytes' | 'previous' | 'next'>;
 
-/** Sixteen bytes a line would leave their meaning no room. */
-const TOO_NARROW_FOR_SIXTEEN = '(max-width: 1240px)';
+/** In less, sixteen bytes a line would leave their meaning no room. */
+const LEAST_WIDTH_FOR_SIXTEEN = 850;
 
 /** One file: its bytes on the left, what they mean on the right. */
 export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
-  const isNarrow = useMedia(TOO_NARROW_FOR_SIXTEEN);
+  const reader = useRef<HTMLDivElement>(null);
+  const isNarrow = (useSize(reader)?.width ?? 0) < LEAST_WIDTH_FOR_SIXTEEN;
   const words = useWords();
   const codecs = useCodecs();
   const { dropped } = look;
@@ -46,7 +47,7 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const [side, setSide] = useState<'bytes' | 'meaning'>('meaning');
   const totalBytes = dropped?.bytes.length ?? status?.dataEnd ?? 0;
   return (
-    <div className="file-reader">
+    <div ref={reader} className="file-reader">
       <FileHead look={look} status={status} name={name} totalBytes={totalBytes} picked={reading.cursor} />
       {decoded === null || decoded.problem === null ? null : <ProblemNote problem={decoded.problem} />}
       {shown === null ? (
