@@ -242,6 +242,20 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
   expect(await nameWidth()).toBeGreaterThan(usual * 1.08);
 });
 
+test('the stage of a small phone is drawn smaller with all its clients, and the pointer still finds its place', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 568 });
+  await openScene(page, 'cluster:brokers=3,replicas=4');
+  await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(textFaults)).toEqual([]);
+  const at = await middleOf(broker(page, 3));
+  await hold(page, broker(page, 1), broker(page, 3));
+  const hand = await middleOf(page.locator('.carry circle').last());
+  expect(Math.hypot(hand.x - at.x, hand.y - at.y)).toBeLessThan(3);
+  await page.mouse.up();
+  await page.mouse.wheel(0, -200);
+  expect((await page.locator('.stage-map').boundingBox())?.width).toBeLessThan(100);
+});
+
 /** Runs in the page: each pair of texts that overlap, and each text that leaves the stage. Letters are lower than their lines. */
 function textFaults(): string[] {
   const stage = document.querySelector('svg.stage')?.getBoundingClientRect() ?? new DOMRect();

@@ -99,6 +99,9 @@ export const stageEn = {
   acknowledged: 'acked',
   failed: 'failed',
   refused: 'refused',
+  /** What compression leaves of a producer's records. */
+  size: (percent: string) => `size ${percent}`,
+  assigned: (partitions: string) => `assigned ${partitions}`,
   /** Of a consumer; “lag” is what a group has not committed. */
   unread: 'unread',
   group: 'group',

@@ -107,6 +107,8 @@ export const stageKo: Dictionary['stage'] = {
   acknowledged: '승인됨',
   failed: '실패',
   refused: '거부됨',
+  size: (percent) => `크기 ${percent}`,
+  assigned: (partitions) => `할당된 파티션 ${partitions}`,
   unread: '안 읽음',
   group: '그룹',
   groupStates: { empty: '멤버 없음', stable: '안정', rebalancing: '리밸런스 중' },

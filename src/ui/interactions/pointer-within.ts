@@ -1,8 +1,9 @@
 import type { PressPlace } from './press.ts';
 
-/** How much larger than its own pixels an element is drawn: projector mode enlarges the page. Browsers that cannot say so do not enlarge. */
+/** How much larger than its own pixels an element is drawn: projector mode enlarges the page (browsers that cannot say so do not), and a low stage is scaled down. */
 export function zoomOf(element: Element): number {
-  return 'currentCSSZoom' in element && typeof element.currentCSSZoom === 'number' ? element.currentCSSZoom : 1;
+  const zoom = 'currentCSSZoom' in element && typeof element.currentCSSZoom === 'number' ? element.currentCSSZoom : 1;
+  return zoom * Number(element.closest('[data-scale]')?.getAttribute('data-scale') ?? 1);
 }
 
 /** Where a pointer is within an element, in the pixels that the element is laid out in. */

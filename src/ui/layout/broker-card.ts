@@ -13,6 +13,8 @@ export interface CardLayout {
   readonly rows: number;
   readonly slots: readonly TankSlot[];
   readonly groups: readonly TopicGroup[];
+  /** Between the tanks of two topics. */
+  readonly groupGap: number;
   /** The replicas that have no tank of their own; null when all have one. */
   readonly field: ReplicaField | null;
   readonly beliefTop: number;
@@ -52,6 +54,7 @@ export interface CardInput {
 
 export const CARD_PAD = 10;
 const GROUP_GAP = 8;
+const GREATEST_GROUP_GAP = 32;
 const GREATEST_SLOT = 24;
 const WIDE_SLOT = 116;
 const TAGGED_SLOT = 98;
@@ -70,7 +73,7 @@ const COMPACT = { tankTop: 62, fieldTop: 41, belowTank: 66, belief: 34, beliefHe
 const TINY = { tankTop: 62, fieldTop: 41, belowTank: 28, belief: 28, beliefHeight: 0, disk: null } as const;
 const LEAST_HEIGHT_FOR_BELIEF = 176;
 /** A lower card has no room for a tank whose records can be told apart. */
-const LEAST_HEIGHT_FOR_TANKS = 150;
+export const LEAST_HEIGHT_FOR_TANKS = 150;
 /** A wide tank and a field of bars stand side by side from here on. */
 const LEAST_FOR_BOTH = { width: 180, height: 330 } as const;
 const DENSE_TOP = 52;
@@ -92,6 +95,7 @@ export function layoutCard(input: CardInput): CardLayout {
     tankTop: sizes.tankTop,
     tankHeight,
     rows,
+    groupGap: 0,
     ...(inOneRow ? layoutSlots(input, band) : layoutTankAndField(input, band)),
     beliefTop: tankBottom + sizes.belief,
     beliefHeight: sizes.beliefHeight,
@@ -120,6 +124,7 @@ export function denseCard(input: CardInput): CardLayout {
     rows: GREATEST_ROWS,
     slots: [],
     groups: [],
+    groupGap: 0,
     field: layoutField(room, input.loads),
     beliefTop: input.height,
     beliefHeight: 0,
@@ -166,9 +171,11 @@ function hasRoomForTanks(input: CardInput): boolean {
 }
 
 /** One wide tank for the partition in focus, the others side by side in the room that is left; they keep their order. */
-function layoutSlots(input: CardInput, band: Band): Slots {
+function layoutSlots(input: CardInput, band: Band): Slots & Pick<CardLayout, 'groupGap'> {
   const { topics, others, focusWidth, left } = rowRoom(input);
   const slot = others === 0 ? GREATEST_SLOT : clamp(Math.floor(left / others), LEAST_SLOT, GREATEST_SLOT);
+  // What the tanks leave is for the names of their topics.
+  const groupGap = Math.min(GREATEST_GROUP_GAP, GROUP_GAP + Math.floor(Math.max(0, left - others * slot) / topics.length));
   const slots: TankSlot[] = [];
   const groups: TopicGroup[] = [];
   let x = CARD_PAD;
@@ -183,10 +190,10 @@ function layoutSlots(input: CardInput, band: Band): Slots {
     }
     if (x > start) {
       groups.push({ topic, x: start, width: x - start - (x - start > 30 ? 4 : 0) });
-      x += GROUP_GAP;
+      x += groupGap;
     }
   }
-  return { slots, groups, field: null };
+  return { slots, groups, groupGap, field: null };
 }
 
 /** Too many for one row: the wide tank first, and beside it all replicas as bars. */

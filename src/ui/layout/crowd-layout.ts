@@ -4,6 +4,8 @@ import { layoutCells, layoutLine } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type PlacedCard, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, STRIP_HEIGHT } from './strip-layout.ts';
 
+/** From so many brokers on, messages become a table. */
+export const CROWD = 7;
 const MARGIN = 14;
 const TOP = 12;
 const GAP = 10;
@@ -42,25 +44,30 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
   const below = Math.max(size, 2 * PHONE.box + PHONE.boxGap);
   const matrix = { x: PHONE.margin, y: input.height - below - 6, width: size, height: size };
   const clients = { x: matrix.x + size + 14, width: input.width - PHONE.margin - matrix.x - size - 14, height: PHONE.box };
-  const isRoomy = matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID;
+  const hasMatrix = input.brokers.length < CROWD || matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID;
+  const line = { ...strip, y: input.height - PHONE.box - 4, height: PHONE.box };
   return {
     ...grid(
       input,
-      { x: PHONE.margin, width, y: PHONE.top, height: (isRoomy ? matrix.y - MATRIX_CAPTION : input.height) - 8 - PHONE.top },
+      { x: PHONE.margin, width, y: PHONE.top, height: (hasMatrix ? matrix.y - MATRIX_CAPTION : line.y) - 8 - PHONE.top },
       { width: 110, height: 150, cardOf: denseCard },
     ),
     form: 'phone',
     strip,
     servers: [],
     truth: strip,
-    matrix: isRoomy ? matrix : null,
-    left: isRoomy ? layoutCells({ left: input.producers, right: [] }, { ...clients, y: matrix.y }).left : null,
-    right: isRoomy ? layoutCells({ left: input.consumers, right: [] }, { ...clients, y: matrix.y + PHONE.box + PHONE.boxGap }).left : null,
+    matrix: hasMatrix ? matrix : null,
+    ...(hasMatrix
+      ? {
+          left: layoutCells({ left: input.producers, right: [] }, { ...clients, y: matrix.y }).left,
+          right: layoutCells({ left: input.consumers, right: [] }, { ...clients, y: matrix.y + PHONE.box + PHONE.boxGap }).left,
+        }
+      : layoutCells({ left: input.producers, right: input.consumers }, line)),
     legend: null,
   };
 }
 
-/** Cards come first: where they would be lower than this together, the table is left out. */
+/** Cards come first: where they would be lower than this together, the table is left to the lens, and clients stand in one line. */
 const LEAST_GRID = 170;
 /** Above the table on a phone: what it shows. */
 const MATRIX_CAPTION = 18;

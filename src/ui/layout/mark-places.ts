@@ -49,7 +49,7 @@ function placesOf(layout: StageLayout, target: PointedAt): readonly MarkPlace[] 
 }
 
 function machinesOf({ cards, servers, left, right }: StageLayout): readonly (Rect & { readonly host: string })[] {
-  return [...cards, ...servers, ...(left?.boxes ?? []), ...(right?.boxes ?? [])];
+  return [...cards, ...servers, ...left.boxes, ...right.boxes];
 }
 
 /** Null: the card has no tank of its own for the partition. */
@@ -60,7 +60,7 @@ function inTank({ card }: StageLayout, placed: PlacedCard, key: string): MarkPla
   const { hit } = slot;
   return {
     x: placed.x + hit.x + hit.width - MARK_RADIUS,
-    y: placed.y + hit.y + hit.height - MARK_RADIUS - 2,
+    y: placed.y + Math.min(hit.y + hit.height, card.height) - MARK_RADIUS - 2,
     goesOn: card.slots.length === 1 ? 'right' : 'up',
   };
 }

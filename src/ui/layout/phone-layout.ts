@@ -1,12 +1,21 @@
-import { layoutCard, type CardLayout } from './broker-card.ts';
-import { clamp, type Rect } from './geometry.ts';
+import { layoutCard, LEAST_HEIGHT_FOR_TANKS, type CardLayout } from './broker-card.ts';
+import { bottomOf, clamp, type Rect } from './geometry.ts';
 import { layoutCellsWithAdd } from './side-column.ts';
 import { topicLoads, type StageInput, type StageLayout } from './stage-types.ts';
 
-/** Below the cards of a phone: a lane between brokers, one for consumers, one for producers, and the line of clients. */
-const PHONE_LANES = { first: 13, apart: 16, line: 58, lineHeight: 44, height: 108 } as const;
-/** Tanks shrink first, to four rows: only where cards would be lower than this are the lanes and clients left out. */
-const LEAST_PHONE_CARD = 144;
+/**
+ * Above the cards of a phone: the strip, and the controller's lane. Below them: a lane between brokers, one for consumers, one for producers,
+ * and the line of clients. On a low stage these move closer.
+ */
+const HEIGHTS = {
+  roomy: { strip: { y: 10, height: 40 }, top: 92, first: 13, apart: 16, line: 58, below: 108 },
+  low: { strip: { y: 2, height: 28 }, top: 70, first: 11, apart: 14, line: 49, below: 94 },
+} as const;
+const CLIENT_HEIGHT = 44;
+/** With a tank of four rows. */
+const LEAST_PHONE_CARD = 140;
+export const LEAST_PHONE_HEIGHT = HEIGHTS.low.top + LEAST_PHONE_CARD + HEIGHTS.low.below;
+const LEAST_ROOMY_HEIGHT = 360;
 /** A narrower card has everything closer to its edges. */
 export const ROOMY_PHONE_CARD = 104;
 /** A narrower one has no room for a tank and its tags. */
@@ -25,14 +34,14 @@ export function hasRoomSideBySide(input: StageInput): boolean {
 /** Brokers side by side, the truth in one line above, clients in one line below: less room shows fewer things. */
 export function layoutPhone(input: StageInput): StageLayout {
   const { margin, gap } = cardWidth(input, SPACINGS.roomy) >= ROOMY_PHONE_CARD ? SPACINGS.roomy : SPACINGS.tight;
-  const top = 92;
+  const heights = input.height < LEAST_ROOMY_HEIGHT ? HEIGHTS.low : HEIGHTS.roomy;
+  const { top } = heights;
   const columns = Math.max(1, input.brokers.length);
   const width = cardWidth(input, { margin, gap });
-  const hasLanes = input.height - top - PHONE_LANES.height >= LEAST_PHONE_CARD;
-  const height = Math.floor(input.height - top - (hasLanes ? PHONE_LANES.height : 10));
+  const height = Math.floor(input.height - top - heights.below);
   const start = Math.round((input.width - columns * width - (columns - 1) * gap) / 2);
-  const focused = input.partitions.filter((partition) => partition.key === input.focus);
-  const strip = { x: margin, y: 10, width: input.width - 2 * margin, height: 40 };
+  const strip = { x: margin, width: input.width - 2 * margin, ...heights.strip };
+  const lane = (index: number): number[] => [top + height + heights.first + index * heights.apart];
   return {
     form: 'phone',
     cardForm: 'phone',
@@ -44,29 +53,24 @@ export function layoutPhone(input: StageInput): StageLayout {
     servers: [],
     truth: strip,
     cards: input.brokers.map((broker, column) => ({ ...broker, row: 0, column, x: start + column * (width + gap), y: top, width, height })),
-    card: phoneCard(layoutCard({ width, height, partitions: focused, loads: topicLoads(focused), focus: input.focus })),
+    card: phoneCard({ ...input, width, height }),
     rowCount: 1,
     gap,
-    ...(hasLanes ? phoneClients(input, { top: top + height, margin }) : { left: null, right: null, lanes: [] }),
+    ...layoutCellsWithAdd({ left: input.producers, right: input.consumers }, { ...strip, y: top + height + heights.line, height: CLIENT_HEIGHT }),
+    lanes: [{ brokers: lane(0), consumers: lane(1), producers: lane(2) }],
     admins: [],
     ensembleLaneY: 0,
-    controlLaneY: 79,
-    sessionTextY: 64,
+    controlLaneY: top - 13,
+    sessionTextY: bottomOf(strip) + 14,
     legend: null,
   };
 }
 
-function phoneClients(input: StageInput, below: { readonly top: number; readonly margin: number }): Pick<StageLayout, 'left' | 'right' | 'lanes'> {
-  const lane = (index: number): number[] => [below.top + PHONE_LANES.first + index * PHONE_LANES.apart];
-  const line = { x: below.margin, y: below.top + PHONE_LANES.line, width: input.width - 2 * below.margin, height: PHONE_LANES.lineHeight };
-  return {
-    ...layoutCellsWithAdd({ left: input.producers, right: input.consumers }, line),
-    lanes: [{ brokers: lane(0), consumers: lane(1), producers: lane(2) }],
-  };
-}
-
 /** The card of a phone: name, crown, tank, and, where it is high enough, belief. */
-export function phoneCard(card: CardLayout): CardLayout {
+export function phoneCard({ width, height, partitions, focus }: StageInput): CardLayout {
+  const focused = partitions.filter((partition) => partition.key === focus);
+  // It has its tank however low it is.
+  const card = { ...layoutCard({ width, height: Math.max(height, LEAST_HEIGHT_FOR_TANKS), partitions: focused, loads: topicLoads(focused), focus }), height };
   const tankTop = 64;
   const hasBelief = card.height >= LEAST_HEIGHT_FOR_BELIEF;
   const tankHeight = Math.max(28, card.height - tankTop - (hasBelief ? 92 : 24));

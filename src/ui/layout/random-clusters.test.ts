@@ -13,13 +13,14 @@ import { roughMeasure } from './text-measure.ts';
 import { placeMarkLabels } from './timeline-layout.ts';
 import { pointAlong } from './track.ts';
 
-/** Of the stage on a page of 1440 by 900, 1280 by 720, 1024 by 768 and 390 by 844 pixels, and within another page. */
+/** Of the stage on a page of 1440 by 900, 1280 by 720, 1024 by 768 and 390 by 844 pixels, within another page, and the lowest that is laid out. */
 const SIZES = [
   { width: 1109, height: 716 },
   { width: 960, height: 536 },
   { width: 1024, height: 584 },
   { width: 390, height: 467 },
   { width: 600, height: 340 },
+  { width: 360, height: 304 },
 ] as const;
 const NAMES = ['orders', 'clicks', 'a', 'payments-by-country-and-month', '주문', 'audit', 'sessions', 'x.y', 'stock', 'invoices', 'returns', 'prices'];
 
@@ -84,8 +85,8 @@ function faultOnRandomClusters(check: (layout: StageLayout, input: StageInput) =
 
 function boxesOf(layout: StageLayout): Rect[] {
   const { left, right, legend, matrix } = layout;
-  const others = [left?.add, right?.add, left?.more, right?.more, legend, matrix].filter((box) => box !== null && box !== undefined);
-  return [layout.strip, ...layout.cards, ...(left?.boxes ?? []), ...(right?.boxes ?? []), ...layout.admins, ...others];
+  const others = [left.add, right.add, left.more, right.more, legend, matrix].filter((box) => box !== null && box !== undefined);
+  return [layout.strip, ...layout.cards, ...left.boxes, ...right.boxes, ...layout.admins, ...others];
 }
 
 function expectApart(rects: readonly Rect[], slack = 0): void {
@@ -116,7 +117,7 @@ function scattered(i: number, seed: number): number {
 
 /** A packet somewhere on each way to a broker. */
 function packetsOn(layout: StageLayout, seed: number): TagWish[] {
-  const hosts = [...layout.cards, ...(layout.left?.boxes.slice(0, 2) ?? []), ...(layout.right?.boxes.slice(0, 2) ?? [])].map(({ host }) => host);
+  const hosts = [...layout.cards, ...layout.left.boxes.slice(0, 2), ...layout.right.boxes.slice(0, 2)].map(({ host }) => host);
   const routes = hosts.flatMap((from) =>
     layout.cards.flatMap(({ host }) => (host === from ? [] : (['fetch', 'control'] as const).flatMap((kind) => routeOf(layout, from, host, kind) ?? []))),
   );
@@ -126,7 +127,7 @@ function packetsOn(layout: StageLayout, seed: number): TagWish[] {
   });
 }
 
-describe('on 100 random clusters, at five sizes', () => {
+describe('on 100 random clusters, at six sizes', () => {
   test('[R1] no two boxes overlap, and none is clipped', () => {
     const fault = faultOnRandomClusters((layout) => {
       const boxes = boxesOf(layout);
@@ -140,7 +141,7 @@ describe('on 100 random clusters, at five sizes', () => {
     const fault = faultOnRandomClusters((layout) => {
       if (layout.traffic === 'matrix') return;
       const solid = boxesOf(layout).filter((box) => box !== layout.legend);
-      const clients = [...(layout.left?.boxes ?? []), ...(layout.right?.boxes ?? []), ...layout.admins];
+      const clients = [...layout.left.boxes, ...layout.right.boxes, ...layout.admins];
       const hosts = [...layout.cards, ...clients.slice(0, 3), ...clients.slice(-3), ...layout.servers].map((box) => box.host);
       for (const from of hosts)
         for (const card of layout.cards)

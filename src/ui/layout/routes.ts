@@ -65,12 +65,13 @@ function laneRoute(layout: StageLayout, corners: readonly Point[], laneY: number
 
 /** A phone has no room between its cards, so that all go below. Neighbours speak across their gutter, a lane for each direction; the others through the lanes below their row. */
 function replicationRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Route | null {
-  if (layout.form === 'phone' && layout.lanes.length === 0) return null;
   if (haveGutter(layout, from, to)) return gutterRoute(layout, from, to);
   const upper = Math.min(from.row, to.row);
   const lanes = layout.lanes[upper]?.brokers ?? [];
   const laneY = lanes[from.brokerId < to.brokerId ? 0 : lanes.length - 1];
   if (laneY === undefined) return null;
+  // In one lane there is one cable, for both directions.
+  if (lanes.length === 1 && from.brokerId > to.brokerId) return backwards(replicationRoute(layout, to, from));
   const portOut = { x: Math.round(from.x + from.width * 0.42), y: from.row > upper ? from.y : bottomOf(from) };
   const portIn = { x: Math.round(to.x + to.width * 0.58), y: to.row > upper ? to.y : bottomOf(to) };
   return laneRoute(layout, [portOut, { x: portOut.x, y: laneY }, { x: portIn.x, y: laneY }, portIn], laneY);
@@ -161,10 +162,10 @@ function ensembleRoute(layout: StageLayout, from: string, to: string): Route | n
 
 /** Clients reach a broker through a channel beside their column and their lane below the broker's row. */
 function clientRoute(layout: StageLayout, host: string, to: PlacedCard): Route | null {
-  const producer = layout.left?.boxes.findIndex((box) => box.host === host) ?? -1;
-  const producerBox = layout.left?.boxes[producer];
+  const producer = layout.left.boxes.findIndex((box) => box.host === host);
+  const producerBox = layout.left.boxes[producer];
   const lanes = layout.lanes[to.row];
-  if (lanes === undefined || layout.left === null || layout.right === null) return null;
+  if (lanes === undefined) return null;
   if (layout.form === 'phone') return lineRoute(layout, host, to);
   if (producerBox !== undefined) return leftRoute(layout, { box: producerBox, lane: producer % lanes.producers.length }, to);
   const admin = layout.admins.find((box) => box.host === host);
@@ -176,8 +177,8 @@ function clientRoute(layout: StageLayout, host: string, to: PlacedCard): Route |
 
 /** On a phone clients stand in a line below the lanes, and their ways go straight up into them. */
 function lineRoute(layout: StageLayout, host: string, to: PlacedCard): Route | null {
-  const producer = layout.left?.boxes.find((box) => box.host === host);
-  const box = producer ?? layout.right?.boxes.find((other) => other.host === host);
+  const producer = layout.left.boxes.find((box) => box.host === host);
+  const box = producer ?? layout.right.boxes.find((other) => other.host === host);
   const lanes = layout.lanes[to.row];
   const laneY = producer === undefined ? lanes?.consumers[0] : lanes?.producers[0];
   if (box === undefined || laneY === undefined) return null;

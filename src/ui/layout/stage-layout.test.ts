@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { bottomOf, overlaps, rightOf, type Rect } from './geometry.ts';
 import { routeOf } from './routes.ts';
-import { layoutStage } from './stage-layout.ts';
+import { fitStage, layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
 
 function inputOf(change: {
@@ -53,10 +53,10 @@ function boxesOf(layout: StageLayout): Rect[] {
   return [
     layout.strip,
     ...layout.cards,
-    ...(layout.left?.boxes ?? []),
-    ...(layout.right?.boxes ?? []),
+    ...layout.left.boxes,
+    ...layout.right.boxes,
     ...layout.admins,
-    ...[layout.left?.add, layout.right?.add].filter((add) => add !== undefined && add !== null),
+    ...[layout.left.add, layout.right.add].filter((add) => add !== undefined && add !== null),
     ...(layout.legend === null ? [] : [layout.legend]),
   ];
 }
@@ -75,7 +75,7 @@ describe('a stage', () => {
 
   test.each(WIDE)('[R2] ways run in lanes and gutters, never over a box: $brokers brokers at $width x $height', (change) => {
     const layout = layoutStage(inputOf(change));
-    const solid = [...layout.cards, ...(layout.left?.boxes ?? []), ...(layout.right?.boxes ?? [])];
+    const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
     for (const [from, to, kind] of pairsOf(layout)) {
       const route = routeOf(layout, from, to, kind);
       if (route === null) continue;
@@ -88,7 +88,7 @@ describe('a stage', () => {
 
   test.each(WIDE)('[R2] a tag beside a packet never stands over a card or a client: $brokers brokers at $width x $height', (change) => {
     const layout = layoutStage(inputOf(change));
-    const solid = [...layout.cards, ...(layout.left?.boxes ?? []), ...(layout.right?.boxes ?? [])];
+    const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
     for (const [from, to, kind] of pairsOf(layout)) {
       const route = routeOf(layout, from, to, kind);
       if (route === null || route.tagRoom === null || route.tag !== 'beside') continue;
@@ -139,8 +139,8 @@ describe('a stage', () => {
 
   test('[R6] on a phone too, ways run in lanes and everybody reaches everybody he speaks with', () => {
     const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 2 }));
-    const solid = [...layout.cards, ...(layout.left?.boxes ?? []), ...(layout.right?.boxes ?? [])];
-    expect(layout.left?.boxes).toHaveLength(2);
+    const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
+    expect(layout.left.boxes).toHaveLength(2);
     for (const [from, to, kind] of pairsOf({ ...layout, admins: [] })) {
       const route = routeOf(layout, from, to, kind);
       expect(route, `${from} to ${to}`).not.toBeNull();
@@ -154,7 +154,6 @@ describe('a stage', () => {
     for (const brokers of [1, 2, 3, 4, 5, 8, 12]) {
       const layout = layoutStage(inputOf({ width: 390, height: 514, brokers }));
       expect(layout.form).toBe('phone');
-      expect(layout.left).not.toBeNull();
       expect(layout.traffic).toBe(brokers > 4 ? 'matrix' : 'packets');
       expect(layout.card.slots).toHaveLength(brokers > 4 ? 0 : 1);
       expect(layout.matrix === null).toBe(brokers <= 4);
@@ -172,8 +171,8 @@ function pairsOf(layout: StageLayout): Pair[] {
   for (const a of layout.cards) {
     for (const b of layout.cards) if (a.host !== b.host) pairs.push([a.host, b.host, 'fetch'], [a.host, b.host, 'control']);
     for (const server of layout.servers) pairs.push([a.host, server.host, 'zk'], [server.host, a.host, 'zk']);
-    for (const box of [...(layout.left?.boxes ?? []), ...layout.admins]) pairs.push([box.host, a.host, 'produce'], [a.host, box.host, 'produce']);
-    for (const box of layout.right?.boxes ?? []) pairs.push([box.host, a.host, 'fetch'], [a.host, box.host, 'fetch']);
+    for (const box of [...layout.left.boxes, ...layout.admins]) pairs.push([box.host, a.host, 'produce'], [a.host, box.host, 'produce']);
+    for (const box of layout.right.boxes) pairs.push([box.host, a.host, 'fetch'], [a.host, box.host, 'fetch']);
   }
   return pairs;
 }
@@ -185,16 +184,38 @@ test.each([
   [6, 6, 9],
 ])('[R6] of %i producers and %i consumers a phone only counts %i, and shows the others in order', (producers, consumers, hiddenCount) => {
   const { left, right } = layoutStage(inputOf({ width: 390, height: 460, brokers: 3, producers, consumers }));
-  const places = [left, right].flatMap((side) => side?.boxes.map((box) => box.x) ?? []);
+  const places = [left, right].flatMap((side) => side.boxes.map((box) => box.x));
   expect(places).toHaveLength(producers + consumers - hiddenCount);
   expect(places).toEqual(places.toSorted((a, b) => a - b));
-  for (const side of [left, right]) expect(side?.more === undefined).toBe(side?.hiddenCount === 0);
+  for (const side of [left, right]) expect(side.more === undefined).toBe(side.hiddenCount === 0);
 });
 
 test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
   const layout = layoutStage(inputOf({ width: 390, height: 370, brokers: 3, producers: 1, consumers: 3 }));
   expect(layout.card.rows).toBeGreaterThanOrEqual(5);
   expect(routeOf(layout, 'b1', 'b3', 'fetch')).not.toBeNull();
-  expect(layout.right?.boxes).toHaveLength(3);
-  expect(layout.right?.add?.width).toBeGreaterThanOrEqual(44);
+  expect(layout.right.boxes).toHaveLength(3);
+  expect(layout.right.add?.width).toBeGreaterThanOrEqual(44);
+});
+
+test.each([
+  [360, 344],
+  [360, 305],
+  [360, 249],
+  [320, 229],
+  [800, 200],
+])('[R6] a phone’s stage of %i by %i fits its frame, with a tank on each broker, every way and every client', (width, height) => {
+  const size = fitStage({ width, height });
+  expect(size.width * size.scale).toBeLessThanOrEqual(width);
+  expect(size.height * size.scale).toBeCloseTo(height);
+  expect(size.scale === 1).toBe(height > 300);
+  for (const brokers of [3, 6, 12]) {
+    const layout = layoutStage(inputOf({ ...size, brokers }));
+    expect([...layout.left.boxes, ...layout.right.boxes]).toHaveLength(2);
+    for (const box of boxesOf(layout)) expect(bottomOf(box)).toBeLessThanOrEqual(size.height);
+  }
+  const layout = layoutStage(inputOf({ ...size, brokers: 3 }));
+  expect(layout.card.slots).toHaveLength(1);
+  expect(layout.card.rows).toBeGreaterThanOrEqual(4);
+  for (const pair of pairsOf(layout)) expect(routeOf(layout, ...pair), pair.join(' ')).not.toBeNull();
 });

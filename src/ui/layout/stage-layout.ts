@@ -1,14 +1,12 @@
 import { layoutCard } from './broker-card.ts';
-import { layoutCrowd, layoutPhoneCrowd } from './crowd-layout.ts';
+import { CROWD, layoutCrowd, layoutPhoneCrowd } from './crowd-layout.ts';
 import { clamp } from './geometry.ts';
-import { hasRoomSideBySide, layoutPhone } from './phone-layout.ts';
+import { hasRoomSideBySide, layoutPhone, LEAST_PHONE_HEIGHT } from './phone-layout.ts';
 import { layoutColumn } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type RowLanes, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, SIDE_GUTTER, STRIP_HEIGHT, STRIP_TOP } from './strip-layout.ts';
 
 export const PHONE_WIDTH = 860;
-/** From so many brokers on, messages become a table. */
-export const CROWD = 7;
 const MARGIN = 14;
 const TOP_LANES = 50;
 const LANE = 17;
@@ -24,6 +22,13 @@ const SIDES = {
 } as const;
 /** On a lower stage the tanks get the legend's line. */
 const LEAST_FOR_LEGEND = 470;
+
+/** The size that a stage is laid out for. A phone's that is too low for its lanes and clients is laid out larger, and drawn by `scale` smaller. */
+export function fitStage(frame: Pick<StageInput, 'width' | 'height'>): Pick<StageInput, 'width' | 'height'> & { readonly scale: number } {
+  if (frame.width >= PHONE_WIDTH || frame.height >= LEAST_PHONE_HEIGHT) return { ...frame, scale: 1 };
+  const scale = frame.height / LEAST_PHONE_HEIGHT;
+  return { width: Math.min(PHONE_WIDTH - 1, Math.floor(frame.width / scale)), height: LEAST_PHONE_HEIGHT, scale };
+}
 
 export function layoutStage(input: StageInput): StageLayout {
   if (input.width < PHONE_WIDTH) return input.brokers.length < CROWD && hasRoomSideBySide(input) ? layoutPhone(input) : layoutPhoneCrowd(input);

@@ -42,9 +42,9 @@ export interface StageLayout {
   readonly rowCount: number;
   /** Free pixels between two cards of one row. */
   readonly gap: number;
-  /** Clients stand beside the brokers, on a phone below them; null where there is no room for that. */
-  readonly left: ColumnLayout | null;
-  readonly right: ColumnLayout | null;
+  /** Clients stand beside the brokers, on a phone below them. */
+  readonly left: ColumnLayout;
+  readonly right: ColumnLayout;
   readonly admins: readonly (Rect & { readonly host: string })[];
   /** Heights of the lane between ZooKeeper's servers, of the controller's lane, and of the text beside a lost session. */
   readonly ensembleLaneY: number;

@@ -36,8 +36,7 @@ export function shownCard(layout: StageLayout, input: StageInput, k: number): Sh
   const room = { width: size.width / scale, height: size.height / scale };
   if (cardFormAt(layout, k) === 'wide')
     return { card: layoutCard({ ...room, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus }), scale };
-  const focused = input.partitions.filter((partition) => partition.key === input.focus);
-  return { card: phoneCard(layoutCard({ ...room, partitions: focused, loads: topicLoads(focused), focus: input.focus })), scale };
+  return { card: phoneCard({ ...input, ...room }), scale };
 }
 
 export function cardFormAt(layout: StageLayout, k: number): StageLayout['cardForm'] {

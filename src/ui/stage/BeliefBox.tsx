@@ -14,7 +14,7 @@ const BELIEFS = {
 } as const;
 
 /** Here a card has little room beside its words. */
-export const NARROW_CARD = 150;
+const NARROW_CARD = 150;
 
 interface BeliefBoxProps {
   readonly belief: Belief;

@@ -11,8 +11,9 @@ import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
 import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
 import { beliefOf, lookOf, type Belief, type BrokerLook } from './appearance.ts';
-import { BeliefBox, NARROW_CARD } from './BeliefBox.tsx';
+import { BeliefBox } from './BeliefBox.tsx';
 import { stateWord, useChips } from './broker-chips.ts';
+import { CardButton } from './CardButton.tsx';
 import { CardFrame, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import { Chips } from './Chips.tsx';
 import { DenseCard } from './DenseCard.tsx';
@@ -28,17 +29,21 @@ interface BrokerCardProps {
   readonly scale: number;
   readonly focus: string | null;
   readonly form: 'wide' | 'phone';
+  /** One of so many that cards without tanks have no button. */
+  readonly isInCrowd: boolean;
 }
 
 /** Where the line of chips under the title ends; what is below belongs to the tanks. */
 const CHIPS_BOTTOM = 58;
+/** Less than any card has that stands between columns of clients. */
+const LEAST_FOR_BUTTON = 140;
 
 /** A broker as a machine, with as much of it as there is room for. */
 export const BrokerCard = memo(function BrokerCard(props: BrokerCardProps) {
-  const { placed, card, focus, scale } = props;
+  const { placed, card, focus, scale, isInCrowd } = props;
   return (
     <g transform={`translate(${placed.x} ${placed.y}) scale(${scale})`} data-host={placed.host}>
-      {card.density === 'dense' ? <DenseCard placed={placed} card={card} focus={focus} /> : <WholeCard {...props} />}
+      {card.density === 'dense' ? <DenseCard placed={placed} card={card} focus={focus} hasButton={!isInCrowd} /> : <WholeCard {...props} />}
     </g>
   );
 });
@@ -88,7 +93,6 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const name = words.stage.broker(broker.brokerId);
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     changeLook(playground.store, { menu: { kind: 'machine', host: broker.host, peer: null, at }, selected: { kind: 'machine', host: broker.host } });
-  const start = (): void => void playground.session.send({ type: 'start', machine: broker.host });
   const isDead = look === 'dead';
   const compact = card.density === 'compact';
   const label = words.stage.brokerAria({
@@ -97,12 +101,12 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
     belief: belief === null ? '' : `${belief.title}. ${belief.detail}`,
   });
   // A narrow card has a button only where it says something else than its head does.
-  const hasButton = form === 'wide' && (isDead || card.width >= NARROW_CARD);
+  const hasButton = form === 'wide' && (isDead || card.width >= LEAST_FOR_BUTTON);
   // The narrowest card has its marks beside the cap of its tank.
   const isTight = form === 'phone' && card.width < ROOMY_PHONE_CARD;
   const fontSize = isTight ? LEAST_TITLE : compact ? 14 : 15;
-  const marksRoom = compact && broker.isController && !isTight ? 20 : 0;
-  const nameRoom = card.width - 34 - marksRoom - (hasButton ? 40 : isTight ? 0 : 4);
+  const marksRoom = compact && !isTight ? (broker.isController ? 20 : 0) + (diskTrouble(broker) === null ? 0 : 19) : 0;
+  const nameRoom = card.width - 34 - marksRoom - (hasButton ? 33 : isTight ? 0 : 4);
   const title = fittingTitle({ text: name, id: broker.brokerId, size: fontSize }, nameRoom);
   // Where there is no line for chips, the state's word comes before the rack.
   const rack = !compact ? null : look !== 'live' ? stateWord(words, look, broker.process) : broker.rack === null ? null : words.stage.rack(broker.rack);
@@ -130,26 +134,7 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
         )}
         {form === 'phone' && look === 'zombie' && broker.process === 'paused' ? <PausedNote card={card} /> : null}
       </g>
-      {!hasButton ? null : (
-        <g
-          data-button
-          {...pressable(isDead ? start : openMenu)}
-          aria-label={isDead ? words.stage.startOf(name) : words.stage.menuOf(name)}
-          className="pressable"
-        >
-          <rect
-            className="hit"
-            x={card.width - 33.5}
-            y={9.5}
-            width={23}
-            height={23}
-            rx={7}
-            fill={isDead ? 'var(--isr-soft)' : 'var(--raised)'}
-            stroke={isDead ? 'var(--isr)' : 'var(--line)'}
-          />
-          <Glyph name={isDead ? 'play' : 'dots'} x={card.width - 28.5} y={14.5} size={13} color={isDead ? 'var(--isr)' : 'var(--ink-2)'} />
-        </g>
-      )}
+      {hasButton ? <CardButton broker={broker} isDead={isDead} x={card.width - 33.5} y={9.5} openMenu={openMenu} /> : null}
     </g>
   );
 }

@@ -1,5 +1,4 @@
 import { memo } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import type { View } from '../../projection/view.ts';
 import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { isAtWork } from '../../projection/standing.ts';
@@ -9,7 +8,7 @@ import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import { brokerPairs, cutLabels, type CutLabel } from '../layout/cut-label.ts';
-import { gutterY, haveGutter, routeOf, sessionRoute } from '../layout/routes.ts';
+import { gutterY, haveGutter, routeOf, sessionRoute, type Route } from '../layout/routes.ts';
 import type { PlacedCard, StageLayout } from '../layout/stage-types.ts';
 import { pointAlong, trackPath } from '../layout/track.ts';
 import { sessionLook } from './appearance.ts';
@@ -19,6 +18,7 @@ import { SvgText } from './SvgText.tsx';
 export const Cables = memo(function Cables({ layout }: { readonly layout: StageLayout }) {
   return (
     <g>
+      <Wiring layout={layout} />
       <ClientTracks layout={layout} />
       <ControlTracks layout={layout} />
       <EnsembleTracks layout={layout} />
@@ -136,6 +136,7 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
   const label = words.stage.linkAria(words.stage.broker(a.brokerId), words.stage.broker(b.brokerId), cut ? words.stage.linkCut : words.stage.linkWhole);
   const color = cut ? 'var(--out)' : 'var(--fetch)';
   const middle = pointAlong(forth.track, forth.track.length / 2);
+  const isShared = !neighbours && layout.cards.length > (layout.form === 'phone' ? 2 : 3);
   // Among many brokers each direction has a lane of its own below them too.
   const lanes = neighbours || forth.tagRoom?.y !== back.tagRoom?.y ? [forth, back] : [forth];
   return (
@@ -157,7 +158,7 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
         const start = pointAlong(route.track, 0);
         const end = pointAlong(route.track, route.track.length);
         return (
-          <g key={i}>
+          <g key={i} transform={cut && isShared ? `translate(${-ASIDE} ${-ASIDE})` : undefined}>
             <path
               d={trackPath(route.track)}
               fill="none"
@@ -186,77 +187,83 @@ function fetchesBetween(view: View, a: number, b: number): boolean {
   );
 }
 
+/** Faint, beneath the cables in use: every other way that a message can take, so that none floats. It changes only when a cable is cut. */
+const Wiring = memo(function Wiring({ layout }: { readonly layout: StageLayout }) {
+  const links = usePlayground((state) => state.view.links);
+  const { cards, left, right, admins } = layout;
+  const ways = cards.flatMap(({ host: to }) => [
+    ...cards.map(({ host }) => (host === to ? null : routeOf(layout, host, to, 'control'))),
+    ...[...cards, ...left.boxes, ...right.boxes, ...admins].map(({ host }) =>
+      host === to || isCut(links, host, to) ? null : routeOf(layout, host, to, 'fetch'),
+    ),
+  ]);
+  return <path d={ways.map((way) => (way === null ? '' : trackPath(way.track))).join('')} fill="none" stroke="var(--line-2)" strokeOpacity={0.45} />;
+});
+
+/** How far a cut cable lies beside its lane, which whole ones share. */
+const ASIDE = 4;
+
+/** A cable to a broker, from a client or from the controller. A cut one is dashed, and has its cross where it ends. */
+function Way({ route, color, cut }: { readonly route: Route | null; readonly color: string; readonly cut: boolean }) {
+  if (route === null) return null;
+  const { track } = route;
+  const start = pointAlong(track, 0);
+  const end = pointAlong(track, track.length);
+  if (!cut)
+    return (
+      <g>
+        <path d={trackPath(track)} fill="none" stroke={color} strokeWidth={1.3} strokeOpacity={0.5} />
+        <Port x={start.x} y={start.y} color={color} />
+        <Port x={end.x} y={end.y} color={color} />
+      </g>
+    );
+  // Towards the card, under which it ends.
+  const side = Math.sign(end.y - pointAlong(track, track.length - 1).y);
+  return (
+    <g transform={`translate(${-ASIDE} ${side * ASIDE})`}>
+      <path d={trackPath(track)} fill="none" stroke="var(--out)" strokeWidth={1.3} strokeDasharray="3 4" />
+      <Glyph name="cross" x={end.x - 7} y={end.y - side * (ASIDE + 5) - 6} size={12} color="var(--out)" weight={2.6} />
+    </g>
+  );
+}
+
 /** From each client to the brokers that lead for it or coordinate its group, in its own belief; and every cable of it that is cut. */
 const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: StageLayout }) {
   const producers = usePlayground((state) => state.view.producers);
   const consumers = usePlayground((state) => state.view.consumers);
   const links = usePlayground((state) => state.view.links);
-  const cutFrom = (client: string): number[] => layout.cards.filter(({ host }) => isCut(links, client, host)).map(({ brokerId }) => brokerId);
-  const ways: { readonly key: string; readonly from: string; readonly to: string; readonly color: string }[] = [];
-  for (const producer of producers)
-    for (const id of distinct([...producer.leaders.map((row) => row.leader), ...cutFrom(producer.host)]))
-      ways.push({ key: `${producer.host} ${id}`, from: producer.host, to: `b${id}`, color: 'var(--produce)' });
-  for (const consumer of consumers)
-    for (const id of distinct([...consumer.positions.map((row) => row.leader), consumer.member?.coordinator ?? -1, ...cutFrom(consumer.host)]))
-      ways.push({ key: `${consumer.host} ${id}`, from: consumer.host, to: `b${id}`, color: 'var(--fetch)' });
+  const waysOf = (from: string, inUse: readonly number[], color: string) =>
+    layout.cards.map(({ host, brokerId }) => {
+      const cut = isCut(links, from, host);
+      return cut || inUse.includes(brokerId) ? <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} /> : null;
+    });
   return (
     <g>
-      {ways.map((way) => {
-        const route = routeOf(layout, way.from, way.to, 'produce');
-        if (route === null) return null;
-        const cut = isCut(links, way.from, way.to);
-        const start = pointAlong(route.track, 0);
-        const end = pointAlong(route.track, route.track.length);
-        const color = cut ? 'var(--out)' : way.color;
-        return (
-          <g key={way.key}>
-            <path d={trackPath(route.track)} fill="none" stroke={color} strokeWidth={1.3} strokeDasharray={cut ? '3 4' : undefined} strokeOpacity={0.5} />
-            <Port x={start.x} y={start.y} color={color} />
-            <Port x={end.x} y={end.y} color={color} />
-          </g>
-        );
-      })}
+      {producers.flatMap(({ host, leaders }) =>
+        waysOf(
+          host,
+          leaders.map((row) => row.leader),
+          'var(--produce)',
+        ),
+      )}
+      {consumers.flatMap(({ host, positions, member }) => waysOf(host, [...positions.map((row) => row.leader), member?.coordinator ?? -1], 'var(--fetch)'))}
+      {layout.admins.flatMap(({ host }) => waysOf(host, [], 'none'))}
     </g>
   );
 });
 
-function distinct(ids: readonly number[]): number[] {
-  return ids.filter((id, i) => id >= 0 && ids.indexOf(id) === i);
-}
-
-/** From the controller to each broker it may give orders to, or for which an order still waits. */
+/** From the controller to each broker it may give orders to, or from which it is cut off. */
 const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout: StageLayout }) {
   const controller = usePlayground(controllerHost);
   const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
   const links = usePlayground((state) => state.view.links);
-  const awaited = usePlayground(
-    useShallow(({ view }) => view.messages.filter(({ held, kind, from }) => held && kind === 'control' && from === controller).map(({ to }) => to)),
-  );
   if (controller === null) return null;
   return (
     <g>
       {layout.cards.map((card) => {
-        if (card.host === controller || !(liveBrokers.includes(card.brokerId) || awaited.includes(card.host))) return null;
-        const route = routeOf(layout, controller, card.host, 'control');
-        if (route === null) return null;
-        const start = pointAlong(route.track, 0);
-        const end = pointAlong(route.track, route.track.length);
         const cut = isCut(links, controller, card.host);
-        const color = cut ? 'var(--out)' : 'var(--control)';
-        return (
-          <g key={card.host}>
-            <path
-              d={trackPath(route.track)}
-              fill="none"
-              stroke={color}
-              strokeWidth={1.3}
-              strokeDasharray={cut ? '3 4' : undefined}
-              strokeOpacity={cut ? 0.8 : 0.55}
-            />
-            <Port x={start.x} y={start.y} color="var(--control)" />
-            <Port x={end.x} y={end.y} color={color} />
-          </g>
-        );
+        if (card.host === controller || !(liveBrokers.includes(card.brokerId) || cut)) return null;
+        return <Way key={card.host} route={routeOf(layout, controller, card.host, 'control')} color="var(--control)" cut={cut} />;
       })}
     </g>
   );

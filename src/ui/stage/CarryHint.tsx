@@ -100,7 +100,7 @@ function Tether({ from, to, isBroken }: { readonly from: Point; readonly to: Poi
 }
 
 function machineBoxes({ cards, servers, left, right }: StageLayout): readonly (Rect & { readonly host: string })[] {
-  return [...cards, ...servers, ...(left?.boxes ?? []), ...(right?.boxes ?? [])];
+  return [...cards, ...servers, ...left.boxes, ...right.boxes];
 }
 
 function seen({ x, y, width, height }: Rect, zoom: Zoom): Rect {

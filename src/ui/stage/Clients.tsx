@@ -18,7 +18,7 @@ import { machineLook, type MachineLook } from './appearance.ts';
 import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
-import { refusalOf, shownPositions } from './client-facts.ts';
+import { partitionTexts, refusalOf, shownPositions } from './client-facts.ts';
 import { ROW } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -33,7 +33,6 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
   const { left, right } = layout;
   // Ways end at the side that faces the brokers; where none are drawn there is no port.
   const port = layout.traffic === 'matrix' ? null : layout.form === 'phone' ? 'top' : 'side';
-  if (left === null || right === null) return null;
   return (
     <g>
       {left.boxes.map((box) => {
@@ -46,9 +45,7 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
       {right.boxes.map((box) => {
         const consumer = consumers.findIndex((row) => row.host === box.host);
         const row = consumers[consumer];
-        return row === undefined ? null : (
-          <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} short={`C${consumer + 1}`} isFramed={right.frames !== undefined} port={port} />
-        );
+        return row === undefined ? null : <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} short={`C${consumer + 1}`} port={port} />;
       })}
       {left.add === null ? null : <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />}
       {right.add === null ? null : <AddButton box={right.add} dialog="addConsumer" text={words.stage.consumer} more={right.hiddenCount} />}
@@ -153,17 +150,30 @@ const ProducerBox = memo(function ProducerBox({
   const refusal = usePlayground((state) => refusalOf(state.view, producer.name));
   const failed = producer.failedCount === 0 ? '' : `${words.stage.failed} ${producer.failedCount}`;
   const trouble = refusal === null ? failed : failed === '' ? words.stage.refused : `${words.stage.refused}, ${failed}`;
+  const { compression } = producer;
+  const percent = compression === null || compression.recordBytes === 0 ? '' : `${Math.round((100 * compression.compressedBytes) / compression.recordBytes)}%`;
+  const size = percent === '' ? '' : words.stage.size(percent);
   const lastY = box.y + 41 + rows.length * ROW - 5;
   return (
     <g>
       <g
         {...pressable(openMenu)}
         data-host={producer.host}
-        aria-label={`${words.stage.producer} ${producer.name}${trouble === '' ? '' : `: ${trouble}`}`}
+        aria-label={spoken(`${words.stage.producer} ${producer.name}`, [trouble, compression?.codec ?? '', size])}
         aria-haspopup="menu"
         className="pressable"
       >
         <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 18} />
+        {percent === '' ? null : (
+          <SvgText
+            x={box.x + box.width - 11}
+            y={box.y + 22}
+            text={fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }))}
+            size={11}
+            color="var(--produce)"
+            anchor="end"
+          />
+        )}
         {refusal === null ? null : (
           <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
             <title>{refusal}</title>
@@ -191,6 +201,16 @@ const ProducerBox = memo(function ProducerBox({
     </g>
   );
 });
+
+function spoken(name: string, facts: readonly string[]): string {
+  const said = facts.filter((fact) => fact !== '').join(', ');
+  return said === '' ? name : `${name}: ${said}`;
+}
+
+/** The first that has room; else nothing. */
+function fitting(texts: readonly string[], room: number): string {
+  return texts.find((text) => measure(text, { size: 11 }) <= room) ?? '';
+}
 
 interface FactRow {
   readonly name: string;
@@ -280,15 +300,13 @@ interface ConsumerBoxProps {
   readonly consumer: ConsumerView;
   readonly box: ColumnBox;
   readonly short: string;
-  /** A frame around it names its group. */
-  readonly isFramed: boolean;
   readonly port: PortSide;
 }
 
 /** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
 const LEAST_NAMED_WIDTH = 96;
 
-const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, isFramed, pace, port: side }: ConsumerBoxProps) {
+const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port: side }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
@@ -299,17 +317,18 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, isFramed, 
     value: row.position === null ? '–' : String(row.position),
     color: 'var(--fetch)',
   }));
+  const word = stateWord(words, look, consumer.process);
   const isNarrow = box.form === 'line' && box.width < LEAST_NAMED_WIDTH;
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
   const shortWidth = measure(short, { size: 11, bold: true });
   const dropX = box.x + (isNarrow ? 11 : box.width - 22 - shortWidth);
   const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
-  const state = `${words.stage.unread} ${unread}`;
-  const ofGroup = `${state}, ${consumer.group}`;
-  const hasRoom = !isFramed && consumer.group !== null && measure(ofGroup, { size: 11 }) <= box.width - 22;
-  const line = rows.length === 0 && consumer.member !== null ? nothing : hasRoom ? ofGroup : state;
+  const partitions = partitionTexts(consumer.positions);
+  // Beside the short name, or else beside what is unread, which has room for two digits so that nothing changes as it comes and goes.
+  const taken = isNarrow ? 14 + shortWidth : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
+  const assigned = box.form === 'line' && word === '' ? fitting(partitions, box.width - 24 - taken) : '';
+  const line = rows.length === 0 && consumer.member !== null ? nothing : `${words.stage.unread} ${unread}`;
   if (rows.length === 0) rows.push({ name: nothing, value: '', color: 'var(--ink-3)' });
-  const word = stateWord(words, look, consumer.process);
   rows.push(
     word === ''
       ? { name: words.stage.unread, value: String(unread), color: unread > 0 ? 'var(--dirty)' : 'var(--ink-2)' }
@@ -317,10 +336,19 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, isFramed, 
   );
   return (
     <g>
-      <g {...pressable(openMenu)} data-host={consumer.host} aria-label={`${words.stage.consumer} ${consumer.name}`} aria-haspopup="menu" className="pressable">
+      <g
+        {...pressable(openMenu)}
+        data-host={consumer.host}
+        aria-label={spoken(`${words.stage.consumer} ${consumer.name}`, partitions.slice(0, 1).map(words.stage.assigned))}
+        aria-haspopup="menu"
+        className="pressable"
+      >
         <ClientFrame box={box} isSelected={isSelected} look={look} name={isNarrow ? '' : consumer.name} stripe="right" room={box.width - 36 - shortWidth} />
         <Glyph name="drop" x={dropX} y={box.y + 13} size={10} color="var(--fetch)" />
         <SvgText x={dropX + 11 + shortWidth} y={box.y + 22} text={short} size={11} bold color="var(--fetch)" anchor="end" />
+        {assigned === '' ? null : (
+          <SvgText x={box.x + box.width - 8} y={box.y + (isNarrow ? 22 : 38)} text={assigned} size={11} color="var(--fetch)" anchor="end" />
+        )}
         {box.form === 'line' ? (
           <SvgText x={box.x + 12} y={box.y + 38} text={word === '' ? line : word} room={box.width - 16} size={11} color="var(--ink-2)" />
         ) : (

@@ -11,6 +11,7 @@ import { HEAD_TITLE, NOTE, placeHead } from '../layout/card-labels.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
 import { lookOf } from './appearance.ts';
 import { stateWord } from './broker-chips.ts';
+import { CardButton } from './CardButton.tsx';
 import { CardFrame, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import { countReplicas, type ReplicaCounts } from './field-marks.ts';
 import { FieldParts } from './FieldParts.tsx';
@@ -20,10 +21,12 @@ interface DenseCardProps {
   readonly placed: PlacedCard;
   readonly card: CardLayout;
   readonly focus: string | null;
+  /** It stands beside the counts, as the first line is full. */
+  readonly hasButton: boolean;
 }
 
 /** A broker among many: its state, how many replicas play which part, and below them all as bars or cells, which `FieldLayer` paints. */
-export const DenseCard = memo(function DenseCard({ placed, card, focus }: DenseCardProps) {
+export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButton }: DenseCardProps) {
   const { host, brokerId } = placed;
   const look = usePlayground((state) => lookOf(state.view, host));
   const process = usePlayground((state) => brokerByHost(state.view, host)?.process ?? 'off');
@@ -49,7 +52,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus }: DenseC
       <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
       {differs ? <OtherwiseMark width={card.width} height={card.height} /> : null}
       <g {...pressable(openMenu)} aria-label={spoken} aria-haspopup="menu" className="pressable">
-        <rect className="hit" x={4} y={4} width={card.width - 8} height={HEAD_HEIGHT} rx={10} fill="transparent" />
+        <rect className="hit" x={4} y={4} width={card.width - (hasButton ? 40 : 8)} height={HEAD_HEIGHT} rx={10} fill="transparent" />
         <g transform="translate(-3 -4)">
           <StateGlyph look={look} />
         </g>
@@ -58,8 +61,9 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus }: DenseC
         {head.word === null ? null : (
           <SvgText x={head.word.x} y={21} text={head.word.text} size={NOTE.size} color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]} />
         )}
-        <Counts counts={counts} width={card.width} isDead={isDead} />
+        <Counts counts={counts} width={card.width - (hasButton ? 26 : 0)} isDead={isDead} />
       </g>
+      {hasButton ? <CardButton broker={placed} isDead={isDead} x={card.width - 32.5} y={26.5} openMenu={openMenu} /> : null}
       {card.field === null ? null : <FieldParts brokerId={brokerId} field={card.field} focus={focus} />}
     </>
   );
@@ -68,6 +72,8 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus }: DenseC
 const HEAD_HEIGHT = 42;
 /** Here only what is unusual has a word. */
 const LEAST_FOR_RACK = 110;
+/** A narrower card has one count: of those out of sync, or else of leaders. */
+const LEAST_FOR_TWO = 84;
 
 /** Who leads, who is in sync, who is not. A narrow card leaves out those that are as they should be. */
 function Counts({ counts, width, isDead }: { readonly counts: ReplicaCounts; readonly width: number; readonly isDead: boolean }) {
@@ -76,7 +82,8 @@ function Counts({ counts, width, isDead }: { readonly counts: ReplicaCounts; rea
     { icon: 'check', count: counts.inSync, color: isDead ? 'var(--dead)' : 'var(--isr)', bold: false },
     { icon: 'slash', count: counts.out, color: counts.out > 0 ? 'var(--out)' : 'var(--ink-3)', bold: false },
   ];
-  const shown = width >= 130 ? entries : entries.filter((entry) => entry.icon === 'crown' || (entry.icon === 'slash' && entry.count > 0));
+  const unusual = entries.filter((entry) => entry.icon === 'crown' || (entry.icon === 'slash' && entry.count > 0));
+  const shown = width >= 130 ? entries : unusual.slice(width < LEAST_FOR_TWO ? -1 : 0);
   const step = (width - 20) / Math.max(2, shown.length);
   return (
     <g>

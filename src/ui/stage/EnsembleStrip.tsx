@@ -198,11 +198,11 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
         fill="var(--card)"
         stroke="var(--line)"
       />
-      <SvgText x={strip.x + 12} y={strip.y + 25} text="ZooKeeper" size={13} bold />
-      <SvgText x={strip.x + name} y={strip.y + 25} text={quorum} size={12} color={color} />
+      <SvgText x={strip.x + 12} y={strip.y + strip.height / 2 + 5} text="ZooKeeper" size={13} bold />
+      <SvgText x={strip.x + name} y={strip.y + strip.height / 2 + 5} text={quorum} size={12} color={color} />
       <SvgText
         x={strip.x + strip.width - 12}
-        y={strip.y + 25}
+        y={strip.y + strip.height / 2 + 5}
         text={text}
         size={13}
         bold

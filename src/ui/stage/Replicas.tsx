@@ -46,11 +46,20 @@ export const Replicas = memo(function Replicas({ broker, look, card, focus, form
   );
 });
 
+/** Wider than a space, so that two names do not read as one. */
+const TOPIC_GAP = 5;
+
 /** Topic names over their tanks, shifted a little or cut where two would touch. */
 const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: CardLayout; readonly y: number }) {
-  const style = { size: 11 };
-  const named = card.groups.map((group) => ({ ...group, textWidth: measure(group.topic, style) }));
-  const places = spreadOver(named, { from: 2, to: card.width - 2, gap: 2 });
+  const line = { from: 2, to: card.width - 2, gap: Math.max(TOPIC_GAP, card.groupGap / 3) };
+  const widthOf = (name: string): number => measure(name, { size: 11 });
+  const named = card.groups.map((group) => ({ ...group, textWidth: widthOf(group.topic) }));
+  const whole = spreadOver(named, line);
+  // A name that is cut shows its end, and needs no more room than that.
+  const places = spreadOver(
+    named.map((group, i) => (whole[i]?.width === group.textWidth ? group : { ...group, textWidth: widthOf(group.topic.replace(/.*-/, '')) })),
+    line,
+  );
   return (
     <g>
       {card.groups.map((group, i) => {
@@ -139,7 +148,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
       {isFocus ? (
         <FocusNotes {...props} replica={replica} partition={partition} window={window} />
       ) : slot.form === 'narrow' ? (
-        <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition.partition} />
+        <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition} nameRoom={nameRoomOf(card, slot)} />
       ) : null}
     </g>
   );
@@ -156,6 +165,14 @@ function EmptySlot({ slot, top, height }: { readonly slot: TankSlot; readonly to
   );
 }
 
+const LEAST_NAME_ROOM = 30;
+
+/** Without a line for topics, a topic's only tank has that name below it in place of its number; null where it has not. */
+function nameRoomOf({ density, groups, groupGap }: CardLayout, { hit }: TankSlot): number | null {
+  const room = hit.width + groupGap - TOPIC_GAP;
+  return density === 'compact' && room >= LEAST_NAME_ROOM && groups.some(({ x, width }) => x === hit.x && width === hit.width) ? room : null;
+}
+
 const WATER = { size: 10, mono: true } as const;
 
 function NarrowNotes({
@@ -165,13 +182,15 @@ function NarrowNotes({
   isDead,
   bottom,
   partition,
+  nameRoom,
 }: {
   readonly slot: TankSlot;
   readonly replica: ReplicaView;
   readonly look: ReplicaLook;
   readonly isDead: boolean;
   readonly bottom: number;
-  readonly partition: number;
+  readonly partition: PartitionView;
+  readonly nameRoom: number | null;
 }) {
   const x = slot.x + slot.width / 2;
   // A long number would touch that of the next tank; the lens has it.
@@ -179,7 +198,15 @@ function NarrowNotes({
   const hasWater = measure(water, WATER) < slot.hit.width;
   return (
     <g>
-      <SvgText x={x} y={bottom + 17} text={String(partition)} bold={look === 'leader'} anchor="middle" color={isDead ? 'var(--ink-3)' : 'var(--ink-2)'} />
+      <SvgText
+        x={x}
+        y={bottom + 17}
+        {...(nameRoom === null
+          ? { text: String(partition.partition), bold: look === 'leader' }
+          : { text: partition.topic, room: nameRoom, size: 11, isName: true })}
+        anchor="middle"
+        color={isDead ? 'var(--ink-3)' : 'var(--ink-2)'}
+      />
       {hasWater ? <SvgText x={x} y={bottom + 31} text={water} {...WATER} anchor="middle" color={isDead ? 'var(--ink-3)' : 'var(--surf)'} /> : null}
     </g>
   );

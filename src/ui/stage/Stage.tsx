@@ -5,7 +5,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { DrawnTerms } from '../glossary/Prose.tsx';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import type { Point, Rect } from '../layout/geometry.ts';
-import { layoutStage } from '../layout/stage-layout.ts';
+import { fitStage, layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { cardFormAt, movedBy, revealing, shownCard, toStage, WHOLE, zoomedBy, type ShownCard } from '../layout/zoom.ts';
 import { BrokerCard } from './BrokerCard.tsx';
@@ -35,12 +35,14 @@ export function Stage() {
   return (
     <div ref={frame} className="stage-frame">
       <StageInWords />
-      {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? <StageSkeleton size={size} /> : <SizedStage size={size} />}
+      {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? <StageSkeleton size={size} /> : <SizedStage frame={size} />}
     </div>
   );
 }
 
-const SizedStage = memo(function SizedStage({ size }: { readonly size: Size }) {
+const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size }) {
+  const size = useMemo(() => fitStage(frame), [frame]);
+  const { width, height, scale } = size;
   const { playground } = usePage();
   const words = useWords();
   const cast = usePlayground(useMemo(() => castKeeper(), []));
@@ -68,31 +70,37 @@ const SizedStage = memo(function SizedStage({ size }: { readonly size: Size }) {
   return (
     <>
       <div
-        ref={layers}
-        role="presentation"
-        className={k > 1 ? 'stage-layers zoomed' : 'stage-layers'}
-        onClickCapture={onClickCapture}
-        onKeyDownCapture={carry.onKeyDownCapture}
-        onKeyDown={(event) => onZoomKey(event, zoom, layout)}
-        onFocusCapture={onFocusCapture}
+        className="stage-fit"
+        data-scale={scale}
+        style={scale === 1 ? undefined : { width, height, left: (frame.width - width * scale) / 2, scale: String(scale) }}
       >
-        <svg className="stage" width={layout.width} height={layout.height} role="group" aria-label={words.stage.label} {...REACHABLE} data-form={layout.form}>
-          <g className="world">
-            <StageParts layout={layout} focus={focus} shown={shown} k={k} />
-          </g>
-        </svg>
-        {shown.card.field === null ? null : <FieldLayer layout={layout} focus={focus} card={shown} zoom={zoom} />}
-        {layout.traffic === 'packets' ? <PacketLayer layout={layout} hitTest={hitTest} zoom={zoom.live} /> : null}
-        <svg className="cable-labels" width={layout.width} height={layout.height} aria-hidden="true">
-          <g className="world">
-            {layout.traffic === 'packets' ? <CableLabels layout={layout} /> : null}
-            <StageMarks layout={layout} />
-          </g>
-        </svg>
+        <div
+          ref={layers}
+          role="presentation"
+          className={k > 1 ? 'stage-layers zoomed' : 'stage-layers'}
+          onClickCapture={onClickCapture}
+          onKeyDownCapture={carry.onKeyDownCapture}
+          onKeyDown={(event) => onZoomKey(event, zoom, layout)}
+          onFocusCapture={onFocusCapture}
+        >
+          <svg className="stage" width={layout.width} height={layout.height} role="group" aria-label={words.stage.label} {...REACHABLE} data-form={layout.form}>
+            <g className="world">
+              <StageParts layout={layout} focus={focus} shown={shown} k={k} />
+            </g>
+          </svg>
+          {shown.card.field === null ? null : <FieldLayer layout={layout} focus={focus} card={shown} zoom={zoom} />}
+          {layout.traffic === 'packets' ? <PacketLayer layout={layout} hitTest={hitTest} zoom={zoom.live} /> : null}
+          <svg className="cable-labels" width={layout.width} height={layout.height} aria-hidden="true">
+            <g className="world">
+              {layout.traffic === 'packets' ? <CableLabels layout={layout} /> : null}
+              <StageMarks layout={layout} />
+            </g>
+          </svg>
+        </div>
+        {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}
       </div>
       <DrawnTerms drawing={layers} />
       <ZoomTools layout={layout} zoom={zoom} />
-      {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}
     </>
   );
 });
@@ -141,7 +149,15 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
       <EnsembleStrip layout={layout} />
       {layout.traffic === 'packets' ? <Cables layout={layout} /> : null}
       {layout.cards.map((placed) => (
-        <BrokerCard key={placed.host} placed={placed} card={shown.card} scale={shown.scale / k} focus={focus} form={cardFormAt(layout, k)} />
+        <BrokerCard
+          key={placed.host}
+          placed={placed}
+          card={shown.card}
+          scale={shown.scale / k}
+          focus={focus}
+          form={cardFormAt(layout, k)}
+          isInCrowd={layout.traffic === 'matrix'}
+        />
       ))}
       <Clients layout={layout} />
       {layout.matrix === null ? null : <CaptionedMatrix room={layout.matrix} stageWidth={layout.width} />}

@@ -18,7 +18,7 @@ const USUAL = {
 /** Where machines will stand, until they do. */
 export function StageSkeleton({ size }: { readonly size: Size }) {
   const { width, height, strip, cards, left, right } = useMemo(() => layoutStage({ ...USUAL, ...size }), [size]);
-  const boxes: readonly Rect[] = [strip, ...cards, ...(left?.boxes ?? []), ...(right?.boxes ?? [])];
+  const boxes: readonly Rect[] = [strip, ...cards, ...left.boxes, ...right.boxes];
   return (
     <svg className="stage skeleton" width={width} height={height} aria-hidden="true">
       {boxes.map((box, i) => (

@@ -29,7 +29,8 @@ interface TankTagsProps {
   readonly tank: { readonly top: number; readonly height: number };
 }
 
-/** With less room beside the tank, ties are shorter and letters as small as those within it. */
+/** With less room beside the tank, ties are shorter, and then letters as small as those within it. */
+const LEAST_FOR_TIES = 60;
 const LEAST_ROOMY = 52;
 
 /** Tags at the right wall of a tank, each tied to its level. When the window of the tank moves on they go with the records as one. */
@@ -37,7 +38,8 @@ export function TankTags({ tags, x, room, window, tank }: TankTagsProps) {
   const rowHeight = tank.height / window.rows;
   const zeroY = tank.top + tank.height + window.base * rowHeight;
   const scale = `${x} ${rowHeight}`;
-  const [tie, size] = room < LEAST_ROOMY ? [7, 10] : [10, 11];
+  const tie = room < LEAST_FOR_TIES ? 7 : 10;
+  const size = room < LEAST_ROOMY ? 10 : 11;
   return (
     <Eased x={x} y={zeroY} scale={scale}>
       {placeTankTags(tags, window, tank).map(({ tag, level, y }) => {

@@ -1,5 +1,5 @@
 import { usePlayground, useWords } from '../app/playground-context.tsx';
-import { CROWD } from '../layout/stage-layout.ts';
+import { CROWD } from '../layout/crowd-layout.ts';
 import { TrafficMatrix } from './TrafficMatrix.tsx';
 
 const ROOM = { x: 0, y: 0, width: 276, height: 276 };

@@ -29,12 +29,14 @@ export function ZoomTools({ layout, zoom }: { readonly layout: StageLayout; read
   );
 }
 
-const MAP_WIDTH = 168;
+/** On a phone it would cover what one has zoomed in on. */
+const MAP_WIDTHS = { wide: 168, phone: 84 } as const;
 
 function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom: StageZoom }) {
   const words = useWords();
   const sight = useRef<SVGRectElement>(null);
-  const scale = MAP_WIDTH / layout.width;
+  const width = MAP_WIDTHS[layout.form];
+  const scale = width / layout.width;
   useFrame(() => {
     const seen = sightOf(zoom.live.current, layout);
     for (const side of ['x', 'y', 'width', 'height'] as const) sight.current?.setAttribute(side, String(seen[side]));
@@ -48,7 +50,7 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
   return (
     <svg
       className="stage-map"
-      width={MAP_WIDTH}
+      width={width}
       height={layout.height * scale}
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       role="img"
@@ -60,7 +62,7 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
       {layout.cards.map((card) => (
         <MapCard key={card.host} card={card} />
       ))}
-      {[...(layout.left?.boxes ?? []), ...(layout.right?.boxes ?? [])].map((box) => (
+      {[...layout.left.boxes, ...layout.right.boxes].map((box) => (
         <rect key={box.host} x={box.x} y={box.y} width={box.width} height={box.height} rx={12} fill="var(--line)" />
       ))}
       <rect ref={sight} fill="var(--focus)" fillOpacity={0.16} stroke="var(--focus)" strokeWidth={2 / scale} rx={4} />

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EventView } from '../../projection/view.ts';
-import { refusalOf, shownPositions } from './client-facts.ts';
+import { partitionTexts, refusalOf, shownPositions } from './client-facts.ts';
 
 function keysShown(partitions: readonly number[], focus: string): readonly string[] {
   return shownPositions(
@@ -20,4 +20,11 @@ test('[R13] a producer counts as refused for a while after its Produce was, and 
   expect(refusalOf({ events, nowUs: 11_000_000 }, 'p1')).toBe('NOT_ENOUGH_REPLICAS');
   expect(refusalOf({ events, nowUs: 11_000_000 }, 'p2')).toBeNull();
   expect(refusalOf({ events, nowUs: 14_000_000 }, 'p1')).toBeNull();
+});
+
+test('[R14] a consumer’s partitions are said at length and in short; numbers stand alone only where there is one topic', () => {
+  const textsOf = (...keys: readonly string[]): readonly string[] => partitionTexts(keys.map((key) => ({ key })));
+  expect(textsOf('a-b-10', 'a-b-0', 'a-b-2', 'a-b-1')).toEqual(['a-b-0–2,10', 'P0–2,10', '×4']);
+  expect(textsOf('a-0', 'b-1')).toEqual(['a-0, b-1', '×2']);
+  expect(textsOf()).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import type { PositionView } from '../../projection/clients/machines-view.ts';
+import { idRanges } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
 import { GREATEST_POSITIONS } from './client-sizes.ts';
 
@@ -7,6 +8,16 @@ export function shownPositions<Row extends Pick<PositionView, 'key'>>(positions:
   const inOrder = positions.toSorted((a, b) => BY_NUMBER.compare(a.key, b.key));
   const beyond = inOrder.slice(GREATEST_POSITIONS).find((row) => row.key === focus);
   return beyond === undefined ? inOrder.slice(0, GREATEST_POSITIONS) : [...inOrder.slice(0, GREATEST_POSITIONS - 1), beyond];
+}
+
+/** A consumer's partitions in ever fewer letters: `orders-0–2,5`, `P0–2,5` (only of one topic), `×4`. Empty without any. */
+export function partitionTexts(positions: readonly Pick<PositionView, 'key'>[]): readonly string[] {
+  const keys = positions.map(({ key }) => key).sort(BY_NUMBER.compare);
+  const topic = keys[0]?.replace(/\d+$/, '');
+  if (topic === undefined) return [];
+  const numbers = keys.map((key) => Number(key.replace(topic, '')));
+  const ranges = idRanges(numbers).replaceAll(' ', '');
+  return [...(numbers.includes(NaN) ? [keys.join(', ')] : [topic + ranges, `P${ranges}`]), `×${keys.length}`];
 }
 
 const BY_NUMBER = new Intl.Collator('en', { numeric: true });

@@ -1,0 +1,137 @@
+// @vitest-environment happy-dom
+import { act, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { beforeEach, expect, test } from 'vitest';
+import { startPlayground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import type { View } from '../../projection/view.ts';
+import { createFrameLoop } from '../app/frame-loop.ts';
+import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { fetchWords } from '../i18n/dictionary.ts';
+import { measure } from '../interactions/measure.ts';
+import { layoutCard } from '../layout/broker-card.ts';
+import type { Point } from '../layout/geometry.ts';
+import { routeOf } from '../layout/routes.ts';
+import { layoutStage } from '../layout/stage-layout.ts';
+import type { StageLayout } from '../layout/stage-types.ts';
+import { trackPath, trackThrough } from '../layout/track.ts';
+import { BrokerCard } from './BrokerCard.tsx';
+import { Cables } from './Cables.tsx';
+import { castKeeper } from './cast.ts';
+import { Clients } from './Clients.tsx';
+import { DenseCard } from './DenseCard.tsx';
+
+const DESK = { width: 1120, height: 712 };
+const PHONE = { width: 390, height: 460 };
+
+beforeEach(async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  await fetchWords('en');
+});
+
+/** A part of the stage of three brokers, of which the first is dead. */
+function draw(size: typeof DESK, part: (layout: StageLayout) => ReactNode, change: (view: View) => Partial<View> = () => ({})) {
+  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+  playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
+  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+  const layout = layoutStage({ ...size, focus: 'orders-0', ...castKeeper()(playground.store.getState()), admins: ['admin'] });
+  const holder = document.createElement('div');
+  const root = createRoot(holder);
+  act(() =>
+    root.render(
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
+        <InWords>
+          <svg>{part(layout)}</svg>
+        </InWords>
+      </PageContext>,
+    ),
+  );
+  const drawn = holder.cloneNode(true) as HTMLElement;
+  act(() => root.unmount());
+  return { layout, all: (selector: string) => [...drawn.querySelectorAll(selector)] };
+}
+
+const cables = (layout: StageLayout): ReactNode => <Cables layout={layout} />;
+
+test.each([DESK, PHONE])('[R5] every way that a message can take lies on a line, also to a dead broker, at $width by $height', (size) => {
+  const { layout, all } = draw(size, cables, () => ({ links: [] }));
+  const lines = all('path[stroke]').map((path) => path.getAttribute('d') ?? '');
+  const corners = lines.flatMap((line) => [...line.matchAll(/([\d.]+),([\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) })));
+  const isDrawn = ({ x, y }: Point): boolean => corners.some((corner) => Math.hypot(corner.x - x, corner.y - y) < 0.1);
+  for (const { host: from } of layout.cards)
+    for (const { host: to } of [...layout.cards, ...layout.left.boxes, ...layout.right.boxes, ...layout.admins])
+      for (const kind of from === to ? [] : (['fetch', 'control'] as const))
+        expect(routeOf(layout, from, to, kind)?.track.points.every(isDrawn), `${kind} from ${from} to ${to}`).toBe(true);
+});
+
+test('[R5] a client’s cut cable lies beside the lane of its whole ones, and has a cross', () => {
+  const { layout, all } = draw(DESK, cables, () => ({ links: [{ a: 'b3', b: 'producer-1', cut: 'both', slow: false }] }));
+  const [line, cross] = all('g[transform="translate(-4 -4)"] > *');
+  expect(line?.getAttribute('stroke')).toBe('var(--out)');
+  expect(cross).toBeDefined();
+  expect(line?.getAttribute('d')).toBe(trackPath(routeOf(layout, 'producer-1', 'b3', 'produce')?.track ?? trackThrough([])));
+});
+
+test.each([
+  [1, 'compact'],
+  [6, 'dense'],
+])('[R15] on the narrowest wide stage each broker has its button: %i partitions, %s', (count, density) => {
+  const { layout, all } = draw(
+    { width: 860, height: 489 },
+    ({ cards, card }) =>
+      cards.map((placed) => <BrokerCard key={placed.host} placed={placed} card={card} scale={1} focus="orders-0" form="wide" isInCrowd={false} />),
+    ({ partitions }) => ({ partitions: partitions.slice(0, count) }),
+  );
+  expect(layout.card.density).toBe(density);
+  expect(all('[data-button]').map((button) => button.getAttribute('aria-label'))).toEqual(['Start Broker 1', 'Menu of Broker 2', 'Menu of Broker 3']);
+});
+
+test('[R15] on a low card a topic’s only tank has the topic’s name', () => {
+  const partitions = ['orders', 'payments'].map((topic) => ({ key: `${topic}-0`, topic, partition: 0 }));
+  const card = layoutCard({ width: 300, height: 300, partitions, loads: [{ topic: 'orders', count: 2 }], focus: 'orders-0' });
+  const { all } = draw(
+    DESK,
+    ({ cards: [, placed] }) => placed && <BrokerCard placed={placed} card={card} scale={1} focus={null} form="wide" isInCrowd={false} />,
+  );
+  expect(all('[data-partition="payments-0"]')[0]?.textContent).toContain('payments');
+});
+
+test.each([206, 300])('[R15] the names of four topics stand apart on a card of %i', (width) => {
+  const partitions = ['by-gzip', 'by-zstd', 'by-lz4', 'by-snappy'].map((topic) => ({ key: `${topic}-0`, topic, partition: 0 }));
+  const card = layoutCard({ width, height: 400, partitions, loads: [], focus: 'by-gzip-0' });
+  const { all } = draw(
+    DESK,
+    ({ cards: [placed] }) => placed && <BrokerCard placed={placed} card={card} scale={1} focus={null} form="wide" isInCrowd={false} />,
+  );
+  const names = all('text[y="71"]').map((text) => ({ x: Number(text.getAttribute('x')), half: measure(text.firstChild?.textContent ?? '', { size: 11 }) / 2 }));
+  expect(names).toHaveLength(4);
+  names.reduce((edge, { x, half }) => {
+    expect(x - half - edge).toBeGreaterThan(4.4);
+    return x + half;
+  }, -Infinity);
+});
+
+test('[R14] small boxes say what a consumer is assigned, and what compression leaves', () => {
+  const compression = { codec: 'gzip', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
+  const { all } = draw(
+    PHONE,
+    (layout) => <Clients layout={layout} />,
+    ({ producers, consumers }) => ({
+      producers: producers.slice(0, 1).map((row) => ({ ...row, name: 'gzip', compression })),
+      consumers: consumers.slice(0, 1),
+    }),
+  );
+  const [producer, consumer] = all('[data-host]');
+  expect(producer?.getAttribute('aria-label')).toBe('producer gzip: gzip, size 23%');
+  expect(producer?.textContent).toContain('size 23%');
+  expect(consumer?.getAttribute('aria-label')).toBe('consumer consumer-1: assigned orders-0,1');
+  expect(consumer?.textContent).toContain('P0,1');
+});
+
+test('[R7] the narrowest card has one count: of those out of sync, where there are any', () => {
+  const { all } = draw(
+    DESK,
+    ({ cards: [placed], card }) => placed && <DenseCard placed={placed} card={{ ...card, width: 50 }} focus={null} hasButton={false} />,
+  );
+  expect(all('text[y="38"]').map((text) => text.getAttribute('style'))).toEqual([expect.stringContaining('--out')]);
+});
