@@ -14,7 +14,7 @@ const BELIEFS = {
 } as const;
 
 /** Here a card has little room beside its words. */
-export const NARROW_CARD = 150;
+const NARROW_CARD = 150;
 
 /** The epoch that a broker believes in is its leader's; it is written `e4` where room is short. */
 function termIn(text: string): 'leaderEpoch' | undefined {
