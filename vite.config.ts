@@ -8,8 +8,27 @@ import { testProjects } from './src/testing/test-projects.ts';
 /** Constants of modules stay constants, so that the browser's compiler may build their values in: the engine's tables above all. */
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
 
+/** What `main.ts` shares with the page, and needs before that is there. */
+const EARLY = { name: 'early', test: /src\/ui\/app\/preferences\.ts$|vite\/preload-helper/, priority: 1 };
+
 /** What the first picture needs comes in one file: a browser fetches six at a time, and they would be sixty. */
 const FIRST = { name: 'first', test: /src\/open-page\.tsx$/, includeDependenciesRecursively: true };
+
+/** `main.ts` imports that file only when it runs; the browser is told of it, and of its styles, with the page. */
+function firstAtOnce(): Plugin {
+  return {
+    name: 'first-at-once',
+    apply: 'build',
+    transformIndexHtml: (_, { bundle = {} }) =>
+      Object.keys(bundle)
+        .filter((file) => /^assets\/(first|open-page|rolldown-runtime)-.*\.(js|css)$/.test(file))
+        .map((file) => ({
+          tag: 'link',
+          attrs: { rel: file.endsWith('.css') ? 'stylesheet' : 'modulepreload', crossorigin: true, href: `./${file}` },
+          injectTo: 'head',
+        })),
+  };
+}
 
 /** A lesson that may say something false is not built. */
 function trueLessons(): Plugin {
@@ -25,7 +44,7 @@ function trueLessons(): Plugin {
 
 export default defineConfig(({ mode }) => ({
   base: './',
-  plugins: [react(), precache(), trueLessons()],
+  plugins: [react(), firstAtOnce(), precache(), trueLessons()],
   worker: { format: 'es', rolldownOptions: CONSTANTS_STAY },
   build: {
     target: 'es2022',
@@ -34,7 +53,7 @@ export default defineConfig(({ mode }) => ({
       input: { index: 'index.html', sw: SERVICE_WORKER },
       output: {
         ...CONSTANTS_STAY.output,
-        codeSplitting: { groups: [FIRST] },
+        codeSplitting: { groups: [EARLY, FIRST] },
         entryFileNames: (chunk) => (chunk.name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),
       },
     },

@@ -4,14 +4,14 @@ import { gzipSync } from 'node:zlib';
 import { root } from './run-step.mjs';
 
 /**
- * What a browser fetches before the first picture: the page's script, the words of one language, and all that these import. The parts in `src/ui/app/parts.ts` come
+ * What a browser fetches before the first picture: the page's scripts (`main.ts`, `open-page.tsx`), the words of one language, and all that these import. The parts in `src/ui/app/parts.ts` come
  * later and are not counted.
  */
 const LIMIT_KB = 250;
 
 const assets = join(resolve(process.argv[2] ?? join(root, 'dist')), 'assets');
 const names = readdirSync(assets).filter((name) => name.endsWith('.js'));
-const sizes = ['en', 'ko'].map((language) => sizeOf([named('index'), named(language)], language));
+const sizes = ['en', 'ko'].map((language) => sizeOf([named('index'), named('open-page'), named(language)], language));
 process.exitCode = sizes.every((sizeKB) => sizeKB <= LIMIT_KB) ? 0 : 1;
 
 /** @param {string} part */

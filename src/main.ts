@@ -1,15 +1,15 @@
-import { openPage } from './open-page.tsx';
-import { runWorkerAhead, spawnRunWorker } from './playground/workers/run-worker-ahead.ts';
-import { mayHaveRun } from './ui/app/kept-run.ts';
+import { pageWorkers } from './playground/workers/page-workers.ts';
 import { readPreferences, showPreferences } from './ui/app/preferences.ts';
 
 /** Where no run is played. */
 const STILL = ['handout', 'gallery', 'fixture'];
 
-const preferences = readPreferences(window.location.search);
+const { search, hash } = window.location;
+const preferences = readPreferences(search);
 showPreferences(preferences);
-const query = new URLSearchParams(window.location.search);
-// The first picture of a link, or of a run that was left here, comes from the engine: that reads its scripts while the page fetches its words.
-const waitsForEngine = (window.location.hash.startsWith('#/') || mayHaveRun()) && !STILL.some((part) => query.has(part));
-const runWorker = waitsForEngine ? runWorkerAhead() : spawnRunWorker;
-await openPage({ query, preferences, runWorker });
+const query = new URLSearchParams(search);
+// This script is small, so that the engine is under way while the browser reads the page's own.
+const workers = pageWorkers();
+if (!STILL.some((part) => query.has(part))) workers.startAhead(hash);
+const { openPage } = await import('./open-page.tsx');
+await openPage({ query, preferences, takeWorkers: workers.take });

@@ -4,6 +4,7 @@ import type { Session } from './playground/session/contract.ts';
 import { liveSession } from './playground/session/live-session.ts';
 import type { DecodedLink } from './playground/sharing/shared-run.ts';
 import type { FixtureScene } from './playground/session/fixture-view.ts';
+import type { PageWorkers } from './playground/workers/page-workers.ts';
 import { mountPage } from './ui/app/mount.tsx';
 import { mayHaveRun, rememberRun } from './ui/app/kept-run.ts';
 import { keepForOffline } from './ui/app/offline.ts';
@@ -48,7 +49,7 @@ function everyFrame(work: (wallMs: number) => void): () => void {
 const SCENES: readonly FixtureScene[] = ['failover', 'zombie', 'many', 'loading', 'failed', 'memory'];
 
 /** `?fixture` shows a prepared picture, by the name of its scene; everything else runs the engine. */
-async function sessionOf(query: URLSearchParams, link: DecodedLink | null, runWorker: () => Worker): Promise<Session> {
+async function sessionOf(query: URLSearchParams, link: DecodedLink | null, takeWorkers: PageWorkers['take']): Promise<Session> {
   const scene = query.get('fixture');
   if (scene !== null) {
     const [{ fixtureSession }, { isClusterScene }] = await Promise.all([
@@ -64,7 +65,7 @@ async function sessionOf(query: URLSearchParams, link: DecodedLink | null, runWo
     link,
     loadScenarios: async () => (await import('./playground/scenarios/built-in-scenarios.ts')).builtInScenarios,
     forgetLink: () => window.history.replaceState(null, '', window.location.pathname + window.location.search),
-    spawnRunWorker: runWorker,
+    takeWorkers,
     everyFrame,
   });
 }
@@ -97,8 +98,7 @@ function idle(): Promise<void> {
 interface Opening {
   readonly query: URLSearchParams;
   readonly preferences: Preferences;
-  /** Where the Workers that drive runs come from. */
-  readonly runWorker: () => Worker;
+  readonly takeWorkers: PageWorkers['take'];
 }
 
 /** Shows what the address asks for. */
@@ -112,11 +112,11 @@ export async function openPage(opening: Opening): Promise<void> {
 }
 
 /** The playground, or what a page around it shows of it. */
-async function openPlayground(page: HTMLElement, { query, preferences, runWorker }: Opening): Promise<void> {
+async function openPlayground(page: HTMLElement, { query, preferences, takeWorkers }: Opening): Promise<void> {
   const words = fetchWords(preferences.language);
   const address = await openAddress(window.location, query);
   await words;
-  const playground = startPlayground(await sessionOf(query, address.link, runWorker), preferences);
+  const playground = startPlayground(await sessionOf(query, address.link, takeWorkers), preferences);
   address.begin(playground);
   if (address.link === null && hasLeftLesson()) (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;

@@ -4,15 +4,13 @@ import { hashString } from './hash.ts';
  * A map by string key whose versions share structure. Plain data, structured-cloneable. Iteration is sorted by code unit.
  *
  * Most maps of the engine hold a handful of entries (timers, connections, the partitions of a topic), so a map of up to
- * `FLAT_SIZE` entries is three parallel arrays sorted by key, of which a changed value copies one; a larger one is a hash trie,
- * 16-way. Hashes are kept to tell keys apart without comparing texts.
+ * `FLAT_SIZE` entries is two parallel arrays sorted by key, of which a changed value copies one; a larger one is a hash trie, 16-way.
  */
 export interface PersistentMap<V> {
   readonly size: number;
   /** Null while the map is flat. */
   readonly root: Node<V> | null;
   readonly keys: readonly string[];
-  readonly hashes: readonly number[];
   readonly values: readonly V[];
 }
 
@@ -26,7 +24,7 @@ interface Leaf<V> {
   readonly hash: number;
   readonly key: string;
   readonly value: V;
-  /** Other keys that share all 32 bits of the hash; nearly always null. */
+  /** Other keys that share all 30 bits of the hash; nearly always null. */
   readonly others: Leaf<V> | null;
 }
 
@@ -37,24 +35,21 @@ const FLAT_SIZE = 16;
 /** A trie that shrinks becomes flat a little later than a flat map became a trie, so that none goes to and fro. */
 const FLAT_AGAIN_SIZE = 8;
 const NO_KEYS: readonly string[] = [];
-const NO_HASHES: readonly number[] = [];
-const EMPTY: PersistentMap<never> = { size: 0, root: null, keys: NO_KEYS, hashes: NO_HASHES, values: [] };
+const EMPTY: PersistentMap<never> = { size: 0, root: null, keys: NO_KEYS, values: [] };
 
 export function emptyMap<V>(): PersistentMap<V> {
   return EMPTY;
 }
 
 export function mapGet<V>(map: PersistentMap<V>, key: string): V | undefined {
-  const hash = hashString(key);
-  if (map.root !== null) return find(map.root, key, hash)?.value;
-  const at = flatIndex(map, key, hash);
+  if (map.root !== null) return find(map.root, key, hashOf(key))?.value;
+  const at = map.keys.indexOf(key);
   return at < 0 ? undefined : map.values[at];
 }
 
-function flatIndex<V>(map: PersistentMap<V>, key: string, hash: number): number {
-  const { hashes, keys } = map;
-  for (let i = 0; i < hashes.length; i++) if (hashes[i] === hash && keys[i] === key) return i;
-  return -1;
+/** Thirty bits, which every browser keeps as a small integer. */
+function hashOf(key: string): number {
+  return hashString(key) & 0x3fffffff;
 }
 
 function find<V>(root: Node<V>, key: string, hash: number): Leaf<V> | null {
@@ -75,32 +70,26 @@ export function mapHas<V>(map: PersistentMap<V>, key: string): boolean {
 
 /** A version where `key` has `value` (which must not be undefined); the same one if it has it already. */
 export function mapSet<V>(map: PersistentMap<V>, key: string, value: V): PersistentMap<V> {
-  const hash = hashString(key);
-  if (map.root === null) return setInFlat(map, { hash, key, value });
+  if (map.root === null) return setInFlat(map, key, value);
+  const hash = hashOf(key);
   const known = find(map.root, key, hash);
   if (known !== null && known.value === value) return map;
   return trie(known === null ? map.size + 1 : map.size, insert(map.root, { hash, key, value }, 0));
 }
 
-function setInFlat<V>(map: PersistentMap<V>, pair: Pair<V>): PersistentMap<V> {
-  const { keys, hashes, values } = map;
-  const at = flatIndex(map, pair.key, pair.hash);
+function setInFlat<V>(map: PersistentMap<V>, key: string, value: V): PersistentMap<V> {
+  const { keys, values } = map;
+  const at = keys.indexOf(key);
   if (at >= 0) {
-    if (values[at] === pair.value) return map;
+    if (values[at] === value) return map;
     const changed = values.slice();
-    changed[at] = pair.value;
-    return { size: map.size, root: null, keys, hashes, values: changed };
+    changed[at] = value;
+    return { size: map.size, root: null, keys, values: changed };
   }
-  if (keys.length === FLAT_SIZE) return trieOf(map, pair);
+  if (keys.length === FLAT_SIZE) return trieOf(map, { hash: hashOf(key), key, value });
   let place = 0;
-  while (place < keys.length && (keys[place] as string) < pair.key) place += 1;
-  return {
-    size: map.size + 1,
-    root: null,
-    keys: inserted(keys, place, pair.key),
-    hashes: inserted(hashes, place, pair.hash),
-    values: inserted(values, place, pair.value),
-  };
+  while (place < keys.length && (keys[place] as string) < key) place += 1;
+  return { size: map.size + 1, root: null, keys: inserted(keys, place, key), values: inserted(values, place, value) };
 }
 
 function inserted<T>(list: readonly T[], place: number, item: T): T[] {
@@ -119,24 +108,23 @@ function removed<T>(list: readonly T[], place: number): T[] {
 }
 
 function trie<V>(size: number, root: Node<V> | null): PersistentMap<V> {
-  return { size, root, keys: NO_KEYS, hashes: NO_HASHES, values: EMPTY.values };
+  return { size, root, keys: NO_KEYS, values: EMPTY.values };
 }
 
 /** A flat map that is full, with one entry more. */
 function trieOf<V>(map: PersistentMap<V>, pair: Pair<V>): PersistentMap<V> {
   let root = insert(null, pair, 0);
-  map.keys.forEach((key, i) => (root = insert(root, { hash: map.hashes[i] as number, key, value: map.values[i] as V }, 0)));
+  map.keys.forEach((key, i) => (root = insert(root, { hash: hashOf(key), key, value: map.values[i] as V }, 0)));
   return trie(map.size + 1, root);
 }
 
 /** A version without `key`. */
 export function mapDelete<V>(map: PersistentMap<V>, key: string): PersistentMap<V> {
-  const hash = hashString(key);
-  if (map.root !== null) return deleteInTrie(map, map.root, { hash, key });
-  const at = flatIndex(map, key, hash);
+  if (map.root !== null) return deleteInTrie(map, map.root, { hash: hashOf(key), key });
+  const at = map.keys.indexOf(key);
   if (at < 0) return map;
   if (map.size === 1) return EMPTY;
-  return { size: map.size - 1, root: null, keys: removed(map.keys, at), hashes: removed(map.hashes, at), values: removed(map.values, at) };
+  return { size: map.size - 1, root: null, keys: removed(map.keys, at), values: removed(map.values, at) };
 }
 
 function deleteInTrie<V>(map: PersistentMap<V>, root: Node<V>, target: { readonly hash: number; readonly key: string }): PersistentMap<V> {

@@ -6,6 +6,7 @@ import { performDiskEffect } from './disk.ts';
 import { unstoredBytes } from './disk-state.ts';
 import { beginDraft, endDraft, type Draft } from './draft.ts';
 import { stepMachine } from './machine.ts';
+import { ZOOKEEPER_PROGRAMS } from './programs/zookeeper.ts';
 import { acceptEvent, newRunner, nextEventUs, runEvent, newOutput, type DeviceChange, type Runner } from './runner.ts';
 
 const LINK: LinkSettings = { latencyUs: 1000, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 1_000_000_000 };
@@ -48,7 +49,7 @@ export class TestMachineDisk {
       kind: 'zooKeeper',
       config: { myid: 1, servers: [], tickTime: 1, initLimit: 1, syncLimit: 1, finalizeWaitMs: 1, minNotificationMs: 1, maxNotificationMs: 1 },
     } as const;
-    this.runner = newRunner({ spec: { rank: 0, host: 'a', process, profile }, seed, epochMs: 0, surroundings });
+    this.runner = newRunner({ spec: { rank: 0, host: 'a', process, profile }, programs: ZOOKEEPER_PROGRAMS, seed, epochMs: 0, surroundings });
     this.runner.state = { ...this.runner.state, power: 'on' };
   }
 

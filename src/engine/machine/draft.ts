@@ -9,11 +9,12 @@ import type { EpochMs, InstantUs } from '../kernel/units.ts';
 import type { MachineEffect, MachineEvent, MachineSpec, MachineState, MachineTrace, ProcessSlot, Surroundings } from './contract.ts';
 import { firstFailure } from './disk-failures.ts';
 import type { Mutable } from '../kernel/mutable.ts';
-import type { ProcessTrace } from './process-kinds.ts';
+import type { ProcessTrace, Programs } from './process-kinds.ts';
 
 /** What a machine's steps share besides state: who it is, what surrounds it, where it may allocate. */
 export interface MachineEnvironment {
   readonly spec: MachineSpec;
+  readonly programs: Programs;
   readonly seed: number;
   /** Epoch milliseconds of virtual zero. */
   readonly epochMs: number;

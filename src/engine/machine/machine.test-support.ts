@@ -1,4 +1,4 @@
-import { beforeEach, vi } from 'vitest';
+import { beforeEach } from 'vitest';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { LinkSettings, MachineCommand, MachineProfile, TraceRecord } from './contract.ts';
@@ -15,16 +15,16 @@ interface Told {
 export type Program = (input: Input | { type: 'init' }, context: StepContext) => Effect[];
 export const programs = new Map<string, Program>();
 
-vi.mock('./process-kinds.ts', () => {
-  const runProgram = (host: string, before: readonly Told[], input: Input | { type: 'init' }, context: StepContext): object => {
-    const state = { host, told: [...before, { atUs: context.nowUs, what: describeInput(input) }] };
-    return { state, effects: programs.get(host)?.(input, context) ?? [] };
-  };
-  return {
-    initProcess: (_spec: unknown, start: { host: string }, context: StepContext) => runProgram(start.host, [], { type: 'init' }, context),
-    stepProcess: (state: { host: string; told: Told[] }, input: Input, context: StepContext) => runProgram(state.host, state.told, input, context),
-  };
-});
+function runProgram(host: string, before: readonly Told[], input: Input | { type: 'init' }, context: StepContext): object {
+  const state = { host, told: [...before, { atUs: context.nowUs, what: describeInput(input) }] };
+  return { state, effects: programs.get(host)?.(input, context) ?? [] };
+}
+
+/** Runs `programs` in place of Kafka. */
+const TEST_PROGRAMS = {
+  initProcess: (_spec: unknown, start: { host: string }, context: StepContext) => runProgram(start.host, [], { type: 'init' }, context),
+  stepProcess: (state: { host: string; told: Told[] }, input: Input, context: StepContext) => runProgram(state.host, state.told, input, context),
+} as never;
 
 function describeInput(input: Input | { type: 'init' }): string {
   switch (input.type) {
@@ -59,7 +59,7 @@ export interface Net {
 export function newNet(link: LinkSettings = LINK): Net {
   const surroundings = surroundingsOf(HOSTS, () => 'broker', link);
   const runners = HOSTS.map((host, rank) =>
-    newRunner({ spec: { rank, host, process: { kind: 'zooKeeper' } as never, profile: PROFILE }, seed: 5, epochMs: 0, surroundings }),
+    newRunner({ spec: { rank, host, process: { kind: 'zooKeeper' } as never, profile: PROFILE }, programs: TEST_PROGRAMS, seed: 5, epochMs: 0, surroundings }),
   );
   const net = { runners, traces: [] };
   HOSTS.forEach((_, rank) => command(net, rank, { type: 'start' }, 0));

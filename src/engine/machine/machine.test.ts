@@ -210,7 +210,8 @@ describe('timers and order', () => {
     helloPrograms();
     const net = newNet();
     run(net, 6500);
-    const options = { seed: 5, epochMs: 0, surroundings: (net.runners[0] as Runner).environment.surroundings };
+    const { programs: ofMachines, surroundings } = (net.runners[0] as Runner).environment;
+    const options = { programs: ofMachines, seed: 5, epochMs: 0, surroundings };
     const copy: Net = { runners: net.runners.map((runner) => restoreRunner(options, structuredClone(checkpointRunner(runner)))), traces: [] };
     run(net, 1_000_000);
     run(copy, 1_000_000);

@@ -11,7 +11,7 @@ import { processContext, schedule, trace, type Draft } from './draft.ts';
 import { foldEffect, foldSystemInput } from './fold-trace.ts';
 import { cancelTimer, setTimer, takeHeldTimer } from './timers.ts';
 import { removeSocket, sendOnSocket } from './network.ts';
-import { initProcess, stepProcess, type ProcessCommandInput, type ProcessTrace } from './process-kinds.ts';
+import type { ProcessCommandInput, ProcessStep, ProcessTrace } from './process-kinds.ts';
 
 type ProcessInput = SystemInput<WireMessage, ProcessCommandInput>;
 type ProcessEffect = SystemEffect<WireMessage, ProcessTrace>;
@@ -61,9 +61,9 @@ export function onProcessReady(draft: Draft, incarnation: number): void {
   if (process.status !== 'starting' || process.incarnation !== incarnation) return;
   setStatus(draft, 'running');
   trace(draft, { type: 'ProcessStarted', incarnation });
-  const { spec } = draft.environment;
+  const { spec, programs } = draft.environment;
   const start = { files: draft.state.disk.cache, incarnation, host: spec.host };
-  const step = initProcess(draft.state.program ?? spec.process, start, processContext(draft));
+  const step = programs.initProcess(draft.state.program ?? spec.process, start, processContext(draft));
   finishStep(draft, step);
 }
 
@@ -77,10 +77,10 @@ export function deliver(draft: Draft, input: ProcessInput): void {
 function runProcess(draft: Draft, input: ProcessInput): void {
   const { state } = draft.state.process;
   assert(state !== null, 'a running process to have state');
-  finishStep(draft, stepProcess(state, input, processContext(draft)));
+  finishStep(draft, draft.environment.programs.stepProcess(state, input, processContext(draft)));
 }
 
-function finishStep(draft: Draft, step: ReturnType<typeof stepProcess>): void {
+function finishStep(draft: Draft, step: ProcessStep): void {
   draft.state.process.state = step.state;
   for (const effect of step.effects) {
     foldEffect(draft, effect);

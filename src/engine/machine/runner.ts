@@ -1,12 +1,13 @@
-import { assert } from '../kernel/assert.ts';
+import { assert, required } from '../kernel/assert.ts';
 import { NO_CODECS, type Codecs } from '../kernel/codecs.ts';
 import { newArena } from '../kernel/bytes.ts';
 import type { FileTree } from '../kernel/files.ts';
-import type { InstantUs } from '../kernel/units.ts';
+import type { InstantUs, MachineRank } from '../kernel/units.ts';
 import {
   EVENT_CLASS,
   type MachineEffect,
   type MachineEvent,
+  type MachineKind,
   type MachineSpec,
   type MachineState,
   type Packet,
@@ -16,7 +17,7 @@ import {
 import { newContext, type MachineEnvironment } from './draft.ts';
 import { newEventHeap, peekEvent, popEvent, pushEvent, type EventHeap } from './event-heap.ts';
 import { newMachine, stepMachine } from './machine.ts';
-import type { ProcessSpec } from './process-kinds.ts';
+import type { ProcessSpec, Programs } from './process-kinds.ts';
 
 /** A machine that runs: its immutable state and the mutable heap of its future events. One per machine, in any host. */
 export interface Runner {
@@ -50,6 +51,7 @@ export function newOutput(): Output {
 
 export interface RunnerOptions {
   readonly spec: MachineSpec;
+  readonly programs: Programs;
   readonly seed: number;
   readonly epochMs: number;
   readonly surroundings: Surroundings;
@@ -64,8 +66,8 @@ export function newRunner(options: RunnerOptions, files?: FileTree): Runner {
 }
 
 function newEnvironment(options: RunnerOptions): MachineEnvironment {
-  const { spec, seed, epochMs, surroundings, folds = true, codecs = NO_CODECS } = options;
-  return { spec, seed, epochMs, surroundings, folds, context: newContext(newArena(), codecs), streamKeys: {}, linkKeys: [] };
+  const { spec, programs, seed, epochMs, surroundings, folds = true, codecs = NO_CODECS } = options;
+  return { spec, programs, seed, epochMs, surroundings, folds, context: newContext(newArena(), codecs), streamKeys: {}, linkKeys: [] };
 }
 
 export function checkpointRunner(runner: Runner): RunnerCheckpoint {
@@ -142,4 +144,9 @@ function take(runner: Runner, effect: MachineEffect, output: Output): void {
 /** What the machine runs, or would run when it is started. */
 export function programOf({ environment, state }: Runner): ProcessSpec {
   return state.program ?? environment.spec.process;
+}
+
+/** What a machine was bought as; it stays that, whatever is installed on it. */
+export function kindOf({ kinds }: Surroundings, rank: MachineRank): MachineKind {
+  return required(kinds[rank], 'a machine of that rank');
 }

@@ -1,4 +1,4 @@
-import { expect, vi } from 'vitest';
+import { expect } from 'vitest';
 import { utf8Decode } from '../kernel/bytes.ts';
 import { readFile } from '../kernel/files.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
@@ -30,7 +30,7 @@ interface ClientState {
   readonly events: readonly NetworkEvent[];
 }
 
-vi.mock('../machine/process-kinds.ts', () => ({
+const TEST_PROGRAMS = {
   initProcess: (spec: { kind: string; config: unknown }, start: object, context: StepContext) => {
     if (spec.kind === 'client') return startClient(spec.config as readonly string[], context);
     const machine = spec.kind === 'kafka' ? kafkaServer : zooKeeperServer;
@@ -43,7 +43,7 @@ vi.mock('../machine/process-kinds.ts', () => ({
     const step = machine.step(process.state, input as never, context);
     return { state: { kind: process.kind, state: step.state }, effects: step.effects };
   },
-}));
+} as never;
 
 function startClient(servers: readonly string[], context: StepContext): object {
   const effects: SystemEffect<WireMessage, never>[] = [];
@@ -127,6 +127,7 @@ export function newTestKafka(
   const runners = hosts.map((host, rank) =>
     newRunner({
       spec: { rank, host, process: processOf(host, rank, { servers, configs, features: resolveFeatures(features), racks }) as never, profile: TEST_PROFILE },
+      programs: TEST_PROGRAMS,
       seed,
       epochMs: 1_700_000_000_000,
       surroundings,

@@ -5,10 +5,12 @@ import { combinedHash } from '../kernel/hash.ts';
 import type { InstantUs, MachineRank } from '../kernel/units.ts';
 import type { MachineEvent, MachineKind, MachineSpec, Packet, Surroundings, TraceRecord } from '../machine/contract.ts';
 import { peekEvent } from '../machine/event-heap.ts';
+import { PROGRAMS } from '../machine/programs/all.ts';
 import {
   acceptEvent,
   acceptPacket,
   checkpointRunner,
+  kindOf,
   newOutput,
   newRunner,
   nextEventUs,
@@ -100,6 +102,7 @@ function addMachine(world: World, kind: MachineKind, spec: MachineSpec): Runner 
   };
   const runner = newRunner({
     spec,
+    programs: PROGRAMS[kind],
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,
     surroundings: world.surroundings,
@@ -246,7 +249,7 @@ export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
     folds: world.folds,
     codecs: world.codecs,
     profile: world.profile,
-    runners: checkpoint.runners.map((runner) => restoreRunner(options, runner)),
+    runners: checkpoint.runners.map((runner) => restoreRunner({ ...options, programs: PROGRAMS[kindOf(surroundings, runner.spec.rank)] }, runner)),
     surroundings,
     nowUs: checkpoint.atUs,
     lookaheadUs: checkpoint.lookaheadUs,

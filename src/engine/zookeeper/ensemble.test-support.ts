@@ -1,4 +1,3 @@
-import { vi } from 'vitest';
 import { mapGet, mapKeys } from '../kernel/persistent-map.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
@@ -20,7 +19,7 @@ interface ClientState {
   readonly told: readonly ZkTold[];
 }
 
-vi.mock('../machine/process-kinds.ts', () => ({
+const TEST_PROGRAMS = {
   initProcess: (spec: { kind: string; config: unknown }, start: object, context: StepContext) => {
     if (spec.kind === 'zooKeeper') {
       const step = zooKeeperServer.init({ ...start, config: spec.config } as never, context);
@@ -37,7 +36,7 @@ vi.mock('../machine/process-kinds.ts', () => ({
     }
     return stepClient(process.state, input, context);
   },
-}));
+} as never;
 
 function stepClient(state: ClientState, input: SystemInput<WireMessage, ClientCommand>, context: StepContext): object {
   const effects: SystemEffect<WireMessage, never>[] = [];
@@ -81,7 +80,13 @@ export function newEnsemble(serverCount: number, clientCount: number, seed = 1, 
     };
     const client = { owner: 'zk', servers: servers.map((server) => ({ host: server.host, port: 2181 })), sessionTimeoutMs: 18_000 };
     const process = rank < serverCount ? { kind: 'zooKeeper', config } : { kind: 'client', config: client };
-    return newRunner({ spec: { rank, host, process: process as never, profile: TEST_PROFILE }, seed, epochMs: 1_700_000_000_000, surroundings });
+    return newRunner({
+      spec: { rank, host, process: process as never, profile: TEST_PROFILE },
+      programs: TEST_PROGRAMS,
+      seed,
+      epochMs: 1_700_000_000_000,
+      surroundings,
+    });
   });
   const ensemble: Ensemble = { runners, traces: [], sent: {}, serverCount, nowUs: 0, commands: 0, onTrace: () => undefined };
   hosts.forEach((host) => command(ensemble, host, { type: 'start' }));

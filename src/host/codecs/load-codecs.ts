@@ -27,11 +27,6 @@ export function codecsFor({ usesZstd }: { readonly usesZstd: boolean }): Promise
   return usesZstd ? loadCodecs() : Promise.resolve(CODECS);
 }
 
-/** Whether a scenario or commands name zstd: nothing else leads a run to compress by it. */
-export function namesZstd(...given: readonly unknown[]): boolean {
-  return /zstd/i.test(JSON.stringify(given));
-}
-
 async function load(): Promise<Codecs> {
   const { Zstd } = await import('@hpcc-js/wasm-zstd');
   const zstd = await Zstd.load();

@@ -58,6 +58,14 @@ export class Line {
     return again;
   }
 
+  /** The past of this line, to be run again by whoever draws or counts it, in worlds of their own. */
+  again(): { worldAt(atUs: InstantUs): World; run(world: World, untilUs: InstantUs, sink: WorldSink): void } {
+    return {
+      worldAt: (atUs) => this.replay(atUs, atUs),
+      run: (world, untilUs, sink) => runWithCommands(world, this.world.commands, untilUs, sink),
+    };
+  }
+
   /** Another line, with this one's past up to a moment and its commands before that. */
   fork(atUs: InstantUs): Line {
     const { kept, limits } = this.moments;

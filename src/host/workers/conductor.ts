@@ -7,7 +7,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { ANY_EVENT, type EventsOf } from '../../engine/world/markers.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import { namesZstd } from '../codecs/load-codecs.ts';
+import { namesZstd } from '../codecs/names-zstd.ts';
 import { StorageError, type StorageProblem } from '../storage/contract.ts';
 import type { CommandChecked, FromHistory, FromMachine, MachineStorage, Port, ToHistory, ToMachine } from './messages.ts';
 import { MachineFailure, Seat, type BootFacts } from './seat.ts';

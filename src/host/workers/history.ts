@@ -13,8 +13,11 @@ import type { CommandChecked, FromHistory, Port, ToHistory } from './messages.ts
 
 /** Who draws from the shadow world: told of each trace event and of each step forward. */
 export interface HistoryObserver {
-  /** What comes is of this line. `from`: it shares its past with that one, up to the moment it stands at; null: it begins at virtual zero, or is one that was opened before. */
-  opened(line: Line, from: Line | null): void;
+  /**
+   * What comes is of this line. `from`: it shares its past with that one, up to the moment it stands at; null: it begins at virtual zero, or is one that was opened before.
+   * One that begins at virtual zero is run to `shownUs` before anybody looks.
+   */
+  opened(line: Line, from: Line | null, shownUs?: InstantUs): void;
   traced(record: TraceRecord): void;
   advanced(world: World): void;
   /** Everything that machines have sent, as it leaves. */
@@ -77,7 +80,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
         case 'open':
           line = new Line(newWorld(message.scenario, message.seed, { codecs }));
           lines = new Map([[message.line, line]]);
-          observer.opened(line, null);
+          observer.opened(line, null, message.atUs);
           for (const { atUs, command } of message.commands) {
             run(atUs);
             // Of a link that somebody made up, a command may make no sense; in a run of ours all do.

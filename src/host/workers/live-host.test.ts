@@ -11,6 +11,7 @@ import { give, hashOf, newPlayer, playUntil } from '../in-process/player.ts';
 import { StorageError } from '../storage/contract.ts';
 import { Conductor, type RunFailure } from './conductor.ts';
 import { serveHistory } from './history.ts';
+import { loadPrograms } from './load-programs.ts';
 import { serveMachine } from './machine-host.ts';
 import type { FromHistory, FromMachine, ToHistory, ToMachine } from './messages.ts';
 import { openDevice } from './open-device.ts';
@@ -57,14 +58,14 @@ async function live(seed: number, corrupt?: string, journalling: () => Promise<v
     history: historyPort,
     spawn: (host) => {
       const [port, end] = portPair<ToMachine, FromMachine>();
-      serveMachine(
-        end,
-        (boot) => {
+      serveMachine(end, {
+        openDevice: (boot) => {
           if (host === corrupt) Object.assign(boot.checkpoint.state, { lanes: { a: 1, b: 2 } });
           return openDevice(boot);
         },
         codecsFor,
-      );
+        programsOf: loadPrograms,
+      });
       started.push(host);
       return { ...port, post: (message, transfer) => (posted.push(message), port.post(message, transfer)), close: () => void ended.push(host) };
     },
@@ -256,7 +257,7 @@ test('[R9] an event from the past is refused by a machine that has just booted',
   const { runners, surroundings, nowUs: atUs } = player.world;
   const checkpoint = checkpointRunner(runners[0] as Runner);
   const [port, end] = portPair<ToMachine, FromMachine>();
-  serveMachine(end, openDevice, codecsFor);
+  serveMachine(end, { openDevice, codecsFor, programsOf: loadPrograms });
   const answer = new Promise((resolve) => port.onMessage((message) => (message.type === 'booted' ? undefined : resolve(message))));
   port.post({
     type: 'boot',

@@ -1,11 +1,13 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { AssertionError } from '../../engine/kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
-import type { DiskState, Packet } from '../../engine/machine/contract.ts';
+import type { DiskState, MachineKind, Packet } from '../../engine/machine/contract.ts';
+import type { Programs } from '../../engine/machine/process-kinds.ts';
 import {
   acceptEvent,
   acceptPacket,
   checkpointRunner,
+  kindOf,
   newOutput,
   nextEventUs,
   restoreRunner,
@@ -37,12 +39,19 @@ export type CodecsFor = (run: { readonly usesZstd: boolean }) => Promise<Codecs>
 
 export type OpenDevice = (boot: Extract<ToMachine, { type: 'boot' }>) => Promise<OpenedDevice>;
 
+/** What a machine gets from where it runs. */
+export interface Equipment {
+  readonly openDevice: OpenDevice;
+  readonly codecsFor: CodecsFor;
+  readonly programsOf: (kind: MachineKind) => Promise<Programs>;
+}
+
 /**
  * The inside of a machine's Worker: one runner and one device. A window's device changes are committed before the window is
  * answered, so the conductor holds everything else meanwhile: a slow device slows the run and never changes it. A machine that
  * loses its power writes what survived, closes its device, and answers all that is left of it: its Worker may end.
  */
-export function serveMachine(port: Port<FromMachine, ToMachine>, openDevice: OpenDevice, codecsFor: CodecsFor): void {
+export function serveMachine(port: Port<FromMachine, ToMachine>, { openDevice, codecsFor, programsOf }: Equipment): void {
   let runner: Runner | null = null;
   let device: DeviceKeeper | null = null;
   let keptElsewhere = false;
@@ -53,12 +62,17 @@ export function serveMachine(port: Port<FromMachine, ToMachine>, openDevice: Ope
   let queue: Promise<void> = Promise.resolve();
   const handle = async (message: ToMachine): Promise<void> => {
     switch (message.type) {
+      case 'expect':
+        return void (await programsOf(message.kind));
       case 'boot': {
         const { seed, epochMs, surroundings } = message;
         const { spec, state, events } = message.checkpoint;
         await device?.close();
-        const opened = await openDevice(message);
-        runner = restoreRunner({ seed, epochMs, surroundings, codecs: await codecsFor(message) }, { spec, state: { ...state, disk: opened.disk }, events });
+        const [opened, programs] = await Promise.all([openDevice(message), programsOf(kindOf(surroundings, spec.rank))]);
+        runner = restoreRunner(
+          { programs, seed, epochMs, surroundings, codecs: await codecsFor(message) },
+          { spec, state: { ...state, disk: opened.disk }, events },
+        );
         runner.lastUs = message.atUs;
         device = opened.keeper;
         keptElsewhere = message.storage.kind !== 'memory';

@@ -28,6 +28,8 @@ export interface Session extends TimeTravel {
   pause(): void;
   /** Virtual seconds a second of the reader's. */
   setSpeed(speed: Speed): void;
+  /** While time moves, a view comes no sooner than so many milliseconds after the one before; 0, as at first: with every frame. */
+  paceViews(leastPauseMs: number): void;
   /** In the past it begins a branch there. */
   send(command: Command): Promise<CommandOutcome>;
   /** This run up to the moment that is shown, for a link or a file. Rejects with `RunGone` when there is none to be had. */

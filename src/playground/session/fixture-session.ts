@@ -88,6 +88,7 @@ export function fixtureSession(scene: FixtureScene, clock: FixtureClock): Sessio
     play: () => tell({ playing: true }),
     pause: () => tell({ playing: false }),
     setSpeed: (speed: Speed) => tell({ speed }),
+    paceViews: () => undefined,
     stepToNextEvent: () => {
       settle();
       playedUs += 600_000;

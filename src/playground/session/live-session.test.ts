@@ -7,6 +7,7 @@ import { firstLook } from '../scenarios/first-look.ts';
 import { openingPicture } from '../scenarios/opening/generated/opening-picture.ts';
 import { decodeLink } from '../sharing/link.ts';
 import type { FromRunWorker, ToRunWorker } from '../workers/messages.ts';
+import type { RunWorkers } from '../workers/page-workers.ts';
 import type { SessionListener } from './contract.ts';
 import { liveSession } from './live-session.ts';
 import { AT_THE_BEGINNING } from './time.ts';
@@ -18,10 +19,14 @@ function openedAt(hash: string, hasRun = true) {
   const told: (readonly [string, unknown])[] = [];
   const asked: ToRunWorker[] = [];
   const workers: Worker[] = [];
-  const spawnRunWorker = (): Worker => {
+  const views: MessagePort[] = [];
+  const frames: ((wallMs: number) => void)[] = [];
+  const takeWorkers = (): RunWorkers => {
     const worker = { onmessage: null, onerror: null, postMessage: (message: ToRunWorker) => asked.push(message), terminate: () => undefined };
     workers.push(worker as unknown as Worker);
-    return worker as unknown as Worker;
+    const view = new MessageChannel();
+    views.push(view.port2);
+    return { run: worker as unknown as Worker, conductor: new MessageChannel().port1, view: view.port1 };
   };
   const session = liveSession({
     keepsRuns: true,
@@ -29,8 +34,11 @@ function openedAt(hash: string, hasRun = true) {
     link: hash === '' ? null : decodeLink(hash),
     loadScenarios: () => Promise.resolve(builtInScenarios),
     forgetLink: () => told.push(['forgotLink', null]),
-    spawnRunWorker,
-    everyFrame: () => () => undefined,
+    takeWorkers,
+    everyFrame: (work) => {
+      frames.push(work);
+      return () => undefined;
+    },
   });
   const listener = new Proxy(
     {},
@@ -44,7 +52,7 @@ function openedAt(hash: string, hasRun = true) {
   session.open(listener);
   const say = (message: FromRunWorker): void => void workers.at(-1)?.onmessage?.({ data: message } as MessageEvent);
   const open = (): void => say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver: [] });
-  return { session, told, asked, workers, say, open };
+  return { session, told, asked, workers, views, frames, say, open };
 }
 
 describe('a link in the address', () => {
@@ -137,10 +145,8 @@ describe('another run', () => {
   test('[R10] begins with an empty page: what the one before still says is not heard, nor that it died', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
-    const [opening] = page.asked;
-    if (opening?.type !== 'open') throw new Error('expected a run to be opened');
     const say = async (): Promise<void> => {
-      opening.viewPort.postMessage({ type: 'delta', delta: { nowUs: 1 } });
+      page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 1 } });
       await new Promise((resolve) => setTimeout(resolve, 20));
     };
     const heard = (name: string): number => page.told.filter(([told]) => told === name).length;
@@ -213,12 +219,30 @@ test('[R12] a first visit begins with a picture; who has a run here, or comes by
 
 test('[R12] nothing of that picture stays when another run comes in its place', async () => {
   const page = openedAt('', false);
-  const [asked] = page.asked;
-  if (asked?.type !== 'open') throw new Error('expected a run to be opened');
-  asked.viewPort.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } } });
+  page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } } });
   await vi.waitFor(() => expect(page.told).toHaveLength(2));
   const views = page.told.map(([, delta]) => delta as ViewDelta);
   expect(applyDelta(EMPTY_VIEW, openingPicture).consumers).not.toEqual([]);
   expect(views.reduce(applyDelta, EMPTY_VIEW)).toEqual({ ...EMPTY_VIEW, nowUs: 5 });
-  asked.viewPort.close();
+  page.views[0]?.close();
+});
+
+test('[R15] views come as seldom as the page says while time moves, and at once when it stands', async () => {
+  const page = openedAt('#/1/first-look?t=9s');
+  const wanted = async (fromMs: number, frameCount: number): Promise<number> => {
+    let count = 0;
+    page.views[0]?.addEventListener('message', () => count++);
+    page.views[0]?.start();
+    for (let i = 0; i < frameCount; i++) page.frames.at(-1)?.(fromMs + i * 20);
+    await new Promise((resolve) => setTimeout(resolve, 20));
+    return count;
+  };
+  page.open();
+  page.say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
+  expect(await wanted(0, 10)).toBe(10);
+  page.session.paceViews(100);
+  expect(await wanted(1000, 10)).toBe(2);
+  page.say({ type: 'status', status: STATUS });
+  expect(await wanted(1181, 1)).toBe(1);
+  page.views[0]?.close();
 });

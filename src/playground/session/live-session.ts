@@ -5,7 +5,9 @@ import { openingPicture } from '../scenarios/opening/generated/opening-picture.t
 import { OPENING_MOMENT_US } from '../scenarios/opening/opening-moment.ts';
 import { ENGINE_VERSION } from '../engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../sharing/shared-run.ts';
+import { givenRun } from '../workers/given-run.ts';
 import type { GivenRun, RunChoice, RunStatus } from '../workers/messages.ts';
+import type { PageWorkers } from '../workers/page-workers.ts';
 import { runChannel, type RunChannelOptions } from './run-channel.ts';
 import { liveTime, type LiveTime } from './live-time.ts';
 import { restingFrames } from './resting-frames.ts';
@@ -22,10 +24,10 @@ export interface LiveSurroundings {
   /** The link in the address, read; null when there is none. */
   readonly link: DecodedLink | null;
   /** All that come with the page. The first one is there at once, for the others there is time until the cluster runs. */
-  loadScenarios(): Promise<readonly Scenario[]>;
+  readonly loadScenarios: () => Promise<readonly Scenario[]>;
   /** Takes the link out of the address, so that a reload goes on with the run instead of opening the link again. */
   forgetLink(): void;
-  spawnRunWorker(): Worker;
+  readonly takeWorkers: PageWorkers['take'];
   /** Calls back about once a frame until the answer is called. */
   readonly everyFrame: (work: (wallMs: number) => void) => () => void;
 }
@@ -38,23 +40,17 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   let linked: LinkSays | null = null;
   let isOpen = false;
   let lastStatus: RunStatus | null = null;
-  const shelf = scenarioShelf(
-    () => surroundings.loadScenarios(),
-    () => (lastStatus === null ? undefined : listener?.status(whole(lastStatus))),
-  );
-  const worker = runChannel({
-    spawn: () => surroundings.spawnRunWorker(),
-    told: (message) => onMessage(message),
-    died: (message) => failed('worker', message),
-  });
+  const shelf = scenarioShelf(surroundings.loadScenarios, () => (lastStatus === null ? undefined : listener?.status(whole(lastStatus))));
+  const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
   const { post } = worker;
   const frames = restingFrames(surroundings.everyFrame, (wallMs) => {
     time.frame(wallMs, lastStatus?.speed ?? 1);
     post({ type: 'frame', wallMs });
-    view.want();
+    const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
+    view.want(moves ? wallMs : null);
     // A timer that is set in a frame runs when that is on the screen.
     if (!isOpen && view.hasShown()) setTimeout(() => post({ type: 'drawn' }));
-    return isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
+    return moves;
   });
   const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.asking.presentUs(), listener: () => listener });
   const view = viewChannel({ listener: () => listener, heard: frames.wake, looked: (answer) => time.keeper.looked(answer) });
@@ -91,7 +87,9 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     linked = says;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
-    worker.open({ type: 'open', choice: run, viewPort: view.open(), inMemory, isDrawn });
+    const workers = surroundings.takeWorkers(run.kind === 'given' ? run : null, (message) => post({ type: 'historyDied', message }));
+    view.open(workers.view);
+    worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory, isDrawn });
     time.keeper.forget();
     frames.wake();
   };
@@ -150,11 +148,6 @@ function isFirstVisit({ keepsRuns, mayHaveRun }: LiveSurroundings): boolean {
 function givenScenario(wanted: ScenarioChoice, own: Scenario): GivenRun {
   const scenario = scenarioAsChosen(own, wanted);
   return { scenario, seed: wanted.seed ?? scenario.seed, script: 'played', commands: [], momentUs: OPENING_MOMENT_US, traceHash: null, branch: null };
-}
-
-/** The run of a link or a file. Where it names no moment, that at which a scenario opens. */
-function givenRun({ scenario, seed, script, commands, momentUs, traceHash, branch, standsStill = false }: SharedRun): GivenRun {
-  return { scenario, seed, script, commands, momentUs: momentUs === 0 && script === 'played' ? OPENING_MOMENT_US : momentUs, traceHash, branch, standsStill };
 }
 
 /** What a link says of its moment. */

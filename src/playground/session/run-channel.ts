@@ -10,7 +10,6 @@ import type { PastMoment } from './time-keeper.ts';
 type Answer = 'commandDone' | 'shared' | 'closed';
 
 export interface RunChannelOptions {
-  readonly spawn: () => Worker;
   readonly told: (message: Exclude<FromRunWorker, { type: Answer }>) => void;
   readonly died: (message: string) => void;
 }
@@ -18,14 +17,14 @@ export interface RunChannelOptions {
 /** The page's end of the channel to the Worker that drives a run. */
 export interface RunChannel {
   /** Ends the Worker of an earlier run, and begins with another one. */
-  readonly open: (message: Extract<ToRunWorker, { type: 'open' }>) => void;
+  readonly open: (worker: Worker, message: Extract<ToRunWorker, { type: 'open' }>) => void;
   readonly post: (message: ToRunWorker) => void;
   readonly command: (command: Command, pastUs: InstantUs | null) => Promise<CommandOutcome>;
   /** The run up to the moment that `past` tells; one that still starts is handed out once it stands. Rejects with `RunGone`. */
   readonly share: (past: () => PastMoment | null) => Promise<SharedRun>;
 }
 
-export function runChannel({ spawn, told, died }: RunChannelOptions): RunChannel {
+export function runChannel({ told, died }: RunChannelOptions): RunChannel {
   const commands = newRequests<CommandOutcome>();
   const shares = newRequests<SharedRun | GoneReason>();
   let worker: Worker | null = null;
@@ -49,7 +48,7 @@ export function runChannel({ spawn, told, died }: RunChannelOptions): RunChannel
     for (const stands of waiting.splice(0)) stands();
   };
   return {
-    open: (message) => {
+    open: (next, message) => {
       const previous = worker;
       commands.end({ ok: false, reason: 'Another run was opened.' });
       endShares('replaced');
@@ -61,14 +60,14 @@ export function runChannel({ spawn, told, died }: RunChannelOptions): RunChannel
       }
       isOpen = false;
       gone = null;
-      worker = spawn();
+      worker = next;
       worker.onmessage = (event: MessageEvent) => onMessage(event.data as FromRunWorker);
       worker.onerror = (event) => {
         commands.end({ ok: false, reason: 'The cluster does not run any more.' });
         endShares('died');
         died(event.message);
       };
-      post(message, [message.viewPort]);
+      post(message, [message.historyPort]);
     },
     post: (message) => post(message),
     command: (command, pastUs) => commands.ask((request) => post({ type: 'command', request, command, pastUs })),

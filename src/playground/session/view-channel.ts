@@ -14,15 +14,16 @@ import { newRequests } from './requests.ts';
 
 /** The page's end of the channel to whoever shows the run: asks for views once a frame, and for what is on open panels while somebody looks. */
 export interface ViewChannel {
-  /** The end to hand over to a new run; what was watched goes on being watched. */
-  readonly open: () => MessagePort;
+  /** Goes on with the channel of a new run; what was watched goes on being watched. */
+  readonly open: (end: MessagePort) => void;
   /** Another run is on its way: what the one before still says is of no interest. */
   readonly leave: () => void;
   /** Shows this until the run has something to show. */
   readonly show: (delta: ViewDelta) => void;
-  /** Whether the run that was opened last has shown anything. */
+  /** Whether the run that was opened last has shown anything, or something was shown for it. */
   readonly hasShown: () => boolean;
-  readonly want: () => void;
+  /** Once a frame; `wallMs` is null in one after which time may stand still. */
+  readonly want: (wallMs: number | null) => void;
   readonly look: (at: LookAt) => void;
   readonly asking: Asking;
 }
@@ -30,6 +31,7 @@ export interface ViewChannel {
 /** What the page asks for itself. */
 interface Asking {
   readonly presentUs: () => InstantUs;
+  readonly paceViews: (leastPauseMs: number) => void;
   readonly watchFiles: (watch: FilesWatch | null) => void;
   readonly watchZnodes: (host: string | null) => void;
   readonly watchControllers: (watch: ControllersWatch | null) => void;
@@ -61,6 +63,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   /** What a run says first is all that it has; what it has not, it does not name. */
   let isPrepared = false;
   let hasShown = false;
+  let [pauseMs, wantedMs] = [0, -Infinity];
   const ask = (message: ToViewPort): void => port?.postMessage(message);
   const watch = (message: ToViewPort): void => {
     watches.set(message.type, message);
@@ -98,24 +101,28 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   };
   return {
     leave,
-    open: () => {
+    open: (end) => {
       leave();
       hasShown = false;
-      const channel = new MessageChannel();
-      port = channel.port1;
+      port = end;
       port.onmessage = (event: MessageEvent) => onMessage(event.data as FromViewPort);
       for (const message of watches.values()) ask(message);
-      return channel.port2;
     },
     show: (delta) => {
       show(delta);
       isPrepared = true;
+      hasShown = true;
     },
     hasShown: () => hasShown,
-    want: () => ask({ type: 'want' }),
+    want: (wallMs) => {
+      if (wallMs !== null && wallMs - wantedMs < pauseMs) return;
+      wantedMs = wallMs ?? -Infinity;
+      ask({ type: 'want' });
+    },
     look: (at) => ask({ type: 'look', at }),
     asking: {
       presentUs: () => nowUs,
+      paceViews: (leastPauseMs) => void (pauseMs = leastPauseMs),
       watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),
       watchZnodes: (host) => watch({ type: 'watchZnodes', host }),
       watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),

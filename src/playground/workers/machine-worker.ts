@@ -1,4 +1,5 @@
 import { codecsFor } from '../../host/codecs/load-codecs.ts';
+import { loadPrograms } from '../../host/workers/load-programs.ts';
 import { serveMachine } from '../../host/workers/machine-host.ts';
 import type { FromMachine, ToMachine } from '../../host/workers/messages.ts';
 import { openDevice } from '../../host/workers/open-device.ts';
@@ -9,6 +10,5 @@ const scope = self as unknown as MessageEnd & { close(): void };
 
 serveMachine(
   portOf<FromMachine, ToMachine>(scope, () => scope.close()),
-  openDevice,
-  codecsFor,
+  { openDevice, codecsFor, programsOf: loadPrograms },
 );

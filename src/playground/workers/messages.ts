@@ -33,15 +33,20 @@ export interface GivenRun {
   readonly standsStill?: boolean;
 }
 
+/** The two channels of a run, in place of those it had, and what its conductor will most likely ask for; or a question, which it answers when it has nothing else to do. */
+export type ToHistoryWorker = { readonly conductor: MessagePort; readonly view: MessagePort; readonly expected?: GivenRun | null } | 'free?';
+
 export type ToRunWorker =
   | {
       readonly type: 'open';
       readonly choice: RunChoice;
-      readonly viewPort: MessagePort;
+      /** The conductor's end of its channel to the history Worker. */
+      readonly historyPort: MessagePort;
       readonly inMemory: boolean;
       /** The page shows the moment already, from a picture that came with it. */
       readonly isDrawn: boolean;
     }
+  | { readonly type: 'historyDied'; readonly message: string }
   /** The page has drawn the first picture that this run gave it. */
   | { readonly type: 'drawn' }
   | { readonly type: 'frame'; readonly wallMs: number }

@@ -1,6 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { buildCluster } from '../../engine/world/cluster.ts';
 import { Conductor, type OpenedRun, type RunFailure } from '../../host/workers/conductor.ts';
+import type { FromHistory, Port, ToHistory } from '../../host/workers/messages.ts';
 import { StorageError, type StorageProblem } from '../../host/storage/contract.ts';
 import { openRuns } from '../../host/storage/open-runs.ts';
 import type { SharedCommand } from '../sharing/shared-run.ts';
@@ -8,7 +9,7 @@ import { Branches } from './branches.ts';
 import { Keeping, type KeptRun } from './keeping.ts';
 import type { GivenRun, ToRunWorker } from './messages.ts';
 import { newRun, planOf, type Plan } from './plan-run.ts';
-import { machinesAhead, type StartedHistory } from './spawn-workers.ts';
+import { machinesAhead } from './spawn-workers.ts';
 
 const MARK_EVERY_US = 250_000;
 
@@ -27,8 +28,8 @@ export interface OpenEvents {
   failed(run: Live, failure: RunFailure): void;
   /** Storage failed; the run goes on in memory, from where it stood. */
   movedToMemory(run: Live): void;
-  /** The history has replayed the run; the machines are started when this resolves. */
-  replayed(): Promise<void>;
+  /** Resolves when the page has drawn the run's first picture, or has had its time from now on. */
+  drawn(): Promise<void>;
 }
 
 export interface Opened {
@@ -40,8 +41,7 @@ export interface Opened {
 }
 
 /** Opens what was chosen: in IndexedDB if that can be had, else in memory, with the reason kept for the reader. */
-export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, startedHistory: StartedHistory, events: OpenEvents): Promise<Opened> {
-  const history = startedHistory(message.viewPort);
+export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, history: Port<ToHistory, FromHistory>, events: OpenEvents): Promise<Opened> {
   const kept = await prepareRun(message);
   const { plan } = kept;
   /** The way into memory, while it is being gone. */
@@ -51,9 +51,10 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, s
     // A failure on the way is told by the conductor.
     moving.catch(() => undefined);
   });
+  if (message.isDrawn) await events.drawn();
   const conductor = new Conductor({
     history,
-    spawn: machinesAhead(message.isDrawn ? buildCluster(plan.given.scenario).machines.map(({ machine }) => machine.host) : []),
+    spawn: machinesAhead(message.isDrawn ? buildCluster(plan.given.scenario).machines.map(({ machine, kind }) => ({ host: machine.host, kind })) : []),
     journal: keeping.journal,
     storageOf: (host) => keeping.storageOf(host),
     markEveryUs: MARK_EVERY_US,
@@ -64,7 +65,7 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, s
   });
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
   const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
-  const replayed = await bootRun(live, plan, { movingToMemory: () => moving, replayed: () => events.replayed() });
+  const replayed = await bootRun(live, plan, { movingToMemory: () => moving, replayed: () => events.drawn() });
   branches.open.commands.splice(0, Infinity, ...replayed.commands);
   live.openingUs = null;
   return { live, hash: replayed.hash, resumed: plan.runId !== null, passedOver: withoutIssued(plan.commands, replayed.commands) };
@@ -83,7 +84,7 @@ function withoutIssued(given: readonly SharedCommand[], issued: readonly SharedC
 
 interface BootWaits {
   readonly movingToMemory: () => Promise<void> | null;
-  readonly replayed: OpenEvents['replayed'];
+  readonly replayed: OpenEvents['drawn'];
 }
 
 /** Replays and boots; when only storage fails on the way, the run is opened all the same, in memory. */

@@ -3,10 +3,10 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { isTold } from '../../engine/world/markers.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { runWithCommands, type Line } from '../../host/history/line.ts';
+import type { Line } from '../../host/history/line.ts';
 import { newClientsMemory, rememberBatch, rememberTrace, sentBatches, type ClientsMemory, type SentBatch } from '../../projection/clients/memory.ts';
-import { historyUntil, type MetricsHistory } from '../../projection/metrics/history.ts';
-import { newMetricsRecorder, SAMPLE_US, WINDOW_US, type MetricsRecorder } from '../../projection/metrics/recorder.ts';
+import type { MetricsHistory } from '../../projection/metrics/history.ts';
+import { LateRecorder } from '../../projection/metrics/late-recorder.ts';
 import { withTold } from '../../projection/narration/told-events.ts';
 import { newToldOnce } from '../../projection/narration/told-once.ts';
 import type { EventView } from '../../projection/view.ts';
@@ -16,10 +16,11 @@ import { LateChecker } from './late-checker.ts';
 export interface Recorded {
   readonly events: readonly EventView[];
   readonly breaches: readonly Breach[];
-  readonly metrics: MetricsHistory;
+  /** Worked out when somebody asks, as is `clients`. */
+  readonly metrics: () => MetricsHistory;
   /** Samples after this are not to be shown. */
   readonly untilUs: InstantUs;
-  readonly clients: ClientsMemory;
+  readonly clients: () => ClientsMemory;
 }
 
 /**
@@ -28,11 +29,11 @@ export interface Recorded {
  */
 export class RecordedRun {
   events: readonly EventView[] = [];
-  private readonly line: Line;
   private readonly checker: LateChecker;
   private readonly told = newToldOnce();
-  private readonly metrics: MetricsRecorder;
-  private readonly clients = newClientsMemory();
+  private readonly metrics: LateRecorder;
+  /** As far as anybody has asked. */
+  private edge = nothingRemembered();
   private readonly records: TraceRecord[] = [];
   /** Since when `records` has all. */
   private wholeFromUs: InstantUs = 0;
@@ -41,12 +42,11 @@ export class RecordedRun {
   private readonly batches: SentBatch[] = [];
   private past: PastMemory | null = null;
 
-  /** `from` wrote down the past that this line shares with another one. */
-  constructor(line: Line, from: RecordedRun | null) {
-    this.line = line;
+  /** `from` wrote down the past that this line shares with another one. A line that begins at virtual zero is first shown at `shownUs`. */
+  constructor(line: Line, from: RecordedRun | null, shownUs: InstantUs = 0) {
     const { nowUs } = line.world;
     if (from === null) {
-      this.metrics = newMetricsRecorder();
+      this.metrics = LateRecorder.fromZero(line.again(), shownUs);
       this.checker = new LateChecker(line, null);
       return;
     }
@@ -62,11 +62,8 @@ export class RecordedRun {
     this.toldRecords = from.toldBefore(nowUs).slice();
     this.wholeFromUs = from.wholeFromUs;
     for (const { event } of this.toldRecords) this.told.isNews(event);
-    for (const record of this.records) rememberTrace(this.clients, record);
-    for (const batch of this.batches) rememberBatch(this.clients, batch);
     this.checker = new LateChecker(line, { records: this.records, fromUs: this.wholeFromUs, breaches: from.before(nowUs).breaches, losses: from.losses() });
-    this.metrics = newMetricsRecorder(historyUntil(from.metrics.history, nowUs));
-    this.warmMetrics(nowUs);
+    this.metrics = from.metrics.fork(line.again(), nowUs);
   }
 
   /** Reads on in a past that was taken over. True when there is something new to say. */
@@ -83,7 +80,6 @@ export class RecordedRun {
     this.records.push(record);
     if (this.forgetOldest(this.records, MOST_RECORDS)) this.wholeFromUs = this.records[0]?.id.atUs ?? 0;
     this.metrics.traced(record);
-    rememberTrace(this.clients, record);
     if (!isTold(record)) return;
     this.toldRecords.push(record);
     if (this.told.isNews(record.event)) this.events = withTold(this.events, record, world.commands);
@@ -91,10 +87,7 @@ export class RecordedRun {
 
   sent(world: World, packets: readonly Packet[]): void {
     this.metrics.sent(world, packets);
-    for (const batch of sentBatches(world, packets)) {
-      rememberBatch(this.clients, batch);
-      this.batches.push(batch);
-    }
+    for (const batch of sentBatches(world, packets)) this.batches.push(batch);
     this.forgetOldest(this.batches, MOST_BATCHES);
   }
 
@@ -103,44 +96,37 @@ export class RecordedRun {
   }
 
   atEdge(): Recorded {
-    return { events: this.events, breaches: this.checker.breaches(), metrics: this.metrics.history, untilUs: Infinity, clients: this.clients };
+    return {
+      events: this.events,
+      breaches: this.checker.breaches(),
+      metrics: () => this.metrics.history(),
+      untilUs: Infinity,
+      clients: () => (this.edge = this.rememberUntil(this.edge, Infinity)).memory,
+    };
   }
 
   /** As it was at a moment: nothing that happened at it or later. */
   before(atUs: InstantUs): Recorded {
-    const clientsBefore = (): ClientsMemory => this.clientsBefore(atUs);
     return {
       events: this.events.slice(
         0,
         countBefore(this.events, (event) => event.atUs, atUs),
       ),
       breaches: this.checker.breaches().filter((breach) => breach.at.atUs < atUs),
-      metrics: this.metrics.history,
+      metrics: () => this.metrics.history(),
       untilUs: atUs,
-      /** Only an open panel asks. */
-      get clients() {
-        return clientsBefore();
-      },
+      clients: () => this.clientsBefore(atUs),
     };
   }
 
   /** Many at a time. */
   private forgetOldest(items: unknown[], most: number): boolean {
     if (items.length < most * 1.25) return false;
+    const { memory } = this.rememberUntil(this.edge, Infinity);
     items.splice(0, items.length - most);
+    this.edge = { atUs: Infinity, memory, record: this.records.length, batch: this.batches.length };
     this.past = null;
     return true;
-  }
-
-  /** Rates and averages are of the last seconds, which are played again for them. */
-  private warmMetrics(untilUs: InstantUs): void {
-    const fromUs = Math.max(0, Math.floor((untilUs - WINDOW_US) / SAMPLE_US) * SAMPLE_US);
-    const world = this.line.replay(fromUs, fromUs);
-    const sink = { trace: this.metrics.traced, packets: (packets: readonly Packet[]): void => this.metrics.sent(world, packets) };
-    for (let atUs = fromUs; atUs < untilUs; atUs += SAMPLE_US) {
-      if (atUs > 0) this.metrics.pass(atUs);
-      runWithCommands(world, this.line.world.commands, Math.min(untilUs, atUs + SAMPLE_US), sink);
-    }
   }
 
   losses(): readonly Loss[] {
@@ -163,13 +149,16 @@ export class RecordedRun {
 
   private clientsBefore(atUs: InstantUs): ClientsMemory {
     const { past } = this;
-    const from = past !== null && past.atUs <= atUs ? past : { memory: newClientsMemory(), record: 0, batch: 0 };
+    this.past = this.rememberUntil(past !== null && past.atUs <= atUs ? past : nothingRemembered(), atUs);
+    return this.past.memory;
+  }
+
+  private rememberUntil(from: PastMemory, atUs: InstantUs): PastMemory {
     const record = countBefore(this.records, (one) => one.id.atUs, atUs);
     const batch = countBefore(this.batches, (one) => one.sentUs, atUs);
     for (let i = from.record; i < record; i++) rememberTrace(from.memory, this.records[i] as TraceRecord);
     for (let i = from.batch; i < batch; i++) rememberBatch(from.memory, this.batches[i] as SentBatch);
-    this.past = { atUs, memory: from.memory, record, batch };
-    return from.memory;
+    return { atUs, memory: from.memory, record, batch };
   }
 }
 
@@ -179,6 +168,10 @@ interface PastMemory {
   readonly memory: ClientsMemory;
   readonly record: number;
   readonly batch: number;
+}
+
+function nothingRemembered(): PastMemory {
+  return { atUs: 0, memory: newClientsMemory(), record: 0, batch: 0 };
 }
 
 /** More than an hour of the default scene; of a busier one, what clients did is remembered for less long. */

@@ -22,12 +22,10 @@ async function served(early: readonly ToRunWorker[] = []) {
   const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
   const told: FromRunWorker[] = [];
   page.onMessage((message) => told.push(message));
-  serveRun(worker, () => {
-    throw new Error('no history expected');
-  });
+  serveRun(worker);
   for (const message of early) page.post(message);
-  const viewPort = new MessageChannel().port1;
-  page.post({ type: 'open', choice: { kind: 'given', ...given, standsStill: true }, viewPort, inMemory: true, isDrawn: true }, [viewPort]);
+  const historyPort = new MessageChannel().port1;
+  page.post({ type: 'open', choice: { kind: 'given', ...given, standsStill: true }, historyPort, inMemory: true, isDrawn: true }, [historyPort]);
   await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));
   return { page, told };
 }

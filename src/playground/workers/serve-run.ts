@@ -8,22 +8,23 @@ import type { SessionFailure } from '../session/contract.ts';
 import { encodeLink } from '../sharing/link.ts';
 import type { SharedRun } from '../sharing/shared-run.ts';
 import { awaitedPicture } from './awaited-picture.ts';
+import { historyPort } from './history-port.ts';
 import type { FromRunWorker, RunChoice, RunStatus, ToRunWorker } from './messages.ts';
 import { openRun, type Live } from './open-run.ts';
 import { Pace } from './pace.ts';
-import type { StartedHistory } from './spawn-workers.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './travel.ts';
 
 const HORIZON_US = 120_000_000;
 
 /** The inside of the Worker that drives a run. */
-export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: StartedHistory): void {
+export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   let live: Live | null = null;
   let failureTold = false;
   /** What was asked for before the run was open: it is done as soon as that stands. */
   const early: CommandMessage[] = [];
   let earlyPlay: boolean | null = null;
   const picture = awaitedPicture();
+  const history = historyPort();
   const statusOf = ({ keeping }: Live): RunStatus => ({
     playing: pace.playing,
     needsFrames: pace.needsFrames,
@@ -54,8 +55,12 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
-    const replayed = message.isDrawn ? () => Promise.resolve() : picture.wait;
-    const { live: run, hash, resumed, passedOver } = await openRun(message, history, { failed, movedToMemory: tell, replayed });
+    const {
+      live: run,
+      hash,
+      resumed,
+      passedOver,
+    } = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
     live = run;
     pace.begin(earlyPlay ?? playsAtOnce(message.choice));
     port.post({ type: 'opened', status: statusOf(run), traceHash: hash, resumed, passedOver });
@@ -71,6 +76,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>, history: Starte
       case 'open':
         void open(message).catch(notOpened);
         return;
+      case 'historyDied':
+        return history.died(message.message);
       case 'drawn':
         return picture.drawn();
       case 'frame':
@@ -114,7 +121,10 @@ interface Driven {
   readonly pace: Pace;
 }
 
-type OpenMessage = Exclude<ToRunWorker, { type: 'open' | 'drawn' | 'frame' | 'play' | 'pause' | 'hold' | 'release' | 'speed' | 'close' | 'command' }>;
+type OpenMessage = Exclude<
+  ToRunWorker,
+  { type: 'open' | 'historyDied' | 'drawn' | 'frame' | 'play' | 'pause' | 'hold' | 'release' | 'speed' | 'close' | 'command' }
+>;
 
 /** What only a run that is open can do. */
 async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven, message: OpenMessage): Promise<void> {

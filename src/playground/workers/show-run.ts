@@ -37,14 +37,14 @@ export class RunShow implements HistoryObserver {
     this.panels = watchedPanels(
       (message) => port.post(message),
       () => this.open().written(),
-      { again: () => this.open().again(), because: (sent) => this.open().because(sent) },
+      { again: () => this.open().line.again(), because: (sent) => this.open().because(sent) },
     );
     port.onMessage((message) => this.take(message));
   }
 
-  opened(line: Line, from: Line | null): void {
+  opened(line: Line, from: Line | null, shownUs: InstantUs = 0): void {
     const shared = from === null ? null : (this.recordings.get(from) ?? null);
-    const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared);
+    const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared, shownUs);
     this.recordings.set(line, recorded);
     const back = this.left?.line === line ? this.left : null;
     this.left = this.shown;

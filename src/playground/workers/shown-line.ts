@@ -1,11 +1,11 @@
 import type { Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { runWithCommands, type Line } from '../../host/history/line.ts';
+import type { Line } from '../../host/history/line.ts';
 import { diffViews } from '../../projection/diff-view.ts';
 import { projectView } from '../../projection/project.ts';
 import { EMPTY_VIEW, type View, type ViewDelta } from '../../projection/view.ts';
-import type { RunAgain, SentMessage } from '../../projection/flow/recording.ts';
+import type { SentMessage } from '../../projection/flow/recording.ts';
 import { explain } from '../../projection/why/explain.ts';
 import { explainMessage } from '../../projection/why/message-rule.ts';
 import { newInquiry, type Inquiry } from '../../projection/why/inquiry.ts';
@@ -53,15 +53,6 @@ export class ShownLine {
   /** What led to a message. */
   because({ id }: SentMessage): readonly WhyStep[] {
     return explainMessage(this.inquiry(), id)?.steps ?? [];
-  }
-
-  /** The past of this line, to be run again by whoever draws it. */
-  again(): RunAgain {
-    const { line } = this;
-    return {
-      worldAt: (atUs) => line.replay(atUs, atUs),
-      run: (again, untilUs, sink) => runWithCommands(again, line.world.commands, untilUs, sink),
-    };
   }
 
   private inquiry(): Inquiry {

@@ -1,9 +1,11 @@
-import type { FromHistory, FromMachine, Port, ToHistory, ToMachine } from '../../host/workers/messages.ts';
-import { portOf } from './worker-port.ts';
+import type { MachineKind } from '../../engine/machine/contract.ts';
+import type { FromMachine, Port, ToMachine } from '../../host/workers/messages.ts';
+import { deathOf, portOf } from './worker-port.ts';
 
 /** Starts the Workers of these machines at once. Answers with what hands each out, once; whoever else is asked for gets a new one. */
-export function machinesAhead(hosts: readonly string[]): (host: string) => Port<ToMachine, FromMachine> {
-  const waiting = new Map(hosts.map((host) => [host, spawnMachine(host)]));
+export function machinesAhead(machines: readonly { readonly host: string; readonly kind: MachineKind }[]): (host: string) => Port<ToMachine, FromMachine> {
+  const waiting = new Map(machines.map(({ host }) => [host, spawnMachine(host)]));
+  for (const { host, kind } of machines) waiting.get(host)?.post({ type: 'expect', kind });
   return (host) => {
     const port = waiting.get(host) ?? spawnMachine(host);
     waiting.delete(host);
@@ -17,32 +19,12 @@ function spawnMachine(host: string): Port<ToMachine, FromMachine> {
   return withDeath(port, worker, (message) => ({ type: 'failed', kind: 'assertion', problem: null, message, stack: '' }));
 }
 
-/** A history Worker that reads its script, until it is given its channel to the page. */
-export type StartedHistory = (viewPort: MessagePort) => Port<ToHistory, FromHistory>;
-
-/** The history Worker gets two channels: one to us, one to the page. */
-export function startHistory(): StartedHistory {
-  const worker = new Worker(new URL('./history-worker.ts', import.meta.url), { type: 'module', name: 'history' });
-  const channel = new MessageChannel();
-  const port = withDeath<ToHistory, FromHistory>(
-    portOf<ToHistory, FromHistory>(channel.port1, () => worker.terminate()),
-    worker,
-    (message) => ({ type: 'failed', message, stack: '' }),
-  );
-  return (viewPort) => {
-    worker.postMessage({ conductor: channel.port2, view: viewPort }, [channel.port2, viewPort]);
-    return port;
-  };
-}
-
 /** A Worker that dies says so itself no longer. Whoever listens only later is told then. */
 function withDeath<Out, In>(port: Port<Out, In>, worker: Worker, died: (message: string) => In): Port<Out, In> {
   let tell: ((message: In) => void) | null = null;
   let death: In | null = null;
   worker.addEventListener('error', (event) => {
-    // It is told here; the page would only hear of it again.
-    event.preventDefault();
-    death = died(event.message === '' || event.message === undefined ? 'The Worker could not be started, or died.' : event.message);
+    death = died(deathOf(event));
     tell?.(death);
   });
   return {

@@ -53,12 +53,12 @@ export function watchedPanels(post: (message: FromViewPort) => void, recorded: (
   };
   const showClients = (world: World): void => {
     if (clients === null) return;
-    const image = projectClients(world, recorded().clients, clients.watch, clients.image);
+    const image = projectClients(world, recorded().clients(), clients.watch, clients.image);
     if (image.view !== clients.image?.view) post({ type: 'clients', view: image.view });
     clients = { ...clients, image };
   };
   const showMetrics = (): void => {
-    const delta = metrics === null ? null : metricsSince(recorded().metrics, metrics.series, metrics.known, recorded().untilUs);
+    const delta = metrics === null ? null : metricsSince(recorded().metrics(), metrics.series, metrics.known, recorded().untilUs);
     if (metrics === null || delta === null) return;
     metrics = { ...metrics, known: delta.from + delta.timesUs.length };
     post({ type: 'metrics', delta });

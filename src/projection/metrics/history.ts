@@ -11,8 +11,9 @@ export interface MetricsHistory {
   readonly series: Map<string, number[]>;
 }
 
-export function newHistory(): MetricsHistory {
-  return { first: 0, timesUs: [], series: new Map() };
+/** `first`: the number of the sample with which it will begin. */
+export function newHistory(first = 0): MetricsHistory {
+  return { first, timesUs: [], series: new Map() };
 }
 
 export function sampleCount({ first, timesUs }: MetricsHistory): number {
@@ -42,6 +43,16 @@ function dropOldest(history: MetricsHistory): void {
     values.splice(0, DROPPED_AT_ONCE);
     if (values.length === 0) history.series.delete(name);
   }
+}
+
+/** Puts the samples that end where a history begins in front of it. */
+export function prependHistory(history: MetricsHistory, before: MetricsHistory): void {
+  for (const name of new Set([...before.series.keys(), ...history.series.keys()])) {
+    const [earlier = [], later = []] = [before.series.get(name), history.series.get(name)];
+    history.series.set(name, later.length === 0 ? earlier : [...before.timesUs.map((_, i) => earlier[i] ?? Number.NaN), ...later]);
+  }
+  history.timesUs.unshift(...before.timesUs);
+  history.first = before.first;
 }
 
 /** The same up to a moment, for a run that goes another way from there. */

@@ -55,7 +55,8 @@ export const CLIENT_FUNCTIONS = {
   metric: {
     least: 2,
     most: 2,
-    read: ({ metrics, view }, [host, id]) => {
+    read: ({ metrics: recorded, view }, [host, id]) => {
+      const metrics = recorded();
       const sample = metrics.timesUs.findLastIndex((atUs) => atUs <= view.nowUs);
       const value = metrics.series.get(seriesOf(String(host), String(id)))?.[sample];
       return value === undefined || Number.isNaN(value) ? null : value;
@@ -64,7 +65,8 @@ export const CLIENT_FUNCTIONS = {
 } satisfies Readonly<Record<string, ReadingFunction>>;
 
 /** Over the samples since the lesson opened, and this moment. A partition without a commit has no lag, as in `lag`. */
-function peakLagOf({ metrics, openedUs, view }: Evidence, { groupId, offsets, lag }: GroupView): number {
+function peakLagOf({ metrics: recorded, openedUs, view }: Evidence, { groupId, offsets, lag }: GroupView): number {
+  const metrics = recorded();
   const lags = metrics.timesUs.map((atUs, sample) => {
     if (atUs < openedUs || atUs > view.nowUs) return 0;
     const sampled = (series: string): number => metrics.series.get(series)?.[sample] ?? Number.NaN;

@@ -10,7 +10,7 @@ export interface Evidence {
   readonly world: World;
   /** How many records were lost though their producers had been told that they are kept. */
   readonly lostCount: number;
-  readonly metrics: MetricsHistory;
+  readonly metrics: () => MetricsHistory;
   readonly openedUs: InstantUs;
   /** Events of a type, from the moment at which the lesson opened to this one, in order. */
   readonly happened: (type: string) => readonly TraceRecord[];

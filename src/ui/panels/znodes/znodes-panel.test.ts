@@ -21,7 +21,7 @@ describe('a znode', () => {
       ],
     });
     playUntil(player, 25_000);
-    const paths = mapKeys(committedTree(player.world)?.nodes ?? { size: 0, root: null, keys: [], hashes: [], values: [] });
+    const paths = mapKeys(committedTree(player.world)?.nodes ?? { size: 0, root: null, keys: [], values: [] });
     expect(paths).toContain('/admin/delete_topics/orders');
     expect(paths.filter((path) => purposeOf(path) === 'other')).toEqual([]);
     expect(purposeOf('/brokers/topics/a.b/partitions/12/state')).toBe('state');

@@ -1,0 +1,8 @@
+import type { MachineKind } from '../contract.ts';
+import type { Programs } from '../process-kinds.ts';
+import { BROKER_PROGRAMS } from './broker.ts';
+import { CLIENT_PROGRAMS } from './clients.ts';
+import { ZOOKEEPER_PROGRAMS } from './zookeeper.ts';
+
+/** For whoever runs a whole world in one thread. */
+export const PROGRAMS: Readonly<Record<MachineKind, Programs>> = { zookeeper: ZOOKEEPER_PROGRAMS, broker: BROKER_PROGRAMS, client: CLIENT_PROGRAMS };

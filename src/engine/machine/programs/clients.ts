@@ -1,0 +1,64 @@
+import type { AdminCommand } from '../../client/admin/admin-calls.ts';
+import { adminClient } from '../../client/admin/admin-client.ts';
+import type { ConsumerCommand } from '../../client/consumer/commands.ts';
+import { consumerClient } from '../../client/consumer/consumer-client.ts';
+import { producerClient, type ProducerCommand } from '../../client/producer/producer-client.ts';
+import { assert } from '../../kernel/assert.ts';
+import type { SystemInput } from '../../kernel/system.ts';
+import type { WireMessage } from '../../protocol/wire.ts';
+import { lift, type ProcessCommandInput, type Programs } from '../process-kinds.ts';
+
+type Input = SystemInput<WireMessage, ProcessCommandInput>;
+
+/** What the machine of a client may run. */
+export const CLIENT_PROGRAMS: Programs = {
+  initProcess: (spec, start, context) => {
+    if (spec.kind === 'producer') return lift('producer', producerClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'consumer') return lift('consumer', consumerClient.init({ ...start, config: spec.config }, context));
+    assert(spec.kind === 'admin', 'a client on this machine');
+    return lift('admin', adminClient.init({ ...start, config: spec.config }, context));
+  },
+  stepProcess: (process, input, context) => {
+    if (process.kind === 'producer') return lift('producer', producerClient.step(process.state, producerInput(input), context));
+    if (process.kind === 'consumer') return lift('consumer', consumerClient.step(process.state, consumerInput(input), context));
+    assert(process.kind === 'admin', 'a client on this machine');
+    return lift('admin', adminClient.step(process.state, adminInput(input), context));
+  },
+};
+
+function producerInput(input: Input): SystemInput<WireMessage, ProducerCommand> {
+  if (input.type !== 'command') return input;
+  const { command } = input;
+  assert(isProducerCommand(command), `a command for a producer, got ${command.type}`);
+  return { type: 'command', command };
+}
+
+function isConsumerCommand(command: ProcessCommandInput): command is ConsumerCommand {
+  return command.type === 'pauseConsumer' || command.type === 'resumeConsumer' || command.type === 'seek';
+}
+
+function consumerInput(input: Input): SystemInput<WireMessage, ConsumerCommand> {
+  if (input.type !== 'command') return input;
+  assert(isConsumerCommand(input.command), 'a command for a consumer');
+  return { type: 'command', command: input.command };
+}
+
+function adminInput(input: Input): SystemInput<WireMessage, AdminCommand> {
+  if (input.type !== 'command') return input;
+  const { command } = input;
+  assert(!isProducerCommand(command) && !isConsumerCommand(command), `a command for the admin client, got ${command.type}`);
+  return { type: 'command', command };
+}
+
+const PRODUCER_COMMANDS: readonly string[] = [
+  'produce',
+  'alterProducer',
+  'beginTransaction',
+  'commitTransaction',
+  'abortTransaction',
+  'sendOffsetsToTransaction',
+] satisfies ProducerCommand['type'][];
+
+function isProducerCommand(command: ProcessCommandInput): command is ProducerCommand {
+  return PRODUCER_COMMANDS.includes(command.type);
+}

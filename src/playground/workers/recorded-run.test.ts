@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import { issueCommand, newWorld } from '../../engine/world/world.ts';
+import { Line } from '../../host/history/line.ts';
+import { newClientsMemory, rememberPackets, rememberTrace } from '../../projection/clients/memory.ts';
+import type { MetricsHistory } from '../../projection/metrics/history.ts';
+import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
+import { firstLook } from '../scenarios/first-look.ts';
+import { RecordedRun } from './recorded-run.ts';
+
+const SECOND_US = 1_000_000;
+
+/** A line with what is written down of it, and beside that a memory of its clients that is fed as it goes. */
+function recording(line: Line, from: RecordedRun | null, shownUs = 0) {
+  const { world } = line;
+  const recorded = new RecordedRun(line, from, shownUs);
+  const clients = newClientsMemory();
+  const sink = {
+    trace: (record: TraceRecord): void => {
+      recorded.traced(record, world);
+      rememberTrace(clients, record);
+    },
+    packets: (packets: readonly Packet[]): void => {
+      recorded.sent(world, packets);
+      rememberPackets(clients, world, packets);
+    },
+  };
+  const runTo = (seconds: number): void => {
+    while (world.nowUs < seconds * SECOND_US) {
+      line.run(world.nowUs + SAMPLE_US, sink);
+      recorded.sample(world);
+      if (world.nowUs === 30 * SECOND_US) issueCommand(world, { type: 'killProcess', machine: 'b1' });
+    }
+  };
+  return { line, recorded, clients, runTo };
+}
+
+function playedFor(seconds: number, openedAtSeconds: number) {
+  const run = recording(new Line(newWorld(firstLook)), null, openedAtSeconds * SECOND_US);
+  run.runTo(seconds);
+  return run;
+}
+
+/** Sums that began at another time are rounded otherwise. */
+function rounded({ first, timesUs, series }: MetricsHistory): unknown {
+  return { first, timesUs, series: new Map(Array.from(series, ([name, values]) => [name, values.map((value) => value.toFixed(6))])) };
+}
+
+test('[R13] a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
+  const watched = playedFor(90, 0).recorded.atEdge().metrics();
+  expect(watched.timesUs).toHaveLength(180);
+  expect(rounded(playedFor(90, 80).recorded.atEdge().metrics())).toEqual(rounded(watched));
+});
+
+test.each([40, 85])('[R13] and so has a branch of it from %d s', (forkSeconds) => {
+  const [watched, opened] = [0, 80].map((openedAt) => {
+    const { line, recorded } = playedFor(90, openedAt);
+    const branch = recording(line.fork(forkSeconds * SECOND_US), recorded);
+    branch.runTo(forkSeconds + 5);
+    return branch.recorded.atEdge().metrics();
+  });
+  expect(opened?.timesUs).toHaveLength(2 * (forkSeconds + 5));
+  expect(opened && rounded(opened)).toEqual(watched && rounded(watched));
+});
+
+test('[R13] what clients did is whole whenever it is asked for', () => {
+  const { recorded, clients, runTo } = playedFor(25, 0);
+  expect(recorded.atEdge().clients()).toEqual(clients);
+  runTo(35);
+  expect(recorded.before(28 * SECOND_US).clients()).not.toEqual(clients);
+  expect(recorded.atEdge().clients()).toEqual(clients);
+});

@@ -1,0 +1,95 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { WorldSink } from '../../engine/world/world.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { historyUntil, newHistory, prependHistory, sampleCount, type MetricsHistory } from './history.ts';
+import { newMetricsRecorder, SAMPLE_US, WINDOW_US, type MetricsRecorder } from './recorder.ts';
+
+/** The past of a run, to be played again. */
+export interface PlayedAgain {
+  /** A world of the caller's own. */
+  worldAt(atUs: InstantUs): World;
+  run(world: World, untilUs: InstantUs, sink: WorldSink): void;
+}
+
+/** Counting begins so long before the first sample: its window, and the longest that a request may wait for its answer. */
+const LEAD_US = WINDOW_US + 60_000_000;
+
+/** The metrics of a run that is opened in its middle. What came before is counted only if somebody asks, by playing it again. */
+export class LateRecorder {
+  private readonly past: PlayedAgain;
+  private readonly recorder: MetricsRecorder;
+  private readonly countsFromUs: InstantUs;
+  /** How many samples of the beginning were never taken. */
+  private missing: number;
+
+  private constructor(past: PlayedAgain, history: MetricsHistory, { missing, countsFromUs }: { readonly missing: number; readonly countsFromUs: InstantUs }) {
+    this.past = past;
+    this.recorder = newMetricsRecorder(history);
+    this.missing = missing;
+    this.countsFromUs = countsFromUs;
+  }
+
+  /** To be fed from virtual zero on, by a run that is first looked at when it is at `shownUs`. */
+  static fromZero(past: PlayedAgain, shownUs: InstantUs): LateRecorder {
+    const missing = shownUs > LEAD_US ? samplesUntil(shownUs) : 0;
+    return new LateRecorder(past, newHistory(missing), { missing, countsFromUs: Math.max(0, shownUs - LEAD_US) });
+  }
+
+  /** For a run that goes another way from `atUs` on, and is fed from there. */
+  fork(past: PlayedAgain, atUs: InstantUs): LateRecorder {
+    const missing = Math.min(this.missing, samplesUntil(atUs));
+    const history = missing < this.missing ? newHistory(missing) : historyUntil(this.recorder.history, atUs);
+    const fork = new LateRecorder(past, history, { missing, countsFromUs: 0 });
+    // Rates and averages are of the last seconds.
+    playInto(fork.recorder, past, { fromUs: Math.max(0, samplesUntil(atUs - WINDOW_US) * SAMPLE_US), untilUs: atUs });
+    return fork;
+  }
+
+  traced(record: TraceRecord): void {
+    if (record.id.atUs >= this.countsFromUs) this.recorder.traced(record);
+  }
+
+  sent(world: World, packets: readonly Packet[]): void {
+    if (world.nowUs >= this.countsFromUs) this.recorder.sent(world, packets);
+  }
+
+  /** To be called every `SAMPLE_US`, on a world that stands at that instant. */
+  sample(world: World): void {
+    takeSample(this.recorder, world);
+  }
+
+  /** Every sample that is kept. The first call may take as long as it took to open the run. */
+  history(): MetricsHistory {
+    const { history } = this.recorder;
+    // Where samples have been let go since, those before them would have been too.
+    if (this.missing > 0 && history.first === this.missing) {
+      const before = newMetricsRecorder();
+      playInto(before, this.past, { fromUs: 0, untilUs: this.missing * SAMPLE_US });
+      prependHistory(history, before.history);
+    }
+    this.missing = 0;
+    return history;
+  }
+}
+
+function samplesUntil(atUs: InstantUs): number {
+  return Math.floor(atUs / SAMPLE_US);
+}
+
+/** One that the recorder's history begins after, or has already, only moves the window. */
+function takeSample(recorder: MetricsRecorder, world: World): void {
+  if (samplesUntil(world.nowUs) > sampleCount(recorder.history)) recorder.sample(world);
+  else recorder.pass(world.nowUs);
+}
+
+/** `fromUs` is the instant of a sample. */
+function playInto(recorder: MetricsRecorder, past: PlayedAgain, { fromUs, untilUs }: { readonly fromUs: InstantUs; readonly untilUs: InstantUs }): void {
+  const world = past.worldAt(fromUs);
+  const sink = { trace: recorder.traced, packets: (packets: readonly Packet[]): void => recorder.sent(world, packets) };
+  for (let atUs = fromUs + SAMPLE_US; atUs <= untilUs; atUs += SAMPLE_US) {
+    past.run(world, atUs, sink);
+    takeSample(recorder, world);
+  }
+  past.run(world, untilUs, sink);
+}
