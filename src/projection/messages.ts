@@ -65,7 +65,6 @@ const messageBetween = remember((packet: Packet, message: WireMessage, from: str
     answer: message.kind === 'response' || message.kind === 'zkReply',
     held,
     sizeBytes: message.sizeBytes,
-    fields: told.fields,
   };
 });
 
@@ -84,112 +83,58 @@ interface Told {
   readonly kind: MessageKind;
   readonly label: string;
   readonly api: string;
-  readonly fields: readonly (readonly [string, string])[];
 }
 
 function describe(message: WireMessage): Told {
   if (message.kind === 'request') return describeRequest(message);
   if (message.kind === 'response') return describeResponse(message);
-  return { kind: 'zk', label: zooKeeperLabel(message), api: message.kind, fields: [] };
+  return { kind: 'zk', label: zooKeeperLabel(message), api: message.kind };
 }
 
 function describeRequest(frame: RequestFrame): Told {
-  const told = (kind: MessageKind, label: string, fields: readonly (readonly [string, string])[]): Told => ({
-    kind,
-    label,
-    api: frame.api,
-    fields: [['version', String(frame.version)], ['clientId', frame.clientId], ...fields],
-  });
+  const told = (kind: MessageKind, label: string): Told => ({ kind, label, api: frame.api });
   switch (frame.api) {
-    case 'Produce': {
-      const parts = frame.body.topicData.flatMap((topic) => topic.partitionData.map((part) => `${topic.name}-${part.index}`));
-      return told('produce', `Produce ×${parts.length}`, [
-        ['acks', String(frame.body.acks)],
-        ['partitions', parts.join(', ')],
-      ]);
-    }
-    case 'Fetch': {
-      const parts = frame.body.topics.flatMap((topic) => topic.partitions.map((part) => `${part.partition}@${part.fetchOffset}`));
-      const first = frame.body.topics[0]?.partitions[0];
-      return told('fetch', `Fetch ${first?.fetchOffset ?? ''}`.trim(), [
-        ['partition@offset', parts.join(', ')],
-        ['maxWaitMs', String(frame.body.maxWaitMs)],
-      ]);
-    }
+    case 'Produce':
+      return told('produce', `Produce ×${frame.body.topicData.reduce((count, topic) => count + topic.partitionData.length, 0)}`);
+    case 'Fetch':
+      return told('fetch', `Fetch ${frame.body.topics[0]?.partitions[0]?.fetchOffset ?? ''}`.trim());
     case 'LeaderAndIsr': {
-      const parts = frame.body.topicStates.flatMap((topic) =>
-        topic.partitionStates.map((part) => ({ ...part, name: `${topic.topicName}-${part.partitionIndex}` })),
-      );
-      const epoch = parts.reduce((greatest, part) => Math.max(greatest, part.leaderEpoch), 0);
-      return told(
-        'control',
-        `LeaderAndIsr e${epoch}`,
-        parts.map((part): readonly [string, string] => [part.name, `leader ${part.leader}, epoch ${part.leaderEpoch}, ISR ${part.isr.join(' ')}`]),
-      );
+      const parts = frame.body.topicStates.flatMap((topic) => topic.partitionStates);
+      return told('control', `LeaderAndIsr e${parts.reduce((greatest, part) => Math.max(greatest, part.leaderEpoch), 0)}`);
     }
-    case 'AlterPartition':
-      return told(
-        'control',
-        'AlterPartition',
-        frame.body.topics.flatMap((topic) =>
-          topic.partitions.map((part): readonly [string, string] => [
-            String(part.partitionIndex),
-            `ISR ${part.newIsrWithEpochs.map((one) => one.brokerId).join(' ')}`,
-          ]),
-        ),
-      );
-    case 'UpdateMetadata':
-    case 'StopReplica':
-    case 'ControlledShutdown':
-    case 'ElectLeaders':
-    case 'CreateTopics':
-    case 'CreatePartitions':
-      return told('control', frame.api, []);
     default:
-      return told(frame.api === 'OffsetForLeaderEpoch' || frame.api === 'ListOffsets' ? 'fetch' : 'control', frame.api, []);
+      return told(kindOfOther(frame), frame.api);
   }
 }
 
 function describeResponse(frame: ResponseFrame): Told {
-  const told = (kind: MessageKind, label: string, fields: readonly (readonly [string, string])[]): Told => ({
-    kind,
-    label,
-    api: frame.api,
-    fields: [['version', String(frame.version)], ...fields],
-  });
+  const told = (kind: MessageKind, label: string): Told => ({ kind, label, api: frame.api });
   switch (frame.api) {
-    case 'Produce': {
-      const parts = frame.body.responses.flatMap((topic) =>
-        topic.partitionResponses.map((part): readonly [string, string] => [
-          `${topic.name}-${part.index}`,
-          part.errorCode === 0 ? `offset ${part.baseOffset}` : `error ${part.errorCode}`,
-        ]),
-      );
-      return told('produce', 'ack', parts);
-    }
+    case 'Produce':
+      return told('produce', 'ack');
     case 'Fetch': {
       const parts = frame.body.responses.flatMap((topic) => topic.partitions);
       const sources = parts.map((part) => (part.records ?? []).filter((batch) => batch.length >= BATCH_OVERHEAD_BYTES)).filter((some) => some.length > 0);
       const batches = sources.flat();
-      const fields = parts.map((part): readonly [string, string] => [
-        `partition ${part.partitionIndex}`,
-        part.errorCode === 0 ? `high watermark ${part.highWatermark}` : `error ${part.errorCode}`,
-      ]);
       const first = batches[0];
       const last = batches[batches.length - 1];
       if (first === undefined || last === undefined) {
         const answered = parts.find((part) => part.errorCode === 0);
-        return told('fetch', answered === undefined && parts.length > 0 ? 'refused' : `HW ${answered?.highWatermark ?? ''}`.trim(), fields);
+        return told('fetch', answered === undefined && parts.length > 0 ? 'refused' : `HW ${answered?.highWatermark ?? ''}`.trim());
       }
       const from = baseOffset(first);
       const to = lastOffset(last);
       // Offsets of several partitions make no range.
       const count = batches.reduce((sum, batch) => sum + recordCount(batch), 0);
-      return told('data', sources.length > 1 ? `×${count}` : from === to ? String(from) : `${from}–${to}`, fields);
+      return told('data', sources.length > 1 ? `×${count}` : from === to ? String(from) : `${from}–${to}`);
     }
     default:
-      return told(frame.api === 'OffsetForLeaderEpoch' || frame.api === 'ListOffsets' ? 'fetch' : 'control', `${frame.api} ✓`, []);
+      return told(kindOfOther(frame), `${frame.api} ✓`);
   }
+}
+
+function kindOfOther({ api }: RequestFrame | ResponseFrame): MessageKind {
+  return api === 'OffsetForLeaderEpoch' || api === 'ListOffsets' ? 'fetch' : 'control';
 }
 
 function zooKeeperLabel(message: ZooKeeperMessage): string {

@@ -252,8 +252,6 @@ export interface MessageView {
   /** Sent into a cut: it waits for the cable, and `arrivesUs` means nothing. */
   readonly held: boolean;
   readonly sizeBytes: number;
-  /** Field names with their values, for the one who looks closely. */
-  readonly fields: readonly (readonly [string, string])[];
 }
 
 export type TraceEvent = MachineTrace | ProcessTrace;

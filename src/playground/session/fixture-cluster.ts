@@ -204,7 +204,6 @@ export function clusterMessages(shape: ClusterShape, nowUs: number): MessageView
     const sentUs = offsetUs + turn * FLIGHT_US;
     const from = kind === 'produce' ? `producer-${(i % Math.max(1, shape.producers)) + 1}` : `b${(i % shape.brokers) + 1}`;
     const to = `b${((i + 1 + (i >> 3)) % shape.brokers) + 1}`;
-    const fields = [['CorrelationId', String(turn)]] as const;
     return {
       id: i * 1000 + (turn % 1000),
       kind,
@@ -217,7 +216,6 @@ export function clusterMessages(shape: ClusterShape, nowUs: number): MessageView
       answer: kind === 'data',
       held: false,
       sizeBytes: 120,
-      fields,
     };
   }).filter((message) => message.from !== message.to);
 }

@@ -55,10 +55,6 @@ export function fixtureMessages(scene: FixtureScene, nowUs: number, beginsUs: nu
       answer: rhythm.kind === 'data',
       held: false,
       sizeBytes: 120,
-      fields: [
-        ['CorrelationId', String(turn)],
-        ['ClientId', rhythm.from],
-      ],
     });
   });
   return messages;

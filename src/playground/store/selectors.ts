@@ -1,3 +1,4 @@
+import { partitionsByKey } from '../../projection/look-up.ts';
 import { remember } from '../../projection/remember.ts';
 import { EMPTY_VIEW, type BrokerOutline, type BrokerView, type EventView, type PartitionView, type View } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
@@ -13,7 +14,7 @@ export function focusKey(state: PlaygroundState): string | null {
 
 export function focusPartition(state: PlaygroundState): PartitionView | null {
   const key = focusKey(state);
-  return state.view.partitions.find((partition) => partition.key === key) ?? null;
+  return (key === null ? undefined : partitionsByKey(state.view.partitions).get(key)) ?? null;
 }
 
 /** No picture has come of the run that is being opened. */

@@ -17,7 +17,6 @@ function message(change: Partial<MessageView>): MessageView {
     answer: false,
     held: false,
     sizeBytes: 40,
-    fields: [],
     ...change,
   };
 }

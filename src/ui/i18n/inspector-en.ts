@@ -119,6 +119,5 @@ export const detailsEn = {
   replicas: 'Its replicas',
   positions: 'Its positions',
   leaders: 'Leaders it knows',
-  fields: 'Fields',
   bytes: (bytes: number) => `${bytes} bytes`,
 };

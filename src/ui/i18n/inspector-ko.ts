@@ -118,6 +118,5 @@ export const detailsKo: Dictionary['details'] = {
   replicas: '복제본',
   positions: '읽는 위치',
   leaders: '알고 있는 리더',
-  fields: '필드',
   bytes: (bytes) => `${bytes}바이트`,
 };

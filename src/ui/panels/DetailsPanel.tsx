@@ -253,21 +253,13 @@ function MessageDetails({ id, words }: { readonly id: number; readonly words: Di
   if (opened !== null && opened !== undefined) return <MessagePanel key={id} opened={opened} />;
   if (message === null) return <p className="empty">{opened === undefined ? words.flow.message.looking : words.details.messageGone}</p>;
   return (
-    <>
-      <section className="sec">
-        <h3 className="f15">
-          {message.label === '' ? message.api : message.label}
-          <WhyButton question={{ kind: 'message', id }} about={message.api} />
-        </h3>
-        <Rows rows={messageRows(message, words)} />
-      </section>
-      {message.fields.length === 0 ? null : (
-        <section className="sec">
-          <h3>{words.details.fields}</h3>
-          <Rows rows={message.fields} />
-        </section>
-      )}
-    </>
+    <section className="sec">
+      <h3 className="f15">
+        {message.label === '' ? message.api : message.label}
+        <WhyButton question={{ kind: 'message', id }} about={message.api} />
+      </h3>
+      <Rows rows={messageRows(message, words)} />
+    </section>
   );
 }
 

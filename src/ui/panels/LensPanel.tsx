@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import { isDown, leadingReplica, standInOf, type ReplicaRow } from '../../projection/leading-replica.ts';
-import type { PartitionView, ReplicaView } from '../../projection/view.ts';
+import { remember } from '../../projection/remember.ts';
+import type { BrokerView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { brokerOutlines, focusPartition } from '../../playground/store/selectors.ts';
 import { showFiles } from '../../playground/store/panels.ts';
@@ -33,7 +33,6 @@ export function LensPanel() {
 }
 
 function PartitionLens({ partition }: { readonly partition: PartitionView }) {
-  const rows = useReplicas(partition);
   return (
     <>
       <Facts partition={partition} />
@@ -41,7 +40,7 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
       <MoveSection partition={partition} />
       <Lens partition={partition} />
       <TrafficSection />
-      <WaterSection key={partition.key} partition={partition} rows={rows} />
+      <Water partition={partition} />
       <section className="sec">
         <EventSteps of={{ kind: 'partition', key: partition.key }} name={partition.key} />
       </section>
@@ -52,10 +51,19 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
   );
 }
 
+function Water({ partition }: { readonly partition: PartitionView }) {
+  return <WaterSection key={partition.key} partition={partition} rows={useReplicas(partition)} />;
+}
+
+/** By broker. One list for all who ask, and the same one while nothing in it changes. */
+const replicasOf = remember((_run: View['run'], brokers: readonly BrokerView[], key: string) =>
+  brokers.map(({ replicas }) => replicas.find((replica) => replica.key === key)),
+);
+
 /** The same rows while only other partitions change. */
 function useReplicas({ key }: PartitionView): readonly ReplicaRow[] {
   const brokers = usePlayground(brokerOutlines);
-  const replicas = usePlayground(useShallow(({ view }) => view.brokers.map((broker) => broker.replicas.find((replica) => replica.key === key))));
+  const replicas = usePlayground(({ view }) => replicasOf(view.run, view.brokers, key));
   return useMemo(() => brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])), [brokers, replicas]);
 }
 
@@ -141,11 +149,14 @@ const LENS_LEFT = 34;
 const LABELS_WIDTH = 68;
 const LENS_WIDTH = 292;
 
+/** The same one until it moves: then a tank is drawn again only when its own replica changes. */
+const windowOf = remember((_partition: PartitionView, greatestEnd: number, water: number) => tankWindow(greatestEnd, LENS_ROWS, water));
+
 function Lens({ partition }: { readonly partition: PartitionView }) {
   const words = useWords();
   const rows = useReplicas(partition);
   const greatestEnd = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
-  const window = tankWindow(greatestEnd, LENS_ROWS, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
+  const window = windowOf(partition, greatestEnd, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
   const leading = leadingReplica(rows, partition);
   const step = Math.min(64, (LENS_WIDTH - LENS_LEFT - LABELS_WIDTH) / Math.max(1, rows.length));
   const tankWidth = Math.min(52, step - 10);
@@ -292,7 +303,7 @@ function epochsOf(replicas: readonly ReplicaView[]): number[] {
 function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();
-  const brokers = useSampled((state) => state.view.brokers).filter(({ replicas }) => replicas.some(({ key }) => key === partition.key));
+  const brokers = useSampled((state) => state.view.brokers, 'panel').filter(({ replicas }) => replicas.some(({ key }) => key === partition.key));
   const storage = usePlayground((state) => state.status?.storage ?? 'memory');
   if (brokers.length === 0) return null;
   return (

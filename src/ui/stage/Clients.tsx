@@ -26,7 +26,7 @@ import { SvgText } from './SvgText.tsx';
 /** Producers at the left, consumers at the right, and the buttons that add more. */
 export const Clients = memo(function Clients({ layout }: { readonly layout: StageLayout }) {
   // Where packets are drawn, a number changes as its packet arrives.
-  const pace = layout.traffic === 'packets' ? 'exact' : 'sampled';
+  const pace = layout.traffic === 'packets' ? 'exact' : 'stage';
   const producers = useSampled((state) => state.view.producers, pace);
   const consumers = useSampled((state) => state.view.consumers, pace);
   const words = useWords();

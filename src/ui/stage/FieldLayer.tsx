@@ -2,30 +2,25 @@ import { useEffect, useMemo, useRef } from 'react';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import { useFrame, usePage, usePlayground } from '../app/playground-context.tsx';
-import { bottomOf, overlaps, rightOf, type Rect } from '../layout/geometry.ts';
+import { overlaps, type Rect } from '../layout/geometry.ts';
 import { fieldPlaces, type ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { shownPartitions } from './cast.ts';
-import { changedMarks, fieldMarks, type FieldMark } from './field-marks.ts';
+import { changedMarks, fieldMarks, marksSince, type FieldMark } from './field-marks.ts';
 import { FIELD_TOKENS, onStage, paintField, paintRing, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
 import { readTokens } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
 import { SpritePool, type Sprite } from './sprites.ts';
 import type { StageZoom } from './use-zoom.ts';
 
-/** Bars of a few pixels need no more pictures than this. */
-const LEAST_PAUSE_MS = 90;
-/** Of thousands of replicas that changed at once, one frame paints a part. */
-const CARDS_A_FRAME = 1;
+/** Of thousands of replicas that changed at once, one frame paints about so many; the cards that are left come first in the next. */
+const MARKS_A_FRAME = 16;
 
 interface Painted {
   readonly scene: Scene;
-  /** What changed and is not painted yet. */
-  readonly due: PlacedCard[];
-  readonly atMs: number;
-  /** What stands on each card's canvas. */
-  readonly pictures: Map<PlacedCard, CardPicture | null>;
+  /** What stands on the canvas for each card, those that have waited longest first. */
+  readonly pictures: Map<PlacedCard, CardPicture>;
 }
 
 type PlacedCard = StageLayout['cards'][number];
@@ -60,6 +55,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   const pool = useRef<SpritePool | null>(null);
   const colors = useRef<FieldColors | null>(null);
   const painted = useRef<Painted | null>(null);
+  const seen = useRef<{ readonly view: View | null; readonly wasBusy: boolean }>({ view: null, wasBusy: false });
 
   useEffect(() => {
     colors.current = null;
@@ -74,20 +70,19 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     const before = painted.current;
     const isSamePlace = before !== null && before.scene.shown === shown && before.scene.zoom === zoom.live.current && before.scene.colors === colors.current;
     if (isSamePlace) {
-      const isNews = before.scene.view.brokers !== view.brokers || before.scene.view.partitions !== view.partitions;
-      for (const placed of before.due.splice(0, CARDS_A_FRAME)) repaint(pool.current, placed, { ...before, scene: { ...before.scene, view } });
-      if (!isNews && before.due.length === 0) return;
-      frames.wake();
-      if (before.due.length > 0 || performance.now() - before.atMs < LEAST_PAUSE_MS) return;
+      // A frame that brings a new view has the clock and all else to draw, so it is left out, though not twice in a row.
+      const isBusy = seen.current.view !== view && !seen.current.wasBusy;
+      seen.current = { view, wasBusy: isBusy };
+      if (isBusy || !catchUp(pool.current, { ...before.scene, view }, before.pictures)) frames.wake();
+      return;
     }
     const scene = { view, shown, zoom: zoom.live.current, colors: colors.current };
-    const pictures = isSamePlace ? before.pictures : new Map(cardsInSight(scene).map((placed) => [placed, pictureOf(placed, scene)]));
-    painted.current = { scene, pictures, due: isSamePlace ? cardsInSight(scene) : [], atMs: performance.now() };
-    if (isSamePlace) return;
-    pool.current.show(Array.from(pictures, ([placed, picture]) => cardSprite(placed, scene, picture)));
+    const pictures = picturesOf(scene);
+    painted.current = { scene, pictures };
+    pool.current.show([{ ...canvasOf(scene), look: null, paint: (pen) => pictures.forEach((picture) => paintCard(pen, picture, scene)) }]);
     drawn.paintFields = (pen, element) => {
       const now = { view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) };
-      for (const placed of cardsInSight(now)) paintCard(pen, pictureOf(placed, now), now);
+      for (const picture of picturesOf(now).values()) paintCard(pen, picture, now);
     };
   });
   useEffect(
@@ -100,37 +95,70 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   return <div ref={layer} className="sprites" aria-hidden="true" />;
 }
 
-function cardsInSight({ shown: { layout }, zoom }: Scene): PlacedCard[] {
-  const sight = sightOf(zoom, layout);
-  return layout.cards.filter((placed) => overlaps(placed, sight));
+/** Of the cards that are in sight. */
+function picturesOf(scene: Scene): Map<PlacedCard, CardPicture> {
+  const { layout } = scene.shown;
+  const sight = sightOf(scene.zoom, layout);
+  const pictures = new Map<PlacedCard, CardPicture>();
+  for (const placed of layout.cards) {
+    const picture = overlaps(placed, sight) ? pictureOf(placed, scene) : null;
+    if (picture !== null) pictures.set(placed, picture);
+  }
+  return pictures;
 }
 
-/** As much of a card as is in sight, on whole pixels. */
-function cardSprite(placed: PlacedCard, scene: Scene, picture: CardPicture | null): Sprite {
-  const { zoom, shown } = scene;
-  const card = onStage(placed, { x: zoom.x, y: zoom.y, scale: zoom.k });
-  const [x, y] = [Math.max(0, Math.floor(card.x)), Math.max(0, Math.floor(card.y))];
-  const width = Math.ceil(Math.min(shown.layout.width, rightOf(card))) - x;
-  const height = Math.ceil(Math.min(shown.layout.height, bottomOf(card))) - y;
-  return { id: placed.brokerId, box: { x, y, width, height }, look: null, paint: (pen) => paintCard(pen, picture, scene) };
+/** One for all cards: each canvas more is a layer more, which the browser goes through in every frame. */
+function canvasOf({ shown: { layout } }: Scene): Pick<Sprite, 'id' | 'box'> {
+  return { id: 0, box: { x: 0, y: 0, width: Math.ceil(layout.width), height: Math.ceil(layout.height) } };
+}
+
+/** Paints what has changed, as far as one frame goes. True when nothing is left. */
+function catchUp(pool: SpritePool, scene: Scene, pictures: Painted['pictures']): boolean {
+  const { brokers, partitions } = scene.view;
+  const due = Array.from(pictures).filter(([, { view }]) => view.brokers !== brokers || view.partitions !== partitions);
+  let paintedCount = 0;
+  for (const [placed, before] of due) {
+    if (paintedCount >= MARKS_A_FRAME) return false;
+    const picture = pictureOf(placed, scene, before);
+    pictures.delete(placed);
+    if (picture === null) continue;
+    pictures.set(placed, picture);
+    paintedCount += repaint(pool, { placed, before, picture }, scene);
+  }
+  return true;
 }
 
 /** Where more of a card's marks changed, to paint it whole costs less. */
 const MOST_TOUCHED_UP = 1 / 4;
 
-/** Paints what changed of a card since it was last painted. */
-function repaint(pool: SpritePool, placed: PlacedCard, { scene, pictures }: Pick<Painted, 'scene' | 'pictures'>): void {
-  const [before, picture] = [pictures.get(placed) ?? null, pictureOf(placed, scene)];
-  pictures.set(placed, picture);
-  const sprite = cardSprite(placed, scene, picture);
-  const changed = before === null || picture === null ? null : changedMarks(before.marks, picture.marks);
-  if (picture === null || changed === null || changed.length > picture.marks.length * MOST_TOUCHED_UP) return pool.update(sprite);
-  const reaches = picture.marks.map((mark) => onStage(withCap(mark), picture.frame));
-  pool.touchUp(
-    sprite,
-    changed.map((mark) => onStage(withCap(mark), picture.frame)),
-    (pen, part) => paintCard(pen, { ...picture, marks: picture.marks.filter((_, i) => overlaps(reaches[i] ?? part, part)) }, scene),
-  );
+interface CardChange {
+  readonly placed: PlacedCard;
+  readonly before: CardPicture;
+  readonly picture: CardPicture;
+}
+
+/** Paints what changed of a card since it was last painted, and answers with how many marks that is. */
+function repaint(pool: SpritePool, { placed, before, picture }: CardChange, scene: Scene): number {
+  const { marks, frame } = picture;
+  const changed = changedMarks(before.marks, marks);
+  if (changed === null || changed.length > marks.length * MOST_TOUCHED_UP) {
+    const { x, y, k } = scene.zoom;
+    pool.touchUp(canvasOf(scene), [onStage(placed, { x, y, scale: k })], (pen) => paintCard(pen, picture, scene));
+    return marks.length;
+  }
+  for (const mark of changed) {
+    // Whole pixels are painted, and its neighbours may reach into those.
+    const reach = grownBy(withCap(mark), NEIGHBOURS_PIXELS / frame.scale);
+    const near = marks.filter((other) => Math.abs(other.x - mark.x) < 2 * reach.width && overlaps(withCap(other), reach));
+    pool.touchUp(canvasOf(scene), [onStage(withCap(mark), frame)], (pen) => paintCard(pen, { ...picture, marks: near }, scene));
+  }
+  return changed.length;
+}
+
+const NEIGHBOURS_PIXELS = 1;
+
+function grownBy({ x, y, width, height }: Rect, by: number): Rect {
+  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by };
 }
 
 const placesOf = remember(({ brokerId }: PlacedCard, field: ReplicaField, partitions: readonly PartitionView[], focus: string | null) =>
@@ -140,23 +168,23 @@ const placesOf = remember(({ brokerId }: PlacedCard, field: ReplicaField, partit
 /** What is painted of a card. */
 interface CardPicture {
   readonly field: ReplicaField;
+  readonly view: View;
   readonly marks: readonly FieldMark[];
   readonly chosen: FieldMark | undefined;
   readonly frame: CardFrame;
 }
 
-function pictureOf(placed: PlacedCard, { view, shown, zoom }: Scene): CardPicture | null {
+function pictureOf(placed: PlacedCard, { view, shown, zoom }: Scene, before: CardPicture | null = null): CardPicture | null {
   const { focus, card, k } = shown;
   const { field } = card.card;
   const broker = view.brokers.find((row) => row.host === placed.host);
   if (field === null || broker === undefined) return null;
-  const marks = fieldMarks(broker, placesOf(placed, field, view.partitions, focus), view);
+  const marks = (before === null ? null : marksSince(before, broker, view)) ?? fieldMarks(broker, placesOf(placed, field, view.partitions, focus), view);
   const frame = { x: placed.x * zoom.k + zoom.x, y: placed.y * zoom.k + zoom.y, scale: (card.scale * zoom.k) / k };
-  return { field, marks, chosen: marks.find((mark) => mark.key === focus), frame };
+  return { field, view, marks, chosen: marks.find((mark) => mark.key === focus), frame };
 }
 
-function paintCard(pen: Pen, picture: CardPicture | null, { colors }: Scene): void {
-  if (picture === null) return;
+function paintCard(pen: Pen, picture: CardPicture, { colors }: Scene): void {
   const { field, marks, chosen, frame } = picture;
   paintField(pen, field, { marks, frame, colors });
   if (chosen !== undefined) paintRing(pen, onStage(ringAround(chosen, field.form === 'cells'), frame), colors);

@@ -1,4 +1,4 @@
-import { memo, useMemo, useRef, type FocusEvent, type KeyboardEvent, type MouseEvent } from 'react';
+import { memo, useEffect, useMemo, useRef, type FocusEvent, type KeyboardEvent, type MouseEvent } from 'react';
 import { selectMessage } from '../../playground/show-message.ts';
 import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
@@ -40,6 +40,9 @@ export function Stage() {
   );
 }
 
+/** Where no packet travels and no water glides, twelve views a second show all there is. */
+const CROWD_PAUSE_MS = 80;
+
 const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size }) {
   const size = useMemo(() => fitStage(frame), [frame]);
   const { width, height, scale } = size;
@@ -53,6 +56,11 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
   const zoom = useZoom(layers, size);
   const { k } = zoom.settled;
   const shown = useMemo(() => shownCard(layout, input, k), [layout, input, k]);
+  const isCrowd = layout.traffic !== 'packets' && shown.card.field !== null;
+  useEffect(() => {
+    playground.session.paceViews(isCrowd ? CROWD_PAUSE_MS : 0);
+    return () => playground.session.paceViews(0);
+  }, [playground, isCrowd]);
   const carry = useCarry(layers, (target, at) => loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus }));
   const hitTest = useRef<PacketHitTest>(() => null);
   /** Packets are painted over everything but the labels of cables, so they are asked first. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../../playground/session/fixture-view.ts';
 import { layoutField, placeAt, fieldPlaces } from '../layout/replica-field.ts';
 import { copyTable } from './copy-table.ts';
-import { countReplicas, fieldMarks } from './field-marks.ts';
+import { countReplicas, fieldMarks, marksSince } from './field-marks.ts';
 
 const VIEW = fixtureView('cluster:brokers=8,replicas=60,topics=3', 0);
 const FIELD = layoutField({ x: 9, y: 50, width: 160, height: 200 }, [
@@ -37,6 +37,20 @@ describe('a broker among many', () => {
     const marks = fieldMarks(untold, fieldPlaces(FIELD, { brokerId: 1, partitions }), { ...VIEW, partitions });
     expect(countReplicas(1, partitions)).toEqual({ leaders: 0, inSync: 0, out: 0 });
     expect(new Set(marks.map((mark) => mark.look))).toEqual(new Set(['coming']));
+  });
+
+  test('[R7] marks that are worked out from those before are the same as new ones, also where only another broker has got records', () => {
+    const [first, second] = VIEW.brokers;
+    if (first === undefined || second === undefined) throw new Error('expected two brokers');
+    const withSecond = (replicas: typeof second.replicas): typeof VIEW => ({ ...VIEW, brokers: VIEW.brokers.with(1, { ...second, replicas }) });
+    const before = { marks: marksOf(1), view: VIEW };
+    const view = withSecond(second.replicas.map((one, i) => (i % 2 === 0 ? { ...one, logEndOffset: 9000 } : one)));
+    const marks = marksSince(before, first, view);
+    expect(marks).not.toEqual(before.marks);
+    expect(marks).toEqual(fieldMarks(first, fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions }), view));
+    expect(marksSince(before, first, withSecond(second.replicas.slice(1)))).toBeNull();
+    expect(marksSince(before, first, withSecond(second.replicas.toReversed()))).toBeNull();
+    expect(marksSince(before, { ...first, process: 'killed' }, VIEW)).toBeNull();
   });
 
   test('[R7] is drawn low beside a longer replica, also when nobody leads', () => {

@@ -18,21 +18,63 @@ export interface FieldMark extends Rect {
 /** Rows of a bar: fewer than in a tank, so that a few records show. */
 const ROWS = 16;
 
+type FieldView = Pick<View, 'brokers' | 'partitions' | 'truth'>;
+
 /** The marks of a broker. A place whose replica it has not been told of stays empty. */
-export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], view: Pick<View, 'brokers' | 'partitions' | 'truth'>): FieldMark[] {
+export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], view: FieldView): FieldMark[] {
+  const markAt = marker(broker, view);
+  return places.map(markAt).filter((mark) => mark !== null);
+}
+
+/** All cards ask the same. */
+const changesSince = new WeakMap<readonly BrokerView[], { readonly until: readonly BrokerView[]; readonly changed: ReadonlySet<string> | null }>();
+
+/** The same as `fieldMarks`, from those of an earlier view with the same places: of hundreds, a few have changed. Null when more than replicas did. */
+export function marksSince(
+  before: { readonly marks: readonly FieldMark[]; readonly view: FieldView },
+  broker: BrokerView,
+  view: FieldView,
+): FieldMark[] | null {
+  const was = before.view.brokers.find(({ host }) => host === broker.host);
+  if (was === undefined || before.view.partitions !== view.partitions || brokerLook(was, before.view.truth) !== brokerLook(broker, view.truth)) return null;
+  const known = changesSince.get(before.view.brokers);
+  const changed = known?.until === view.brokers ? known.changed : changedPartitions(before.view.brokers, view.brokers);
+  changesSince.set(before.view.brokers, { until: view.brokers, changed });
+  if (changed === null) return null;
+  const markAt = marker(broker, view);
+  return before.marks.map((mark) => (changed.has(mark.key) ? (markAt(mark) ?? mark) : mark));
+}
+
+/** Those of which any replica is otherwise; null when replicas came, went or moved. */
+function changedPartitions(before: readonly BrokerView[], now: readonly BrokerView[]): ReadonlySet<string> | null {
+  if (before.length !== now.length) return null;
+  const changed = new Set<string>();
+  for (const [at, { replicas }] of now.entries()) {
+    const earlier = before[at]?.replicas;
+    if (earlier?.length !== replicas.length) return null;
+    for (let i = 0; i < replicas.length; i++) {
+      const replica = replicas[i];
+      if (replica === undefined || replica === earlier[i]) continue;
+      if (replica.key !== earlier[i]?.key) return null;
+      changed.add(replica.key);
+    }
+  }
+  return changed;
+}
+
+function marker(broker: BrokerView, view: FieldView): (place: Rect & { readonly key: string }) => FieldMark | null {
   const partitions = partitionsByKey(view.partitions);
   const brokers = new Map(view.brokers.map((row) => [row.brokerId, row]));
   const isDead = brokerLook(broker, view.truth) === 'dead';
-  const marks: FieldMark[] = [];
-  for (const { key, x, y, width, height } of places) {
+  return ({ key, x, y, width, height }) => {
     const replica = replicaOn(broker, key);
     const partition = partitions.get(key);
-    if (replica === undefined || partition === undefined) continue;
+    if (replica === undefined || partition === undefined) return null;
     let greatestEnd = replica.logEndOffset;
     for (const brokerId of partition.replicas) greatestEnd = Math.max(greatestEnd, replicaOn(brokers.get(brokerId), key)?.logEndOffset ?? 0);
     const { base, rows } = tankWindow(greatestEnd, ROWS);
     const shareOf = (offset: number): number => Math.max(0, Math.min(1, (offset - base) / rows));
-    marks.push({
+    return {
       key,
       x,
       y,
@@ -42,9 +84,8 @@ export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], vi
       isDead: isDead || replica.role === 'failed',
       wet: shareOf(replica.highWatermark),
       full: shareOf(replica.logEndOffset),
-    });
-  }
-  return marks;
+    };
+  };
 }
 
 /** The marks that look otherwise than before; null when marks came, went or moved. */
@@ -53,6 +94,7 @@ export function changedMarks(before: readonly FieldMark[], now: readonly FieldMa
   const changed: FieldMark[] = [];
   for (const [i, mark] of now.entries()) {
     const was = before[i];
+    if (was === mark) continue;
     if (was?.key !== mark.key || was.x !== mark.x || was.y !== mark.y) return null;
     if (was.look !== mark.look || was.isDead !== mark.isDead || was.wet !== mark.wet || was.full !== mark.full) changed.push(mark);
   }

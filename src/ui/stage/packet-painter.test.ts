@@ -29,7 +29,6 @@ function message(change: Partial<MessageView>): MessageView {
     answer: false,
     held: false,
     sizeBytes: 90,
-    fields: [],
     ...change,
   };
 }

@@ -41,12 +41,7 @@ export class SpritePool {
       slot.id = null;
       slot.canvas.style.transform = PARKED;
     }
-    for (const sprite of sprites) this.update(sprite);
-  }
-
-  /** This one; the others stay as they are. */
-  update(sprite: Sprite): void {
-    place(this.slotFor(sprite), sprite);
+    for (const sprite of sprites) place(this.slotFor(sprite), sprite);
   }
 
   /** Paints parts of one that is there anew, and leaves the rest of it. `paint` is told each part, grown to whole pixels, and cannot paint outside it. */

@@ -77,17 +77,17 @@ function Line({ width }: { readonly width: number }) {
 function Played(span: Span) {
   const bar = useRef<HTMLDivElement>(null);
   const edgeUs = usePlayground(({ time }) => (time.standing === 'live' ? null : time.edgeUs));
-  const share = (atUs: number): string => `scaleX(${((pixelOf(span, atUs) - span.x0) / (span.x1 - span.x0)).toFixed(5)})`;
+  // Shifted within its track, not stretched: only for a shift does the browser leave the layers of the page as they are.
+  const upTo = (atUs: number): string => `translateX(${pixelOf(span, atUs) - span.x1}px)`;
   useFrame((nowUs) => {
-    if (bar.current !== null) bar.current.style.transform = share(nowUs);
+    if (bar.current !== null) bar.current.style.transform = upTo(nowUs);
   });
   const place = { left: span.x0, top: LINE_Y - 1.5, width: span.x1 - span.x0 };
   return (
-    <>
-      <div className="timeline-track" style={place} />
-      {edgeUs === null ? null : <div className="timeline-track ahead" style={{ ...place, transform: share(edgeUs) }} />}
-      <div ref={bar} className="timeline-track played" style={place} />
-    </>
+    <div className="timeline-track" style={place}>
+      {edgeUs === null ? null : <div className="ahead" style={{ transform: upTo(edgeUs) }} />}
+      <div ref={bar} className="played" />
+    </div>
   );
 }
 
@@ -97,19 +97,20 @@ function pixelOf(span: Span, atUs: number): number {
 }
 
 /** A clock that runs is written anew no more often than this. */
-const CLOCK_MS = 80;
+const CLOCK_MS = 60;
 
 function Playhead(span: Span) {
   const { store } = usePage().playground;
-  const writtenMs = useRef(-Infinity);
+  const written = useRef({ nowUs: Number.NaN, wallMs: -Infinity });
   const head = useRef<HTMLDivElement>(null);
   const clock = useRef<HTMLSpanElement>(null);
   useFrame((nowUs) => {
     if (head.current !== null) head.current.style.transform = `translateX(${pixelOf(span, nowUs)}px)`;
     const wallMs = performance.now();
-    if (clock.current === null || (playsOn(store.getState()) && wallMs - writtenMs.current < CLOCK_MS)) return;
-    writtenMs.current = wallMs;
-    clock.current.textContent = clockText(nowUs, 'millis');
+    if (clock.current === null || written.current.nowUs === nowUs || (playsOn(store.getState()) && wallMs - written.current.wallMs < CLOCK_MS)) return;
+    written.current = { nowUs, wallMs };
+    const text = clock.current.firstChild instanceof Text ? clock.current.firstChild : clock.current.appendChild(new Text());
+    text.data = clockText(nowUs, 'millis');
   });
   return (
     <div ref={head} className="playhead" style={{ height: HEAD_Y + 19 }}>

@@ -1,7 +1,8 @@
 import { area, curveBasis } from 'd3-shape';
 import { memo, useMemo } from 'react';
 import { TRAFFIC_STRETCH_US } from '../../playground/store/traffic.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
+import { usePage } from '../app/playground-context.tsx';
+import { useSampled } from '../app/use-sampled.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
 interface WaveProps {
@@ -18,7 +19,7 @@ const SAMPLES = 160;
 /** How busy the wires were, as a swell above the line. */
 export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: WaveProps) {
   const { playground } = usePage();
-  const untilUs = usePlayground(({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US);
+  const untilUs = useSampled(({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US, 'timeline');
   const path = useMemo(() => {
     const step = Math.max(TRAFFIC_STRETCH_US, (window.toUs - window.fromUs) / SAMPLES);
     const points: { readonly x: number; readonly count: number }[] = [];
