@@ -7,6 +7,7 @@ import { findBrowser } from '../.ci/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import { encodeLink } from '../src/playground/sharing/link.ts';
 import type { SharedRun } from '../src/playground/sharing/shared-run.ts';
+import { launchBare, type BareBrowser } from './bare-browser.ts';
 import { crowdScenario } from './bench-scenario.ts';
 import { median, quantile, shown, type Line } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
@@ -15,7 +16,7 @@ import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
 const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code; they are told with the start. */
 const SETTLE_MS = 3_000;
-const OPENINGS = 5;
+const OPENINGS = 7;
 /** All 800 partitions are written and read by then. */
 const CROWD_STANDS_US = 50_000_000;
 
@@ -25,15 +26,20 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
   if (executablePath === null) throw new Error('no browser to measure the page in');
   const outDir = mkdtempSync(join(tmpdir(), 'highwater-bench-'));
   let server: PreviewServer | null = null;
+  let bare: BareBrowser | null = null;
   let browser: Browser | null = null;
   try {
     await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
     server = await preview({ logLevel: 'error', build: { outDir }, preview: { host: 'localhost', port: 0 } });
     const url = server.resolvedUrls?.local[0];
     if (url === undefined) throw new Error('the built page is not served');
+    bare = launchBare(executablePath);
+    const start = await measureStart(bare, url, say);
+    await bare.close();
+    bare = null;
     browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
     return [
-      ...(await measureStart(browser, url, say)),
+      ...start,
       await measurePastedLink(browser, url, say),
       ...(await measureFrames(browser, { url, scene: 'page', limits: { script: 6 }, say })),
       ...(await measureFrames(browser, { url: url + crowdLink(), scene: 'page, 12 brokers of 200 replicas', limits: { all: 4 }, say })),
@@ -42,6 +48,7 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
       await measureBranch(browser, url, say),
     ];
   } finally {
+    await bare?.close();
     await browser?.close();
     await server?.close();
     rmSync(outDir, { recursive: true, force: true });
@@ -74,21 +81,19 @@ interface Seen {
   readonly live: number;
 }
 
+const WHEN_LIVE = `(async () => {
+  while (window.seen?.live === undefined) await new Promise((later) => setTimeout(later, 200));
+  return window.seen;
+})()`;
+
 /** Opens an address in fresh profiles: nothing cached, no run left behind. */
-async function measureOpenings(browser: Browser, address: string): Promise<readonly Seen[]> {
+async function measureOpenings(browser: BareBrowser, address: string): Promise<readonly Seen[]> {
   const openings: Seen[] = [];
-  for (let i = 0; i < OPENINGS; i++) {
-    const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
-    await page.addInitScript({ content: WATCH_START });
-    await page.goto(address);
-    await page.waitForFunction(() => (window as unknown as { seen: Partial<Seen> }).seen.live !== undefined, undefined, { timeout: 60_000 });
-    openings.push(await page.evaluate(() => (window as unknown as { seen: Seen }).seen));
-    await page.context().close();
-  }
+  for (let i = 0; i < OPENINGS; i++) openings.push(await browser.visit<Seen>(address, { before: WATCH_START, asked: WHEN_LIVE }));
   return openings;
 }
 
-async function measureStart(browser: Browser, url: string, say: (text: string) => void): Promise<Line[]> {
+async function measureStart(browser: BareBrowser, url: string, say: (text: string) => void): Promise<Line[]> {
   const openings = await measureOpenings(browser, url);
   const [pictures, lives] = [openings.map((seen) => seen.picture), openings.map((seen) => seen.live)];
   say(`page: a picture of the cluster after ${pictures.map(shown).join(', ')} ms, the cluster runs after ${lives.map(shown).join(', ')} ms`);
@@ -117,7 +122,7 @@ const OPEN_PASTED = `(async () => {
   return performance.now() - startMs;
 })()`;
 
-/** The long link once more, given to a page that is open: its Workers are new, and compile the engine as they replay. */
+/** The long link once more, given to a page that is open: its history Worker has played a few seconds of another run. */
 async function measurePastedLink(browser: Browser, url: string, say: (text: string) => void): Promise<Line> {
   const taken: number[] = [];
   for (let i = 0; i < OPENINGS; i++) {
@@ -147,6 +152,8 @@ async function measureBranch(browser: Browser, url: string, say: (text: string) 
   for (let i = 0; i < OPENINGS; i++) {
     await page.getByRole('slider', { name: 'The moment that is shown' }).press('ArrowLeft');
     await page.getByText('This is the past.').waitFor();
+    // The clock has yet to go back, which is not to be taken for the branch.
+    await page.waitForTimeout(500);
     taken.push(
       await page.evaluate(async () => {
         const startMs = performance.now();

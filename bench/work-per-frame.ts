@@ -32,14 +32,16 @@ interface TraceEvent {
 }
 
 /**
- * Milliseconds of script, or of all work with style, layout and paint, on the page's main thread for each frame: from one animation frame to the next, so that the messages
+ * Milliseconds of script, or of all work with style, layout and paint, on the page's main thread for each frame: from one frame of the browser to the next, so that the messages
  * from Workers handled between two frames count too. It is the thread's own time: a machine that gives the processor to somebody
  * else in the middle of a frame does not make the page's code slower.
  */
 export function workPerFrameMs(traceJson: string, counted: 'script' | 'all'): number[] {
   const { traceEvents } = JSON.parse(traceJson) as { readonly traceEvents: readonly TraceEvent[] };
   const main = mainThread(traceEvents);
-  const events = traceEvents.filter((event) => event.pid === main.pid && event.tid === main.tid && event.ph === 'X').toSorted((a, b) => a.ts - b.ts);
+  const events = traceEvents
+    .filter((event) => event.pid === main.pid && event.tid === main.tid && event.ph === 'X')
+    .toSorted((a, b) => a.ts - b.ts || (b.dur ?? 0) - (a.dur ?? 0));
   const starts = frameStarts(events);
   const spent = starts.map(() => 0);
   let frame = -1;
@@ -67,16 +69,13 @@ function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number }
   return most;
 }
 
-/** Several callbacks of one frame follow one another at once; a new frame is at least this far from the last callback's start. */
-const LEAST_FRAME_US = 5_000;
-
+/** When each task began in which the browser made a frame, whether a script had asked for it or not. */
 function frameStarts(events: readonly TraceEvent[]): number[] {
   const starts: number[] = [];
-  let lastUs = -Infinity;
+  let taskUs = -Infinity;
   for (const { name, ts } of events) {
-    if (name !== 'FireAnimationFrame') continue;
-    if (ts - lastUs >= LEAST_FRAME_US) starts.push(ts);
-    lastUs = ts;
+    if (name === 'RunTask') taskUs = ts;
+    else if ((name === 'FireAnimationFrame' || name === 'PrePaint') && starts.at(-1) !== taskUs) starts.push(taskUs);
   }
   return starts;
 }
