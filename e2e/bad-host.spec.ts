@@ -191,3 +191,15 @@ test('a run that another version of the engine left is not gone on with, and the
   await expect(page.locator('.banner')).toContainText('made by another version of the engine', { timeout: 60_000 });
   await expect(page.getByRole('banner')).toContainText('A first look');
 });
+
+test('a history that dies stops the run and says so, and the next scenario runs', async ({ page }) => {
+  await withSpoilt({ 'history-worker': whenArmed(`throw new Error('no memory left')`) }, page, async () => {
+    await runs(page);
+    await arm(page);
+    await expect(page.getByRole('alert')).toContainText('no memory left');
+    await page.getByRole('button', { name: 'Scenarios' }).click();
+    await page.getByRole('button', { name: /Kill the leader/ }).click();
+    await runs(page);
+    await goesOn(page);
+  });
+});

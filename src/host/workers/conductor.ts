@@ -81,6 +81,8 @@ export class Conductor {
   private usesZstd = false;
   private busy: Promise<unknown> = Promise.resolve();
   private broken = false;
+  /** Set once the history has failed, also between two questions. */
+  private historyFailure: string | null = null;
 
   constructor(options: ConductorOptions) {
     this.options = options;
@@ -229,6 +231,7 @@ export class Conductor {
 
   private ask(message: Extract<ToHistory, { request: number }>): Promise<FromHistory> {
     return new Promise((resolve, reject) => {
+      if (this.historyFailure !== null) return reject(new Error(this.historyFailure));
       this.questions.set(message.request, { resolve, reject });
       this.options.history.post(message);
     });
@@ -246,6 +249,7 @@ export class Conductor {
           });
         return;
       case 'failed':
+        this.historyFailure = message.message;
         this.fail({ kind: 'assertion', where: 'history', message: message.message, problem: null });
         for (const question of this.questions.values()) question.reject(new Error(message.message));
         return this.questions.clear();

@@ -63,7 +63,8 @@ export function serveMachine(port: Port<FromMachine, ToMachine>, { openDevice, c
   const handle = async (message: ToMachine): Promise<void> => {
     switch (message.type) {
       case 'expect':
-        return void (await programsOf(message.kind));
+        // The boot asks again, and tells what went wrong.
+        return void programsOf(message.kind).catch(() => undefined);
       case 'boot': {
         const { seed, epochMs, surroundings } = message;
         const { spec, state, events } = message.checkpoint;

@@ -11,7 +11,7 @@ import type { IssuedCommand } from '../../engine/world/world-state.ts';
 
 /** What the conductor tells the Worker of one machine. */
 export type ToMachine =
-  /** It will be booted as such a machine, and may fetch the code now. Not answered. */
+  /** It will be booted as such a machine, and may fetch the code now. Not answered: where that fails, the boot does. */
   | { readonly type: 'expect'; readonly kind: MachineKind }
   | {
       readonly type: 'boot';

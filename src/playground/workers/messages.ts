@@ -33,8 +33,9 @@ export interface GivenRun {
   readonly standsStill?: boolean;
 }
 
-/** The two channels of a run, in place of those it had, and what its conductor will most likely ask for; or a question, which it answers when it has nothing else to do. */
-export type ToHistoryWorker = { readonly conductor: MessagePort; readonly view: MessagePort; readonly expected?: GivenRun | null } | 'free?';
+/** The two channels of a run, in place of those it had, and what its conductor will most likely ask for; or a question, whose number it answers with when it has nothing else to do. */
+export type ToHistoryWorker =
+  { readonly conductor: MessagePort; readonly view: MessagePort; readonly expected?: GivenRun | null } | { readonly isFree: number };
 
 export type ToRunWorker =
   | {

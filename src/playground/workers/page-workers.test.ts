@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { pageWorkers } from './page-workers.ts';
 
 class IdleWorker extends EventTarget {
-  onmessage: (() => void) | null = null;
-  readonly told: unknown[] = [];
+  onmessage: ((event: { data: number }) => void) | null = null;
+  readonly told: object[] = [];
   hasEnded = false;
   readonly link: string;
 
@@ -12,7 +12,7 @@ class IdleWorker extends EventTarget {
     this.link = link;
   }
 
-  postMessage(message: unknown): void {
+  postMessage(message: object): void {
     this.told.push(message);
   }
 
@@ -22,7 +22,7 @@ class IdleWorker extends EventTarget {
 
   /** How many runs it was given. */
   runCount(): number {
-    return this.told.filter((message) => message !== 'free?').length;
+    return this.told.filter((message) => 'view' in message).length;
   }
 
   die(message: string): void {
@@ -51,19 +51,20 @@ test('[R12] a history that answers serves the next run too', () => {
   const { runs, histories, take } = page();
   take();
   take();
-  histories[0]?.onmessage?.();
+  histories[0]?.onmessage?.({ data: 1 });
   vi.runAllTimers();
   expect(runs).toHaveLength(2);
   expect(histories.map((one) => [one.runCount(), one.hasEnded])).toEqual([[2, false]]);
 });
 
-test('[R12] one that is busy is ended, also if it answers later, and only the last run that was asked for is served', () => {
+test('[R12] one that is busy is ended, also if it answers an earlier question, or too late, and only the last run that was asked for is served', () => {
   const { histories, take } = page();
   take();
   take();
   take();
+  histories[0]?.onmessage?.({ data: 1 });
   vi.runAllTimers();
-  histories[0]?.onmessage?.();
+  histories[0]?.onmessage?.({ data: 2 });
   expect(histories.map((one) => [one.runCount(), one.hasEnded])).toEqual([
     [1, true],
     [1, false],

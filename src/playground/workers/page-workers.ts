@@ -12,12 +12,12 @@ export interface RunWorkers {
 export interface PageWorkers {
   /** Starts those of the first run before anybody needs them. `link`: the fragment of the address. */
   readonly startAhead: (link: string) => void;
-  /** For the run that begins now; the history leaves the one before. `expected`: what it will be asked to open, if that is known. */
+  /** For the run that begins now; the history leaves the one before. `expected`: what it will be asked to open, if that is known; one that was started ahead goes by its link. */
   readonly take: (expected: GivenRun | null, historyDied: (message: string) => void) => RunWorkers;
 }
 
 /** A history that does not answer within this time is busy with the run before, and is not waited for. */
-const PATIENCE_MS = 150;
+const PATIENCE_MS = 300;
 
 /** Each run has a Worker of its own to drive it. The history Worker stays from run to run: it has the engine compiled, and replays twice as fast. */
 export function pageWorkers(spawnRun: () => Worker = spawnRunWorker, spawnHistory: (link: string) => Worker = spawnHistoryWorker): PageWorkers {
@@ -26,6 +26,7 @@ export function pageWorkers(spawnRun: () => Worker = spawnRunWorker, spawnHistor
   /** Tells the run that the history serves; null while it serves none. */
   let died: ((message: string) => void) | null = null;
   let waiting: ReturnType<typeof setTimeout> | undefined;
+  let questionCount = 0;
   const newHistory = (link = ''): Worker => {
     history?.terminate();
     const worker = spawnHistory(link);
@@ -52,9 +53,11 @@ export function pageWorkers(spawnRun: () => Worker = spawnRunWorker, spawnHistor
     clearTimeout(waiting);
     if (known === null) serve(newHistory(link));
     else {
-      waiting = setTimeout(() => serve(newHistory()), PATIENCE_MS);
-      known.onmessage = () => (history === known ? serve(known) : undefined);
-      known.postMessage('free?' satisfies ToHistoryWorker);
+      const question = ++questionCount;
+      // Twice, so that an answer that came while the page was busy is heard first.
+      waiting = setTimeout(() => (waiting = setTimeout(() => serve(newHistory()), PATIENCE_MS / 2)), PATIENCE_MS / 2);
+      known.onmessage = ({ data }) => (history === known && data === question ? serve(known) : undefined);
+      known.postMessage({ isFree: question } satisfies ToHistoryWorker);
     }
     return { run: spawnRun(), conductor: conductor.port1, view: view.port1 };
   };

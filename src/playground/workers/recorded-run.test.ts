@@ -47,9 +47,9 @@ function rounded({ first, timesUs, series }: MetricsHistory): unknown {
 }
 
 test('[R13] a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
-  const watched = playedFor(90, 0).recorded.atEdge().metrics();
+  const watched = playedFor(90, 0).recorded.atEdge().metrics.whole();
   expect(watched.timesUs).toHaveLength(180);
-  expect(rounded(playedFor(90, 80).recorded.atEdge().metrics())).toEqual(rounded(watched));
+  expect(rounded(playedFor(90, 80).recorded.atEdge().metrics.whole())).toEqual(rounded(watched));
 });
 
 test.each([40, 85])('[R13] and so has a branch of it from %d s', (forkSeconds) => {
@@ -57,7 +57,7 @@ test.each([40, 85])('[R13] and so has a branch of it from %d s', (forkSeconds) =
     const { line, recorded } = playedFor(90, openedAt);
     const branch = recording(line.fork(forkSeconds * SECOND_US), recorded);
     branch.runTo(forkSeconds + 5);
-    return branch.recorded.atEdge().metrics();
+    return branch.recorded.atEdge().metrics.whole();
   });
   expect(opened?.timesUs).toHaveLength(2 * (forkSeconds + 5));
   expect(opened && rounded(opened)).toEqual(watched && rounded(watched));

@@ -5,7 +5,6 @@ import { isTold } from '../../engine/world/markers.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { Line } from '../../host/history/line.ts';
 import { newClientsMemory, rememberBatch, rememberTrace, sentBatches, type ClientsMemory, type SentBatch } from '../../projection/clients/memory.ts';
-import type { MetricsHistory } from '../../projection/metrics/history.ts';
 import { LateRecorder } from '../../projection/metrics/late-recorder.ts';
 import { withTold } from '../../projection/narration/told-events.ts';
 import { newToldOnce } from '../../projection/narration/told-once.ts';
@@ -16,10 +15,10 @@ import { LateChecker } from './late-checker.ts';
 export interface Recorded {
   readonly events: readonly EventView[];
   readonly breaches: readonly Breach[];
-  /** Worked out when somebody asks, as is `clients`. */
-  readonly metrics: () => MetricsHistory;
+  readonly metrics: Pick<LateRecorder, 'soFar' | 'whole'>;
   /** Samples after this are not to be shown. */
   readonly untilUs: InstantUs;
+  /** Worked out when somebody asks. */
   readonly clients: () => ClientsMemory;
 }
 
@@ -71,8 +70,13 @@ export class RecordedRun {
     return this.checker.catchUp();
   }
 
+  /** Counts on in a past whose metrics somebody has asked for. True when they have just come. */
+  catchUpMetrics(): boolean {
+    return this.metrics.catchUp();
+  }
+
   hasCaughtUp(): boolean {
-    return this.checker.isCurrent();
+    return this.checker.isCurrent() && this.metrics.hasCaughtUp();
   }
 
   traced(record: TraceRecord, world: World): void {
@@ -99,7 +103,7 @@ export class RecordedRun {
     return {
       events: this.events,
       breaches: this.checker.breaches(),
-      metrics: () => this.metrics.history(),
+      metrics: this.metrics,
       untilUs: Infinity,
       clients: () => (this.edge = this.rememberUntil(this.edge, Infinity)).memory,
     };
@@ -113,7 +117,7 @@ export class RecordedRun {
         countBefore(this.events, (event) => event.atUs, atUs),
       ),
       breaches: this.checker.breaches().filter((breach) => breach.at.atUs < atUs),
-      metrics: () => this.metrics.history(),
+      metrics: this.metrics,
       untilUs: atUs,
       clients: () => this.clientsBefore(atUs),
     };

@@ -91,7 +91,11 @@ export class RunShow implements HistoryObserver {
       case 'want':
         this.wanted = true;
         if (shown?.recorded.catchUp() === true) this.news = true;
-        if (shown?.recorded.hasCaughtUp() === false) this.port.post({ type: 'readingOn' });
+        if (shown?.recorded.catchUpMetrics() === true) {
+          this.panels.forgetSamples();
+          this.panels.show(shown.world());
+        }
+        this.askForTime();
         return this.showNews();
       case 'look':
         return shown === null ? undefined : this.look(shown, message.at);
@@ -101,8 +105,14 @@ export class RunShow implements HistoryObserver {
         this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
         return shown === null || this.readings === null ? undefined : this.read(shown, shown.project());
       default:
-        return this.panels.take(message, shown?.world() ?? null);
+        this.panels.take(message, shown?.world() ?? null);
+        return this.askForTime();
     }
+  }
+
+  /** A page that rests asks for nothing more, unless it is told that there is more to come. */
+  private askForTime(): void {
+    if (this.shown?.recorded.hasCaughtUp() === false) this.port.post({ type: 'readingOn' });
   }
 
   private showNews(): void {

@@ -58,7 +58,7 @@ export function watchedPanels(post: (message: FromViewPort) => void, recorded: (
     clients = { ...clients, image };
   };
   const showMetrics = (): void => {
-    const delta = metrics === null ? null : metricsSince(recorded().metrics(), metrics.series, metrics.known, recorded().untilUs);
+    const delta = metrics === null ? null : metricsSince(recorded().metrics.soFar(), metrics.series, metrics.known, recorded().untilUs);
     if (metrics === null || delta === null) return;
     metrics = { ...metrics, known: delta.from + delta.timesUs.length };
     post({ type: 'metrics', delta });
@@ -83,7 +83,7 @@ export function watchedPanels(post: (message: FromViewPort) => void, recorded: (
           return world === null ? undefined : showClients(world);
         case 'watchMetrics':
           metrics = message.series === null ? null : { series: message.series, known: 0 };
-          return showMetrics();
+          return world === null ? undefined : showMetrics();
         case 'watchFlow':
         case 'openMessage':
           return flow.take(message, world);

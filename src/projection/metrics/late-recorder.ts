@@ -22,6 +22,8 @@ export class LateRecorder {
   private readonly countsFromUs: InstantUs;
   /** How many samples of the beginning were never taken. */
   private missing: number;
+  /** Takes them, a stretch at a time; null until somebody has asked for them. */
+  private filling: Generator<void, MetricsHistory> | null = null;
 
   private constructor(past: PlayedAgain, history: MetricsHistory, { missing, countsFromUs }: { readonly missing: number; readonly countsFromUs: InstantUs }) {
     this.past = past;
@@ -38,11 +40,12 @@ export class LateRecorder {
 
   /** For a run that goes another way from `atUs` on, and is fed from there. */
   fork(past: PlayedAgain, atUs: InstantUs): LateRecorder {
-    const missing = Math.min(this.missing, samplesUntil(atUs));
-    const history = missing < this.missing ? newHistory(missing) : historyUntil(this.recorder.history, atUs);
+    const isKept = samplesUntil(atUs) >= this.recorder.history.first;
+    const missing = isKept ? this.missing : samplesUntil(atUs);
+    const history = isKept ? historyUntil(this.recorder.history, atUs) : newHistory(missing);
     const fork = new LateRecorder(past, history, { missing, countsFromUs: 0 });
     // Rates and averages are of the last seconds.
-    playInto(fork.recorder, past, { fromUs: Math.max(0, samplesUntil(atUs - WINDOW_US) * SAMPLE_US), untilUs: atUs });
+    Array.from(playInto(fork.recorder, past, { fromUs: Math.max(0, samplesUntil(atUs - WINDOW_US) * SAMPLE_US), untilUs: atUs }));
     return fork;
   }
 
@@ -59,17 +62,31 @@ export class LateRecorder {
     takeSample(this.recorder, world);
   }
 
+  /** The samples that have been taken. Those before them come with `catchUp`, once somebody has asked for these. */
+  soFar(): MetricsHistory {
+    if (this.missing > 0) this.filling ??= playInto(newMetricsRecorder(), this.past, { fromUs: 0, untilUs: this.missing * SAMPLE_US });
+    return this.recorder.history;
+  }
+
   /** Every sample that is kept. The first call may take as long as it took to open the run. */
-  history(): MetricsHistory {
-    const { history } = this.recorder;
-    // Where samples have been let go since, those before them would have been too.
-    if (this.missing > 0 && history.first === this.missing) {
-      const before = newMetricsRecorder();
-      playInto(before, this.past, { fromUs: 0, untilUs: this.missing * SAMPLE_US });
-      prependHistory(history, before.history);
-    }
-    this.missing = 0;
+  whole(): MetricsHistory {
+    const history = this.soFar();
+    while (!this.hasCaughtUp()) this.catchUp();
     return history;
+  }
+
+  /** Counts on in the past. True when that has just become part of the history. */
+  catchUp(): boolean {
+    const counted = this.filling?.next();
+    if (counted?.done !== true) return false;
+    // Where samples have been let go since, those before them would have been too.
+    if (this.recorder.history.first === this.missing) prependHistory(this.recorder.history, counted.value);
+    [this.missing, this.filling] = [0, null];
+    return true;
+  }
+
+  hasCaughtUp(): boolean {
+    return this.filling === null;
   }
 }
 
@@ -83,13 +100,25 @@ function takeSample(recorder: MetricsRecorder, world: World): void {
   else recorder.pass(world.nowUs);
 }
 
-/** `fromUs` is the instant of a sample. */
-function playInto(recorder: MetricsRecorder, past: PlayedAgain, { fromUs, untilUs }: { readonly fromUs: InstantUs; readonly untilUs: InstantUs }): void {
+/** About as much as a frame has time for. */
+const STEPS_AT_ONCE = 1500;
+
+/** `fromUs` is the instant of a sample. Pauses now and then, and ends with what the recorder has. */
+function* playInto(
+  recorder: MetricsRecorder,
+  past: PlayedAgain,
+  { fromUs, untilUs }: { readonly fromUs: InstantUs; readonly untilUs: InstantUs },
+): Generator<void, MetricsHistory> {
   const world = past.worldAt(fromUs);
   const sink = { trace: recorder.traced, packets: (packets: readonly Packet[]): void => recorder.sent(world, packets) };
+  let pausedAt = world.stepCount;
   for (let atUs = fromUs + SAMPLE_US; atUs <= untilUs; atUs += SAMPLE_US) {
     past.run(world, atUs, sink);
     takeSample(recorder, world);
+    if (world.stepCount - pausedAt < STEPS_AT_ONCE) continue;
+    pausedAt = world.stepCount;
+    yield;
   }
   past.run(world, untilUs, sink);
+  return recorder.history;
 }

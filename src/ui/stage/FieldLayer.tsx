@@ -9,7 +9,7 @@ import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { shownPartitions } from './cast.ts';
 import { changedMarks, fieldMarks, marksSince, type FieldMark } from './field-marks.ts';
 import { FIELD_TOKENS, onStage, paintField, paintRing, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
-import { readTokens } from './layer-canvas.ts';
+import { pixelRatio, readTokens } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
 import { SpritePool, type Sprite } from './sprites.ts';
 import type { StageZoom } from './use-zoom.ts';
@@ -19,6 +19,8 @@ const MARKS_A_FRAME = 16;
 
 interface Painted {
   readonly scene: Scene;
+  /** Of the screen that it was painted for. */
+  readonly ratio: number;
   /** What stands on the canvas for each card, those that have waited longest first. */
   readonly pictures: Map<PlacedCard, CardPicture>;
 }
@@ -68,7 +70,12 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     colors.current ??= readTokens(target, FIELD_TOKENS);
     const { view } = playground.store.getState();
     const before = painted.current;
-    const isSamePlace = before !== null && before.scene.shown === shown && before.scene.zoom === zoom.live.current && before.scene.colors === colors.current;
+    const isSamePlace =
+      before !== null &&
+      before.ratio === pixelRatio() &&
+      before.scene.shown === shown &&
+      before.scene.zoom === zoom.live.current &&
+      before.scene.colors === colors.current;
     if (isSamePlace) {
       // A frame that brings a new view has the clock and all else to draw, so it is left out, though not twice in a row.
       const isBusy = seen.current.view !== view && !seen.current.wasBusy;
@@ -78,7 +85,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     }
     const scene = { view, shown, zoom: zoom.live.current, colors: colors.current };
     const pictures = picturesOf(scene);
-    painted.current = { scene, pictures };
+    painted.current = { scene, pictures, ratio: pixelRatio() };
     pool.current.show([{ ...canvasOf(scene), look: null, paint: (pen) => pictures.forEach((picture) => paintCard(pen, picture, scene)) }]);
     drawn.paintFields = (pen, element) => {
       const now = { view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) };

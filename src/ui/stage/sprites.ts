@@ -23,8 +23,8 @@ interface Slot {
 const PARKED = 'translate(-100%, -100%)';
 
 /**
- * Small canvases that the compositor moves, each painted only when it looks otherwise than before. One canvas over the whole stage would be copied and blended
- * whole in each frame.
+ * Canvases that the compositor moves, each painted only when it looks otherwise than before. What moves gets a small one of its own, as a large one would be
+ * painted and copied whole in each frame; what stands shares one, and is touched up.
  */
 export class SpritePool {
   private readonly parent: HTMLElement;
