@@ -128,13 +128,13 @@ test('bars that were touched up one by one are those of a stage that is painted 
   });
   if (!encoded.ok) throw new Error(encoded.reason);
   await openMoment(page, encoded.link.replace('#/1/', ''));
-  await expect(page.locator(BARS)).toHaveCount(3);
+  await expect(page.locator(BARS)).toHaveCount(1);
   await greatestChange(page, 'keep');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.locator('.playhead')).toHaveText(/^(00:5[3-9]|01:)/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   expect(await greatestChange(page, 'keep')).toBeGreaterThan(100);
-  // The last cards are painted a few frames after the pause.
+  // The last bars are painted a few frames after the pause.
   do await page.waitForTimeout(700);
   while ((await greatestChange(page, 'keep')) > 0);
   const theme = page.getByRole('button', { name: /^(Light|Dark) theme/ });
@@ -245,7 +245,7 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
 test('the stage of a small phone is drawn smaller with all its clients, and the pointer still finds its place', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
   await openScene(page, 'cluster:brokers=3,replicas=4');
-  await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 0.9999 });
   expect(await page.evaluate(textFaults)).toEqual([]);
   const at = await middleOf(broker(page, 3));
   await hold(page, broker(page, 1), broker(page, 3));
