@@ -22,6 +22,8 @@ export interface DescribedPartition {
   /** Null: nobody leads. A plan says neither leader nor ISR: the first leads and all are in sync. */
   readonly leader: number | null;
   readonly isr: readonly number[];
+  /** Where it is being moved to; `replicas` are then those that it had before. */
+  readonly target?: readonly number[];
 }
 
 export interface DescribedGroup {
@@ -29,6 +31,8 @@ export interface DescribedGroup {
   /** As `--state` names it: range, cooperative-sticky. */
   readonly assignor: string | null;
   readonly members: readonly DescribedMember[];
+  /** It was said to have members, be they named or not. */
+  readonly isActive: boolean;
   readonly topics: readonly GroupTopic[];
   /** Whether anything was committed. */
   readonly hasOffsets: boolean;

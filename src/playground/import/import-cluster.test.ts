@@ -4,11 +4,17 @@ import { describe, expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../../host/in-process/player.ts';
 import { projectView } from '../../projection/project.ts';
 import type { PartitionView } from '../../projection/view.ts';
+import { composeFile } from '../export/compose-file.ts';
+import { realClusterOf } from '../export/real-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 import { importCluster, type Imported } from './imported-scenario.ts';
+import { readGiven } from './read-given.ts';
 import { readToolOutput } from './read-tool-output.ts';
 
 const golden = (name: string): string => readFileSync(new URL(`../../testing/goldens/cli/${name}`, import.meta.url), 'utf8');
+
+const OFFSETS = 'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID';
+const MEMBERS = 'GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS';
 
 function imported(text: string, withProducers = false): Extract<Imported, { ok: true }> {
   const read = readToolOutput(text);
@@ -80,7 +86,24 @@ Topic: a Partition: 1 Leader: 3 Replicas: 3,2 Isr: 3,2`);
       ['a-1', 3, [3, 2], [2, 3]],
     ]);
     const other = imported('Topic: a Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nTopic: a Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2');
-    expect(other.notes).toEqual([{ type: 'isrNotTaken', partition: 'a-0', isr: [1] }]);
+    expect(other.notes).toEqual([
+      { type: 'fewBrokers', count: 2 },
+      { type: 'isrNotTaken', partition: 'a-0', isr: [1] },
+    ]);
+  });
+
+  test('[R1] a report on some partitions may follow the whole description, and is the later word', () => {
+    const { notes } = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3
+$ kafka-topics.sh --describe --under-replicated-partitions
+Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2`);
+    expect(notes).toEqual([{ type: 'dead', brokerIds: [3] }]);
+  });
+
+  test('[R6] a move that is under way is made again; the broker that it adds is not taken for dead', () => {
+    const { scenario, notes } = imported('Topic: a Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1,2 Adding Replicas: 3 Removing Replicas: 1');
+    expect(typesOf(notes)).toEqual(['planAsCommands']);
+    expect(scenario.cluster.topics).toMatchObject([{ assignment: { 0: [1, 2] } }]);
+    expect(scenario.commands.at(-1)?.command).toEqual({ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: [3, 2] });
   });
 
   test('[R4] ids above 1000 are counted from 1, and internal topics are left to Kafka', () => {
@@ -97,6 +120,7 @@ Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
     ['\n\nTopic: a Partition: 0 Leader: 1 Replicas: 1,1 Isr: 1', 3, /brokers such as 1,2,3 after "Replicas:"/],
     ['Topic: a Partition: 0 Leader: one Replicas: 1 Isr: 1', 1, /a broker's id or none/],
     ['Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1', 2, /described twice/],
+    ['Topic: a Partition: 0 Leader: 2 Replicas: 1 Isr: 1', 1, /the leader 2 is none of the replicas/],
     ['{"version":1,\n"partitions":[}', 2, /column 15: this is no JSON/],
     ['{"version":1,"topics":[{"topic":"a"}]}', 1, /topics is not a known field/],
     ['{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[]}]}', 1, /the replicas of a-0 are none/],
@@ -127,8 +151,64 @@ Consumer group 'audit' has no active members.`;
     const { scenario, notes } = imported(text, true);
     expect(scenario.cluster.consumers).toEqual([]);
     expect(scenario.cluster.producers).toMatchObject([{ name: 'producer-1', config: { topic: 'shop' } }]);
-    expect(typesOf(notes)).toEqual(['groupWithoutMembers', 'producersAdded']);
+    expect(typesOf(notes)).toEqual(['fewBrokers', 'groupWithoutMembers', 'producersAdded']);
   });
+
+  test.each(['5', '5,4'])('[R8] on brokers %s alone a group forms, and the cluster for docker compose has the same numbers', (replicas) => {
+    const { scenario, notes } = imported(`Topic: a Partition: 0 Leader: 5 Replicas: ${replicas} Isr: ${replicas}\n${OFFSETS}\ng a 0 1 1 0 c-1 /10.0.0.1 c`);
+    const player = newPlayer(scenario);
+    playUntil(player, 35_000);
+    const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+    expect(view.groups).toMatchObject([{ groupId: 'g', state: 'Stable' }]);
+    const count = view.brokers.length;
+    expect(notes).toContainEqual({ type: 'fewBrokers', count });
+    const given = readGiven(JSON.stringify(scenario), { withProducers: false });
+    const compose = given.ok ? composeFile(realClusterOf(given.run, view)) : given.reason;
+    for (const name of ['offsets.topic.replication.factor', 'transaction.state.log.replication.factor', 'transaction.state.log.min.isr'])
+      expect(compose).toContain(`"${name}=${count}"`);
+  });
+
+  test('[R4] members alone lack their topics; a group that rebalances, or of which only the state is told, lacks its members’ names', () => {
+    const { notes } = imported(`${MEMBERS}
+a c-1 /10.0.0.1 c 2
+
+Warning: Consumer group 'b' is rebalancing.
+
+${OFFSETS}
+b shop 0 - 1 - - - -
+
+GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS
+c b1:9092 (1) range Stable 2
+d b1:9092 (1) Empty 0`);
+    expect(notes.slice(2)).toEqual([
+      { type: 'groupWithoutTopics', group: 'a' },
+      { type: 'membersNotNamed', group: 'b' },
+      { type: 'membersNotNamed', group: 'c' },
+      { type: 'groupWithoutMembers', group: 'd' },
+    ]);
+  });
+
+  test('[R5] a blank cell moves no other: a member without an instance id, or without a client id', () => {
+    const { scenario } = imported(`GROUP CONSUMER-ID GROUP-INSTANCE-ID HOST CLIENT-ID #PARTITIONS ASSIGNMENT
+g one-1 one /10.0.0.1 c 1 (0)
+g c-2       /10.0.0.2 c 1 (1)
+${OFFSETS}
+g shop 2 1 1 0 -3 /10.0.0.3`);
+    expect(scenario.cluster.consumers.map(({ name, config }) => [name, config.configs['group.instance.id']])).toEqual([
+      ['one', 'one'],
+      ['c', undefined],
+      ['consumer-', undefined],
+    ]);
+  });
+
+  test.each([OFFSETS, MEMBERS, 'GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS'])(
+    '[R1] after %s, nothing else that the tools print becomes a group',
+    (head) => {
+      const others = ['topics.txt', 'configs.txt'].map(golden).join('\n');
+      const read = readToolOutput(`${head}\nError: Consumer group 'nobody' does not exist.\n${others}\n${golden('groups.txt')}`);
+      expect(read.ok && read.cluster.groups.map(({ group }) => group)).toEqual(['billing']);
+    },
+  );
 });
 
 describe('a plan of kafka-reassign-partitions.sh', () => {
@@ -137,7 +217,16 @@ describe('a plan of kafka-reassign-partitions.sh', () => {
   test('[R6] alone, it says how the cluster is', () => {
     const { scenario, notes } = imported(plan);
     expect(scenario.cluster.topics).toEqual([{ topic: 'shop', partitionCount: 2, replicationFactor: 2, assignment: { 0: [2, 3], 1: [2, 3] } }]);
-    expect(notes).toEqual([{ type: 'partitionsAdded', topic: 'shop', partitions: [0] }]);
+    expect(notes).toEqual([
+      { type: 'fewBrokers', count: 2 },
+      { type: 'partitionsAdded', topic: 'shop', partitions: [0] },
+    ]);
+  });
+
+  test('[R6] beside other topics, it says how its own are; its version may be left out', () => {
+    const { scenario } = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n${plan.replace('"version":1,', '')}`);
+    expect(scenario.cluster.topics).toMatchObject([{ topic: 'a' }, { topic: 'shop', assignment: { 1: [2, 3] } }]);
+    expect(scenario.commands).toEqual([]);
   });
 
   test('[R6] beside what --generate says of the present, or topics, it is carried out', () => {

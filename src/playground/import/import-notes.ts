@@ -4,6 +4,7 @@ import { withParticle } from '../../projection/narration/particles.ts';
 export type ImportNote =
   | { readonly type: 'brokersRenumbered'; readonly from: readonly number[]; readonly to: readonly number[] }
   | { readonly type: 'brokersUnknown'; readonly brokerIds: readonly number[] }
+  | { readonly type: 'fewBrokers'; readonly count: number }
   | { readonly type: 'internalTopic'; readonly topic: string }
   | { readonly type: 'placedByKafka'; readonly topic: string }
   | { readonly type: 'partitionsAdded'; readonly topic: string; readonly partitions: readonly number[] }
@@ -12,7 +13,7 @@ export type ImportNote =
   | { readonly type: 'cut'; readonly from: number; readonly to: number }
   | { readonly type: 'isrNotTaken'; readonly partition: string; readonly isr: readonly number[] }
   | { readonly type: 'recordsNotTaken' }
-  | { readonly type: 'groupWithoutMembers'; readonly group: string }
+  | { readonly type: 'groupWithoutMembers' | 'groupWithoutTopics' | 'membersNotNamed'; readonly group: string }
   | { readonly type: 'assignorUnknown'; readonly group: string; readonly assignor: string }
   | { readonly type: 'producersAdded'; readonly count: number }
   | { readonly type: 'planAsCommands'; readonly count: number; readonly atMs: number }
@@ -30,6 +31,11 @@ export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string
       return {
         en: `No replicas were described, so the brokers are ${list(note.brokerIds)}.`,
         ko: `복제본 설명이 없어서 브로커는 ${list(note.brokerIds)}번으로 했습니다.`,
+      };
+    case 'fewBrokers':
+      return {
+        en: `With ${note.count === 1 ? 'one broker' : `${note.count} brokers`}, offsets.topic.replication.factor, transaction.state.log.replication.factor and transaction.state.log.min.isr are ${note.count}: Kafka's defaults need three, and no group could form.`,
+        ko: `브로커가 ${note.count}대뿐이라 offsets.topic.replication.factor, transaction.state.log.replication.factor, transaction.state.log.min.isr 값을 ${withParticle(String(note.count), '(으)로')} 맞췄습니다. 카프카 기본값으로는 브로커가 3대 있어야 그룹이 만들어집니다.`,
       };
     case 'internalTopic':
       return { en: `${note.topic} is left to Kafka, which makes it when it is needed.`, ko: `${note.topic} 토픽은 필요할 때 카프카가 만들므로 뺐습니다.` };
@@ -70,6 +76,16 @@ export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string
       };
     case 'groupWithoutMembers':
       return { en: `Group ${note.group} has no members, so nothing stands for it here.`, ko: `${note.group} 그룹은 멤버가 없어 여기에 나타나지 않습니다.` };
+    case 'groupWithoutTopics':
+      return {
+        en: `Nothing says which topics group ${note.group} reads, so its members are left out. Add what --describe prints without --members.`,
+        ko: `${note.group} 그룹이 어느 토픽을 읽는지 알 수 없어 멤버를 뺐습니다. --members 없이 --describe를 실행한 결과도 붙여 넣어 주세요.`,
+      };
+    case 'membersNotNamed':
+      return {
+        en: `The members of group ${note.group} are not listed, so they are left out. Add what --describe alone prints while the group is stable.`,
+        ko: `${note.group} 그룹의 멤버 목록이 없어 멤버를 뺐습니다. 그룹이 안정된 상태에서 --describe만으로 실행한 결과도 붙여 넣어 주세요.`,
+      };
     case 'assignorUnknown':
       return {
         en: `The assignor ${note.assignor} of group ${note.group} is none of Kafka's: its members use Kafka's default.`,

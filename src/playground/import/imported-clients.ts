@@ -21,10 +21,10 @@ export function producersFor(topics: readonly string[]): ClusterSpec['producers'
 /** A machine for each member of each group, which reads what its group reads. */
 export function consumersOf(groups: readonly DescribedGroup[], note: (one: ImportNote) => void): ClusterSpec['consumers'] {
   const taken = new Set(Array.from({ length: MOST_PRODUCERS }, (_, i) => `producer-${i + 1}`));
-  return groups.flatMap(({ group, assignor, members, topics }) => {
+  return groups.flatMap(({ group, assignor, isActive, members, topics }) => {
     const [first, ...more] = topics.map(({ topic }) => topic);
     if (members.length === 0 || first === undefined) {
-      note({ type: 'groupWithoutMembers', group });
+      note({ type: members.length > 0 ? 'groupWithoutTopics' : isActive ? 'membersNotNamed' : 'groupWithoutMembers', group });
       return [];
     }
     const strategy = assignor === null ? undefined : ASSIGNORS[assignor];

@@ -29,6 +29,7 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   for (const { topic } of cluster.topics) if (isInternal(topic)) note({ type: 'internalTopic', topic });
   const brokerIds = brokersOf(cluster);
   if (cluster.topics.length === 0) note({ type: 'brokersUnknown', brokerIds });
+  const brokerConfigs = configsFor(brokerIds.length, note);
   const fates = fatesOf(own);
   const topics = topicsFor(own, cluster.groups, { brokerCount: brokerIds.length, note });
   const commands = commandsOf(own, fates);
@@ -48,7 +49,7 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   if (moves.length > 0) note({ type: 'planAsCommands', count: moves.length, atMs: movedMs });
   if (cluster.groups.some((group) => group.hasOffsets)) note({ type: 'recordsNotTaken' });
   for (const { line, text } of cluster.unread.slice(0, 20)) note({ type: 'unread', line, text: text.slice(0, 120) });
-  const spec: ClusterSpec = { ...threeBrokers({ topics, producers, consumers }), brokers: brokerIds.map((brokerId) => ({ brokerId })) };
+  const spec: ClusterSpec = { ...threeBrokers({ topics, producers, consumers, brokerConfigs }), brokers: brokerIds.map((brokerId) => ({ brokerId })) };
   return checked({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
 }
 
@@ -81,6 +82,14 @@ function checked(parts: {
 
 function isInternal(topic: string): boolean {
   return topic === '__consumer_offsets' || topic === '__transaction_state';
+}
+
+/** Kafka makes its internal topics only when there are as many brokers as they are to have replicas: three, unless it is told otherwise. */
+function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec['brokerConfigs'] {
+  if (count >= 3) return {};
+  note({ type: 'fewBrokers', count });
+  const names = ['offsets.topic.replication.factor', 'transaction.state.log.replication.factor', 'transaction.state.log.min.isr'];
+  return Object.fromEntries(names.map((name) => [name, String(count)]));
 }
 
 /** Whoever was named; three when nobody was. */

@@ -2,7 +2,7 @@ import type { DescribedGroup, DescribedMember } from './described-cluster.ts';
 import { wholeNumber } from './read-topics.ts';
 
 /** Which table of `kafka-consumer-groups.sh --describe` is being read: it prints its heads again for every group. */
-type Table = 'offsets' | 'members' | 'members with instances' | 'state';
+type Table = 'offsets' | 'members' | 'state';
 
 export interface GroupLines {
   /** True when the line was one of this tool's. */
@@ -13,54 +13,25 @@ export interface GroupLines {
 interface Seen {
   assignor: string | null;
   hasOffsets: boolean;
+  isActive: boolean;
   readonly members: Map<string, DescribedMember>;
   readonly partitionCounts: Map<string, number>;
 }
+
+/** False for cells that are no row of the table: a table has no end, and anything may be printed after it. */
+type RowReader = (cells: readonly string[], seenOf: SeenOf) => boolean;
+type SeenOf = (group: string) => Seen;
+
+const ROW_READERS: Readonly<Record<Table, RowReader>> = { offsets: takeOffsets, members: takeMember, state: takeState };
 
 /** Collects what `kafka-consumer-groups.sh --describe` prints, also with `--members` and `--state`. */
 export function newGroupLines(): GroupLines {
   const seen = new Map<string, Seen>();
   let table: Table | null = null;
   const seenOf = (group: string): Seen => {
-    const known = seen.get(group) ?? { assignor: null, hasOffsets: false, members: new Map(), partitionCounts: new Map() };
+    const known = seen.get(group) ?? { assignor: null, hasOffsets: false, isActive: false, members: new Map(), partitionCounts: new Map() };
     seen.set(group, known);
     return known;
-  };
-  const addMember = (group: Seen, member: DescribedMember): void => {
-    const before = group.members.get(member.consumerId);
-    group.members.set(member.consumerId, { ...member, instanceId: member.instanceId ?? before?.instanceId ?? null });
-  };
-  const takeRow = (cells: readonly string[]): boolean => {
-    const [name = '', second = '', third = '', fourth = ''] = cells;
-    switch (table) {
-      case 'offsets': {
-        // The last three stand there for members alone; a member without partitions has no topic.
-        const [consumerId = '-', , clientId = ''] = cells.slice(6);
-        if (cells.length !== 9) return false;
-        const group = seenOf(name);
-        const partition = wholeNumber(third);
-        if (second !== '-' && partition !== null) group.partitionCounts.set(second, Math.max(partition + 1, group.partitionCounts.get(second) ?? 0));
-        if (fourth !== '-') group.hasOffsets = true;
-        if (consumerId !== '-') addMember(group, { consumerId, clientId, instanceId: null });
-        return true;
-      }
-      case 'members':
-        if (cells.length < 5) return false;
-        addMember(seenOf(name), { consumerId: second, clientId: fourth, instanceId: null });
-        return true;
-      case 'members with instances':
-        if (cells.length < 6) return false;
-        addMember(seenOf(name), { consumerId: second, clientId: cells[4] ?? '', instanceId: third === '-' ? null : third });
-        return true;
-      case 'state': {
-        // An empty group has no strategy: then the column is blank.
-        const afterId = cells.slice(cells.findIndex((cell) => /^\(\d+\)$/.test(cell)) + 1);
-        seenOf(name).assignor = afterId.length === 3 ? (afterId[0] ?? null) : null;
-        return true;
-      }
-      default:
-        return false;
-    }
   };
   return {
     take: (line) => {
@@ -69,18 +40,17 @@ export function newGroupLines(): GroupLines {
         table = head;
         return true;
       }
-      const empty = /^Consumer group '(.+)' (has no active members|is rebalancing)\.$/.exec(line.trim());
-      if (empty?.[1] !== undefined) {
-        seenOf(empty[1]);
-        return true;
-      }
-      return takeRow(line.trim().split(/\s+/));
+      const [, group, standing] = /^(?:Warning: )?Consumer group '(.+)' (has no active members|is rebalancing)\.$/.exec(line.trim()) ?? [];
+      if (group === undefined) return table !== null && ROW_READERS[table](line.trim().split(/\s+/), seenOf);
+      seenOf(group).isActive = standing === 'is rebalancing';
+      return true;
     },
     groups: () =>
-      [...seen].map(([group, { assignor, hasOffsets, members, partitionCounts }]) => ({
+      [...seen].map(([group, { assignor, hasOffsets, isActive, members, partitionCounts }]) => ({
         group,
         assignor,
         hasOffsets,
+        isActive,
         members: [...members.values()],
         topics: [...partitionCounts].map(([topic, partitionCount]) => ({ topic, partitionCount })),
       })),
@@ -91,5 +61,43 @@ function tableOf(line: string): Table | null {
   if (!/^\s*GROUP\s/.test(line)) return null;
   if (/\sLOG-END-OFFSET\s/.test(line)) return 'offsets';
   if (/\sCOORDINATOR\s/.test(line)) return 'state';
-  return /\sGROUP-INSTANCE-ID\s/.test(line) ? 'members with instances' : /\sCONSUMER-ID\s/.test(line) ? 'members' : null;
+  return /\sCONSUMER-ID\s/.test(line) ? 'members' : null;
+}
+
+/** A member without partitions has no topic; a client id may be blank. */
+function takeOffsets(cells: readonly string[], seenOf: SeenOf): boolean {
+  const [name = '', topic = '', number = '', committed = '', , , consumerId = '-', , ...client] = cells;
+  if (cells.length < 8 || !cells.slice(2, 6).every((cell) => /^-?\d*$/.test(cell))) return false;
+  const group = seenOf(name);
+  const partition = wholeNumber(number);
+  if (topic !== '-' && partition !== null) group.partitionCounts.set(topic, Math.max(partition + 1, group.partitionCounts.get(topic) ?? 0));
+  if (committed !== '-') group.hasOffsets = true;
+  if (consumerId !== '-') addMember(group, { consumerId, clientId: client.join(' '), instanceId: null });
+  return true;
+}
+
+/** Instance id and client id may be blank, so cells are counted from the host. */
+function takeMember(cells: readonly string[], seenOf: SeenOf): boolean {
+  const [name = '', consumerId = '', third = ''] = cells;
+  const host = [2, 3].find((i) => /\/[\w.:%[\]-]+$/.test(cells[i] ?? ''));
+  const count = cells.findLastIndex((cell) => wholeNumber(cell) !== null);
+  if (host === undefined || count <= host) return false;
+  addMember(seenOf(name), { consumerId, clientId: cells.slice(host + 1, count).join(' '), instanceId: host === 2 || third === '-' ? null : third });
+  return true;
+}
+
+/** A group that is not stable has no strategy: then the column is blank. */
+function takeState(cells: readonly string[], seenOf: SeenOf): boolean {
+  const [name = '', , id = '', ...rest] = cells;
+  const memberCount = wholeNumber(rest.at(-1) ?? '');
+  if (!/^\(-?\d+\)$/.test(id) || memberCount === null) return false;
+  const group = seenOf(name);
+  group.isActive = memberCount > 0;
+  if (rest.length === 3) group.assignor = rest[0] ?? null;
+  return true;
+}
+
+function addMember(group: Seen, member: DescribedMember): void {
+  const before = group.members.get(member.consumerId);
+  group.members.set(member.consumerId, { ...member, instanceId: member.instanceId ?? before?.instanceId ?? null });
 }

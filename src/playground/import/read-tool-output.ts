@@ -49,10 +49,18 @@ function read(source: string): DescribedCluster {
     } else if (!topicLines.take(line, i + 1) && !groupLines.take(line)) unread.push({ line: i + 1, text: line.trim() });
   }
   const described = topicLines.topics().filter((topic) => topic.partitions.length > 0);
-  // Without topics that it could change, a plan is all that is known of them.
-  const known = described.length > 0 ? described : topicsOf(current.length > 0 ? current : proposed);
-  const isPlan = described.length > 0 || current.length > 0;
-  return { topics: known, groups: groupLines.groups(), moves: isPlan ? proposed : [], unread };
+  const underWay = described.flatMap(({ topic, partitions }) =>
+    partitions.flatMap(({ partition, target }) => (target === undefined ? [] : [{ topic, partition, replicas: target }])),
+  );
+  const present = withPartitions(described, current);
+  const keys = new Set(present.flatMap(({ topic, partitions }) => partitions.map(({ partition }) => keyOf({ topic, partition }))));
+  const moves = new Map([...underWay, ...proposed].filter((move) => keys.has(keyOf(move))).map((move) => [keyOf(move), move]));
+  // Without a partition that it could change, a plan is all that is known of it.
+  return { topics: withPartitions(present, proposed), groups: groupLines.groups(), moves: [...moves.values()], unread };
+}
+
+function keyOf({ topic, partition }: Pick<Move, 'topic' | 'partition'>): string {
+  return `${topic}-${partition}`;
 }
 
 /** One past the last line of a plan: a plan stands on one line as Kafka prints it, or goes on until its braces are closed. */
@@ -65,11 +73,13 @@ function endOfPlan(lines: readonly string[], from: number): number {
   return lines.length;
 }
 
-function topicsOf(plan: readonly Move[]): readonly DescribedTopic[] {
-  const partitions = new Map<string, DescribedPartition[]>();
+/** The topics, and those partitions of a plan that they lack. */
+function withPartitions(topics: readonly DescribedTopic[], plan: readonly Move[]): readonly DescribedTopic[] {
+  const known = new Map(topics.map(({ topic, configs, partitions }) => [topic, { configs, rows: new Map(partitions.map((row) => [row.partition, row])) }]));
   for (const { topic, partition, replicas } of plan) {
-    const before = partitions.get(topic) ?? [];
-    partitions.set(topic, [...before, { partition, replicas, leader: replicas[0] ?? null, isr: replicas }]);
+    const one = known.get(topic) ?? { configs: {}, rows: new Map<number, DescribedPartition>() };
+    known.set(topic, one);
+    if (!one.rows.has(partition)) one.rows.set(partition, { partition, replicas, leader: replicas[0] ?? null, isr: replicas });
   }
-  return [...partitions].map(([topic, rows]) => ({ topic, configs: {}, partitions: rows.sort((a, b) => a.partition - b.partition) }));
+  return [...known].map(([topic, { configs, rows }]) => ({ topic, configs, partitions: [...rows.values()].sort((a, b) => a.partition - b.partition) }));
 }

@@ -25,6 +25,7 @@ export function newTopicLines(): TopicLines {
   };
   // A topic that is described again is as the last description says.
   const beginTopic = (topic: string, configs: Seen['configs']): void => void seen.set(topic, { configs, partitions: new Map() });
+  let last = { topic: '', partition: -1, line: -1 };
   return {
     take: (line, number) => {
       if (!/^\s*Topic:/.test(line)) return false;
@@ -35,7 +36,10 @@ export function newTopicLines(): TopicLines {
       if (partition === undefined) beginTopic(topic, configsOf(fields.get('Configs') ?? ''));
       else {
         const read = partitionOf(fields, number);
-        if (seenOf(topic).partitions.has(read.partition)) throw new DescriptionProblem(number, `partition ${read.partition} of ${topic} is described twice`);
+        // Further on it is another report, such as --under-replicated-partitions prints without a line for the topic.
+        if (last.topic === topic && last.partition === read.partition && last.line === number - 1)
+          throw new DescriptionProblem(number, `partition ${read.partition} of ${topic} is described twice`);
+        last = { topic, partition: read.partition, line: number };
         seenOf(topic).partitions.set(read.partition, read);
       }
       return true;
@@ -64,7 +68,12 @@ function partitionOf(fields: ReadonlyMap<string, string>, line: number): Describ
   const leader = led === 'none' || led === '-1' ? null : wholeNumber(led);
   if (leader === null && led !== 'none' && led !== '-1')
     throw new DescriptionProblem(line, `expected a broker's id or none after "Leader:", got "${shortened(led)}"`);
-  return { partition, replicas, leader, isr: idsOf(fields.get('Isr'), 'Isr', line) };
+  if (leader !== null && !replicas.includes(leader)) throw new DescriptionProblem(line, `the leader ${leader} is none of the replicas`);
+  const isr = idsOf(fields.get('Isr'), 'Isr', line);
+  const [adding = [], removing = []] = ['Adding Replicas', 'Removing Replicas'].map((field) => idsOf(fields.get(field) ?? '', field, line));
+  const before = replicas.filter((id) => id === leader || !adding.includes(id));
+  if (adding.length + removing.length === 0 || before.length === 0) return { partition, replicas, leader, isr };
+  return { partition, replicas: before, leader, isr: isr.filter((id) => before.includes(id)), target: replicas.filter((id) => !removing.includes(id)) };
 }
 
 function idsOf(text: string | undefined, field: string, line: number): number[] {
