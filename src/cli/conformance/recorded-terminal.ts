@@ -1,5 +1,5 @@
 import type { Command } from '../../engine/world/command.ts';
-import { executeReassignment, verifyReassignment, type ReassignmentPlan } from '../../playground/tools/kafka-reassign-partitions.ts';
+import type { ReassignmentPlan } from '../../playground/tools/kafka-reassign-partitions.ts';
 import { runTool } from '../../playground/tools/run-tool.ts';
 import type { ToolAnswer, ToolRun, ToolSite } from '../../playground/tools/tool.ts';
 import type { RecordedCluster } from '../timelines/recorded-cluster.ts';
@@ -30,7 +30,7 @@ export class RecordedTerminal {
     this.prepare(recorded);
     const lines: string[] = [];
     for (const typed of recorded.typed) {
-      const run = typed.startsWith('kafka-reassign-partitions') ? this.reassignment(recorded) : runTool(typed, this.site);
+      const run = runTool(typed.startsWith('kafka-reassign-partitions') ? this.withPlan(typed, recorded.note) : typed, this.site);
       if (run === null) return null;
       lines.push(...this.play(run));
     }
@@ -44,14 +44,14 @@ export class RecordedTerminal {
   }
 
   /** The recording tells the plan in a note, as its file is not there. */
-  private reassignment({ typed, note }: RecordedCommand): ToolRun {
-    if (typed[0]?.includes('--verify') === true) return verifyReassignment(this.plan, this.site);
-    this.plan = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(([, topic = '', partition, replicas = '']) => ({
+  private withPlan(typed: string, note: string): string {
+    const told = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(([, topic = '', partition, replicas = '']) => ({
       topic,
       partition: Number(partition),
       replicas: replicas.split(',').map(Number),
     }));
-    return executeReassignment(this.plan);
+    if (told.length > 0) this.plan = told;
+    return `${typed} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: this.plan })}'`;
   }
 
   private give(command: Command): ToolAnswer {

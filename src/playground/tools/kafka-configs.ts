@@ -1,11 +1,15 @@
-import type { ToolOptions } from './tool-options.ts';
-import { expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import { UsageError, type ToolOptions } from './tool-options.ts';
+import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 
 type Entity = { readonly topic: string } | { readonly broker: number | 'default' };
 
+/** The short options, and the type of entity that each stands for. */
+const FLAGS = { topic: 'topics', broker: 'brokers', 'broker-defaults': 'brokers' } as const;
+
 /** kafka-configs.sh (ConfigCommand) for topics and brokers. `line` are its words as they were typed. */
 export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string): ToolRun {
-  const action = options.action(['alter', 'describe']);
+  const action = options.action(['alter', 'describe'], '--describe, --alter');
+  options.forbid('describe', ['add-config', 'delete-config']);
   const lines: string[] = [];
   try {
     const entity = entityOf(options);
@@ -27,6 +31,8 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string
 /** Whose configs, by the long options or the short ones (`--topic shop`, `--broker 1`, `--broker-defaults`); null: everybody's of that type. */
 function entityOf(options: ToolOptions): Entity | null {
   const type = typeOf(options);
+  if (['entity-type', 'entity-name', 'entity-default'].some((name) => options.has(name)) && Object.keys(FLAGS).some((name) => options.has(name)))
+    throw new UsageError('--entity-{type,name,default} should not be used in conjunction with specific entity flags');
   const name = options.one('entity-name') ?? options.one('topic') ?? options.one('broker');
   if (type === 'topics') return name === null ? null : { topic: name };
   if (options.has('entity-default') || options.has('broker-defaults')) return { broker: 'default' };
@@ -36,7 +42,12 @@ function entityOf(options: ToolOptions): Entity | null {
 }
 
 function typeOf(options: ToolOptions): 'topics' | 'brokers' {
-  const type = options.one('entity-type') ?? (options.has('topic') ? 'topics' : 'brokers');
+  const types = [...options.all('entity-type'), ...Object.entries(FLAGS).flatMap(([name, type]) => (options.has(name) ? [type] : []))];
+  const [type, another] = types;
+  const twice = duplicatesOf(types);
+  if (twice.length > 0) throw new UsageError(`Duplicate entity type(s) specified: ${twice.join(',')}`);
+  if (type === undefined) throw new UsageError('At least one entity type must be specified');
+  if (another !== undefined) throw new UsageError("Only 'users' and 'clients' entity types may be specified together");
   if (type !== 'topics' && type !== 'brokers')
     throw new ToolError('IllegalArgumentException', `Highwater knows configs of topics and brokers only, not of ${type}`);
   return type;
@@ -57,7 +68,14 @@ function* describe(entity: Entity, options: ToolOptions, lines: string[]): Askin
 }
 
 function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly string[]> {
-  if (entity === null) throw new ToolError('IllegalArgumentException', 'An entity name must be specified for every entity type');
+  if (entity === null)
+    throw new UsageError(
+      typeOf(options) === 'topics'
+        ? 'an entity name must be specified with --alter of topics'
+        : 'an entity-name or default entity must be specified with --alter of users, clients, brokers or ips',
+    );
+  if (!options.has('add-config') && !options.has('delete-config'))
+    throw new UsageError('At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter');
   const set = configsToAdd(options.one('add-config'));
   const remove = (options.one('delete-config') ?? '')
     .split(',')

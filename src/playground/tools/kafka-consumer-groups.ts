@@ -8,17 +8,27 @@ import { ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 const PORT = 9092;
 const NO_EXECUTE =
   'WARN: No action will be performed as the --execute option is missing. In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.';
+const NO_TOPIC =
+  'Error: Executing consumer group command failed due to java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.';
 
 /** kafka-consumer-groups.sh (ConsumerGroupCommand). */
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
-  const action = options.action(['list', 'describe', 'reset-offsets']);
-  if (action === 'list') return site.view.groups.map((group) => group.groupId);
+  const action = options.action(['list', 'describe', 'reset-offsets'], '--list, --describe, --delete, --reset-offsets, --delete-offsets');
+  options.forbid('group', ['all-groups']);
+  if (action === 'list') return options.has('state') ? withStates(site.view.groups) : site.view.groups.map((group) => group.groupId);
+  if (action === 'reset-offsets' && options.has('execute') && options.has('dry-run'))
+    throw new UsageError('Option [reset-offsets] only accepts one of [execute] and [dry-run]');
   if (!options.has('group') && !options.has('all-groups')) throw new UsageError(`Option [${action}] takes one of these options: [group], [all-groups]`);
   const ids = options.has('all-groups') ? site.view.groups.map((group) => group.groupId) : options.all('group');
-  if (action === 'describe') return ids.flatMap((id) => describe(id, options, site));
+  if (action === 'describe') return [...new Set(ids)].sort().flatMap((id) => describe(id, options, site));
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [NO_EXECUTE];
   for (const id of ids) lines.push(...(yield* reset(id, options, site)));
   return lines;
+}
+
+function withStates(groups: readonly GroupView[]): readonly string[] {
+  const width = Math.max(15, ...groups.map(({ groupId }) => groupId.length)) + 10;
+  return [{ groupId: 'GROUP', state: 'STATE' }, ...groups].map(({ groupId, state }) => `${groupId.padEnd(width)} ${state.padEnd(20)}`);
 }
 
 function describe(id: string, options: ToolOptions, { view }: ToolSite): readonly string[] {
@@ -54,6 +64,8 @@ function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<readon
   const places = placesOf(options, group, site);
   if (group !== null && group.state !== 'Empty' && group.state !== 'Dead')
     return ['', `Error: Assignments can only be reset if the group '${id}' is inactive, but the current state is ${group.state}.`, ...table([])];
+  if (options.all('topic').some((topic) => !topic.includes(':') && !places.some((place) => place.topic === topic)) && !options.has('all-topics'))
+    return ['', NO_TOPIC];
   const planned = inPrintedOrder(places).map(({ topic, partition }) => ({ topic, partition, ...targetFor({ topic, partition }) }));
   const rows: string[][] = [];
   for (const { topic, partition, offset, to } of planned) {
@@ -96,7 +108,7 @@ function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
 }
 
 /** The log of a partition as its leader has it; null while nobody could tell its ends. */
-function servedLog(view: ToolSite['view'], key: string): Pick<ReplicaView, 'logStartOffset' | 'highWatermark'> | null {
+export function servedLog(view: ToolSite['view'], key: string): Pick<ReplicaView, 'logStartOffset' | 'highWatermark'> | null {
   const leader = view.partitions.find((row) => row.key === key)?.leader;
   const broker = view.brokers.find(({ brokerId, process }) => brokerId === leader && isAtWork(process));
   return broker?.replicas.find((replica) => replica.key === key) ?? null;
@@ -108,6 +120,8 @@ function placesOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
   if (!options.has('topic')) throw new UsageError('One of the reset scopes should be defined: --all-topics, --topic.');
   return options.all('topic').flatMap((text) => {
     const [topic = '', numbers] = text.split(':');
+    const wrong = numbers?.split(',').find((partition) => !/^\d+$/.test(partition));
+    if (wrong !== undefined) throw new UsageError(`Invalid partition '${wrong}' specified in topic arg '${text}''`);
     if (numbers !== undefined) return numbers.split(',').map((partition) => ({ topic, partition: Number(partition) }));
     return view.partitions.filter((row) => row.topic === topic);
   });

@@ -1,82 +1,177 @@
+import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
+import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { DescriptionProblem } from '../import/described-cluster.ts';
-import { readPlan } from '../import/read-plan.ts';
+import { readMoves } from '../import/read-plan.ts';
 import { assignmentOf } from './assignment-of.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { expectDone, type ToolRun, type ToolSite } from './tool.ts';
+import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 
 /** Replicas of partitions as a reassignment file has them. */
 export type ReassignmentPlan = readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] }[];
 
-/** kafka-reassign-partitions.sh. There are no files here: the plan itself stands in the place of its name. */
-export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): ToolRun {
-  const action = options.action(['execute', 'verify', 'cancel', 'list']);
-  if (action === 'list') return expectDone(yield { type: 'listPartitionReassignments' }).split('\n');
-  options.require('reassignment-json-file');
-  const plan = planIn(options.one('reassignment-json-file') ?? '');
-  if (action === 'execute') return yield* executeReassignment(plan);
-  return action === 'verify' ? yield* verifyReassignment(plan, site) : yield* cancelReassignment(plan);
+const PERMITTED = {
+  execute: ['reassignment-json-file', 'additional'],
+  verify: ['reassignment-json-file', 'preserve-throttles'],
+  cancel: ['reassignment-json-file', 'preserve-throttles'],
+  list: [],
+} as const;
+const ANOTHER_MOVE =
+  'Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.';
+const NO_DIR_MOVES = 'None of the specified partition moves are active.';
+const BROKER_THROTTLES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate', 'replica.alter.log.dirs.io.max.bytes.per.second'];
+const TOPIC_THROTTLES = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
+
+/** What the tool works with, and the lines that it has printed so far. */
+interface Work {
+  readonly plan: ReassignmentPlan;
+  readonly options: ToolOptions;
+  readonly site: ToolSite;
+  readonly lines: string[];
 }
 
+/** kafka-reassign-partitions.sh (ReassignPartitionsCommand). There are no files here: the plan itself stands in the place of its name. */
+export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): ToolRun {
+  const action = options.action(['execute', 'verify', 'cancel', 'list'], '--generate, --execute, --verify, --cancel, --list');
+  if (action !== 'list') options.require('reassignment-json-file');
+  for (const name of ['reassignment-json-file', 'additional', 'preserve-throttles'])
+    if (options.has(name) && !PERMITTED[action].some((one) => one === name)) throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
+  const lines: string[] = [];
+  try {
+    if (action === 'list') return expectDone(yield { type: 'listPartitionReassignments' }).split('\n');
+    const plan = planIn(options.one('reassignment-json-file') ?? '');
+    yield* { execute, verify, cancel }[action]({ plan, options, site, lines });
+  } catch (error) {
+    if (!(error instanceof ToolError)) throw error;
+    if (error.origin === 'tool') lines.push(`Error: ${error.message}`, error.text);
+    else lines.push(`Error: ${error.text}`, `java.util.concurrent.ExecutionException: ${error.text}`);
+  }
+  return lines;
+}
+
+/** By topic and partition, as the tool tells of them. */
 function planIn(text: string): ReassignmentPlan {
   if (!text.trimStart().startsWith('{')) throw new UsageError(`${text} (No such file or directory). Put the JSON itself here, in single quotes.`);
   try {
-    return readPlan(text, 1);
+    return readMoves(text, 1).toSorted((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
   } catch (error) {
     if (error instanceof DescriptionProblem) throw new UsageError(`Failed to parse the reassignment JSON: ${error.message}`);
     throw error;
   }
 }
 
-/** kafka-reassign-partitions.sh --execute: the plan, and what would take it back. */
-export function* executeReassignment(plan: ReassignmentPlan): ToolRun {
-  const partitions: object[] = [];
-  for (const { topic, partition } of plan) {
-    const replicas = (yield* assignmentOf(topic)).get(partition) ?? [];
-    partitions.push({ topic, partition, replicas, log_dirs: replicas.map(() => 'any') });
-  }
-  for (const { topic, partition, replicas } of plan) expectDone(yield { type: 'alterPartitionReassignments', topic, partition, replicas });
-  return [
-    'Current partition replica assignment',
-    '',
-    JSON.stringify({ version: 1, partitions }),
-    '',
-    'Save this to use as the --reassignment-json-file option during rollback',
-    `Successfully started partition reassignment${plan.length === 1 ? '' : 's'} for ${namesOf(plan)}`,
-  ];
+/** `--execute`: nothing moves unless the whole plan makes sense; what would take it back is printed first. */
+function* execute({ plan, options, site, lines }: Work): Asking<void> {
+  const problem = problemOf(plan);
+  if (problem !== null) throw new ToolError('AdminCommandFailedException', problem);
+  if ((yield* movesUnderWay()).size > 0 && !options.has('additional')) throw new UsageError(ANOTHER_MOVE);
+  const unknown = plan.flatMap(({ replicas }) => replicas).filter((id) => !site.brokerIds.includes(id));
+  if (unknown.length > 0) throw new ToolError('AdminCommandFailedException', `Unknown broker id ${Math.min(...unknown)}`);
+  const current = yield* presentOf(plan);
+  const noTopic = plan.find(({ topic }) => !current.some((row) => row.topic === topic));
+  if (noTopic !== undefined) throw new ToolError('UnknownTopicOrPartitionException', `Topic ${noTopic.topic} not found.`, 'cluster');
+  const missing = plan.map(nameOf).filter((name) => !current.some((row) => nameOf(row) === name));
+  if (missing.length > 0) throw new ToolError('UnknownTopicOrPartitionException', `Unable to find partition: ${missing.join(', ')}`, 'cluster');
+  const planned = new Set(plan.map(nameOf));
+  const partitions = current.filter((row) => planned.has(nameOf(row))).map((row) => ({ ...row, log_dirs: row.replicas.map(() => 'any') }));
+  lines.push('Current partition replica assignment', '', JSON.stringify({ version: 1, partitions }), '');
+  lines.push('Save this to use as the --reassignment-json-file option during rollback');
+  const refusals = yield* alter(plan);
+  if (refusals.length > 0) lines.push('Error reassigning partition(s):', ...refusals);
+  else lines.push(`Successfully started partition reassignment${plural(plan)} for ${plan.map(nameOf).join(',')}`);
 }
 
-/** kafka-reassign-partitions.sh --verify: how far the plan is; when all of it is done, throttles are taken back, whether there were any or not. */
-export function* verifyReassignment(plan: ReassignmentPlan, { brokerIds }: ToolSite): ToolRun {
-  const moving = expectDone(yield { type: 'listPartitionReassignments' });
-  const lines = ['Status of partition reassignment:'];
-  for (const { topic, partition } of plan) {
-    const isMoving = moving.includes(`${topic}-${partition}: `);
-    lines.push(`Reassignment of partition ${topic}-${partition} is ${isMoving ? 'still in progress' : 'completed'}.`);
+function problemOf(plan: ReassignmentPlan): string | null {
+  if (plan.length === 0) return 'Partition reassignment list cannot be empty';
+  if (plan.some(({ replicas }) => replicas.length === 0)) return 'Partition replica list cannot be empty';
+  const twice = duplicatesOf(plan.map(nameOf));
+  if (twice.length > 0) return `Partition reassignment contains duplicate topic partitions: ${twice.join(',')}`;
+  const entries = plan
+    .filter(({ replicas }) => duplicatesOf(replicas).length > 0)
+    .map((row) => `${nameOf(row)} contains multiple entries for ${duplicatesOf(row.replicas).join(',')}`);
+  return entries.length === 0 ? null : `Partition replica lists may not contain duplicate entries: ${entries.join('. ')}`;
+}
+
+/** `--verify`: how far the plan is. When nothing moves in the whole cluster, throttles are taken back, whether there were any or not. */
+function* verify(work: Work): Asking<void> {
+  const { plan, lines } = work;
+  const moving = yield* movesUnderWay();
+  const current = yield* presentOf(plan);
+  lines.push('Status of partition reassignment:');
+  for (const row of plan) {
+    const name = nameOf(row);
+    const [present, wanted] = [current.find((one) => nameOf(one) === name)?.replicas.join(',') ?? '', row.replicas.join(',')];
+    if (moving.has(name)) lines.push(`Reassignment of partition ${name} is still in progress.`);
+    else if (present === wanted) lines.push(`Reassignment of partition ${name} is completed.`);
+    else lines.push(`There is no active reassignment of partition ${name}, but replica set is ${present} rather than ${wanted}.`);
   }
-  if (lines.some((line) => line.endsWith('in progress.'))) return lines;
-  for (const broker of brokerIds) expectDone(yield { type: 'alterConfig', broker, remove: BROKER_THROTTLES });
-  const topics = [...new Set(plan.map(({ topic }) => topic))];
+  lines.push('');
+  if (moving.size === 0) yield* clearThrottles(work, '');
+}
+
+/** `--cancel`: what is under way of the plan is taken back. Kafka 3.9's tool overlooks a move that only adds replicas, and so does this. */
+function* cancel(work: Work): Asking<void> {
+  const { plan, options, lines } = work;
+  const moving = yield* movesUnderWay();
+  const active = plan.filter((row) => {
+    const move = moving.get(nameOf(row));
+    return move !== undefined && (!move.includes(' adding: ') || move.includes(' removing: '));
+  });
+  const refusals = yield* alter(active.map((row) => ({ ...row, replicas: null })));
+  if (refusals.length > 0) {
+    lines.push(`Error cancelling partition reassignment${plural(refusals)} for:`, ...refusals);
+    return;
+  }
+  if (active.length === 0) lines.push('None of the specified partition reassignments are active.');
+  else lines.push(`Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join(',')}`);
+  // The tool does not end this line, so what comes next stands in it.
+  if (options.has('preserve-throttles')) lines.push(NO_DIR_MOVES);
+  yield* clearThrottles(work, NO_DIR_MOVES);
+}
+
+/** `begun` is what stands in the line already. */
+function* clearThrottles({ plan, options, site, lines }: Work, begun: string): Asking<void> {
+  if (options.has('preserve-throttles')) return;
+  const brokers = [...new Set([...site.brokerIds, ...plan.flatMap(({ replicas }) => replicas)])].sort((a, b) => a - b);
+  lines.push(`${begun}Clearing broker-level throttles on broker${plural(brokers)} ${brokers.join(',')}`);
+  for (const broker of brokers) expectDone(yield { type: 'alterConfig', broker, remove: BROKER_THROTTLES });
+  const topics = hashOrderBy([...new Set(plan.map(({ topic }) => topic))], javaHashCode);
+  lines.push(`Clearing topic-level throttles on topic${plural(topics)} ${topics.join(',')}`);
   for (const topic of topics) expectDone(yield { type: 'alterConfig', topic, remove: TOPIC_THROTTLES });
-  return [
-    ...lines,
-    '',
-    `Clearing broker-level throttles on broker${brokerIds.length === 1 ? '' : 's'} ${brokerIds.join(',')}`,
-    `Clearing topic-level throttles on topic${topics.length === 1 ? '' : 's'} ${topics.join(',')}`,
-  ];
 }
 
-/** kafka-reassign-partitions.sh --cancel: what is under way of the plan is taken back. */
-function* cancelReassignment(plan: ReassignmentPlan): ToolRun {
-  const moving = expectDone(yield { type: 'listPartitionReassignments' });
-  const active = plan.filter(({ topic, partition }) => moving.includes(`${topic}-${partition}: `));
-  if (active.length === 0) return ['None of the specified partition moves are active.'];
-  for (const { topic, partition } of active) expectDone(yield { type: 'alterPartitionReassignments', topic, partition, replicas: null });
-  return [`Successfully cancelled partition reassignment${active.length === 1 ? '' : 's'} for: ${namesOf(active)}`];
+/** What `--list` says of each partition that moves, by its name. */
+function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
+  const text = expectDone(yield { type: 'listPartitionReassignments' });
+  return new Map([...text.matchAll(/^(\S+): (replicas: .*)$/gm)].map(([, name = '', move = '']) => [name, move]));
 }
 
-const BROKER_THROTTLES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate', 'replica.alter.log.dirs.io.max.bytes.per.second'];
-const TOPIC_THROTTLES = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
+/** All partitions of the plan's topics as they are; a topic that is not there has none. */
+function* presentOf(plan: ReassignmentPlan): Asking<ReassignmentPlan> {
+  const rows: ReassignmentPlan[number][] = [];
+  for (const topic of new Set(plan.map((row) => row.topic))) {
+    try {
+      for (const [partition, replicas] of yield* assignmentOf(topic)) rows.push({ topic, partition, replicas });
+    } catch (error) {
+      if (!(error instanceof ToolError) || error.exception !== 'UnknownTopicOrPartitionException') throw error;
+    }
+  }
+  return rows;
+}
 
-function namesOf(plan: ReassignmentPlan): string {
-  return plan.map(({ topic, partition }) => `${topic}-${partition}`).join(',');
+/** Asks for all of them, and returns a line for each that was refused. */
+function* alter(moves: readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }[]): ToolRun {
+  const refusals: string[] = [];
+  for (const move of moves) {
+    const answer = yield { type: 'alterPartitionReassignments', ...move };
+    if (!answer.ok) refusals.push(`${nameOf(move)}: ${answer.message}`);
+  }
+  return refusals;
+}
+
+function nameOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
+  return `${topic}-${partition}`;
+}
+
+function plural(things: readonly unknown[]): string {
+  return things.length === 1 ? '' : 's';
 }

@@ -1,7 +1,7 @@
 import { validateTopicConfigs } from '../../engine/log/log-config.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 
 type Create = Extract<Command, { type: 'createTopic' }>;
 type Report = NonNullable<Extract<Command, { type: 'describeTopics' }>['report']>;
@@ -11,14 +11,32 @@ const COLLISION =
   "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.";
 const CONFIG_ELSEWHERE =
   'Option combination "[bootstrap-server],[config]" can\'t be used with option "[alter]" (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)';
+const PLACED_BY_KAFKA = 'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.';
+/** The actions that an option may stand beside. */
+const GOES_WITH: Readonly<Record<string, readonly string[]>> = {
+  config: ['create'],
+  partitions: ['create', 'alter'],
+  'replication-factor': ['create'],
+  'replica-assignment': ['create', 'alter'],
+  'under-replicated-partitions': ['describe'],
+  'under-min-isr-partitions': ['describe'],
+  'at-min-isr-partitions': ['describe'],
+  'unavailable-partitions': ['describe'],
+  'if-exists': ['alter', 'delete', 'describe'],
+  'if-not-exists': ['create'],
+  'exclude-internal': ['list', 'describe'],
+};
 const INTERNAL: ReadonlySet<string> = new Set(['__consumer_offsets', '__transaction_state']);
 
 /** kafka-topics.sh (TopicCommand). */
 export function* kafkaTopics(options: ToolOptions, site: ToolSite): ToolRun {
-  const action = options.action(['list', 'describe', 'create', 'alter', 'delete']);
+  const action = options.action(['list', 'describe', 'create', 'alter', 'delete'], '--list, --describe, --create, --alter or --delete');
+  if (action === 'describe' && options.has('if-exists') && !options.has('topic')) throw new UsageError('--topic or --topic-id is required to describe a topic');
   if (action !== 'list' && action !== 'describe') options.require('topic');
   if (action === 'alter' && options.has('config')) throw new UsageError(CONFIG_ELSEWHERE);
   if (action === 'alter') options.require('partitions');
+  for (const [name, actions] of Object.entries(GOES_WITH)) if (!actions.includes(action)) options.forbid(name, [action]);
+  if (action === 'alter' && options.has('replica-assignment')) throw new UsageError(PLACED_BY_KAFKA);
   const lines: string[] = [];
   try {
     if (action === 'create') yield* create(options, lines);
@@ -58,12 +76,20 @@ function* create(options: ToolOptions, lines: string[]): Asking<void> {
 function assignmentOf(options: ToolOptions): Pick<Create, 'assignment'> {
   const text = options.one('replica-assignment');
   if (text === null) return {};
-  for (const other of ['partitions', 'replication-factor'])
-    if (options.has(other)) throw new UsageError(`Option "[replica-assignment]" can't be used with option "[${other}]"`);
-  const partitions = text.split(',').map((replicas) => replicas.split(':').map((id) => (/^\s*\d+\s*$/.test(id) ? Number(id) : null)));
-  const wrong = partitions.findIndex((replicas) => replicas.includes(null));
-  if (wrong >= 0) throw new ToolError('NumberFormatException', `For input string: "${text.split(',')[wrong] ?? ''}"`);
-  return { assignment: Object.fromEntries(partitions.map((replicas, partition) => [partition, replicas.filter((id) => id !== null)])) };
+  options.forbid('replica-assignment', ['partitions', 'replication-factor']);
+  const partitions = text.split(',').map((replicas) => replicas.split(':').map((id) => brokerIdOf(id.trim())));
+  for (const [partition, replicas] of partitions.entries()) {
+    const twice = duplicatesOf(replicas);
+    if (twice.length > 0) throw new ToolError('AdminCommandFailedException', `Partition replica lists may not contain duplicate entries: ${twice.join(',')}`);
+    if (replicas.length !== partitions[0]?.length)
+      throw new ToolError('AdminOperationException', `Partition ${partition} has different replication factor: [${replicas.join(', ')}]`);
+  }
+  return { assignment: Object.fromEntries(partitions.entries()) };
+}
+
+function brokerIdOf(text: string): number {
+  if (!/^\d+$/.test(text)) throw new ToolError('NumberFormatException', `For input string: "${text}"`);
+  return Number(text);
 }
 
 /** The tool judges them before it asks anybody (LogConfig.validate). */
@@ -91,17 +117,28 @@ const REPORTS: readonly (readonly [string, Report])[] = [
 
 function* describe(options: ToolOptions, lines: string[]): Asking<void> {
   const topics = yield* existingTopics(options);
-  const [report] = REPORTS.filter(([name]) => options.has(name)).map(([, one]) => one);
-  const text = expectDone(yield { type: 'describeTopics', topics, ...(report === undefined ? {} : { report }) });
-  if (text !== '') lines.push(...text.split('\n'));
+  const reports = REPORTS.filter(([name]) => options.has(name)).map(([, report]) => ({ report }));
+  const texts: string[] = [];
+  for (const report of reports.length === 0 ? [{}] : reports) texts.push(expectDone(yield { type: 'describeTopics', topics, ...report }));
+  const told = texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
+  lines.push(...(reports.length < 2 ? told : eachOnce(told, topics)));
+}
+
+/** A partition of which several reports tell has one line, in its place. */
+function eachOnce(lines: readonly string[], topics: readonly string[]): readonly string[] {
+  const rows = lines.map((line) => {
+    const [key = '', topic = '', partition] = /Topic: (\S+)\tPartition: (\d+)/.exec(line) ?? [];
+    return [key, { line, rank: topics.indexOf(topic), partition: Number(partition) }] as const;
+  });
+  return [...new Map(rows).values()].sort((a, b) => a.rank - b.rank || a.partition - b.partition).map(({ line }) => line);
 }
 
 /** All topics, or those whose names match `--topic`. */
-function* topicsOf(options: ToolOptions): Asking<readonly string[]> {
+export function* topicsOf(options: ToolOptions): Asking<readonly string[]> {
+  const wanted = options.one('topic');
   const names = expectDone(yield { type: 'listTopics' })
     .split('\n')
     .filter((name) => name !== '' && !(options.has('exclude-internal') && INTERNAL.has(name)));
-  const wanted = options.one('topic');
   if (wanted === null) return names;
   const pattern = patternOf(wanted);
   return names.filter((name) => pattern.test(name));

@@ -1,23 +1,45 @@
 import { assignmentOf } from './assignment-of.ts';
+import { servedLog } from './kafka-consumer-groups.ts';
+import { topicsOf } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { expectDone, type ToolRun, type ToolSite } from './tool.ts';
+import { expectDone, ToolError, type ToolRun, type ToolSite } from './tool.ts';
 
-/** kafka-get-offsets.sh (GetOffsetShell): where each partition's committed records end, of one topic or of all. */
+/** kafka-get-offsets.sh (GetOffsetShell): where each partition's committed records end or begin, of the topics that match or of all. */
 export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): ToolRun {
-  const topics = options.has('topic') ? options.all('topic') : [...new Set(view.partitions.map((row) => row.topic))].toSorted();
-  const lines: string[] = [];
-  for (const topic of topics)
-    for (const partition of (yield* assignmentOf(topic)).keys()) lines.push(expectDone(yield { type: 'listOffsets', topic, partition }));
-  return lines;
+  const time = options.one('time') ?? 'latest';
+  const isEarliest = time === 'earliest' || time === '-2';
+  if (!isEarliest && time !== 'latest' && time !== '-1') throw new UsageError(`Highwater's tool takes -1 or latest / -2 or earliest for --time, not ${time}`);
+  const wanted = options.one('partitions')?.split(',');
+  if (wanted?.some((partition) => !/^\d+$/.test(partition)) === true)
+    throw new UsageError(`Error occurred: --partitions expects a comma separated list of numeric partition ids, but received: ${wanted.join(',')}`);
+  const places: { name: string; topic: string; partition: number }[] = [];
+  for (const topic of yield* topicsOf(options))
+    for (const partition of (yield* assignmentOf(topic)).keys())
+      if (wanted?.map(Number).includes(partition) ?? true) places.push({ name: `${topic}-${partition}`, topic, partition });
+  if (places.length === 0) return ['Error occurred: Could not match any topic-partitions with the specified filters'];
+  const [skipped, lines]: [string[], string[]] = [[], []];
+  for (const { name, topic, partition } of places.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+    const log = isEarliest ? servedLog(view, name) : null;
+    // Where nobody serves the log, asking tells why.
+    const answer =
+      log === null ? yield { type: 'listOffsets', topic, partition } : ({ ok: true, text: `${topic}:${partition}:${log.logStartOffset}` } as const);
+    if (!answer.ok) skipped.push(`Skip getting offsets for topic-partition ${name} due to error: ${new ToolError(answer.error, answer.message).text}`);
+    else if (isEarliest && log === null) skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed meanwhile`);
+    else lines.push(answer.text);
+  }
+  return [...skipped, ...lines];
 }
 
 /** kafka-leader-election.sh (LeaderElectionCommand), for one partition or for all there are. */
 export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): ToolRun {
-  options.require('election-type');
+  if (!options.has('election-type')) throw new UsageError('Missing required option(s): election-type');
+  if (options.has('topic') === options.has('all-topic-partitions'))
+    throw new UsageError('One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file');
+  if (options.has('topic') !== options.has('partition'))
+    throw new UsageError(options.has('topic') ? 'Missing required option(s): partition' : 'Option partition is only allowed if topic is used');
   const typed = options.one('election-type')?.toUpperCase();
   if (typed !== 'UNCLEAN' && typed !== 'PREFERRED')
     throw new UsageError(`Cannot parse argument '${options.one('election-type') ?? ''}' of option election-type`);
-  if (!options.has('all-topic-partitions')) options.require('topic', 'partition');
   const partitions = options.has('all-topic-partitions')
     ? view.partitions
     : [{ topic: options.one('topic') ?? '', partition: options.number('partition') ?? 0 }];
@@ -33,8 +55,10 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): 
   }
   return [
     ...(elected.length === 0 ? [] : [`Successfully completed leader election (${typed}) for partitions ${elected.join(', ')}`]),
-    ...(unneeded.length === 0 ? [] : [`Valid replica already elected for partitions ${unneeded.join(', ')}`]),
+    // A broker that is asked for all partitions leaves these out of its answer.
+    ...(unneeded.length === 0 || options.has('all-topic-partitions') ? [] : [`Valid replica already elected for partitions ${unneeded.join(', ')}`]),
     ...failed,
+    ...(failed.length === 0 ? [] : [`${failed.length} replica(s) could not be elected`]),
   ];
 }
 

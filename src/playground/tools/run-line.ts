@@ -42,7 +42,7 @@ class Interrupted extends Error {}
 const PORT = 9092;
 
 function siteOf(view: View): ToolSite {
-  const brokerIds = view.brokers.map((broker) => broker.brokerId);
+  const brokerIds = view.truth.liveBrokers;
   const time = new Date(EPOCH_MS + Math.floor(view.nowUs / 1000)).toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
   return { bootstrapServer: `${view.brokers[0]?.host ?? 'localhost'}:${PORT}`, brokerIds, time, view };
 }

@@ -38,6 +38,10 @@ function typed(
   return { asked, printed: step.value };
 }
 
+function described(topic: string, ...replicas: readonly string[]): ToolAnswer {
+  return { ok: true, text: replicas.map((ids, i) => `\tTopic: ${topic}\tPartition: ${i}\tLeader: 1\tReplicas: ${ids}\tIsr: ${ids}`).join('\n') };
+}
+
 /** What the recorded tools printed is held against a whole cluster by `conformance` (R1). */
 describe("Kafka's tools", () => {
   test.each<[string, string]>([
@@ -91,6 +95,34 @@ describe("Kafka's tools", () => {
     ['kafka-topics --create --list --topic a', 'Command must include exactly one action: --list, --describe, --create, --alter or --delete'],
     ['kafka-consumer-groups --describe', 'Option [describe] takes one of these options: [group], [all-groups]'],
     ['kafka-reassign-partitions --execute', 'Missing required argument "[reassignment-json-file]"'],
+    ['kafka-reassign-partitions --list --additional', 'Option "[additional]" can\'t be used with action "[list]"'],
+    ['kafka-reassign-partitions --list --verify', 'Command must include exactly one action: --generate, --execute, --verify, --cancel, --list'],
+    ['kafka-reassign-partitions --generate', "Kafka's tool has --generate, but Highwater's has not; --help lists what it has."],
+    ['kafka-topics --delete --topic a --topic b', 'Found multiple arguments for option topic, but you asked for only one'],
+    ['kafka-topics --delete --topic a --partitions 1', 'Option "[partitions]" can\'t be used with option "[delete]"'],
+    ['kafka-topics --alter --topic a --partitions 4 --replication-factor 2', 'Option "[replication-factor]" can\'t be used with option "[alter]"'],
+    ['kafka-topics --list --under-replicated-partitions', 'Option "[under-replicated-partitions]" can\'t be used with option "[list]"'],
+    ['kafka-topics --describe --if-exists', '--topic or --topic-id is required to describe a topic'],
+    [
+      'kafka-topics --alter --topic a --partitions 2 --replica-assignment 1,2',
+      'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.',
+    ],
+    ['kafka-configs --describe', 'At least one entity type must be specified'],
+    ['kafka-configs --topic a', 'Command must include exactly one action: --describe, --alter'],
+    ['kafka-configs --describe --topic a --add-config a=b', 'Option "[describe]" can\'t be used with option "[add-config]"'],
+    ['kafka-configs --alter --topic a', 'At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter'],
+    ['kafka-configs --alter --entity-type topics --add-config a=b', 'an entity name must be specified with --alter of topics'],
+    ['kafka-configs --describe --topic a --broker 1', "Only 'users' and 'clients' entity types may be specified together"],
+    ['kafka-configs --describe --entity-name a --broker 1', '--entity-{type,name,default} should not be used in conjunction with specific entity flags'],
+    ['kafka-consumer-groups --group g', 'Command must include exactly one action: --list, --describe, --delete, --reset-offsets, --delete-offsets'],
+    ['kafka-consumer-groups --reset-offsets --group g --execute --dry-run', 'Option [reset-offsets] only accepts one of [execute] and [dry-run]'],
+    ['kafka-consumer-groups --reset-offsets --group g --to-latest --topic a:x --execute', "Invalid partition 'x' specified in topic arg 'a:x''"],
+    ['kafka-leader-election --topic a', 'Missing required option(s): election-type'],
+    ['kafka-leader-election --election-type preferred --topic a', 'Missing required option(s): partition'],
+    [
+      'kafka-leader-election --election-type unclean --topic a --partition 0 --all-topic-partitions',
+      'One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file',
+    ],
   ])('[R3] %s makes no sense to the tool', (line, message) => {
     expect(typed(line, {})).toEqual({ asked: [], printed: [message] });
   });
@@ -133,7 +165,7 @@ describe("Kafka's tools", () => {
 
   test('[R4] a plan stands in the place of its file; a record comes from echo', () => {
     const plan = `'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}'`;
-    const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {});
+    const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, { describeTopics: described('a', '1,2') });
     expect(moved.asked.at(-1)).toEqual({ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: [2, 1] });
     expect(moved.printed.at(-1)).toBe('Successfully started partition reassignment for a-0');
     const sent = typed(
@@ -145,7 +177,121 @@ describe("Kafka's tools", () => {
     expect(sent.printed).toEqual([]);
   });
 
+  test('[R3] quotes may begin in the middle of a word, and a line may be continued', () => {
+    expect(typed(`kafka-topics --create \\\n --topic="t" --config cleanup.policy='compact,delete'`, {}).asked).toEqual([
+      { type: 'createTopic', topic: 't', configs: { 'cleanup.policy': 'compact,delete' } },
+    ]);
+  });
+
+  test('[R1] topics: an assignment is judged by the tool, and several reports are one', () => {
+    const refusal = (assignment: string): string | undefined => typed(`kafka-topics --create --topic t --replica-assignment ${assignment}`, {}).printed[0];
+    expect(refusal('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
+    expect(refusal('1,1:2')).toMatch(/: Partition 1 has different replication factor: \[1, 2\]$/);
+    expect(refusal('1:x')).toMatch(/: For input string: "x"$/);
+    const answers = { listTopics: { ok: true, text: 'a' }, describeTopics: described('a', '1', '2') } as const;
+    const { asked, printed } = typed('kafka-topics --describe --under-replicated-partitions --unavailable-partitions', answers);
+    expect(asked.slice(1)).toMatchObject([{ report: 'underReplicated' }, { report: 'unavailable' }]);
+    expect(printed).toHaveLength(2);
+  });
+
+  test('[R1] offsets: topics by a pattern, some partitions, either end; a partition that cannot tell is skipped', () => {
+    const view = fixtureView('failover', 0);
+    const answers = { listTopics: { ok: true, text: 'orders\nb' }, describeTopics: described('orders', '1', '2') } as const;
+    expect(typed('kafka-get-offsets --topic nope', answers).printed).toEqual([
+      'Error occurred: Could not match any topic-partitions with the specified filters',
+    ]);
+    expect(typed('kafka-get-offsets --topic ord.* --partitions 0 --time -2', answers, view).printed).toEqual(['orders:0:0']);
+    expect(typed('kafka-get-offsets --topic orders', { ...answers, listOffsets: { ok: false, error: 'TimeoutException', message: 'late' } }).printed).toEqual(
+      [0, 1].map((i) => `Skip getting offsets for topic-partition orders-${i} due to error: org.apache.kafka.common.errors.TimeoutException: late`),
+    );
+  });
+
+  test('[R1] an election for all says nothing of those that need none, and counts those that fail', () => {
+    const elect = (which: string, error: string): readonly string[] =>
+      typed(`kafka-leader-election --election-type preferred ${which}`, { electLeaders: { ok: false, error, message: 'no' } }, fixtureView('failover', 0))
+        .printed;
+    expect(elect('--all-topic-partitions', 'ElectionNotNeededException')).toEqual([]);
+    expect(elect('--topic orders --partition 0', 'PreferredLeaderNotAvailableException').at(-1)).toBe('1 replica(s) could not be elected');
+  });
+
+  test('[R1] groups are listed with their states; a reset of a topic that is not there fails', () => {
+    const view = { ...fixtureView('failover', 0), groups: [READERS] };
+    expect(typed('kafka-consumer-groups --list --state', {}, view).printed.map((line) => line.trim().split(/ +/))).toEqual([
+      ['GROUP', 'STATE'],
+      ['readers', 'Empty'],
+    ]);
+    expect(typed('kafka-consumer-groups --reset-offsets --to-latest --group readers --topic nope --execute', {}, view).printed.at(-1)).toMatch(
+      /^Error: Executing consumer group command failed due to .*UnknownTopicOrPartitionException/,
+    );
+  });
+
   test('[R1] a tool that is not known is not run', () => {
     expect(runTool('kafka-acls.sh --list', SITE)).toBeNull();
+  });
+});
+
+describe('kafka-reassign-partitions', () => {
+  const CLEARED = ['Clearing broker-level throttles on brokers 1,2', 'Clearing topic-level throttles on topic a'];
+  /** Topic `a` has two partitions on brokers 1 and 2; `moving` is what `--list` says. */
+  function reassign(words: string, plan: Readonly<Record<number, readonly number[]>>, moving = '', more = {}): ReturnType<typeof typed> {
+    const partitions = Object.entries(plan).map(([partition, replicas]) => ({ topic: 'a', partition: Number(partition), replicas }));
+    return typed(`kafka-reassign-partitions ${words} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: partitions.toReversed() })}'`, {
+      describeTopics: described('a', '1,2', '1,2'),
+      listPartitionReassignments: { ok: true, text: moving === '' ? 'No partition reassignments found.' : `Current partition reassignments:\n${moving}` },
+      ...more,
+    });
+  }
+  const changes = ({ asked }: ReturnType<typeof typed>): readonly Command[] => asked.filter(({ type }) => type.startsWith('alter'));
+  const ANOTHER = 'data-0: replicas: 2,1. adding: 2. removing: 1.';
+
+  test('[R6] --verify holds the replicas against the plan', () => {
+    expect(reassign('--verify', { 0: [1, 2], 1: [2, 1] }).printed).toEqual([
+      'Status of partition reassignment:',
+      'Reassignment of partition a-0 is completed.',
+      'There is no active reassignment of partition a-1, but replica set is 1,2 rather than 2,1.',
+      '',
+      ...CLEARED,
+    ]);
+    const unknown = { describeTopics: { ok: false, error: 'UnknownTopicOrPartitionException', message: 'no' } };
+    expect(reassign('--verify', { 0: [1] }, '', unknown).printed[1]).toBe(
+      'There is no active reassignment of partition a-0, but replica set is  rather than 1.',
+    );
+  });
+
+  test('[R6] --verify leaves throttles alone while anything moves, or when it is told to', () => {
+    const beside = reassign('--verify', { 0: [1, 2] }, ANOTHER);
+    expect([beside.printed[1], changes(beside)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
+    const told = reassign('--verify --preserve-throttles', { 0: [1, 2] });
+    expect([told.printed[1], changes(told)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
+  });
+
+  test('[R6] --execute during another move needs --additional', () => {
+    const refused = reassign('--execute', { 0: [2] }, ANOTHER);
+    expect([refused.printed, changes(refused)]).toEqual([[expect.stringMatching(/^Cannot execute because there is an existing partition assignment/)], []]);
+    expect(reassign('--execute --additional', { 0: [2], 1: [2] }, ANOTHER).printed.at(-1)).toBe('Successfully started partition reassignments for a-0,a-1');
+  });
+
+  test.each<[Record<number, number[]>, string]>([
+    [{}, 'Partition reassignment list cannot be empty'],
+    [{ 0: [] }, 'Partition replica list cannot be empty'],
+    [{ 0: [1, 1] }, 'Partition replica lists may not contain duplicate entries: a-0 contains multiple entries for 1'],
+    [{ 0: [9], 1: [2] }, 'Unknown broker id 9'],
+    [{ 0: [2], 7: [2] }, 'org.apache.kafka.common.errors.UnknownTopicOrPartitionException: Unable to find partition: a-7'],
+  ])('[R2][R6] --execute of %j moves nothing', (plan, message) => {
+    const run = reassign('--execute', plan);
+    expect([run.printed[0], changes(run)]).toEqual([`Error: ${message}`, []]);
+  });
+
+  test('[R2][R6] what the cluster refuses is told for each partition, after the way back', () => {
+    const { printed } = reassign('--execute', { 0: [2], 1: [2] }, '', { alterPartitionReassignments: { ok: false, error: 'X', message: 'no' } });
+    expect(printed.slice(-4)).toEqual([expect.stringMatching(/^Save this/), 'Error reassigning partition(s):', 'a-0: no', 'a-1: no']);
+  });
+
+  test('[R6] --cancel says what it took back, and clears the throttles', () => {
+    const rest = [`None of the specified partition moves are active.${CLEARED[0]}`, CLEARED[1]];
+    expect(reassign('--cancel', { 0: [2] }, ANOTHER).printed).toEqual(['None of the specified partition reassignments are active.', ...rest]);
+    const run = reassign('--cancel', { 0: [2] }, 'a-0: replicas: 2,1. adding: 2. removing: 1.');
+    expect(run.printed).toEqual(['Successfully cancelled partition reassignment for: a-0', ...rest]);
+    expect(changes(run)[0]).toEqual({ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: null });
   });
 });

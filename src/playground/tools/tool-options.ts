@@ -68,6 +68,8 @@ export const TOOL_OPTIONS = {
     cancel: 'nothing',
     list: 'nothing',
     'reassignment-json-file': 'plan',
+    additional: 'nothing',
+    'preserve-throttles': 'nothing',
     ...EVERYWHERE,
   },
   'kafka-leader-election': {
@@ -77,11 +79,22 @@ export const TOOL_OPTIONS = {
     'all-topic-partitions': 'nothing',
     ...EVERYWHERE,
   },
-  'kafka-get-offsets': { topic: 'topic', ...EVERYWHERE },
+  'kafka-get-offsets': { topic: 'topic', partitions: 'text', time: ['latest', 'earliest'], ...EVERYWHERE },
   'kafka-console-producer': { topic: 'topic', property: ['parse.key=true', 'key.separator=:'], ...EVERYWHERE },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, OptionValue>>>>;
 
 export type ToolName = keyof typeof TOOL_OPTIONS;
+
+/** Options of Kafka's tools that operators reach for and that do nothing here: to call them unknown would not be true. */
+const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
+  'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config'],
+  'kafka-consumer-groups': ['delete', 'delete-offsets', 'to-datetime', 'by-duration', 'from-file', 'export', 'type', 'timeout'],
+  'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger'],
+  'kafka-reassign-partitions': ['generate', 'topics-to-move-json-file', 'broker-list', 'throttle', 'replica-alter-log-dirs-throttle', 'timeout'],
+  'kafka-leader-election': ['path-to-json-file'],
+  'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'broker-list'],
+  'kafka-console-producer': ['producer-property', 'producer.config', 'request-required-acks', 'compression-codec', 'sync', 'broker-list'],
+};
 
 export const TOOL_NAMES = Object.keys(TOOL_OPTIONS) as readonly ToolName[];
 
@@ -105,6 +118,7 @@ export class ToolOptions {
       const [, name = '', given] = /^--([^=]*)(?:=(.*))?$/s.exec(words[i] ?? '') ?? [];
       if (name === '') continue;
       const value = Object.hasOwn(known, name) ? known[name] : undefined;
+      if (LEFT_OUT[tool].includes(name)) throw new UsageError(`Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`);
       if (value === undefined) throw new UsageError(`${name} is not a recognized option`);
       const list = this.values.get(name) ?? [];
       this.values.set(name, list);
@@ -124,8 +138,11 @@ export class ToolOptions {
     return this.values.get(name) ?? [];
   }
 
+  /** `UsageError` when it was given twice. */
   one(name: string): string | null {
-    return this.values.get(name)?.[0] ?? null;
+    const [value = null, another] = this.all(name);
+    if (another !== undefined) throw new UsageError(`Found multiple arguments for option ${name}, but you asked for only one`);
+    return value;
   }
 
   number(name: string): number | null {
@@ -133,12 +150,17 @@ export class ToolOptions {
     return text === null ? null : Number(text);
   }
 
-  /** The one of these that was given; `UsageError` for none and for several. */
-  action<Action extends string>(actions: readonly Action[]): Action {
+  /** The one of these that was given; `UsageError` for none and for several. `listed` is how the tool names its actions then. */
+  action<Action extends string>(actions: readonly Action[], listed: string): Action {
     const [action, another] = actions.filter((name) => this.has(name));
     if (action !== undefined && another === undefined) return action;
-    const names = actions.map((name) => `--${name}`);
-    throw new UsageError(`Command must include exactly one action: ${names.slice(0, -1).join(', ')} or ${names.at(-1) ?? ''}`);
+    throw new UsageError(`Command must include exactly one action: ${listed}`);
+  }
+
+  /** `UsageError` when the option was given together with one of the others (CommandLineUtils.checkInvalidArgs). */
+  forbid(name: string, others: readonly string[]): void {
+    const other = others.find((one) => this.has(one));
+    if (this.has(name) && other !== undefined) throw new UsageError(`Option "[${name}]" can't be used with option "[${other}]"`);
   }
 
   /** `UsageError` unless all of these were given. */

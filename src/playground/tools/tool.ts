@@ -14,6 +14,7 @@ export type ToolRun = Asking<readonly string[]>;
 export interface ToolSite {
   /** As the tool's `--bootstrap-server` names it. */
   readonly bootstrapServer: string;
+  /** Those that are registered, as DescribeCluster tells. */
   readonly brokerIds: readonly number[];
   /** How the tool's logger writes the present time. */
   readonly time: string;
@@ -48,6 +49,7 @@ export class ToolError extends Error {
 
 function packageOf(exception: string): string {
   if (exception === 'IllegalArgumentException' || exception === 'RuntimeException' || exception === 'NumberFormatException') return 'java.lang.';
+  if (exception === 'AdminCommandFailedException' || exception === 'AdminOperationException') return 'org.apache.kafka.server.common.';
   return exception === 'ConfigException' ? 'org.apache.kafka.common.config.' : 'org.apache.kafka.common.errors.';
 }
 
@@ -55,4 +57,9 @@ function packageOf(exception: string): string {
 export function expectDone(answer: ToolAnswer): string {
   if (!answer.ok) throw new ToolError(answer.error, answer.message, 'cluster');
   return answer.text;
+}
+
+/** What stands in a list more than once. */
+export function duplicatesOf<Item>(items: readonly Item[]): readonly Item[] {
+  return [...new Set(items.filter((item, i) => items.indexOf(item) < i))];
 }
