@@ -1,4 +1,4 @@
-import { consumerCommand, producerCommand, topicCommand, type ToolCommand } from './tool-commands.ts';
+import { configsCommand, consumerCommand, producerCommand, topicCommand, type ToolCommand } from './tool-commands.ts';
 import type { RealCluster } from './real-cluster.ts';
 
 const KAFKA_IMAGE = 'apache/kafka:3.9.1';
@@ -11,14 +11,18 @@ const FIRST_HOST_PORT = 29_000;
 const DECIDED_HERE = new Set(['broker.id', 'broker.rack', 'zookeeper.connect', 'listeners', 'advertised.listeners', 'log.dirs', 'log.dir']);
 
 /**
- * The cluster as a file for `docker compose up`: the same ZooKeeper ensemble, brokers with the same ids, racks and configs, a service that makes the
- * topics with the same replicas, and one for each client, with Kafka's own command-line tools.
+ * The cluster as a file for `docker compose up`: the same ZooKeeper ensemble, brokers with the same ids, racks and configs, a service that sets the
+ * dynamic configs and makes the topics with the same replicas, and one for each client, with Kafka's own command-line tools.
  */
 export function composeFile(cluster: RealCluster): string {
   const { brokers } = cluster;
   const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => `zk${i + 1}`);
   const bootstrap = brokers.map(({ brokerId }) => `b${brokerId}:9092`).join(',');
-  const commands = cluster.topics.map((topic) => topicCommand(topic, bootstrap));
+  const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({ broker, configs: withoutDecided(configs) }));
+  const commands = [
+    ...altered.filter(({ configs }) => Object.keys(configs).length > 0).map((one) => configsCommand(one, bootstrap)),
+    ...cluster.topics.map((topic) => topicCommand(topic, bootstrap)),
+  ];
   const clients = [
     ...cluster.producers.map(({ name, config }) => ({ name, command: producerCommand(config, bootstrap) })),
     ...cluster.consumers.map(({ name, config }) => ({ name, command: consumerCommand(config, bootstrap) })),
@@ -26,7 +30,7 @@ export function composeFile(cluster: RealCluster): string {
   const taken = new Set([...servers, ...brokers.map(({ brokerId }) => `b${brokerId}`), 'topics']);
   const services = [
     ...servers.map((name, i) => zookeeper(name, i + 1, servers)),
-    ...brokers.map((broker) => kafka({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: commands.length > 0 })),
+    ...brokers.map((broker) => kafka({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: cluster.topics.length > 0 })),
     ...(commands.length === 0 ? [] : [topics(commands, brokers)]),
     ...clients.map(({ name, command }) => client(freeName(name, taken), command, commands.length > 0)),
   ];
@@ -40,6 +44,11 @@ export function composeFile(cluster: RealCluster): string {
     '#',
     `# From this computer the brokers are at ${brokers.map(({ brokerId }) => `localhost:${FIRST_HOST_PORT + brokerId}`).join(', ')}.`,
     '# Times are Kafka’s own, not those of a classroom. Records are not taken along.',
+    ...cluster.dynamicConfigs.flatMap(({ broker, configs }) =>
+      Object.keys(configs)
+        .filter((name) => DECIDED_HERE.has(name))
+        .map((name) => `# Left out, as the containers decide it: ${name} of broker ${broker}.`),
+    ),
     'name: highwater',
     'services:',
     ...services.flat(),
@@ -85,8 +94,12 @@ export function brokerProperties({ brokerId, rack, servers, configs, hasTopics }
     'transaction.state.log.min.isr': '2',
     'group.initial.rebalance.delay.ms': '3000',
     ...(hasTopics ? { 'auto.create.topics.enable': 'false' } : {}),
-    ...Object.fromEntries(Object.entries(configs).filter(([name]) => !DECIDED_HERE.has(name))),
+    ...withoutDecided(configs),
   };
+}
+
+function withoutDecided(configs: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(configs).filter(([name]) => !DECIDED_HERE.has(name)));
 }
 
 /** The image's own start knows KRaft alone, so the broker is started as in every Kafka. */

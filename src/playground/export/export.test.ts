@@ -75,6 +75,29 @@ describe('a cluster for docker compose', () => {
     );
   });
 
+  test('[R3] sets what was set for brokers while they ran, before it makes the topics', () => {
+    const commands: SharedRun['commands'] = [
+      { atUs: 22_000_000, command: { type: 'alterConfig', broker: 'default', set: { 'log.cleanup.policy': 'compact,delete', 'min.insync.replicas': '2' } } },
+      { atUs: 22_000_000, command: { type: 'alterConfig', broker: 2, set: { 'log.retention.ms': '60000' } } },
+    ];
+    const run = { ...RUN, commands };
+    const player = newPlayer(scenarioOfRun(run));
+    playUntil(player, 27_000);
+    const cluster = realClusterOf(run, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }));
+    const calls = (text: string): string[] => [...text.matchAll(/\/kafka-(?:configs|topics)\.sh \S+ \S+ (.*)/g)].map(([, words = '']) => words);
+    const altered = [
+      "--alter --entity-type brokers --entity-default --add-config 'log.cleanup.policy=[compact,delete],min.insync.replicas=2'",
+      '--alter --entity-type brokers --entity-name 2 --add-config log.retention.ms=60000',
+    ];
+    expect(calls(composeFile(cluster))).toEqual([...altered, expect.stringMatching(/^--create /)]);
+    const withoutTopics = composeFile({ ...cluster, topics: [] });
+    expect(calls(withoutTopics)).toEqual(altered);
+    expect(withoutTopics).not.toContain('auto.create.topics.enable');
+    const moved = composeFile({ ...cluster, topics: [], dynamicConfigs: [{ broker: 2, configs: { 'advertised.listeners': 'PLAINTEXT://x:1' } }] });
+    expect(calls(moved)).toEqual([]);
+    expect(moved).toContain('# Left out, as the containers decide it: advertised.listeners of broker 2.');
+  });
+
   test('[R3] what comes from outside cannot leave its place in the file', () => {
     const evil = "x'; rm -rf $HOME\n  evil:";
     const text = composeFile({
@@ -82,6 +105,7 @@ describe('a cluster for docker compose', () => {
       zookeeperServers: 1,
       brokers: [{ brokerId: 1, rack: 'r"\n$1' }],
       brokerConfigs: {},
+      dynamicConfigs: [{ broker: 1, configs: { a: evil } }],
       topics: [{ topic: 'a', configs: { 'retention.ms': evil }, assignment: [[1]] }],
       producers: [],
       consumers: [{ name: evil, config: { configs: {}, topic: 'a', group: evil } }],

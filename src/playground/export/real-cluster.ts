@@ -10,9 +10,16 @@ export interface RealCluster {
   readonly zookeeperServers: number;
   readonly brokers: readonly { readonly brokerId: number; readonly rack: string | null }[];
   readonly brokerConfigs: Readonly<Record<string, string>>;
+  /** What was set while the cluster ran, for all brokers and then for single ones. */
+  readonly dynamicConfigs: readonly DynamicConfigs[];
   readonly topics: readonly RealTopic[];
   readonly producers: ClusterSpec['producers'];
   readonly consumers: ClusterSpec['consumers'];
+}
+
+export interface DynamicConfigs {
+  readonly broker: number | 'default';
+  readonly configs: Readonly<Record<string, string>>;
 }
 
 export interface RealTopic {
@@ -31,12 +38,22 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
     zookeeperServers: cluster.zookeeperServers,
     brokers: view.brokers.map(({ brokerId, rack }) => ({ brokerId, rack })),
     brokerConfigs: cluster.brokerConfigs,
+    dynamicConfigs: dynamicConfigsOf(view),
     topics: view.topics
       .filter((row) => !row.internal && row.deletion === null)
       .map(({ topic, configs }) => ({ topic, configs, assignment: assignmentOf(view, topic) })),
     producers,
     consumers,
   };
+}
+
+/** The cluster's defaults are taken from a broker in session, as one that is paused or cut off may have missed a change. */
+function dynamicConfigsOf({ configs: { brokers }, truth }: View): readonly DynamicConfigs[] {
+  const informed = brokers.find(({ brokerId }) => truth.liveBrokers.includes(brokerId)) ?? brokers[0];
+  return [
+    { broker: 'default', configs: informed?.sources.dynamicDefaultConfigs ?? {} },
+    ...brokers.map(({ brokerId, sources }) => ({ broker: brokerId, configs: sources.dynamicBrokerConfigs })),
+  ];
 }
 
 /** While replicas move, those that will stay. */

@@ -1,5 +1,5 @@
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command.ts';
-import type { RealTopic } from './real-cluster.ts';
+import type { DynamicConfigs, RealTopic } from './real-cluster.ts';
 
 /** A call of one of Kafka's command-line tools. */
 export interface ToolCommand {
@@ -17,6 +17,14 @@ export function topicCommand({ topic, configs, assignment }: RealTopic, bootstra
   const settings = Object.entries(configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
   const words = ['--bootstrap-server', bootstrap, '--create', '--if-not-exists', '--topic', topic, '--replica-assignment', replicas, ...settings];
   return { before: '', tool: 'kafka-topics.sh', words, notes: [] };
+}
+
+/** A value with commas stands in brackets. */
+export function configsCommand({ broker, configs }: DynamicConfigs, bootstrap: string): ToolCommand {
+  const entity = broker === 'default' ? ['--entity-default'] : ['--entity-name', String(broker)];
+  const settings = Object.entries(configs).map(([name, value]) => (value.includes(',') ? `${name}=[${value}]` : `${name}=${value}`));
+  const words = ['--bootstrap-server', bootstrap, '--alter', '--entity-type', 'brokers', ...entity, '--add-config', settings.sort().join(',')];
+  return { before: '', tool: 'kafka-configs.sh', words, notes: [] };
 }
 
 /** Records a second that a loop of the shell can make one by one. */

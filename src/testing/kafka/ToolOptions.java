@@ -32,6 +32,7 @@ public class ToolOptions {
         try {
             switch (tool) {
                 case "kafka-topics.sh" -> make("org.apache.kafka.tools.TopicCommand$TopicCommandOptions", words);
+                case "kafka-configs.sh" -> new kafka.admin.ConfigCommand.ConfigCommandOptions(words).checkArgs();
                 case "kafka-console-consumer.sh" -> make("org.apache.kafka.tools.consumer.ConsoleConsumerOptions", words);
                 case "kafka-console-producer.sh" -> new kafka.tools.ConsoleProducer.ProducerConfig(words);
                 case "kafka-producer-perf-test.sh" -> parsePerformance(words);
