@@ -148,13 +148,9 @@ function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
 /** All partitions of the plan's topics as they are; a topic that is not there has none. */
 function* presentOf(plan: ReassignmentPlan): Asking<ReassignmentPlan> {
   const rows: ReassignmentPlan[number][] = [];
-  for (const topic of new Set(plan.map((row) => row.topic))) {
-    try {
-      for (const [partition, replicas] of yield* assignmentOf(topic)) rows.push({ topic, partition, replicas });
-    } catch (error) {
-      if (!(error instanceof ToolError) || error.exception !== 'UnknownTopicOrPartitionException') throw error;
-    }
-  }
+  const known = expectDone(yield { type: 'listTopics' }).split('\n');
+  for (const topic of new Set(plan.map((row) => row.topic)))
+    if (known.includes(topic)) for (const [partition, replicas] of yield* assignmentOf(topic)) rows.push({ topic, partition, replicas });
   return rows;
 }
 

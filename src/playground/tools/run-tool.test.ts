@@ -165,7 +165,10 @@ describe("Kafka's tools", () => {
 
   test('[R4] a plan stands in the place of its file; a record comes from echo', () => {
     const plan = `'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}'`;
-    const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, { describeTopics: described('a', '1,2') });
+    const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {
+      listTopics: { ok: true, text: 'a' },
+      describeTopics: described('a', '1,2'),
+    });
     expect(moved.asked.at(-1)).toEqual({ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: [2, 1] });
     expect(moved.printed.at(-1)).toBe('Successfully started partition reassignment for a-0');
     const sent = typed(
@@ -236,6 +239,7 @@ describe('kafka-reassign-partitions', () => {
   function reassign(words: string, plan: Readonly<Record<number, readonly number[]>>, moving = '', more = {}): ReturnType<typeof typed> {
     const partitions = Object.entries(plan).map(([partition, replicas]) => ({ topic: 'a', partition: Number(partition), replicas }));
     return typed(`kafka-reassign-partitions ${words} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: partitions.toReversed() })}'`, {
+      listTopics: { ok: true, text: 'a' },
       describeTopics: described('a', '1,2', '1,2'),
       listPartitionReassignments: { ok: true, text: moving === '' ? 'No partition reassignments found.' : `Current partition reassignments:\n${moving}` },
       ...more,
@@ -252,7 +256,8 @@ describe('kafka-reassign-partitions', () => {
       '',
       ...CLEARED,
     ]);
-    const unknown = { describeTopics: { ok: false, error: 'UnknownTopicOrPartitionException', message: 'no' } };
+    const unknown = { listTopics: { ok: true, text: '' }, describeTopics: { ok: false, error: 'IllegalArgumentException', message: 'no' } };
+    expect(reassign('--execute', { 0: [1] }, '', unknown).printed[0]).toMatch(/^Error: .*UnknownTopicOrPartitionException: Topic a not found\.$/);
     expect(reassign('--verify', { 0: [1] }, '', unknown).printed[1]).toBe(
       'There is no active reassignment of partition a-0, but replica set is  rather than 1.',
     );
