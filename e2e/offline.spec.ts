@@ -48,3 +48,11 @@ test('a newer version is fetched while a run is open, says so, and leaves the ru
     server.close();
   }
 });
+
+test('Chromium finds nothing against installing the page', async ({ page, context }) => {
+  await page.goto('/?fixture=failover');
+  const chromium = await context.newCDPSession(page);
+  const { installabilityErrors } = await chromium.send('Page.getInstallabilityErrors');
+  // A test's context is a private window, in which nothing is installed.
+  expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito']);
+});

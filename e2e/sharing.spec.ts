@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { openPage, openPanel, sharedLink } from './reader.ts';
+import { openMoment, openPage, openPanel, sharedLink } from './reader.ts';
 
 /** Ways out of the page and back into it: the same picture by a link, files, and a cluster that Kafka's tools described. */
 
@@ -94,4 +94,24 @@ test('what kafka-topics.sh --describe printed is pasted, and that cluster stands
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Broker 5, running/ })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5 4/ })).toBeVisible({ timeout: 60_000 });
+});
+
+test('what kafka-consumer-groups.sh printed and a plan are pasted: the group forms on the plan’s two brokers', async ({ page }) => {
+  await openMoment(page, 'first-look?t=1s');
+  await page.getByRole('button', { name: 'Scenarios' }).click();
+  await page.getByRole('button', { name: /described cluster/ }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox').fill(`
+GROUP   TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST      CLIENT-ID
+billing pay   0         7              9              2   till-1f     /10.0.0.7 till
+
+Warning: Consumer group 'audit' is rebalancing.
+
+{"version":1,"partitions":[{"topic":"pay","partition":0,"replicas":[5,4]}]}`);
+  await expect(dialog.getByRole('status')).toContainText(/With 2 brokers, offsets\.topic\.replication\.factor.*members of group audit are not listed/);
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5 4/ })).toBeVisible({ timeout: 60_000 });
+  await openPanel(page, 'Clients');
+  await page.getByRole('tabpanel').getByText('billing').first().click();
+  await expect(page.getByRole('tabpanel')).toContainText(/Stable/);
 });

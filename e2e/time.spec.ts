@@ -172,3 +172,33 @@ test('to start over forgets what was done and keeps what was chosen', async ({ p
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible({ timeout: 60_000 });
   expect(await sharedLink(page)).toContain('first-look?seed=7&');
 });
+
+test('far back in a long run the stage is what a link to that moment shows, and the page says what it kept', async ({ page }) => {
+  const run = 'first-look?do=300s:killProcess(b2)';
+  const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
+  await openMoment(page, `${run}&t=1200s`);
+  await expect(playhead(page)).toHaveText('20:00.000');
+  // Until the line shows an hour.
+  for (let i = 0; i < 5; i++) await press(page, 'Show more time');
+  const line = await slider(page).boundingBox();
+  if (line === null) throw new Error('a timeline expected');
+  const seen: { moment: string; stage: string }[] = [];
+  for (const [share, minutes, broker] of [
+    [0.065, /^0[1-3]:/, /^Broker 2, running/],
+    [0.18, /^(0[7-9]|1[0-3]):/, /^Broker 2, killed/],
+  ] as const) {
+    await page.mouse.click(line.x + line.width * share, line.y + 34);
+    await expect(playhead(page)).toHaveText(minutes);
+    await expect(page.getByRole('button', { name: broker })).toBeVisible();
+    const moment = /[?&](t=\w[\w.]*)/.exec(await sharedLink(page))?.[1] ?? '';
+    seen.push({ moment, stage: await stage() });
+  }
+  await press(page, 'Futures: only this one');
+  await expect(page.getByRole('dialog')).toContainText(
+    /Of the past, [1-9]\d+ moments are kept whole \(about [\d.]+ MB\)\. What lies between, .* is computed again/,
+  );
+  for (const one of seen) {
+    await openMoment(page, `${run}&${one.moment}`);
+    await expect.poll(stage).toBe(one.stage);
+  }
+});
