@@ -117,3 +117,29 @@ test('the gallery shows a component in each theme and language', async ({ page }
   await page.goto('/?gallery=dialog-topic');
   await expect(page.getByRole('dialog')).toHaveCount(4);
 });
+
+test('what is printed is one sheet with every broker and what is told, whatever the paper; then the page is as before', async ({ page }) => {
+  const script = page.waitForResponse(/print-sheet/);
+  await page.goto('/?lang=en&theme=dark&paused#/1/kill-the-leader?t=38s');
+  await page.evaluate(`import('${(await script).url()}')`);
+  await expect(page.locator('.narrator-line')).toContainText('chose broker 2');
+  await page.evaluate(`var sheet;
+    new MutationObserver(() => (sheet ??= document.querySelector('.print-sheet')?.textContent)).observe(document.body, { childList: true })`);
+  const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
+  expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
+  expect(await page.evaluate('sheet')).toMatch(/Broker 1.*Broker 2.*Broker 3.*Kill the leader · 00:38.*chose broker 2/s);
+  await expect(page.locator('.print-sheet')).toHaveCount(0);
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+});
+
+test('where Workers are refused, or do not come, the page says so and blames no engine', async ({ page, browser }) => {
+  await page.addInitScript(`window.Worker = function () { throw new DOMException('not here', 'SecurityError'); }`);
+  const other = await (await browser.newContext()).newPage();
+  await other.route(/-worker-/, (route) => route.abort());
+  for (const one of [page, other]) {
+    await one.goto('/?lang=en');
+    await expect(one.getByRole('alert')).toContainText('A part of Highwater did not load');
+    await expect(one.getByRole('button', { name: 'Reload' })).toBeVisible();
+  }
+  await other.context().close();
+});

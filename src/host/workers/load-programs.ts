@@ -1,5 +1,6 @@
 import type { MachineKind } from '../../engine/machine/contract.ts';
 import type { Programs } from '../../engine/machine/process-kinds.ts';
+import { NOT_STARTED } from './not-started.ts';
 
 const LOAD: Readonly<Record<MachineKind, () => Promise<Programs>>> = {
   zookeeper: async () => (await import('../../engine/machine/programs/zookeeper.ts')).ZOOKEEPER_PROGRAMS,
@@ -9,5 +10,7 @@ const LOAD: Readonly<Record<MachineKind, () => Promise<Programs>>> = {
 
 /** Fetches the code of one kind of machine, and of no other. */
 export function loadPrograms(kind: MachineKind): Promise<Programs> {
-  return LOAD[kind]();
+  return LOAD[kind]().catch((cause: unknown) => {
+    throw new Error(NOT_STARTED, { cause });
+  });
 }

@@ -169,8 +169,8 @@ export interface ScenarioTitle {
 }
 
 export interface SessionFailure {
-  /** `otherEngine`: the run of a link that another version of the engine made, and this one cannot play. */
-  readonly kind: 'assertion' | 'storage' | 'divergence' | 'otherEngine';
+  /** `otherEngine`: the run of a link that another version of the engine made, and this one cannot play. `worker`: one did not start. */
+  readonly kind: 'assertion' | 'storage' | 'divergence' | 'otherEngine' | 'worker';
   /** Which machine or part. */
   readonly where: string;
   /** As it was thrown; shown as text. */

@@ -200,7 +200,7 @@ describe('whoever waits for a run that cannot come is told why', () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     const run = page.session.requestRun();
-    page.workers[0]?.onerror?.({ message: 'out of memory' } as ErrorEvent);
+    page.workers[0]?.onerror?.(Object.assign(new Event('error'), { message: 'out of memory' }) as ErrorEvent);
     await expect(run).rejects.toMatchObject({ reason: 'died' });
     page.session.openScenario({ name: 'my-own' });
     await settled();

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
+import { NOT_STARTED } from '../../host/workers/not-started.ts';
 import { scenarioAsChosen } from '../scenarios/chosen-scenario.ts';
 import { firstLook } from '../scenarios/first-look.ts';
 import { openingPicture } from '../scenarios/opening/generated/opening-picture.ts';
@@ -7,8 +8,8 @@ import { ENGINE_VERSION } from '../engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../sharing/shared-run.ts';
 import { givenRun } from '../workers/given-run.ts';
 import type { GivenRun, RunChoice, RunStatus } from '../workers/messages.ts';
-import type { PageWorkers } from '../workers/page-workers.ts';
-import { runChannel, type RunChannelOptions } from './run-channel.ts';
+import type { PageWorkers, RunWorkers } from '../workers/page-workers.ts';
+import { runChannel, type RunChannel, type RunChannelOptions } from './run-channel.ts';
 import { liveTime, type LiveTime } from './live-time.ts';
 import { restingFrames } from './resting-frames.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
@@ -78,7 +79,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       case 'ranPast':
         return time.keeper.ranPast(message.atUs);
       case 'failed':
-        return listener?.failed(!isOpen && linked !== null && isOtherEngine(linked) ? { ...message.failure, kind: 'otherEngine' } : message.failure);
+        return listener?.failed(withCause(message.failure, isOpen ? null : linked));
     }
   };
 
@@ -87,7 +88,8 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     linked = says;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
-    const workers = surroundings.takeWorkers(run.kind === 'given' ? run : null, (message) => post({ type: 'historyDied', message }));
+    const workers = workersFor(run, surroundings, post);
+    if (workers === null) return worker.refuse();
     view.open(workers.view);
     worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory, isDrawn });
     time.keeper.forget();
@@ -137,7 +139,23 @@ function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['ca
 }
 
 function ownFailure(told: Pick<SessionFailure, 'where' | 'message' | 'atUs'>): SessionFailure {
-  return { ...told, kind: 'assertion', replayLink: null };
+  return withCause({ ...told, kind: 'assertion', replayLink: null }, null);
+}
+
+/** Not all that stops a run is a mistake of the engine. `opening`: the link that was being opened. */
+function withCause(failure: SessionFailure, opening: LinkSays | null): SessionFailure {
+  if (failure.message === NOT_STARTED) return { ...failure, kind: 'worker' };
+  return opening !== null && isOtherEngine(opening) ? { ...failure, kind: 'otherEngine' } : failure;
+}
+
+/** Null where the browser refuses Workers. */
+function workersFor(run: RunChoice, { takeWorkers }: LiveSurroundings, post: RunChannel['post']): RunWorkers | null {
+  try {
+    return takeWorkers(run.kind === 'given' ? run : null, (message) => post({ type: 'historyDied', message }));
+  } catch (error) {
+    reportError(error);
+    return null;
+  }
 }
 
 function isFirstVisit({ keepsRuns, mayHaveRun }: LiveSurroundings): boolean {

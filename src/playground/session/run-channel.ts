@@ -1,7 +1,9 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
+import { NOT_STARTED } from '../../host/workers/not-started.ts';
 import type { SharedRun } from '../sharing/shared-run.ts';
 import type { FromRunWorker, ToRunWorker } from '../workers/messages.ts';
+import { deathOf } from '../workers/worker-port.ts';
 import type { CommandOutcome } from './contract.ts';
 import { newRequests } from './requests.ts';
 import { RunGone, type GoneReason } from './run-gone.ts';
@@ -18,6 +20,8 @@ export interface RunChannelOptions {
 export interface RunChannel {
   /** Ends the Worker of an earlier run, and begins with another one. */
   readonly open: (worker: Worker, message: Extract<ToRunWorker, { type: 'open' }>) => void;
+  /** The next run gets no Worker: that is told, and nobody waits for it. */
+  readonly refuse: () => void;
   readonly post: (message: ToRunWorker) => void;
   readonly command: (command: Command, pastUs: InstantUs | null) => Promise<CommandOutcome>;
   /** The run up to the moment that `past` tells; one that still starts is handed out once it stands. Rejects with `RunGone`. */
@@ -65,9 +69,13 @@ export function runChannel({ told, died }: RunChannelOptions): RunChannel {
       worker.onerror = (event) => {
         commands.end({ ok: false, reason: 'The cluster does not run any more.' });
         endShares('died');
-        died(event.message);
+        died(deathOf(event));
       };
       post(message, [message.historyPort]);
+    },
+    refuse: () => {
+      endShares('notStarted');
+      died(NOT_STARTED);
     },
     post: (message) => post(message),
     command: (command, pastUs) => commands.ask((request) => post({ type: 'command', request, command, pastUs })),

@@ -12,7 +12,7 @@ export interface RunWorkers {
 export interface PageWorkers {
   /** Starts those of the first run before anybody needs them. `link`: the fragment of the address. */
   readonly startAhead: (link: string) => void;
-  /** For the run that begins now; the history leaves the one before. `expected`: what it will be asked to open, if that is known; one that was started ahead goes by its link. */
+  /** For the run that begins now; the history leaves the one before. `expected`: what it will be asked to open, if that is known; one that was started ahead goes by its link. Throws where the browser refuses Workers. */
   readonly take: (expected: GivenRun | null, historyDied: (message: string) => void) => RunWorkers;
 }
 
@@ -67,8 +67,12 @@ export function pageWorkers(spawnRun: () => Worker = spawnRunWorker, spawnHistor
   };
   return {
     startAhead: (link) => {
-      ahead = start(null, giveUpAhead, link);
-      ahead.run.addEventListener('error', giveUpAhead);
+      try {
+        ahead = start(null, giveUpAhead, link);
+        ahead.run.addEventListener('error', giveUpAhead);
+      } catch {
+        // `take` meets the same refusal, when there is a page to tell it on.
+      }
     },
     take: (expected, historyDied) => {
       const workers = ahead;

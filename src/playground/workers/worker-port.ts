@@ -1,4 +1,5 @@
 import type { Port } from '../../host/workers/messages.ts';
+import { NOT_STARTED } from '../../host/workers/not-started.ts';
 
 /** What a Worker, a MessagePort and a Worker's own global scope have in common. */
 export interface MessageEnd {
@@ -20,7 +21,7 @@ export function portOf<Out, In>(end: MessageEnd, close: () => void): Port<Out, I
 /** What a Worker died of. It is told by whoever asks this; the page would only hear of it again. */
 export function deathOf(event: ErrorEvent): string {
   event.preventDefault();
-  return event.message === '' || event.message === undefined ? 'The Worker could not be started, or died.' : event.message;
+  return event.message === '' || event.message === undefined ? NOT_STARTED : event.message;
 }
 
 export interface LatePort<Out, In> extends Port<Out, In> {

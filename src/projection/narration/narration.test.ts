@@ -5,6 +5,7 @@ import { importanceOf, narrate } from './narrate.ts';
 import { finalSound, malhae, withParticle } from './particles.ts';
 import { plainText, say, span } from './sentence.ts';
 import { newToldOnce } from './told-once.ts';
+import { partitionName } from './words.ts';
 
 const ELECTED: TraceEvent = {
   type: 'LeaderElected',
@@ -115,6 +116,10 @@ describe('what is told', () => {
     expect(importanceOf({ ...failed, error: 'TimeoutException' })).toBe('headline');
     expect(importanceOf({ ...failed, error: 'TransactionAbortedException' })).toBe('line');
     expect(markerOf('en', { host: 'producer-1', event: { ...failed, error: 'TransactionAbortedException' } })).toBeNull();
+  });
+
+  test('[R4] records that are given up before they had a partition are told by their topic', () => {
+    expect([0, -1].map((partition) => partitionName({ topic: 'orders', partition }))).toEqual(['orders-0', 'orders']);
   });
 
   test('[R4] a broker whose session expires is a headline with its name; a session of nobody is not', () => {

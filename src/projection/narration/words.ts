@@ -9,7 +9,8 @@ export type Templates = {
 
 /** `orders-0`. */
 export function partitionName(event: { readonly topic: string; readonly partition: number }): string {
-  return `${event.topic}-${event.partition}`;
+  // A record that is given up before its topic's partitions are known has none.
+  return event.partition < 0 ? event.topic : `${event.topic}-${event.partition}`;
 }
 
 /** The id in a broker's host name, or null for any other machine. */

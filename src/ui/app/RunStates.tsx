@@ -74,6 +74,11 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
               </button>
             </>
           )}
+          {failure.kind === 'worker' && failure.replayLink === null ? (
+            <button type="button" className="btn pri" onClick={() => window.location.reload()}>
+              {words.states.reload}
+            </button>
+          ) : null}
           {failure.kind === 'storage' ? (
             <button type="button" className="btn" onClick={() => playground.continueInMemory()}>
               {words.states.inMemory}

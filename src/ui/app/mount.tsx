@@ -30,12 +30,23 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
   const forgetStorage = playground.store.subscribe((state, before) => {
     if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') leaveMemoryNote(state.view.nowUs);
   });
+  const packets = nothingPainted();
+  let forgetPrint: (() => void) | null = null;
+  const forgetStart = playground.store.subscribe(({ phase }) => {
+    if (phase === 'loading') return;
+    forgetStart();
+    // Without a network the page is printed as it stands.
+    import('../picture/print-sheet.ts').then(
+      ({ printAsSheet }) => (forgetPrint = printAsSheet({ playground, packets })),
+      () => undefined,
+    );
+  });
   const root = createRoot(container);
   // At once: a Worker that has just been asked for then starts behind the first picture. On few cores the two would take turns.
   flushSync(() =>
     root.render(
       <StrictMode>
-        <PageContext value={{ playground, frames, memoryOnlySinceUs, packets: nothingPainted() }}>
+        <PageContext value={{ playground, frames, memoryOnlySinceUs, packets }}>
           <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
         </PageContext>
       </StrictMode>,
@@ -47,6 +58,8 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
     forgetDocking();
     forgetSurroundings();
     forgetStorage();
+    forgetStart();
+    forgetPrint?.();
     frames.stop();
     root.unmount();
   };

@@ -7,7 +7,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Icon } from '../components/Icon.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { pngOf, stagePicture, type Picture } from '../picture/stage-picture.ts';
+import { pngOf, captionOf, stagePicture, type Picture } from '../picture/stage-picture.ts';
 import { Modal } from './Modal.tsx';
 import { NotMade } from './NotMade.tsx';
 import { writeTrace, type TraceWriting } from './write-trace.ts';
@@ -117,9 +117,7 @@ function PictureWay({ name }: { readonly name: string }) {
   const shown = usePlayground((state) => state.preferences.theme);
   const [theme, setTheme] = useState(shown);
   const draw = (): Picture => {
-    const { view, preferences } = playground.store.getState();
-    const caption = `${view.run.title[preferences.language]} · ${clockText(view.nowUs, 'millis')} · Highwater`;
-    const picture = stagePicture({ theme, caption, packets });
+    const picture = stagePicture({ theme, caption: captionOf(playground.store.getState()), packets });
     if (picture === null) throw new Error(words.sharing.noStage);
     return picture;
   };

@@ -30,6 +30,7 @@ export const runStatesEn = {
     storage: 'The storage behind the disks failed. Kafka has nothing to do with it.',
     divergence: 'A machine and its replay disagree.',
     otherEngine: 'Another version of the engine made this link, and this one cannot play its run.',
+    worker: 'A part of Highwater did not load, or this browser does not let it run.',
   },
   failedWhere: 'where',
   failedWhen: 'when',

@@ -31,6 +31,7 @@ export const runStatesKo: Dictionary['states'] = {
     storage: '디스크를 담는 저장소에 문제가 생겼습니다. 카프카와는 관계없습니다.',
     divergence: '머신과 그 재현이 서로 다릅니다.',
     otherEngine: '다른 버전의 엔진에서 만든 링크이고, 이 엔진은 그 실행을 재생할 수 없습니다.',
+    worker: 'Highwater의 일부를 불러오지 못했거나, 이 브라우저가 실행을 막았습니다.',
   },
   failedWhere: '어디서',
   failedWhen: '언제',

@@ -1,4 +1,6 @@
+import type { PlaygroundState } from '../../playground/store/playground-store.ts';
 import type { PaintedPackets } from '../app/playground-context.tsx';
+import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainLook } from './plain-style.ts';
 import { escaped, newSvgPen } from './svg-pen.ts';
 
@@ -73,6 +75,11 @@ export function stagePicture({ theme, caption, packets }: PictureChoice): Pictur
   } finally {
     holder.outer.remove();
   }
+}
+
+/** Of which run and moment a picture is. */
+export function captionOf({ view, preferences }: Pick<PlaygroundState, 'view' | 'preferences'>): string {
+  return `${view.run.title[preferences.language]} · ${clockText(view.nowUs, 'millis')} · Highwater`;
 }
 
 /** A drawing, and the part of it that is in sight. */
