@@ -111,7 +111,7 @@ function describeResponse(frame: ResponseFrame): Told {
   const told = (kind: MessageKind, label: string): Told => ({ kind, label, api: frame.api });
   switch (frame.api) {
     case 'Produce':
-      return told('produce', 'ack');
+      return told('produce', frame.body.responses.some((topic) => topic.partitionResponses.some((part) => part.errorCode !== 0)) ? 'refused' : 'ack');
     case 'Fetch': {
       const parts = frame.body.responses.flatMap((topic) => topic.partitions);
       const sources = parts.map((part) => (part.records ?? []).filter((batch) => batch.length >= BATCH_OVERHEAD_BYTES)).filter((some) => some.length > 0);
@@ -120,7 +120,7 @@ function describeResponse(frame: ResponseFrame): Told {
       const last = batches[batches.length - 1];
       if (first === undefined || last === undefined) {
         const answered = parts.find((part) => part.errorCode === 0);
-        return told('fetch', answered === undefined && parts.length > 0 ? 'refused' : `HW ${answered?.highWatermark ?? ''}`.trim());
+        return told('fetch', errorOf(frame) !== 0 || (answered === undefined && parts.length > 0) ? 'refused' : `HW ${answered?.highWatermark ?? ''}`.trim());
       }
       const from = baseOffset(first);
       const to = lastOffset(last);
@@ -129,8 +129,13 @@ function describeResponse(frame: ResponseFrame): Told {
       return told('data', sources.length > 1 ? `×${count}` : from === to ? String(from) : `${from}–${to}`);
     }
     default:
-      return told(kindOfOther(frame), `${frame.api} ✓`);
+      return told(kindOfOther(frame), `${frame.api} ${errorOf(frame) === 0 ? '✓' : 'refused'}`);
   }
+}
+
+/** The error of an answer as a whole; 0: none. */
+export function errorOf({ body }: ResponseFrame): number {
+  return 'errorCode' in body && typeof body.errorCode === 'number' ? body.errorCode : 0;
 }
 
 function kindOfOther({ api }: RequestFrame | ResponseFrame): MessageKind {

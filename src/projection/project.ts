@@ -14,6 +14,7 @@ import { groupsOf } from './groups/project-groups.ts';
 import { linksOf } from './links.ts';
 import { partitionsByKey, replicaOn } from './look-up.ts';
 import { messagesOf } from './messages.ts';
+import { minIsrInForce, minIsrOf } from './min-isr.ts';
 import { remember } from './remember.ts';
 import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from './replica-rows.ts';
 import { committedTree, storedTree, topicsOf, truthOf } from './truth.ts';
@@ -47,9 +48,10 @@ export function projectView(input: ProjectionInput): View {
     world.runners.flatMap((runner) => brokerRows(runner, runner.state, partitions, world.codecs)),
     partitions,
   );
+  const configs = configsOf(world, tree);
   return {
     nowUs: world.nowUs,
-    run: runOf(world),
+    run: runOf(world, { topics, partitions, configs }),
     ensemble: ensembleOf(world),
     truth: truthOf(tree),
     topics,
@@ -64,7 +66,7 @@ export function projectView(input: ProjectionInput): View {
     events: input.events,
     invariants: invariantsOf(input.ghosts),
     lostRecordCount: input.ghosts.losses.reduce((sum, loss) => sum + loss.recordCount, 0),
-    configs: configsOf(world, tree),
+    configs,
   };
 }
 
@@ -75,10 +77,12 @@ const brokerRows = remember((runner: Runner, _state: MachineState, partitions: r
 const producerRows = remember((runner: Runner, _state: MachineState) => producerOf(runner, processOf(runner)));
 const consumerRows = remember((runner: Runner, _state: MachineState) => consumerOf(runner, processOf(runner)));
 
-function runOf(world: World): RunView {
+function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'configs'>): RunView {
   const { scenario } = world;
   const acks = scenario.cluster.producers[0]?.config.configs['acks'] ?? 'all';
-  const minIsr = scenario.cluster.topics[0]?.configs?.['min.insync.replicas'] ?? '1';
+  const [first] = scenario.cluster.topics;
+  const partition = cluster.partitions.find(({ topic }) => topic === first?.topic);
+  const minIsr = partition === undefined ? minIsrInForce(first?.configs, cluster.configs.brokers[0]?.sources) : minIsrOf(cluster, partition);
   return {
     scenario: scenario.name,
     title: scenario.title,

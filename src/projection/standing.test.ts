@@ -15,13 +15,15 @@ function cluster(given: {
   readonly partition?: Partial<PartitionView>;
   readonly servers?: number;
   readonly minIsr?: string;
-}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'ensemble' | 'lostRecordCount'> {
+}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'configs' | 'run' | 'ensemble' | 'lostRecordCount'> {
   const partition = { ...ORDERS, leader: 1, isr: [1, 2, 3], replicas: [1, 2, 3], adding: [], removing: [], ...given.partition };
   return {
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
     brokers: VIEW.brokers.map((broker) => ({ ...broker, process: given.down?.[broker.brokerId] ?? 'running' })),
     topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': given.minIsr ?? '2' } })),
     ensemble: { ...VIEW.ensemble, inQuorumCount: given.servers ?? 3 },
+    configs: VIEW.configs,
+    run: VIEW.run,
     lostRecordCount: 0,
   };
 }

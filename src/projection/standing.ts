@@ -1,3 +1,4 @@
+import { minIsrOf } from './min-isr.ts';
 import type { BrokerOutline, PartitionView, ProcessView, View } from './view.ts';
 
 /** How the cluster stands, by the worst that is so now. `keys`: of the partitions that it concerns; the one in focus comes first. */
@@ -20,11 +21,12 @@ export function isAtWork(process: ProcessView): boolean {
   return process === 'running' || process === 'stopping';
 }
 
-interface Cluster extends Pick<View, 'partitions' | 'topics' | 'ensemble' | 'lostRecordCount'> {
+interface Cluster extends Pick<View, 'partitions' | 'topics' | 'configs' | 'run' | 'ensemble' | 'lostRecordCount'> {
   readonly brokers: readonly BrokerOutline[];
 }
 
-export function standingOf({ partitions, brokers, topics, ensemble, lostRecordCount }: Cluster, focus: string | null): Standing {
+export function standingOf(cluster: Cluster, focus: string | null): Standing {
+  const { partitions, brokers, run, ensemble, lostRecordCount } = cluster;
   const known = partitions.filter(({ leader }) => leader !== null);
   if (known.length === 0) return { kind: 'empty' };
   const serving = new Set(brokers.filter(({ process }) => isAtWork(process)).map(({ brokerId }) => brokerId));
@@ -36,13 +38,14 @@ export function standingOf({ partitions, brokers, topics, ensemble, lostRecordCo
   const leaderless = thoseThat(({ leader }) => leader === null || !serving.has(leader));
   if (leaderless.length > 0) return { kind: 'leaderless', keys: keysOf(leaderless), isDecidable };
   if (!isDecidable) return { kind: 'undecidable' };
-  const minIsrs = new Map(topics.map(({ topic, configs }) => [topic, Number(configs['min.insync.replicas'] ?? 1)]));
-  const minIsrOf = ({ topic }: PartitionView): number => minIsrs.get(topic) ?? 1;
-  const below = thoseThat((row) => row.isr.length < minIsrOf(row));
+  // Since 3.7 no more are needed than there are replicas (Partition.effectiveMinIsr).
+  const mostOf = ({ replicas }: PartitionView): number => (run.features.holdsBelowMinIsr === false ? Infinity : replicas.length);
+  const neededBy = (row: PartitionView): number => Math.min(minIsrOf(cluster, row), mostOf(row));
+  const below = thoseThat((row) => row.isr.length < mostOf(row) && row.isr.length < neededBy(row));
   const [first] = below;
   if (first !== undefined) {
-    const [inSync, wanted] = [first.isr.length, minIsrOf(first)];
-    return { kind: 'belowMinIsr', keys: keysOf(below.filter((row) => row.isr.length === inSync && minIsrOf(row) === wanted)), inSync, wanted };
+    const [inSync, wanted] = [first.isr.length, neededBy(first)];
+    return { kind: 'belowMinIsr', keys: keysOf(below.filter((row) => row.isr.length === inSync && neededBy(row) === wanted)), inSync, wanted };
   }
   const under = thoseThat((row) => row.isr.length < copiesOf(row));
   if (under.length > 0) return { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under) };

@@ -6,6 +6,7 @@ import type { RequestFrame, RequestFrameOf, ResponseFrame, ResponseFrameOf } fro
 import type { ZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
 import type { WireOperation } from '../../engine/protocol/zookeeper-types.ts';
 import { runningBrokers } from '../leaders.ts';
+import { errorOf } from '../messages.ts';
 import type { PartitionKey } from '../view.ts';
 import type { FlowGroup, Said } from './flow-view.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
@@ -85,7 +86,7 @@ function responseSaying(recording: FlowRecording, sent: SentMessage, frame: Resp
     case 'Metadata':
       return leaderSaying(recording, sent, frame, focus);
     default: {
-      const error = 'errorCode' in frame.body && typeof frame.body.errorCode === 'number' ? frame.body.errorCode : 0;
+      const error = errorOf(frame);
       const group = groupOf(recording, sent);
       return error === 0 ? { said: { type: 'answer', api: frame.api }, group, weight: 1 } : refusal(error, group);
     }

@@ -225,7 +225,8 @@ export const english: Templates = {
       ? say`${span('control', `zk${event.server}`)} serves alone: no other server holds what it holds.`
       : say`${span('control', `zk${event.server}`)} leads the ensemble in epoch ${event.epoch}, with ${event.followers.length === 0 ? 'no followers' : event.followers.map((id) => `zk${id}`).join(', ')}.`,
   ZooKeeperFollowing: (event) => say`zk${event.server} follows zk${event.leader}, epoch ${event.epoch}.`,
-  ZooKeeperQuorumLost: (event) => say`zk${event.server} ${span('out', 'lost the majority')}: ZooKeeper answers nobody until it has one again.`,
+  ZooKeeperQuorumLost: (event) =>
+    say`zk${event.server} ${span('out', 'is out of the quorum')} and answers nobody. ZooKeeper works only while a majority of its servers is together.`,
   ZooKeeperDiskRefused: (event) =>
     say`The disk of zk${event.server} ${span('out', 'refuses a write')} (${event.error}): it serves nobody until the disk takes writes again. The others go on while they are a majority.`,
   ZooKeeperTransactionApplied: (event) => say`zk${event.server} applies ${event.kind}${event.path === null ? '' : ` ${event.path}`}.`,

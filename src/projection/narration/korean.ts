@@ -227,7 +227,7 @@ export const korean: Templates = {
       : malhae`${span('control', `zk${event.server}`)}(이)가 에포크 ${event.epoch}에서 앙상블의 리더가 되었습니다. 팔로워는 ${event.followers.length === 0 ? '없습니다' : `${event.followers.map((id) => `zk${id}`).join(', ')}입니다`}.`,
   ZooKeeperFollowing: (event) => malhae`zk${event.server}(이)가 에포크 ${event.epoch}에서 ${`zk${event.leader}`}(을)를 따릅니다.`,
   ZooKeeperQuorumLost: (event) =>
-    malhae`zk${event.server}(이)가 ${span('out', '과반수를 잃었습니다')}. 과반수를 되찾을 때까지 ZooKeeper는 아무에게도 답하지 않습니다.`,
+    malhae`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠져')} 아무에게도 답하지 않습니다. ZooKeeper는 서버 과반수가 서로 이어져 있을 때만 동작합니다.`,
   ZooKeeperDiskRefused: (event) =>
     malhae`zk${event.server}의 디스크가 ${span('out', '쓰기를 거부합니다')}(${event.error}). 디스크가 다시 쓰기를 받을 때까지 이 서버는 아무에게도 답하지 않습니다. 나머지는 과반수인 동안 계속합니다.`,
   ZooKeeperTransactionApplied: (event) => malhae`zk${event.server}(이)가 ${event.kind}${event.path === null ? '' : ` ${event.path}`}(을)를 적용합니다.`,

@@ -103,7 +103,7 @@ function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
         ? { shape: 'minus', tone: 'out', weight: 7, words: { en: `session ${registeredBroker(event)} expired`, ko: `세션 ${registeredBroker(event)} 만료` } }
         : null;
     case 'ZooKeeperQuorumLost':
-      return { shape: 'minus', tone: 'out', weight: 6, words: { en: 'ZooKeeper majority lost', ko: 'ZooKeeper 과반수 잃음' } };
+      return { shape: 'minus', tone: 'out', weight: 6, words: { en: `zk${event.server} out of quorum`, ko: `zk${event.server} 쿼럼 이탈` } };
     case 'BrokerFailureHandled':
       return { shape: 'minus', tone: 'out', weight: 5, words: { en: `${idList(event.brokerIds, '?')} gone`, ko: `${idList(event.brokerIds, '?')} 사라짐` } };
     case 'LogDirFailed':

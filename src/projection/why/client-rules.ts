@@ -1,17 +1,21 @@
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
-import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
+import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import type { ProducerView } from '../clients/machines-view.ts';
+import { runningBrokers } from '../leaders.ts';
 import type { PartitionKey } from '../view.ts';
-import { factStep, hostOfBroker, keyOf, lastTold, rankOf, type Inquiry, type RecordOf } from './inquiry.ts';
+import { eventStep, factStep, hostOfBroker, keyOf, lastTold, rankOf, type Inquiry, type RecordOf } from './inquiry.ts';
 import { isRequest, lastStepOf, lastWordOn, partitionOf, replicaOn } from './evidence.ts';
 import { outsiders } from './isr-rules.ts';
 import { epochSteps, leaderless } from './leader-rules.ts';
 import { writeStory } from './record-story.ts';
-import { silencedBy } from './silence.ts';
+import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
 import { waterSteps } from './water-rules.ts';
 import type { Explained, WhyStep } from './why-view.ts';
+
+/** A batch is tried for no longer than this by default (`delivery.timeout.ms`). */
+const RETRIED_US = 120_000_000;
 
 /** A producer: what its oldest record waits for, or why records were refused, or that all is well. */
 export function explainProducer(inquiry: Inquiry, { host }: ProducerView): Explained {
@@ -58,8 +62,10 @@ function produceWaits(inquiry: Inquiry, host: string, { batch, nodeId }: Waiting
   if (partition === null) return [waits];
   const leader = nodeId ?? partition.leader ?? -1;
   const leaderHost = hostOfBroker(inquiry, leader);
-  const isDown = leaderHost === null || silencedBy(inquiry.told, leaderHost, inquiry.world.nowUs) !== null;
+  const isDown = leaderHost === null || downBy(inquiry.told, leaderHost, inquiry.world.nowUs) !== null;
   if (isDown) return [waits, ...(partition.leader === leader ? leaderless(inquiry, partition) : silenceStory(inquiry, leaderHost ?? '', inquiry.world.nowUs))];
+  const cut = silenceStory(inquiry, leaderHost, inquiry.world.nowUs, [host]);
+  if (cut.length > 0) return [waits, ...cut];
   if (nodeId === null) return [waits, factStep(inquiry, { type: 'lingers', client: host }, { host, key, by: sent })];
   const arrival = lastStepOf(inquiry, leaderHost, (step) => isRequest(step, { from: rankOf(inquiry, host), api: 'Produce' }));
   const required = requiredOffset(inquiry, leader, { key, client: host });
@@ -100,8 +106,9 @@ export function explainRefusal(inquiry: Inquiry, failed: RecordOf<'RecordsFailed
   const story = storyOf(inquiry, failed);
   const partition = partitionOf(inquiry, keyOf(failed.event) ?? '');
   if (partition === null) return { subject, steps: story };
+  const refused = lastTold(inquiry.told, 'RequestRefused', (event) => event.error === error && keyOf(event) === partition.key, failed.id.atUs);
   if (error === 'NOT_ENOUGH_REPLICAS' || error === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND')
-    return { subject, steps: [...refusals(story), ...tooFew(inquiry, failed)] };
+    return { subject, steps: [...refusals(story), ...(refused === null ? [] : tooFew(inquiry, refused))] };
   if (error === 'TimeoutException') return { subject, steps: [story[0] as WhyStep, ...leaderAtFailure(inquiry, failed)] };
   return { subject, steps: story };
 }
@@ -112,18 +119,17 @@ function refusals(story: readonly WhyStep[]): readonly WhyStep[] {
   return refused === undefined ? story.slice(0, 1) : [story[0] as WhyStep, refused];
 }
 
-/** How many were in sync when it was refused, and who was missing because of what. */
-export function tooFew(inquiry: Inquiry, { event, id }: RecordOf<'RecordsFailed'> | RecordOf<'RequestRefused'>): readonly WhyStep[] {
-  const then = inquiry.told.filter((record) => record.id.atUs <= id.atUs);
-  const past: Inquiry = { ...inquiry, told: then };
-  const word = lastWordOn(past, event);
+/** How many were in sync and how many were asked for, as the leader had both when it refused; and who was missing because of what. */
+function tooFew(inquiry: Inquiry, refused: RecordOf<'RequestRefused'>): readonly WhyStep[] {
+  const { event, host, id } = refused;
   const now = partitionOf(inquiry, keyOf(event) ?? '');
-  if (now === null || word === null || (word.event.type !== 'IsrChanged' && word.event.type !== 'LeaderElected')) return [];
-  const { isr } = word.event;
-  const minIsr = Number(inquiry.view.topics.find(({ topic }) => topic === event.topic)?.configs['min.insync.replicas'] ?? 1);
-  const host = hostOfBroker(inquiry, word.event.leader);
-  const fact = factStep(inquiry, { type: 'underMinIsr', count: isr.length, minIsr }, { host, key: now.key, by: word });
-  const missing = now.replicas
+  const leader = runningBrokers(inquiry.replay(id.atUs, id.atUs + 1, {})).find(({ identity }) => identity.brokerId === event.brokerId);
+  const then = now === null || leader === undefined ? undefined : mapGet(leader.partitions, now.key);
+  if (now === null || then?.role.kind !== 'leader') return [];
+  const isr = then.role.committedIsr;
+  const by = lastWordOn({ told: inquiry.told.filter((record) => record.id.atUs <= id.atUs) }, event);
+  const fact = factStep(inquiry, { type: 'underMinIsr', count: isr.length, minIsr: then.log.config.minInsyncReplicas }, { host, key: now.key, by });
+  const missing = then.replicas
     .filter((brokerId) => !isr.includes(brokerId))
     .flatMap((brokerId) => silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', id.atUs));
   return [fact, ...(missing.length > 0 ? missing : outsiders(inquiry, now))];
@@ -136,7 +142,11 @@ function leaderAtFailure(inquiry: Inquiry, { event, id }: RecordOf<'RecordsFaile
   const host = hostOfBroker(inquiry, leader);
   const key = keyOf(event);
   if (host === null) return word === null ? [] : storyOf(inquiry, word);
-  return [factStep(inquiry, { type: 'leaderDown', leader }, { host, key, by: word }), ...silenceStory(inquiry, host, id.atUs)];
+  const silence = silenceStory(inquiry, host, id.atUs, [event.client]);
+  if (silence.length > 0) return [factStep(inquiry, { type: 'leaderDown', leader }, { host, key, by: word }), ...silence];
+  // The leader was there and could be reached: what it answered last is the reason.
+  const refused = lastTold(inquiry.told, 'RequestRefused', (one) => one.from === event.client && keyOf(one) === key, id.atUs);
+  return refused === null || id.atUs - refused.id.atUs > RETRIED_US ? [] : [eventStep(refused), ...explainRequest(inquiry, refused)];
 }
 
 /** A request that was refused: what its sender went by, or what is missing. */
@@ -145,10 +155,21 @@ export function explainRequest(inquiry: Inquiry, refused: RecordOf<'RequestRefus
   const key = keyOf(event);
   switch (event.error) {
     case 'NOT_ENOUGH_REPLICAS':
+    case 'NOT_ENOUGH_REPLICAS_AFTER_APPEND':
       return tooFew(inquiry, refused);
+    case 'REQUEST_TIMED_OUT': {
+      if (event.api !== 'Produce') return storyOf(inquiry, refused).slice(1);
+      const followers = partitionOf(inquiry, key ?? '')?.replicas.filter((brokerId) => brokerId !== event.brokerId) ?? [];
+      const silences = followers.flatMap((brokerId) => silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', id.atUs, [host]));
+      return [factStep(inquiry, { type: 'timedOut' }, { host, key, by: refused }), ...silences];
+    }
+    case 'UNKNOWN_LEADER_EPOCH':
+      return [
+        factStep(inquiry, { type: 'ahead', from: event.from, brokerId: event.brokerId }, { host, key, by: refused }),
+        ...epochSteps(inquiry, event, id.atUs),
+      ];
     case 'NOT_LEADER_OR_FOLLOWER':
     case 'FENCED_LEADER_EPOCH':
-    case 'UNKNOWN_LEADER_EPOCH':
       return [factStep(inquiry, { type: 'outOfDate', from: event.from }, { host, key, by: refused }), ...epochSteps(inquiry, event, id.atUs)];
     case 'KAFKA_STORAGE_ERROR': {
       const failed = lastTold(inquiry.told, 'LogDirFailed', (_, record) => record.host === host, id.atUs + 1);

@@ -5,14 +5,15 @@ import type { PartitionKey } from '../view.ts';
 import { lastStepOf, partitionOf, replicaOn } from './evidence.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry } from './inquiry.ts';
 import { leaderless } from './leader-rules.ts';
-import { silencedBy } from './silence.ts';
+import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
 import { waterSteps } from './water-rules.ts';
 import type { Explained, WhyStep } from './why-view.ts';
 
 /** A consumer: why it has nothing to do, or why it is behind. */
 export function explainConsumer(inquiry: Inquiry, consumer: ConsumerView): Explained {
-  const { host, positions, application } = consumer;
+  const { host, application } = consumer;
+  const positions = consumer.positions.map((row) => asLeaderHasIt(inquiry, host, row));
   const group = inquiry.view.groups.find((row) => row.groupId === consumer.group) ?? null;
   const lagging = positions.reduce<PositionView | null>((most, row) => ((row.lag ?? 0) > (most?.lag ?? 0) ? row : most), null);
   if (application.isPaused) {
@@ -20,10 +21,28 @@ export function explainConsumer(inquiry: Inquiry, consumer: ConsumerView): Expla
     return { subject: { type: 'consumerStands', host }, steps: [factStep(inquiry, { type: 'paused', client: host }, { host, key: null, by })] };
   }
   if (positions.length === 0) return { subject: { type: 'consumerIdle', host }, steps: withoutPartitions(inquiry, consumer, group) };
+  if (positions.every(({ position }) => position === null)) {
+    const fact = factStep(inquiry, { type: 'seeks', client: host }, { host, key: null, by: lastStepOf(inquiry, host, () => true) });
+    return { subject: { type: 'consumerStands', host }, steps: [fact] };
+  }
   // What its application has and has not worked on is behind as well.
   const lag = application.waitingCount + positions.reduce((sum, row) => sum + (row.lag ?? 0), 0);
   if (lag > 0) return { subject: { type: 'consumerLags', host, lag }, steps: behind(inquiry, consumer, lagging) };
   return { subject: { type: 'consumerIdle', host }, steps: readAll(inquiry, consumer) };
+}
+
+/** A consumer knows the high watermark of its last answer; what has been committed since is there to be read all the same. */
+function asLeaderHasIt(inquiry: Inquiry, host: string, row: PositionView): PositionView {
+  const replica = replicaOn(inquiry, partitionOf(inquiry, row.key)?.leader ?? null, row.key);
+  if (replica?.role !== 'leader' || row.position === null) return row;
+  const { highWatermark, lastStableOffset } = replica;
+  const readable = readsCommitted(inquiry, host) ? lastStableOffset : highWatermark;
+  return { ...row, highWatermark, lag: Math.max(0, readable - row.position) };
+}
+
+function readsCommitted({ world }: Inquiry, host: string): boolean {
+  const process = runnerOf(world, host)?.state.process.state;
+  return process?.kind === 'consumer' && process.state.settings.isolation === 'read_committed';
 }
 
 /** In no generation yet, or one member too many, or the group rebalances. */
@@ -82,7 +101,7 @@ function readAll(inquiry: Inquiry, { host, positions }: ConsumerView): readonly 
   const partition = partitionOf(inquiry, key);
   if (partition === null) return [all];
   const leaderHost = inquiry.view.brokers.find((broker) => broker.brokerId === partition.leader)?.host;
-  if (leaderHost === undefined || silencedBy(inquiry.told, leaderHost, inquiry.world.nowUs) !== null) return [all, ...leaderless(inquiry, partition)];
+  if (leaderHost === undefined || downBy(inquiry.told, leaderHost, inquiry.world.nowUs) !== null) return [all, ...leaderless(inquiry, partition)];
   if (most.count === 0) return [all, ...waterSteps(inquiry, partition)];
   return [
     all,
@@ -93,11 +112,9 @@ function readAll(inquiry: Inquiry, { host, positions }: ConsumerView): readonly 
 
 /** Above the last stable offset a consumer with `read_committed` gets nothing: the transaction that begins there is still open. */
 function openTransaction(inquiry: Inquiry, host: string, key: PartitionKey): readonly WhyStep[] | null {
-  const process = runnerOf(inquiry.world, host)?.state.process.state;
   const leader = partitionOf(inquiry, key)?.leader ?? -1;
   const replica = replicaOn(inquiry, leader, key);
-  const isolation = process?.kind === 'consumer' ? process.state.settings.isolation : 'read_uncommitted';
-  if (isolation !== 'read_committed' || replica === null || replica.lastStableOffset >= replica.highWatermark) return null;
+  if (!readsCommitted(inquiry, host) || replica === null || replica.lastStableOffset >= replica.highWatermark) return null;
   const fact = factStep(inquiry, { type: 'openTransaction', key, offset: replica.lastStableOffset }, { host: hostOfBroker(inquiry, leader), key, by: null });
   const begun = lastTold(inquiry.told, 'TransactionBegun', () => true);
   return [fact, ...(begun === null ? [] : [eventStep(begun)])];
@@ -120,8 +137,9 @@ function fetchOf(inquiry: Inquiry, host: string, key: string): readonly WhyStep[
   const partition = partitionOf(inquiry, key);
   const leaderHost = inquiry.view.brokers.find((broker) => broker.brokerId === partition?.leader)?.host;
   if (partition === null || leaderHost === undefined) return [];
-  const silence = silenceStory(inquiry, leaderHost, inquiry.world.nowUs);
-  if (silence.length > 0) return leaderless(inquiry, partition);
+  if (downBy(inquiry.told, leaderHost, inquiry.world.nowUs) !== null) return leaderless(inquiry, partition);
+  const cut = silenceStory(inquiry, leaderHost, inquiry.world.nowUs, [host]);
+  if (cut.length > 0) return cut;
   const message = inquiry.view.messages.find((one) => one.api === 'Fetch' && (one.from === host || one.to === host));
   const by = lastStepOf(inquiry, leaderHost, ({ traces }) => traces.some(({ event }) => event.type === 'HighWatermarkAdvanced'));
   const step = factStep(inquiry, { type: 'onTheWay', client: host, brokerId: partition.leader ?? -1 }, { host: leaderHost, key, by });

@@ -8,8 +8,8 @@ import { explainReplica } from './isr-rules.ts';
 import { explainLeader, quorumSteps } from './leader-rules.ts';
 import { explainMessage } from './message-rule.ts';
 import { shorten } from './shorten.ts';
-import { silencedBy } from './silence.ts';
-import { silenceStory, storyOf } from './story.ts';
+import { downBy } from './silence.ts';
+import { absenceStory, silenceStory, storyOf } from './story.ts';
 import { explainTruncation } from './truncation-rule.ts';
 import { explainWater } from './water-rules.ts';
 import type { Explained, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
@@ -88,7 +88,7 @@ function explainController(inquiry: Inquiry): Explained {
   if (controller !== null) return { subject: { type: 'controller', brokerId: controller }, steps: story };
   return {
     subject: { type: 'noController' },
-    steps: quorumSteps(inquiry) ?? (elected === null ? [] : silenceStory(inquiry, elected.host, inquiry.world.nowUs)),
+    steps: quorumSteps(inquiry) ?? (elected === null ? [] : absenceStory(inquiry, elected.event.brokerId)),
   };
 }
 
@@ -103,8 +103,8 @@ function explainQuorum(inquiry: Inquiry): Explained {
 function explainMachine(inquiry: Inquiry, host: string): Explained | null {
   const { view, told, world } = inquiry;
   if (!world.surroundings.hosts.includes(host)) return null;
-  const silence = silencedBy(told, host, world.nowUs);
-  if (silence !== null && silence.event.type !== 'LinkCut') return { subject: { type: 'machineDown', host }, steps: silenceStory(inquiry, host, world.nowUs) };
+  const silence = downBy(told, host, world.nowUs);
+  if (silence !== null) return { subject: { type: 'machineDown', host }, steps: silenceStory(inquiry, host, world.nowUs) };
   const producer = view.producers.find((row) => row.host === host);
   if (producer !== undefined) return explainProducer(inquiry, producer);
   const consumer = view.consumers.find((row) => row.host === host);

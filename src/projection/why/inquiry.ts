@@ -14,7 +14,8 @@ export interface Inquiry {
   readonly told: readonly TraceRecord[];
   /** Causes of what came before this moment. */
   readonly recent: Causes;
-  readonly replay: Replay;
+  /** Answers with the world as it stood at the end of the stretch. */
+  readonly replay: (...stretch: Parameters<Replay>) => World;
 }
 
 export function newInquiry(facts: Pick<Inquiry, 'world' | 'view' | 'told' | 'replay'>): Inquiry {

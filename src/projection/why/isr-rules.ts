@@ -7,7 +7,7 @@ import type { PartitionView } from '../view.ts';
 import { lastCommitOn, lastFetch, lastWordOn, replicaOn } from './evidence.ts';
 import { factStep, hostOfBroker, lastTold, type Inquiry } from './inquiry.ts';
 import { epochSteps, leaderless, quorumSteps, unheard } from './leader-rules.ts';
-import { silencedBy } from './silence.ts';
+import { downBy, silencedBy } from './silence.ts';
 import { brokerConfig, silenceStory, storyOf } from './story.ts';
 import { waterFacts } from './water-facts.ts';
 import type { Explained, WaterFact, WhyFact, WhyStep, WhySubject } from './why-view.ts';
@@ -34,7 +34,7 @@ function inside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId):
   const host = hostOfBroker(inquiry, brokerId);
   const replica = replicaOn(inquiry, leader, key);
   const known = replica?.followers.find((row) => row.brokerId === brokerId)?.logEndOffset ?? null;
-  const leaderRuns = silencedBy(inquiry.told, hostOfBroker(inquiry, leader ?? -1) ?? '', inquiry.world.nowUs) === null;
+  const leaderRuns = downBy(inquiry.told, hostOfBroker(inquiry, leader ?? -1) ?? '', inquiry.world.nowUs) === null;
   if (leader !== null && leader >= 0 && leaderRuns && replica?.role !== 'leader') return unheard(inquiry, partition);
   if (leader === null || leader < 0 || replica?.role !== 'leader')
     return [
@@ -42,7 +42,7 @@ function inside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId):
       ...leaderless(inquiry, partition),
     ];
   const behind = waterFacts(inquiry.view, partition).find((fact) => 'brokerId' in fact && fact.brokerId === brokerId);
-  const silence = host === null ? [] : silenceStory(inquiry, host, inquiry.world.nowUs);
+  const silence = host === null ? [] : silenceStory(inquiry, host, inquiry.world.nowUs, [hostOfBroker(inquiry, leader)]);
   // Nobody leaves the ISR while nothing can be written to ZooKeeper.
   const undecided = silence.length === 0 ? [] : (quorumSteps(inquiry) ?? []);
   const joined = isrChange(inquiry, partition, (before, after) => !before.includes(brokerId) && after.includes(brokerId));
@@ -83,7 +83,7 @@ export function followerBehind(inquiry: Inquiry, partition: PartitionView, fact:
   const message = inquiry.view.messages.find(
     ({ api, from, to, held }) => api === 'Fetch' && !held && ((from === host && to === leaderHost) || (from === leaderHost && to === host)),
   );
-  const silence = silenceStory(inquiry, host, inquiry.world.nowUs);
+  const silence = silenceStory(inquiry, host, inquiry.world.nowUs, [leaderHost]);
   return [silence.length > 0 || message === undefined ? step : { ...step, message }, ...patience(inquiry, partition, fact.brokerId), ...silence];
 }
 
@@ -95,8 +95,9 @@ function patience(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId
   const maxLagMs = leader === null ? undefined : brokerConfig(inquiry, leader)?.replicaLagTimeMaxMs;
   const host = hostOfBroker(inquiry, brokerId);
   if (caughtUpMs === null || maxLagMs === undefined || host === null) return [];
+  if (replicaOn(inquiry, leader, key)?.isr.includes(brokerId) !== true) return [];
   const untilUs = (Math.max(0, caughtUpMs - world.scenario.cluster.epochMs) + maxLagMs) * US_PER_MS;
-  const isSilent = silencedBy(told, host, world.nowUs) !== null;
+  const isSilent = silencedBy(told, host, world.nowUs, [hostOfBroker(inquiry, leader ?? -1)]) !== null;
   const fact: WhyFact = isSilent ? { type: 'mayLag', brokerId, maxLagMs, untilUs, isOver: untilUs <= world.nowUs } : { type: 'staysWhile', maxLagMs };
   return [factStep(inquiry, fact, { host, key, by: lastFetch(inquiry, partition, brokerId) })];
 }

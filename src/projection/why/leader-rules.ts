@@ -1,15 +1,15 @@
 import type { PartitionView } from '../view.ts';
 import { lastCommitOn, lastWordOn, lastWordToZooKeeper, replicaOn } from './evidence.ts';
 import { eventStep, factStep, hostOfBroker, lastTold, type Inquiry } from './inquiry.ts';
-import { silencedBy } from './silence.ts';
-import { sessionTimeoutMs, silenceStory, storyOf } from './story.ts';
+import { downBy, silencedBy } from './silence.ts';
+import { absenceStory, sessionTimeoutMs, silenceStory, storyOf } from './story.ts';
 import type { Explained, WhyFact, WhyStep } from './why-view.ts';
 
 /** Who leads and in which epoch: the election. Nobody: why none was possible, or has not come yet. */
 export function explainLeader(inquiry: Inquiry, partition: PartitionView): Explained {
   const { key, leader, leaderEpoch } = partition;
   const host = leader === null || leader < 0 ? null : hostOfBroker(inquiry, leader);
-  const leads = host !== null && leader !== null && silencedBy(inquiry.told, host, inquiry.world.nowUs) === null;
+  const leads = host !== null && leader !== null && downBy(inquiry.told, host, inquiry.world.nowUs) === null;
   if (!leads) return { subject: { type: 'nobodyLeads', key }, steps: leaderless(inquiry, partition) };
   const hasHeard = replicaOn(inquiry, leader, key)?.role === 'leader';
   return { subject: { type: 'leads', key, leader, leaderEpoch }, steps: hasHeard ? epochSteps(inquiry, partition) : unheard(inquiry, partition) };
@@ -33,6 +33,11 @@ export function epochSteps(inquiry: Inquiry, { topic, partition }: Pick<Partitio
 export function unheard(inquiry: Inquiry, partition: PartitionView): readonly WhyStep[] {
   const { key, leader, leaderEpoch } = partition;
   const host = hostOfBroker(inquiry, leader ?? -1);
+  if (replicaOn(inquiry, leader, key)?.role === 'failed') {
+    const failed = lastTold(inquiry.told, 'LogDirFailed', (_, record) => record.host === host);
+    return [factStep(inquiry, { type: 'logOffline', leader: leader ?? -1 }, { host, key, by: failed }), ...(failed === null ? [] : storyOf(inquiry, failed))];
+  }
+  if (inquiry.view.brokers.some((broker) => broker.host === host && broker.process === 'starting')) return leaderless(inquiry, partition);
   const by = lastCommitOn(inquiry, partition) ?? lastWordOn(inquiry, partition);
   const step = factStep(inquiry, { type: 'hearsLater', leader: leader ?? -1, leaderEpoch }, { host, key, by });
   const message = inquiry.view.messages.find(({ api, to }) => api === 'LeaderAndIsr' && to === host);
@@ -42,7 +47,7 @@ export function unheard(inquiry: Inquiry, partition: PartitionView): readonly Wh
 /** No leader that works. Either nobody noticed yet, or nobody can decide, or nobody in the ISR is alive. */
 export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly WhyStep[] {
   const { key, isr, leader } = partition;
-  const { view, world } = inquiry;
+  const { view } = inquiry;
   const by = lastWordOn(inquiry, partition);
   if (leader === null) {
     const created = lastCommitOn(inquiry, partition);
@@ -50,11 +55,13 @@ export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly
     return [factStep(inquiry, { type: 'justCreated' }, { host: null, key, by: created }), ...story];
   }
   if (leader < 0) {
-    const silences = isr.flatMap((id) => silenceStory(inquiry, hostOfBroker(inquiry, id) ?? '', world.nowUs));
+    const silences = isr.flatMap((id) => absenceStory(inquiry, id));
+    const mayLead = (id: number): boolean => view.truth.liveBrokers.includes(id) && replicaOn(inquiry, id, key)?.role !== 'failed';
+    if (isr.some(mayLead)) return [factStep(inquiry, { type: 'electing' }, { host: null, key, by }), ...(by === null ? [] : storyOf(inquiry, by))];
     return [factStep(inquiry, { type: 'noLeader', isr }, { host: null, key, by }), ...silences];
   }
   const host = hostOfBroker(inquiry, leader);
-  const silence = host === null ? [] : silenceStory(inquiry, host, world.nowUs);
+  const silence = absenceStory(inquiry, leader);
   const down = factStep(inquiry, { type: 'leaderDown', leader }, { host, key, by });
   const quorum = quorumSteps(inquiry);
   if (quorum !== null) return [down, ...silence, ...quorum];
@@ -68,11 +75,11 @@ export function quorumSteps(inquiry: Inquiry): readonly WhyStep[] | null {
   const { servers, inQuorumCount } = inquiry.view.ensemble;
   const needed = Math.floor(servers.length / 2) + 1;
   if (inQuorumCount >= needed) return null;
-  const silent = servers.filter(({ host }) => silencedBy(inquiry.told, host, inquiry.world.nowUs) !== null);
-  const by = lastTold(inquiry.told, 'ZooKeeperQuorumLost', () => true);
-  const fact: WhyFact = { type: 'quorum', running: servers.length - silent.length, servers: servers.length, needed };
-  return [
-    factStep(inquiry, fact, { host: by?.host ?? null, key: null, by }),
-    ...silent.flatMap(({ host }) => silenceStory(inquiry, host, inquiry.world.nowUs)),
-  ];
+  const { told, world } = inquiry;
+  const hosts = servers.map(({ host }) => host);
+  const up = hosts.filter((host) => downBy(told, host, world.nowUs) === null);
+  const running = Math.max(0, ...up.map((host) => up.filter((other) => silencedBy(told, other, world.nowUs, [host]) === null).length));
+  const by = lastTold(told, 'ZooKeeperQuorumLost', () => true);
+  const fact: WhyFact = { type: 'quorum', running, servers: servers.length, needed };
+  return [factStep(inquiry, fact, { host: by?.host ?? null, key: null, by }), ...hosts.flatMap((host) => silenceStory(inquiry, host, world.nowUs, hosts))];
 }

@@ -3,7 +3,7 @@ import type { CausedStep, Causes } from '../../engine/world/causes.ts';
 import type { MessageView, ToldEvent, TraceEvent } from '../view.ts';
 import { registeredBroker } from '../narration/words.ts';
 import { concernOf, SAYS_ITS_COMMAND, weightiest, type Concern } from './bearing.ts';
-import { causesOfEvent, eventStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry } from './inquiry.ts';
+import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry } from './inquiry.ts';
 import { silencedBy } from './silence.ts';
 import type { WhyStep } from './why-view.ts';
 
@@ -50,7 +50,7 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
       if (concern.isAnswer && keyOf(news.event) !== null) concern = concernOf(news);
       if (news.event.type === 'LogDirFailed') return [...told, ...faultOf(inquiry, news)];
       const silent = isTimeOut(news.event) ? silentHosts(inquiry, news) : null;
-      if (silent !== null) return [...told, ...silent.flatMap((host) => silenceStory(inquiry, host, news.id.atUs))];
+      if (silent !== null) return [...told, ...silent.flatMap((host) => silenceStory(inquiry, host, news.id.atUs, waitersOf(inquiry, news)))];
     }
     carried = better(carried, isOwn ? messageInto(inquiry, step) : null);
     if (step.origin.type === 'command' && isOwn) {
@@ -89,10 +89,20 @@ function faultOf({ told }: Inquiry, { host, id }: TraceRecord): readonly WhyStep
 const DISK_FAULTS: ReadonlySet<TraceEvent['type']> = new Set(['DiskBroken', 'DiskFilled', 'PageCorrupted']);
 
 /** What silenced a machine, and what led to that. */
-export function silenceStory(inquiry: Inquiry, host: string, atUs: number): WhyStep[] {
-  const silence = silencedBy(inquiry.told, host, atUs);
+export function silenceStory(inquiry: Inquiry, host: string, atUs: number, peers?: readonly (string | null)[]): WhyStep[] {
+  const silence = silencedBy(inquiry.told, host, atUs, peers);
   if (silence === null) return [];
   return SAYS_ITS_COMMAND.has(silence.event.type) ? [eventStep(silence)] : storyOf(inquiry, silence);
+}
+
+/** Why a broker is not at work: what silences it, or, when it was started again, that it is not ready and what had ended it. */
+export function absenceStory(inquiry: Inquiry, brokerId: number): WhyStep[] {
+  const { told, view, world } = inquiry;
+  const host = hostOfBroker(inquiry, brokerId) ?? '';
+  const started = lastTold(told, 'ProcessStarting', (_, record) => record.host === host);
+  const isStarting = view.brokers.some((broker) => broker.brokerId === brokerId && broker.process === 'starting');
+  if (!isStarting || started === null) return silenceStory(inquiry, host, world.nowUs);
+  return [factStep(inquiry, { type: 'starts', brokerId }, { host, key: null, by: started }), ...silenceStory(inquiry, host, started.id.atUs - 1, [])];
 }
 
 /** The step only made room for work that had waited: what it told has nothing to do with that. */
@@ -179,6 +189,12 @@ function isTimeOut(event: TraceEvent): boolean {
     default:
       return false;
   }
+}
+
+/** Who waited, where that is known: a cable to anybody else is not the reason. */
+function waitersOf({ view }: Inquiry, { event, host }: TraceRecord): readonly string[] | undefined {
+  if (event.type === 'IsrChangeRequested') return [host];
+  return event.type === 'ZooKeeperSessionExpiring' || event.type === 'ZooKeeperQuorumLost' ? view.ensemble.servers.map((server) => server.host) : undefined;
 }
 
 /** Who was waited for in vain. */

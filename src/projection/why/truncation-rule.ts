@@ -1,7 +1,8 @@
+import type { BrokerId, InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf } from '../../engine/world/causes.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
-import { lastWordOn } from './evidence.ts';
-import { silencedBy } from './silence.ts';
+import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
 import type { Explained } from './why-view.ts';
 
@@ -9,85 +10,119 @@ import type { Explained } from './why-view.ts';
 const UNDER_WAY_US = 2_000_000;
 const SEARCHED_US = 30_000_000;
 
+/** Records that producers were told are kept, and by whom. */
+interface Promised {
+  readonly brokerId: BrokerId;
+  /** The first acknowledgement of them. */
+  readonly acknowledged: RecordOf<'RecordsAcknowledged'>;
+  readonly offset: Offset;
+  /** One past the last one. */
+  readonly end: Offset;
+  /** What ended the broker that had promised them; null: it ran on. */
+  readonly ended: TraceRecord | null;
+}
+
 /**
- * A replica cut records off, as the log that counts has another history from there on. Were they promised to anybody? Then a record was lost, and what is told
- * is who had promised it, who had no copy, and why the one without led.
+ * A replica cut records off, as the log that counts does not have them. Were they promised to anybody? Then records were lost, and what is told
+ * is who had promised them, who had no copy, and why the one without led.
  */
 export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'>): Explained {
-  const { brokerId, to, from } = cut.event;
-  const key = keyOf(cut.event) ?? '';
-  const host = hostOfBroker(inquiry, brokerId) ?? cut.host;
-  const word = lastWordOn({ ...inquiry, told: inquiry.told.filter((record) => record.id.atUs <= cut.id.atUs) }, cut.event);
-  const leader = word?.event.type === 'IsrChanged' || word?.event.type === 'LeaderElected' ? word.event.leader : -1;
+  const { host, event } = cut;
+  const key = keyOf(event) ?? '';
+  const plain = { type: 'event', host, event } as const;
+  const elected = lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === key && one.leader >= 0 && one.leader !== event.brokerId, cut.id.atUs);
+  if (event.reason !== 'divergingEpoch' || elected === null) {
+    const rule = event.reason === 'highWatermark' ? [factStep(inquiry, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
+    const story = storyOf(inquiry, cut);
+    return { subject: plain, steps: rule.length + story.length > 1 ? [...rule, ...story.slice(1)] : story };
+  }
+  const { leader, strategy } = elected.event;
   const leaderHost = hostOfBroker(inquiry, leader);
-  const parted = factStep(inquiry, { type: 'epochEnded', leader, offset: to }, { host: leaderHost, key, by: inquiryStep(inquiry, cut) });
-  const elected = lastTold(inquiry.told, 'LeaderElected', (event) => keyOf(event) === key && event.leader === leader, cut.id.atUs);
-  const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host, cut.id.atUs);
-  const silence = started === null ? null : silencedBy(inquiry.told, host, started.id.atUs - 1);
-  // Promises of the new leader are about other records.
-  const lost = promiseOf(inquiry, { key, from: to, end: from, endedUs: silence?.id.atUs ?? elected?.id.atUs ?? cut.id.atUs, besides: leaderHost });
-  if (lost === null || leaderHost === null)
-    return {
-      subject: { type: 'event', host: cut.host, event: cut.event },
-      steps: [
-        parted,
-        factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }),
-        ...(elected === null ? storyOf(inquiry, cut).slice(1) : storyOf(inquiry, elected)),
-      ],
-    };
-  const { acknowledged, offset } = lost;
-  const promise = factStep(
-    inquiry,
-    { type: 'acknowledged', client: acknowledged.event.client, brokerId, offset, acks: acknowledged.event.acks },
-    { host: acknowledged.host, key, by: acknowledged },
+  const found = causesOf(inquiry.replay, cut.id.atUs + 1).stepOf(cut.id);
+  const parted = factStep(inquiry, { type: 'epochEnded', leader, offset: event.to }, { host: leaderHost, key, by: found });
+  const lost = promisedBefore(inquiry, cut, elected);
+  if (lost === null)
+    return { subject: plain, steps: [parted, factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }), ...storyOf(inquiry, elected)] };
+  const { brokerId, acknowledged, offset, end, ended } = lost;
+  const { client, acks } = acknowledged.event;
+  const as = strategy === 'unclean' ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
+  const loss = lastTold(
+    inquiry.told,
+    'PoweredOff',
+    (_, record) => record.host === leaderHost && record.id.atUs > acknowledged.id.atUs - UNDER_WAY_US,
+    elected.id.atUs,
   );
-  const without = factStep(inquiry, { type: 'notCopied', brokerId: leader, offset }, { host: leaderHost, key, by: elected });
+  const lacked =
+    as === 'loser'
+      ? loss === null
+        ? []
+        : [eventStep(loss)]
+      : silenceStory(inquiry, leaderHost ?? '', acknowledged.id.atUs, [hostOfBroker(inquiry, brokerId)]);
   return {
-    subject: { type: 'recordLost', key, offset },
+    subject: { type: 'recordLost', key, offset, end },
     steps: [
       eventStep(cut),
       parted,
-      ...(elected === null ? [] : [eventStep(elected)]),
-      without,
-      ...(silence === null ? [] : [eventStep(silence)]),
-      promise,
-      ...silenceStory(inquiry, leaderHost, acknowledged.id.atUs),
+      eventStep(elected),
+      factStep(inquiry, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
+      ...(ended === null ? [] : [eventStep(ended)]),
+      factStep(inquiry, { type: 'acknowledged', client, brokerId, offset, end, acks }, { host: acknowledged.host, key, by: acknowledged }),
+      ...lacked,
     ],
   };
 }
 
-function inquiryStep({ replay }: Inquiry, { id }: RecordOf<'LogTruncated'>) {
-  return causesOf(replay, id.atUs + 1).stepOf(id);
+/** The replica wrote what it cuts when it led last, or copied it from the leader before the one that it follows now. */
+function promisedBefore(inquiry: Inquiry, cut: RecordOf<'LogTruncated'>, elected: RecordOf<'LeaderElected'>): Promised | null {
+  const reignOf = (isHe: (leader: BrokerId) => boolean) =>
+    lastTold(inquiry.told, 'LeaderElected', (event) => keyOf(event) === keyOf(cut.event) && isHe(event.leader), elected.id.atUs);
+  const own = reignOf((leader) => leader === cut.event.brokerId);
+  const last = reignOf((leader) => leader >= 0);
+  const written = own === null ? null : promisedIn(inquiry, own, cut);
+  if (written !== null || last === null || last === own) return written;
+  const copied = promisedIn(inquiry, last, cut);
+  // What was written while the replica was down is not what it has at these offsets.
+  return copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null ? copied : null;
 }
 
-/** The first record of a stretch of offsets that a producer was told is kept, before or just as the broker ended. */
-function promiseOf(
-  { replay, world }: Inquiry,
-  {
-    key,
-    from,
-    end,
-    endedUs,
-    besides,
-  }: { readonly key: string; readonly from: number; readonly end: number; readonly endedUs: number; readonly besides: string | null },
-): { readonly acknowledged: RecordOf<'RecordsAcknowledged'>; readonly offset: number } | null {
-  const untilUs = Math.min(world.nowUs, endedUs + UNDER_WAY_US);
-  let found: RecordOf<'RecordsAcknowledged'> | null = null;
-  causesOf(replay, untilUs).lastStep(
+/** What a leader acknowledged of the offsets that were cut, towards the end of the reign that began with this election. */
+function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, cut: RecordOf<'LogTruncated'>): Promised | null {
+  const { replay, world } = inquiry;
+  const { from, to } = cut.event;
+  const brokerId = reign.event.leader;
+  const host = hostOfBroker(inquiry, brokerId);
+  const { ended, atUs } = endOf(inquiry, reign, cut);
+  const isIt = (record: TraceRecord): record is RecordOf<'RecordsAcknowledged'> => {
+    const { event } = record;
+    return event.type === 'RecordsAcknowledged' && keyOf(event) === keyOf(cut.event) && event.baseOffset < from && event.baseOffset + event.recordCount > to;
+  };
+  const found: RecordOf<'RecordsAcknowledged'>[] = [];
+  causesOf(replay, atUs).lastStep(
     ({ traces, input }) => {
-      if (input.type === 'packet' && world.surroundings.hosts[input.packet.from] === besides) return false;
-      const told = traces.find(
-        (record): record is RecordOf<'RecordsAcknowledged'> =>
-          record.event.type === 'RecordsAcknowledged' &&
-          keyOf(record.event) === key &&
-          record.event.baseOffset < end &&
-          record.event.baseOffset + record.event.recordCount > from,
-      );
-      found = told ?? found;
-      return told !== undefined;
+      if (input.type === 'packet' && world.surroundings.hosts[input.packet.from] === host) found.push(...traces.filter(isIt));
+      return found.some(({ event }) => event.baseOffset <= to);
     },
-    { atUs: untilUs, withinUs: SEARCHED_US },
+    { atUs, withinUs: Math.min(SEARCHED_US, atUs - reign.id.atUs) },
   );
-  const acknowledged = found as RecordOf<'RecordsAcknowledged'> | null;
-  return acknowledged === null ? null : { acknowledged, offset: Math.max(from, acknowledged.event.baseOffset) };
+  const [acknowledged] = found.toSorted((a, b) => a.event.baseOffset - b.event.baseOffset);
+  if (acknowledged === undefined) return null;
+  const end = Math.min(from, Math.max(...found.map(({ event }) => event.baseOffset + event.recordCount)));
+  return { brokerId, acknowledged, offset: Math.max(to, acknowledged.event.baseOffset), end, ended };
+}
+
+/** A leader acknowledges until it is ended, or else until it hears of the next one, which may be just before the cut. */
+function endOf(
+  inquiry: Inquiry,
+  reign: RecordOf<'LeaderElected'>,
+  cut: RecordOf<'LogTruncated'>,
+): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
+  const { told } = inquiry;
+  const host = hostOfBroker(inquiry, reign.event.leader) ?? '';
+  const next = told.find(({ id, event }) => id.atUs > reign.id.atUs && event.type === 'LeaderElected' && keyOf(event) === keyOf(cut.event)) ?? cut;
+  const started = lastTold(told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > reign.id.atUs, next.id.atUs);
+  const ended = downBy(told, host, next.id.atUs) ?? (started === null ? null : downBy(told, host, started.id.atUs - 1));
+  if (ended === null) return { ended, atUs: cut.id.atUs };
+  // One that is told to stop goes on until it has handed over.
+  const lastUs = ended.event.type === 'ProcessStopping' ? next.id.atUs : ended.id.atUs;
+  return { ended, atUs: Math.min(cut.id.atUs, lastUs + UNDER_WAY_US) };
 }

@@ -1,15 +1,23 @@
+import { leadingReplica, type ReplicaRow } from '../leading-replica.ts';
+import { minIsrOf } from '../min-isr.ts';
 import type { BrokerView, PartitionView, View } from '../view.ts';
 import type { WaterFact } from './why-view.ts';
 
-interface Cluster extends Pick<View, 'topics' | 'run'> {
+interface Cluster extends Pick<View, 'topics' | 'configs' | 'run'> {
   readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process' | 'replicas'>[];
+}
+
+/** Where the water stands. With nobody of the ISR at work, that is what the files of its last member say. */
+export function waterOf(rows: readonly ReplicaRow[], partition: PartitionView): number {
+  return (leadingReplica(rows, partition) ?? rows.find(({ broker }) => partition.isr.includes(broker.brokerId))?.replica)?.highWatermark ?? 0;
 }
 
 /**
  * Why the water of a partition stands where it stands, by the leader's own rule (Partition.maybeIncrementLeaderHW): each fact as the engine has it, the
  * last the nearest to the reason. Made of the view alone, so the page can tell it as it changes.
  */
-export function waterFacts({ brokers, topics, run }: Cluster, partition: PartitionView): readonly WaterFact[] {
+export function waterFacts(cluster: Cluster, partition: PartitionView): readonly WaterFact[] {
+  const { brokers, run } = cluster;
   const { leader: leaderId, key, leaderEpoch, replicas } = partition;
   if (leaderId === null) return [{ type: 'justCreated' }];
   if (leaderId < 0) return [{ type: 'noLeader', isr: partition.isr }];
@@ -17,12 +25,12 @@ export function waterFacts({ brokers, topics, run }: Cluster, partition: Partiti
   const replica = leader?.replicas.find((row) => row.key === key);
   if (leader === undefined || replica === undefined || (leader.process !== 'running' && leader.process !== 'stopping'))
     return [{ type: 'leaderDown', leader: leaderId }];
+  if (replica.role === 'failed') return [{ type: 'logOffline', leader: leaderId }];
   if (replica.role !== 'leader') return [{ type: 'hearsLater', leader: leaderId, leaderEpoch }];
   // What the leader goes by: the cluster may have decided otherwise, and he has not heard yet.
   const { highWatermark, logEndOffset, isr } = replica;
-  const wanted = Number(topics.find((topic) => topic.topic === partition.topic)?.configs['min.insync.replicas'] ?? 1);
-  const minIsr = run.features.holdsBelowMinIsr === false ? 1 : Math.min(wanted, replicas.length);
-  if (isr.length < minIsr) return [{ type: 'underMinIsr', count: isr.length, minIsr }];
+  const minIsr = minIsrOf(cluster, partition);
+  if (run.features.holdsBelowMinIsr !== false && isr.length < Math.min(minIsr, replicas.length)) return [{ type: 'underMinIsr', count: isr.length, minIsr }];
   if (highWatermark >= logEndOffset) return [{ type: 'allHave', offset: highWatermark }];
   const facts: WaterFact[] = [{ type: 'leastEnd', isr, offset: highWatermark }];
   for (const { brokerId, logEndOffset: known } of replica.followers) {

@@ -1,18 +1,17 @@
-import { leadingReplica } from '../leading-replica.ts';
+import { replicaRows } from '../leading-replica.ts';
 import type { PartitionView } from '../view.ts';
 import { lastRise, lastWordOn } from './evidence.ts';
 import { factStep, hostOfBroker, type Inquiry } from './inquiry.ts';
 import { followerBehind, outsiders } from './isr-rules.ts';
 import { leaderless, unheard } from './leader-rules.ts';
 import { riseStory } from './record-story.ts';
-import { waterFacts } from './water-facts.ts';
+import { waterFacts, waterOf } from './water-facts.ts';
 import type { Explained, WaterFact, WhyStep } from './why-view.ts';
 
 /** The high watermark: what holds it, or what raised it last. */
 export function explainWater(inquiry: Inquiry, partition: PartitionView): Explained {
   const { key } = partition;
-  const rows = inquiry.view.brokers.flatMap((broker) => broker.replicas.filter((replica) => replica.key === key).map((replica) => ({ broker, replica })));
-  return { subject: { type: 'waterStands', key, offset: leadingReplica(rows, partition)?.highWatermark ?? 0 }, steps: waterSteps(inquiry, partition) };
+  return { subject: { type: 'waterStands', key, offset: waterOf(replicaRows(inquiry.view.brokers, key), partition) }, steps: waterSteps(inquiry, partition) };
 }
 
 export function waterSteps(inquiry: Inquiry, partition: PartitionView): readonly WhyStep[] {
@@ -28,6 +27,7 @@ function stepsOf(inquiry: Inquiry, partition: PartitionView, fact: WaterFact): r
     case 'leaderDown':
       return leaderless(inquiry, partition);
     case 'hearsLater':
+    case 'logOffline':
       return unheard(inquiry, partition);
     case 'underMinIsr':
       return [factStep(inquiry, fact, { ...about, by: lastWordOn(inquiry, partition) }), ...outsiders(inquiry, partition)];

@@ -43,6 +43,10 @@ function offsets({ baseOffset, logEndOffset }: { readonly baseOffset: number; re
   return `${logEndOffset - baseOffset <= 1 ? 'offset' : 'offsets'} ${offsetRange(baseOffset, logEndOffset)}`;
 }
 
+function lostOffsets({ offset, end }: { readonly offset: number; readonly end: number }): string {
+  return offsets({ baseOffset: offset, logEndOffset: end });
+}
+
 const REBALANCE_REASONS = {
   memberJoined: 'joined',
   memberRejoined: 'joined again',
@@ -76,7 +80,8 @@ export const whyEnglish: WhyWords = {
     quorum: () => say`Why can ZooKeeper decide?`,
     noQuorum: () => say`Why does ZooKeeper answer nobody?`,
     message: ({ from, to, api, answer }) => say`Why does ${machine(from)} ${answer ? 'answer' : 'send'} ${api} to ${machine(to)}?`,
-    recordLost: ({ key, offset }) => say`Why is the record at offset ${offset} of ${key} ${span('out', 'lost')}?`,
+    recordLost: (lost) =>
+      say`Why ${lost.end - lost.offset === 1 ? 'is the record' : 'are the records'} at ${lostOffsets(lost)} of ${lost.key} ${span('out', 'lost')}?`,
     event: () => [],
   },
   facts: {
@@ -90,6 +95,8 @@ export const whyEnglish: WhyWords = {
     leaderDown: (fact) => say`The cluster counts on ${leader(fact.leader)} to lead, and it says nothing.`,
     justCreated: () => say`It is just being created: the controller has yet to choose its first leader.`,
     hearsLater: (fact) => say`${Leader(fact.leader)} is to lead in epoch ${fact.leaderEpoch}, and has not been told yet.`,
+    logOffline: (fact) => say`${Leader(fact.leader)} is to lead, but its log is in a directory that has failed.`,
+    electing: () => say`A member of the ISR is alive, and the controller has yet to elect it.`,
     noLeader: (fact) => say`Nobody in the ISR ${isr(fact.isr)} is alive, and only one of them may lead.`,
     mayLag: (fact) =>
       fact.isOver
@@ -104,30 +111,45 @@ export const whyEnglish: WhyWords = {
     starts: (fact) => say`Broker ${fact.brokerId} is starting and reads its logs.`,
     askedIn: (fact) => say`Broker ${fact.brokerId} has caught up, and ${leader(fact.leader)} has it taken in now.`,
     isrStands: (fact) =>
-      fact.leader < 0 ? say`Nobody leads, and only a leader changes the ISR.` : say`The ISR is as ${leader(fact.leader)} left it: only a leader changes it.`,
+      fact.leader < 0
+        ? say`The controller takes brokers that are gone out of the ISR, but never the last one.`
+        : say`The ISR stands as it was: ${leader(fact.leader)} cannot change it now, and the controller has not yet.`,
     lastToCopy: (fact) => say`Broker ${fact.brokerId} was the last in the ISR to copy offset ${fact.offset}.`,
     outOfDate: (fact) => say`${sender(fact.from)} still went by what it knew of the leader before.`,
+    ahead: (fact) => say`${sender(fact.from)} knew of a newer epoch that broker ${fact.brokerId} had not heard of yet.`,
+    timedOut: () => say`The request’s time was over before its records were committed (acks=all).`,
     lagged: (fact) => say`Broker ${fact.brokerId} had not kept up with ${leader(fact.leader)} for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
     sessionExpired: (fact) => say`ZooKeeper had no word from broker ${fact.brokerId} for ${seconds(fact.timeoutMs)} and ended its session.`,
     sessionLasts: (fact) => say`ZooKeeper waits ${seconds(fact.timeoutMs)} for a word from it; only then can another one lead.`,
     needsHighWatermark: (fact) =>
       say`Broker ${fact.brokerId} last asked for offset ${fact.offset}; it gets in once it reaches the high watermark, ${water(fact.highWatermark)}.`,
     caughtUp: (fact) => say`Broker ${fact.brokerId} has all that the leader has, up to ${fact.offset}.`,
-    quorum: (fact) => say`${fact.running} of ${fact.servers} ZooKeeper servers can be reached, and a majority is ${fact.needed}.`,
-    epochEnded: (fact) => say`The log of ${leader(fact.leader)}, which leads, has other records from ${fact.offset} on.`,
+    quorum: (fact) =>
+      fact.running < fact.needed
+        ? say`At most ${fact.running} of ${fact.servers} ZooKeeper servers ${fact.running === 1 ? 'is' : 'are'} together, and a majority is ${fact.needed}.`
+        : say`${fact.running} of ${fact.servers} ZooKeeper servers are together, and have yet to agree on a leader.`,
+    epochEnded: (fact) => say`The log of ${leader(fact.leader)}, which leads, does not have these records from ${fact.offset} on.`,
+    cutsToWater: () => say`Without leader epochs a follower cuts all above its own high watermark, whatever the leader has.`,
     notPromised: () => say`Nobody had been told that these records were kept.`,
-    notCopied: (fact) => say`Broker ${fact.brokerId} had no copy of offset ${fact.offset}, and was in the ISR all the same.`,
-    acknowledged: (fact) =>
-      fact.acks === -1
-        ? say`${fact.client} had been told that offset ${fact.offset} was kept (acks=all).`
-        : say`${fact.client} asked for acks=${fact.acks}, so broker ${fact.brokerId} alone said that offset ${fact.offset} was kept.`,
+    notCopied: (fact) =>
+      fact.as === 'loser'
+        ? say`Broker ${fact.brokerId} was in the ISR, but had lost its copy of ${lostOffsets(fact)}.`
+        : say`Broker ${fact.brokerId} had no copy of ${lostOffsets(fact)}, and ${fact.as === 'member' ? 'was in the ISR all the same' : 'was not in the ISR'}.`,
+    acknowledged: (fact) => {
+      const kept = `${lostOffsets(fact)} ${fact.end - fact.offset === 1 ? 'was' : 'were'} kept`;
+      return fact.acks === -1
+        ? say`${fact.client} had been told that ${kept} (acks=all).`
+        : say`${fact.client} asked for acks=${fact.acks}, so broker ${fact.brokerId} alone said that ${kept}.`;
+    },
     requestAt: (fact) => say`Its request for ${fact.key} is with ${leader(fact.brokerId)}, or on the way.`,
     acksAll: (fact) => say`${Leader(fact.brokerId)} has written the batch, and answers once the high watermark is at ${water(fact.requiredOffset)} (acks=all).`,
     recordsWait: (fact) => say`${many(fact.count, 'record')} for ${fact.key} ${fact.count === 1 ? 'is' : 'are'} not acknowledged yet.`,
     awaitsCoordinator: (fact) => say`It waits for the coordinator of ${fact.transactionalId} to answer ${fact.operation}; no record leaves before that.`,
-    lingers: () => say`The batch waits to be filled (linger.ms), or for a request that is under way.`,
+    lingers: () => say`The batch waits to be filled (linger.ms), for a request that is under way, or to be tried again.`,
     allAcknowledged: (fact) =>
-      fact.count === 0 ? say`It has sent nothing yet.` : say`Everything that it sent is acknowledged: ${many(fact.count, 'record')}.`,
+      fact.count === 0
+        ? say`It has sent nothing yet.`
+        : say`No record is waiting; ${many(fact.count, 'record')} ${fact.count === 1 ? 'was' : 'were'} acknowledged.`,
     membersAndPartitions: (fact) => say`Group ${fact.group} has ${many(fact.members, 'member')} for ${many(fact.partitions, 'partition')}.`,
     assigned: (fact) => say`${fact.partitions.join(', ')} ${fact.partitions.length === 1 ? 'is' : 'are'} given to it, and it is about to hear of that.`,
     oneMemberEach: () => say`A partition is read by one member alone, so that its order is kept.`,
@@ -138,7 +160,7 @@ export const whyEnglish: WhyWords = {
     dryRecords: (fact) =>
       say`${many(fact.count, 'record')} above ${fact.count === 1 ? 'is' : 'are'} not committed, and nobody may read ${fact.count === 1 ? 'it' : 'them'} yet.`,
     paused: () => say`Its application has paused it: it stays in its group and fetches nothing.`,
-    processing: (fact) => say`Its application takes ${fact.processingMs} ms for each record; ${fact.waiting} wait in it.`,
+    processing: (fact) => say`Its application takes ${fact.processingMs} ms for each record; ${fact.waiting} ${fact.waiting === 1 ? 'waits' : 'wait'} in it.`,
     behind: (fact) => say`It has read ${fact.key} up to ${fact.position}; the high watermark is at ${water(fact.highWatermark)}.`,
     onTheWay: (fact) => say`The next records come with the next answer of ${leader(fact.brokerId)}.`,
     openTransaction: (fact) => say`A transaction is open from offset ${fact.offset} on, and read_committed waits for its end.`,
@@ -147,6 +169,7 @@ export const whyEnglish: WhyWords = {
         ? say`Group ${fact.group} is rebalancing; its members read on meanwhile, and give up only what moves.`
         : say`Group ${fact.group} is rebalancing, and nobody has partitions until that is done.`,
     looksUp: () => say`It has just started, and looks for its topic.`,
+    seeks: () => say`It has yet to find out at which offset to begin.`,
     noGroupYet: () => say`It is in no group yet: it looks for its coordinator or waits to be let in.`,
   },
   events: {
@@ -165,8 +188,8 @@ export const whyEnglish: WhyWords = {
     BrokerRegistered: (event) => say`Broker ${event.brokerId} registered in ZooKeeper.`,
     LeaderElected: (event) =>
       event.leader < 0
-        ? say`The controller found nobody alive in the ISR of ${partitionName(event)}.`
-        : say`The controller made ${leader(event.leader)} the leader of ${partitionName(event)}, in epoch ${event.leaderEpoch}.`,
+        ? say`The controller left ${partitionName(event)} without a leader, with the ISR ${isr(event.isr)}.`
+        : say`The controller made ${leader(event.leader)} the leader of ${partitionName(event)}, in epoch ${event.leaderEpoch}${event.strategy === 'unclean' ? ', by an unclean election' : ''}.`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0) return say`The ISR of ${partitionName(event)} became ${isr(event.isr)}, without broker ${idList(removed, '?')}.`;
@@ -196,7 +219,7 @@ export const whyEnglish: WhyWords = {
     ControllerElected: (event) => say`${span('control', `Broker ${event.brokerId}`)} was the first to create /controller.`,
     ZooKeeperSessionClosed: (event) =>
       say`${registeredBroker(event) === null ? 'A client' : `Broker ${registeredBroker(event)}`} closed its ZooKeeper session.`,
-    ZooKeeperQuorumLost: (event) => say`zk${event.server} ${span('out', 'lost the majority')}.`,
+    ZooKeeperQuorumLost: (event) => say`zk${event.server} ${span('out', 'fell out of the quorum')}.`,
     ZooKeeperLeaderEstablished: (event) =>
       say`zk${event.server} was elected, with ${event.followers.length === 0 ? 'nobody' : event.followers.map((id) => `zk${id}`).join(' and ')}.`,
     GroupRebalanceStarted: (event) => say`${event.clientId} ${REBALANCE_REASONS[event.reason]}, so group ${event.groupId} rebalanced.`,

@@ -67,7 +67,7 @@ export const whyKorean: WhyWords = {
     quorum: () => malhae`ZooKeeper는 어떻게 결정을 내릴 수 있나요?`,
     noQuorum: () => malhae`ZooKeeper는 왜 아무에게도 응답하지 않나요?`,
     message: ({ from, to, api, answer }) => malhae`${machine(from)}(은)는 왜 ${machine(to)}에게 ${api} ${answer ? '응답을' : '요청을'} 보내나요?`,
-    recordLost: ({ key, offset }) => malhae`${key}의 오프셋 ${offset} 레코드는 왜 ${span('out', '사라졌')}나요?`,
+    recordLost: ({ key, offset, end }) => malhae`${key}의 오프셋 ${offsetRange(offset, end)} 레코드는 왜 ${span('out', '사라졌')}나요?`,
     event: () => [],
   },
   facts: {
@@ -83,6 +83,8 @@ export const whyKorean: WhyWords = {
     leaderDown: (fact) => malhae`클러스터는 ${leader(fact.leader)}(을)를 리더로 여기지만 응답이 없습니다.`,
     justCreated: () => malhae`막 만들어지는 중이라, 컨트롤러가 첫 리더를 아직 고르지 않았습니다.`,
     hearsLater: (fact) => malhae`${leader(fact.leader)}(이)가 에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 그 소식을 듣지 못했습니다.`,
+    logOffline: (fact) => malhae`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
+    electing: () => malhae`ISR에 살아 있는 브로커가 있지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
     noLeader: (fact) => malhae`리더는 ISR ${isr(fact.isr)}에서만 나올 수 있는데 살아 있는 브로커가 없습니다.`,
     mayLag: (fact) =>
       fact.isOver
@@ -98,10 +100,12 @@ export const whyKorean: WhyWords = {
     askedIn: (fact) => malhae`브로커 ${fact.brokerId}(이)가 따라잡아, ${leader(fact.leader)}(이)가 지금 ISR에 넣는 중입니다.`,
     isrStands: (fact) =>
       fact.leader < 0
-        ? malhae`리더가 없고, ISR은 리더만 바꿀 수 있습니다.`
-        : malhae`ISR은 ${leader(fact.leader)}(이)가 남긴 그대로이고, 리더만 바꿀 수 있습니다.`,
+        ? malhae`컨트롤러는 사라진 브로커를 ISR에서 빼지만, 마지막 하나는 남겨 둡니다.`
+        : malhae`${leader(fact.leader)}(은)는 지금 ISR을 바꿀 수 없고, 컨트롤러도 아직 바꾸지 않았습니다.`,
     lastToCopy: (fact) => malhae`ISR에서 브로커 ${fact.brokerId}(이)가 마지막으로 오프셋 ${fact.offset}(을)를 복제했습니다.`,
     outOfDate: (fact) => malhae`${sender(fact.from)}(은)는 이전 리더에 대한 정보로 요청했습니다.`,
+    ahead: (fact) => malhae`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 듣지 못한 새 에포크로 요청했습니다.`,
+    timedOut: () => malhae`레코드가 커밋되기 전에 요청의 제한 시간이 지났습니다(acks=all).`,
     lagged: (fact) =>
       malhae`브로커 ${fact.brokerId}(이)가 ${secondsKo(fact.maxLagMs)} 동안 ${leader(fact.leader)}(을)를 따라잡지 못했습니다(replica.lag.time.max.ms).`,
     sessionExpired: (fact) => malhae`ZooKeeper가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 소식을 듣지 못해 세션을 끝냈습니다.`,
@@ -109,20 +113,28 @@ export const whyKorean: WhyWords = {
     needsHighWatermark: (fact) =>
       malhae`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 하이워터마크 ${water(fact.highWatermark)}에 이르면 ISR에 들어갑니다.`,
     caughtUp: (fact) => malhae`브로커 ${fact.brokerId}(은)는 리더가 가진 것을 오프셋 ${fact.offset} 앞까지 모두 가지고 있습니다.`,
-    quorum: (fact) => malhae`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대만 통신할 수 있는데, 과반수는 ${fact.needed}대입니다.`,
-    epochEnded: (fact) => malhae`리더인 ${leader(fact.leader)}의 로그는 ${fact.offset}부터 내용이 다릅니다.`,
+    quorum: (fact) =>
+      fact.running < fact.needed
+        ? malhae`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대까지만 모일 수 있는데, 과반수는 ${fact.needed}대입니다.`
+        : malhae`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
+    epochEnded: (fact) => malhae`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
+    cutsToWater: () => malhae`리더에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
     notPromised: () => malhae`이 레코드를 승인받은 클라이언트는 없습니다.`,
-    notCopied: (fact) => malhae`브로커 ${fact.brokerId}에는 오프셋 ${fact.offset}의 사본이 없었지만 ISR에는 들어 있었습니다.`,
+    notCopied: ({ brokerId, offset, end, as }) =>
+      as === 'loser'
+        ? malhae`브로커 ${brokerId}(은)는 ISR에 있었지만 오프셋 ${offsetRange(offset, end)}의 사본을 잃은 뒤였습니다.`
+        : malhae`브로커 ${brokerId}에는 오프셋 ${offsetRange(offset, end)}의 사본이 ${as === 'member' ? '없었지만 ISR에는 들어 있었습니다' : '없었고, ISR에도 들어 있지 않았습니다'}.`,
     acknowledged: (fact) =>
       fact.acks === -1
-        ? malhae`${fact.client}(은)는 오프셋 ${fact.offset}(이)가 저장되었다는 승인을 받았습니다(acks=all).`
-        : malhae`${fact.client}(이)가 acks=${fact.acks}만 요구해, 브로커 ${fact.brokerId} 혼자 오프셋 ${fact.offset}(을)를 승인했습니다.`,
+        ? malhae`${fact.client}(은)는 오프셋 ${offsetRange(fact.offset, fact.end)}(이)가 저장되었다는 승인을 받았습니다(acks=all).`
+        : malhae`${fact.client}(이)가 acks=${fact.acks}만 요구해, 브로커 ${fact.brokerId} 혼자 오프셋 ${offsetRange(fact.offset, fact.end)}(을)를 승인했습니다.`,
     requestAt: (fact) => malhae`${fact.key}에 보내는 요청이 ${leader(fact.brokerId)}에 있거나 가는 중입니다.`,
     acksAll: (fact) => malhae`${leader(fact.brokerId)}(은)는 배치를 썼고, 하이워터마크가 ${water(fact.requiredOffset)}에 이르면 응답합니다(acks=all).`,
     recordsWait: (fact) => malhae`${fact.key}(으)로 보낼 레코드 ${fact.count}개가 아직 승인되지 않았습니다.`,
     awaitsCoordinator: (fact) => malhae`${fact.transactionalId}의 코디네이터가 ${fact.operation}에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.`,
-    lingers: () => malhae`배치가 차기를 기다리거나(linger.ms), 앞선 요청이 끝나기를 기다립니다.`,
-    allAcknowledged: (fact) => (fact.count === 0 ? malhae`아직 아무것도 보내지 않았습니다.` : malhae`보낸 레코드 ${fact.count}개가 모두 승인되었습니다.`),
+    lingers: () => malhae`배치가 차기를 기다리거나(linger.ms), 앞선 요청이 끝나기를, 또는 재시도할 때를 기다립니다.`,
+    allAcknowledged: (fact) =>
+      fact.count === 0 ? malhae`아직 아무것도 보내지 않았습니다.` : malhae`기다리는 레코드는 없고, 지금까지 ${fact.count}개가 승인되었습니다.`,
     membersAndPartitions: (fact) => malhae`그룹 ${fact.group}에는 멤버가 ${fact.members}명인데 파티션은 ${fact.partitions}개입니다.`,
     assigned: (fact) => malhae`${fact.partitions.join(', ')}(을)를 배정받았고, 곧 그 소식을 듣습니다.`,
     oneMemberEach: () => malhae`순서를 지키려고 파티션 하나는 멤버 하나만 읽습니다.`,
@@ -141,6 +153,7 @@ export const whyKorean: WhyWords = {
         ? malhae`그룹 ${fact.group}(이)가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.`
         : malhae`그룹 ${fact.group}(이)가 리밸런스 중이라, 끝날 때까지 아무도 파티션을 맡지 않습니다.`,
     looksUp: () => malhae`막 시작해서 자기 토픽을 찾는 중입니다.`,
+    seeks: () => malhae`어느 오프셋부터 읽을지 아직 알아보는 중입니다.`,
     noGroupYet: () => malhae`아직 그룹에 들지 못해, 코디네이터를 찾거나 참여를 기다립니다.`,
   },
   events: {
@@ -158,8 +171,8 @@ export const whyKorean: WhyWords = {
     BrokerRegistered: (event) => malhae`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록했습니다.`,
     LeaderElected: (event) =>
       event.leader < 0
-        ? malhae`컨트롤러가 ${partitionName(event)}의 ISR에서 살아 있는 브로커를 찾지 못했습니다.`
-        : malhae`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 선출했습니다(에포크 ${event.leaderEpoch}).`,
+        ? malhae`컨트롤러가 ${partitionName(event)}의 리더 자리를 비웠고, ISR은 ${isr(event.isr)}입니다.`
+        : malhae`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${event.strategy === 'unclean' ? '언클린 선출' : '선출'}했습니다(에포크 ${event.leaderEpoch}).`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0) return malhae`브로커 ${idList(removed, '?')}(이)가 빠져 ${partitionName(event)}의 ISR이 ${isr(event.isr)}(이)가 되었습니다.`;
@@ -192,7 +205,7 @@ export const whyKorean: WhyWords = {
     ControllerElected: (event) => malhae`${span('control', `브로커 ${event.brokerId}`)}(이)가 /controller를 가장 먼저 만들었습니다.`,
     ZooKeeperSessionClosed: (event) =>
       malhae`${registeredBroker(event) === null ? '클라이언트' : `브로커 ${registeredBroker(event)}`}(이)가 ZooKeeper 세션을 닫았습니다.`,
-    ZooKeeperQuorumLost: (event) => malhae`zk${event.server}(이)가 ${span('out', '과반수를 잃었습니다')}.`,
+    ZooKeeperQuorumLost: (event) => malhae`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠졌습니다')}.`,
     ZooKeeperLeaderEstablished: (event) =>
       event.followers.length === 0
         ? malhae`zk${event.server}(이)가 혼자 리더가 되었습니다.`

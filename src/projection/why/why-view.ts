@@ -32,7 +32,7 @@ export type WhySubject =
   | { readonly type: 'controller'; readonly brokerId: BrokerId }
   | { readonly type: 'noController' | 'quorum' | 'noQuorum' }
   | { readonly type: 'message'; readonly from: HostName; readonly to: HostName; readonly api: string; readonly answer: boolean }
-  | { readonly type: 'recordLost'; readonly key: PartitionKey; readonly offset: Offset }
+  | { readonly type: 'recordLost'; readonly key: PartitionKey; readonly offset: Offset; readonly end: Offset }
   | { readonly type: 'event'; readonly host: HostName; readonly event: ToldEvent };
 
 /** One thing that explains: an event that happened, a command, or a fact in the engine's state. Words are made of it in the reader's language. */
@@ -51,6 +51,8 @@ export type WaterFact =
   | { readonly type: 'allHave'; readonly offset: Offset }
   | { readonly type: 'underMinIsr'; readonly count: number; readonly minIsr: number }
   | { readonly type: 'leaderDown'; readonly leader: BrokerId }
+  /** The broker that is to lead runs, and the directory with this log has failed. */
+  | { readonly type: 'logOffline'; readonly leader: BrokerId }
   | { readonly type: 'noLeader'; readonly isr: readonly BrokerId[] }
   /** The controller has yet to choose its first leader. */
   | { readonly type: 'justCreated' }
@@ -67,10 +69,17 @@ export type ClusterFact =
   | { readonly type: 'sessionLasts'; readonly brokerId: BrokerId; readonly timeoutMs: number }
   | { readonly type: 'needsHighWatermark'; readonly brokerId: BrokerId; readonly offset: Offset; readonly highWatermark: Offset }
   | { readonly type: 'caughtUp'; readonly brokerId: BrokerId; readonly offset: Offset }
+  /** `running`: the most servers that run and reach one of them. */
   | { readonly type: 'quorum'; readonly running: number; readonly servers: number; readonly needed: number }
   /** The leader's log has another history from there on. */
   | { readonly type: 'epochEnded'; readonly leader: BrokerId; readonly offset: Offset }
   | { readonly type: 'notPromised' }
+  /** The rule before leader epochs: a follower keeps only what is below its own high watermark. */
+  | { readonly type: 'cutsToWater' }
+  /** Nobody leads, though one who may is alive. */
+  | { readonly type: 'electing' }
+  /** A produce request was in the purgatory until its time was over. */
+  | { readonly type: 'timedOut' }
   /** A way that ends where the scenario switches its machines on, and one in which nothing but time led on. */
   | { readonly type: 'scenarioBegan' | 'ordinary' }
   | { readonly type: 'isLeader'; readonly brokerId: BrokerId }
@@ -85,8 +94,18 @@ export type ClusterFact =
   | { readonly type: 'lastToCopy'; readonly brokerId: BrokerId; readonly offset: Offset }
   /** It went by an epoch or a leader that was over. */
   | { readonly type: 'outOfDate'; readonly from: string }
-  | { readonly type: 'notCopied'; readonly brokerId: BrokerId; readonly offset: Offset }
-  | { readonly type: 'acknowledged'; readonly client: HostName; readonly brokerId: BrokerId; readonly offset: Offset; readonly acks: -1 | 0 | 1 };
+  /** It named an epoch that the one who was asked had not heard of. */
+  | { readonly type: 'ahead'; readonly from: string; readonly brokerId: BrokerId }
+  /** Why the new leader lacked them: it was elected from outside the ISR, was in it before it had copied them, or had lost its copy. */
+  | { readonly type: 'notCopied'; readonly brokerId: BrokerId; readonly offset: Offset; readonly end: Offset; readonly as: 'outsider' | 'member' | 'loser' }
+  | {
+      readonly type: 'acknowledged';
+      readonly client: HostName;
+      readonly brokerId: BrokerId;
+      readonly offset: Offset;
+      readonly end: Offset;
+      readonly acks: -1 | 0 | 1;
+    };
 
 export type ClientFact =
   | { readonly type: 'requestAt'; readonly client: HostName; readonly brokerId: BrokerId; readonly key: PartitionKey }
@@ -109,7 +128,7 @@ export type ClientFact =
   | { readonly type: 'openTransaction'; readonly key: PartitionKey; readonly offset: Offset }
   /** `readsOn`: its members keep their partitions meanwhile, and give up only what moves. */
   | { readonly type: 'rebalancing'; readonly group: string; readonly readsOn: boolean }
-  | { readonly type: 'noGroupYet' | 'looksUp'; readonly client: HostName };
+  | { readonly type: 'noGroupYet' | 'looksUp' | 'seeks'; readonly client: HostName };
 
 /** What a rule gives. */
 export interface Explained {

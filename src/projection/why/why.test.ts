@@ -164,7 +164,7 @@ test('[R1] a record is lost: who had promised it alone, and who had no copy', ()
   const run = askedRun(acks1LosesData);
   run.playTo(70_000);
   const answer = sound(run, run.askEvent('LogTruncated'));
-  expect(answer.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4 });
+  expect(answer.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
   expect(factOf(answer, 'acknowledged')).toMatchObject({ client: 'producer-1', brokerId: 1, offset: 4, acks: 1 });
   expect(factOf(answer, 'epochEnded')).toMatchObject({ leader: 2, offset: 4 });
   expect(factOf(answer, 'notCopied')).toMatchObject({ brokerId: 2, offset: 4 });

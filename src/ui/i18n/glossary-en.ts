@@ -44,11 +44,11 @@ export const glossaryEn: Explanations = {
   },
   leaderEpoch: {
     name: 'Leader epoch',
-    text: 'It grows by one with each new leader of a partition, and stands in every batch. Replicas compare it to find where their logs part.',
+    text: 'It grows with each new leader, and when the controller changes the ISR or the replicas. Every batch has it: so replicas find where their logs part.',
   },
   truncation: {
     name: 'Truncation',
-    text: 'A replica cuts off the end of its log where it differs from the leader’s. What is cut was never committed, unless an unclean election came before.',
+    text: 'A replica cuts off the end of its log where it differs from the leader’s. Committed records go only if the leader lacks them, as after an unclean election or a power cut.',
   },
   log: { name: 'Log', text: 'The records of a replica in the order of their offsets. New ones go to its end, and none is ever changed.' },
   segment: {

@@ -20,12 +20,14 @@ export function StandingNow() {
   const partitions = usePlayground((state) => state.view.partitions);
   const brokers = usePlayground(brokerOutlines);
   const topics = usePlayground((state) => state.view.topics);
+  const configs = usePlayground((state) => state.view.configs);
+  const run = usePlayground((state) => state.view.run);
   const ensemble = usePlayground((state) => state.view.ensemble);
   const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
   const focus = usePlayground(focusKey);
   const standing = useMemo(
-    () => standingOf({ partitions, brokers, topics, ensemble, lostRecordCount }, focus),
-    [partitions, brokers, topics, ensemble, lostRecordCount, focus],
+    () => standingOf({ partitions, brokers, topics, configs, run, ensemble, lostRecordCount }, focus),
+    [partitions, brokers, topics, configs, run, ensemble, lostRecordCount, focus],
   );
   if (standing.kind === 'empty') return <span className="standing" />;
   const said = inWords(standing, words);

@@ -36,6 +36,12 @@ describe('the narrator', () => {
     expect(headlineOf([cut], null)?.id).toBe(2);
   });
 
+  test('[R1] a broker that is cut off long after one ZooKeeper server was is news of its own', () => {
+    const out: EventView = { id: 1, atUs: 0, host: 'zk1', event: { type: 'ZooKeeperQuorumLost', server: 1 } };
+    const cut: EventView = { id: 2, atUs: 10_000_000, host: 'b2', event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' } };
+    expect(headlineOf([out, cut], null)).toBe(cut);
+  });
+
   test('[R2] of several of one kind in one moment, the one about the partition in focus', () => {
     expect(headlineOf([elected(1, 0, 0), elected(2, 1, 10), elected(3, 2, 20)], 'orders-0')?.id).toBe(1);
     expect(headlineOf([elected(1, 0, 0), elected(2, 1, 800_000)], 'orders-0')?.id).toBe(2);

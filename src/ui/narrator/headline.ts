@@ -4,7 +4,8 @@ import type { EventView } from '../../projection/view.ts';
 /** How far back the narrator looks for something about the partition in focus, in virtual time. */
 export const SAME_MOMENT_US = 60_000;
 const SEARCHED_EVENTS = 60;
-const AFTERMATH_US = 30_000_000;
+/** A server that leaves the quorum closes its connections at once. Who loses his later has a reason of his own: the other servers may well be at work. */
+const AFTERMATH_US = 2_000_000;
 
 /**
  * The event that the narrator tells: the latest headline; of several of one kind in one moment, the one about the partition in
@@ -24,7 +25,7 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
   return latest;
 }
 
-/** Each broker loses its connection when ZooKeeper loses its majority: the one thing to tell is the majority. */
+/** Brokers lose their connection when their ZooKeeper server leaves the quorum: the one thing to tell is the quorum. */
 function isAftermath(events: readonly EventView[], index: number): boolean {
   const told = events[index];
   if (told?.event.type !== 'ZooKeeperSessionLost' || told.event.state !== 'disconnected') return false;

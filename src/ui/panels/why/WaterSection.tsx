@@ -1,9 +1,9 @@
 import { useMemo, useRef } from 'react';
 import { plainText } from '../../../projection/narration/sentence.ts';
-import { leadingReplica, type ReplicaRow } from '../../../projection/leading-replica.ts';
+import type { ReplicaRow } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { tellFact, tellSubject } from '../../../projection/why/tell-why.ts';
-import { waterFacts } from '../../../projection/why/water-facts.ts';
+import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
@@ -16,9 +16,10 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
   const language = usePlayground((state) => state.preferences.language);
   const brokers = useMemo(() => rows.map(({ broker, replica }) => ({ ...broker, replicas: [replica] })), [rows]);
   const topics = usePlayground((state) => state.view.topics);
+  const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
-  const facts = useMemo(() => waterFacts({ brokers, topics, run }, partition), [brokers, topics, run, partition]);
-  const title = tellSubject(language, { type: 'waterStands', key: partition.key, offset: leadingReplica(rows, partition)?.highWatermark ?? 0 });
+  const facts = useMemo(() => waterFacts({ brokers, topics, configs, run }, partition), [brokers, topics, configs, run, partition]);
+  const title = tellSubject(language, { type: 'waterStands', key: partition.key, offset: waterOf(rows, partition) });
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (
