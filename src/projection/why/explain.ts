@@ -76,9 +76,11 @@ function withoutItself(inquiry: Inquiry, record: TraceRecord): readonly WhyStep[
   return orOrdinary(inquiry, record, issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }]);
 }
 
-/** Much happens only because it is time for it. */
+/** Much happens only because it is time for it; a refusal does not. */
 function orOrdinary(inquiry: Inquiry, record: TraceRecord, steps: readonly WhyStep[]): readonly WhyStep[] {
-  return steps.length > 0 ? steps : [factStep(inquiry, { type: 'ordinary' }, { host: record.host, key: null, by: record })];
+  return steps.length > 0
+    ? steps
+    : [factStep(inquiry, { type: record.event.type === 'RequestRefused' ? 'untraced' : 'ordinary' }, { host: record.host, key: null, by: record })];
 }
 
 function explainController(inquiry: Inquiry): Explained {

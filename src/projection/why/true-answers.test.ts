@@ -66,8 +66,8 @@ describe('an unclean election', () => {
 
 test('[R8] the last member of the ISR comes back from a power cut without what it had acknowledged', () => {
   const run = runOf([
-    [26, { type: 'killProcess', machine: 'b2' }],
-    [28.5, { type: 'powerOff', machine: 'b1' }],
+    [24, { type: 'stopProcess', machine: 'b2' }],
+    [25.5, { type: 'powerOff', machine: 'b1' }],
     [45, { type: 'start', machine: 'b1' }],
     [55, { type: 'start', machine: 'b2' }],
   ]);
@@ -82,6 +82,8 @@ test('[R8] a follower of old cuts to its high watermark, though the leader has t
   const answer = told(run.askEvent('LogTruncated', { brokerId: 2 }));
   expect(answer).toContain('a follower cuts all above its own high watermark');
   expect(answer).not.toContain('no copy');
+  run.playTo(67_000);
+  expect(told(run.askEvent('LogTruncated', { brokerId: 1 }))).toContain('Broker 2 was in the ISR, but had lost its copy of offset 1.');
 });
 
 describe('a cable between the leader and one follower', () => {

@@ -1,6 +1,7 @@
 import type { BrokerId, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf } from '../../engine/world/causes.ts';
+import { recordsOfReplica } from '../facts.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
@@ -31,16 +32,17 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
   const key = keyOf(event) ?? '';
   const plain = { type: 'event', host, event } as const;
   const elected = lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === key && one.leader >= 0 && one.leader !== event.brokerId, cut.id.atUs);
-  if (event.reason !== 'divergingEpoch' || elected === null) {
-    const rule = event.reason === 'highWatermark' ? [factStep(inquiry, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
+  const to = elected === null ? event.from : lackedFrom(inquiry, cut, elected);
+  const rule = event.reason === 'highWatermark' ? [factStep(inquiry, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
+  if (elected === null || to >= event.from) {
     const story = storyOf(inquiry, cut);
     return { subject: plain, steps: rule.length + story.length > 1 ? [...rule, ...story.slice(1)] : story };
   }
   const { leader, strategy } = elected.event;
   const leaderHost = hostOfBroker(inquiry, leader);
   const found = causesOf(inquiry.replay, cut.id.atUs + 1).stepOf(cut.id);
-  const parted = factStep(inquiry, { type: 'epochEnded', leader, offset: event.to }, { host: leaderHost, key, by: found });
-  const lost = promisedBefore(inquiry, cut, elected);
+  const parted = factStep(inquiry, { type: 'epochEnded', leader, offset: to }, { host: leaderHost, key, by: found });
+  const lost = promisedBefore(inquiry, { ...cut, event: { ...event, to } }, elected);
   if (lost === null)
     return { subject: plain, steps: [parted, factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }), ...storyOf(inquiry, elected)] };
   const { brokerId, acknowledged, offset, end, ended } = lost;
@@ -70,6 +72,13 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
       ...lacked,
     ],
   };
+}
+
+/** The first of the offsets that were cut whose record the leader lacks. A follower that goes by its high watermark also cuts what the leader has. */
+function lackedFrom({ replay }: Inquiry, { event }: RecordOf<'LogTruncated'>, elected: RecordOf<'LeaderElected'>): Offset {
+  if (event.reason !== 'highWatermark') return event.reason === 'divergingEpoch' ? event.to : event.from;
+  const last = recordsOfReplica(replay(elected.id.atUs, elected.id.atUs, {}), elected.event.leader, keyOf(event) ?? '')?.at(-1);
+  return Math.max(event.to, (last?.offset ?? -1) + 1);
 }
 
 /** The replica wrote what it cuts when it led last, or copied it from the leader before the one that it follows now. */

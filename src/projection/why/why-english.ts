@@ -105,6 +105,7 @@ export const whyEnglish: WhyWords = {
     staysWhile: (fact) => say`It stays in the ISR unless it is behind for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
     scenarioBegan: () => say`That belongs to the beginning of this scenario.`,
     ordinary: () => say`That is the ordinary course of things: nothing special led to it.`,
+    untraced: () => say`No earlier event was found that led to it.`,
     answers: (fact) => say`It answers a ${fact.api} request.`,
     saysAgain: (fact) => say`${Machine(fact.from)} says this again and again; nothing special led to it.`,
     isLeader: (fact) => say`${Leader(fact.brokerId)} leads, and the others are measured by its log.`,

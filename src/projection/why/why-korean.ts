@@ -93,6 +93,7 @@ export const whyKorean: WhyWords = {
     staysWhile: (fact) => malhae`${secondsKo(fact.maxLagMs)} 동안 뒤처지지 않는 한 ISR에 남습니다(replica.lag.time.max.ms).`,
     scenarioBegan: () => malhae`이 시나리오는 그렇게 시작합니다.`,
     ordinary: () => malhae`평소대로 돌아가는 일이며, 특별한 원인은 없습니다.`,
+    untraced: () => malhae`원인이 된 앞선 사건을 찾지 못했습니다.`,
     answers: (fact) => malhae`${fact.api} 요청에 대한 응답입니다.`,
     saysAgain: (fact) => malhae`${machine(fact.from)}(이)가 늘 주고받는 메시지이며, 특별한 원인은 없습니다.`,
     isLeader: (fact) => malhae`${leader(fact.brokerId)}(이)가 리더이고, 다른 복제본은 그 로그를 기준으로 잽니다.`,

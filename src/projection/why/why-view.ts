@@ -82,6 +82,8 @@ export type ClusterFact =
   | { readonly type: 'timedOut' }
   /** A way that ends where the scenario switches its machines on, and one in which nothing but time led on. */
   | { readonly type: 'scenarioBegan' | 'ordinary' }
+  /** What is not ordinary, and whose way leads to nothing worth telling. */
+  | { readonly type: 'untraced' }
   | { readonly type: 'isLeader'; readonly brokerId: BrokerId }
   /** A message that only answers another one, or is said again and again. */
   | { readonly type: 'answers'; readonly from: HostName; readonly api: string }
