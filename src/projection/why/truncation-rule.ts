@@ -10,6 +10,7 @@ import type { Explained } from './why-view.ts';
 /** An acknowledgement may still be under way when its broker ends. */
 const UNDER_WAY_US = 2_000_000;
 const SEARCHED_US = 30_000_000;
+const SEARCHED_REIGNS = 3;
 
 /** Records that producers were told are kept, and by whom. */
 interface Promised {
@@ -81,17 +82,21 @@ function lackedFrom({ replay }: Inquiry, { event }: RecordOf<'LogTruncated'>, el
   return Math.max(event.to, (last?.offset ?? -1) + 1);
 }
 
-/** The replica wrote what it cuts when it led last, or copied it from the leader before the one that it follows now. */
+/** The replica wrote what it cuts when it led last, or copied it from one of the last leaders before the one that it follows now. */
 function promisedBefore(inquiry: Inquiry, cut: RecordOf<'LogTruncated'>, elected: RecordOf<'LeaderElected'>): Promised | null {
-  const reignOf = (isHe: (leader: BrokerId) => boolean) =>
-    lastTold(inquiry.told, 'LeaderElected', (event) => keyOf(event) === keyOf(cut.event) && isHe(event.leader), elected.id.atUs);
-  const own = reignOf((leader) => leader === cut.event.brokerId);
-  const last = reignOf((leader) => leader >= 0);
-  const written = own === null ? null : promisedIn(inquiry, own, cut);
-  if (written !== null || last === null || last === own) return written;
-  const copied = promisedIn(inquiry, last, cut);
-  // What was written while the replica was down is not what it has at these offsets.
-  return copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null ? copied : null;
+  const reigns = inquiry.told.filter(
+    (record): record is RecordOf<'LeaderElected'> =>
+      record.event.type === 'LeaderElected' && record.event.leader >= 0 && keyOf(record.event) === keyOf(cut.event) && record.id.atUs < elected.id.atUs,
+  );
+  const own = reigns.findLast(({ event }) => event.leader === cut.event.brokerId);
+  const written = own === undefined ? null : promisedIn(inquiry, own, cut);
+  if (written !== null) return written;
+  for (const reign of reigns.slice(-SEARCHED_REIGNS).toReversed()) {
+    const copied = reign === own ? null : promisedIn(inquiry, reign, cut);
+    // What was written while the replica was down is not what it has at these offsets.
+    if (copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null) return copied;
+  }
+  return null;
 }
 
 /** What a leader acknowledged of the offsets that were cut, towards the end of the reign that began with this election. */

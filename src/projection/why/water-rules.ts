@@ -41,7 +41,5 @@ function stepsOf(inquiry: Inquiry, partition: PartitionView, fact: WaterFact): r
     case 'fetchedUpTo':
       // Followers that keep up need no word about how long they might not.
       return followerBehind(inquiry, partition, fact).filter((step) => step.fact.type !== 'staysWhile');
-    case 'mayLag':
-      return [];
   }
 }

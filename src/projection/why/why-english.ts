@@ -1,6 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
-import { say, span, type Sentence, type Span } from '../narration/sentence.ts';
+import { say, span, type Sentence } from '../narration/sentence.ts';
 import { brokerIdOf, idList, isrChange, many, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
+import { isr, leader, Leader, water, waterEnglish } from './water-english.ts';
 import { clock, seconds, type WhyWords } from './words.ts';
 
 function machine(host: string): string {
@@ -20,22 +21,6 @@ function sender(clientId: string): string {
 
 function brokers(ids: readonly number[]): string {
   return `${ids.length === 1 ? 'broker' : 'brokers'} ${idList(ids, '?')}`;
-}
-
-function leader(brokerId: number): Span {
-  return span('leader', `broker ${brokerId}`);
-}
-
-function Leader(brokerId: number): Span {
-  return span('leader', `Broker ${brokerId}`);
-}
-
-function water(offset: number): Span {
-  return span('water', offset);
-}
-
-function isr(ids: readonly number[]): Span {
-  return span('isr', `{${ids.join(', ')}}`);
 }
 
 /** `offset 4`, `offsets 4–6`. */
@@ -62,7 +47,7 @@ const REBALANCE_REASONS = {
 
 export const whyEnglish: WhyWords = {
   subjects: {
-    waterStands: ({ key, offset }) => say`Why does the high watermark of ${key} stand at ${water(offset)}?`,
+    waterStands: waterEnglish.waterStands,
     leads: ({ key, leader: id, leaderEpoch }) => say`Why does ${leader(id)} lead ${key}, in ${span('leader', `epoch ${leaderEpoch}`)}?`,
     nobodyLeads: ({ key }) => say`Why does nobody lead ${key}?`,
     inIsr: ({ key, brokerId }) => say`Why is broker ${brokerId} in the ISR of ${key}?`,
@@ -85,19 +70,8 @@ export const whyEnglish: WhyWords = {
     event: () => [],
   },
   facts: {
-    leastEnd: (fact) => say`The high watermark is the least log end that the leader knows of in the ISR ${isr(fact.isr)}: ${water(fact.offset)}.`,
-    notFetched: (fact) => say`Broker ${fact.brokerId} has not fetched from ${leader(fact.leader)} in epoch ${fact.leaderEpoch} yet.`,
-    fetchedUpTo: (fact) => say`Broker ${fact.brokerId} last asked for offset ${fact.offset}; the leader’s log ends at ${fact.logEndOffset}.`,
-    allHave: (fact) =>
-      fact.offset === 0 ? say`Nothing has been written to it yet.` : say`Every in-sync replica has all that was written, up to ${water(fact.offset)}.`,
-    underMinIsr: (fact) =>
-      say`Only ${many(fact.count, 'replica')} ${fact.count === 1 ? 'is' : 'are'} in sync, and min.insync.replicas asks for ${fact.minIsr}.`,
-    leaderDown: (fact) => say`The cluster counts on ${leader(fact.leader)} to lead, and it says nothing.`,
-    justCreated: () => say`It is just being created: the controller has yet to choose its first leader.`,
-    hearsLater: (fact) => say`${Leader(fact.leader)} is to lead in epoch ${fact.leaderEpoch}, and has not been told yet.`,
-    logOffline: (fact) => say`${Leader(fact.leader)} is to lead, but its log is in a directory that has failed.`,
+    ...waterEnglish.facts,
     electing: () => say`A member of the ISR is alive, and the controller has yet to elect it.`,
-    noLeader: (fact) => say`Nobody in the ISR ${isr(fact.isr)} is alive, and only one of them may lead.`,
     mayLag: (fact) =>
       fact.isOver
         ? say`It has been late since ${clock(fact.untilUs)} (replica.lag.time.max.ms, ${seconds(fact.maxLagMs)}), and its leader wants it out.`

@@ -1,7 +1,8 @@
 import type { Command } from '../../engine/world/command.ts';
 import { malhae } from '../narration/particles.ts';
-import { span, type Sentence, type Span } from '../narration/sentence.ts';
+import { span, type Sentence } from '../narration/sentence.ts';
 import { brokerIdOf, idList, isrChange, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
+import { isr, leader, water, waterKorean } from './water-korean.ts';
 import { clock, seconds, type WhyWords } from './words.ts';
 
 function machine(host: string): string {
@@ -16,18 +17,6 @@ function sender(clientId: string): string {
 
 function brokers(ids: readonly number[]): string {
   return `브로커 ${idList(ids, '?')}`;
-}
-
-function leader(brokerId: number): Span {
-  return span('leader', `브로커 ${brokerId}`);
-}
-
-function water(offset: number): Span {
-  return span('water', offset);
-}
-
-function isr(ids: readonly number[]): Span {
-  return span('isr', `{${ids.join(', ')}}`);
 }
 
 function secondsKo(ms: number): string {
@@ -49,7 +38,7 @@ const REBALANCE_REASONS = {
 
 export const whyKorean: WhyWords = {
   subjects: {
-    waterStands: ({ key, offset }) => malhae`${key}의 하이워터마크가 왜 ${water(offset)}에 있나요?`,
+    waterStands: waterKorean.waterStands,
     leads: ({ key, leader: id, leaderEpoch }) => malhae`왜 ${leader(id)}(이)가 ${span('leader', `에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
     nobodyLeads: ({ key }) => malhae`${key}에 왜 리더가 없나요?`,
     inIsr: ({ key, brokerId }) => malhae`브로커 ${brokerId}(은)는 왜 ${key}의 ISR에 있나요?`,
@@ -71,21 +60,8 @@ export const whyKorean: WhyWords = {
     event: () => [],
   },
   facts: {
-    leastEnd: (fact) => malhae`하이워터마크는 리더가 아는 ISR ${isr(fact.isr)}의 로그 끝 가운데 가장 작은 ${water(fact.offset)}입니다.`,
-    notFetched: (fact) => malhae`브로커 ${fact.brokerId}(은)는 에포크 ${fact.leaderEpoch}에서 아직 ${leader(fact.leader)}에게 페치하지 않았습니다.`,
-    fetchedUpTo: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 리더의 로그는 ${fact.logEndOffset}에서 끝납니다.`,
-    allHave: (fact) =>
-      fact.offset === 0
-        ? malhae`아직 아무것도 쓰이지 않았습니다.`
-        : malhae`동기화된 모든 복제본이 오프셋 ${water(fact.offset)} 앞의 레코드를 전부 가지고 있습니다.`,
-    underMinIsr: (fact) => malhae`동기화된 복제본은 ${fact.count}개뿐인데 min.insync.replicas는 ${fact.minIsr}입니다.`,
-    leaderDown: (fact) => malhae`클러스터는 ${leader(fact.leader)}(을)를 리더로 여기지만 응답이 없습니다.`,
-    justCreated: () => malhae`막 만들어지는 중이라, 컨트롤러가 첫 리더를 아직 고르지 않았습니다.`,
-    hearsLater: (fact) => malhae`${leader(fact.leader)}(이)가 에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 그 소식을 듣지 못했습니다.`,
-    logOffline: (fact) => malhae`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
+    ...waterKorean.facts,
     electing: () => malhae`ISR에 살아 있는 브로커가 있지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
-    noLeader: (fact) => malhae`리더는 ISR ${isr(fact.isr)}에서만 나올 수 있는데 살아 있는 브로커가 없습니다.`,
     mayLag: (fact) =>
       fact.isOver
         ? malhae`${clock(fact.untilUs)}에 허용 시간이 지나(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}) 리더가 ISR에서 빼려고 합니다.`

@@ -57,11 +57,11 @@ export type WaterFact =
   /** The controller has yet to choose its first leader. */
   | { readonly type: 'justCreated' }
   /** Elected, and not told yet. */
-  | { readonly type: 'hearsLater'; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch }
-  /** It stays in the ISR for as long as `replica.lag.time.max.ms` lets it. */
-  | { readonly type: 'mayLag'; readonly brokerId: BrokerId; readonly maxLagMs: number; readonly untilUs: InstantUs; readonly isOver: boolean };
+  | { readonly type: 'hearsLater'; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch };
 
 export type ClusterFact =
+  /** It stays in the ISR for as long as `replica.lag.time.max.ms` lets it. */
+  | { readonly type: 'mayLag'; readonly brokerId: BrokerId; readonly maxLagMs: number; readonly untilUs: InstantUs; readonly isOver: boolean }
   /** A follower was not caught up for `replica.lag.time.max.ms`, and its leader asked to take it out of the ISR. */
   | { readonly type: 'lagged'; readonly brokerId: BrokerId; readonly leader: BrokerId; readonly maxLagMs: number }
   | { readonly type: 'sessionExpired'; readonly brokerId: BrokerId; readonly timeoutMs: number }

@@ -1,7 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Sentence } from '../narration/sentence.ts';
 import type { ToldEvent } from '../view.ts';
-import type { WhyFact, WhySubject } from './why-view.ts';
+import type { WaterFact, WhyFact, WhySubject } from './why-view.ts';
 
 type StateFact = Exclude<WhyFact, { readonly type: 'event' | 'command' }>;
 
@@ -13,6 +13,12 @@ export interface WhyWords {
   /** Events as links of a chain, shorter than the narrator has them; what is absent is told in his words. */
   readonly events: { readonly [Type in ToldEvent['type']]?: (event: Extract<ToldEvent, { readonly type: Type }>, host: string) => Sentence };
   readonly command: (command: Command) => Sentence;
+}
+
+/** The part of it that the lens needs with the first picture. */
+export interface WaterWords {
+  readonly waterStands: WhyWords['subjects']['waterStands'];
+  readonly facts: Pick<WhyWords['facts'], WaterFact['type']>;
 }
 
 /** `6 s`, `1.5 s`, in one piece. */

@@ -2,7 +2,7 @@ import { useMemo, useRef } from 'react';
 import { plainText } from '../../../projection/narration/sentence.ts';
 import type { ReplicaRow } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
-import { tellFact, tellSubject } from '../../../projection/why/tell-why.ts';
+import { tellWater, WATER_WORDS } from '../../../projection/why/tell-water.ts';
 import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -19,7 +19,7 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
   const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
   const facts = useMemo(() => waterFacts({ brokers, topics, configs, run }, partition), [brokers, topics, configs, run, partition]);
-  const title = tellSubject(language, { type: 'waterStands', key: partition.key, offset: waterOf(rows, partition) });
+  const title = WATER_WORDS[language].waterStands({ type: 'waterStands', key: partition.key, offset: waterOf(rows, partition) });
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (
@@ -33,7 +33,7 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
         {facts.map((fact, i) => (
           <li key={i} className={i === facts.length - 1 ? 'now' : undefined}>
             {/* Another fact is another text, not the same words elsewhere. */}
-            <Told key={fact.type} sentence={tellFact(language, fact)} />
+            <Told key={fact.type} sentence={tellWater(language, fact)} />
           </li>
         ))}
       </ol>

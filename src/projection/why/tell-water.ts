@@ -1,0 +1,12 @@
+import type { Language, Sentence } from '../narration/sentence.ts';
+import { waterEnglish } from './water-english.ts';
+import { waterKorean } from './water-korean.ts';
+import type { WaterFact } from './why-view.ts';
+import type { WaterWords } from './words.ts';
+
+/** Apart from all other words of Why?, which are fetched only for whoever asks. */
+export const WATER_WORDS: Readonly<Record<Language, WaterWords>> = { en: waterEnglish, ko: waterKorean };
+
+export function tellWater(language: Language, fact: WaterFact): Sentence {
+  return (WATER_WORDS[language].facts[fact.type] as (fact: WaterFact) => Sentence)(fact);
+}
