@@ -8,8 +8,8 @@ import { explainReplica } from './isr-rules.ts';
 import { explainLeader, quorumSteps } from './leader-rules.ts';
 import { explainMessage } from './message-rule.ts';
 import { shorten } from './shorten.ts';
-import { silencedBy } from './silence.ts';
-import { silenceStory, storyOf } from './story.ts';
+import { downBy } from './silence.ts';
+import { absenceStory, silenceStory, storyOf } from './story.ts';
 import { explainTruncation } from './truncation-rule.ts';
 import { explainWater } from './water-rules.ts';
 import type { Explained, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
@@ -76,9 +76,11 @@ function withoutItself(inquiry: Inquiry, record: TraceRecord): readonly WhyStep[
   return orOrdinary(inquiry, record, issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }]);
 }
 
-/** Much happens only because it is time for it. */
+/** Much happens only because it is time for it; a refusal does not. */
 function orOrdinary(inquiry: Inquiry, record: TraceRecord, steps: readonly WhyStep[]): readonly WhyStep[] {
-  return steps.length > 0 ? steps : [factStep(inquiry, { type: 'ordinary' }, { host: record.host, key: null, by: record })];
+  return steps.length > 0
+    ? steps
+    : [factStep(inquiry, { type: record.event.type === 'RequestRefused' ? 'untraced' : 'ordinary' }, { host: record.host, key: null, by: record })];
 }
 
 function explainController(inquiry: Inquiry): Explained {
@@ -88,7 +90,7 @@ function explainController(inquiry: Inquiry): Explained {
   if (controller !== null) return { subject: { type: 'controller', brokerId: controller }, steps: story };
   return {
     subject: { type: 'noController' },
-    steps: quorumSteps(inquiry) ?? (elected === null ? [] : silenceStory(inquiry, elected.host, inquiry.world.nowUs)),
+    steps: quorumSteps(inquiry) ?? (elected === null ? [] : absenceStory(inquiry, elected.event.brokerId)),
   };
 }
 
@@ -103,8 +105,8 @@ function explainQuorum(inquiry: Inquiry): Explained {
 function explainMachine(inquiry: Inquiry, host: string): Explained | null {
   const { view, told, world } = inquiry;
   if (!world.surroundings.hosts.includes(host)) return null;
-  const silence = silencedBy(told, host, world.nowUs);
-  if (silence !== null && silence.event.type !== 'LinkCut') return { subject: { type: 'machineDown', host }, steps: silenceStory(inquiry, host, world.nowUs) };
+  const silence = downBy(told, host, world.nowUs);
+  if (silence !== null) return { subject: { type: 'machineDown', host }, steps: silenceStory(inquiry, host, world.nowUs) };
   const producer = view.producers.find((row) => row.host === host);
   if (producer !== undefined) return explainProducer(inquiry, producer);
   const consumer = view.consumers.find((row) => row.host === host);
