@@ -40,7 +40,7 @@ export function crowdScenario(): Scenario {
       topics: CROWD_TOPICS.map((topic) => ({ topic, partitionCount: 200, replicationFactor: 3 })),
       producers: [...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
         name: `producer-${i + 1}`,
-        config: { configs: { acks: 'all' }, topic, recordsPerSecond: 12, keyCount: 1000, valueBytes: 100 },
+        config: { configs: { acks: 'all' }, topic, recordsPerSecond: 14, keyCount: 1000, valueBytes: 100 },
       })),
       consumers: [...CROWD_TOPICS, ...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
         name: `consumer-${i + 1}`,
