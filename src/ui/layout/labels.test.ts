@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { overlaps } from './geometry.ts';
 import { spreadAlong, spreadOver } from './spread.ts';
 import { placeTags, type TagWish } from './tag-placement.ts';
-import { epochAt, levelOf, offsetInRow, centreLabels, spreadLabels, tankWindow } from './tank-window.ts';
+import { epochAt, levelOf, offsetInRow, ownWindow, centreLabels, spreadLabels, tankWindow } from './tank-window.ts';
 import { fitName, fitText, roughMeasure } from './text-measure.ts';
 import { clockText, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
 
@@ -58,18 +58,26 @@ describe('tags of packets', () => {
 
 describe('a tank', () => {
   test('[R10] shows all while it fits, then the newest, moving in steps', () => {
-    expect(tankWindow(5, 20)).toEqual({ base: 0, rows: 20, fold: null });
-    expect(tankWindow(18, 20).base).toBe(0);
-    const bases = [19, 20, 22, 23, 24].map((end) => tankWindow(end, 20).base);
-    expect(bases).toEqual([5, 5, 5, 5, 10]);
-    for (let end = 0; end < 500; end++) {
-      const window = tankWindow(end, 20);
-      expect(end - window.base).toBeLessThanOrEqual(18);
-    }
+    expect(tankWindow(5, 20, 5)).toEqual({ base: 0, rows: 20, fold: null });
+    expect(tankWindow(18, 20, 14)).toEqual({ base: 0, rows: 20, fold: null });
+    expect([15, 16, 17, 18, 19].map((end) => tankWindow(end, 20, end).base)).toEqual([4, 4, 4, 4, 8]);
+  });
+
+  test('[R10] whatever arrives and is committed, the surface of leader and follower stays within a quarter of the height', () => {
+    const surfaces = new Set<number>();
+    for (let logEndOffset = 14; logEndOffset < 60; logEndOffset++)
+      for (let water = 14; water <= logEndOffset; water++)
+        for (let highWatermark = 14; highWatermark <= water; highWatermark++) {
+          const shared = tankWindow(logEndOffset, 20, water);
+          const own = ownWindow(shared, { logStartOffset: 0, highWatermark, logEndOffset });
+          surfaces.add(levelOf(own, highWatermark) - own.base);
+          if (levelOf(own, logEndOffset) - own.base !== levelOf(shared, logEndOffset) - shared.base) throw new Error('expected equal ends at equal heights');
+        }
+    expect([Math.min(...surfaces), Math.max(...surfaces)]).toEqual([9, 14]);
   });
 
   test('[R10] after a burst it folds the dry middle: water and the newest record are both in sight', () => {
-    expect(tankWindow(356, 17, 315)).toEqual({ base: 311, rows: 17, fold: { first: 316, end: 350 } });
+    expect(tankWindow(356, 17, 315)).toEqual({ base: 307, rows: 17, fold: { first: 316, end: 352 } });
     const faults: string[] = [];
     for (let rows = 3; rows <= 24; rows++)
       for (let end = 1; end < 70; end++)
@@ -84,7 +92,7 @@ describe('a tank', () => {
   });
 
   test('[R10] of few rows keeps only one free', () => {
-    expect([6, 7, 20].map((end) => tankWindow(end, 7).base)).toEqual([0, 1, 14]);
+    expect([6, 7, 20].map((end) => tankWindow(end, 7, end - 1).base)).toEqual([0, 1, 14]);
   });
 
   test('[R10] the epoch of a record is that of the last span that begins at or before it', () => {

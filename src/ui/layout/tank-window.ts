@@ -1,3 +1,4 @@
+import type { ReplicaView } from '../../projection/view.ts';
 import { clamp } from './geometry.ts';
 
 /** Which offsets a partition's tanks show. All replicas of a partition share it, so that levels can be compared by eye. */
@@ -14,23 +15,56 @@ export interface TankWindow {
 const HEADROOM_ROWS = 2;
 /** A tank with fewer rows spares only one: it needs the others for what is not committed yet. */
 const LEAST_ROOMY_ROWS = 10;
-/** With fewer, the line at the bottom is all the water that a folded tank shows; with fewer than the second, nothing can be folded. */
-const LEAST_ROWS = { wet: 6, folded: 3 } as const;
+/** With fewer, the fold begins at the water, and not above the first dry record. */
+const LEAST_FOR_FIRST_DRY = 7;
+/** Of the height: above it the window moves on, so that the water has no long way down when a burst needs room. */
+const HIGHEST_WATER = 0.7;
+
+/** The rows that dry records never take from the water: half, but a low tank keeps three for them. */
+function wetRowsOf(rows: number): number {
+  return Math.max(1, Math.min(Math.floor(rows / 2), rows - 3));
+}
+
+/** Rounded up to a fifth of the height, so that the picture stands still while records arrive. */
+function inSteps(offset: number, rows: number): number {
+  const step = Math.max(1, Math.floor(rows / 5));
+  return Math.ceil(offset / step) * step;
+}
+
+/** The least base at which the newest record has its headroom without a fold. */
+function unfoldedBase(greatestEnd: number, rows: number): number {
+  return inSteps(greatestEnd - rows + (rows < LEAST_ROOMY_ROWS ? 1 : HEADROOM_ROWS), rows);
+}
+
+/** The first offset shown. It follows `water`, the greatest high watermark, whose surface so stays in the middle of the tank. */
+export function windowBase(greatestEnd: number, rows: number, water: number): number {
+  const wished = Math.max(unfoldedBase(greatestEnd, rows), inSteps(water - Math.round(rows * HIGHEST_WATER), rows));
+  return Math.max(0, Math.min(wished, water - wetRowsOf(rows)));
+}
+
+/** The window from `base` on that holds the newest record of the longest replica: where that is too far up, the dry middle is folded. */
+export function windowFrom(base: number, { greatestEnd, rows }: { readonly greatestEnd: number; readonly rows: number }): TankWindow {
+  const hidden = unfoldedBase(greatestEnd, rows) - base;
+  const first = base + wetRowsOf(rows) + (rows < LEAST_FOR_FIRST_DRY ? 0 : 1);
+  return { base, rows, fold: hidden > 0 ? { first, end: first + 1 + hidden } : null };
+}
+
+export function tankWindow(greatestEnd: number, rows: number, water: number): TankWindow {
+  return windowFrom(windowBase(greatestEnd, rows, water), { greatestEnd, rows });
+}
 
 /**
- * The window that holds the newest record of the longest replica. It moves up in steps of a quarter of its height, so that the
- * picture stands still while records arrive. Where that would lose sight of `water`, the greatest high watermark, the dry middle is folded.
+ * The shared window, unless this replica's water would sink in it, as it lags or has not heard the high watermark yet. Then its lower rows are its own:
+ * water, and a fold above. Its end stays where the shared window has it, or in the second row when that is out of sight.
  */
-export function tankWindow(greatestEnd: number, rows: number, water = Number.POSITIVE_INFINITY): TankWindow {
-  const fits = rows - (rows < LEAST_ROOMY_ROWS ? 1 : HEADROOM_ROWS);
-  if (greatestEnd <= fits) return { base: 0, rows, fold: null };
-  const step = Math.max(1, Math.floor(rows / 4));
-  const unfolded = Math.ceil((greatestEnd - fits) / step) * step;
-  const wetRows = rows < LEAST_ROWS.wet ? 0 : Math.floor(rows / 5);
-  if (water > unfolded + wetRows || rows < LEAST_ROWS.folded) return { base: unfolded, rows, fold: null };
-  const base = Math.max(0, water - wetRows - 1);
-  const first = water + Math.min(1, wetRows);
-  return { base, rows, fold: { first, end: first + 1 + unfolded - base } };
+export function ownWindow(shared: TankWindow, replica: Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'logEndOffset'>): TankWindow {
+  const { base, rows, fold } = shared;
+  const { highWatermark, logEndOffset } = replica;
+  const wetRows = Math.min(highWatermark, Math.max(1, Math.min(wetRowsOf(rows) - 1, logEndOffset - base - 2)));
+  if (highWatermark - base >= wetRows || highWatermark <= replica.logStartOffset) return shared;
+  const own = highWatermark - wetRows;
+  const isInFold = fold !== null && logEndOffset > fold.first;
+  return { base: own, rows, fold: isInFold ? { first: fold.first - base + own, end: fold.end } : { first: highWatermark, end: base + wetRows + 1 } };
 }
 
 /** How many rows above offset 0 an offset stands: as many as it says, unless some below it are folded. */

@@ -10,7 +10,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { useSampled } from '../app/use-sampled.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Term } from '../glossary/Prose.tsx';
-import { epochAt, levelOf, offsetInRow, spreadLabels, tankWindow } from '../layout/tank-window.ts';
+import { epochAt, levelOf, offsetInRow, ownWindow, spreadLabels, tankWindow, type TankWindow } from '../layout/tank-window.ts';
 import { replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
 import { SvgText } from '../stage/SvgText.tsx';
@@ -161,7 +161,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const step = Math.min(64, (LENS_WIDTH - LENS_LEFT - LABELS_WIDTH) / Math.max(1, rows.length));
   const tankWidth = Math.min(52, step - 10);
   const rowHeight = LENS_HEIGHT / LENS_ROWS;
-  const heightOf = (offset: number): number => LENS_TOP + LENS_HEIGHT - (levelOf(window, offset) - window.base) * rowHeight;
+  const heightIn = (shown: TankWindow) => (offset: number) => LENS_TOP + LENS_HEIGHT - (levelOf(shown, offset) - shown.base) * rowHeight;
   // Once the window has moved, the lowest row stands for all that are below it, and has no one offset.
   const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) => (i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []))).flat();
   const epochs = epochsOf(rows.map((row) => row.replica));
@@ -175,7 +175,16 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
         aria-label={`${partition.key}: ${rows.map((row) => `${words.panel.lensBroker(row.broker.brokerId)} HW ${row.replica.highWatermark} LEO ${row.replica.logEndOffset}`).join(', ')}`}
       >
         {axis.map((offset) => (
-          <SvgText key={offset} x={26} y={heightOf(offset) - rowHeight / 2 + 4} text={String(offset)} size={11} mono anchor="end" color="var(--ink-3)" />
+          <SvgText
+            key={offset}
+            x={26}
+            y={heightIn(window)(offset) - rowHeight / 2 + 4}
+            text={String(offset)}
+            size={11}
+            mono
+            anchor="end"
+            color="var(--ink-3)"
+          />
         ))}
         {rows.map(({ broker, replica }, i) => {
           const isDead = isDown(broker) || replica.role === 'failed';
@@ -205,7 +214,9 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
             </g>
           );
         })}
-        {leading === undefined ? null : <LensLines leading={leading} rows={rows.map((row) => row.replica)} x0={28} x1={right} heightOf={heightOf} />}
+        {leading === undefined ? null : (
+          <LensLines leading={leading} rows={rows.map((row) => row.replica)} x0={28} x1={right} heightOf={heightIn(ownWindow(window, leading))} />
+        )}
         {epochs.slice(-4).map((epoch, i) => (
           <g key={epoch}>
             <EpochStripes epoch={epoch} boxes={[{ x: 36 + i * 62, y: LENS_TOP + LENS_HEIGHT + 13, width: 4, height: 13 }]} />

@@ -34,15 +34,22 @@ export function Records({ replica, isDead, first, fold, ...sizes }: RecordsProps
 
 type FoldedProps = Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'> & { readonly level: number; readonly count: number; readonly state: BlockState };
 
-/** Many records in one row: no block, but their number; in a narrow tank the break of an axis. */
+/** As `11–26`: a longer one would touch the walls. */
+const LONGEST_RANGE = 5;
+
+/** Many records in one row: which they are, or else how many; in a narrow tank the break of an axis. */
 function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps) {
   const y = -(level + 0.5) * rowHeight;
-  const { ink, stroke } = BLOCKS[state];
+  const { ink, fill, stroke, dash } = BLOCKS[state];
   if (!numbered) return <path d={`M0 ${y}l${width} -4M0 ${y + 4}l${width} -4`} stroke={stroke} strokeWidth={1.2} />;
+  const which = count === 1 ? String(level) : `${level}–${level + count - 1}`;
   return (
-    <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
-      {`+${count}`}
-    </text>
+    <>
+      <rect x={0} y={y - rowHeight / 2 + 1} width={width} height={rowHeight - 2} fill={fill} stroke={stroke} strokeDasharray={dash} />
+      <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
+        {which.length > LONGEST_RANGE ? `+${count}` : which}
+      </text>
+    </>
   );
 }
 

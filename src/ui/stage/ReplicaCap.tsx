@@ -5,13 +5,15 @@ const CAP_HEIGHT = 18;
 
 interface CapProps {
   readonly look: ReplicaLook;
+  /** A dead leader believes nothing: its crown is grey. */
+  readonly isDead?: boolean;
   readonly x: number;
   readonly y: number;
   readonly width: number;
 }
 
 /** The cap over a tank says the replica's part: shape first, colour second. */
-export function ReplicaCap({ look, x, y, width }: CapProps) {
+export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
   const size = Math.min(13, width - 2);
   const iconX = x + width / 2 - size / 2;
   const iconY = y + (CAP_HEIGHT - size) / 2;
@@ -36,12 +38,12 @@ export function ReplicaCap({ look, x, y, width }: CapProps) {
             width={width}
             height={CAP_HEIGHT}
             rx={5}
-            fill="url(#hatch-stale)"
-            stroke="var(--leader-rim)"
+            fill={isDead ? 'none' : 'url(#hatch-stale)'}
+            stroke={isDead ? 'var(--dead)' : 'var(--leader-rim)'}
             strokeWidth={1.4}
             strokeDasharray="3 2"
           />
-          <Glyph name="crown" x={iconX} y={iconY} size={size} color="var(--leader)" />
+          <Glyph name="crown" x={iconX} y={iconY} size={size} color={isDead ? 'var(--dead)' : 'var(--leader)'} />
         </g>
       );
     case 'isr':
@@ -85,7 +87,7 @@ export function ReplicaCap({ look, x, y, width }: CapProps) {
 }
 
 /** The same on a bar too narrow for a cap: a gold line leads, a red one is out. */
-export function BarCap({ look, x, y, width }: CapProps) {
+export function BarCap({ look, isDead = false, x, y, width }: CapProps) {
   if (look === 'isr') return null;
   const isLeader = look === 'leader' || look === 'ghost';
   const isMoving = look === 'coming' || look === 'going';
@@ -96,7 +98,7 @@ export function BarCap({ look, x, y, width }: CapProps) {
       width={width + 0.4}
       height={isLeader ? 4 : 2}
       rx={1}
-      fill={isLeader ? 'var(--leader-rim)' : isMoving ? 'var(--accent)' : 'var(--out)'}
+      fill={isLeader ? (isDead ? 'var(--dead)' : 'var(--leader-rim)') : isMoving ? 'var(--accent)' : 'var(--out)'}
       opacity={look === 'ghost' ? 0.5 : 1}
     />
   );

@@ -8,7 +8,7 @@ import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import type { CardLayout, TankSlot } from '../layout/broker-card.ts';
 import { spreadOver } from '../layout/spread.ts';
-import { tankWindow, type TankWindow } from '../layout/tank-window.ts';
+import { ownWindow, windowBase, windowFrom, type TankWindow } from '../layout/tank-window.ts';
 import { dropsOf, replicaLook, type BrokerLook, type ReplicaLook } from './appearance.ts';
 import { FieldParts } from './FieldParts.tsx';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
@@ -97,12 +97,9 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const words = useWords();
   const partition = usePlayground((state) => state.view.partitions.find((row) => row.key === slot.key) ?? null);
   const end = usePlayground((state) => greatestOf(state.view.brokers, slot.key, 'logEndOffset'));
-  // Water that is high enough leaves the window as it is, and so need not draw anything anew.
-  const water = usePlayground((state) => {
-    const greatest = greatestOf(state.view.brokers, slot.key, 'highWatermark');
-    return tankWindow(end, card.rows, greatest).fold === null ? undefined : greatest;
-  });
-  const window = tankWindow(end, card.rows, water);
+  // Water that rises within the window leaves it as it is, and so need not draw anything anew.
+  const base = usePlayground((state) => windowBase(end, card.rows, greatestOf(state.view.brokers, slot.key, 'highWatermark')));
+  const window = windowFrom(base, { greatestEnd: end, rows: card.rows });
   const bottom = card.tankTop + card.tankHeight;
   if (partition === null) return null;
   if (replica === null) return <EmptySlot slot={slot} top={slot.top} height={slot.height} />;
@@ -140,13 +137,13 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
         <rect className="hit" x={4} y={card.tankTop - 26} width={card.width - 8} height={card.tankHeight + 48} rx={8} fill="transparent" />
       ) : null}
       {slot.form === 'bar' ? (
-        <BarCap look={look} x={slot.x} y={slot.top - 20} width={slot.width} />
+        <BarCap look={look} isDead={isDead} x={slot.x} y={slot.top - 20} width={slot.width} />
       ) : (
-        <ReplicaCap look={look} x={isFocus ? slot.x : slot.x - 1} y={card.tankTop - 24} width={isFocus ? slot.width : slot.width + 2} />
+        <ReplicaCap look={look} isDead={isDead} x={isFocus ? slot.x : slot.x - 1} y={card.tankTop - 24} width={isFocus ? slot.width : slot.width + 2} />
       )}
       <Tank replica={replica} look={look} isDead={isDead} window={window} x={slot.x} y={slot.top} width={slot.width} height={slot.height} numbered={isFocus} />
       {isFocus ? (
-        <FocusNotes {...props} replica={replica} partition={partition} window={window} />
+        <FocusNotes {...props} replica={replica} partition={partition} window={ownWindow(window, replica)} />
       ) : slot.form === 'narrow' ? (
         <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition} nameRoom={nameRoomOf(card, slot)} />
       ) : null}

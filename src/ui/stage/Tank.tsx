@@ -1,6 +1,6 @@
 import { memo, useId } from 'react';
 import type { ReplicaView } from '../../projection/view.ts';
-import { levelOf, type TankWindow } from '../layout/tank-window.ts';
+import { levelOf, ownWindow, type TankWindow } from '../layout/tank-window.ts';
 import { seamPath, waveClosed, waveOpen, vesselPath } from './shapes.ts';
 import type { ReplicaLook } from './appearance.ts';
 import { Eased } from './Eased.tsx';
@@ -48,7 +48,8 @@ const BAR_RIMS = {
  * replica knows, and what is above is dry. The contents move as one when the window moves on. Only a wide tank eases: nobody sees
  * it on a narrow one, and there are many.
  */
-export const Tank = memo(function Tank({ replica, look, isDead, window, x, y, width, height, numbered }: TankProps) {
+export const Tank = memo(function Tank({ replica, look, isDead, window: shared, x, y, width, height, numbered }: TankProps) {
+  const window = ownWindow(shared, replica);
   const clip = useId();
   const rowHeight = height / window.rows;
   const wide = width > 30;
@@ -165,37 +166,24 @@ interface BelowProps {
   readonly numbered: boolean;
 }
 
-/** Where the surface stands in a line whose records are partly under water: under the numbers, as the last of them is not committed. */
-const PARTLY_WET = 0.14;
-
-/** The records below the window and the lowest row of it, in one line at the bottom, with water up to the high watermark among them. */
+/** The records below the window and the lowest row of it, in one line at the bottom. In a replica's own window all of them are committed, or none. */
 function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowProps) {
   const end = Math.min(base + 1, replica.logEndOffset);
   if (end <= replica.logStartOffset) return null;
-  const wet = wetness(replica, end);
-  const depth = height * wet;
-  const ink = isDead ? 'var(--ink-2)' : wet === 1 ? 'var(--on-water)' : 'var(--on-dry)';
+  const isWet = replica.highWatermark >= end;
+  const ink = isDead ? 'var(--ink-2)' : isWet ? 'var(--on-water)' : 'var(--on-dry)';
+  const box = { x, y: y - height, width, height };
   return (
     <g>
-      <rect x={x} y={y - height} width={width} height={height} fill={isDead ? 'var(--dead-fill)' : 'var(--well)'} />
-      {wet === 1 || isDead ? null : (
-        <rect x={x} y={y - height} width={width} height={height} fill="var(--dry-fill)" stroke="var(--dry)" strokeDasharray="3 2" />
-      )}
-      {wet === 0 || isDead ? null : <rect x={x} y={y - depth} width={width} height={depth} fill="var(--water-2)" />}
+      <rect {...box} fill={!isWet ? 'var(--well)' : isDead ? 'var(--dead-fill)' : 'var(--water-2)'} />
+      {isWet ? null : <rect {...box} fill={isDead ? 'none' : 'var(--dry-fill)'} stroke={isDead ? 'var(--dead)' : 'var(--dry)'} strokeDasharray="3 2" />}
       {numbered ? (
-        <text x={x + width / 2} y={y - height / 2 + (wet === PARTLY_WET ? 2.6 : 3.6)} textAnchor="middle" className="numeral" style={{ fill: ink }}>
+        <text x={x + width / 2} y={y - height / 2 + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink }}>
           {rangeText(replica, end)}
         </text>
       ) : null}
     </g>
   );
-}
-
-/** How much of the line is drawn under water. */
-function wetness({ highWatermark, logStartOffset }: ReplicaView, end: number): number {
-  if (highWatermark >= end) return 1;
-  if (highWatermark <= logStartOffset) return 0;
-  return PARTLY_WET;
 }
 
 /** `0–44`, or `0⋯44` when not all of them are there any more. */

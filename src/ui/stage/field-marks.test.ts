@@ -53,13 +53,13 @@ describe('a broker among many', () => {
     expect(marksSince(before, { ...first, process: 'killed' }, VIEW)).toBeNull();
   });
 
-  test('[R7] is drawn low beside a longer replica, also when nobody leads', () => {
+  test('[R7] is drawn low beside a longer replica, but not without its water, also when nobody leads', () => {
     const partitions = VIEW.partitions.map((row) => ({ ...row, leader: -1 }));
     const brokers = VIEW.brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, logEndOffset: row.brokerId === 1 ? 100 : 500 })) }));
     const [behind] = brokers;
     if (behind === undefined) throw new Error('expected a broker');
     const marks = fieldMarks(behind, fieldPlaces(FIELD, { brokerId: 1, partitions }), { ...VIEW, brokers, partitions });
-    expect(new Set(marks.map((mark) => mark.full))).toEqual(new Set([0]));
+    expect(new Set(marks.flatMap(({ full, wet }) => [full, wet]))).toEqual(new Set([1 / 16]));
   });
 
   test('[R7] a press reaches the mark under it, or the nearest when it is a little off', () => {

@@ -2,7 +2,7 @@ import { partitionsByKey, replicaOn } from '../../projection/look-up.ts';
 import type { BrokerView, PartitionView, View } from '../../projection/view.ts';
 import type { Rect } from '../layout/geometry.ts';
 import type { FieldPlace } from '../layout/replica-field.ts';
-import { tankWindow } from '../layout/tank-window.ts';
+import { windowBase } from '../layout/tank-window.ts';
 import { brokerLook, replicaLook, type ReplicaLook } from './appearance.ts';
 
 /** One replica among many: where it stands in its card, what part it plays, and how full it is. */
@@ -72,8 +72,9 @@ function marker(broker: BrokerView, view: FieldView): (place: Rect & { readonly 
     if (replica === undefined || partition === undefined) return null;
     let greatestEnd = replica.logEndOffset;
     for (const brokerId of partition.replicas) greatestEnd = Math.max(greatestEnd, replicaOn(brokers.get(brokerId), key)?.logEndOffset ?? 0);
-    const { base, rows } = tankWindow(greatestEnd, ROWS);
-    const shareOf = (offset: number): number => Math.max(0, Math.min(1, (offset - base) / rows));
+    // A bar has no fold: it shows the newest records, and what is below them keeps one row.
+    const base = windowBase(greatestEnd, ROWS, greatestEnd);
+    const shareOf = (offset: number): number => (offset > replica.logStartOffset ? Math.max(1, offset - base) / ROWS : 0);
     return {
       key,
       x,

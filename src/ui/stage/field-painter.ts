@@ -83,9 +83,9 @@ export function withCap({ x, y, width, height }: Rect): Rect {
 
 const CAP_HEIGHT = 5;
 
-function addCap(layers: Layers, { x, y, width, look }: FieldMark): void {
+function addCap(layers: Layers, { x, y, width, look, isDead }: FieldMark): void {
   if (look === 'leader') layers.leader.push({ x, y: y - CAP_HEIGHT, width, height: 3.5 });
-  else if (look === 'ghost') layers.stale.push({ x, y: y - CAP_HEIGHT, width, height: 1.2 }, { x, y: y - 2.8, width, height: 1.2 });
+  else if (look === 'ghost') layers[isDead ? 'dead' : 'stale'].push({ x, y: y - CAP_HEIGHT, width, height: 1.2 }, { x, y: y - 2.8, width, height: 1.2 });
   else if (look === 'out') layers.out.push({ x, y: y - 3, width, height: 1.5 });
   else if (look === 'coming' || look === 'going') layers.accent.push({ x, y: y - 4, width, height: 2 });
 }

@@ -9,24 +9,24 @@ import { Tank } from './Tank.tsx';
 const ROW_HEIGHT = 100;
 
 test.each([
-  [0, 0],
-  [1, 14],
-  [40, 14],
-  [41, ROW_HEIGHT],
-])('the line of records 0–40 is under water only when all are committed: high watermark %i', (highWatermark, depth) => {
+  { highWatermark: 0, logEndOffset: 42, texts: ['41', '0–40'], isWet: false },
+  { highWatermark: 41, logEndOffset: 42, texts: ['41', '0–40'], isWet: true },
+  { highWatermark: 40, logEndOffset: 43, texts: ['40–41', '42', '0–39'], isWet: true },
+  { highWatermark: 11, logEndOffset: 27, texts: ['11–26', '0–10'], isWet: true },
+])('what is below the window is parted at high watermark $highWatermark, with log end $logEndOffset', ({ texts, isWet, ...marks }) => {
   const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
   if (first === undefined) throw new Error('expected a replica');
-  const replica = { ...first, highWatermark, lastStableOffset: highWatermark, logEndOffset: 44 };
+  const replica = { ...first, ...marks, lastStableOffset: marks.highWatermark };
   document.body.innerHTML = renderToStaticMarkup(
     <svg>
       <Tank replica={replica} look="leader" isDead={false} window={{ base: 40, rows: 6, fold: null }} x={0} y={0} width={40} height={6 * ROW_HEIGHT} numbered />
     </svg>,
   );
-  expect(document.body.textContent).toContain('0–40');
-  expect(Number(document.querySelector('rect[fill="var(--water-2)"]')?.getAttribute('height') ?? 0)).toBeCloseTo(depth);
+  expect([...document.querySelectorAll('text')].map((text) => text.textContent)).toEqual(texts);
+  expect(Number(document.querySelector('rect[fill="var(--water-2)"]')?.getAttribute('height') ?? 0)).toBe(isWet ? ROW_HEIGHT : 0);
 });
 
-test('a folded tank counts what it leaves out, between the first dry record and the newest', () => {
+test('a folded tank names what it leaves out, between the first dry record and the newest', () => {
   const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
   if (first === undefined) throw new Error('expected a replica');
   const replica = { ...first, highWatermark: 22, lastStableOffset: 22, logEndOffset: 41 };
@@ -35,7 +35,7 @@ test('a folded tank counts what it leaves out, between the first dry record and 
       <Tank replica={replica} look="leader" isDead={false} window={tankWindow(41, 7, 22)} x={0} y={0} width={40} height={100} numbered />
     </svg>,
   );
-  expect([...document.querySelectorAll('text')].map((text) => text.textContent)).toEqual(['21', '22', '+16', '39', '40', '0–20']);
+  expect([...document.querySelectorAll('text')].map((text) => text.textContent)).toEqual(['20', '21', '22', '23–39', '40', '0–19']);
 });
 
 test('a seam is drawn under the first record of each segment that is in sight', () => {
