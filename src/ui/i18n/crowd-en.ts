@@ -1,6 +1,7 @@
 /** A cluster of many machines, in English. */
 export const crowdEn = {
   catchingUp: 'catching up',
+  lags: 'lags',
   counts: ({ leaders, inSync, out }: { readonly leaders: number; readonly inSync: number; readonly out: number }) =>
     `It leads ${leaders} ${leaders === 1 ? 'partition' : 'partitions'}, is in sync for ${inSync} and out of sync for ${out}.`,
   replicas: (broker: string, count: number, chosen: string | null) =>

@@ -3,6 +3,7 @@ import type { crowdEn } from './crowd-en.ts';
 /** A cluster of many machines, in Korean. */
 export const crowdKo: typeof crowdEn = {
   catchingUp: '따라잡는 중',
+  lags: '지연',
   counts: ({ leaders, inSync, out }) => `리더 ${leaders}개, ISR 팔로워 ${inSync}개, ISR 밖 ${out}개.`,
   replicas: (broker, count, chosen) =>
     `${broker}의 복제본 ${count}개. ${chosen === null ? '화살표 키로 고릅니다.' : `${chosen} 선택됨. 누르면 메뉴가 열립니다.`}`,

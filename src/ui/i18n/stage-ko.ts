@@ -24,6 +24,7 @@ export const stageKo: Dictionary['stage'] = {
   controllerFact: (id, epoch) => `브로커 ${id}, 에포크 ${epoch}`,
   partitionFact: (leader, epoch, isr) => `리더 ${leader}, 에포크 ${epoch}, ISR ${isr}`,
   partitionOffline: (epoch, isr) => `리더 없음, 에포크 ${epoch}, ISR ${isr}`,
+  unnoticed: (leader) => `아직 모름: 브로커 ${leader} 응답 없음`,
   roles: { leading: '리더', following: '팔로워', looking: '찾는 중', none: '꺼짐' },
   processes: {
     starting: '시작하는 중',
@@ -70,6 +71,7 @@ export const stageKo: Dictionary['stage'] = {
     diskKept: (epoch) => `디스크는 에포크 ${epoch}까지`,
     agrees: '클러스터와 같음',
     leaderSilent: '그러나 그 브로커는 응답 없음',
+    sessionless: '맞지만 세션이 없음',
     cluster: (leader, epoch) => `클러스터: 리더 ${leader}, 에포크 ${epoch}`,
     clusterNobody: (epoch) => `클러스터: 리더 없음, 에포크 ${epoch}`,
     diverged: (offset) => `${offset}부터 리더의 로그와 다름`,
@@ -77,8 +79,8 @@ export const stageKo: Dictionary['stage'] = {
     empty: '보관한 레코드 없음',
     truthUnknown: 'ZooKeeper가 응답하지 않음',
     short: {
-      leads: (epoch) => `자신이 리더, 에포크 ${epoch}`,
-      follows: (leader, epoch) => `리더 ${leader}, 에포크 ${epoch}`,
+      believed: (what) => `믿음: ${what}`,
+      leaderSilent: '리더 무응답',
       cluster: (leader, epoch) => `클러스터: ${leader < 0 ? '없음' : leader}, e${epoch}`,
       believes: '이렇게 믿음:',
       disk: '디스크 기록:',
@@ -95,8 +97,7 @@ export const stageKo: Dictionary['stage'] = {
     who: {
       itself: '자신이 리더',
       nobody: '리더 없음',
-      other: (leader) => `브로커 ${withParticle(String(leader), '(이)가')} 리더`,
-      otherShort: (leader) => `${withParticle(String(leader), '(이)가')} 리더`,
+      other: (leader) => `${withParticle(String(leader), '(이)가')} 리더`,
     },
   },
   acks: 'acks',

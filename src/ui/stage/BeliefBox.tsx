@@ -8,6 +8,7 @@ import { SvgText } from './SvgText.tsx';
 
 const BELIEFS = {
   agrees: { icon: 'check', color: 'var(--isr)', ground: 'none', opacity: 0.55, dash: undefined },
+  hollow: { icon: 'warning', color: 'var(--dirty)', ground: 'none', opacity: 0.7, dash: undefined },
   stale: { icon: 'clock', color: 'var(--stale)', ground: 'var(--stale-soft)', opacity: 1, dash: undefined },
   disk: { icon: 'disk', color: 'var(--dead)', ground: 'none', opacity: 0.55, dash: '4 3' },
   untold: { icon: 'info', color: 'var(--ink-3)', ground: 'none', opacity: 0.45, dash: '2 3' },
@@ -51,21 +52,17 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
   );
   if (form === 'phone') {
     const captions = card.width < ROOMY_PHONE_CARD ? words.stage.belief.least : words.stage.belief.short;
-    const [long, short] = belief.who ?? [belief.short, belief.least];
+    const isHollow = belief.kind === 'hollow';
+    // Two lines move up for a third.
+    const y = top + (isHollow ? 15 : 20);
+    const text = measure(belief.least, { size: 11.5, bold: true }) <= width - 12 ? belief.least : (belief.who ?? belief.least);
     return (
       <g>
         {frame}
-        <Glyph name={style.icon} x={pad + 7} y={top + 10} size={12} color={style.color} weight={2} />
-        <SvgText x={pad + 24} y={top + 20} text={belief.kind === 'disk' ? captions.disk : captions.believes} size={11} color="var(--ink-2)" room={width - 30} />
-        <SvgText
-          x={pad + 7}
-          y={top + 39}
-          text={measure(long, { size: 11.5, bold: true }) <= width - 12 ? long : short}
-          size={11.5}
-          bold
-          color={ink}
-          room={width - 12}
-        />
+        <Glyph name={style.icon} x={pad + 7} y={y - 10} size={12} color={style.color} weight={2} />
+        <SvgText x={pad + 24} y={y} text={belief.kind === 'disk' ? captions.disk : captions.believes} size={11} color="var(--ink-2)" room={width - 30} />
+        <SvgText x={pad + 7} y={top + (isHollow ? 30 : 39)} text={text} size={11.5} bold color={ink} room={width - 12} />
+        {isHollow ? <SvgText x={pad + 7} y={top + 44} text={belief.shortDetail ?? ''} size={11} color={style.color} room={width - 12} /> : null}
       </g>
     );
   }

@@ -1,7 +1,6 @@
 import { memo } from 'react';
 import type { BrokerView } from '../../projection/view.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
-import { isAtWork } from '../../projection/standing.ts';
 import { brokerByHost } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
@@ -10,11 +9,11 @@ import { pressable } from '../interactions/press.ts';
 import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
 import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
-import { beliefOf, lookOf, type Belief, type BrokerLook } from './appearance.ts';
+import { beliefOf, lookOf, silentLeader, type Belief, type BrokerLook } from './appearance.ts';
 import { BeliefBox } from './BeliefBox.tsx';
 import { stateWord, useChips } from './broker-chips.ts';
 import { CardButton } from './CardButton.tsx';
-import { CardFrame, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
+import { CardFrame, ControllerMark, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import { Chips } from './Chips.tsx';
 import { DenseCard } from './DenseCard.tsx';
 import { DiskBar, troubleColor } from './DiskBar.tsx';
@@ -55,15 +54,13 @@ function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
   const truth = usePlayground((state) => state.view.truth);
   const partitions = usePlayground((state) => state.view.partitions);
   const isSelected = usePlayground((state) => state.look.selected?.kind === 'machine' && state.look.selected.host === placed.host);
-  const isLeaderSilent = usePlayground((state) => {
-    const leader = state.view.partitions.find((row) => row.key === focus)?.leader;
-    return state.view.brokers.some((one) => one.brokerId === leader && one.host !== placed.host && !isAtWork(one.process));
-  });
+  const silent = usePlayground((state) => silentLeader(state.view, focus));
   const differs = usePlayground((state) => state.compared?.hosts.has(placed.host) === true);
   const words = useWords();
   if (broker === null || look === null) return null;
   const partition = partitions.find((row) => row.key === focus) ?? null;
   const replica = broker.replicas.find((row) => row.key === focus) ?? null;
+  const isLeaderSilent = silent !== null && silent !== broker.brokerId;
   const belief = partition === null ? null : beliefOf(words, { broker, replica, partition, truth, look, isLeaderSilent });
   return (
     <>
@@ -164,7 +161,7 @@ function CompactMarks({ broker, x, y }: { readonly broker: BrokerView; readonly 
   const trouble = diskTrouble(broker);
   return (
     <>
-      {broker.isController ? <Glyph name="hexagon" x={x} y={y} size={16} color="var(--control)" /> : null}
+      {broker.isController ? <ControllerMark brokerId={broker.brokerId} x={x} y={y} size={16} /> : null}
       {trouble === null ? null : (
         <g>
           <title>{`${words.stage.diskTrouble.word(trouble)}: ${words.stage.diskTrouble.meaning(trouble)}`}</title>

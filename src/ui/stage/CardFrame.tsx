@@ -1,4 +1,4 @@
-import { useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import type { BrokerLook } from './appearance.ts';
@@ -102,6 +102,17 @@ export function StateGlyph({ look }: { readonly look: BrokerLook }) {
   const { icon } = FRAMES[look];
   if (icon === null) return <circle cx={18} cy={20} r={5} fill="var(--isr)" />;
   return <Glyph name={icon} x={10} y={12} size={16} color={STATE_INKS[look]} weight={2} />;
+}
+
+/** Pink and struck through when ZooKeeper names another controller, or none. */
+export function ControllerMark({ brokerId, ...place }: { readonly brokerId: number; readonly x: number; readonly y: number; readonly size: number }) {
+  const isStale = usePlayground(({ view: { truth } }) => truth.known && truth.controller !== brokerId);
+  return (
+    <>
+      <Glyph name="hexagon" {...place} color={isStale ? 'var(--stale)' : 'var(--control)'} />
+      {isStale ? <path d={`M${place.x + place.size} ${place.y}l${-place.size} ${place.size}`} stroke="var(--stale)" strokeWidth={1.8} /> : null}
+    </>
+  );
 }
 
 /** In the future that is compared with, this broker is otherwise. */

@@ -12,7 +12,7 @@ import type { PlacedCard } from '../layout/stage-types.ts';
 import { lookOf } from './appearance.ts';
 import { stateWord } from './broker-chips.ts';
 import { CardButton } from './CardButton.tsx';
-import { CardFrame, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
+import { CardFrame, ControllerMark, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import { countReplicas, type ReplicaCounts } from './field-marks.ts';
 import { FieldParts } from './FieldParts.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -44,7 +44,8 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const isDead = look === 'dead';
   const isCatchingUp = look === 'live' && counts.out > 0;
   const calm = rack === null || card.width < LEAST_FOR_RACK ? '' : words.stage.rack(rack);
-  const word = isCatchingUp ? words.stage.crowd.catchingUp : look === 'live' ? calm : stateWord(words, look, process);
+  const behind = card.width < LEAST_FOR_PHRASE ? words.stage.crowd.lags : words.stage.crowd.catchingUp;
+  const word = isCatchingUp ? behind : look === 'live' ? calm : stateWord(words, look, process);
   const head = placeHead({ name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width }, measure);
   const spoken = words.stage.brokerAria({ id: brokerId, process: words.stage.processes[process], belief: words.stage.crowd.counts(counts) });
   return (
@@ -57,7 +58,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
           <StateGlyph look={look} />
         </g>
         <SvgText x={head.title.x} y={21} text={head.title.text} size={HEAD_TITLE.size} bold color={isDead ? 'var(--ink-2)' : 'var(--ink)'} />
-        {head.markX === null ? null : <Glyph name="hexagon" x={head.markX} y={9} size={14} color="var(--control)" />}
+        {head.markX === null ? null : <ControllerMark brokerId={brokerId} x={head.markX} y={9} size={14} />}
         {head.word === null ? null : (
           <SvgText x={head.word.x} y={21} text={head.word.text} size={NOTE.size} color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]} />
         )}
@@ -72,6 +73,8 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
 const HEAD_HEIGHT = 42;
 /** Here only what is unusual has a word. */
 const LEAST_FOR_RACK = 110;
+/** Beside its name, a narrower card has room for one short word. */
+const LEAST_FOR_PHRASE = 165;
 /** A narrower card has one count: of those out of sync, or else of leaders. */
 const LEAST_FOR_TWO = 84;
 

@@ -3,14 +3,14 @@ import { idRanges } from '../../projection/narration/words.ts';
 import type { TruthView, ZooKeeperServerView } from '../../projection/view.ts';
 import { showZnode } from '../../playground/store/panels.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
-import { focusPartition } from '../../playground/store/selectors.ts';
+import { focusKey, focusPartition } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import type { Rect } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
-import { machineLook } from './appearance.ts';
+import { machineLook, silentLeader } from './appearance.ts';
 import { FrameShape } from './CardFrame.tsx';
 import { SvgText } from './SvgText.tsx';
 
@@ -103,6 +103,16 @@ interface Fact {
   readonly color: string;
 }
 
+/** What ZooKeeper does not know of the leader in focus: its session lives on for a while. Null while there is nothing of the kind. */
+function useUnnoticed(): string | null {
+  const { stage } = useWords();
+  return usePlayground((state) => {
+    const leader = silentLeader(state.view, focusKey(state));
+    const { known, liveBrokers } = state.view.truth;
+    return leader !== null && known && liveBrokers.includes(leader) ? stage.unnoticed(leader) : null;
+  });
+}
+
 /** Three facts of the tree, as wide as they need to be; a path is cut before its value is. */
 function Truth({ room }: { readonly room: Rect }) {
   const { playground } = usePage();
@@ -110,6 +120,7 @@ function Truth({ room }: { readonly room: Rect }) {
   const partition = usePlayground(focusPartition);
   const words = useWords();
   const facts = factsOf(words, truth, partition);
+  const unnoticed = useUnnoticed();
   const wished = facts.map((fact) => Math.max(measure(fact.text, { size: 13, bold: true }), Math.min(120, measure(fact.path, { size: 11, mono: true }))) + 16);
   const total = wished.reduce((sum, width) => sum + width, 0);
   const spare = Math.max(0, (room.width - total) / facts.length);
@@ -123,7 +134,15 @@ function Truth({ room }: { readonly room: Rect }) {
         return (
           <g key={i} {...pressable(() => showZnode(playground.store, fact.znode))} aria-label={`${fact.znode}: ${fact.text}`} className="pressable">
             <rect className="hit" x={at - 6} y={room.y + 7} width={width - 2} height={room.height - 14} rx={7} fill="transparent" />
-            <SvgText x={at} y={room.y + 22} text={fact.path} size={11} mono color="var(--ink-3)" room={width - 10} />
+            <SvgText
+              x={at}
+              y={room.y + 22}
+              size={11}
+              room={width - 10}
+              {...(unnoticed !== null && fact === facts.at(-1)
+                ? { text: unnoticed, color: 'var(--out)' }
+                : { text: fact.path, mono: true, color: 'var(--ink-3)' })}
+            />
             <SvgText x={at} y={room.y + 40} text={fact.text} size={13} bold color={fact.color} room={width - 8} />
           </g>
         );
@@ -182,6 +201,7 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const truth = usePlayground((state) => state.view.truth);
   const partition = usePlayground(focusPartition);
   const text = !truth.known ? words.stage.unknown : partition === null || partition.leader === null ? '' : partitionFact(words, partition);
+  const unnoticed = useUnnoticed();
   const gold = truth.known && partition !== null && partition.leader !== null && partition.leader >= 0;
   const openMenu = (at: { readonly x: number; readonly y: number }): void => changeLook(playground.store, { menu: { kind: 'ensemble', at } });
   const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;
@@ -202,7 +222,7 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
       <SvgText x={strip.x + name} y={strip.y + strip.height / 2 + 5} text={quorum} size={12} color={color} />
       <SvgText
         x={strip.x + strip.width - 12}
-        y={strip.y + strip.height / 2 + 5}
+        y={strip.y + strip.height / 2 + (unnoticed === null ? 5 : 12)}
         text={text}
         size={13}
         bold
@@ -210,6 +230,9 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
         color={gold ? 'var(--leader)' : 'var(--out)'}
         room={strip.width - used - 24}
       />
+      {unnoticed === null ? null : (
+        <SvgText x={strip.x + strip.width - 12} y={strip.y + strip.height / 2 - 3} text={unnoticed} size={11} anchor="end" color="var(--out)" />
+      )}
     </g>
   );
 }

@@ -79,6 +79,18 @@ describe('what a broker believes', () => {
     expect(belief).toEqual({ kind: 'disk', title: 'keeps no records', detail: '', short: 'keeps no records', least: en.stage.belief.least.nothing });
   });
 
+  test('[R3] who agrees with ZooKeeper is never stale; nor is all well when the leader is silent, or it is a zombie itself', () => {
+    const { partition, ...two } = pick(FAILOVER, 2);
+    const input = { ...two, partition, truth: FAILOVER.truth };
+    expect(beliefOf(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({ kind: 'hollow', detail: 'but that broker is silent' });
+    expect(beliefOf(en, { ...input, look: 'zombie', isLeaderSilent: false })).toMatchObject({ kind: 'hollow', detail: 'true, but it has no session' });
+  });
+
+  test('[R3] in fewer words a belief is still called one, and a disk a disk', () => {
+    expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual(['believes it leads, e4', 'believes 1 leads, e3']);
+    expect(believe(FAILOVER, 1).short).toMatch(/^on disk: /);
+  });
+
   test('[R3] without ZooKeeper nobody is called wrong', () => {
     const blind = { ...ZOMBIE, truth: { ...ZOMBIE.truth, known: false } };
     expect(believe(blind, 1).kind).toBe('untold');

@@ -1,5 +1,6 @@
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
 import type { BrokerView, PartitionView, ProcessView, ReplicaView, TruthView, View } from '../../projection/view.ts';
+import { isAtWork } from '../../projection/standing.ts';
 import { brokerByHost, isCut } from '../../playground/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
@@ -68,18 +69,25 @@ function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): 
   return partition.isr.includes(broker.brokerId) ? 'isr' : 'out';
 }
 
+/** Whom ZooKeeper names as the leader of a partition, when that broker does not answer; else null. */
+export function silentLeader({ partitions, brokers }: Pick<View, 'partitions' | 'brokers'>, key: string | null): number | null {
+  const leader = partitions.find((row) => row.key === key)?.leader;
+  return brokers.find((one) => one.brokerId === leader && !isAtWork(one.process))?.brokerId ?? null;
+}
+
 export interface Belief {
-  readonly kind: 'agrees' | 'stale' | 'disk' | 'untold';
+  /** `stale`: ZooKeeper says otherwise. `hollow`: it says the same, but that is of no use. */
+  readonly kind: 'agrees' | 'hollow' | 'stale' | 'disk' | 'untold';
   readonly title: string;
   readonly detail: string;
   /** The detail for a narrow card, where it has one. */
   readonly shortDetail?: string;
-  /** The title in fewer words, for a phone. */
+  /** The title in fewer words, which still say that it is a belief, or a disk. */
   readonly short: string;
-  /** In fewer still, for a narrow card. */
+  /** In fewer still, for under a caption or for a narrow card. */
   readonly least: string;
-  /** Who leads, at length and in short, for where the epoch stands beside it. */
-  readonly who?: readonly [string, string];
+  /** Who leads, for where there is no room for the epoch. */
+  readonly who?: string;
 }
 
 /** What a broker holds to be true of a partition, beside what the cluster says. */
@@ -97,21 +105,23 @@ export function beliefOf(
     return { kind: 'untold', title: belief.untold, ...clusterSays(words, partition, truth), short: belief.untold, least: belief.least.untold };
   const leads = replica.role === 'leader';
   const agrees = truth.known && partition.leader === replica.leader && partition.leaderEpoch === replica.leaderEpoch;
+  const but = input.isLeaderSilent
+    ? { detail: belief.leaderSilent, shortDetail: belief.short.leaderSilent }
+    : input.look === 'zombie'
+      ? { detail: belief.sessionless, shortDetail: words.stage.session.none }
+      : null;
+  const least = leads ? belief.least.leads(replica.leaderEpoch) : belief.least.follows(replica.leader, replica.leaderEpoch);
   return {
-    kind: agrees ? (input.isLeaderSilent ? 'stale' : 'agrees') : truth.known ? 'stale' : 'untold',
+    kind: agrees ? (but === null ? 'agrees' : 'hollow') : truth.known ? 'stale' : 'untold',
     title: leads
       ? belief.leads(replica.leaderEpoch)
       : replica.leader < 0
         ? belief.leaderless(replica.leaderEpoch)
         : belief.follows(replica.leader, replica.leaderEpoch),
-    ...(agrees ? { detail: input.isLeaderSilent ? belief.leaderSilent : belief.agrees } : clusterSays(words, partition, truth)),
-    short: leads ? belief.short.leads(replica.leaderEpoch) : belief.short.follows(replica.leader, replica.leaderEpoch),
-    least: leads ? belief.least.leads(replica.leaderEpoch) : belief.least.follows(replica.leader, replica.leaderEpoch),
-    who: leads
-      ? [belief.who.itself, belief.who.itself]
-      : replica.leader < 0
-        ? [belief.who.nobody, belief.who.nobody]
-        : [belief.who.other(replica.leader), belief.who.otherShort(replica.leader)],
+    ...(agrees ? (but ?? { detail: belief.agrees }) : clusterSays(words, partition, truth)),
+    short: belief.short.believed(least),
+    least,
+    who: leads ? belief.who.itself : replica.leader < 0 ? belief.who.nobody : belief.who.other(replica.leader),
   };
 }
 
@@ -126,8 +136,8 @@ function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
         : belief.empty;
   if (lastEpoch < 0) return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.nothing };
   const title = replica.role === 'leader' ? belief.diskLeads(replica.leaderEpoch) : belief.diskKept(lastEpoch);
-  const short = replica.role === 'leader' ? belief.short.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch);
-  return { kind: 'disk', title, detail, short, least: replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch) };
+  const least = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch);
+  return { kind: 'disk', title, detail, short: `${belief.least.disk} ${least}`, least };
 }
 
 function clusterSays(words: Dictionary, partition: PartitionView, truth: TruthView): Pick<Belief, 'detail' | 'shortDetail'> {

@@ -20,6 +20,7 @@ import { Cables } from './Cables.tsx';
 import { castKeeper } from './cast.ts';
 import { Clients } from './Clients.tsx';
 import { DenseCard } from './DenseCard.tsx';
+import { EnsembleStrip } from './EnsembleStrip.tsx';
 
 const DESK = { width: 1120, height: 712 };
 const PHONE = { width: 390, height: 460 };
@@ -126,6 +127,42 @@ test('[R14] small boxes say what a consumer is assigned, and what compression le
   expect(producer?.textContent).toContain('size 23%');
   expect(consumer?.getAttribute('aria-label')).toBe('consumer consumer-1: assigned orders-0,1');
   expect(consumer?.textContent).toContain('P0,1');
+});
+
+const cardsAndStrip = (layout: StageLayout): ReactNode => (
+  <>
+    <EnsembleStrip layout={layout} />
+    {layout.cards.map((placed) => (
+      <BrokerCard key={placed.host} placed={placed} card={layout.card} scale={1} focus="orders-0" form={layout.form} isInCrowd={false} />
+    ))}
+  </>
+);
+
+test.each([DESK, PHONE])('[R2] [R3] a leader whose death is not noticed has a grey crown, and who believes in it is not pink, at $width', (size) => {
+  const { all } = draw(size, cardsAndStrip, ({ truth, partitions }) => ({
+    truth: { ...truth, liveBrokers: [1, 2, 3] },
+    partitions: partitions.map((row) => (row.key === 'orders-0' ? { ...row, leader: 1, leaderEpoch: 3 } : row)),
+  }));
+  expect(all('svg')[0]?.textContent).toContain('not noticed yet: 1 is silent');
+  expect(all('[data-host=b1] [data-partition="orders-0"]')[0]?.innerHTML).not.toMatch(/stale|--leader/);
+  const [three] = all('[data-host=b3]');
+  expect(three?.innerHTML).not.toContain('--stale');
+  expect(three?.textContent).toMatch(/1 leads, e.*silent/);
+});
+
+test('[R3] on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
+  const { all } = draw(PHONE, cardsAndStrip, ({ brokers }) => ({ brokers: brokers.map((row) => ({ ...row, isController: row.brokerId > 1 })) }));
+  const marks = ['b2', 'b3'].map((host) => all(`[data-host=${host}] [aria-haspopup]`)[0]?.innerHTML.match(/--control|--stale/)?.[0]);
+  expect(marks).toEqual(['--control', '--stale']);
+});
+
+test('[R7] a phone’s card among many says that its broker lags', () => {
+  const { all } = draw(
+    DESK,
+    ({ cards: [, , placed], card }) => placed && <DenseCard placed={placed} card={{ ...card, width: 84 }} focus={null} hasButton={false} />,
+    ({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, leader: 2, isr: [2] })) }),
+  );
+  expect(all('svg')[0]?.textContent).toContain('lags');
 });
 
 test('[R7] the narrowest card has one count: of those out of sync, where there are any', () => {
