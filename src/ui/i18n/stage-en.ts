@@ -79,8 +79,6 @@ export const stageEn = {
       believed: (what: string) => `believes ${what}`,
       leaderSilent: 'but silent',
       cluster: (leader: number, epoch: number) => `cluster: ${leader < 0 ? 'none' : leader}, e${epoch}`,
-      believes: 'believes:',
-      disk: 'its disk says:',
       dirOffline: 'offline',
     },
     least: {
@@ -91,7 +89,6 @@ export const stageEn = {
       believes: 'believes:',
       disk: 'on disk:',
     },
-    who: { itself: 'it leads', nobody: 'no leader', other: (leader: number) => `${leader} leads` },
   },
   acks: 'acks',
   acksAll: 'all',

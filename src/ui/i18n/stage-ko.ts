@@ -82,8 +82,6 @@ export const stageKo: Dictionary['stage'] = {
       believed: (what) => `믿음: ${what}`,
       leaderSilent: '리더 무응답',
       cluster: (leader, epoch) => `클러스터: ${leader < 0 ? '없음' : leader}, e${epoch}`,
-      believes: '이렇게 믿음:',
-      disk: '디스크 기록:',
       dirOffline: '오프라인',
     },
     least: {
@@ -93,11 +91,6 @@ export const stageKo: Dictionary['stage'] = {
       untold: '못 들음',
       believes: '믿는 것:',
       disk: '디스크:',
-    },
-    who: {
-      itself: '자신이 리더',
-      nobody: '리더 없음',
-      other: (leader) => `${withParticle(String(leader), '(이)가')} 리더`,
     },
   },
   acks: 'acks',

@@ -17,6 +17,9 @@ const BELIEFS = {
 /** Here a card has little room beside its words. */
 const NARROW_CARD = 150;
 
+/** The narrowest card of a phone leaves it out: it stands under the tank too. */
+const SHORT_EPOCH = /,? e\d+$/;
+
 /** The epoch that a broker believes in is its leader's; it is written `e4` where room is short. */
 function termIn(text: string): 'leaderEpoch' | undefined {
   return /epoch|에포크|\be\d/.test(text) ? 'leaderEpoch' : undefined;
@@ -51,11 +54,11 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
     />
   );
   if (form === 'phone') {
-    const captions = card.width < ROOMY_PHONE_CARD ? words.stage.belief.least : words.stage.belief.short;
+    const captions = words.stage.belief.least;
     const isHollow = belief.kind === 'hollow';
     // Two lines move up for a third.
     const y = top + (isHollow ? 15 : 20);
-    const text = measure(belief.least, { size: 11.5, bold: true }) <= width - 12 ? belief.least : (belief.who ?? belief.least);
+    const text = measure(belief.least, { size: 11.5, bold: true }) <= width - 12 ? belief.least : belief.least.replace(SHORT_EPOCH, '');
     return (
       <g>
         {frame}

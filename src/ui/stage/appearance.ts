@@ -86,8 +86,6 @@ export interface Belief {
   readonly short: string;
   /** In fewer still, for under a caption or for a narrow card. */
   readonly least: string;
-  /** Who leads, for where there is no room for the epoch. */
-  readonly who?: string;
 }
 
 /** What a broker holds to be true of a partition, beside what the cluster says. */
@@ -121,7 +119,6 @@ export function beliefOf(
     ...(agrees ? (but ?? { detail: belief.agrees }) : clusterSays(words, partition, truth)),
     short: belief.short.believed(least),
     least,
-    who: leads ? belief.who.itself : replica.leader < 0 ? belief.who.nobody : belief.who.other(replica.leader),
   };
 }
 
