@@ -85,7 +85,8 @@ test('with text at 200 %, on a small phone and on one held sideways, the brokers
     for (const host of ['b1', 'b2', 'b3']) {
       const card = page.locator(`[data-host=${host}] rect`).first();
       await expect(card).toBeInViewport({ ratio: 0.99 });
-      await expect(page.locator(`[data-host=${host}]`).getByText('HW 16')).toBeInViewport({ ratio: 1 });
+      // On a scaled stage the browser's rounding takes a millionth from a text that is wholly in sight.
+      await expect(page.locator(`[data-host=${host}]`).getByText('HW 16')).toBeInViewport({ ratio: 0.9999 });
       // Tanks give way to the clients, as long as their newest records can be read.
       expect(await page.locator(`[data-host=${host}] .numeral`).count()).toBeGreaterThanOrEqual(3);
     }
