@@ -42,12 +42,13 @@ function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps
   const y = -(level + 0.5) * rowHeight;
   const { ink, fill, stroke, dash } = BLOCKS[state];
   if (!numbered) return <path d={`M0 ${y}l${width} -4M0 ${y + 4}l${width} -4`} stroke={stroke} strokeWidth={1.2} />;
+  // A red range would say that all of them differ from the leader's; it may be the last alone.
   const which = count === 1 ? String(level) : `${level}–${level + count - 1}`;
   return (
     <>
       <rect x={0} y={y - rowHeight / 2 + 1} width={width} height={rowHeight - 2} fill={fill} stroke={stroke} strokeDasharray={dash} />
       <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
-        {which.length > LONGEST_RANGE ? `+${count}` : which}
+        {which.length > LONGEST_RANGE || state === 'diverged' ? `+${count}` : which}
       </text>
     </>
   );
