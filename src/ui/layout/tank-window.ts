@@ -20,9 +20,9 @@ const LEAST_FOR_FIRST_DRY = 7;
 /** Of the height: above it the window moves on, so that the water has no long way down when a burst needs room. */
 const HIGHEST_WATER = 0.7;
 
-/** The rows that dry records never take from the water: half, but a low tank keeps three for them. */
+/** The rows that dry records never take from the water: half of them. */
 function wetRowsOf(rows: number): number {
-  return Math.max(1, Math.min(Math.floor(rows / 2), rows - 3));
+  return Math.floor(rows / 2);
 }
 
 /** Rounded up to a fifth of the height, so that the picture stands still while records arrive. */
