@@ -22,6 +22,7 @@ export const stageEn = {
   controllerFact: (id: number, epoch: number) => `broker ${id}, epoch ${epoch}`,
   partitionFact: (leader: number, epoch: number, isr: string) => `leader ${leader}, epoch ${epoch}, ISR ${isr}`,
   partitionOffline: (epoch: number, isr: string) => `no leader, epoch ${epoch}, ISR ${isr}`,
+  unnoticed: (leader: number) => `not noticed yet: ${leader} is silent`,
   roles: { leading: 'leader', following: 'follower', looking: 'looking', none: 'down' },
   processes: { starting: 'starting', running: 'running', paused: 'paused', stopping: 'stopping', stopped: 'stopped', killed: 'killed', off: 'power off' },
   chips: {
@@ -67,6 +68,7 @@ export const stageEn = {
     diskKept: (epoch: number) => `its disk ends in epoch ${epoch}`,
     agrees: 'the cluster agrees',
     leaderSilent: 'but that broker is silent',
+    sessionless: 'true, but it has no session',
     cluster: (leader: number, epoch: number) => `the cluster: ${leader} leads, epoch ${epoch}`,
     clusterNobody: (epoch: number) => `cluster: no leader, epoch ${epoch}`,
     diverged: (offset: number) => `from ${offset} on not the leader’s`,
@@ -74,11 +76,9 @@ export const stageEn = {
     empty: 'keeps no records',
     truthUnknown: 'ZooKeeper is silent',
     short: {
-      leads: (epoch: number) => `it leads, epoch ${epoch}`,
-      follows: (leader: number, epoch: number) => `${leader} leads, epoch ${epoch}`,
+      believed: (what: string) => `believes ${what}`,
+      leaderSilent: 'but silent',
       cluster: (leader: number, epoch: number) => `cluster: ${leader < 0 ? 'none' : leader}, e${epoch}`,
-      believes: 'believes:',
-      disk: 'its disk says:',
       dirOffline: 'offline',
     },
     least: {
@@ -89,7 +89,6 @@ export const stageEn = {
       believes: 'believes:',
       disk: 'on disk:',
     },
-    who: { itself: 'it leads', nobody: 'no leader', other: (leader: number) => `broker ${leader} leads`, otherShort: (leader: number) => `${leader} leads` },
   },
   acks: 'acks',
   acksAll: 'all',
