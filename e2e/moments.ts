@@ -28,7 +28,7 @@ export const MOMENTS: readonly Moment[] = [
   { name: 'codecs', hash: '#/1/compression-race?t=40s&panel=clients&client=producer:zstd' },
   { name: 'open-transaction', hash: '#/1/transactions?t=46s&focus=debits-0' },
   { name: 'compacted', hash: '#/1/compaction?t=80s&focus=prices-0' },
-  { name: 'lost-record', hash: '#/1/acks1-loses-data?t=64100ms&panel=events' },
+  { name: 'lost-record', hash: '#/1/acks1-loses-data?t=64100ms&panel=events', reach: saysLoss },
   {
     name: 'cut-cable',
     hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&do=32s:cutLink(from=b2;to=b3)&t=33s&select=b1,b3',
@@ -45,6 +45,10 @@ export const MOMENTS: readonly Moment[] = [
 /** A moment that is there for one state of a broker fails when a change of the engine has moved that state elsewhere. */
 function stageSays(word: string): (page: Page) => Promise<void> {
   return (page) => expect(page.locator('svg.stage').getByText(word, { exact: true })).toBeVisible();
+}
+
+function saysLoss(page: Page): Promise<void> {
+  return expect(page.locator('.standing')).toContainText('1 acknowledged record is lost.');
 }
 
 /** A wrong prediction, the start at the opening moment, and on from event to event: no clock has a say in where it ends. */

@@ -35,7 +35,7 @@ import type {
 /** What a projection needs besides the world. */
 export interface ProjectionInput {
   readonly world: World;
-  readonly ghosts: Pick<Ghosts, 'breaches' | 'losses'>;
+  readonly ghosts: Pick<Ghosts, 'breaches' | 'losses' | 'forfeits'>;
   readonly events: readonly EventView[];
 }
 
@@ -65,7 +65,7 @@ export function projectView(input: ProjectionInput): View {
     ...messagesOf(world),
     events: input.events,
     invariants: invariantsOf(input.ghosts),
-    lostRecordCount: input.ghosts.losses.reduce((sum, loss) => sum + loss.recordCount, 0),
+    lostRecordCount: [...input.ghosts.losses, ...input.ghosts.forfeits].reduce((sum, loss) => sum + loss.recordCount, 0),
     configs,
   };
 }

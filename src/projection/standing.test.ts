@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../host/in-process/player.ts';
+import { acks1LosesData } from '../playground/scenarios/acks1-loses-data.ts';
 import { beforeLeaderEpochs } from '../playground/scenarios/before-leader-epochs.ts';
 import { fixtureView } from '../playground/session/fixture-view.ts';
 import { projectView } from './project.ts';
@@ -35,6 +36,15 @@ describe('how the cluster stands', () => {
     const { lostRecordCount } = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
     expect(lostRecordCount).toBeGreaterThan(0);
     expect(standingOf({ ...cluster({}), lostRecordCount }, null)).toEqual({ kind: 'lost', recordCount: lostRecordCount });
+  });
+
+  test('[R11] a record that was acknowledged with acks=1 is lost once a leader lacks it, and is counted once', () => {
+    const player = newPlayer(acks1LosesData);
+    const counts = [40_000, 47_000, acks1LosesData.untilMs].map((atMs) => {
+      playUntil(player, atMs);
+      return projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }).lostRecordCount;
+    });
+    expect(counts).toEqual([0, 1, 1]);
   });
 
   test('[R11] whole, while every copy is in sync; a copy that is still being made is not missed', () => {

@@ -37,7 +37,7 @@ export interface View {
   /** Events worth a word, oldest first: narrator, log and timeline read them. */
   readonly events: readonly EventView[];
   readonly invariants: readonly InvariantView[];
-  /** Records that were acknowledged with acks=all and are gone, as faults voided the promise. */
+  /** Records that were acknowledged and are gone: with acks=all as faults voided the promise, with acks=1 as it promises no more. */
   readonly lostRecordCount: number;
   readonly configs: ConfigsView;
 }

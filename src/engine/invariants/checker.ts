@@ -7,6 +7,7 @@ import { consumersBelowHighWatermark } from './consumers-below-high-watermark.ts
 import { epochsNeverGoBack } from './epochs-never-go-back.ts';
 import type { Breach, Ghosts, Invariant, Loss } from './invariant.ts';
 import { noteCleaning } from './cleaned-below.ts';
+import { noteForfeits } from './forfeits.ts';
 import { newLostTails, noteLostTails } from './lost-tails.ts';
 import { groupsOutliveCoordinators } from './groups-outlive-coordinators.ts';
 import { deliveryAsConfigured } from './delivery-as-configured.ts';
@@ -43,6 +44,8 @@ export function newChecker(features: FeatureSwitches = {}): Checker {
     lostTails: newLostTails(),
     diverged: new Set(),
     losses: [],
+    leaderOnly: new Map(),
+    forfeits: [],
     breaches: [],
     brokerOfHost: new Map(),
     isr: new Map(),
@@ -80,6 +83,7 @@ export function observe(checker: Checker, told: TraceRecord): void {
     if (event.type !== 'ControllerElected' && event.type !== 'ControllerResigned') applyToShadowLogs(checker.ghosts.logs, event);
   }
   noteCleaning(checker.ghosts, record);
+  noteForfeits(checker.ghosts, record);
   for (const invariant of checker.invariants) invariant.onTrace(record, checker.ghosts);
 }
 

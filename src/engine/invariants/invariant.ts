@@ -73,10 +73,28 @@ export interface Ghosts {
   /** Partitions whose logs differ for good, as an older rule let them. */
   readonly diverged: Set<string>;
   readonly losses: Loss[];
+  /** Per partition, what was acknowledged with acks=1. */
+  readonly leaderOnly: Map<string, LeaderOnly>;
+  readonly forfeits: Forfeit[];
   readonly breaches: Breach[];
   readonly brokerOfHost: Map<string, number>;
   /** The newest leader epoch and ISR that a controller wrote, by partition. */
   readonly isr: Map<string, { leader: number; leaderEpoch: number; isr: readonly number[] }>;
+}
+
+export interface LeaderOnly {
+  readonly leaderEpoch: number;
+  /** Who has led, the latest first. */
+  readonly leaders: readonly number[];
+  /** Batches by offset and checksum. */
+  readonly kept: Map<string, ShadowBatch>;
+  readonly gone: Set<string>;
+}
+
+/** Records that were acknowledged with acks=1, and that the leader lacks. */
+export interface Forfeit {
+  readonly at: EventId;
+  readonly recordCount: number;
 }
 
 export interface Breach {

@@ -1,5 +1,5 @@
 import { breachesOf, lossesOf, newChecker, observe } from '../../engine/invariants/checker.ts';
-import type { Breach, Loss } from '../../engine/invariants/invariant.ts';
+import type { Breach, Forfeit, Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { runWithCommands, type Line } from '../../host/history/line.ts';
@@ -15,6 +15,7 @@ export interface CheckedPast {
   readonly fromUs: InstantUs;
   readonly breaches: readonly Breach[];
   readonly losses: readonly Loss[];
+  readonly forfeits: readonly Forfeit[];
 }
 
 /**
@@ -28,12 +29,14 @@ export class LateChecker {
   private forgotten: Generator<TraceRecord[]> | null;
   private readonly before: readonly Breach[];
   private readonly lossesBefore: readonly Loss[];
+  private readonly forfeitsBefore: readonly Forfeit[];
 
   constructor(line: Line, past: CheckedPast | null) {
     this.checker = newChecker(line.world.scenario.cluster.features);
     this.waiting = past === null ? [] : past.records.slice();
     this.before = past?.breaches ?? [];
     this.lossesBefore = past?.losses ?? [];
+    this.forfeitsBefore = past?.forfeits ?? [];
     this.forgotten = past === null || past.fromUs === 0 ? null : recordsAgain(line, past.fromUs);
   }
 
@@ -62,6 +65,10 @@ export class LateChecker {
 
   losses(): readonly Loss[] {
     return this.isCurrent() ? lossesOf(this.checker) : this.lossesBefore;
+  }
+
+  forfeits(): readonly Forfeit[] {
+    return this.isCurrent() ? this.checker.ghosts.forfeits : this.forfeitsBefore;
   }
 
   isCurrent(): boolean {

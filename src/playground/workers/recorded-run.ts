@@ -1,4 +1,4 @@
-import type { Breach, Loss } from '../../engine/invariants/invariant.ts';
+import type { Breach, Forfeit, Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { isTold } from '../../engine/world/markers.ts';
@@ -61,7 +61,13 @@ export class RecordedRun {
     this.toldRecords = from.toldBefore(nowUs).slice();
     this.wholeFromUs = from.wholeFromUs;
     for (const { event } of this.toldRecords) this.told.isNews(event);
-    this.checker = new LateChecker(line, { records: this.records, fromUs: this.wholeFromUs, breaches: from.before(nowUs).breaches, losses: from.losses() });
+    this.checker = new LateChecker(line, {
+      records: this.records,
+      fromUs: this.wholeFromUs,
+      breaches: from.before(nowUs).breaches,
+      losses: from.losses(),
+      forfeits: from.forfeits().filter(({ at }) => at.atUs < nowUs),
+    });
     this.metrics = from.metrics.fork(line.again(), nowUs);
   }
 
@@ -135,6 +141,10 @@ export class RecordedRun {
 
   losses(): readonly Loss[] {
     return this.checker.losses();
+  }
+
+  forfeits(): readonly Forfeit[] {
+    return this.checker.forfeits();
   }
 
   /** All that machines said in a stretch, its end not included, as far back as it is kept. */

@@ -43,7 +43,9 @@ export class ShownLine {
 
   project(): View {
     const { events, breaches } = this.written();
-    return projectView({ world: this.world(), ghosts: { breaches: breaches.slice(), losses: this.losses().slice() }, events });
+    const world = this.world();
+    const forfeits = this.recorded.forfeits().filter(({ at }) => at.atUs < world.nowUs);
+    return projectView({ world, ghosts: { breaches: breaches.slice(), losses: this.losses().slice(), forfeits }, events });
   }
 
   explain(question: WhyQuestion): WhyAnswer | null {

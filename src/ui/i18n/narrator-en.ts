@@ -1,7 +1,7 @@
 /** What is told of the run: the sentence that is read, the log of all, and the stage in words. */
 export const greetingEn = {
   steps: [
-    'Water is what is committed: the cluster keeps it when a broker dies. What is dry may still be lost.',
+    'Records land in the tanks dry, and may still be lost. Water rises over them once they are committed.',
     'Press a broker to stop it, kill it or cut its cable, and watch who leads next.',
     'Drag the line below to go back in time. Whatever puzzles you: ask Why?',
   ] as readonly string[],
@@ -41,7 +41,7 @@ export const narratorEn = {
   },
   standing: {
     whole: 'All copies are in sync.',
-    lost: (count: number) => `In sync, but ${count} acknowledged ${count === 1 ? 'record is' : 'records are'} lost.`,
+    lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record is' : 'records are'} lost.`,
     undecidable: 'No ZooKeeper majority: nothing can be decided.',
     leaderless: (key: string, isDecidable: boolean) => `${key}: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
     manyLeaderless: (count: number, isDecidable: boolean) => `${count} partitions: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,

@@ -10,7 +10,7 @@ const LOOKS = {
   undecidable: { icon: 'cross', level: 'bad' },
   belowMinIsr: { icon: 'warning', level: 'poor' },
   underReplicated: { icon: 'warning', level: 'poor' },
-  lost: { icon: 'warning', level: 'poor' },
+  lost: { icon: 'cross', level: 'lost' },
   whole: { icon: 'check', level: 'good' },
 } as const;
 
@@ -30,8 +30,10 @@ export function StandingNow() {
     [partitions, brokers, topics, configs, run, ensemble, lostRecordCount, focus],
   );
   if (standing.kind === 'empty') return <span className="standing" />;
-  const said = inWords(standing, words);
-  const { icon, level } = LOOKS[standing.kind];
+  // A loss is for good: it has the first line, and hides nothing that is wrong now.
+  const isLost = lostRecordCount > 0;
+  const said = (isLost ? `${words.lost(lostRecordCount)}\n` : '') + inWords(standing, words);
+  const { icon, level } = LOOKS[isLost ? 'lost' : standing.kind];
   return (
     <span className={`standing ${level}`} title={said}>
       <Icon name={icon} size={13} />
@@ -42,7 +44,7 @@ export function StandingNow() {
 
 function inWords(standing: Exclude<Standing, { kind: 'empty' }>, words: Dictionary['narrator']['standing']): string {
   if (standing.kind === 'undecidable' || standing.kind === 'whole') return words[standing.kind];
-  if (standing.kind === 'lost') return words.lost(standing.recordCount);
+  if (standing.kind === 'lost') return words.whole;
   const [first = ''] = standing.keys;
   const { length } = standing.keys;
   if (standing.kind === 'leaderless') return length === 1 ? words.leaderless(first, standing.isDecidable) : words.manyLeaderless(length, standing.isDecidable);
