@@ -4,13 +4,15 @@ import type { ReplicaRow } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { tellWater, WATER_WORDS } from '../../../projection/why/tell-water.ts';
 import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
+import { playsOn } from '../../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { Told } from '../../narrator/Narrator.tsx';
+import { useHeld } from './use-held.ts';
 import { WhyButton } from './WhyButton.tsx';
 
-/** In the lens: what holds the water of a partition now, told as it changes. What it came from is told to whoever asks. */
+/** In the lens: what holds the water of a partition now, told no faster than one can read. What it came from is told to whoever asks. */
 export function WaterSection({ partition, rows }: { readonly partition: PartitionView; readonly rows: readonly ReplicaRow[] }) {
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
@@ -18,8 +20,12 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
   const topics = usePlayground((state) => state.view.topics);
   const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
-  const facts = useMemo(() => waterFacts({ brokers, topics, configs, run }, partition), [brokers, topics, configs, run, partition]);
-  const title = WATER_WORDS[language].waterStands({ type: 'waterStands', key: partition.key, offset: waterOf(rows, partition) });
+  const now = useMemo(
+    () => ({ facts: waterFacts({ brokers, topics, configs, run }, partition), offset: waterOf(rows, partition) }),
+    [brokers, topics, configs, run, partition, rows],
+  );
+  const { facts, offset } = useHeld(now, usePlayground(playsOn) ? 'playing' : 'still');
+  const title = WATER_WORDS[language].waterStands({ type: 'waterStands', key: partition.key, offset });
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (
