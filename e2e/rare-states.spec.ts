@@ -8,7 +8,7 @@ test.describe('somebody who was never here', () => {
 
   test('is told three things where the narrator speaks, and never again', async ({ page }) => {
     await page.goto('/?fixture=failover&lang=en');
-    await expect(page.getByText(/^Water is what is committed/)).toBeVisible();
+    await expect(page.getByText(/^Records land in the tanks dry/)).toBeVisible();
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Got it' }).click();
@@ -22,7 +22,7 @@ test.describe('somebody who was never here', () => {
     const line = page.getByRole('status', { name: 'Narrator' });
     await page.goto('/?lang=en');
     await runs(page);
-    await expect(line).toContainText('Water is what is committed');
+    await expect(line).toContainText('Records land in the tanks dry');
     const region = await line.elementHandle();
     await choose(page, 'Menu of Broker 2', /^Kill/);
     await expect(line).toContainText(/broker 2/i);

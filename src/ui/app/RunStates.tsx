@@ -110,7 +110,7 @@ export function LinkRefused({ refusal }: { readonly refusal: LinkRefusal }) {
           {words.states.linkRefused}
         </h2>
         <p>{words.states.linkRefusedAt(refusal.position + 1)}</p>
-        <pre>{refusal.reason}</pre>
+        <pre lang="en">{refusal.reason}</pre>
         <div className="actions">
           <button type="button" className="btn pri" onClick={() => playground.dismissLink()}>
             {words.states.runBehind}

@@ -35,7 +35,7 @@ export const runStatesEn = {
   failedWhere: 'where',
   failedWhen: 'when',
   linkRefused: 'This link cannot be opened',
-  linkRefusedAt: (place: number) => `It cannot be read from character ${place} on. The run behind is not touched by it.`,
+  linkRefusedAt: (place: number) => `It cannot be read from character ${place} on. The run behind is not touched by it. Technical detail:`,
   runBehind: 'Go to the run behind',
   replay: 'Replay this run',
   newRun: 'Start anew',

@@ -36,7 +36,7 @@ export const runStatesKo: Dictionary['states'] = {
   failedWhere: '어디서',
   failedWhen: '언제',
   linkRefused: '이 링크는 열 수 없습니다',
-  linkRefusedAt: (place) => `${place}번째 글자부터 읽을 수 없습니다. 뒤에 있는 실행은 그대로입니다.`,
+  linkRefusedAt: (place) => `${place}번째 글자부터 읽을 수 없습니다. 뒤에 있는 실행은 그대로입니다. 기술적인 세부 내용(영문):`,
   runBehind: '뒤에 있는 실행으로',
   replay: '이 실행 다시 보기',
   newRun: '새로 시작',

@@ -44,7 +44,12 @@ export function useGreeting(): Greeting | null {
   useEffect(() => {
     if (isDue && step === null) remember();
   }, [isDue, step]);
-  return step === null || isHeldBack ? null : { step, onStep: setStep };
+  const shown = isHeldBack ? null : step;
+  // The style sheet marks what the step speaks of.
+  useEffect(() => {
+    document.documentElement.dataset['greeting'] = String(shown ?? '');
+  }, [shown]);
+  return shown === null ? null : { step: shown, onStep: setStep };
 }
 
 export function GreetingButtons({ step, onStep }: Greeting) {

@@ -70,8 +70,8 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
   const focus = usePlayground(focusKey);
   const question: WhyQuestion | null = told !== null ? { kind: 'event', id: told.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
   const more = alike === 0 ? '' : ` ${words.narrator.alike(alike)}`;
-  const silence = usePlayground((state) => (state.look.lesson === null ? 'quiet' : 'nothingNew'));
-  const whole = sentence === null ? words.narrator[silence] : plainText(sentence) + more;
+  const silence = usePlayground((state) => (state.phase === 'loading' ? null : state.look.lesson === null ? 'quiet' : 'nothingNew'));
+  const whole = sentence !== null ? plainText(sentence) + more : silence === null ? '' : words.narrator[silence];
   const { steps } = words.greeting;
   const greets = greeting === null ? undefined : steps[greeting.step];
   return (

@@ -28,7 +28,8 @@ import { WaterSection } from './why/WaterSection.tsx';
 export function LensPanel() {
   const words = useWords();
   const partition = usePlayground(focusPartition);
-  if (partition === null) return <p className="empty">{words.panel.noPartition}</p>;
+  const isLoading = usePlayground((state) => state.phase === 'loading');
+  if (partition === null) return isLoading ? null : <p className="empty">{words.panel.noPartition}</p>;
   return <PartitionLens partition={partition} />;
 }
 

@@ -1,11 +1,13 @@
 import type { PointerEvent } from 'react';
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import { useFrame, usePlayground, useWords } from '../app/playground-context.tsx';
+import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, WHOLE, zoomedBy, type Zoom } from '../layout/zoom.ts';
 import { lookOf, type BrokerLook } from './appearance.ts';
+import { Legend } from './Legend.tsx';
 import type { StageZoom } from './use-zoom.ts';
 
 const STEP = 1.5;
@@ -20,12 +22,38 @@ export function ZoomTools({ layout, zoom }: { readonly layout: StageLayout; read
   return (
     <div className="stage-tools">
       {isWhole ? null : <MiniMap layout={layout} zoom={zoom} />}
-      <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
-        <IconButton icon="minus" size="small" keys="-" label={words.stage.zoom.out} onPress={by(1 / STEP)} isOff={isWhole} />
-        <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={by(STEP)} />
-        <IconButton icon="whole" size="small" keys="0" label={words.stage.zoom.whole} onPress={() => zoom.to(WHOLE)} isOff={isWhole} />
+      <div className="stage-buttons">
+        {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} /> : null}
+        <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
+          <IconButton icon="minus" size="small" keys="-" label={words.stage.zoom.out} onPress={by(1 / STEP)} isOff={isWhole} />
+          <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={by(STEP)} />
+          <IconButton icon="whole" size="small" keys="0" label={words.stage.zoom.whole} onPress={() => zoom.to(WHOLE)} isOff={isWhole} />
+        </div>
       </div>
     </div>
+  );
+}
+
+/** What the buttons at the right and a margin at the left take of the stage's width. */
+const BESIDE_LEGEND = 130;
+
+/** A low stage has no line for the legend: it is shown to whoever asks. */
+function LegendButton({ layout }: { readonly layout: StageLayout }) {
+  const { label } = useWords().stage.legend;
+  const [isOpen, setIsOpen] = useState(false);
+  const { density, field } = layout.card;
+  const width = layout.width - BESIDE_LEGEND;
+  return (
+    <>
+      {isOpen ? (
+        <svg className="stage-legend" width={width} height={24}>
+          <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={density === 'dense' ? (field?.form ?? null) : null} />
+        </svg>
+      ) : null}
+      <button type="button" className="btn icon small" aria-label={label} title={label} aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        <Icon name="info" size={14} />
+      </button>
+    </>
   );
 }
 

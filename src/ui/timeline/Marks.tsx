@@ -6,7 +6,7 @@ import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { clockText, placeMarkLabels } from '../layout/timeline-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';
-import { LABEL_Y, LINE_Y, PAD, placeOf, type Span } from './span.ts';
+import { LABEL_Y, labelSize, LINE_Y, PAD, placeOf, type Span } from './span.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -29,6 +29,7 @@ interface PlacedMark {
 export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
   const events = usePlayground((state) => state.course ?? state.view.events);
   const language = usePlayground((state) => state.preferences.language);
+  const size = usePlayground(labelSize);
   const marks = useMemo(() => {
     const placed: PlacedMark[] = [];
     for (const event of events) {
@@ -45,29 +46,29 @@ export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
   const labels = useMemo(() => {
     const wishes = marks.map((mark) => ({
       x: mark.x,
-      width: measure(mark.marker.label, { size: 11 }),
+      width: measure(mark.marker.label, { size }),
       weight: mark.marker.weight,
       stepsAside: mark.marker.weight >= FAULT_WEIGHT,
     }));
     return placeMarkLabels(wishes, 2, x1 + PAD - 2);
-  }, [marks, x1]);
+  }, [marks, x1, size]);
   return (
     <g>
       {marks.map((mark, i) => (
-        <Mark key={mark.event.id} mark={mark} labelX={labels[i]?.x ?? null} />
+        <Mark key={mark.event.id} mark={mark} labelX={labels[i]?.x ?? null} size={size} />
       ))}
     </g>
   );
 });
 
-function Mark({ mark, labelX }: { readonly mark: PlacedMark; readonly labelX: number | null }) {
+function Mark({ mark, labelX, size }: { readonly mark: PlacedMark; readonly labelX: number | null; readonly size: number }) {
   const color = TONES[mark.marker.tone];
   return (
     <g>
       <title>{`${clockText(mark.event.atUs, 'millis')} ${mark.marker.label}`}</title>
       {labelX === null ? null : <path d={`M${mark.x} ${LINE_Y}V${LABEL_Y + 5}`} stroke={color} strokeWidth={1.3} />}
       <MarkShape mark={mark} color={color} />
-      {labelX === null ? null : <SvgText x={labelX} y={LABEL_Y} text={mark.marker.label} size={11} color={color} />}
+      {labelX === null ? null : <SvgText x={labelX} y={LABEL_Y} text={mark.marker.label} size={size} color={color} />}
     </g>
   );
 }

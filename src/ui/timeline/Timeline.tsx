@@ -9,7 +9,7 @@ import { SvgText } from '../stage/SvgText.tsx';
 import { BranchLines } from './BranchLines.tsx';
 import { Marks } from './Marks.tsx';
 import { Scrubber } from './Scrubber.tsx';
-import { HEAD_Y, LINE_Y, PAD, placeOf, type Span } from './span.ts';
+import { HEAD_Y, labelSize, LINE_Y, PAD, placeOf, type Span } from './span.ts';
 import { TrafficWave } from './TrafficWave.tsx';
 import { useTimeWindow } from './use-time-window.ts';
 
@@ -50,6 +50,7 @@ function ZoomButtons() {
 
 function Line({ width }: { readonly width: number }) {
   const window = useTimeWindow();
+  const size = usePlayground(labelSize);
   const span = useMemo(() => ({ window, x0: PAD, x1: width - PAD }), [window, width]);
   const ticks = useMemo(() => ticksOf(span.window, span.x0, span.x1), [span]);
   return (
@@ -61,7 +62,7 @@ function Line({ width }: { readonly width: number }) {
           {ticks.map((tick) => (
             <g key={tick.atUs}>
               <path d={`M${tick.x} ${LINE_Y + 4}v${tick.label === null ? 3 : 6}`} stroke="var(--line-2)" />
-              {tick.label === null ? null : <SvgText x={tick.x} y={LINE_Y + 21} text={tick.label} size={11} mono color="var(--ink-3)" anchor="middle" />}
+              {tick.label === null ? null : <SvgText x={tick.x} y={LINE_Y + 21} text={tick.label} size={size} mono color="var(--ink-3)" anchor="middle" />}
             </g>
           ))}
           <Marks {...span} />

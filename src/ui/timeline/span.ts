@@ -1,9 +1,15 @@
+import type { PlaygroundState } from '../../playground/store/playground-store.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
 export const LINE_Y = 34;
 export const LABEL_Y = 13;
 export const HEAD_Y = 60;
 export const PAD = 38;
+
+/** Of the names of events and times. On a projector the line keeps its height, and they grow for the back row. */
+export function labelSize({ preferences }: PlaygroundState): number {
+  return preferences.projector === true ? 14 : 11;
+}
 
 /** A stretch of time, and the pixels that it takes. */
 export interface Span {

@@ -1,0 +1,64 @@
+import { expect, test, type Locator } from '@playwright/test';
+
+/** Where room is short nothing is cut off, covered or too small for a thumb. */
+
+const FAILOVER = '/?fixture=failover&lang=en';
+
+/** The texts of those of its children that an edge of it cuts through. */
+function cutBy(box: Locator): Promise<(string | null)[]> {
+  return box.evaluate((element) => {
+    const { right, bottom } = element.getBoundingClientRect();
+    const isCut = (part: DOMRect): boolean => (part.left < right && part.right > right + 1) || part.bottom > bottom + 1;
+    return Array.from(element.children)
+      .filter((child) => isCut(child.getBoundingClientRect()))
+      .map((child) => child.textContent);
+  });
+}
+
+test('the palette shows whole columns, and a notice lies below the stage and what is told', async ({ page, context }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(FAILOVER);
+  await expect(page.locator('svg.stage')).toBeVisible();
+  await page.keyboard.press('Control+k');
+  await expect(page.locator('.palette-list [role=option]').first()).toBeVisible();
+  expect(await cutBy(page.locator('.palette-list'))).toEqual([]);
+  await page.keyboard.press('Escape');
+  await context.setOffline(true);
+  const [notice, time] = [await page.locator('.notice').boundingBox(), await page.locator('.time').boundingBox()];
+  expect(notice?.y).toBeGreaterThan(time?.y ?? Infinity);
+});
+
+test('a low projector says in words how the cluster stands, and has the legend behind a button', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`${FAILOVER}&projector`);
+  expect((await page.locator('.standing span').boundingBox())?.width).toBeGreaterThan(100);
+  await page.getByRole('button', { name: 'Legend' }).click();
+  await expect(page.getByRole('group', { name: 'Legend' })).toContainText('committed');
+});
+
+test('while it loads, the page asks for nothing that cannot be done yet', async ({ page }) => {
+  await page.goto('/?fixture=loading&lang=en');
+  await expect(page.locator('.skeleton')).toBeVisible();
+  await expect(page.locator('.app')).not.toContainText(/Create one|Press play/);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, storageState: { cookies: [], origins: [] } });
+
+  test('small buttons take a thumb, and the legend of the flow is whole', async ({ page }) => {
+    await page.goto(FAILOVER);
+    await expect(page.locator('.greeting-skip')).toBeVisible();
+    const missed = await page.locator('.greeting .pri, .greeting-skip, .picks .pill:first-child, .top .btn').evaluateAll((buttons) =>
+      buttons
+        .filter((button) => {
+          const { x, y, width, height } = button.getBoundingClientRect();
+          const isHit = (dx: number, dy: number): boolean => button.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy));
+          return ![-21, 21].every((far) => isHit(far, 0) && isHit(0, far));
+        })
+        .map((button) => button.getAttribute('class')),
+    );
+    expect(missed).toEqual([]);
+    await page.getByRole('navigation').getByRole('button', { name: 'Flow' }).click();
+    expect(await cutBy(page.locator('.flow-legend'))).toEqual([]);
+  });
+});
