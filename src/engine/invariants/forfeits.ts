@@ -9,7 +9,7 @@ type Part = { readonly topic: string; readonly partition: number };
  * Counts records that were acknowledged with acks=1 and that a later leader lacks. No promise is broken by that and no claim is relaxed, so they are
  * kept apart from the losses; the reader is told of both.
  *
- * Simplified: an acknowledgement does not say who gave it. It is taken for the batch at its offset of the latest leader who has one that was not yet
+ * `Simplified:` an acknowledgement does not say who gave it. It is taken for the batch at its offset of the latest leader who has one that was not yet
  * acknowledged, so what a deposed leader acknowledges may go uncounted.
  */
 export function noteForfeits(ghosts: Ghosts, record: TraceRecord): void {
