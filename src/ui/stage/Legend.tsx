@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import { partitionsByKey } from '../../projection/look-up.ts';
-import { isAtWork } from '../../projection/standing.ts';
+import { isDown } from '../../projection/leading-replica.ts';
 import type { View } from '../../projection/view.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
@@ -100,14 +100,10 @@ function fieldEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaFie
 
 const CAP_WIDTH = 17;
 
-/** One that ZooKeeper names and that is not there, or one that has not heard that another leads. */
+/** One that has not heard that another leads. A dead one has a grey crown, like all else of it. */
 function isSomebodyLeaderInNameOnly({ brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
-  const atWork = new Set(brokers.filter(({ process }) => isAtWork(process)).map(({ brokerId }) => brokerId));
   const truths = partitionsByKey(partitions);
-  return (
-    partitions.some(({ leader }) => leader !== null && leader >= 0 && !atWork.has(leader)) ||
-    brokers.some(({ brokerId, replicas }) => replicas.some(({ key, role }) => role === 'leader' && truths.get(key)?.leader !== brokerId))
-  );
+  return brokers.some((broker) => !isDown(broker) && broker.replicas.some(({ key, role }) => role === 'leader' && truths.get(key)?.leader !== broker.brokerId));
 }
 
 function useTankEntries(): Entry[] {
