@@ -228,11 +228,7 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
   expect(await nameWidth()).toBeGreaterThan(usual * 1.2);
   await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
   expect(await page.evaluate(textFaults)).toEqual([]);
-  const at = await middleOf(broker(page, 3));
-  await hold(page, broker(page, 1), broker(page, 3));
-  const hand = await middleOf(page.locator('.carry circle').last());
-  expect(Math.hypot(hand.x - at.x, hand.y - at.y)).toBeLessThan(3);
-  await page.mouse.up();
+  const at = await expectCableUnderPointer(page);
   await page.mouse.wheel(0, -200);
   await expect(page.locator('.stage-layers')).toHaveClass(/zoomed/);
   expect(Math.abs((await middleOf(broker(page, 3))).x - at.x)).toBeLessThan(20);
@@ -247,14 +243,20 @@ test('the stage of a small phone is drawn smaller with all its clients, and the 
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 0.9999 });
   expect(await page.evaluate(textFaults)).toEqual([]);
+  await expectCableUnderPointer(page);
+  await page.mouse.wheel(0, -200);
+  expect((await page.locator('.stage-map').boundingBox())?.width).toBeLessThan(100);
+});
+
+/** On a stage that is scaled, a cable that is carried to broker 3 must still end under the pointer. Answers with where that is. */
+async function expectCableUnderPointer(page: Page): Promise<{ readonly x: number; readonly y: number }> {
   const at = await middleOf(broker(page, 3));
   await hold(page, broker(page, 1), broker(page, 3));
   const hand = await middleOf(page.locator('.carry circle').last());
   expect(Math.hypot(hand.x - at.x, hand.y - at.y)).toBeLessThan(3);
   await page.mouse.up();
-  await page.mouse.wheel(0, -200);
-  expect((await page.locator('.stage-map').boundingBox())?.width).toBeLessThan(100);
-});
+  return at;
+}
 
 /** Runs in the page: each pair of texts that overlap, and each text that leaves the stage. Letters are lower than their lines. */
 function textFaults(): string[] {

@@ -76,3 +76,11 @@ test('Why? of an idle consumer counts members and partitions; a sentence leads t
   await openPanel(page, 'Details');
   await expect(page.getByRole('heading', { name: /JoinGroup.*request, version 9, \d+ bytes/ })).toBeVisible();
 });
+
+test('while the run plays, the lens says of which moment its explanation is; paused, it is of the one that is shown', async ({ page }) => {
+  await page.goto('/?lang=en&paused#/1/first-look?t=30s');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.locator('.as-of')).toHaveText(/^as it was at 00:3[3-9]/);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(page.locator('.as-of')).toHaveCount(0);
+});

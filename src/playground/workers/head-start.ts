@@ -2,7 +2,7 @@ import type { FromHistory, Port, ToHistory } from '../../host/workers/messages.t
 import { decodeLink } from '../sharing/link.ts';
 import { givenRun } from './given-run.ts';
 import type { GivenRun } from './messages.ts';
-import { commandsOf } from './script.ts';
+import { commandsUpToMoment } from './script.ts';
 
 type Open = Extract<ToHistory, { type: 'open' }>;
 
@@ -42,7 +42,7 @@ export function runOfLink(link: string): GivenRun | null {
 
 function openOf(expected: GivenRun): Open {
   const { scenario, seed, momentUs } = expected;
-  return { type: 'open', request: OWN_REQUEST, scenario, seed, line: 0, commands: commandsOf(expected).filter(({ atUs }) => atUs <= momentUs), atUs: momentUs };
+  return { type: 'open', request: OWN_REQUEST, scenario, seed, line: 0, commands: commandsUpToMoment(expected), atUs: momentUs };
 }
 
 function isSame(one: Open, other: Open): boolean {

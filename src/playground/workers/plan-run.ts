@@ -5,7 +5,7 @@ import { ENGINE_VERSION } from '../engine-version.ts';
 import type { SharedCommand } from '../sharing/shared-run.ts';
 import type { BranchLine } from './branches.ts';
 import type { GivenRun, RunChoice } from './messages.ts';
-import { commandsOf, scriptOf, sharedOf, stillToCome } from './script.ts';
+import { commandsOf, commandsUpToMoment, scriptOf, sharedOf, stillToCome } from './script.ts';
 import { edgeOf, findLeftBehind } from './stored-run.ts';
 
 /** What a run begins with: from where it was left, or as it is given. */
@@ -71,11 +71,10 @@ function lineOf(
 }
 
 function planOfGiven(given: GivenRun): Plan {
-  const all = commandsOf(given);
   return {
     given,
     script: scriptOf(given),
-    commands: all.filter((one) => one.atUs <= given.momentUs),
+    commands: commandsUpToMoment(given),
     branches: [
       {
         id: 0,
@@ -85,7 +84,7 @@ function planOfGiven(given: GivenRun): Plan {
         edgeUs: given.momentUs,
         commands: [],
         sharedCount: 0,
-        pending: all.filter((one) => one.atUs > given.momentUs),
+        pending: commandsOf(given).filter((one) => one.atUs > given.momentUs),
         scriptFromUs: 0,
       },
     ],

@@ -8,6 +8,11 @@ export function commandsOf({ script, scenario, commands }: GivenRun): SharedComm
   return [...(script === 'played' ? scenario.commands.map(sharedOf) : []), ...commands].sort((a, b) => a.atUs - b.atUs);
 }
 
+/** Those that are replayed to come to its moment. */
+export function commandsUpToMoment(given: GivenRun): SharedCommand[] {
+  return commandsOf(given).filter(({ atUs }) => atUs <= given.momentUs);
+}
+
 /** What a run does by itself: the scenario's commands, also where a link spells them out, and whatever a link has for after its moment. */
 export function scriptOf(given: GivenRun): SharedCommand[] {
   const own = given.scenario.commands.map(sharedOf);

@@ -1,23 +1,16 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
-import type { WorldSink } from '../../engine/world/world.ts';
 import type { World } from '../../engine/world/world-state.ts';
+import type { RunAgain } from '../flow/recording.ts';
 import { historyUntil, newHistory, prependHistory, sampleCount, type MetricsHistory } from './history.ts';
 import { newMetricsRecorder, SAMPLE_US, WINDOW_US, type MetricsRecorder } from './recorder.ts';
-
-/** The past of a run, to be played again. */
-export interface PlayedAgain {
-  /** A world of the caller's own. */
-  worldAt(atUs: InstantUs): World;
-  run(world: World, untilUs: InstantUs, sink: WorldSink): void;
-}
 
 /** Counting begins so long before the first sample: its window, and the longest that a request may wait for its answer. */
 const LEAD_US = WINDOW_US + 60_000_000;
 
 /** The metrics of a run that is opened in its middle. What came before is counted only if somebody asks, by playing it again. */
 export class LateRecorder {
-  private readonly past: PlayedAgain;
+  private readonly past: RunAgain;
   private readonly recorder: MetricsRecorder;
   private readonly countsFromUs: InstantUs;
   /** How many samples of the beginning were never taken. */
@@ -25,7 +18,7 @@ export class LateRecorder {
   /** Takes them, a stretch at a time; null until somebody has asked for them. */
   private filling: Generator<void, MetricsHistory> | null = null;
 
-  private constructor(past: PlayedAgain, history: MetricsHistory, { missing, countsFromUs }: { readonly missing: number; readonly countsFromUs: InstantUs }) {
+  private constructor(past: RunAgain, history: MetricsHistory, { missing, countsFromUs }: { readonly missing: number; readonly countsFromUs: InstantUs }) {
     this.past = past;
     this.recorder = newMetricsRecorder(history);
     this.missing = missing;
@@ -33,13 +26,13 @@ export class LateRecorder {
   }
 
   /** To be fed from virtual zero on, by a run that is first looked at when it is at `shownUs`. */
-  static fromZero(past: PlayedAgain, shownUs: InstantUs): LateRecorder {
+  static fromZero(past: RunAgain, shownUs: InstantUs): LateRecorder {
     const missing = shownUs > LEAD_US ? samplesUntil(shownUs) : 0;
     return new LateRecorder(past, newHistory(missing), { missing, countsFromUs: Math.max(0, shownUs - LEAD_US) });
   }
 
   /** For a run that goes another way from `atUs` on, and is fed from there. */
-  fork(past: PlayedAgain, atUs: InstantUs): LateRecorder {
+  fork(past: RunAgain, atUs: InstantUs): LateRecorder {
     const isKept = samplesUntil(atUs) >= this.recorder.history.first;
     const missing = isKept ? this.missing : samplesUntil(atUs);
     const history = isKept ? historyUntil(this.recorder.history, atUs) : newHistory(missing);
@@ -106,7 +99,7 @@ const STEPS_AT_ONCE = 1500;
 /** `fromUs` is the instant of a sample. Pauses now and then, and ends with what the recorder has. */
 function* playInto(
   recorder: MetricsRecorder,
-  past: PlayedAgain,
+  past: RunAgain,
   { fromUs, untilUs }: { readonly fromUs: InstantUs; readonly untilUs: InstantUs },
 ): Generator<void, MetricsHistory> {
   const world = past.worldAt(fromUs);

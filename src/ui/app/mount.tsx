@@ -42,7 +42,7 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
     );
   });
   const root = createRoot(container);
-  // At once: a Worker that has just been asked for then starts behind the first picture. On few cores the two would take turns.
+  // At once, not in slices: the machines wait for the first picture.
   flushSync(() =>
     root.render(
       <StrictMode>

@@ -5,9 +5,10 @@ import type { PartitionView } from '../../../projection/view.ts';
 import { tellWater, WATER_WORDS } from '../../../projection/why/tell-water.ts';
 import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
 import { playsOn } from '../../../playground/store/selectors.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
+import { clockText } from '../../layout/timeline-layout.ts';
 import { Told } from '../../narrator/Narrator.tsx';
 import { useHeld } from './use-held.ts';
 import { WhyButton } from './WhyButton.tsx';
@@ -24,7 +25,11 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
     () => ({ facts: waterFacts({ brokers, topics, configs, run }, partition), offset: waterOf(rows, partition) }),
     [brokers, topics, configs, run, partition, rows],
   );
-  const { facts, offset } = useHeld(now, usePlayground(playsOn) ? 'playing' : 'still');
+  const isPlaying = usePlayground(playsOn);
+  const held = useHeld(now, isPlaying ? 'playing' : 'still');
+  const { store } = usePage().playground;
+  // What is held is soon behind the numbers above it, and would contradict them without its time.
+  const { facts, offset, atUs } = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
   const title = WATER_WORDS[language].waterStands({ type: 'waterStands', key: partition.key, offset });
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
@@ -44,6 +49,7 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
         ))}
       </ol>
       <WhyButton question={{ kind: 'highWatermark', key: partition.key }} about={plainText(title)} text={words.why.whole} />
+      {isPlaying ? <small className="as-of">{words.why.asOf(clockText(atUs, 'seconds'))}</small> : null}
     </section>
   );
 }
