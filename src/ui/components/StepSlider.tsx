@@ -11,20 +11,29 @@ interface StepSliderProps {
 }
 
 /** How long the thumb has to rest before its value counts. */
-const REST_MS = 350;
+export const REST_MS = 350;
 
-/** A slider over chosen values, so that a small step is small everywhere. Its value counts once it rests. */
+/**
+ * A slider over chosen values, so that a small step is small everywhere. Its value counts once it rests, is let go or is
+ * left: commands are given in the order in which the reader acted.
+ */
 export function StepSlider({ label, value, steps, format = String, hint, onChange }: StepSliderProps) {
   const id = useId();
   const [moved, setMoved] = useState<number | null>(null);
   const all = steps.includes(value) ? steps : [...steps, value].toSorted((a, b) => a - b);
   const shown = moved ?? value;
-  const resting = useRef<number | undefined>(undefined);
+  const resting = useRef<{ readonly timer: number; readonly tell: () => void } | null>(null);
+  const settle = (): void => {
+    const pending = resting.current;
+    resting.current = null;
+    window.clearTimeout(pending?.timer);
+    pending?.tell();
+  };
   // The timer outlives the slider, and tells whom the slider was for: the reader may look at another client at once.
   const move = (next: number): void => {
     setMoved(next);
-    window.clearTimeout(resting.current);
-    resting.current = window.setTimeout(() => onChange(next), REST_MS);
+    window.clearTimeout(resting.current?.timer);
+    resting.current = { timer: window.setTimeout(settle, REST_MS), tell: () => onChange(next) };
   };
   // What the run says counts as soon as it says something else.
   useEffect(() => setMoved(null), [value]);
@@ -41,6 +50,8 @@ export function StepSlider({ label, value, steps, format = String, hint, onChang
         value={all.includes(shown) ? all.indexOf(shown) : 0}
         aria-valuetext={format(shown)}
         onChange={(event) => move(all[Number(event.currentTarget.value)] ?? value)}
+        onPointerUp={settle}
+        onBlur={settle}
       />
     </div>
   );

@@ -1,0 +1,48 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { REST_MS, StepSlider } from './StepSlider.tsx';
+
+const STEPS = [0, 10, 20, 30];
+
+/** A slider at 0, the values that it has told, and a hand on it. */
+function slider() {
+  const told: number[] = [];
+  const container = document.createElement('div');
+  act(() => createRoot(container).render(<StepSlider label="Records" value={0} steps={STEPS} onChange={(value) => told.push(value)} />));
+  const input = container.querySelector('input');
+  const fire = (type: string): void => act(() => void input?.dispatchEvent(new Event(type, { bubbles: true })));
+  const moveTo = (step: number): void => {
+    // Past React's own setter, which would take the value for one that it knows already.
+    Reflect.set(HTMLInputElement.prototype, 'value', String(step), input);
+    fire('input');
+  };
+  return { told, fire, moveTo };
+}
+
+const rest = (): void => act(() => void vi.advanceTimersByTime(REST_MS));
+
+beforeEach(() => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  vi.useFakeTimers();
+});
+afterEach(() => void vi.useRealTimers());
+
+test('[R14] of the values that a slider passes only the one counts where it rests', () => {
+  const { told, moveTo } = slider();
+  for (const step of [1, 2, 3]) moveTo(step);
+  expect(told).toEqual([]);
+  rest();
+  expect(told).toEqual([30]);
+});
+
+test.each(['focusout', 'pointerup'])('[R14] what is done next does not overtake a slider: its value counts at %s, and once', (leaving) => {
+  const { told, fire, moveTo } = slider();
+  moveTo(2);
+  fire(leaving);
+  expect(told).toEqual([20]);
+  fire(leaving);
+  rest();
+  expect(told).toEqual([20]);
+});
