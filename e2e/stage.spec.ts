@@ -277,3 +277,12 @@ function textFaults(): string[] {
   });
   return faults;
 }
+
+test('beside a crowd the running clock shows whole seconds, and its milliseconds once the run is paused', async ({ page }) => {
+  await openScene(page, MANY);
+  const clock = page.locator('.playhead span');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(clock).toHaveText(/^\d\d:\d\d$/);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(clock).toHaveText(/^\d\d:\d\d\.\d{3}$/);
+});

@@ -95,6 +95,8 @@ export interface Look {
   readonly panelOpen: boolean | null;
   /** Whether something accompanies the stage at its left. */
   readonly hasLeft: boolean;
+  /** Whether the stage has bars in place of tanks and a table in place of packets: then nothing on the page glides. */
+  readonly isCrowd: boolean;
   /** The panel that stands below the stage, or in its place. Files stand there too, and first. */
   readonly lower: PanelTab | null;
   readonly docking: Docking;
@@ -244,6 +246,7 @@ const NOTHING_CHOSEN: Look = {
   timelineZoom: 1,
   panelOpen: null,
   hasLeft: false,
+  isCrowd: false,
   lower: null,
   docking: { places: {}, width: null, height: null },
   files: null,
@@ -306,8 +309,8 @@ export function forgetView(store: PlaygroundStore): void {
 }
 
 /** What is of the reader, not of the run. */
-function staying({ tab, lower, view, timelineZoom, panelOpen, hasLeft, docking }: Look): Partial<Look> {
-  return { tab, lower, view, timelineZoom, panelOpen, hasLeft, docking };
+function staying({ tab, lower, view, timelineZoom, panelOpen, hasLeft, isCrowd, docking }: Look): Partial<Look> {
+  return { tab, lower, view, timelineZoom, panelOpen, hasLeft, isCrowd, docking };
 }
 
 export function changeLook(store: PlaygroundStore, change: Partial<Look>): void {

@@ -1,5 +1,5 @@
 import { useContext, useLayoutEffect, useRef, type ReactNode } from 'react';
-import { PageContext } from '../app/playground-context.tsx';
+import { PageContext, type PageTools } from '../app/playground-context.tsx';
 
 interface EasedProps {
   readonly x: number;
@@ -20,7 +20,7 @@ const NEAR_PIXELS = 0.3;
  * when that begins and when it ends.
  */
 export function Eased({ x, y, scale, children }: EasedProps) {
-  const frames = useContext(PageContext)?.frames;
+  const page = useContext(PageContext);
   const group = useRef<SVGGElement>(null);
   const shown = useRef({ y, scale });
   useLayoutEffect(() => {
@@ -29,7 +29,8 @@ export function Eased({ x, y, scale, children }: EasedProps) {
       group.current?.setAttribute('transform', `translate(${x} ${at})`);
     };
     const way = scale !== null && scale === shown.current.scale ? y - shown.current.y : 0;
-    if (way === 0 || frames === undefined || window.matchMedia('(prefers-reduced-motion: reduce)').matches) return place(y);
+    if (way === 0 || page === null || !glides(page)) return place(y);
+    const { frames } = page;
     place(y - way);
     const startMs = performance.now();
     const stop = frames.add(() => {
@@ -40,6 +41,10 @@ export function Eased({ x, y, scale, children }: EasedProps) {
       else frames.wake();
     });
     return stop;
-  }, [frames, x, y, scale]);
+  }, [page, x, y, scale]);
   return <g ref={group}>{children}</g>;
+}
+
+function glides({ playground }: PageTools): boolean {
+  return !playground.store.getState().look.isCrowd && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -2,6 +2,7 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
+import { changeLook, createPlaygroundStore } from '../../playground/store/playground-store.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { PageContext, type PageTools } from '../app/playground-context.tsx';
 import { Eased } from './Eased.tsx';
@@ -9,11 +10,14 @@ import { Eased } from './Eased.tsx';
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
 /** Water at height 0 of the log `a`, on a page that stands still. */
-function newWater({ isMotionReduced }: { readonly isMotionReduced: boolean }) {
+function newWater({ isMotionReduced = false, isCrowd = false }) {
   vi.spyOn(window, 'matchMedia').mockReturnValue({ matches: isMotionReduced } as MediaQueryList);
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const asked: (() => void)[] = [];
+  const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  changeLook(store, { isCrowd });
   const tools = {
+    playground: { store },
     frames: createFrameLoop({ nowUs: () => 0, playing: () => false, request: (frame) => asked.push(frame), cancel: () => undefined }),
   } as PageTools;
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
@@ -38,7 +42,7 @@ function newWater({ isMotionReduced }: { readonly isMotionReduced: boolean }) {
 }
 
 test('water glides to its level, goes on from where it is when that changes, and then asks for no frames', () => {
-  const { move, heightAt, asked } = newWater({ isMotionReduced: false });
+  const { move, heightAt, asked } = newWater({});
   move(100);
   expect([heightAt(0), heightAt(36)]).toEqual([0, 41]);
   move(200);
@@ -47,10 +51,11 @@ test('water glides to its level, goes on from where it is when that changes, and
 });
 
 test.each([
-  ['with reduced motion', true, 'a'],
-  ['when the tank shows another log', false, 'b'],
-])('water steps %s', (_, isMotionReduced, log) => {
-  const { move, heightAt } = newWater({ isMotionReduced });
+  ['with reduced motion', { isMotionReduced: true }, 'a'],
+  ['beside a crowded stage', { isCrowd: true }, 'a'],
+  ['when the tank shows another log', {}, 'b'],
+])('water steps %s', (_, page, log) => {
+  const { move, heightAt } = newWater(page);
   move(100, log);
   expect(heightAt(0)).toBe(100);
 });

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { playsOn } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
@@ -100,18 +100,26 @@ function pixelOf(span: Span, atUs: number): number {
 /** A clock that runs is written anew no more often than this. */
 const CLOCK_MS = 60;
 
+/** Each new text has the browser go through the whole page. Beside a crowd that is not spent on digits that pass too fast to be read. */
+function clockDetail(state: PlaygroundState): 'seconds' | 'millis' {
+  return state.look.isCrowd && playsOn(state) && (state.status?.speed ?? 1) >= 1 ? 'seconds' : 'millis';
+}
+
 function Playhead(span: Span) {
   const { store } = usePage().playground;
-  const written = useRef({ nowUs: Number.NaN, wallMs: -Infinity });
+  const written = useRef({ text: '', wallMs: -Infinity });
   const head = useRef<HTMLDivElement>(null);
   const clock = useRef<HTMLSpanElement>(null);
   useFrame((nowUs) => {
     if (head.current !== null) head.current.style.transform = `translateX(${pixelOf(span, nowUs)}px)`;
     const wallMs = performance.now();
-    if (clock.current === null || written.current.nowUs === nowUs || (playsOn(store.getState()) && wallMs - written.current.wallMs < CLOCK_MS)) return;
-    written.current = { nowUs, wallMs };
-    const text = clock.current.firstChild instanceof Text ? clock.current.firstChild : clock.current.appendChild(new Text());
-    text.data = clockText(nowUs, 'millis');
+    const state = store.getState();
+    if (clock.current === null || (playsOn(state) && wallMs - written.current.wallMs < CLOCK_MS)) return;
+    const text = clockText(nowUs, clockDetail(state));
+    if (text === written.current.text) return;
+    written.current = { text, wallMs };
+    const node = clock.current.firstChild instanceof Text ? clock.current.firstChild : clock.current.appendChild(new Text());
+    node.data = text;
   });
   return (
     <div ref={head} className="playhead" style={{ height: HEAD_Y + 19 }}>
