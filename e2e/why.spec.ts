@@ -77,10 +77,13 @@ test('Why? of an idle consumer counts members and partitions; a sentence leads t
   await expect(page.getByRole('heading', { name: /JoinGroup.*request, version 9, \d+ bytes/ })).toBeVisible();
 });
 
-test('while the run plays, the lens says of which moment its explanation is; paused, it is of the one that is shown', async ({ page }) => {
+test('while the run plays, the lens’s explanation is titled with its moment and no offset; paused, it is of the one that is shown', async ({ page }) => {
   await page.goto('/?lang=en&paused#/1/first-look?t=30s');
+  const title = page.getByRole('tabpanel').getByRole('heading', { name: /high watermark/ });
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.locator('.as-of')).toHaveText(/^as it was at 00:3[3-9]/);
+  await expect(title).toHaveText(/^Looking back at 00:3[3-9]: why did \D+$/);
+  const held = await title.boundingBox();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(page.locator('.as-of')).toHaveCount(0);
+  await expect(title).toHaveText(/^Why does .* stand at \d+\?$/);
+  expect((await title.boundingBox())?.height).toBe(held?.height);
 });

@@ -3,7 +3,7 @@ export const whyEn = {
   ask: 'Why?',
   /** Where a part of the answer is told already. */
   whole: 'What led to this?',
-  asOf: (clock: string) => `as it was at ${clock}`,
+  stood: (clock: string) => `Looking back at ${clock}: why did the high watermark stand where it did?`,
   label: 'Why?',
   close: 'Close the answer',
   again: 'Ask again now',

@@ -28,16 +28,18 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
   const isPlaying = usePlayground(playsOn);
   const held = useHeld(now, isPlaying ? 'playing' : 'still');
   const { store } = usePage().playground;
-  // What is held is soon behind the numbers above it, and would contradict them without its time.
+  // What is held is soon behind the numbers above it, and would contradict them: its title has its time, and no offset.
   const { facts, offset, atUs } = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
-  const title = WATER_WORDS[language].waterStands({ type: 'waterStands', key: partition.key, offset });
+  const title = isPlaying
+    ? words.why.stood(clockText(atUs, 'seconds'))
+    : plainText(WATER_WORDS[language].waterStands({ type: 'waterStands', key: partition.key, offset }));
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (
     <section className="sec">
-      <h3>
+      <h3 className="water-title">
         <Icon name="search" size={14} />
-        {plainText(title)}
+        {title}
       </h3>
       <ol ref={list} className="why">
         {/* By place: a fact that comes or goes moves no other. */}
@@ -48,8 +50,7 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
           </li>
         ))}
       </ol>
-      <WhyButton question={{ kind: 'highWatermark', key: partition.key }} about={plainText(title)} text={words.why.whole} />
-      {isPlaying ? <small className="as-of">{words.why.asOf(clockText(atUs, 'seconds'))}</small> : null}
+      <WhyButton question={{ kind: 'highWatermark', key: partition.key }} about={title} text={words.why.whole} />
     </section>
   );
 }
