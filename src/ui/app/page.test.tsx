@@ -1,8 +1,9 @@
 // @vitest-environment happy-dom
 // @vitest-environment-options { "width": 1440, "height": 900 }
 import { act } from 'react';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
+import { importanceOf } from '../../projection/narration/narrate.ts';
 import { startPlayground, type Playground } from '../../playground/playground.ts';
 import type { ScenarioChoice, Session } from '../../playground/session/contract.ts';
 import { fixtureSession } from '../../playground/session/fixture-session.ts';
@@ -96,6 +97,26 @@ test.each([
   expect([told?.textContent, told?.getAttribute('title')]).toEqual([text, hint]);
   await tell(null);
   expect(document.querySelector('.reached')).toBeNull();
+});
+
+test.each([
+  ['en', /^\d+ more\sevents?$/],
+  ['ko', /^이벤트\s\d+건 더$/],
+] as const)('[R26] what came while a sentence was read is counted in words, and leads to the log (%s)', async (language, text) => {
+  const { store } = (await show('failover', language)).playground;
+  const { view } = store.getState();
+  const headline = view.events.find(({ event }) => importanceOf(event) === 'headline');
+  if (headline === undefined) throw new Error('expected a headline');
+  const tell = (ids: readonly number[]): Promise<void> =>
+    act(async () => store.setState({ phase: 'playing', view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: id * 4_000_000 })) } }));
+  await tell([1]);
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+  await tell([1, 2, 3, 4]);
+  clock.mockRestore();
+  const count = document.querySelector('.passed-over');
+  expect(count?.textContent).toMatch(text);
+  await press(count ?? document.body);
+  expect(store.getState().look.tab).toBe('events');
 });
 
 function labelled(label: RegExp): HTMLElement {

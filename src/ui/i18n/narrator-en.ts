@@ -16,7 +16,9 @@ export const narratorEn = {
   nothingNew: 'Nothing new just now. What happened earlier is under Events.',
   why: 'Why?',
   alike: (count: number) => `${count} more like it.`,
-  passedOver: (count: number) => `${count} more sentences while you read: open the log`,
+  /** Two lines where room is short. */
+  passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,
+  passedOverHint: 'while you read: open the log',
   logSubject: 'Kind',
   logMachine: 'Machine',
   logPartition: 'Partition',

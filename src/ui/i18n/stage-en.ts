@@ -83,7 +83,7 @@ export const stageEn = {
     },
     least: {
       leads: (epoch: number) => `it leads, e${epoch}`,
-      follows: (leader: number, epoch: number) => (leader < 0 ? `nobody, e${epoch}` : `${leader} leads, e${epoch}`),
+      follows: (leader: number, epoch: number) => (leader < 0 ? `no leader, e${epoch}` : `${leader} leads, e${epoch}`),
       nothing: 'none here',
       untold: 'not told',
       believes: 'believes:',

@@ -55,6 +55,19 @@ export function Told({ sentence }: { readonly sentence: Sentence }) {
   );
 }
 
+/** What came while the sentence before was read; it leads to the log. */
+function PassedOver({ count }: { readonly count: number }) {
+  const { store } = usePage().playground;
+  const words = useWords().narrator;
+  const text = words.passedOver(count);
+  const name = `${text.replace('\n', ' ')} ${words.passedOverHint}`;
+  return (
+    <button type="button" className="btn ghost passed-over" title={name} aria-label={name} onClick={() => showPanel(store, 'events')}>
+      {text}
+    </button>
+  );
+}
+
 /** One sentence for the latest thing worth a word, as long as it takes to read it; also the live region for screen readers. */
 export function Narrator() {
   return <NarratorLine greeting={useGreeting()} />;
@@ -85,17 +98,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
         {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
         {greeting === null ? more : null}
       </p>
-      {passedOver === 0 || greeting !== null ? null : (
-        <button
-          type="button"
-          className="btn ghost passed-over"
-          title={words.narrator.passedOver(passedOver)}
-          aria-label={words.narrator.passedOver(passedOver)}
-          onClick={() => showPanel(playground.store, 'events')}
-        >
-          {`+${passedOver}`}
-        </button>
-      )}
+      {passedOver === 0 || greeting !== null ? null : <PassedOver count={passedOver} />}
       {greeting === null ? <StandingNow /> : <GreetingButtons {...greeting} />}
       <button type="button" className="btn why-button" disabled={question === null} onClick={() => playground.askWhy(question)}>
         <Icon name="search" size={13} />

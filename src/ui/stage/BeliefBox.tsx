@@ -17,7 +17,7 @@ const BELIEFS = {
 /** Here a card has little room beside its words. */
 const NARROW_CARD = 150;
 
-/** The narrowest card of a phone leaves it out: it stands under the tank too. */
+/** A phone's card leaves it out: it stands right above, under the tank, as a whole word. */
 const SHORT_EPOCH = /,? e\d+$/;
 
 /** The epoch that a broker believes in is its leader's; it is written `e4` where room is short. */
@@ -58,7 +58,7 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
     const isHollow = belief.kind === 'hollow';
     // Two lines move up for a third.
     const y = top + (isHollow ? 15 : 20);
-    const text = measure(belief.least, { size: 11.5, bold: true }) <= width - 12 ? belief.least : belief.least.replace(SHORT_EPOCH, '');
+    const text = belief.least.replace(SHORT_EPOCH, '');
     return (
       <g>
         {frame}

@@ -147,7 +147,12 @@ test.each([DESK, PHONE])('[R2] [R3] a leader whose death is not noticed has a gr
   expect(all('[data-host=b1] [data-partition="orders-0"]')[0]?.innerHTML).not.toMatch(/stale|--leader/);
   const [three] = all('[data-host=b3]');
   expect(three?.innerHTML).not.toContain('--stale');
-  expect(three?.textContent).toMatch(/1 leads, e.*silent/);
+  expect(three?.textContent).toMatch(/1 leads.*silent/);
+});
+
+test('[R3] a phone’s card has the epoch as a word, never as “e4”', () => {
+  const text = draw(PHONE, cardsAndStrip).all('[data-host=b2]')[0]?.textContent;
+  expect(text).toMatch(/epoch 4.*it leads$/);
 });
 
 test('[R3] on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
