@@ -76,8 +76,9 @@ const LEAST_HEIGHT_FOR_BELIEF = 176;
 export const LEAST_HEIGHT_FOR_TANKS = 150;
 /** A wide tank and a field of bars stand side by side from here on. */
 const LEAST_FOR_BOTH = { width: 180, height: 330 } as const;
-const DENSE_TOP = 52;
-const DENSE_PAD = 9;
+const DENSE = { roomy: { top: 52, pad: 9 }, tight: { top: 45, pad: 6 } } as const;
+/** On a narrower card the marks need every pixel. */
+const LEAST_ROOMY_DENSE = 100;
 
 export function layoutCard(input: CardInput): CardLayout {
   const inOneRow = hasRoomForTanks(input);
@@ -114,7 +115,8 @@ function hasRoomForDetail({ width, height, partitions, loads }: CardInput, inOne
 
 /** A head of two lines, and below it every replica. */
 export function denseCard(input: CardInput): CardLayout {
-  const room = { x: DENSE_PAD, y: DENSE_TOP, width: input.width - 2 * DENSE_PAD, height: Math.max(8, input.height - DENSE_TOP - DENSE_PAD + 1) };
+  const { top, pad } = input.width < LEAST_ROOMY_DENSE ? DENSE.tight : DENSE.roomy;
+  const room = { x: pad, y: top, width: input.width - 2 * pad, height: Math.max(8, input.height - top - pad + 1) };
   return {
     width: input.width,
     height: input.height,

@@ -44,14 +44,13 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
   const below = Math.max(size, 2 * PHONE.box + PHONE.boxGap);
   const matrix = { x: PHONE.margin, y: input.height - below - 6, width: size, height: size };
   const clients = { x: matrix.x + size + 14, width: input.width - PHONE.margin - matrix.x - size - 14, height: PHONE.box };
-  const hasMatrix = input.brokers.length < CROWD || matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID;
+  const gridAbove = (y: number): Grid =>
+    grid(input, { x: PHONE.margin, width, y: PHONE.top, height: y - 8 - PHONE.top }, { width: 110, height: 150, cardOf: denseCard });
+  const withMatrix = gridAbove(matrix.y - MATRIX_CAPTION);
+  const hasMatrix = input.brokers.length < CROWD || (matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID && hasClearMarks(withMatrix));
   const line = { ...strip, y: input.height - PHONE.box - 4, height: PHONE.box };
   return {
-    ...grid(
-      input,
-      { x: PHONE.margin, width, y: PHONE.top, height: (hasMatrix ? matrix.y - MATRIX_CAPTION : line.y) - 8 - PHONE.top },
-      { width: 110, height: 150, cardOf: denseCard },
-    ),
+    ...(hasMatrix ? withMatrix : gridAbove(line.y)),
     form: 'phone',
     strip,
     servers: [],
@@ -67,7 +66,13 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
   };
 }
 
-/** Cards come first: where they would be lower than this together, the table is left to the lens, and clients stand in one line. */
+function hasClearMarks({ card: { field } }: Grid): boolean {
+  return field?.form !== 'cells' || field.mark.width >= LEAST_CELL;
+}
+
+/** In a smaller cell, hollow cannot be told from full. */
+const LEAST_CELL = 3.5;
+/** Cards come first: where they would be lower than this together, or their cells too small, the table is left to the lens, and clients stand in one line. */
 const LEAST_GRID = 170;
 /** Above the table on a phone: what it shows. */
 const MATRIX_CAPTION = 18;

@@ -41,6 +41,9 @@ const GREATEST_NAMED_BLOCK = 84;
 const GREATEST_BAR = 190;
 const PITCHES = [20, 18, 16, 14, 12, 10, 8, 7, 6, 5, 4.4, 3.8, 3.2, 2.8, 2.5];
 const CELLS = [15, 13, 12, 11, 10, 9, 8, 7, 6, 5.2, 4.6, 4, 3.5, 3];
+/** In a field as narrow as a phone's, names would take half the room: they give way before cells become specks. */
+const LEAST_WIDE_FIELD = 90;
+const LEAST_NAMED_PITCH = 4.6;
 const LEAST_NUMBERED = 14;
 const LEAST_BAR = 15;
 /** A bar is so many times as high as it is wide, or it reads as a cell. */
@@ -64,6 +67,7 @@ export function layoutField(room: Rect, topics: readonly TopicLoad[]): ReplicaFi
     };
   }
   for (const pitch of CELLS) {
+    if (room.width < LEAST_WIDE_FIELD && pitch < LEAST_NAMED_PITCH) break;
     const lines = flow(topics, { width: room.width, pitch });
     if (lineHeight(lines, room.height) < pitch) continue;
     return cells(room, pitch, placed(lines, room, pitch, 0));

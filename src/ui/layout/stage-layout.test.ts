@@ -219,3 +219,10 @@ test.each([
   expect(layout.card.rows).toBeGreaterThanOrEqual(4);
   for (const pair of pairsOf(layout)) expect(routeOf(layout, ...pair), pair.join(' ')).not.toBeNull();
 });
+
+test.each([
+  [390, 503, 3.9],
+  [375, 394, 2.4],
+])('[R17] on a phone’s stage of %i by %i, 12 brokers of up to 200 replicas have cells of %d px or more', (width, height, least) => {
+  expect(layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width).toBeGreaterThanOrEqual(least);
+});
