@@ -159,7 +159,9 @@ test('the course on paper has every lesson with its link, and a plan of 50 minut
   await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });
 
-test('on a phone a lesson leaves in sight what it speaks of: each new hint, the consumers and the button that adds one', async ({ page }) => {
+test('on a phone a lesson leaves in sight what it speaks of: each new hint, how the cluster stands, the consumers and the button that adds one', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?paused&lang=en#/1/lesson/idle-consumer');
   await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
@@ -171,6 +173,9 @@ test('on a phone a lesson leaves in sight what it speaks of: each new hint, the 
     await expect(page.locator('.lesson-hint').last()).toBeInViewport({ ratio: 1 });
   }
   await expect(page.getByRole('button', { name: 'consumer consumer-1' })).toBeInViewport();
+  await page.setViewportSize({ width: 375, height: 667 });
+  await expect(page.getByText('All copies are in sync.')).toBeInViewport({ ratio: 1 });
+  await expect.poll(async () => (await page.locator('.stage-frame').boundingBox())?.height).toBeGreaterThanOrEqual(304);
   await page.getByRole('button', { name: 'Add a consumer' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
 });

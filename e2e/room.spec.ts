@@ -1,4 +1,5 @@
 import { expect, test, type Locator } from '@playwright/test';
+import { openMoment } from './reader.ts';
 
 /** Where room is short nothing is cut off, covered or too small for a thumb. */
 
@@ -40,6 +41,21 @@ test('while it loads, the page asks for nothing that cannot be done yet', async 
   await page.goto('/?fixture=loading&lang=en');
   await expect(page.locator('.skeleton')).toBeVisible();
   await expect(page.locator('.app')).not.toContainText(/Create one|Press play/);
+});
+
+test('a phone has buttons and timeline in one row, and undo in its menu; a low one keeps the stage’s size and says how the cluster stands', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 375, height: 553 });
+  await openMoment(page, 'first-look?do=20s:killProcess(b3)&t=21s');
+  const [buttons, line] = [await page.locator('.transport').boundingBox(), await page.getByRole('slider').boundingBox()];
+  expect(line?.x).toBeGreaterThanOrEqual((buttons?.x ?? Infinity) + (buttons?.width ?? 0));
+  await expect(page.locator('.playhead span')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
+  await expect(page.locator('.standing')).toBeInViewport({ ratio: 1 });
+  await page.locator('.more > summary').click();
+  await page.getByRole('button', { name: 'Undo the last thing you did' }).click();
+  await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
 });
 
 test.describe('on a phone', () => {

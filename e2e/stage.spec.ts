@@ -239,8 +239,9 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
 });
 
 test('the stage of a small phone is drawn smaller with all its clients, and the pointer still finds its place', async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 568 });
+  await page.setViewportSize({ width: 320, height: 540 });
   await openScene(page, 'cluster:brokers=3,replicas=4');
+  await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', /^0/);
   await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 0.9999 });
   expect(await page.evaluate(textFaults)).toEqual([]);
   await expectCableUnderPointer(page);

@@ -85,12 +85,30 @@ function PhoneHeader() {
   );
 }
 
+interface MoreItem {
+  readonly icon: IconName;
+  readonly text: string;
+  readonly isOff?: boolean;
+  readonly press: () => void;
+}
+
 /** Everything that has its own button on a wide page. */
 function MoreMenu() {
   const { playground } = usePage();
   const words = useWords();
   const preferences = usePlayground((state) => state.preferences);
-  const items: readonly { readonly icon: IconName; readonly text: string; readonly press: () => void }[] = [
+  const canUndo = usePlayground((state) => state.time.canUndo);
+  const canRedo = usePlayground((state) => state.time.canRedo);
+  const branchCount = usePlayground((state) => state.time.branches.length);
+  const isBusy = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
+  const { session } = playground;
+  const ofTime: readonly MoreItem[] = [
+    { icon: 'undo', text: words.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
+    { icon: 'redo', text: words.time.redo, isOff: isBusy || !canRedo, press: () => session.redo() },
+    { icon: 'branch', text: words.time.branchCount(branchCount), isOff: isBusy, press: () => changeLook(playground.store, { dialog: 'branches' }) },
+  ];
+  const items: readonly MoreItem[] = [
+    ...(session.can.seek ? ofTime : []),
     { icon: 'cap', text: words.lessons.title, press: () => changeLook(playground.store, { dialog: 'lessons' }) },
     { icon: 'book', text: words.header.scenarios, press: () => changeLook(playground.store, { dialog: 'scenarios' }) },
     { icon: 'open', text: words.sharing.openOwn, press: () => changeLook(playground.store, { dialog: 'open', given: '' }) },
@@ -126,6 +144,7 @@ function MoreMenu() {
             key={item.text}
             type="button"
             className="menu-item"
+            disabled={item.isOff}
             onClick={(event) => {
               event.currentTarget.closest('details')?.removeAttribute('open');
               item.press();

@@ -17,7 +17,7 @@ export function BranchButtons() {
       <IconButton icon="redo" label={words.time.redo} isOff={isOff || !canRedo} onPress={() => session.redo()} className="undo" keys="Control+Shift+Z" />
       <button
         type="button"
-        className={branches.length > 1 ? 'btn icon counted' : 'btn icon'}
+        className={branches.length > 1 ? 'btn icon branches counted' : 'btn icon branches'}
         disabled={isOff}
         onClick={() => changeLook(store, { dialog: 'branches' })}
         aria-label={words.time.branchCount(branches.length)}

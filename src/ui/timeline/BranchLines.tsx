@@ -40,7 +40,7 @@ export function BranchLines(span: Span) {
         const name = branchName(words, branch);
         const text = fitText(name, NAME, { width: Math.min(MOST_NAME, Math.max(60, x1 - x0)), measure });
         const width = measure(text, NAME) + 12;
-        const left = end + 8 + width > x1 + 30 ? end - width - 8 : end + 6;
+        const left = end + 8 + width > x1 + x0 - 8 ? end - width - 8 : end + 6;
         return (
           <button
             key={branch.id}

@@ -6,7 +6,7 @@ import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { clockText, placeMarkLabels } from '../layout/timeline-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';
-import { LABEL_Y, labelSize, LINE_Y, PAD, placeOf, type Span } from './span.ts';
+import { LABEL_Y, labelSize, LINE_Y, placeOf, type Span } from './span.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -50,8 +50,8 @@ export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
       weight: mark.marker.weight,
       stepsAside: mark.marker.weight >= FAULT_WEIGHT,
     }));
-    return placeMarkLabels(wishes, 2, x1 + PAD - 2);
-  }, [marks, x1, size]);
+    return placeMarkLabels(wishes, 2, x1 + x0 - 2);
+  }, [marks, x0, x1, size]);
   return (
     <g>
       {marks.map((mark, i) => (

@@ -9,7 +9,7 @@ import { SvgText } from '../stage/SvgText.tsx';
 import { BranchLines } from './BranchLines.tsx';
 import { Marks } from './Marks.tsx';
 import { Scrubber } from './Scrubber.tsx';
-import { HEAD_Y, labelSize, LINE_Y, PAD, placeOf, type Span } from './span.ts';
+import { HEAD_Y, labelSize, LINE_Y, padOf, placeOf, type Span } from './span.ts';
 import { TrafficWave } from './TrafficWave.tsx';
 import { useTimeWindow } from './use-time-window.ts';
 
@@ -51,7 +51,7 @@ function ZoomButtons() {
 function Line({ width }: { readonly width: number }) {
   const window = useTimeWindow();
   const size = usePlayground(labelSize);
-  const span = useMemo(() => ({ window, x0: PAD, x1: width - PAD }), [window, width]);
+  const span = useMemo(() => ({ window, x0: padOf(width), x1: width - padOf(width) }), [window, width]);
   const ticks = useMemo(() => ticksOf(span.window, span.x0, span.x1), [span]);
   return (
     <>

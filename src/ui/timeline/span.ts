@@ -4,7 +4,11 @@ import type { TimeWindow } from '../layout/timeline-layout.ts';
 export const LINE_Y = 34;
 export const LABEL_Y = 13;
 export const HEAD_Y = 60;
-export const PAD = 38;
+
+/** At either end of a line so wide: for half the clock, or, where the line is short, half a tick's time. */
+export function padOf(width: number): number {
+  return width < 260 ? 18 : 38;
+}
 
 /** Of the names of events and times. On a projector the line keeps its height, and they grow for the back row. */
 export function labelSize({ preferences }: PlaygroundState): number {
