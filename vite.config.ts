@@ -9,10 +9,13 @@ import { testProjects } from './src/testing/test-projects.ts';
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
 
 /** What `main.ts` shares with the page, and needs before that is there. */
-const EARLY = { name: 'early', test: /src\/ui\/app\/preferences\.ts$|vite\/preload-helper/, priority: 1 };
+const EARLY = { name: 'early', test: /src\/ui\/app\/preferences\.ts$|vite\/preload-helper/, priority: 2 };
 
-/** What the first picture needs comes in one file: a browser fetches six at a time, and they would be sixty. */
-const FIRST = { name: 'first', test: /src\/open-page\.tsx$/, includeDependenciesRecursively: true };
+/** What the first picture needs comes in one file: a browser fetches six at a time, and they would be sixty. The words of each language need `bytes.ts`. */
+const FIRST = { name: 'first', test: /src\/(open-page\.tsx|engine\/kernel\/bytes\.ts)$/, includeDependenciesRecursively: true, priority: 1 };
+
+/** What reading a link needs besides, in one file too: it is fetched while the link's run is replayed, and each request takes time from that. */
+const LINKS = { name: 'links', test: /src\/playground\/sharing\/link\.ts$/, includeDependenciesRecursively: true };
 
 /** `main.ts` imports that file only when it runs; the browser is told of it, and of its styles, with the page. */
 function firstAtOnce(): Plugin {
@@ -30,6 +33,20 @@ function firstAtOnce(): Plugin {
   };
 }
 
+/** `npm start` serves this computer alone. To compress the scripts anew for each request costs a tenth of a second of the cores that open the page. */
+function servedAsItIs(): Plugin {
+  return {
+    name: 'served-as-it-is',
+    configurePreviewServer: ({ middlewares }) =>
+      void middlewares.use((request, _, next) => {
+        if (LOOPBACK.test(request.socket.remoteAddress ?? '')) delete request.headers['accept-encoding'];
+        next();
+      }),
+  };
+}
+
+const LOOPBACK = /^(::1$|(::ffff:)?127\.)/;
+
 /** A lesson that may say something false is not built. */
 function trueLessons(): Plugin {
   return {
@@ -44,7 +61,7 @@ function trueLessons(): Plugin {
 
 export default defineConfig(({ mode }) => ({
   base: './',
-  plugins: [react(), firstAtOnce(), precache(), trueLessons()],
+  plugins: [react(), firstAtOnce(), servedAsItIs(), precache(), trueLessons()],
   worker: { format: 'es', rolldownOptions: CONSTANTS_STAY },
   build: {
     target: 'es2022',
@@ -53,7 +70,7 @@ export default defineConfig(({ mode }) => ({
       input: { index: 'index.html', sw: SERVICE_WORKER },
       output: {
         ...CONSTANTS_STAY.output,
-        codeSplitting: { groups: [EARLY, FIRST] },
+        codeSplitting: { groups: [EARLY, FIRST, LINKS] },
         entryFileNames: (chunk) => (chunk.name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),
       },
     },

@@ -45,8 +45,9 @@ export function serveHistoryWorker({ link, answer, die }: HistoryScope): (messag
       return answer(message.isFree);
     }
     served ??= serve(message.expected ?? null);
-    served.conductor.connect(message.conductor);
+    // The page first: after a replay both have asked, and it draws while the conductor is sent the machines.
     served.view.connect(message.view);
+    served.conductor.connect(message.conductor);
   };
 }
 

@@ -5,7 +5,6 @@ import type { RunFailure } from '../../host/workers/conductor.ts';
 import type { Port } from '../../host/workers/messages.ts';
 import { ENGINE_VERSION } from '../engine-version.ts';
 import type { SessionFailure } from '../session/contract.ts';
-import { encodeLink } from '../sharing/link.ts';
 import type { SharedRun } from '../sharing/shared-run.ts';
 import { awaitedPicture } from './awaited-picture.ts';
 import { historyPort } from './history-port.ts';
@@ -45,7 +44,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   const failed = (run: Live, failure: RunFailure): void => {
     pace.play(false);
     failureTold = true;
-    port.post({ type: 'failed', failure: withReplay(run, failure) });
+    void withReplay(run, failure).then((told) => port.post({ type: 'failed', failure: told }));
   };
   const refuse = ({ request }: CommandMessage): void =>
     port.post({ type: 'commandDone', request, outcome: { ok: false, reason: 'The cluster did not start.' } });
@@ -188,10 +187,15 @@ async function nextEventOf(run: Live, of: EventsOf): Promise<InstantUs | null> {
 }
 
 /** A failure as the page shows it, with a link that leads to the moment before it. */
-function withReplay(run: Live, failure: RunFailure): SessionFailure {
+async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailure> {
   const atUs = run.openingUs ?? failure.atUs;
-  const link = encodeLink(runUpTo(run, atUs, null));
-  return { kind: failure.kind, where: failure.where, message: failure.message, atUs, replayLink: link.ok ? link.link : null };
+  const shared = runUpTo(run, atUs, null);
+  // Two thirds of this Worker's script would be for links. Where they cannot be fetched, the failure is told without one.
+  const link = await import('../sharing/link.ts').then(
+    ({ encodeLink }) => encodeLink(shared),
+    () => null,
+  );
+  return { kind: failure.kind, where: failure.where, message: failure.message, atUs, replayLink: link?.ok === true ? link.link : null };
 }
 
 type CommandMessage = Extract<ToRunWorker, { type: 'command' }>;
