@@ -51,7 +51,7 @@ describe('a line of commands', () => {
   });
 
   test('[R5] a past that comes out otherwise than the run was is told as a bug', () => {
-    const spoilt = new Line(newWorld(firstLook, 7, { codecs }), { kept: [], limits: { everySteps: 100, everyUs: 1_000_000, bytes: Infinity } });
+    const spoilt = new Line(newWorld(firstLook, 7, { codecs }), { kept: [], closeFromUs: 0, limits: { everySteps: 100, everyUs: 1_000_000, bytes: Infinity } });
     spoilt.moments.kept.push(checkpointWorld(spoilt.world));
     spoilt.run(12 * SECOND_US, {});
     spoilt.worldAt(5 * SECOND_US);
@@ -63,7 +63,11 @@ describe('a line of commands', () => {
   });
 
   test('[R2] looking around keeps moments close together, so that a step back computes little', () => {
-    const far = new Line(newWorld(firstLook, 7, { codecs }), { kept: [], limits: { everySteps: Infinity, everyUs: Infinity, bytes: Infinity } });
+    const far = new Line(newWorld(firstLook, 7, { codecs }), {
+      kept: [],
+      closeFromUs: 0,
+      limits: { everySteps: Infinity, everyUs: Infinity, bytes: Infinity },
+    });
     far.moments.kept.push(checkpointWorld(far.world));
     far.run(40 * SECOND_US, {});
     expect(far.stepsTo(38 * SECOND_US)).toBeGreaterThan(1200);

@@ -70,7 +70,7 @@ export class Line {
   fork(atUs: InstantUs): Line {
     const { kept, limits } = this.moments;
     const world = restoreWorld(this.world, checkpointWorld(this.worldAt(atUs)));
-    return new Line(world, { kept: kept.filter((one) => one.atUs <= atUs), limits });
+    return new Line(world, { kept: kept.filter((one) => one.atUs <= atUs), limits, closeFromUs: 0 });
   }
 
   /** Up to when this line is the same as another one with these commands. */

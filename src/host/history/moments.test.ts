@@ -23,4 +23,14 @@ describe('kept moments', () => {
     expect(kept.filter((one) => one.atUs > 1_800_000_000).length).toBeGreaterThan(kept.length / 2);
     expect(momentBefore(moments, 1_234_567_890)).toBe(kept.findLast((one) => one.atUs <= 1_234_567_890));
   });
+
+  test('[R3] on the way to ten minutes they are as far apart as their steps allow, and close in the last minute', () => {
+    const world = newWorld(firstLook);
+    const moments = newMoments(world, { everySteps: 2000, everyUs: 10_000_000, bytes: Infinity }, 600_000_000);
+    for (let s = 1; s <= 600; s++) {
+      Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 10 });
+      keepIfDue(moments, world);
+    }
+    expect(moments.kept.map(({ atUs }) => atUs / 1_000_000)).toEqual([0, 200, 400, 540, 550, 560, 570, 580, 590, 600]);
+  });
 });

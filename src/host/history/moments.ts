@@ -9,6 +9,8 @@ import type { World } from '../../engine/world/world-state.ts';
 export interface Moments {
   readonly kept: WorldCheckpoint[];
   readonly limits: KeepingLimits;
+  /** Before this, time alone keeps no moment: it is the far past of where the line is first shown, and to keep it slows the way there. */
+  readonly closeFromUs: InstantUs;
 }
 
 export interface KeepingLimits {
@@ -25,15 +27,20 @@ export const KEEPING_LIMITS: KeepingLimits = { everySteps: 2000, everyUs: 10_000
 const BYTES_A_MACHINE = 11_000;
 const BYTES_A_REPLICA = 18_000;
 
-export function newMoments(start: World, limits: KeepingLimits = KEEPING_LIMITS): Moments {
-  return { kept: [checkpointWorld(start)], limits };
+/** As far back from where a line is first shown as its timeline reaches there. */
+const NEAR_PAST_US = 60_000_000;
+
+/** `shownUs`: where the line is run to before anybody looks. */
+export function newMoments(start: World, limits: KeepingLimits = KEEPING_LIMITS, shownUs: InstantUs = 0): Moments {
+  return { kept: [checkpointWorld(start)], limits, closeFromUs: shownUs - NEAR_PAST_US };
 }
 
 /** Keeps the world as it stands when that is due. */
 export function keepIfDue(moments: Moments, world: World): void {
-  const { kept, limits } = moments;
+  const { kept, limits, closeFromUs } = moments;
   const last = kept[kept.length - 1];
-  if (last !== undefined && world.stepCount - last.stepCount < limits.everySteps && world.nowUs - last.atUs < limits.everyUs) return;
+  const everyUs = world.nowUs < closeFromUs ? Infinity : limits.everyUs;
+  if (last !== undefined && world.stepCount - last.stepCount < limits.everySteps && world.nowUs - last.atUs < everyUs) return;
   kept.push(checkpointWorld(world));
   thin(moments, limits.bytes);
 }

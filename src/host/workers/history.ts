@@ -8,7 +8,7 @@ import { isMarker, isOf } from '../../engine/world/markers.ts';
 import { applyIssued, checkpointWorld, issueCommand, newWorld, restoreWorld, runUntil, traceHash, type WorldSink } from '../../engine/world/world.ts';
 import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { Line } from '../history/line.ts';
-import { thin } from '../history/moments.ts';
+import { KEEPING_LIMITS, newMoments, thin } from '../history/moments.ts';
 import type { CommandChecked, FromHistory, Port, ToHistory } from './messages.ts';
 
 /** Who draws from the shadow world: told of each trace event and of each step forward. */
@@ -78,7 +78,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
     try {
       switch (message.type) {
         case 'open':
-          line = new Line(newWorld(message.scenario, message.seed, { codecs }));
+          line = newLine(message, codecs);
           lines = new Map([[message.line, line]]);
           observer.opened(line, null, message.atUs);
           for (const { atUs, command } of message.commands) {
@@ -119,6 +119,11 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
       port.post(failure);
     }
   });
+}
+
+function newLine({ scenario, seed, atUs }: Extract<ToHistory, { type: 'open' }>, codecs: Codecs): Line {
+  const world = newWorld(scenario, seed, { codecs });
+  return new Line(world, newMoments(world, KEEPING_LIMITS, atUs));
 }
 
 /** Runs to a moment, standing at each even instant on the way for who takes samples. */

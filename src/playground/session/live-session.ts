@@ -48,11 +48,15 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     time.frame(wallMs, lastStatus?.speed ?? 1);
     post({ type: 'frame', wallMs });
     const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
-    view.want(moves ? wallMs : null);
-    // A timer that is set in a frame runs when that is on the screen.
-    if (!isOpen && view.hasShown()) setTimeout(() => post({ type: 'drawn' }));
+    // A timer that is set in a frame runs when that is on the screen. Until a run's first picture is, no Worker is given more to do.
+    if (!isOpen && view.hasShown()) setTimeout(drawn);
+    else view.want(moves ? wallMs : null);
     return moves;
   });
+  const drawn = (): void => {
+    post({ type: 'drawn' });
+    view.want(null);
+  };
   const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.asking.presentUs(), listener: () => listener });
   const view = viewChannel({ listener: () => listener, heard: frames.wake, looked: (answer) => time.keeper.looked(answer) });
 

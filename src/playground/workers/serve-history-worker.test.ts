@@ -1,8 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { FromHistory } from '../../host/workers/messages.ts';
+import { applyDelta } from '../../projection/apply-delta.ts';
 import { seriesOf } from '../../projection/metrics/jmx.ts';
+import { EMPTY_VIEW } from '../../projection/view.ts';
 import { runOfLink } from './head-start.ts';
 import type { FromViewPort, ToViewPort } from './messages.ts';
+import { commandsUpToMoment } from './script.ts';
 import { serveHistoryWorker } from './serve-history-worker.ts';
 
 vi.mock('@hpcc-js/wasm-zstd', () => ({ Zstd: { load: () => Promise.reject(new Error('no network')) } }));
@@ -71,4 +74,23 @@ test('[R12] one that cannot fetch zstd dies of it, so that the page is told and 
   const history = historyAt('#/1/compression-race?t=3s');
   await vi.waitUntil(() => history.deaths.length > 0);
   expect(history.deaths).toEqual([new Error('no network')]);
+});
+
+test('[R14] the picture of a long past comes before its invariants are checked, which then say what they say of a run that was watched', async () => {
+  const run = historyAt('#/1/acks1-loses-data?t=90s').begin('');
+  await run.moment();
+  const deltas = () => run.shown.flatMap((one) => (one.type === 'delta' ? [one.delta] : []));
+  await vi.waitUntil(() => deltas().length === 2, 20_000);
+  const [first, checked] = [deltas().slice(0, 1), deltas()].map((some) => some.reduce(applyDelta, EMPTY_VIEW));
+  expect([first?.invariants, first?.lostRecordCount]).toEqual([[], 0]);
+  const watched = historyAt('').begin('');
+  const given = runOfLink('#/1/acks1-loses-data?t=90s');
+  watched.conductor.postMessage({ ...given, type: 'open', request: 1, line: 0, commands: given === null ? [] : commandsUpToMoment(given), atUs: 0 });
+  watched.conductor.postMessage({ type: 'advance', toUs: 90_000_000 });
+  watched.conductor.postMessage({ type: 'checkpoint', request: 2 });
+  await vi.waitUntil(() => watched.told.length === 2, 20_000);
+  await watched.moment();
+  const whole = watched.shown.flatMap((one) => (one.type === 'delta' ? [one.delta] : [])).reduce(applyDelta, EMPTY_VIEW);
+  expect(whole.lostRecordCount).toBeGreaterThan(0);
+  expect(checked).toEqual(whole);
 });

@@ -35,7 +35,7 @@ test('[R7] what is thrown on the way to a branch, and not by the machines, is to
   page.post({ type: 'branch', atUs: 5_000_000 });
   await vi.waitUntil(() => told.some(({ type }) => type === 'travelled'));
   expect(told).toContainEqual({ type: 'travelled', arrived: false });
-  expect(told.find(({ type }) => type === 'failed')).toMatchObject({
+  expect(await vi.waitUntil(() => told.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({
     failure: { where: 'branch', message: 'no such branch is kept', replayLink: expect.stringMatching(/^#\/1\/first-look/) },
   });
 });

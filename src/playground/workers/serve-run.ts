@@ -66,8 +66,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     port.post({ type: 'branches', status: run.branches.status() });
     // Asked for at once, so that no time passes between them and nobody overtakes them.
     await Promise.all(early.splice(0).map((command) => answerCommand(port, { run, pace }, command)));
-    // A power cut should neither wait for it nor need the network. If it cannot be had now, that asks again.
-    void import('../../host/workers/serve-dark.ts').catch(() => undefined);
+    // Neither a power cut nor the link of a failure should wait for the network. What cannot be had now, those ask for again.
+    void Promise.allSettled([import('../../host/workers/serve-dark.ts'), import('../sharing/link.ts')]);
   };
 
   port.onMessage((message) => {

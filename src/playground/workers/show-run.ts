@@ -31,6 +31,7 @@ export class RunShow implements HistoryObserver {
   private readings: WatchedReadings | null = null;
   private wanted = false;
   private news = false;
+  private isFirst = true;
 
   constructor(port: Port<FromViewPort, ToViewPort>) {
     this.port = port;
@@ -119,8 +120,17 @@ export class RunShow implements HistoryObserver {
     if (!this.wanted || !this.news || this.shown === null) return;
     this.wanted = false;
     this.news = false;
-    if (this.shown.lookedUs === null) this.show(this.shown);
-    else this.tellCourse(this.shown);
+    if (this.shown.lookedUs !== null) this.tellCourse(this.shown);
+    else if (this.isFirst && this.shown.recorded.isUnchecked()) this.showUnchecked(this.shown);
+    else this.show(this.shown);
+    this.isFirst = false;
+  }
+
+  /** A long past is checked when its end is on the screen: the page is told that there is more to come. */
+  private showUnchecked(shown: ShownLine): void {
+    this.port.post({ type: 'delta', delta: this.told.next(shown.projectUnchecked()) });
+    this.news = true;
+    this.port.post({ type: 'readingOn' });
   }
 
   private show(shown: ShownLine): void {

@@ -48,6 +48,12 @@ export class ShownLine {
     return projectView({ world, ghosts: { breaches: breaches.slice(), losses: this.losses().slice(), forfeits }, events });
   }
 
+  /** The edge without a word on invariants and losses. */
+  projectUnchecked(): View {
+    const view = projectView({ world: this.line.world, ghosts: { breaches: [], losses: [], forfeits: [] }, events: this.recorded.events });
+    return { ...view, invariants: [] };
+  }
+
   explain(question: WhyQuestion): WhyAnswer | null {
     return explain(this.inquiry(), question);
   }
