@@ -357,3 +357,19 @@ test('Share says so when the moment is later than any link leads', async () => {
   expect(document.querySelector('dialog [role="alert"]')?.textContent).toContain('처음 두 시간까지만');
   expect(document.querySelector('.shared-text')).toBeNull();
 });
+
+test('[R24] a key that follows the Escape of a dialog at once is the page’s, though the browser has yet to tell of the closing', async () => {
+  const { store } = (await show('failover')).playground;
+  await act(async () => changeLook(store, { dialog: 'scenarios' }));
+  const cancel = (selector: string): void => act(() => void document.querySelector(selector)?.dispatchEvent(new Event('cancel', { bubbles: true })));
+  // As a file chooser within it does.
+  cancel('dialog form');
+  expect(store.getState().look.dialog).toBe('scenarios');
+  const dialog = document.querySelector('dialog');
+  // This browser would tell at once.
+  if (dialog !== null) dialog.close = () => dialog.removeAttribute('open');
+  cancel('dialog');
+  await press(document.body, '2');
+  expect(store.getState().look).toMatchObject({ dialog: null, tab: 'clients' });
+  expect(dialog?.open).toBe(false);
+});

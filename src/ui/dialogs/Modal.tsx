@@ -2,7 +2,7 @@ import { useEffect, useRef, type FormEvent, type ReactNode } from 'react';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { openDialog } from './open-dialog.ts';
+import { openDialog, waysOut } from './open-dialog.ts';
 
 interface ModalProps {
   readonly title: string;
@@ -27,7 +27,7 @@ export function Modal({ title, children, submit, dismiss, disabled = false, onSu
     onSubmit?.();
   };
   return (
-    <dialog ref={dialog} className="modal" aria-label={title} onClose={close} onClick={(event) => (event.target === event.currentTarget ? close() : undefined)}>
+    <dialog ref={dialog} className="modal" aria-label={title} {...waysOut(close)}>
       <form onSubmit={onFormSubmit}>
         <header>
           <h2>{title}</h2>

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { withWord } from '../../playground/tools/complete-line.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { openDialog } from '../dialogs/open-dialog.ts';
+import { openDialog, waysOut } from '../dialogs/open-dialog.ts';
 import { ActionList, optionId } from './ActionList.tsx';
 import { terminal } from './terminal.ts';
 import { TerminalLines } from './TerminalLines.tsx';
@@ -24,13 +24,7 @@ export function PaletteDialog() {
     dialog.current?.querySelector('input')?.focus();
   };
   return (
-    <dialog
-      ref={dialog}
-      className={hasRun ? 'palette console' : 'palette'}
-      aria-label={words.palette.title}
-      onClose={close}
-      onClick={(event) => (event.target === event.currentTarget ? close() : undefined)}
-    >
+    <dialog ref={dialog} className={hasRun ? 'palette console' : 'palette'} aria-label={words.palette.title} {...waysOut(close)}>
       <div className="palette-box">
         <Field id={id} palette={palette} />
         {isPast ? (
