@@ -138,10 +138,10 @@ test('clients go by their sliders and choices, also when the reader looks at ano
   await pick(panel, 'enable.idempotence', 'true').click();
   await expect(panel.getByRole('heading', { name: /producer id \d+, epoch 0/ })).toBeVisible(SOON);
   // A leader that does not wait for its followers answers sooner.
-  const latencyMs = async (): Promise<number> =>
-    Number(
-      /^P1 ([\d,.]+)/.exec((await panel.getByRole('slider', { name: 'request-latency-avg' }).getAttribute('aria-valuetext')) ?? '')?.[1]?.replace(',', ''),
-    );
+  const latency = panel.getByRole('slider', { name: 'request-latency-avg' });
+  const latencyMs = async (): Promise<number> => Number(/^P1 ([\d,.]+)/.exec((await latency.getAttribute('aria-valuetext')) ?? '')?.[1]?.replace(',', ''));
+  // The metrics of a link's past come after its picture.
+  await expect(latency).toHaveAttribute('aria-valuetext', /^P1 \d/);
   const withAllMs = await latencyMs();
   await pick(panel, 'acks', '1').click();
   await expect.poll(latencyMs, SOON).toBeLessThan(withAllMs * 0.7);

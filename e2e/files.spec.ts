@@ -49,12 +49,12 @@ test('bytes and meaning light each other up and are explained, in each language;
   expect(await litBytes(page)).toEqual([17, 18, 19, 20]);
   await expect(reading).toHaveText(/crc \d+, right bytes 17–20Checksum of everything behind it/);
   await field(page, 'baseTimestamp').hover();
-  expect(await litBytes(page)).toEqual([27, 28, 29, 30, 31, 32, 33, 34]);
+  await expect.poll(() => litBytes(page)).toEqual([27, 28, 29, 30, 31, 32, 33, 34]);
   await meaning(page).focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowDown');
   await page.mouse.move(5, 5);
-  expect(await litBytes(page)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
+  await expect.poll(() => litBytes(page)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   await expect(reading).toHaveText(/baseOffset 0 bytes 0–7Offset of the first record/);
   // Into a record: what holds the byte opens on the way.
   await page.locator('.hex-cells [data-at="61"]').click();
@@ -149,7 +149,7 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
 });
 
 test('a real Kafka file that is dropped on the page is read there; what is none is refused in words', async ({ page }) => {
-  await openPage(page);
+  await openMoment(page, 'first-look?t=24s');
   const drop = (name: string, bytes: number[] | number): Promise<void> =>
     page.evaluate(
       ([fileName, content]) => {
@@ -168,7 +168,12 @@ test('a real Kafka file that is dropped on the page is read there; what is none 
     await drop('00000000000000000000.log', golden(`g-${codec}-0/00000000000000000000.log`));
     await expect(page.getByRole('heading', { name: 'A file of yours' })).toBeVisible();
     await expect(field(page, 'attributes')).toHaveText(new RegExp(`codec ${codec}, CreateTime`));
-    if (codec !== 'none') await (await rowOf(page, new RegExp(`^.?records ${codec}`))).click();
+    if (codec !== 'none') {
+      const records = await rowOf(page, new RegExp(`^.?records ${codec}`));
+      // Until its codec has come there is nothing in it to open.
+      await expect(records).toHaveAttribute('aria-expanded', 'false');
+      await records.click();
+    }
     await (await rowOf(page, /^.?record 0/)).click();
     await expect(await rowOf(page, /^value \{/)).toHaveText(/"id":0/);
     await page.getByRole('button', { name: 'Close Files' }).click();

@@ -81,12 +81,13 @@ test('without a mouse: M picks up the cable, Tab finds the other machine, Enter 
 test('a partition that is dragged to a new broker is reassigned by Kafka', async ({ page }) => {
   test.setTimeout(180_000);
   await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto('/?lang=en#/1/first-look?seed=1&do=4s:addBroker(brokerId=4)&t=16s');
+  await openMoment(page, 'first-look?seed=1&do=4s:addBroker(brokerId=4)&t=24s');
   await expect(broker(page, 4)).toHaveAccessibleName(/^Broker 4, running/, { timeout: 60_000 });
   const replica = page.locator('[data-host="b3"]').getByRole('button', { name: /^orders-0: / });
   await hold(page, replica, broker(page, 4));
   await expect(page.getByText('Move orders-0 from Broker 3 to Broker 4')).toBeVisible();
   await page.mouse.up();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(async () => (await lens(page)).isr, { timeout: 90_000 }).toBe('1 2 4');
 });
 
@@ -252,8 +253,11 @@ test('the stage of a small phone is drawn smaller with all its clients, and the 
 async function expectCableUnderPointer(page: Page): Promise<{ readonly x: number; readonly y: number }> {
   const at = await middleOf(broker(page, 3));
   await hold(page, broker(page, 1), broker(page, 3));
-  const hand = await middleOf(page.locator('.carry circle').last());
-  expect(Math.hypot(hand.x - at.x, hand.y - at.y)).toBeLessThan(3);
+  const distance = async (): Promise<number> => {
+    const hand = await middleOf(page.locator('.carry circle').last());
+    return Math.hypot(hand.x - at.x, hand.y - at.y);
+  };
+  await expect.poll(distance).toBeLessThan(3);
   await page.mouse.up();
   return at;
 }

@@ -50,12 +50,15 @@ export async function runDiskCases(): Promise<{ readonly count: number; readonly
   return { count: DISK_CASES.length, failures };
 }
 
-/** Commits batch after batch and never stops by itself. */
+/** Commits batch after batch and never stops by itself; resolves once the first is durable. */
 export async function writeForEver(name: string): Promise<void> {
   const opened = await openDisk(name);
   if (!opened.ok) throw new Error(opened.problem.message);
   const { flushSequence } = await opened.store.load();
-  for (let n = flushSequence; ; n++) await opened.store.commit(batchOf(n));
+  await opened.store.commit(batchOf(flushSequence));
+  void (async () => {
+    for (let n = flushSequence + 1; ; n++) await opened.store.commit(batchOf(n));
+  })();
 }
 
 /** How many batches survived, and what is wrong with them. */

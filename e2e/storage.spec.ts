@@ -1,5 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { build } from 'vite';
+import { playhead } from './reader.ts';
 import type * as StoragePage from './storage-page.ts';
 
 /** Storage in a real browser: the rules of the port, a page that goes away in the middle of writing, and two tabs. */
@@ -39,8 +40,9 @@ test('a page that goes away in the middle of writing leaves whole batches, and t
   for (let round = 0; round < 4; round++) {
     const page = await context.newPage();
     await open(page);
-    void page.evaluate(() => highwaterStorage.writeForEver('torn')).catch(() => undefined);
-    await page.waitForTimeout(120 + round * 90);
+    await page.evaluate(() => highwaterStorage.writeForEver('torn'));
+    // Only so that each round ends at another place.
+    await page.waitForTimeout(60 + round * 90);
     if (round % 2 === 0) await page.close();
     else await open(page);
     const next = round % 2 === 0 ? await context.newPage() : page;
@@ -88,8 +90,8 @@ test('a tab of an older page that keeps a disk open is told of, not waited for; 
 test('a disk that the browser deleted between two visits is written anew, and the page says so', async ({ page }) => {
   test.setTimeout(120_000);
   await page.goto('/');
-  await page.getByRole('button', { name: /^Broker 1, running/ }).waitFor({ timeout: 60_000 });
-  await page.waitForTimeout(2000);
+  // The picture of 00:22 is there before any disk is; by now the run has marked how far they are.
+  await expect.poll(async () => (await playhead(page).innerText()) > '00:23.000', { timeout: 60_000 }).toBe(true);
   await open(page);
   const deleted = await page.evaluate(async () => {
     const names = (await indexedDB.databases()).flatMap(({ name }) => (name !== undefined && name.endsWith('b1') ? [name] : []));
