@@ -215,7 +215,7 @@ export const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Ext
   ZooKeeperSessionExpiring: { server: 'number', sessionId: 'text' },
   ZooKeeperSessionClosed: { server: 'number', sessionId: 'text', expired: 'flag', ephemerals: 'texts' },
 
-  RecordsAcknowledged: { ...byClient, acks: 'number', baseOffset: 'number', recordCount: 'number', values: 'texts' },
+  RecordsAcknowledged: { ...byClient, acks: 'number', baseOffset: 'number', recordCount: 'number', values: 'texts', nodeId: 'number' },
   RecordsFailed: { ...byClient, recordCount: 'number', values: 'texts', error: 'text', message: 'text' },
   ProduceRetried: { ...byClient, error: 'text', attempt: 'number', recordCount: 'number' },
   ProducerReplaced: { client: 'text' },

@@ -63,6 +63,8 @@ export type ClientTrace =
       readonly baseOffset: Offset;
       readonly recordCount: number;
       readonly values: readonly string[];
+      /** The broker that answered; with acks=0, the one that was sent to. */
+      readonly nodeId: number;
     }
   | {
       readonly type: 'RecordsFailed';

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
+import type { Command } from '../world/command.ts';
+import type { Scenario } from '../world/scenario.ts';
+import { issueCommand, newWorld, runUntil } from '../world/world.ts';
 import { newChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];
@@ -27,11 +30,100 @@ const appends = (brokerId: number, leaderEpoch: number): Event => ({
   batchCrc: brokerId,
   producer: null,
 });
-const ACKNOWLEDGED: Event = { type: 'RecordsAcknowledged', client: 'p', ...ORDERS, acks: 1, baseOffset: 0, recordCount: 1, values: ['v'] };
+const acknowledges = (nodeId: number): Event => ({
+  type: 'RecordsAcknowledged',
+  client: 'p',
+  ...ORDERS,
+  acks: 1,
+  baseOffset: 0,
+  recordCount: 1,
+  values: ['v'],
+  nodeId,
+});
 
 test('[R5] what a deposed leader acknowledges with acks=1 is forfeited, and no loss; what its successor does is kept', () => {
   const checker = newChecker();
-  const events = [leads(1, 0), leads(2, 1), appends(1, 0), ACKNOWLEDGED, appends(2, 1), ACKNOWLEDGED];
+  const events = [leads(1, 0), leads(2, 1), appends(1, 0), acknowledges(1), appends(2, 1), acknowledges(2)];
   events.forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
   expect(checker.ghosts).toMatchObject({ forfeits: [{ at: { atUs: 3 }, recordCount: 1 }], losses: [] });
+});
+
+const byHand = (acks: string) => ({
+  configs: { acks, 'linger.ms': '0', ...(acks === '1' ? { 'request.timeout.ms': '30000', 'delivery.timeout.ms': '60000' } : {}) },
+  topic: 'orders',
+  recordsPerSecond: 0,
+  keyCount: 0,
+  valueBytes: 0,
+});
+
+const ZOMBIE: Scenario = {
+  format: 1,
+  name: 'zombie-leader',
+  title: { en: 'Zombie leader', ko: '좀비 리더' },
+  seed: 5,
+  cluster: {
+    mode: 'zookeeper',
+    zookeeperServers: 1,
+    // The first one is the controller, and has no replica.
+    brokers: [{ brokerId: 1, startMs: 2000 }, { brokerId: 2, startMs: 2000 }, { brokerId: 3 }],
+    brokerConfigs: {},
+    timing: 'classroom',
+    epochMs: 1_700_000_000_000,
+    topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
+    producers: [
+      { name: 'stale', config: byHand('1') },
+      { name: 'careful', config: byHand('all') },
+    ],
+    consumers: [],
+  },
+  commands: [],
+  claims: [],
+  untilMs: 90_000,
+};
+
+const send = (client: string, value: string): Command => ({ type: 'produce', client, ...ORDERS, key: null, value });
+const OTHERS = ['zk1', 'b2', 'b3', 'careful'];
+
+/** Broker 1 is cut off from all but one producer, and broker 2 writes offsets 1 and 2 for the other; then come these commands, by their second. */
+function afterZombie(commands: readonly (readonly [number, Command])[]): { readonly acknowledged: readonly string[]; readonly forfeited: number } {
+  const world = newWorld(ZOMBIE);
+  const checker = newChecker();
+  const acknowledged: string[] = [];
+  const trace = (record: TraceRecord): void => {
+    observe(checker, record);
+    const { event } = record;
+    if (event.type === 'RecordsAcknowledged') acknowledged.push(`${event.baseOffset} ${event.values.join()}`);
+  };
+  const before: typeof commands = [
+    [20, send('stale', 'kept')],
+    ...OTHERS.map((to) => [25, { type: 'cutLink', from: 'b1', to }] as const),
+    [36, send('careful', 'new 1')],
+    [50, send('careful', 'new 2')],
+  ];
+  for (const [atS, command] of [...before, ...commands]) {
+    runUntil(world, atS * 1_000_000, { trace });
+    expect(issueCommand(world, command)).toMatchObject({ ok: true });
+  }
+  runUntil(world, ZOMBIE.untilMs * 1000, { trace });
+  expect(checker.ghosts).toMatchObject({ breaches: [], losses: [] });
+  return { acknowledged, forfeited: checker.ghosts.forfeits.reduce((sum, { recordCount }) => sum + recordCount, 0) };
+}
+
+test('[R5] a zombie acknowledges offsets at which its successor has other records', () => {
+  expect(
+    afterZombie([
+      [60, send('stale', 'lost 1')],
+      [62, send('stale', 'lost 2')],
+    ]),
+  ).toEqual({ acknowledged: ['0 kept', '1 new 1', '2 new 2', '1 lost 1', '2 lost 2'], forfeited: 2 });
+});
+
+test('[R5] the word of a zombie arrives when it has cut the record off and copied the other one', () => {
+  const { acknowledged, forfeited } = afterZombie([
+    [56, { type: 'cutLink', from: 'b1', to: 'stale', oneWay: true }],
+    [56, send('stale', 'lost')],
+    ...OTHERS.map((to) => [57, { type: 'healLink', from: 'b1', to }] as const),
+    [75, { type: 'healLink', from: 'b1', to: 'stale', oneWay: true }],
+  ]);
+  expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });

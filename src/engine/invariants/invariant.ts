@@ -83,12 +83,12 @@ export interface Ghosts {
 }
 
 export interface LeaderOnly {
+  /** Who has begun to lead in the highest epoch. */
+  readonly leader: number;
   readonly leaderEpoch: number;
-  /** Who has led, the latest first. */
-  readonly leaders: readonly number[];
-  /** Batches by offset and checksum. */
-  readonly kept: Map<string, ShadowBatch>;
-  readonly gone: Set<string>;
+  /** Who led, by epoch. */
+  readonly reigns: Map<number, number>;
+  readonly kept: Set<ShadowBatch>;
 }
 
 /** Records that were acknowledged with acks=1, and that the leader lacks. */

@@ -45,7 +45,7 @@ const highWatermark = (brokerId: number, leaderEpoch: number, to: number, role: 
 ];
 const acknowledged = (baseOffset: number, acks: -1 | 1 = -1): Told => [
   'p',
-  { type: 'RecordsAcknowledged', client: 'p', topic: 'orders', partition: 0, acks, baseOffset, recordCount: 1, values: ['v'] },
+  { type: 'RecordsAcknowledged', client: 'p', topic: 'orders', partition: 0, acks, baseOffset, recordCount: 1, values: ['v'], nodeId: 1 },
 ];
 const consumed = (nextOffset: number, upTo: number): Told => [
   'c',

@@ -20,7 +20,7 @@ function appended(baseOffset: number, producer: Partial<BatchProducer> | null, c
 }
 
 function acknowledged(baseOffset: number, ...values: readonly string[]): Event {
-  return { type: 'RecordsAcknowledged', client: 'p', ...ORDERS, acks: 1, baseOffset, recordCount: values.length, values };
+  return { type: 'RecordsAcknowledged', client: 'p', ...ORDERS, acks: 1, baseOffset, recordCount: values.length, values, nodeId: 1 };
 }
 
 const ID: Event = { type: 'ProducerIdAssigned', client: 'p', transactionalId: null, producerId: 7, producerEpoch: 0 };

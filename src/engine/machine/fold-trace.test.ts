@@ -4,7 +4,7 @@ import type { Draft } from './draft.ts';
 import { foldEffect } from './fold-trace.ts';
 import type { ProcessTrace } from './process-kinds.ts';
 
-/** The words of a trace event, by the rule: its name, then every field in order, of the values of records their lengths. */
+/** The words of a trace event, by the rule: its name, then every field in order, of the values of records their lengths. The `nodeId` of an acknowledgement counts with its packet. */
 function wordsOf(event: ProcessTrace): number[] {
   const wordsOfValue = (value: unknown): number[] => {
     if (typeof value === 'string') return [hashString(value)];
@@ -14,7 +14,7 @@ function wordsOf(event: ProcessTrace): number[] {
     return value > 2147483647 || value < -2147483648 ? [value | 0, Math.floor(value / 4294967296) | 0] : [value | 0];
   };
   const wordsOfField = ([name, value]: [string, unknown]): number[] =>
-    name === 'values' ? (value as string[]).map((text) => text.length) : wordsOfValue(value);
+    name === 'nodeId' ? [] : name === 'values' ? (value as string[]).map((text) => text.length) : wordsOfValue(value);
   return [hashString(event.type), ...Object.entries(event).flatMap(wordsOfField)];
 }
 
@@ -63,6 +63,7 @@ describe('trace hash', () => {
       baseOffset: 9,
       recordCount: 2,
       values: ['v-1', 'a value of more than two dozen letters'],
+      nodeId: 2,
     },
     {
       type: 'RecordsConsumed',

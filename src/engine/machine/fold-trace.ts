@@ -156,7 +156,7 @@ function foldWatermark(draft: Draft, event: Extract<ProcessTrace, { type: 'HighW
   foldNumber(draft, event.previous);
 }
 
-/** As `foldAppended`, for the producer's `complete`. */
+/** As `foldAppended`, for the producer's `complete`. Its `nodeId` is left out: the packet has folded who answered or was sent to. */
 function foldAcknowledged(draft: Draft, event: Extract<ProcessTrace, { type: 'RecordsAcknowledged' }>): void {
   fold(draft, ACKNOWLEDGED);
   fold(draft, ACKNOWLEDGED);

@@ -19,6 +19,7 @@ interface Refusal {
   readonly error: ErrorName;
   readonly message: string | null;
   readonly logStartOffset: number;
+  readonly nodeId: number;
 }
 
 function takeRequest(work: Work, tag: string): ProducerRequest | undefined {
@@ -38,14 +39,15 @@ function unmute(work: Work, batch: ProducerBatch): void {
 
 /** acks=0: what was handed to the network counts as sent, with no offset. */
 export function onSentWithoutAck(work: Work, tag: string): void {
-  for (const batch of takeRequest(work, tag)?.batches ?? []) complete(work, batch, -1);
+  const request = takeRequest(work, tag);
+  if (request !== undefined) for (const batch of request.batches) complete(work, batch, request, -1);
 }
 
 export function onRequestLost(work: Work, tag: string, error: 'REQUEST_TIMED_OUT' | 'NETWORK_EXCEPTION'): void {
   const request = takeRequest(work, tag);
   if (request === undefined) return;
   const message = `Disconnected from node ${request.nodeId}${error === 'REQUEST_TIMED_OUT' ? ' due to timeout' : ''}`;
-  for (const batch of request.batches) onRefused(work, batch, { error, message, logStartOffset: -1 });
+  for (const batch of request.batches) onRefused(work, batch, { error, message, logStartOffset: -1, nodeId: request.nodeId });
 }
 
 export function onProduced(work: Work, tag: string, response: ProduceResponse): void {
@@ -53,22 +55,23 @@ export function onProduced(work: Work, tag: string, response: ProduceResponse): 
   for (const topic of response.responses) for (const part of topic.partitionResponses) answers.set(queueKey(topic.name, part.index), part);
   const news: LeaderNews[] = [];
   const request = takeRequest(work, tag);
-  for (const { batch, sequence } of request?.expired ?? []) {
+  if (request === undefined) return takeLeaders(work, news, response.nodeEndpoints);
+  for (const { batch, sequence } of request.expired) {
     const answer = answers.get(queueKey(batch.topic, batch.partition));
     if (answer?.errorCode === 0) onBatchCompleted(work, batch, { baseOffset: answer.baseOffset, expired: sequence });
   }
-  for (const batch of request?.batches ?? []) {
+  for (const batch of request.batches) {
     const answer = answers.get(queueKey(batch.topic, batch.partition));
     const error = answer === undefined ? 'UNKNOWN_SERVER_ERROR' : errorName(answer.errorCode);
-    if (error === 'NONE') complete(work, batch, answer?.baseOffset ?? -1);
-    else onRefused(work, batch, { error, message: answer?.errorMessage ?? null, logStartOffset: answer?.logStartOffset ?? -1 });
+    if (error === 'NONE') complete(work, batch, request, answer?.baseOffset ?? -1);
+    else onRefused(work, batch, { error, message: answer?.errorMessage ?? null, logStartOffset: answer?.logStartOffset ?? -1, nodeId: request.nodeId });
     const tellsLeader = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH';
     if (tellsLeader && answer !== undefined) news.push({ topic: batch.topic, partition: batch.partition, ...answer.currentLeader });
   }
   takeLeaders(work, news, response.nodeEndpoints);
 }
 
-function complete(work: Work, batch: ProducerBatch, baseOffset: number): void {
+function complete(work: Work, batch: ProducerBatch, { nodeId }: { readonly nodeId: number }, baseOffset: number): void {
   const { config, settings } = work.state;
   const values = valuesOf(batch);
   onBatchCompleted(work, batch, { baseOffset });
@@ -85,6 +88,7 @@ function complete(work: Work, batch: ProducerBatch, baseOffset: number): void {
       baseOffset,
       recordCount: values.length,
       values,
+      nodeId,
     },
   });
 }
@@ -121,7 +125,7 @@ function onRefused(work: Work, batch: ProducerBatch, refusal: Refusal): void {
     return requeue(work, batch, nowUs + msToUs(exponentialBackoffMs(bounds, batch.attempts, work.scope.context.draw('retry-backoff'))));
   }
   // The broker has written it and has forgotten where.
-  if (error === 'DUPLICATE_SEQUENCE_NUMBER') return complete(work, batch, -1);
+  if (error === 'DUPLICATE_SEQUENCE_NUMBER') return complete(work, batch, refusal, -1);
   const exception = { error, message: refusal.message ?? errorMessage(error) };
   fail(work, batch, exception, { adjustSequences: batch.attempts < settings.retries });
 }
