@@ -40,7 +40,7 @@ function printedOf({ typed: [line = ''], printed }: RecordedCommand, group: Grou
   }
   const offsets = group?.offsets ?? [];
   const replicas = offsets.map(({ key, logEndOffset }) => ({ key, logStartOffset: 0, highWatermark: logEndOffset ?? 0 }));
-  const leader = { brokerId: LEADER, host: '', process: 'running' as const, replicas };
+  const leader = { brokerId: LEADER, host: '', rack: null, process: 'running' as const, replicas };
   const view = { ...EMPTY_VIEW, groups: group === null ? [] : [group], partitions: offsets.map(partitionOf), brokers: [leader] };
   const step = runTool(line, { bootstrapServer: '', brokerIds: [], time: '', view })?.next();
   if (step?.done !== true) throw new BadInput('a dry run asks the cluster for nothing');

@@ -1,5 +1,5 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { ReassignmentPlan } from '../../playground/tools/kafka-reassign-partitions.ts';
+import type { ReassignmentPlan } from '../../playground/tools/reassignment-plan.ts';
 import { runTool } from '../../playground/tools/run-tool.ts';
 import type { ToolAnswer, ToolRun, ToolSite } from '../../playground/tools/tool.ts';
 import type { RecordedCluster } from '../timelines/recorded-cluster.ts';

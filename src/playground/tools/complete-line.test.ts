@@ -15,6 +15,11 @@ describe('completion', () => {
     ['kafka-configs --entity-type brokers --entity-name ', ['1', '2', '3']],
     ['zookeeper-shell zk1:2181 get /controller_', ['/controller_epoch']],
     ['echo hello | kafka-con', ['kafka-consumer-groups', 'kafka-configs', 'kafka-console-producer']],
+    ['kafka-reassign-partitions --generate --broker-list ', ['1,2,3']],
+    [
+      'kafka-reassign-partitions --generate --topics-to-move-json-file ',
+      ['orders', 'payments', 'audit'].map((topic) => `'{"version":1,"topics":[{"topic":"${topic}"}]}'`),
+    ],
     ['kafka-topics --partitions ', []],
     ['no-such-tool --', []],
   ])('[R5] %s', (line, words) => {

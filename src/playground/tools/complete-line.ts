@@ -59,6 +59,10 @@ function valuesOf(value: OptionValue, words: readonly string[], view: Known): re
       return view.groups.map((group) => group.groupId);
     case 'broker':
       return brokers;
+    case 'brokers':
+      return [brokers.join(',')];
+    case 'topicsJson':
+      return view.topics.filter(({ topic }) => !topic.startsWith('__')).map(({ topic }) => `'${JSON.stringify({ version: 1, topics: [{ topic }] })}'`);
     case 'server':
       return view.brokers.map((broker) => `${broker.host}:9092`);
     case 'topicConfig':

@@ -2,21 +2,22 @@ import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { DescriptionProblem } from '../import/described-cluster.ts';
 import { readMoves } from '../import/read-plan.ts';
-import { assignmentOf } from './assignment-of.ts';
+import { generatePlan } from './generate-plan.ts';
+import { existingOf, expectInline, inOrder, nameOf, planAsJson, presentOf, type ReassignmentPlan } from './reassignment-plan.ts';
+import { throttleMoves } from './throttle-moves.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 
-/** Replicas of partitions as a reassignment file has them. */
-export type ReassignmentPlan = readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] }[];
-
 const PERMITTED = {
-  execute: ['reassignment-json-file', 'additional'],
+  generate: ['topics-to-move-json-file', 'broker-list', 'disable-rack-aware'],
+  execute: ['reassignment-json-file', 'additional', 'throttle'],
   verify: ['reassignment-json-file', 'preserve-throttles'],
   cancel: ['reassignment-json-file', 'preserve-throttles'],
   list: [],
 } as const;
 const ANOTHER_MOVE =
   'Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.';
+const VERIFY_LATER = 'Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.';
 const NO_DIR_MOVES = 'None of the specified partition moves are active.';
 const BROKER_THROTTLES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate', 'replica.alter.log.dirs.io.max.bytes.per.second'];
 const TOPIC_THROTTLES = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
@@ -31,13 +32,15 @@ interface Work {
 
 /** kafka-reassign-partitions.sh (ReassignPartitionsCommand). There are no files here: the plan itself stands in the place of its name. */
 export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): ToolRun {
-  const action = options.action(['execute', 'verify', 'cancel', 'list'], '--generate, --execute, --verify, --cancel, --list');
-  if (action !== 'list') options.require('reassignment-json-file');
-  for (const name of ['reassignment-json-file', 'additional', 'preserve-throttles'])
+  const action = options.action(['generate', 'execute', 'verify', 'cancel', 'list'], '--generate, --execute, --verify, --cancel, --list');
+  if (action === 'generate') options.require('topics-to-move-json-file', 'broker-list');
+  else if (action !== 'list') options.require('reassignment-json-file');
+  for (const name of Object.values(PERMITTED).flat())
     if (options.has(name) && !PERMITTED[action].some((one) => one === name)) throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
   const lines: string[] = [];
   try {
     if (action === 'list') return expectDone(yield { type: 'listPartitionReassignments' }).split('\n');
+    if (action === 'generate') return yield* generatePlan(options, site);
     const plan = planIn(options.one('reassignment-json-file') ?? '');
     yield* { execute, verify, cancel }[action]({ plan, options, site, lines });
   } catch (error) {
@@ -48,11 +51,10 @@ export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): 
   return lines;
 }
 
-/** By topic and partition, as the tool tells of them. */
 function planIn(text: string): ReassignmentPlan {
-  if (!text.trimStart().startsWith('{')) throw new UsageError(`${text} (No such file or directory). Put the JSON itself here, in single quotes.`);
+  expectInline(text);
   try {
-    return readMoves(text, 1).toSorted((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+    return inOrder(readMoves(text, 1));
   } catch (error) {
     if (error instanceof DescriptionProblem) throw new UsageError(`Failed to parse the reassignment JSON: ${error.message}`);
     throw error;
@@ -63,18 +65,22 @@ function planIn(text: string): ReassignmentPlan {
 function* execute({ plan, options, site, lines }: Work): Asking<void> {
   const problem = problemOf(plan);
   if (problem !== null) throw new ToolError('AdminCommandFailedException', problem);
-  if ((yield* movesUnderWay()).size > 0 && !options.has('additional')) throw new UsageError(ANOTHER_MOVE);
+  const underWay = yield* movesUnderWay();
+  if (underWay.size > 0 && !options.has('additional')) throw new UsageError(ANOTHER_MOVE);
   const unknown = plan.flatMap(({ replicas }) => replicas).filter((id) => !site.brokerIds.includes(id));
   if (unknown.length > 0) throw new ToolError('AdminCommandFailedException', `Unknown broker id ${Math.min(...unknown)}`);
-  const current = yield* presentOf(plan);
-  const noTopic = plan.find(({ topic }) => !current.some((row) => row.topic === topic));
-  if (noTopic !== undefined) throw new ToolError('UnknownTopicOrPartitionException', `Topic ${noTopic.topic} not found.`, 'cluster');
+  const current = yield* existingOf(plan.map(({ topic }) => topic));
   const missing = plan.map(nameOf).filter((name) => !current.some((row) => nameOf(row) === name));
   if (missing.length > 0) throw new ToolError('UnknownTopicOrPartitionException', `Unable to find partition: ${missing.join(', ')}`, 'cluster');
   const planned = new Set(plan.map(nameOf));
-  const partitions = current.filter((row) => planned.has(nameOf(row))).map((row) => ({ ...row, log_dirs: row.replicas.map(() => 'any') }));
-  lines.push('Current partition replica assignment', '', JSON.stringify({ version: 1, partitions }), '');
+  lines.push('Current partition replica assignment', '', planAsJson(current.filter((row) => planned.has(nameOf(row)))), '');
   lines.push('Save this to use as the --reassignment-json-file option during rollback');
+  const throttle = options.number('throttle') ?? -1;
+  if (throttle >= 0) {
+    lines.push(VERIFY_LATER);
+    yield* throttleMoves({ plan, current, underWay }, throttle);
+    lines.push(`The inter-broker throttle limit was set to ${throttle} B/s`);
+  }
   const refusals = yield* alter(plan);
   if (refusals.length > 0) lines.push('Error reassigning partition(s):', ...refusals);
   else lines.push(`Successfully started partition reassignment${plural(plan)} for ${plan.map(nameOf).join(',')}`);
@@ -95,7 +101,7 @@ function problemOf(plan: ReassignmentPlan): string | null {
 function* verify(work: Work): Asking<void> {
   const { plan, lines } = work;
   const moving = yield* movesUnderWay();
-  const current = yield* presentOf(plan);
+  const current = yield* presentOf(plan.map(({ topic }) => topic));
   lines.push('Status of partition reassignment:');
   for (const row of plan) {
     const name = nameOf(row);
@@ -145,15 +151,6 @@ function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
   return new Map([...text.matchAll(/^(\S+): (replicas: .*)$/gm)].map(([, name = '', move = '']) => [name, move]));
 }
 
-/** All partitions of the plan's topics as they are; a topic that is not there has none. */
-function* presentOf(plan: ReassignmentPlan): Asking<ReassignmentPlan> {
-  const rows: ReassignmentPlan[number][] = [];
-  const known = expectDone(yield { type: 'listTopics' }).split('\n');
-  for (const topic of new Set(plan.map((row) => row.topic)))
-    if (known.includes(topic)) for (const [partition, replicas] of yield* assignmentOf(topic)) rows.push({ topic, partition, replicas });
-  return rows;
-}
-
 /** Asks for all of them, and returns a line for each that was refused. */
 function* alter(moves: readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }[]): ToolRun {
   const refusals: string[] = [];
@@ -162,10 +159,6 @@ function* alter(moves: readonly { readonly topic: string; readonly partition: nu
     if (!answer.ok) refusals.push(`${nameOf(move)}: ${answer.message}`);
   }
   return refusals;
-}
-
-function nameOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
-  return `${topic}-${partition}`;
 }
 
 function plural(things: readonly unknown[]): string {

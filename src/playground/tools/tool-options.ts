@@ -1,7 +1,8 @@
 import { wordsOf } from './words-of.ts';
 
 /** What an option takes: nothing, a number, a text of some kind (which tells how to complete it), or one of a few words. */
-export type OptionValue = 'nothing' | 'number' | 'text' | 'topic' | 'group' | 'broker' | 'topicConfig' | 'plan' | 'server' | readonly string[];
+export type OptionValue =
+  'nothing' | 'number' | 'text' | 'topic' | 'group' | 'broker' | 'topicConfig' | 'plan' | 'topicsJson' | 'brokers' | 'server' | readonly string[];
 
 const EVERYWHERE = { 'bootstrap-server': 'server', help: 'nothing' } as const;
 
@@ -63,12 +64,17 @@ export const TOOL_OPTIONS = {
     ...EVERYWHERE,
   },
   'kafka-reassign-partitions': {
+    generate: 'nothing',
     execute: 'nothing',
     verify: 'nothing',
     cancel: 'nothing',
     list: 'nothing',
     'reassignment-json-file': 'plan',
+    'topics-to-move-json-file': 'topicsJson',
+    'broker-list': 'brokers',
+    'disable-rack-aware': 'nothing',
     additional: 'nothing',
+    throttle: 'number',
     'preserve-throttles': 'nothing',
     ...EVERYWHERE,
   },
@@ -90,7 +96,7 @@ const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config'],
   'kafka-consumer-groups': ['delete', 'delete-offsets', 'to-datetime', 'by-duration', 'from-file', 'export', 'type', 'timeout'],
   'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger'],
-  'kafka-reassign-partitions': ['generate', 'topics-to-move-json-file', 'broker-list', 'throttle', 'replica-alter-log-dirs-throttle', 'timeout'],
+  'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout'],
   'kafka-leader-election': ['path-to-json-file'],
   'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'broker-list'],
   'kafka-console-producer': ['producer-property', 'producer.config', 'request-required-acks', 'compression-codec', 'sync', 'broker-list'],

@@ -23,7 +23,7 @@ export interface ToolSite {
 }
 
 /** What tools read of a broker. */
-interface ToolBroker extends Pick<BrokerView, 'brokerId' | 'host' | 'process'> {
+interface ToolBroker extends Pick<BrokerView, 'brokerId' | 'host' | 'rack' | 'process'> {
   readonly replicas: readonly Pick<ReplicaView, 'key' | 'logStartOffset' | 'highWatermark'>[];
 }
 

@@ -1,0 +1,54 @@
+import { nameOf, type ReassignmentPlan } from './reassignment-plan.ts';
+import { expectDone, type Asking } from './tool.ts';
+
+/** Who has a partition, and who is to copy it. */
+interface Copying {
+  readonly topic: string;
+  readonly partition: number;
+  readonly sources: readonly number[];
+  readonly destinations: readonly number[];
+}
+
+export interface Moves {
+  readonly plan: ReassignmentPlan;
+  readonly current: ReassignmentPlan;
+  /** What `--list` says of each partition that moves, by its name. */
+  readonly underWay: ReadonlyMap<string, string>;
+}
+
+/**
+ * `--throttle` (KIP-73): of the plan and of all that moves already, the replicas that have a partition are throttled as leaders and those that get it
+ * as followers, and each of their brokers is given the rate.
+ */
+export function* throttleMoves(moves: Moves, bytesPerSecond: number): Asking<void> {
+  const all = copyingOf(moves);
+  for (const topic of new Set(all.map((one) => one.topic))) {
+    const replicas = (side: 'sources' | 'destinations'): string =>
+      all
+        .flatMap((one) => (one.topic === topic ? one[side].map((brokerId) => `${one.partition}:${brokerId}`) : []))
+        .toSorted((a, b) => (a < b ? -1 : 1))
+        .join(',');
+    const set = { 'leader.replication.throttled.replicas': replicas('sources'), 'follower.replication.throttled.replicas': replicas('destinations') };
+    expectDone(yield { type: 'alterConfig', topic, set });
+  }
+  const set = { 'leader.replication.throttled.rate': String(bytesPerSecond), 'follower.replication.throttled.rate': String(bytesPerSecond) };
+  const brokers = new Set(all.flatMap(({ sources, destinations }) => [...sources, ...destinations]));
+  for (const broker of [...brokers].sort((a, b) => a - b)) expectDone(yield { type: 'alterConfig', broker, set });
+}
+
+function copyingOf({ plan, current, underWay }: Moves): readonly Copying[] {
+  const all = new Map<string, Copying>();
+  for (const [name, move] of underWay) {
+    const ids = (label: string): readonly number[] => new RegExp(`${label}: ([\\d,]+)`).exec(move)?.[1]?.split(',').map(Number) ?? [];
+    const destinations = ids('adding');
+    const dash = name.lastIndexOf('-');
+    const sources = ids('replicas').filter((id) => !destinations.includes(id));
+    all.set(name, { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)), sources, destinations });
+  }
+  for (const { topic, partition, replicas } of plan) {
+    const name = nameOf({ topic, partition });
+    const sources = all.get(name)?.sources ?? current.find((row) => nameOf(row) === name)?.replicas ?? [];
+    all.set(name, { topic, partition, sources, destinations: replicas.filter((id) => !sources.includes(id)) });
+  }
+  return [...all.values()];
+}
