@@ -3,6 +3,7 @@ import type { EventId, MachineInput, TraceRecord } from '../machine/contract.ts'
 import { recordSteps } from './record-steps.ts';
 import type { WorkQueue } from './waiting-work.ts';
 import type { WorldSink } from './world.ts';
+import { isAskedBy, isZooKeeperAnswer } from './zookeeper-causes.ts';
 
 /** Runs a stretch of the run again just as it was: every event from `fromUs` on, or from an earlier moment, and before `toUs`. */
 export type Replay = (fromUs: InstantUs, toUs: InstantUs, sink: WorldSink) => void;
@@ -58,6 +59,9 @@ export interface Recording {
 /** What is replayed first: most causes lie close by. Each time that this is not enough, twice as much is. */
 const FIRST_STRETCH_US = 4_000_000;
 
+/** No client of ZooKeeper waits longer for an answer. */
+const ANSWERED_US = 30_000_000;
+
 /**
  * Causes of what happened before `endUs`. Nothing is recorded while a run plays: for whoever asks, the stretch before the event that he asks about is
  * replayed event by event.
@@ -96,22 +100,29 @@ export function causesOf(replay: Replay, endUs: InstantUs): Causes {
       else if (!knowMore(known.fromUs - 1)) return null;
     }
   };
+  const lastStep: Causes['lastStep'] = (isIt, { atUs, withinUs }) => {
+    const limitUs = Math.max(0, atUs - withinUs);
+    for (;;) {
+      const found = latest(known.steps, isIt, { atUs, limitUs });
+      if (found !== null || known.fromUs <= limitUs || !knowMore(known.fromUs - 1)) return found;
+    }
+  };
+  /** The earlier step in which a ZooKeeper server got the request that `step` answers; null where it answers none, or at once. */
+  const askedIn = (step: CausedStep, { input: answer }: CausedStep): CausedStep | null => {
+    if (answer.type !== 'packet' || answer.packet.from !== step.id.machine || !isZooKeeperAnswer(answer.packet)) return null;
+    const isIt = ({ input }: CausedStep): boolean => input.type === 'packet' && isAskedBy(input.packet, answer.packet);
+    return isIt(step) ? null : lastStep(isIt, { atUs: step.id.atUs, withinUs: ANSWERED_US });
+  };
   return {
     stepOf,
+    lastStep,
     causeOf: (step, effect, key = null) => {
-      const waited = effect === null ? null : putBy(step, effect, key);
+      const waited = effect === null ? null : (putBy(step, effect, key) ?? askedIn(step, effect));
       if (waited !== null || step.origin.type !== 'step') return waited;
       const { machine, sequence } = step.origin;
       for (;;) {
         const found = madeBy(known.byMachine[machine] ?? [], sequence);
         if (found !== null || !knowMore(known.fromUs - 1)) return found;
-      }
-    },
-    lastStep: (isIt, { atUs, withinUs }) => {
-      const limitUs = Math.max(0, atUs - withinUs);
-      for (;;) {
-        const found = latest(known.steps, isIt, { atUs, limitUs });
-        if (found !== null || known.fromUs <= limitUs || !knowMore(known.fromUs - 1)) return found;
       }
     },
   };

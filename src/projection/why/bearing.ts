@@ -1,5 +1,6 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import type { PartitionKey, TraceEvent } from '../view.ts';
+import { isrChange } from '../narration/words.ts';
+import type { PartitionKey, ToldEvent, TraceEvent } from '../view.ts';
 import { keyOf } from './inquiry.ts';
 
 /** What somebody did to a machine says so itself. */
@@ -31,6 +32,23 @@ export interface Concern {
 
 export function concernOf({ event }: TraceRecord): Concern {
   return { key: keyOf(event), isAnswer: event.type === 'CommandDone' || event.type === 'CommandRefused' };
+}
+
+/** The brokers that an event is about, of several that may have come or gone together. */
+export function brokersIn(event: ToldEvent): readonly number[] {
+  switch (event.type) {
+    case 'BecameFollower':
+    case 'BecameLeader':
+      return [event.brokerId];
+    case 'LeaderElected':
+      return [event.leader];
+    case 'IsrChanged': {
+      const { removed, added } = isrChange(event);
+      return [...removed, ...added];
+    }
+    default:
+      return [];
+  }
 }
 
 /** The event of a step that says most of the way to here, when it says anything. */

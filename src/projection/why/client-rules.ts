@@ -1,21 +1,17 @@
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
-import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
+import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import type { ProducerView } from '../clients/machines-view.ts';
-import { runningBrokers } from '../leaders.ts';
 import type { PartitionKey } from '../view.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, rankOf, type Inquiry, type RecordOf } from './inquiry.ts';
 import { isRequest, lastStepOf, lastWordOn, partitionOf, replicaOn } from './evidence.ts';
-import { outsiders } from './isr-rules.ts';
-import { epochSteps, leaderless } from './leader-rules.ts';
+import { leaderless } from './leader-rules.ts';
 import { writeStory } from './record-story.ts';
+import { explainRequest, RETRIED_US } from './refusal-rules.ts';
 import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
 import { waterSteps } from './water-rules.ts';
 import type { Explained, WhyStep } from './why-view.ts';
-
-/** A batch is tried for no longer than this by default (`delivery.timeout.ms`). */
-const RETRIED_US = 120_000_000;
 
 /** A producer: what its oldest record waits for, or why records were refused, or that all is well. */
 export function explainProducer(inquiry: Inquiry, { host }: ProducerView): Explained {
@@ -104,35 +100,16 @@ export function explainRefusal(inquiry: Inquiry, failed: RecordOf<'RecordsFailed
   const { client, error } = failed.event;
   const subject = { type: 'produceRefused', host: client, error } as const;
   const story = storyOf(inquiry, failed);
-  const partition = partitionOf(inquiry, keyOf(failed.event) ?? '');
-  if (partition === null) return { subject, steps: story };
-  const refused = lastTold(inquiry.told, 'RequestRefused', (event) => event.error === error && keyOf(event) === partition.key, failed.id.atUs);
-  if (error === 'NOT_ENOUGH_REPLICAS' || error === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND')
-    return { subject, steps: [...refusals(story), ...(refused === null ? [] : tooFew(inquiry, refused))] };
   if (error === 'TimeoutException') return { subject, steps: [story[0] as WhyStep, ...leaderAtFailure(inquiry, failed)] };
-  return { subject, steps: story };
+  const isIt = (event: RecordOf<'RequestRefused'>['event']): boolean => event.error === error && event.from === client && keyOf(event) === keyOf(failed.event);
+  const refused = lastTold(inquiry.told, 'RequestRefused', isIt, failed.id.atUs);
+  return { subject, steps: refused === null ? story : [...refusals(story), ...explainRequest(inquiry, refused)] };
 }
 
 /** The failure and the last refusal: those of earlier tries say the same. */
 function refusals(story: readonly WhyStep[]): readonly WhyStep[] {
   const refused = story.find(({ fact }) => fact.type === 'event' && fact.event.type === 'RequestRefused');
   return refused === undefined ? story.slice(0, 1) : [story[0] as WhyStep, refused];
-}
-
-/** How many were in sync and how many were asked for, as the leader had both when it refused; and who was missing because of what. */
-function tooFew(inquiry: Inquiry, refused: RecordOf<'RequestRefused'>): readonly WhyStep[] {
-  const { event, host, id } = refused;
-  const now = partitionOf(inquiry, keyOf(event) ?? '');
-  const leader = runningBrokers(inquiry.replay(id.atUs, id.atUs + 1, {})).find(({ identity }) => identity.brokerId === event.brokerId);
-  const then = now === null || leader === undefined ? undefined : mapGet(leader.partitions, now.key);
-  if (now === null || then?.role.kind !== 'leader') return [];
-  const isr = then.role.committedIsr;
-  const by = lastWordOn({ told: inquiry.told.filter((record) => record.id.atUs <= id.atUs) }, event);
-  const fact = factStep(inquiry, { type: 'underMinIsr', count: isr.length, minIsr: then.log.config.minInsyncReplicas }, { host, key: now.key, by });
-  const missing = then.replicas
-    .filter((brokerId) => !isr.includes(brokerId))
-    .flatMap((brokerId) => silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', id.atUs));
-  return [fact, ...(missing.length > 0 ? missing : outsiders(inquiry, now))];
 }
 
 /** Nobody answered for so long: who led when the producer gave up, and what had happened to him. */
@@ -147,35 +124,4 @@ function leaderAtFailure(inquiry: Inquiry, { event, id }: RecordOf<'RecordsFaile
   // The leader was there and could be reached: what it answered last is the reason.
   const refused = lastTold(inquiry.told, 'RequestRefused', (one) => one.from === event.client && keyOf(one) === key, id.atUs);
   return refused === null || id.atUs - refused.id.atUs > RETRIED_US ? [] : [eventStep(refused), ...explainRequest(inquiry, refused)];
-}
-
-/** A request that was refused: what its sender went by, or what is missing. */
-export function explainRequest(inquiry: Inquiry, refused: RecordOf<'RequestRefused'>): readonly WhyStep[] {
-  const { event, host, id } = refused;
-  const key = keyOf(event);
-  switch (event.error) {
-    case 'NOT_ENOUGH_REPLICAS':
-    case 'NOT_ENOUGH_REPLICAS_AFTER_APPEND':
-      return tooFew(inquiry, refused);
-    case 'REQUEST_TIMED_OUT': {
-      if (event.api !== 'Produce') return storyOf(inquiry, refused).slice(1);
-      const followers = partitionOf(inquiry, key ?? '')?.replicas.filter((brokerId) => brokerId !== event.brokerId) ?? [];
-      const silences = followers.flatMap((brokerId) => silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', id.atUs, [host]));
-      return [factStep(inquiry, { type: 'timedOut' }, { host, key, by: refused }), ...silences];
-    }
-    case 'UNKNOWN_LEADER_EPOCH':
-      return [
-        factStep(inquiry, { type: 'ahead', from: event.from, brokerId: event.brokerId }, { host, key, by: refused }),
-        ...epochSteps(inquiry, event, id.atUs),
-      ];
-    case 'NOT_LEADER_OR_FOLLOWER':
-    case 'FENCED_LEADER_EPOCH':
-      return [factStep(inquiry, { type: 'outOfDate', from: event.from }, { host, key, by: refused }), ...epochSteps(inquiry, event, id.atUs)];
-    case 'KAFKA_STORAGE_ERROR': {
-      const failed = lastTold(inquiry.told, 'LogDirFailed', (_, record) => record.host === host, id.atUs + 1);
-      return failed === null ? [] : storyOf(inquiry, failed);
-    }
-    default:
-      return storyOf(inquiry, refused).slice(1);
-  }
 }

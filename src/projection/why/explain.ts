@@ -1,12 +1,13 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { EventView } from '../view.ts';
-import { explainProducer, explainRefusal, explainRequest } from './client-rules.ts';
+import { explainProducer, explainRefusal } from './client-rules.ts';
 import { explainConsumer } from './consumer-rules.ts';
-import { eventStep, factStep, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
+import { causesOfEvent, eventStep, factStep, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { partitionOf } from './evidence.ts';
 import { explainReplica } from './isr-rules.ts';
 import { explainLeader, quorumSteps } from './leader-rules.ts';
 import { explainMessage } from './message-rule.ts';
+import { explainRequest } from './refusal-rules.ts';
 import { shorten } from './shorten.ts';
 import { downBy } from './silence.ts';
 import { absenceStory, silenceStory, storyOf } from './story.ts';
@@ -72,7 +73,8 @@ function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
 /** What led to an event; of one that somebody commanded, the command. */
 function withoutItself(inquiry: Inquiry, record: TraceRecord): readonly WhyStep[] {
   const story = storyOf(inquiry, record).slice(1);
-  const issued = story.length > 0 ? undefined : inquiry.world.commands.findLast(({ atUs }) => atUs === record.id.atUs);
+  const origin = story.length > 0 ? undefined : causesOfEvent(inquiry, record.id.atUs).stepOf(record.id)?.origin;
+  const issued = origin?.type === 'command' ? inquiry.world.commands[origin.commandId] : undefined;
   return orOrdinary(inquiry, record, issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }]);
 }
 

@@ -1,8 +1,9 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { brokerPath } from '../../engine/protocol/znodes.ts';
 import type { CausedStep, Causes } from '../../engine/world/causes.ts';
 import type { MessageView, ToldEvent, TraceEvent } from '../view.ts';
 import { registeredBroker } from '../narration/words.ts';
-import { concernOf, SAYS_ITS_COMMAND, weightiest, type Concern } from './bearing.ts';
+import { brokersIn, concernOf, SAYS_ITS_COMMAND, weightiest, type Concern } from './bearing.ts';
 import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry } from './inquiry.ts';
 import { silencedBy } from './silence.ts';
 import type { WhyStep } from './why-view.ts';
@@ -50,9 +51,14 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
       if (concern.isAnswer && keyOf(news.event) !== null) concern = concernOf(news);
       if (news.event.type === 'LogDirFailed') return [...told, ...faultOf(inquiry, news)];
       const silent = isTimeOut(news.event) ? silentHosts(inquiry, news) : null;
-      if (silent !== null) return [...told, ...silent.flatMap((host) => silenceStory(inquiry, host, news.id.atUs, waitersOf(inquiry, news)))];
+      if (silent !== null) return [...told, ...silent.flatMap((host) => missedStory(inquiry, host, news))];
     }
     carried = better(carried, isOwn ? messageInto(inquiry, step) : null);
+    const ofBrokers = carried?.api === 'zkWatchEvent' ? brokerStories(inquiry, causes, told) : [];
+    if (ofBrokers.length > 0) {
+      giveMessage(told, carried);
+      return [...told, ...ofBrokers];
+    }
     if (step.origin.type === 'command' && isOwn) {
       giveMessage(told, carried);
       const { commandId } = step.origin;
@@ -76,6 +82,39 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
   return told;
 }
 
+/**
+ * A watch fires for the first change, and the controller then reads all that there are. So where a way has just told that brokers came or went, it goes on at
+ * the registration or the expired session of the one that it is about, or else of each; empty where it has told something else.
+ */
+function brokerStories(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[]): readonly WhyStep[] {
+  const seen = told.at(-1);
+  if (seen?.fact.type !== 'event' || seen.event === null) return [];
+  const { event } = seen.fact;
+  if (event.type !== 'BrokerStartupHandled' && event.type !== 'BrokerFailureHandled') return [];
+  const meant = told.flatMap(({ fact }) => (fact.type === 'event' ? brokersIn(fact.event) : [])).find((brokerId) => event.brokerIds.includes(brokerId));
+  const before = { atUs: seen.event.atUs, withinUs: NOTICED_US };
+  const way = { concern: { key: null, isAnswer: false }, isOver: () => false };
+  return (meant === undefined ? event.brokerIds : [meant]).flatMap((brokerId) => {
+    if (event.type === 'BrokerStartupHandled')
+      return wayFrom(inquiry, causes, { ...way, start: causes.lastStep((step) => registers(step, brokerId), before), record: null });
+    const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, before.atUs)?.event;
+    if (closed?.expired !== true) return [];
+    const isIt = ({ event: one }: TraceRecord): boolean => one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.sessionId;
+    const start = causes.lastStep(({ traces }) => traces.some(isIt), before);
+    return wayFrom(inquiry, causes, { ...way, start, record: start?.traces.find(isIt) ?? null });
+  });
+}
+
+/** How long before the controller hears of it a broker's coming or going is looked for. */
+const NOTICED_US = 30_000_000;
+
+/** Whether a ZooKeeper server was asked in this step to make the broker's znode. */
+function registers({ input }: CausedStep, brokerId: number): boolean {
+  const message = input.type === 'packet' ? input.packet.message : null;
+  const operations = message?.kind === 'zkRequest' && message.operation.op === 'multi' ? message.operation.operations : [];
+  return operations.some((one) => one.op === 'create' && one.path === brokerPath(brokerId));
+}
+
 function hostOf({ world }: Inquiry, { id }: CausedStep): string | null {
   return world.surroundings.hosts[id.machine] ?? null;
 }
@@ -92,7 +131,26 @@ const DISK_FAULTS: ReadonlySet<TraceEvent['type']> = new Set(['DiskBroken', 'Dis
 export function silenceStory(inquiry: Inquiry, host: string, atUs: number, peers?: readonly (string | null)[]): WhyStep[] {
   const silence = silencedBy(inquiry.told, host, atUs, peers);
   if (silence === null) return [];
-  return SAYS_ITS_COMMAND.has(silence.event.type) ? [eventStep(silence)] : storyOf(inquiry, silence);
+  if (SAYS_ITS_COMMAND.has(silence.event.type)) return [eventStep(silence)];
+  // A broker ends in the very step in which its last log dir fails.
+  const failed = lastTold(inquiry.told, 'LogDirFailed', (_, { id }) => id.machine === silence.id.machine && id.step === silence.id.step);
+  return failed === null ? storyOf(inquiry, silence) : [eventStep(silence), ...storyOf(inquiry, failed)];
+}
+
+/** What had ended a machine before it was started last. */
+export function endedStory(inquiry: Inquiry, host: string, atUs: number): WhyStep[] {
+  const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host, atUs + 1);
+  return started === null ? [] : silenceStory(inquiry, host, started.id.atUs - 1, []);
+}
+
+/** Why a machine was waited for in vain. A session may outlast the process that had it, and the start of the next one. */
+function missedStory(inquiry: Inquiry, host: string, timeOut: TraceRecord): WhyStep[] {
+  const { event, id } = timeOut;
+  const silence = silenceStory(inquiry, host, id.atUs, waitersOf(inquiry, timeOut));
+  if (silence.length > 0 || event.type !== 'ZooKeeperSessionExpiring') return silence;
+  const sinceUs = id.atUs - 1000 * (sessionTimeoutMs(inquiry, brokerOfSession(inquiry, event.sessionId) ?? -1) ?? 0);
+  const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > sinceUs, id.atUs);
+  return started === null ? [] : endedStory(inquiry, host, id.atUs);
 }
 
 /** Why a broker is not at work: what silences it, or, when it was started again, that it is not ready and what had ended it. */
@@ -102,7 +160,7 @@ export function absenceStory(inquiry: Inquiry, brokerId: number): WhyStep[] {
   const started = lastTold(told, 'ProcessStarting', (_, record) => record.host === host);
   const isStarting = view.brokers.some((broker) => broker.brokerId === brokerId && broker.process === 'starting');
   if (!isStarting || started === null) return silenceStory(inquiry, host, world.nowUs);
-  return [factStep(inquiry, { type: 'starts', brokerId }, { host, key: null, by: started }), ...silenceStory(inquiry, host, started.id.atUs - 1, [])];
+  return [factStep(inquiry, { type: 'starts', brokerId }, { host, key: null, by: started }), ...endedStory(inquiry, host, world.nowUs)];
 }
 
 /** The step only made room for work that had waited: what it told has nothing to do with that. */

@@ -93,6 +93,18 @@ export const whyEnglish: WhyWords = {
     outOfDate: (fact) => say`${sender(fact.from)} still went by what it knew of the leader before.`,
     ahead: (fact) => say`${sender(fact.from)} knew of a newer epoch that broker ${fact.brokerId} had not heard of yet.`,
     timedOut: () => say`The request’s time was over before its records were committed (acks=all).`,
+    sequenceGap: (fact) => say`Broker ${fact.brokerId} takes the batches of ${fact.client} only in their order, and an earlier one was missing in its log.`,
+    batchRefused: (fact) => say`Broker ${fact.brokerId} had refused an earlier batch: ${span('out', fact.error)}.`,
+    lacksBatch: (fact) =>
+      fact.writer === fact.brokerId
+        ? say`Broker ${fact.writer} had written it, and had lost it since.`
+        : say`Broker ${fact.writer} had written it, but broker ${fact.brokerId} had no copy.`,
+    unheardOf: (fact) => say`Broker ${fact.brokerId} had not yet heard of ${fact.key} from the controller (UpdateMetadata).`,
+    noSuchPartition: (fact) => say`Broker ${fact.brokerId} knew no partition ${fact.key}.`,
+    startsBlank: () => say`A broker starts without metadata: it keeps them in memory only.`,
+    deposed: (fact) => say`Broker ${fact.brokerId} had not heard that ${leader(fact.leader)} had taken its place as the leader.`,
+    outOfRange: (fact) =>
+      say`${sender(fact.from)} asked for offset ${fact.offset}, and the log of broker ${fact.brokerId} ${fact.offset > fact.bound ? 'ended' : 'began'} at ${fact.bound}.`,
     lagged: (fact) => say`Broker ${fact.brokerId} had not kept up with ${leader(fact.leader)} for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
     sessionExpired: (fact) => say`ZooKeeper had no word from broker ${fact.brokerId} for ${seconds(fact.timeoutMs)} and ended its session.`,
     sessionLasts: (fact) => say`ZooKeeper waits ${seconds(fact.timeoutMs)} for a word from it; only then can another one lead.`,
@@ -160,6 +172,7 @@ export const whyEnglish: WhyWords = {
       say`The controller, ${machine(host)}, saw that ${brokers(event.brokerIds)} ${event.brokerIds.length === 1 ? 'was' : 'were'} gone.`,
     BrokerStartupHandled: (event, host) => say`The controller, ${machine(host)}, saw ${brokers(event.brokerIds)} come.`,
     TopicCreated: (event) => say`Topic ${event.topic} was created.`,
+    TopicDeletionQueued: (event) => say`The controller began to delete topic ${event.topic}.`,
     BrokerRegistered: (event) => say`Broker ${event.brokerId} registered in ZooKeeper.`,
     LeaderElected: (event) =>
       event.leader < 0

@@ -83,6 +83,18 @@ export const whyKorean: WhyWords = {
     outOfDate: (fact) => malhae`${sender(fact.from)}(은)는 이전 리더에 대한 정보로 요청했습니다.`,
     ahead: (fact) => malhae`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 듣지 못한 새 에포크로 요청했습니다.`,
     timedOut: () => malhae`레코드가 커밋되기 전에 요청의 제한 시간이 지났습니다(acks=all).`,
+    sequenceGap: (fact) => malhae`브로커 ${fact.brokerId}(은)는 ${fact.client}의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.`,
+    batchRefused: (fact) => malhae`브로커 ${fact.brokerId}(이)가 앞선 배치를 거절했습니다: ${span('out', fact.error)}.`,
+    lacksBatch: (fact) =>
+      fact.writer === fact.brokerId
+        ? malhae`브로커 ${fact.writer}(은)는 그 배치를 썼지만 그 뒤에 잃었습니다.`
+        : malhae`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 사본이 없었습니다.`,
+    unheardOf: (fact) => malhae`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(UpdateMetadata).`,
+    noSuchPartition: (fact) => malhae`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
+    startsBlank: () => malhae`브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.`,
+    deposed: (fact) => malhae`브로커 ${fact.brokerId}(은)는 리더가 ${leader(fact.leader)}(으)로 바뀐 것을 모르고 있었습니다.`,
+    outOfRange: (fact) =>
+      malhae`${sender(fact.from)}(은)는 오프셋 ${fact.offset}(을)를 요청했지만, 브로커 ${fact.brokerId}의 로그는 ${fact.bound}에서 ${fact.offset > fact.bound ? '끝났습니다' : '시작했습니다'}.`,
     lagged: (fact) =>
       malhae`브로커 ${fact.brokerId}(이)가 ${secondsKo(fact.maxLagMs)} 동안 ${leader(fact.leader)}(을)를 따라잡지 못했습니다(replica.lag.time.max.ms).`,
     sessionExpired: (fact) => malhae`ZooKeeper가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 소식을 듣지 못해 세션을 끝냈습니다.`,
@@ -145,6 +157,7 @@ export const whyKorean: WhyWords = {
     BrokerFailureHandled: (event, host) => malhae`컨트롤러인 ${machine(host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
     BrokerStartupHandled: (event, host) => malhae`컨트롤러인 ${machine(host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 온 것을 보았습니다.`,
     TopicCreated: (event) => malhae`토픽 ${event.topic}(이)가 만들어졌습니다.`,
+    TopicDeletionQueued: (event) => malhae`컨트롤러가 토픽 ${event.topic}의 삭제를 시작했습니다.`,
     BrokerRegistered: (event) => malhae`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록했습니다.`,
     LeaderElected: (event) =>
       event.leader < 0

@@ -41,6 +41,7 @@ export type WhyFact =
   | { readonly type: 'command'; readonly command: Command }
   | WaterFact
   | ClusterFact
+  | RefusalFact
   | ClientFact;
 
 /** Why the water of a partition stands where it stands. */
@@ -108,6 +109,21 @@ export type ClusterFact =
       readonly end: Offset;
       readonly acks: -1 | 0 | 1;
     };
+
+/** What a broker went by when it refused a request. */
+export type RefusalFact =
+  | { readonly type: 'sequenceGap'; readonly brokerId: BrokerId; readonly client: HostName }
+  /** The batch that is missing: who refused it, or who had written it. */
+  | { readonly type: 'batchRefused'; readonly brokerId: BrokerId; readonly error: string }
+  | { readonly type: 'lacksBatch'; readonly brokerId: BrokerId; readonly writer: BrokerId }
+  /** It is not in the broker's metadata: not yet, or not at all. */
+  | { readonly type: 'unheardOf'; readonly brokerId: BrokerId; readonly key: PartitionKey }
+  | { readonly type: 'noSuchPartition'; readonly brokerId: BrokerId; readonly key: PartitionKey }
+  | { readonly type: 'startsBlank' }
+  /** It acts as the leader, and the controller has elected another one. */
+  | { readonly type: 'deposed'; readonly brokerId: BrokerId; readonly leader: BrokerId }
+  /** `bound`: the end of the log for an offset above it, else its start. */
+  | { readonly type: 'outOfRange'; readonly from: string; readonly brokerId: BrokerId; readonly offset: Offset; readonly bound: Offset };
 
 export type ClientFact =
   | { readonly type: 'requestAt'; readonly client: HostName; readonly brokerId: BrokerId; readonly key: PartitionKey }

@@ -1,0 +1,175 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { uncleanElection } from '../../playground/lessons/course/commits/unclean-election.ts';
+import { lessonOf } from '../../playground/lessons/course/course.ts';
+import { scenarioOf } from '../../playground/lessons/lesson-run.ts';
+import { addABroker } from '../../playground/scenarios/add-a-broker.ts';
+import { beforeLeaderEpochs } from '../../playground/scenarios/before-leader-epochs.ts';
+import { duplicatesAndIdempotence } from '../../playground/scenarios/duplicates-and-idempotence.ts';
+import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
+import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
+import { plainText, type Language } from '../narration/sentence.ts';
+import { tellFact } from './tell-why.ts';
+
+function lessonRun(id: string, commands: readonly (readonly [number, Command])[], cluster: Partial<Scenario['cluster']> = {}): AskedRun {
+  const lesson = lessonOf(id);
+  if (lesson === undefined) throw new Error(`no lesson ${id}`);
+  const scenario = scenarioOf(lesson);
+  return askedRun({ ...scenario, cluster: { ...scenario.cluster, ...cluster }, commands: commands.map(([atS, command]) => ({ atMs: atS * 1000, command })) });
+}
+
+/** Why the latest request that got this error was refused. */
+function why(run: AskedRun, error: string, language: Language = 'en'): readonly string[] {
+  const { steps } = run.askEvent('RequestRefused', { error });
+  for (const { event } of steps) expect(event !== null && run.hasStep(event)).toBe(true);
+  return steps.map(({ fact }) => plainText(tellFact(language, fact)).replaceAll('\u00a0', ' '));
+}
+
+const OUT_OF_ORDER = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
+
+describe('a batch out of order', () => {
+  test('[R9] the one before it was refused, for a reason of its own', () => {
+    const run = askedRun(duplicatesAndIdempotence);
+    run.playTo(79_000);
+    expect(why(run, OUT_OF_ORDER)).toEqual([
+      'Broker 1 takes the batches of careful only in their order, and an earlier one was missing in its log.',
+      'Broker 1 had refused an earlier batch: NOT_ENOUGH_REPLICAS.',
+      'Only 2 replicas are in sync, and min.insync.replicas asks for 3.',
+      'Broker 3 was killed (SIGKILL).',
+    ]);
+    expect(why(run, OUT_OF_ORDER, 'ko').slice(0, 2)).toEqual([
+      '브로커 1은 careful의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.',
+      '브로커 1이 앞선 배치를 거절했습니다: NOT_ENOUGH_REPLICAS.',
+    ]);
+  });
+
+  test('[R9] the one before it went to a broker that no longer led', () => {
+    const run = askedRun(addABroker);
+    run.playTo(65_000);
+    const answer = why(run, OUT_OF_ORDER);
+    expect([answer[1], answer.at(-1)]).toEqual(['Broker 2 had refused an earlier batch: NOT_LEADER_OR_FOLLOWER.', 'Somebody moved the replicas of orders-1.']);
+  });
+
+  test('[R9] the one before it was lost with the page cache', () => {
+    const run = lessonRun('page-cache', [
+      [36, { type: 'powerOff', machine: 'b1' }],
+      [37, { type: 'start', machine: 'b1' }],
+    ]);
+    run.playTo(46_000);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual(['Broker 1 had written it, and had lost it since.', 'Broker 1 lost power.']);
+  });
+
+  test('[R9] the one before it was written by a leader whom an unclean election replaced', () => {
+    const run = lessonRun(uncleanElection.id, [
+      [30, { type: 'stopProcess', machine: 'b2' }],
+      [40, { type: 'killProcess', machine: 'b1' }],
+      [41, { type: 'start', machine: 'b2' }],
+      [54, { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }],
+    ]);
+    run.playTo(59_000);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
+      'Broker 1 had written it, but broker 2 had no copy.',
+      'The controller made broker 2 the leader of orders-0, in epoch 3, by an unclean election.',
+      'Somebody asked for an unclean election.',
+    ]);
+    expect(why(run, OUT_OF_ORDER, 'ko')[1]).toBe('그 배치는 브로커 1이 썼지만, 브로커 2에는 사본이 없었습니다.');
+  });
+});
+
+describe('a partition that the broker does not know', () => {
+  test('[R9] it was started again, and the controller has yet to tell it; what is sent meanwhile is out of order', () => {
+    const run = lessonRun('page-cache', [
+      [23.5, { type: 'killProcess', machine: 'b1' }],
+      [24.5, { type: 'start', machine: 'b1' }],
+    ]);
+    run.playTo(32_000);
+    const unknown = [
+      'Broker 1 had not yet heard of orders-0 from the controller (UpdateMetadata).',
+      'A broker starts without metadata: it keeps them in memory only.',
+      'Broker 1 was started.',
+      'Broker 1 was killed (SIGKILL).',
+    ];
+    expect(why(run, 'UNKNOWN_TOPIC_OR_PARTITION')).toEqual(unknown);
+    expect(why(run, 'UNKNOWN_TOPIC_OR_PARTITION', 'ko').slice(0, 2)).toEqual([
+      '브로커 1은 컨트롤러에게서 아직 orders-0의 메타데이터를 받지 못했습니다(UpdateMetadata).',
+      '브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.',
+    ]);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual(['Broker 1 had refused an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.', ...unknown]);
+  });
+
+  test('[R9] its topic was deleted', () => {
+    const run = lessonRun('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
+    run.playTo(30_000);
+    const answer = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
+    expect([answer[0], answer.at(-1)]).toEqual(['Broker 1 knew no partition orders-0.', 'Somebody deleted topic orders.']);
+  });
+});
+
+describe('a controller that stands still', () => {
+  const run = askedRun(zombieController);
+
+  test('[R9] has named the leader of a new topic, and has not told it the topic’s id', () => {
+    run.playTo(32_000);
+    const answer = why(run, 'UNKNOWN_TOPIC_ID');
+    expect(answer[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
+    expect(answer.slice(-2)).toEqual(['Somebody created topic payments.', 'Broker 1 was stopped where it stood (SIGSTOP).']);
+  });
+
+  test('[R9] goes on as a leader from which nobody fetches, and lets a request time out', () => {
+    run.playTo(53_000);
+    const answer = why(run, 'REQUEST_TIMED_OUT');
+    expect([answer[1], answer.at(-1)]).toEqual([
+      'Broker 1 had not heard that broker 2 had taken its place as the leader.',
+      'Broker 1 was stopped where it stood (SIGSTOP).',
+    ]);
+  });
+});
+
+test('[R9] a consumer asks the new leader for an offset that only the old one had', () => {
+  const run = askedRun(beforeLeaderEpochs);
+  run.playTo(53_000);
+  const answer = why(run, 'OFFSET_OUT_OF_RANGE');
+  expect(answer.slice(0, 2)).toEqual([
+    'consumer-1 asked for offset 2, and the log of broker 2 ended at 1.',
+    'The controller made broker 2 the leader of payments-0, in epoch 2.',
+  ]);
+  expect(why(run, 'OFFSET_OUT_OF_RANGE', 'ko')[0]).toBe('consumer-1은 오프셋 2를 요청했지만, 브로커 2의 로그는 1에서 끝났습니다.');
+});
+
+test('[R9] a follower that is starting again is still missed, for what had ended it', () => {
+  const run = lessonRun('disk-full', [[30, { type: 'fillDisk', machine: 'b3' }]]);
+  run.playTo(42_000);
+  expect(why(run, 'REQUEST_TIMED_OUT').at(-1)).toBe('The disk of broker 3 was full.');
+  expect(why(run, 'UNKNOWN_LEADER_EPOCH')).toContain('The disk of broker 3 was full.');
+});
+
+describe('two brokers at one instant', () => {
+  const both = (atS: number, type: 'start' | 'powerOff'): readonly (readonly [number, Command])[] => [
+    [atS, { type, machine: 'b2' }],
+    [atS, { type, machine: 'b3' }],
+  ];
+  const last = (run: AskedRun, ...asked: Parameters<AskedRun['askEvent']>): string => {
+    const fact = run.askEvent(...asked).steps.at(-1)?.fact;
+    return fact === undefined ? '' : plainText(tellFact('en', fact));
+  };
+  const lastOfReplica = (run: AskedRun, brokerId: number): string => {
+    const fact = run.ask({ kind: 'replica', key: 'orders-0', brokerId }).steps.at(-1)?.fact;
+    return fact === undefined ? '' : plainText(tellFact('en', fact));
+  };
+
+  test.each([1, 3] as const)('[R5] each is out by its own end and back by its own start, with %i ZooKeeper servers', (zookeeperServers) => {
+    const run = lessonRun('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], { zookeeperServers });
+    run.playTo(45_000);
+    expect([2, 3].map((brokerId) => lastOfReplica(run, brokerId))).toEqual(['Broker 2 lost power.', 'Broker 3 lost power.']);
+    run.playTo(66_000);
+    for (const brokerId of [2, 3]) {
+      expect(lastOfReplica(run, brokerId)).toBe(`Broker ${brokerId} was started.`);
+      expect(last(run, 'LogRecovered', { brokerId })).toBe(`Broker ${brokerId} was started.`);
+      const started = run.view().events.findLast(({ host, event }) => host === `b${brokerId}` && event.type === 'ProcessStarting');
+      expect(run.ask({ kind: 'event', id: started?.id ?? -1 }).steps.map(({ fact }) => fact)).toEqual([
+        { type: 'command', command: { type: 'start', machine: `b${brokerId}` } },
+      ]);
+    }
+  });
+});
