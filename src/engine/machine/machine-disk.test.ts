@@ -1,8 +1,9 @@
-// First: it puts the programs of these tests in the place of ZooKeeper and Kafka.
-import { command, newNet, programs, run, told, type Effect, type Net } from './machine.test-support.ts';
-import { describe, expect, test } from 'vitest';
+import { command, forgetPrograms, newNet, programs, run, told, type Effect, type Net } from './machine.test-support.ts';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { readFile } from '../kernel/files.ts';
 import { nextEventUs, type Runner } from './runner.ts';
+
+beforeEach(forgetPrograms);
 
 describe('disk', () => {
   const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);

@@ -1,4 +1,3 @@
-import { beforeEach } from 'vitest';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { LinkSettings, MachineCommand, MachineProfile, TraceRecord } from './contract.ts';
@@ -93,10 +92,11 @@ export const data = (text: string): never => ({ kind: 'test', text, sizeBytes: 1
 export const connect = (host: string): Effect => ({ type: 'connect', owner: 'me', connection: 100, host, port: 9 });
 export const listen: Effect = { type: 'listen', port: 9 };
 
-beforeEach(() => {
+/** For `beforeEach`, in each file: files share this module, and a hook that it set would hold for the first of them alone. */
+export function forgetPrograms(): void {
   programs.clear();
   commandCount = 0;
-});
+}
 
 /** `a` connects to `b` and says hello when connected; `b` listens and answers. */
 export function helloPrograms(): void {

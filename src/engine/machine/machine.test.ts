@@ -1,8 +1,8 @@
-// First: it puts the programs of these tests in the place of ZooKeeper and Kafka.
 import {
   command,
   connect,
   data,
+  forgetPrograms,
   helloPrograms,
   LINK,
   listen,
@@ -15,10 +15,12 @@ import {
   type Net,
   type Program,
 } from './machine.test-support.ts';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { LinkSettings } from './contract.ts';
 import { stateDigest } from './machine.ts';
 import { acceptEvent, checkpointRunner, restoreRunner, type Runner } from './runner.ts';
+
+beforeEach(forgetPrograms);
 
 describe('connections', () => {
   test('[R2] a handshake, a message and an answer take a latency each, in order', () => {
