@@ -6,6 +6,7 @@ import { arrayFrom, arrayGet, arrayPush, arraySet, arrayToList, arrayTruncate, e
 import { emptyMap, mapDelete, mapEntries, mapForEach, mapGet, mapSet, type PersistentMap } from './persistent-map.ts';
 import { changedKeys } from './map-changes.ts';
 import { below, drawAt, streamKey } from './random.ts';
+import { unboxed } from './units.ts';
 
 describe('chance', () => {
   test('[R2] draw n of a stream depends on seed, owner, purpose and n alone', () => {
@@ -187,4 +188,9 @@ describe('files', () => {
     expect(file && cutFile(file, 4).dataEnd).toBe(4);
     expect(readFile(resizeFile(tree, 'f', 4), 'f')).toEqual(bytes(1, 2, 3, 4));
   });
+});
+
+test('[R1] a number that is unboxed is the same number, whole or not, small or not', () => {
+  const numbers = [0, -1, 600_000_000, 2 ** 31 - 1, 2 ** 31, -(2 ** 31) - 1, 2 ** 32 + 5, 2 ** 53 - 1, 0.5, Infinity, Number.NaN];
+  expect(numbers.map(unboxed)).toEqual(numbers);
 });

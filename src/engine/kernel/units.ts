@@ -40,3 +40,12 @@ export const US_PER_MS = 1000;
 export function msToUs(milliseconds: number): number {
   return Math.floor(milliseconds * US_PER_MS);
 }
+
+/**
+ * The same number, as a small integer where it is one. A whole number that was read from among fractions or infinities is a boxed one to V8, and so
+ * becomes every field that it is ever stored in: each copy of a state then allocates a box for each time and offset in it.
+ */
+export function unboxed(value: number): number {
+  const whole = value | 0;
+  return whole === value ? whole : value;
+}

@@ -1,6 +1,6 @@
 import { assert, required } from '../kernel/assert.ts';
 import { arrayFrom, arrayGet, arrayPush, arrayTruncate, emptyArray, type PersistentArray } from '../kernel/persistent-array.ts';
-import type { EpochMs, LeaderEpoch, Offset } from '../kernel/units.ts';
+import { unboxed, type EpochMs, type LeaderEpoch, type Offset } from '../kernel/units.ts';
 
 /** One record batch in a segment: what is asked often of its header, and its bytes (shared, never rewritten). */
 export interface BatchEntry {
@@ -152,7 +152,7 @@ function openEntry(list: BatchList, index: number): BatchEntry {
 }
 
 function column(values: Float64Array | Int32Array, at: number): number {
-  return values[at] ?? 0;
+  return unboxed(values[at] ?? 0);
 }
 
 function sealChunk(entries: readonly BatchEntry[]): SealedChunk {

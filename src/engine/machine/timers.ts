@@ -1,3 +1,4 @@
+import { unboxed } from '../kernel/units.ts';
 import { EVENT_CLASS, type MachineEvent, type MachineInput, type MachineState, type ProcessSlot, type TimerState } from './contract.ts';
 import { nextSequence, type Draft } from './draft.ts';
 
@@ -16,12 +17,17 @@ function indexOfTimer(timers: readonly TimerState[], timer: TimerName): number {
   return -1;
 }
 
+/** Never asks an array for place -1: that is a name to an engine, which looks it up the slow way from then on. */
+function timerAt(timers: readonly TimerState[], at: number): TimerState | undefined {
+  return at < 0 ? undefined : timers[at];
+}
+
 export function setTimer(draft: Draft, timer: TimerName & { readonly atUs: number }): void {
   const { process } = draft.state;
   const { owner, name } = timer;
   const atUs = Math.max(draft.nowUs, timer.atUs);
   const at = indexOfTimer(process.timers, timer);
-  const known = process.timers[at];
+  const known = timerAt(process.timers, at);
   if (known?.atUs === atUs) return;
   const generation = nextSequence(draft);
   if (known === undefined || known.armed.atUs > atUs) {
@@ -40,7 +46,7 @@ function putTimer(draft: Draft, at: number, timer: TimerState): void {
 export function cancelTimer(draft: Draft, timer: TimerName): void {
   const { timers } = draft.state.process;
   const at = indexOfTimer(timers, timer);
-  const known = timers[at];
+  const known = timerAt(timers, at);
   if (known === undefined || known.atUs === Infinity) return;
   putTimer(draft, at, { owner: known.owner, name: known.name, generation: known.generation, atUs: Infinity, armed: known.armed });
 }
@@ -48,13 +54,13 @@ export function cancelTimer(draft: Draft, timer: TimerName): void {
 function timerEvent(rank: number, process: Pick<ProcessSlot, 'incarnation'>, timer: TimerState): MachineEvent {
   const { owner, name, generation, atUs } = timer;
   const input: TimerInput = { type: 'processTimer', owner, name, generation, incarnation: process.incarnation };
-  return { atUs, class: EVENT_CLASS.timer, source: rank, sequence: generation, input };
+  return { atUs: unboxed(atUs), class: EVENT_CLASS.timer, source: rank, sequence: generation, input };
 }
 
 /** The timer whose event this is, or null: its process is gone, or another event stands for it since. */
 function timerOf(state: MachineState, input: TimerInput): TimerState | null {
   if (state.power === 'off' || input.incarnation !== state.process.incarnation) return null;
-  const known = state.process.timers[indexOfTimer(state.process.timers, input)];
+  const known = timerAt(state.process.timers, indexOfTimer(state.process.timers, input));
   return known !== undefined && known.armed.generation === input.generation ? known : null;
 }
 

@@ -1,7 +1,7 @@
 import { assert } from '../kernel/assert.ts';
 import { utf8Decode, utf8Encode } from '../kernel/bytes.ts';
 import { CODEC_NAMES, type CodecName, type Codecs } from '../kernel/codecs.ts';
-import { MAX_INT } from '../kernel/units.ts';
+import { MAX_INT, unboxed } from '../kernel/units.ts';
 import { DecodeError } from './codec.ts';
 import { CODEC_IDS, MOST_RECORDS_BYTES } from './compression.ts';
 import { crc32c } from './crc32c.ts';
@@ -53,7 +53,7 @@ function int32(bytes: Uint8Array, at: number): number {
   return ((bytes[at] as number) << 24) | ((bytes[at + 1] as number) << 16) | ((bytes[at + 2] as number) << 8) | (bytes[at + 3] as number);
 }
 function int64(bytes: Uint8Array, at: number): number {
-  return int32(bytes, at) * TWO_32 + (int32(bytes, at + 4) >>> 0);
+  return unboxed(int32(bytes, at) * TWO_32 + (int32(bytes, at + 4) >>> 0));
 }
 function putInt16(bytes: Uint8Array, at: number, value: number): void {
   bytes[at] = (value >> 8) & 255;
