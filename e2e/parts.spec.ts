@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { choose, openPanel, runs } from './reader.ts';
+import { choose, openMoment, openPanel, runs } from './reader.ts';
 
 /** Parts of the page whose scripts come after the first picture. */
 
@@ -28,6 +28,13 @@ for (const language of ['en', 'ko'])
     await page.waitForTimeout(6000);
     expect(await shifts(page)).toEqual([]);
   });
+
+test('what is said of a long past a moment after its picture moves nothing', async ({ page }) => {
+  await openMoment(page, 'acks1-loses-data?t=90s&panel=configs');
+  await expect(page.locator('.standing')).toContainText('lost');
+  await expect(page.getByRole('heading', { name: /invariants/i })).toBeVisible();
+  expect(await shifts(page)).toEqual([]);
+});
 
 test('a panel whose script is late takes its place without moving anything', async ({ page }) => {
   // Longer than a browser excuses what moves after a press.

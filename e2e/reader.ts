@@ -39,6 +39,12 @@ export async function openMoment(page: Page, link: string): Promise<void> {
   await page.goto(`/?paused#/1/${link}`);
   await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
   await expect(playhead(page)).toHaveText(/[1-9]/);
+  await isChecked(page);
+}
+
+/** After a long replay the invariants come a moment after the picture. */
+export async function isChecked(page: Page): Promise<void> {
+  await expect(page.locator('.pill-long', { hasText: /invariants|불변/ })).toBeAttached();
 }
 
 /** Says the moment that is shown: `00:24.000`. */

@@ -70,6 +70,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   lifecycle.start();
   // First, as a link may open files at once.
   const forgetFiles = holdFiles(store, session);
+  paceCrowds(store, session);
   session.open({
     opened: (status, linkedMoment) => {
       store.setState({ linkedMoment });
@@ -136,6 +137,15 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       lifecycle.stop();
     },
   };
+}
+
+/** Where no packet travels and no water glides, twelve views a second show all there is. */
+const CROWD_PAUSE_MS = 80;
+
+function paceCrowds(store: PlaygroundStore, session: Session): void {
+  store.subscribe(({ look }, before) => {
+    if (look.isCrowd !== before.look.isCrowd) session.paceViews(look.isCrowd ? CROWD_PAUSE_MS : 0);
+  });
 }
 
 /** Whichever way a command comes, the store knows which events were there before it. */

@@ -22,6 +22,11 @@ export function hasNoPicture({ phase, view }: Pick<PlaygroundState, 'phase' | 'v
   return phase === 'loading' && view === EMPTY_VIEW;
 }
 
+/** False in the first picture after a long replay: whether invariants hold and records were lost is said a moment later. */
+export function isChecked({ view }: Pick<PlaygroundState, 'view'>): boolean {
+  return view.invariants.length > 0;
+}
+
 /** Time goes on by itself: in the present, or while the past is watched again. */
 export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
   return phase === 'playing' || phase === 'replaying';

@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import type { FromHistory } from '../../host/workers/messages.ts';
 import { applyDelta } from '../../projection/apply-delta.ts';
 import { seriesOf } from '../../projection/metrics/jmx.ts';
@@ -93,4 +94,12 @@ test('[R14] the picture of a long past comes before its invariants are checked, 
   const whole = watched.shown.flatMap((one) => (one.type === 'delta' ? [one.delta] : [])).reduce(applyDelta, EMPTY_VIEW);
   expect(whole.lostRecordCount).toBeGreaterThan(0);
   expect(checked).toEqual(whole);
+});
+
+test('[R14] a moment of that past is checked when it is looked at, also before the first picture', async () => {
+  const run = historyAt('#/1/acks1-loses-data?t=90s').begin('');
+  run.ask({ type: 'look', at: { kind: 'moment', atUs: 89_000_000 } });
+  const { delta } = await vi.waitUntil(() => run.shown.find((one) => one.type === 'delta'), 20_000);
+  expect([delta.nowUs, delta.invariants?.length]).toEqual([89_000_000, INVARIANT_IDS.length]);
+  expect(delta.lostRecordCount).toBeGreaterThan(0);
 });

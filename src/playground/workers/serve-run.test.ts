@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { portPair } from '../../host/workers/test-ports.ts';
 import { firstLook } from '../scenarios/first-look.ts';
+import { encodeLink } from '../sharing/link.ts';
 import { Branches } from './branches.ts';
 import type { FromRunWorker, GivenRun, ToRunWorker } from './messages.ts';
 import { planOf } from './plan-run.ts';
@@ -8,6 +9,7 @@ import { serveRun } from './serve-run.ts';
 
 const given: GivenRun = { scenario: firstLook, seed: 1, script: 'played', commands: [], momentUs: 9_000_000, traceHash: null, branch: null };
 
+vi.mock('../sharing/link.ts', { spy: true });
 vi.mock('./open-run.ts', () => ({
   openRun: async () => {
     const { branches, script, atUs } = await planOf({ kind: 'given', ...given }, null);
@@ -45,4 +47,13 @@ test('[R9] play that is asked for between the picture and the start of the machi
   expect(await opened([])).toMatchObject({ status: { playing: false } });
   expect(await opened([{ type: 'play' }])).toMatchObject({ status: { playing: true } });
   expect(await opened([{ type: 'play' }, { type: 'pause' }])).toMatchObject({ status: { playing: false } });
+});
+
+test('[R7] a failure is told without a link when none can be written', async () => {
+  vi.mocked(encodeLink).mockImplementationOnce(() => {
+    throw new Error('no room');
+  });
+  const { page, told } = await served();
+  page.post({ type: 'branch', atUs: 5_000_000 });
+  expect(await vi.waitUntil(() => told.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({ failure: { where: 'branch', replayLink: null } });
 });

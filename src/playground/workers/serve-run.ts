@@ -14,6 +14,7 @@ import { Pace } from './pace.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './travel.ts';
 
 const HORIZON_US = 120_000_000;
+const LINK_PATIENCE_MS = 3000;
 
 /** The inside of the Worker that drives a run. */
 export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
@@ -66,7 +67,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     port.post({ type: 'branches', status: run.branches.status() });
     // Asked for at once, so that no time passes between them and nobody overtakes them.
     await Promise.all(early.splice(0).map((command) => answerCommand(port, { run, pace }, command)));
-    // Neither a power cut nor the link of a failure should wait for the network. What cannot be had now, those ask for again.
+    // Neither a power cut nor the link of a failure should wait for the network. Each deals with what could not be had.
     void Promise.allSettled([import('../../host/workers/serve-dark.ts'), import('../sharing/link.ts')]);
   };
 
@@ -190,11 +191,9 @@ async function nextEventOf(run: Live, of: EventsOf): Promise<InstantUs | null> {
 async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailure> {
   const atUs = run.openingUs ?? failure.atUs;
   const shared = runUpTo(run, atUs, null);
-  // Two thirds of this Worker's script would be for links. Where they cannot be fetched, the failure is told without one.
-  const link = await import('../sharing/link.ts').then(
-    ({ encodeLink }) => encodeLink(shared),
-    () => null,
-  );
+  // Most of this Worker's script would be for links. Where they are not to be had at once, the failure is told without one.
+  const encoded = import('../sharing/link.ts').then(({ encodeLink }) => encodeLink(shared)).catch(() => null);
+  const link = await Promise.race([encoded, new Promise<null>((giveUp) => setTimeout(giveUp, LINK_PATIENCE_MS, null))]);
   return { kind: failure.kind, where: failure.where, message: failure.message, atUs, replayLink: link?.ok === true ? link.link : null };
 }
 

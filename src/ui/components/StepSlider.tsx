@@ -35,8 +35,10 @@ export function StepSlider({ label, value, steps, format = String, hint, onChang
     window.clearTimeout(resting.current?.timer);
     resting.current = { timer: window.setTimeout(settle, REST_MS), tell: () => onChange(next) };
   };
-  // What the run says counts as soon as it says something else.
-  useEffect(() => setMoved(null), [value]);
+  // What the run says counts as soon as it says something else, unless the thumb has moved on since.
+  useEffect(() => {
+    if (resting.current === null) setMoved(null);
+  }, [value]);
   return (
     <div className="step-slider" title={hint}>
       <label htmlFor={id}>{label}</label>

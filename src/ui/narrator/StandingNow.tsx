@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { standingOf, type Standing } from '../../projection/standing.ts';
-import { brokerOutlines, focusKey } from '../../playground/store/selectors.ts';
+import { brokerOutlines, focusKey, isChecked } from '../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -29,7 +29,8 @@ export function StandingNow() {
     () => standingOf({ partitions, brokers, topics, configs, run, ensemble, lostRecordCount }, focus),
     [partitions, brokers, topics, configs, run, ensemble, lostRecordCount, focus],
   );
-  if (standing.kind === 'empty') return <span className="standing" />;
+  const isKnown = usePlayground(isChecked);
+  if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
   // A loss is for good: it has the first line, and hides nothing that is wrong now.
   const isLost = lostRecordCount > 0;
   const said = (isLost ? `${words.lost(lostRecordCount)}\n` : '') + inWords(standing, words);

@@ -1,5 +1,6 @@
 import { useId, useMemo, useState } from 'react';
 import { configRows, configSubjects, type ConfigRow, type ConfigSubject } from '../../playground/configs/config-rows.ts';
+import { isChecked } from '../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { ConfigItem } from './configs/ConfigItem.tsx';
@@ -22,6 +23,9 @@ export function ConfigsPanel() {
   const found = rows.filter((row) => matches(row, search, (one) => meaningOf(one, words, language)));
   const idle = found.filter((row) => !row.obeyed && row.source === 'kafka');
   const shown = showsIdle || search !== '' ? found : found.filter((row) => !idle.includes(row));
+  const hasInvariants = usePlayground(isChecked);
+  // They stand above the configs, which they would push down.
+  if (!hasInvariants) return null;
   return (
     <>
       <OldRules />
@@ -104,7 +108,6 @@ function nameOf(subject: ConfigSubject, { subjects }: Dictionary['configs']): st
 function Invariants() {
   const words = useWords();
   const invariants = usePlayground((state) => state.view.invariants);
-  if (invariants.length === 0) return null;
   return (
     <section className="sec">
       <h3>{words.panel.invariants}</h3>

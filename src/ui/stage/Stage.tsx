@@ -1,5 +1,4 @@
 import { memo, useEffect, useMemo, useRef, type FocusEvent, type KeyboardEvent, type MouseEvent } from 'react';
-import type { Playground } from '../../playground/playground.ts';
 import { selectMessage } from '../../playground/show-message.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
@@ -42,14 +41,6 @@ export function Stage() {
   );
 }
 
-/** Where no packet travels and no water glides, twelve views a second show all there is. */
-const CROWD_PAUSE_MS = 80;
-
-function tellCrowd({ store, session }: Playground, isCrowd: boolean): void {
-  session.paceViews(isCrowd ? CROWD_PAUSE_MS : 0);
-  changeLook(store, { isCrowd });
-}
-
 const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size }) {
   const size = useMemo(() => fitStage(frame), [frame]);
   const { width, height, scale } = size;
@@ -66,8 +57,8 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
   const isCrowd = layout.traffic !== 'packets' && shown.card.field !== null;
   useEffect(() => {
     if (!isCrowd) return undefined;
-    tellCrowd(playground, true);
-    return () => tellCrowd(playground, false);
+    changeLook(playground.store, { isCrowd: true });
+    return () => changeLook(playground.store, { isCrowd: false });
   }, [playground, isCrowd]);
   const carry = useCarry(layers, (target, at) => loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus }));
   const hitTest = useRef<PacketHitTest>(() => null);

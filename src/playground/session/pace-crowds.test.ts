@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { startPlayground } from '../playground.ts';
+import { fixtureSession } from './fixture-session.ts';
+import { changeLook } from '../store/playground-store.ts';
+
+test('[R15] views are paced for as long as the page’s own stage is a crowd', () => {
+  const pauses: number[] = [];
+  const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const { store } = startPlayground({ ...session, paceViews: (pauseMs) => pauses.push(pauseMs) }, { language: 'en', theme: 'dark' });
+  for (const look of [{ isCrowd: true }, { timelineZoom: 2 }, { isCrowd: false }]) changeLook(store, look);
+  expect(pauses).toEqual([80, 0]);
+});
