@@ -70,14 +70,17 @@ const WATCH_START = `(function look() {
   const seen = (window.seen ??= {});
   const now = performance.now();
   if (document.querySelector('[aria-label^="Broker 1, running"]') !== null) seen.picture ??= now;
+  if (document.querySelector('.pill-long') !== null) seen.checked ??= now;
   const play = document.querySelector('.transport .play');
-  if (play !== null && !play.disabled) seen.live ??= now;
+  if (seen.checked !== undefined && play !== null && !play.disabled) seen.live ??= now;
   if (seen.live === undefined) setTimeout(look, 8);
 })()`;
 
 interface Seen {
   /** ms since the page was asked for. */
   readonly picture: number;
+  /** Its invariants are shown. */
+  readonly checked: number;
   readonly live: number;
 }
 
@@ -104,6 +107,7 @@ async function measureStart(browser: BareBrowser, url: string, say: (text: strin
     { name: 'page: from opening it to a picture of the cluster', value: median(pictures), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes', value: median(moments), unit: 'ms', limit: { below: 1000 } },
+    { name: 'page: the same until the invariants of its past are checked', value: median(linked.map((seen) => seen.checked)), unit: 'ms' },
     { name: 'page: the same until its machines can go on from there', value: median(linked.map((seen) => seen.live)), unit: 'ms' },
   ];
 }
