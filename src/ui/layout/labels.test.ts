@@ -4,7 +4,7 @@ import { spreadAlong, spreadOver } from './spread.ts';
 import { placeTags, type TagWish } from './tag-placement.ts';
 import { epochAt, levelOf, offsetInRow, ownWindow, centreLabels, spreadLabels, tankWindow } from './tank-window.ts';
 import { fitName, fitText, roughMeasure } from './text-measure.ts';
-import { clockText, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
+import { clockText, partingsOf, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
 
 describe('tags of packets', () => {
   const room = { x: 0, y: 91, width: 400, height: 18 };
@@ -254,6 +254,11 @@ test('[R13] a label that may step aside keeps its mark beside a neighbour, as lo
       0,
       600,
     )[0];
-  expect(beside(200)).toEqual({ x: 145 });
+  expect(beside(200)).toEqual({ x: 143 });
   expect(beside(215)).toBeNull();
+});
+
+test('[R13] a stroke parts labels that would be read as one, and no others', () => {
+  const wishes = [100, 162, 300].map((x) => ({ x, width: 50, weight: 1 }));
+  expect(partingsOf(wishes, placeMarkLabels(wishes, 0, 600))).toEqual([131]);
 });

@@ -102,7 +102,7 @@ export interface LabelSpot {
   readonly x: number;
 }
 
-const LABEL_GAP = 8;
+const LABEL_GAP = 10;
 /** A label that ends this near to the middle of its mark still stands over it. */
 const MARK_REACH = 7;
 
@@ -124,4 +124,16 @@ export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: nu
     taken.push({ from: x, to: x + wish.width });
   }
   return spots;
+}
+
+/** Labels that stand closer would be read as one. */
+const CLEAR_GAP = 20;
+
+/** Where a stroke parts two labels. */
+export function partingsOf(wishes: readonly LabelWish[], spots: readonly (LabelSpot | null)[]): number[] {
+  const taken = spots.flatMap((spot, i) => (spot === null ? [] : [{ from: spot.x, to: spot.x + (wishes[i]?.width ?? 0) }])).sort((a, b) => a.from - b.from);
+  return taken.flatMap(({ to }, i) => {
+    const gap = (taken[i + 1]?.from ?? Infinity) - to;
+    return gap < CLEAR_GAP ? [to + gap / 2] : [];
+  });
 }

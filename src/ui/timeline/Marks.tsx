@@ -1,12 +1,12 @@
 import { memo, useMemo } from 'react';
-import { FAULT_WEIGHT, markerOf, type Marker, type MarkerTone } from '../../projection/narration/markers.ts';
-import type { EventView } from '../../projection/view.ts';
+import { FAULT_WEIGHT, type MarkerTone } from '../../projection/narration/markers.ts';
 import { usePlayground } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
-import { clockText, placeMarkLabels } from '../layout/timeline-layout.ts';
+import { clockText, partingsOf, placeMarkLabels } from '../layout/timeline-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';
-import { LABEL_Y, labelSize, LINE_Y, placeOf, type Span } from './span.ts';
+import { gatherMarks, type PlacedMark } from './gather-marks.ts';
+import { LABEL_Y, labelSize, LINE_Y, type Span } from './span.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -16,47 +16,28 @@ const TONES: Readonly<Record<MarkerTone, string>> = {
   plain: 'var(--ink-2)',
 };
 
-/** Marks that stand closer than this are one. */
-const MERGE_PIXELS = 9;
-
-interface PlacedMark {
-  readonly event: EventView;
-  readonly marker: Marker;
-  readonly x: number;
-}
-
 /** What happened, and in the past also what is still to come. */
 export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
   const events = usePlayground((state) => state.course ?? state.view.events);
   const language = usePlayground((state) => state.preferences.language);
   const size = usePlayground(labelSize);
-  const marks = useMemo(() => {
-    const placed: PlacedMark[] = [];
-    for (const event of events) {
-      if (event.atUs < window.fromUs || event.atUs > window.toUs) continue;
-      const marker = markerOf(language, event);
-      if (marker === null) continue;
-      const next = { event, marker, x: placeOf({ window, x0, x1 }, event.atUs) };
-      const last = placed[placed.length - 1];
-      if (last === undefined || next.x - last.x >= MERGE_PIXELS) placed.push(next);
-      else if (marker.weight > last.marker.weight) placed[placed.length - 1] = { ...next, x: last.x };
-    }
-    return placed;
-  }, [events, language, window, x0, x1]);
-  const labels = useMemo(() => {
+  const marks = useMemo(() => gatherMarks(events, language, { window, x0, x1 }), [events, language, window, x0, x1]);
+  const { labels, partings } = useMemo(() => {
     const wishes = marks.map((mark) => ({
       x: mark.x,
-      width: measure(mark.marker.label, { size }),
+      width: measure(mark.label, { size }),
       weight: mark.marker.weight,
       stepsAside: mark.marker.weight >= FAULT_WEIGHT,
     }));
-    return placeMarkLabels(wishes, 2, x1 + x0 - 2);
+    const spots = placeMarkLabels(wishes, 2, x1 + x0 - 2);
+    return { labels: spots, partings: partingsOf(wishes, spots) };
   }, [marks, x0, x1, size]);
   return (
-    <g>
+    <g className="timeline-marks">
       {marks.map((mark, i) => (
         <Mark key={mark.event.id} mark={mark} labelX={labels[i]?.x ?? null} size={size} />
       ))}
+      <path d={partings.map((x) => `M${x} ${LABEL_Y + 3}v${-size - 3}`).join('')} stroke="var(--ink-3)" />
     </g>
   );
 });
@@ -65,10 +46,10 @@ function Mark({ mark, labelX, size }: { readonly mark: PlacedMark; readonly labe
   const color = TONES[mark.marker.tone];
   return (
     <g>
-      <title>{`${clockText(mark.event.atUs, 'millis')} ${mark.marker.label}`}</title>
+      <title>{mark.told.map(({ event, marker }) => `${clockText(event.atUs, 'millis')} ${marker.label}`).join('\n')}</title>
       {labelX === null ? null : <path d={`M${mark.x} ${LINE_Y}V${LABEL_Y + 5}`} stroke={color} strokeWidth={1.3} />}
       <MarkShape mark={mark} color={color} />
-      {labelX === null ? null : <SvgText x={labelX} y={LABEL_Y} text={mark.marker.label} size={size} color={color} />}
+      {labelX === null ? null : <SvgText x={labelX} y={LABEL_Y} text={mark.label} size={size} color={color} />}
     </g>
   );
 }

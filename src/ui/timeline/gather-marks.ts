@@ -1,0 +1,56 @@
+import { FAULT_WEIGHT, markerOf, type Marker } from '../../projection/narration/markers.ts';
+import type { Language } from '../../projection/narration/sentence.ts';
+import type { EventView } from '../../projection/view.ts';
+import { placeOf, type Span } from './span.ts';
+
+/** The width of the largest mark: those that stand closer are one. */
+const MERGE_PIXELS = 16;
+/** A shorter line has no room for two names over one mark. */
+const LEAST_FOR_TWO_NAMES = 400;
+const MOST_TOLD = 8;
+
+type Happened = Pick<EventView, 'id' | 'atUs' | 'event' | 'host'>;
+
+export interface Marked {
+  readonly event: Happened;
+  readonly marker: Marker;
+}
+
+/** The weightiest of the events in one place, at its own moment. */
+export interface PlacedMark extends Marked {
+  readonly x: number;
+  readonly label: string;
+  /** The last few that it stands for. */
+  readonly told: readonly Marked[];
+}
+
+/** Marks of which none lies on another. Faults that share one are all named or counted, as what follows comes of them together. */
+export function gatherMarks(events: readonly Happened[], language: Language, span: Span): PlacedMark[] {
+  const groups: { head: Marked; x: number; readonly all: Marked[] }[] = [];
+  for (const event of events) {
+    if (event.atUs < span.window.fromUs || event.atUs > span.window.toUs) continue;
+    const marker = markerOf(language, event);
+    if (marker === null) continue;
+    const next = { event, marker };
+    const x = placeOf(span, event.atUs);
+    const last = groups.at(-1);
+    if (last === undefined || x - last.x >= MERGE_PIXELS) groups.push({ head: next, x, all: [next] });
+    else {
+      last.all.push(next);
+      if (marker.weight > last.head.marker.weight) [last.head, last.x] = [next, x];
+    }
+  }
+  const mostNames = span.x1 - span.x0 < LEAST_FOR_TWO_NAMES ? 1 : 2;
+  return groups.map(({ head, x, all }) => ({ ...head, x, label: labelOf(head.marker, all, mostNames), told: all.slice(-MOST_TOLD) }));
+}
+
+function labelOf({ label, weight }: Marker, all: readonly Marked[], mostNames: number): string {
+  if (weight !== FAULT_WEIGHT) return label;
+  const names = new Map<string, string>();
+  for (const { event, marker } of all) {
+    // Both directions of a cable are one cut.
+    const key = event.event.type === 'LinkCut' ? [event.host, event.event.to].sort().join() : marker.label;
+    if (marker.weight === weight && !names.has(key)) names.set(key, marker.label);
+  }
+  return names.size > mostNames ? `${label} (+${names.size - 1})` : [...names.values()].join(', ');
+}
