@@ -80,19 +80,18 @@ const FlowLine = memo(function FlowLine({ line, isSelected, isCursor = false, on
   );
 }, isSame);
 
+/** On a plate: around the letters alone, a line that passes behind would show between them. */
 const FlowName = memo(function FlowName({ line, isSelected, onPress }: LineProps) {
   const { message, label } = line;
   if (label === null) return null;
+  const { halfWidth, halfHeight } = label.box;
   return (
-    <text
-      className={isSelected ? 'flow-name selected' : 'flow-name'}
-      textAnchor="middle"
-      transform={`translate(${label.at.x.toFixed(1)} ${label.at.y.toFixed(1)}) rotate(${label.degrees.toFixed(2)})`}
-      style={{ fill: colorOf(message) }}
-      onClick={() => onPress(message.id)}
-    >
-      {label.text}
-    </text>
+    <g transform={`translate(${label.at.x.toFixed(1)} ${label.at.y.toFixed(1)}) rotate(${label.degrees.toFixed(2)})`} onClick={() => onPress(message.id)}>
+      <rect className="flow-plate" x={-halfWidth} y={-halfHeight - 4} width={2 * halfWidth} height={2 * halfHeight} rx={4} />
+      <text className={isSelected ? 'flow-name selected' : 'flow-name'} textAnchor="middle" style={{ fill: colorOf(message) }}>
+        {label.text}
+      </text>
+    </g>
   );
 }, isSame);
 
