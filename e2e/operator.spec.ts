@@ -14,8 +14,15 @@ async function speed(page: Page, label: string): Promise<void> {
 test('the cluster grows while it runs: a broker, a topic on it, a producer and a consumer of that topic', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
-  await page.getByRole('button', { name: 'Add a broker' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Add', exact: true }).click();
+  // However a dialog is left, the focus is on its opener again.
+  const opener = page.getByRole('button', { name: 'Add a broker' });
+  const button = (name: string) => () => page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+  for (const leave of [button('Close'), button('Cancel'), () => page.mouse.click(4, 4), button('Add')]) {
+    await opener.click();
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await leave();
+    await expect(opener).toBeFocused();
+  }
   await expect(page.getByRole('button', { name: /^Broker 4, running/ })).toBeVisible({ timeout: 60_000 });
 
   await page.getByRole('button', { name: 'Add a topic' }).click();

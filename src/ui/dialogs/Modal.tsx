@@ -1,8 +1,8 @@
-import { useEffect, useRef, type FormEvent, type ReactNode } from 'react';
+import type { FormEvent, ReactNode } from 'react';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { openDialog, waysOut } from './open-dialog.ts';
+import { useOpenDialog, waysOut } from './open-dialog.ts';
 
 interface ModalProps {
   readonly title: string;
@@ -19,9 +19,8 @@ interface ModalProps {
 export function Modal({ title, children, submit, dismiss, disabled = false, onSubmit }: ModalProps) {
   const { playground } = usePage();
   const words = useWords();
-  const dialog = useRef<HTMLDialogElement>(null);
+  const dialog = useOpenDialog();
   const close = (): void => changeLook(playground.store, { dialog: null });
-  useEffect(() => openDialog(dialog.current), []);
   const onFormSubmit = (event: FormEvent): void => {
     event.preventDefault();
     onSubmit?.();

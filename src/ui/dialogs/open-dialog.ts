@@ -1,7 +1,22 @@
-import type { DialogHTMLAttributes } from 'react';
+import { useEffect, useRef, type DialogHTMLAttributes, type RefObject } from 'react';
+
+/** Opens the dialog that is given this ref. However it leaves the page, the focus goes back to its opener, unless something else has taken it. */
+export function useOpenDialog(): RefObject<HTMLDialogElement | null> {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const opener = useRef<Element | null>(null);
+  useEffect(() => {
+    opener.current ??= document.activeElement;
+    const before = opener.current;
+    openDialog(dialog.current);
+    return () => {
+      if (document.activeElement === document.body && (before instanceof HTMLElement || before instanceof SVGElement)) before.focus();
+    };
+  }, []);
+  return dialog;
+}
 
 /** Over the page, where it keeps the focus. In the gallery, which shows many at once, it stays within its frame. */
-export function openDialog(dialog: HTMLDialogElement | null): void {
+function openDialog(dialog: HTMLDialogElement | null): void {
   if (dialog === null || dialog.open) return;
   if (dialog.closest('[data-exhibit]') === null) dialog.showModal();
   else dialog.open = true;

@@ -1,9 +1,9 @@
-import { useEffect, useId, useRef } from 'react';
+import { useId } from 'react';
 import { useStore } from 'zustand';
 import { withWord } from '../../playground/tools/complete-line.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { openDialog, waysOut } from '../dialogs/open-dialog.ts';
+import { useOpenDialog, waysOut } from '../dialogs/open-dialog.ts';
 import { ActionList, optionId } from './ActionList.tsx';
 import { terminal } from './terminal.ts';
 import { TerminalLines } from './TerminalLines.tsx';
@@ -14,11 +14,10 @@ import '../theme/palette.css';
 export function PaletteDialog() {
   const words = useWords();
   const id = useId();
-  const dialog = useRef<HTMLDialogElement>(null);
+  const dialog = useOpenDialog();
   const isPast = usePlayground((state) => state.time.standing === 'history');
   const palette = usePalette();
   const { text, isLine, hasRun, completions, close } = palette;
-  useEffect(() => openDialog(dialog.current), []);
   const complete = (word: string): void => {
     palette.write(withWord(text, word));
     dialog.current?.querySelector('input')?.focus();
