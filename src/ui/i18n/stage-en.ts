@@ -73,6 +73,7 @@ export const stageEn = {
     clusterNobody: (epoch: number) => `cluster: no leader, epoch ${epoch}`,
     diverged: (offset: number) => `from ${offset} on not the leader’s`,
     keeps: (offset: number) => `keeps records up to ${offset}`,
+    cachedOnly: (offsets: string) => `${offsets} only in page cache`,
     empty: 'keeps no records',
     truthUnknown: 'ZooKeeper is silent',
     short: {

@@ -76,6 +76,7 @@ export const stageKo: Dictionary['stage'] = {
     clusterNobody: (epoch) => `클러스터: 리더 없음, 에포크 ${epoch}`,
     diverged: (offset) => `${offset}부터 리더의 로그와 다름`,
     keeps: (offset) => `레코드 ${offset}까지 보관`,
+    cachedOnly: (offsets) => `${offsets}: 페이지 캐시에만 있음`,
     empty: '보관한 레코드 없음',
     truthUnknown: 'ZooKeeper가 응답하지 않음',
     short: {

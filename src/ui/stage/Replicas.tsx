@@ -298,7 +298,7 @@ function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: n
       tags.push({
         id: 'flushed',
         at: replica.flushedOffset,
-        text: String(replica.flushedOffset),
+        text: words.stage.disk(String(replica.flushedOffset)),
         short: String(replica.flushedOffset),
         color: 'var(--ink-2)',
         icon: 'disk',

@@ -64,7 +64,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window: shared, 
       <path d={`${vessel}z`} fill="var(--well)" />
       <g clipPath={`url(#${clip})`}>
         <Eased x={x} y={y + height + window.base * rowHeight} scale={wide ? `${replica.key} ${rowHeight}` : null}>
-          <Water replica={replica} isDead={isDead} width={width} rowHeight={rowHeight} wide={wide} depth={height + window.base * rowHeight} />
+          <Water replica={replica} window={window} isDead={isDead} width={width} rowHeight={rowHeight} wide={wide} depth={height + window.base * rowHeight} />
           <Records
             replica={replica}
             isDead={isDead}
@@ -105,6 +105,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window: shared, 
 });
 
 interface WaterProps {
+  readonly window: TankWindow;
   readonly replica: ReplicaView;
   readonly isDead: boolean;
   readonly width: number;
@@ -113,17 +114,18 @@ interface WaterProps {
   readonly depth: number;
 }
 
-/** Drawn downwards from its surface, so that a rise is one translation. */
-function Water({ replica, isDead, width, rowHeight, wide, depth }: WaterProps) {
-  if (replica.highWatermark <= replica.logStartOffset) return null;
+/** Drawn downwards from its surface, so that a rise is one translation. A dead tank is striped as far as its disk has it, below the surface or above. */
+function Water({ replica, window, isDead, width, rowHeight, wide, depth }: WaterProps) {
+  const kept = isDead && replica.flushedOffset > replica.logStartOffset ? levelOf(window, replica.flushedOffset) * rowHeight : 0;
+  const stripes = (y: number) => (kept > 0 ? <rect x={0} y={y} width={width} height={kept} fill="url(#dead-water)" /> : null);
+  if (replica.highWatermark <= replica.logStartOffset) return stripes(-kept);
   // Between two numerals there is room for a ripple only.
   const amplitude = wide ? 0.7 : 1.3;
   const surface = replica.highWatermark * rowHeight;
-  const kept = isDead ? Math.min(replica.flushedOffset, replica.highWatermark) : 0;
   return (
     <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
       <path d={waveClosed(width, amplitude, depth + surface)} fill={isDead ? 'var(--dead-fill)' : 'url(#water)'} fillOpacity={isDead ? 0.45 : 1} />
-      {isDead && kept > 0 ? <rect x={0} y={(replica.highWatermark - kept) * rowHeight} width={width} height={depth + surface} fill="url(#dead-water)" /> : null}
+      {stripes(surface - kept)}
       <path d={waveOpen(width, amplitude)} fill="none" stroke={isDead ? 'var(--dead)' : 'var(--surf)'} strokeWidth={wide ? 1.8 : 1.6} />
     </Eased>
   );

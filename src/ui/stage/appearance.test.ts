@@ -72,6 +72,16 @@ describe('what a broker believes', () => {
     expect(believe(ZOMBIE, 1)).toMatchObject({ kind: 'stale', title: 'believes it leads, epoch 3' });
   });
 
+  test.each([
+    [5, '5–7 only in page cache'],
+    [7, '7 only in page cache'],
+    [8, 'keeps records up to 7'],
+  ])('[R8] a dead broker that has flushed below %i says: %s', (flushedOffset, detail) => {
+    const picked = pick(FAILOVER, 1);
+    const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
+    expect(beliefOf(en, { ...picked, replica, truth: FAILOVER.truth, look: 'dead', isLeaderSilent: false })).toMatchObject({ detail });
+  });
+
   test('[R3] a disk without an epoch keeps nothing, and has no epoch -1', () => {
     const { broker, replica, partition } = pick(FAILOVER, 1);
     const empty = { ...replica, role: 'none' as const, epochs: [], leaderEpoch: -1 };

@@ -125,16 +125,18 @@ export function beliefOf(
 function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
   const belief = words.stage.belief;
   const lastEpoch = replica.epochs[replica.epochs.length - 1]?.epoch ?? replica.leaderEpoch;
-  const detail =
-    replica.divergedFrom !== null
-      ? belief.diverged(replica.divergedFrom)
-      : replica.logEndOffset > replica.logStartOffset
-        ? belief.keeps(replica.logEndOffset - 1)
-        : belief.empty;
+  const detail = keptDetail(words, replica);
   if (lastEpoch < 0) return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.nothing };
   const title = replica.role === 'leader' ? belief.diskLeads(replica.leaderEpoch) : belief.diskKept(lastEpoch);
   const least = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch);
   return { kind: 'disk', title, detail, short: `${belief.least.disk} ${least}`, least };
+}
+
+function keptDetail({ stage: { belief } }: Dictionary, { divergedFrom, logStartOffset, flushedOffset, logEndOffset }: ReplicaView): string {
+  if (divergedFrom !== null) return belief.diverged(divergedFrom);
+  if (logEndOffset <= logStartOffset) return belief.empty;
+  const [first, last] = [Math.max(logStartOffset, flushedOffset), logEndOffset - 1];
+  return first > last ? belief.keeps(last) : belief.cachedOnly(first === last ? String(last) : `${first}–${last}`);
 }
 
 function clusterSays(words: Dictionary, partition: PartitionView, truth: TruthView): Pick<Belief, 'detail' | 'shortDetail'> {
