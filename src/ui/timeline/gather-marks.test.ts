@@ -3,7 +3,7 @@ import type { EventView, ToldEvent } from '../../projection/view.ts';
 import { gatherMarks } from './gather-marks.ts';
 
 const KILLED: ToldEvent = { type: 'ProcessKilled' };
-const RESUMED: ToldEvent = { type: 'ProcessResumed' };
+const RESUMED: ToldEvent = { type: 'ProcessResumed', waitingInputs: 0 };
 
 /** A microsecond is a pixel. */
 function marksOf(width: number, ...events: readonly (readonly [atUs: number, host: string, event: ToldEvent])[]) {
