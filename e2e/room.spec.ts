@@ -61,7 +61,7 @@ test('a phone has buttons and timeline in one row, and undo in its menu; a low o
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, storageState: { cookies: [], origins: [] } });
 
-  test('small buttons take a thumb, and the legend of the flow is whole', async ({ page }) => {
+  test('small buttons take a thumb, the menu has the legend of the stage, and the legend of the flow is whole', async ({ page }) => {
     await page.goto(FAILOVER);
     await expect(page.locator('.greeting-skip')).toBeVisible();
     const missed = await page.locator('.greeting .pri, .greeting-skip, .picks .pill:first-child, .top .btn').evaluateAll((buttons) =>
@@ -74,6 +74,12 @@ test.describe('on a phone', () => {
         .map((button) => button.getAttribute('class')),
     );
     expect(missed).toEqual([]);
+    await expect(page.locator('.top .pill-short')).toBeHidden();
+    await page.locator('.more > summary').click();
+    await page.getByRole('button', { name: 'Legend' }).click();
+    await expect(page.getByRole('list', { name: 'Legend' })).toContainText('committed: under water');
+    await page.locator('.more > summary').click();
+    await expect(page.locator('.legend-list')).toHaveCount(0);
     await page.getByRole('navigation').getByRole('button', { name: 'Flow' }).click();
     expect(await cutBy(page.locator('.flow-legend'))).toEqual([]);
   });

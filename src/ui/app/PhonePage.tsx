@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { showView } from '../../playground/store/panels.ts';
 import { changeLook, changePreferences, type PanelName, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
@@ -10,6 +10,7 @@ import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from '../panels/frame/use-docking.ts';
 import { OldRulesPill } from '../panels/OldRules.tsx';
+import { LegendPlace } from '../stage/Legend.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { OtherFuture } from '../timeline/OtherFuture.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
@@ -29,9 +30,10 @@ export function PhonePage() {
   const hasLesson = usePlayground((state) => state.look.lesson !== null);
   const hasLeft = usePlayground((state) => state.look.hasLeft);
   const isAsked = usePlayground((state) => state.why !== null);
+  const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
   return (
     <div className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}>
-      <PhoneHeader />
+      <PhoneHeader onLegendPlace={setLegendPlace} />
       {hasLesson ? <LessonPanel /> : null}
       <PartitionPicks />
       <main className="main">
@@ -40,7 +42,9 @@ export function PhonePage() {
         <PastBar />
         {part === 'stage' ? (
           <div className="futures">
-            <Stage />
+            <LegendPlace value={legendPlace}>
+              <Stage />
+            </LegendPlace>
             <OtherFuture />
           </div>
         ) : part === 'flow' || part === 'files' ? (
@@ -67,7 +71,11 @@ function partShown({ look }: PlaygroundState): PhonePart {
   return look.phonePart === 'files' && look.files === null ? 'stage' : look.phonePart;
 }
 
-function PhoneHeader() {
+interface HeaderProps {
+  readonly onLegendPlace: (place: HTMLElement | null) => void;
+}
+
+function PhoneHeader({ onLegendPlace }: HeaderProps) {
   // A lesson has its title right below, where there is room for all of it.
   const title = usePlayground((state) => (state.look.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater'));
   return (
@@ -80,7 +88,7 @@ function PhoneHeader() {
       <OldRulesPill />
       <InvariantsPill />
       <ShareButton />
-      <MoreMenu />
+      <MoreMenu onLegendPlace={onLegendPlace} />
     </header>
   );
 }
@@ -93,7 +101,7 @@ interface MoreItem {
 }
 
 /** Everything that has its own button on a wide page. */
-function MoreMenu() {
+function MoreMenu({ onLegendPlace }: HeaderProps) {
   const { playground } = usePage();
   const words = useWords();
   const preferences = usePlayground((state) => state.preferences);
@@ -101,6 +109,8 @@ function MoreMenu() {
   const canRedo = usePlayground((state) => state.time.canRedo);
   const branchCount = usePlayground((state) => state.time.branches.length);
   const isBusy = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
+  const hasStage = usePlayground((state) => partShown(state) === 'stage');
+  const [hasLegend, setHasLegend] = useState(false);
   const { session } = playground;
   const ofTime: readonly MoreItem[] = [
     { icon: 'undo', text: words.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
@@ -134,11 +144,18 @@ function MoreMenu() {
     { icon: 'info', text: words.language.other, press: () => changePreferences(playground.store, { language: preferences.language === 'en' ? 'ko' : 'en' }) },
   ];
   return (
-    <details className="more">
+    <details className="more" onToggle={({ currentTarget }) => setHasLegend(hasLegend && currentTarget.open)}>
       <summary className="btn icon" aria-label={words.header.more}>
         <Icon name="dots" size={17} />
       </summary>
       <div className="more-items">
+        {hasStage ? (
+          <button type="button" className="menu-item" aria-expanded={hasLegend} onClick={() => setHasLegend(!hasLegend)}>
+            <Icon name="info" size={15} />
+            <span>{words.stage.legend.label}</span>
+          </button>
+        ) : null}
+        {hasLegend ? <div ref={onLegendPlace} /> : null}
         {items.map((item) => (
           <button
             key={item.text}

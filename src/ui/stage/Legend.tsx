@@ -1,4 +1,4 @@
-import { memo, type ReactNode } from 'react';
+import { createContext, memo, type ReactNode } from 'react';
 import { partitionsByKey } from '../../projection/look-up.ts';
 import { isDown } from '../../projection/leading-replica.ts';
 import type { View } from '../../projection/view.ts';
@@ -29,6 +29,27 @@ export const Legend = memo(function Legend({ room, field }: { readonly room: Rec
   const words = useWords();
   return field === null ? <TankLegend room={room} /> : <Entries room={room} entries={fieldEntries(words, field)} />;
 });
+
+/** Where a phone's menu wants the legend, while it is asked for. The stage fills it, which alone knows what marks it draws. */
+export const LegendPlace = createContext<HTMLElement | null>(null);
+
+/** The same marks one below the other, none left out. */
+export function LegendList({ field }: { readonly field: ReplicaField['form'] | null }) {
+  const words = useWords();
+  const ofTanks = useTankEntries();
+  return (
+    <ul className="legend-list" aria-label={words.stage.legend.label}>
+      {(field === null ? ofTanks : fieldEntries(words, field)).map(({ text, mark, markWidth }) => (
+        <li key={text}>
+          <svg width={20} height={20} viewBox={`${markWidth / 2 - 10} 0 20 20`} aria-hidden="true">
+            {mark(10)}
+          </svg>
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 function TankLegend({ room }: { readonly room: Rect }) {
   return <Entries room={room} entries={useTankEntries()} />;

@@ -1,13 +1,15 @@
 import type { PointerEvent } from 'react';
-import { useRef, useState } from 'react';
+import { use, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { useFrame, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
+import type { ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, WHOLE, zoomedBy, type Zoom } from '../layout/zoom.ts';
 import { lookOf, type BrokerLook } from './appearance.ts';
-import { Legend } from './Legend.tsx';
+import { Legend, LegendList, LegendPlace } from './Legend.tsx';
 import type { StageZoom } from './use-zoom.ts';
 
 const STEP = 1.5;
@@ -16,11 +18,14 @@ const STEP = 1.5;
 export function ZoomTools({ layout, zoom }: { readonly layout: StageLayout; readonly zoom: StageZoom }) {
   const words = useWords();
   const isWhole = zoom.settled.k === 1;
+  const place = use(LegendPlace);
+  const inMenu = place === null ? null : createPortal(<LegendList field={fieldForm(layout)} />, place);
   // A phone has no room to spare, and whoever holds it has two fingers.
-  if (layout.form === 'phone' && isWhole) return null;
+  if (layout.form === 'phone' && isWhole) return inMenu;
   const by = (factor: number) => (): void => zoom.to(zoomedBy(zoom.live.current, factor, layout));
   return (
     <div className="stage-tools">
+      {inMenu}
       {isWhole ? null : <MiniMap layout={layout} zoom={zoom} />}
       <div className="stage-buttons">
         {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} /> : null}
@@ -34,6 +39,10 @@ export function ZoomTools({ layout, zoom }: { readonly layout: StageLayout; read
   );
 }
 
+function fieldForm({ card: { density, field } }: StageLayout): ReplicaField['form'] | null {
+  return density === 'dense' ? (field?.form ?? null) : null;
+}
+
 /** What the buttons at the right and a margin at the left take of the stage's width. */
 const BESIDE_LEGEND = 130;
 
@@ -41,13 +50,12 @@ const BESIDE_LEGEND = 130;
 function LegendButton({ layout }: { readonly layout: StageLayout }) {
   const { label } = useWords().stage.legend;
   const [isOpen, setIsOpen] = useState(false);
-  const { density, field } = layout.card;
   const width = layout.width - BESIDE_LEGEND;
   return (
     <>
       {isOpen ? (
         <svg className="stage-legend" width={width} height={24}>
-          <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={density === 'dense' ? (field?.form ?? null) : null} />
+          <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={fieldForm(layout)} />
         </svg>
       ) : null}
       <button type="button" className="btn icon small" aria-label={label} title={label} aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
