@@ -15,7 +15,7 @@ export const narratorEn = {
   quiet: 'Press play. Whatever is worth a word is told here.',
   nothingNew: 'Nothing new just now. What happened earlier is under Events.',
   why: 'Why?',
-  alike: (count: number) => `${count} more like it.`,
+  alike: (count: number) => (count === 1 ? 'There was one similar event.' : `There were ${count} similar events.`),
   /** Two lines where room is short. */
   passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,
   passedOverHint: 'while you read: open the log',

@@ -84,8 +84,10 @@ export const stageEn = {
     least: {
       leads: (epoch: number) => `it leads, e${epoch}`,
       follows: (leader: number, epoch: number) => (leader < 0 ? `no leader, e${epoch}` : `${leader} leads, e${epoch}`),
-      nothing: 'none here',
-      untold: 'not told',
+      nothing: 'no replica',
+      untold: 'not told yet',
+      empty: 'no records',
+      role: 'role:',
       believes: 'believes:',
       disk: 'on disk:',
     },
@@ -109,7 +111,9 @@ export const stageEn = {
   idle: 'idle: no partition',
   noPosition: 'no position',
   joining: 'joining its group',
-  memberShort: { idle: 'idle', joining: 'joining' },
+  memberShort: { idle: 'idle', joining: 'joining', rebalancing: 'rebalance' },
+  /** What a consumer reads, by its `isolation.level`. */
+  reads: { read_committed: 'committed', read_uncommitted: 'uncommitted' },
   admin: 'admin client',
   crowd: crowdEn,
   carry: carryEn,

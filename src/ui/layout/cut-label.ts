@@ -11,10 +11,13 @@ export interface CutLabel extends Rect {
 }
 
 const GAP = 4;
+/** The cross and the round ends. */
+const BESIDE_TEXT = 28;
 
 /** The labels of cut cables. Those of one lane stand side by side, as many as it has room for. */
 export function cutLabels(layout: StageLayout, isCut: (a: string, b: string) => boolean, measure: Measure): CutLabel[] {
-  const wished = brokerPairs(layout).flatMap((pair) => (isCut(pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : []));
+  const each = brokerPairs(layout).flatMap((pair) => (isCut(pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : []));
+  const wished = layout.form === 'phone' ? joined(each, measure) : each;
   return [...new Set(wished.map(({ y }) => y))].flatMap((y) => {
     const all = wished.filter((label) => label.y === y);
     const apart = Math.max(...all.map(({ width }) => width)) + GAP;
@@ -27,13 +30,24 @@ export function cutLabels(layout: StageLayout, isCut: (a: string, b: string) => 
   });
 }
 
+/** A phone has one lane for all cables: cuts that are all of one broker have one label, which leads to the first of them. */
+function joined(labels: readonly CutLabel[], measure: Measure): readonly CutLabel[] {
+  const [first, second] = labels;
+  const shared = first?.hosts.find((host) => labels.every(({ hosts }) => hosts.includes(host)));
+  if (first === undefined || second === undefined || shared === undefined) return labels;
+  const text = `${shared} ↔ ${labels.flatMap(({ hosts }) => hosts.filter((host) => host !== shared)).join(', ')}`;
+  const width = measure(text, { size: 11 }) + BESIDE_TEXT;
+  const middle = labels.reduce((sum, label) => sum + label.x + label.width / 2, 0) / labels.length;
+  return [{ ...first, text, x: middle - width / 2, width }];
+}
+
 /** The middle of a long cable lies by a broker that has no part in it, so a cut says whose it is. Null between neighbours, and where no cable is drawn. */
 function cutLabel(layout: StageLayout, [a, b]: readonly [PlacedCard, PlacedCard], measure: Measure): CutLabel | null {
   const route = haveGutter(layout, a, b) ? null : routeOf(layout, a.host, b.host, 'fetch');
   if (route === null) return null;
   const { x, y } = pointAlong(route.track, route.track.length / 2);
   const text = `${a.host} ↔ ${b.host}`;
-  const width = measure(text, { size: 11 }) + 28;
+  const width = measure(text, { size: 11 }) + BESIDE_TEXT;
   return { text, hosts: [a.host, b.host], x: x - width / 2, y: y - 8, width, height: 16 };
 }
 

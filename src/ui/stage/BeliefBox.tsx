@@ -59,11 +59,14 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
     // Two lines move up for a third.
     const y = top + (isHollow ? 15 : 20);
     const text = belief.least.replace(SHORT_EPOCH, '');
+    // Who has no replica, or was told nothing of it, believes nothing.
+    const isBlank = belief.least === captions.nothing || belief.least === captions.untold;
+    const caption = belief.kind === 'disk' ? captions.disk : isBlank ? captions.role : captions.believes;
     return (
       <g>
         {frame}
         <Glyph name={style.icon} x={pad + 7} y={y - 10} size={12} color={style.color} weight={2} />
-        <SvgText x={pad + 24} y={y} text={belief.kind === 'disk' ? captions.disk : captions.believes} size={11} color="var(--ink-2)" room={width - 30} />
+        <SvgText x={pad + 24} y={y} text={caption} size={11} color="var(--ink-2)" room={width - 30} />
         <SvgText x={pad + 7} y={top + (isHollow ? 30 : 39)} text={text} size={11.5} bold color={ink} room={width - 12} />
         {isHollow ? <SvgText x={pad + 7} y={top + 44} text={belief.shortDetail ?? ''} size={11} color={style.color} room={width - 12} /> : null}
       </g>

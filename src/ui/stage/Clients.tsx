@@ -18,7 +18,7 @@ import { machineLook, type MachineLook } from './appearance.ts';
 import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
-import { partitionTexts, refusalOf, shownPositions } from './client-facts.ts';
+import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
 import { ROW } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -45,7 +45,9 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
       {right.boxes.map((box) => {
         const consumer = consumers.findIndex((row) => row.host === box.host);
         const row = consumers[consumer];
-        return row === undefined ? null : <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} short={`C${consumer + 1}`} port={port} />;
+        return row === undefined ? null : (
+          <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} short={`C${consumer + 1}`} port={port} form={layout.form} />
+        );
       })}
       {left.add === null ? null : <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />}
       {right.add === null ? null : <AddButton box={right.add} dialog="addConsumer" text={words.stage.consumer} more={right.hiddenCount} />}
@@ -153,6 +155,9 @@ const ProducerBox = memo(function ProducerBox({
   const { compression } = producer;
   const percent = compression === null || compression.recordBytes === 0 ? '' : `${Math.round((100 * compression.compressedBytes) / compression.recordBytes)}%`;
   const size = percent === '' ? '' : words.stage.size(percent);
+  const besideName = fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }));
+  // Where the name leaves no room for the size, that takes the place of acks.
+  const belowName = besideName === '' && word === '' && refusal === null ? fitting([size, percent], box.width - 16) : '';
   const lastY = box.y + 41 + rows.length * ROW - 5;
   return (
     <g>
@@ -164,22 +169,17 @@ const ProducerBox = memo(function ProducerBox({
         className="pressable"
       >
         <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 18} />
-        {percent === '' ? null : (
-          <SvgText
-            x={box.x + box.width - 11}
-            y={box.y + 22}
-            text={fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }))}
-            size={11}
-            color="var(--produce)"
-            anchor="end"
-          />
-        )}
+        {besideName === '' ? null : <SvgText x={box.x + box.width - 11} y={box.y + 22} text={besideName} size={11} color="var(--produce)" anchor="end" />}
         {refusal === null ? null : (
           <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
             <title>{refusal}</title>
           </rect>
         )}
-        {box.form === 'line' ? (
+        {box.form !== 'line' ? (
+          <FactRows rows={rows} box={box} top={41} inset={14} />
+        ) : belowName !== '' ? (
+          <SvgText x={box.x + 14} y={box.y + 38} text={belowName} size={11} color="var(--produce)" />
+        ) : (
           <SvgText
             x={box.x + 14}
             y={box.y + 38}
@@ -188,8 +188,6 @@ const ProducerBox = memo(function ProducerBox({
             size={11}
             color={word === '' && refusal !== null ? 'var(--out)' : 'var(--ink-2)'}
           />
-        ) : (
-          <FactRows rows={rows} box={box} top={41} inset={14} />
         )}
         {box.form === 'line' ? null : trouble === '' ? (
           <WaitingMeter count={producer.waitingRecordCount} x={box.x + 14} y={lastY} width={box.width - 25} />
@@ -301,12 +299,13 @@ interface ConsumerBoxProps {
   readonly box: ColumnBox;
   readonly short: string;
   readonly port: PortSide;
+  readonly form: StageLayout['form'];
 }
 
 /** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
 const LEAST_NAMED_WIDTH = 96;
 
-const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port: side }: ConsumerBoxProps) {
+const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port: side, form }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
@@ -321,13 +320,19 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port
   const isNarrow = box.form === 'line' && box.width < LEAST_NAMED_WIDTH;
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
   const shortWidth = measure(short, { size: 11, bold: true });
-  const dropX = box.x + (isNarrow ? 11 : box.width - 22 - shortWidth);
+  const dropX = box.x + (isNarrow ? 7 : box.width - 22 - shortWidth);
   const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
   const partitions = partitionTexts(consumer.positions);
   // Beside the short name, or else beside what is unread, which has room for two digits so that nothing changes as it comes and goes.
   const taken = isNarrow ? 14 + shortWidth : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
-  const assigned = box.form === 'line' && word === '' ? fitting(partitions, box.width - 24 - taken) : '';
-  const line = rows.length === 0 && consumer.member !== null ? nothing : `${words.stage.unread} ${unread}`;
+  // A phone has no frame that says how the group stands, and a narrow box no name that tells it from the next.
+  const isRebalancing = usePlayground(({ view }) => form === 'phone' && rebalances(view, consumer.group)) && word === '' && rows.length > 0;
+  const isToldApart = usePlayground(({ view }) => isNarrow && view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
+  const assigned = box.form === 'line' && word === '' && (isNarrow || !isRebalancing) ? fitting(partitions, box.width - 24 - taken) : '';
+  const reading = isToldApart ? words.stage.reads[consumer.isolation] : `${words.stage.unread} ${unread}`;
+  const rebalancing = isNarrow ? words.stage.memberShort.rebalancing : words.stage.groupStates.rebalancing;
+  const line = isRebalancing ? rebalancing : rows.length === 0 && consumer.member !== null ? nothing : reading;
+  const inset = isNarrow ? 8 : 12;
   if (rows.length === 0) rows.push({ name: nothing, value: '', color: 'var(--ink-3)' });
   rows.push(
     word === ''
@@ -350,7 +355,14 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port
           <SvgText x={box.x + box.width - 8} y={box.y + (isNarrow ? 22 : 38)} text={assigned} size={11} color="var(--fetch)" anchor="end" />
         )}
         {box.form === 'line' ? (
-          <SvgText x={box.x + 12} y={box.y + 38} text={word === '' ? line : word} room={box.width - 16} size={11} color="var(--ink-2)" />
+          <SvgText
+            x={box.x + inset}
+            y={box.y + 38}
+            text={word === '' ? line : word}
+            room={box.width - inset - 4}
+            size={11}
+            color={isRebalancing ? 'var(--control)' : 'var(--ink-2)'}
+          />
         ) : (
           <FactRows rows={rows} box={box} top={41} inset={12} />
         )}

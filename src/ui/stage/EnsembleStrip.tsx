@@ -23,8 +23,9 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
   const quorum = ensemble.inQuorumCount > 0 ? words.stage.quorum(ensemble.inQuorumCount, ensemble.servers.length, spare) : words.stage.noQuorum;
   const isOnEdge = spare === 0 && ensemble.servers.length > 1;
   const color = ensemble.inQuorumCount <= ensemble.servers.length / 2 ? 'var(--out)' : isOnEdge ? 'var(--dirty)' : 'var(--isr)';
-  if (layout.form === 'phone')
-    return <PhoneStrip strip={strip} quorum={`${ensemble.inQuorumCount}/${ensemble.servers.length}`} spoken={quorum} color={color} />;
+  // A server without a quorum may well be alive, which “0/3” would deny.
+  const short = ensemble.inQuorumCount > 0 ? `${ensemble.inQuorumCount}/${ensemble.servers.length}` : quorum;
+  if (layout.form === 'phone') return <PhoneStrip strip={strip} quorum={short} spoken={quorum} color={color} />;
   return (
     <g>
       <rect

@@ -76,7 +76,7 @@ describe('what a broker believes', () => {
     const { broker, replica, partition } = pick(FAILOVER, 1);
     const empty = { ...replica, role: 'none' as const, epochs: [], leaderEpoch: -1 };
     const belief = beliefOf(en, { broker, replica: empty, partition, truth: FAILOVER.truth, look: 'dead', isLeaderSilent: false });
-    expect(belief).toEqual({ kind: 'disk', title: 'keeps no records', detail: '', short: 'keeps no records', least: en.stage.belief.least.nothing });
+    expect(belief).toEqual({ kind: 'disk', title: 'keeps no records', detail: '', short: 'keeps no records', least: en.stage.belief.least.empty });
   });
 
   test('[R3] who agrees with ZooKeeper is never stale; nor is all well when the leader is silent, or it is a zombie itself', () => {

@@ -131,7 +131,7 @@ function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
       : replica.logEndOffset > replica.logStartOffset
         ? belief.keeps(replica.logEndOffset - 1)
         : belief.empty;
-  if (lastEpoch < 0) return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.nothing };
+  if (lastEpoch < 0) return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.empty };
   const title = replica.role === 'leader' ? belief.diskLeads(replica.leaderEpoch) : belief.diskKept(lastEpoch);
   const least = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch);
   return { kind: 'disk', title, detail, short: `${belief.least.disk} ${least}`, least };

@@ -35,3 +35,8 @@ export function refusalOf({ events, nowUs }: Pick<View, 'events' | 'nowUs'>, pro
   }
   return null;
 }
+
+/** As the group's coordinator has it. */
+export function rebalances({ groups }: Pick<View, 'groups'>, group: string | null): boolean {
+  return groups.some(({ groupId, state }) => groupId === group && state !== 'Stable' && state !== 'Empty' && state !== 'Dead');
+}

@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { beforeEach, expect, test } from 'vitest';
 import { startPlayground } from '../../playground/playground.ts';
 import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import type { GroupView } from '../../projection/groups/groups-view.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
@@ -16,7 +17,7 @@ import { layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { trackPath, trackThrough } from '../layout/track.ts';
 import { BrokerCard } from './BrokerCard.tsx';
-import { Cables } from './Cables.tsx';
+import { CableLabels, Cables } from './Cables.tsx';
 import { castKeeper } from './cast.ts';
 import { Clients } from './Clients.tsx';
 import { DenseCard } from './DenseCard.tsx';
@@ -176,4 +177,64 @@ test('[R7] the narrowest card has one count: of those out of sync, where there a
     ({ cards: [placed], card }) => placed && <DenseCard placed={placed} card={{ ...card, width: 50 }} focus={null} hasButton={false} />,
   );
   expect(all('text[y="38"]').map((text) => text.getAttribute('style'))).toEqual([expect.stringContaining('--out')]);
+});
+
+test('[R3] on a phone a broker without a replica is not said to believe, and an ensemble without a quorum is not counted', () => {
+  const { all } = draw(PHONE, cardsAndStrip, ({ brokers, ensemble }) => ({
+    brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, replicas: [] } : row)),
+    ensemble: { ...ensemble, inQuorumCount: 0 },
+  }));
+  expect(all('[data-host=b3]')[0]?.textContent).toMatch(/role:no replica$/);
+  expect(all('svg')[0]?.textContent).toMatch(/^ZooKeeperno quorum/);
+});
+
+const clients = (layout: StageLayout): ReactNode => <Clients layout={layout} />;
+
+test('[R14] a phone’s producer whose name leaves no room says the size below it', () => {
+  const compression = { codec: 'snappy', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
+  const { all } = draw(PHONE, clients, ({ producers }) => ({
+    producers: producers.slice(0, 1).flatMap((row) => [1, 2, 3, 4, 5].map((n) => ({ ...row, host: `p${n}`, name: 'snappy', compression }))),
+    consumers: [],
+  }));
+  expect(all('[data-host=p1]')[0]?.textContent).toMatch(/23%$/);
+});
+
+test('[R14] a phone’s narrow consumers say what each reads, where they differ in that', () => {
+  const levels = ['read_committed', 'read_uncommitted'] as const;
+  const { all } = draw(PHONE, clients, ({ producers, consumers }) => ({
+    producers: producers.slice(0, 1),
+    consumers: consumers.slice(0, 1).flatMap((row) => levels.map((isolation) => ({ ...row, host: isolation, isolation }))),
+  }));
+  expect(all('[data-host=read_committed] text').at(-1)?.textContent).toBe('committed');
+  expect(all('[data-host=read_uncommitted] text').at(-1)?.textContent).toMatch(/uncommitted$/);
+});
+
+test.each([
+  ['PreparingRebalance', true],
+  ['Reconciling', true],
+  ['Stable', false],
+] as const)('[R14] a phone’s consumer says whether its group rebalances: %s', (state, says) => {
+  const group: GroupView = {
+    groupId: 'billing',
+    coordinator: null,
+    partition: 0,
+    protocol: 'classic',
+    state,
+    generationId: 1,
+    protocolName: null,
+    members: [],
+    offsets: [],
+    lag: 0,
+  };
+  const { all } = draw(PHONE, clients, ({ consumers }) => ({ consumers: consumers.slice(0, 1).map((row) => ({ ...row, group: 'billing' })), groups: [group] }));
+  expect(all('svg')[0]?.textContent.includes('rebalanc')).toBe(says);
+});
+
+test('[R5] on a phone the cut cables of one broker have one label', () => {
+  const { all } = draw(
+    PHONE,
+    (layout) => <CableLabels layout={layout} />,
+    () => ({ links: ['b1', 'b2'].map((a) => ({ a, b: 'b3', cut: 'both', slow: false })) }),
+  );
+  expect(all('text').map((text) => text.textContent)).toEqual(['b3 ↔ b1, b2']);
 });
