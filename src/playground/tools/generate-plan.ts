@@ -54,9 +54,14 @@ function brokersIn(listed: string): readonly number[] {
   return ids;
 }
 
+/** Kafka's tool passes over every other field. */
+function knownFieldsOf(source: string): unknown {
+  return JSON.parse(JSON.stringify(JSON.parse(source), ['version', 'topics', 'topic']));
+}
+
 function topicsIn(source: string): readonly string[] {
   if (jsonProblem(source) !== null) throw new ToolError('AdminOperationException', 'The input string is not a valid JSON');
-  const parsed = topicsParser(JSON.parse(source), '');
+  const parsed = topicsParser(knownFieldsOf(source), '');
   if (!parsed.ok) throw new UsageError(`Failed to parse the topics JSON: ${parsed.path} ${parsed.reason}`);
   const { version = 1, topics = [] } = parsed.value;
   if (version !== 1) throw new ToolError('AdminOperationException', `Not supported version field value ${version}`);

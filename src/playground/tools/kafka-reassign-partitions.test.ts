@@ -6,6 +6,7 @@ import { projectView } from '../../projection/project.ts';
 import { threeBrokers } from '../scenarios/building-blocks.ts';
 import { readMoves } from '../import/read-plan.ts';
 import { runTool } from './run-tool.ts';
+import { throttleMoves } from './throttle-moves.ts';
 import type { ToolAnswer } from './tool.ts';
 
 const TOOL = 'kafka-reassign-partitions';
@@ -124,5 +125,38 @@ describe('kafka-reassign-partitions on a running cluster', () => {
     expect(shell.type(`${TOOL} --verify ${plan}`)[1]).toBe('Reassignment of partition orders-0 is completed.');
     shell.wait(1000);
     expect(configs('--topic orders') + configs('--broker 3')).not.toContain('throttled');
+  });
+});
+
+describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
+  const shell = terminal();
+  const plan = `--reassignment-json-file '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,3]}]}'`;
+
+  test('[R8] fields that it does not know are passed over', () => {
+    const topics = `--topics-to-move-json-file '{"note":1,"topics":[{"topic":"orders","why":"full"}]}'`;
+    expect(shell.type(`${TOOL} --generate ${topics} --broker-list 1,2`)[0]).toBe('Current partition replica assignment');
+  });
+
+  test('[R8] of several forbidden options the first that was typed is named', () => {
+    expect(shell.type(`${TOOL} --list --throttle 1 --broker-list 1`)[0]).toBe(`Option "[throttle]" can't be used with action "[list]"`);
+  });
+
+  test('[R8] a throttle may be the greatest long', () => {
+    expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775808`)[0]).toContain('Cannot parse argument');
+    expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775807`)).toContain('The inter-broker throttle limit was set to 9223372036854775807 B/s');
+  });
+
+  test('[R8] every broker is given the throttle before a dead one makes it fail', () => {
+    const row = { topic: 'orders', partition: 0 };
+    const run = throttleMoves({ plan: [{ ...row, replicas: [2, 3] }], current: [{ ...row, replicas: [1, 2] }], underWay: new Map() }, 5n);
+    const asked: unknown[] = [];
+    expect(() => {
+      for (let step = run.next(); step.done !== true; ) {
+        const broker = 'broker' in step.value ? step.value.broker : null;
+        asked.push(broker);
+        step = run.next(broker === 1 ? { ok: false, error: 'REQUEST_TIMED_OUT', message: 'no answer' } : { ok: true, text: '' });
+      }
+    }).toThrow('no answer');
+    expect(asked).toEqual([null, 1, 2, 3]);
   });
 });

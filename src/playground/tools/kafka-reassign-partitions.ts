@@ -6,7 +6,7 @@ import { generatePlan } from './generate-plan.ts';
 import { existingOf, expectInline, inOrder, nameOf, planAsJson, presentOf, type ReassignmentPlan } from './reassignment-plan.ts';
 import { throttleMoves } from './throttle-moves.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import { askAll, duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 
 const PERMITTED = {
   generate: ['topics-to-move-json-file', 'broker-list', 'disable-rack-aware'],
@@ -35,8 +35,9 @@ export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): 
   const action = options.action(['generate', 'execute', 'verify', 'cancel', 'list'], '--generate, --execute, --verify, --cancel, --list');
   if (action === 'generate') options.require('topics-to-move-json-file', 'broker-list');
   else if (action !== 'list') options.require('reassignment-json-file');
-  for (const name of Object.values(PERMITTED).flat())
-    if (options.has(name) && !PERMITTED[action].some((one) => one === name)) throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
+  const ofSomeAction: readonly string[] = Object.values(PERMITTED).flat();
+  for (const name of options.names())
+    if (ofSomeAction.includes(name) && !PERMITTED[action].some((one) => one === name)) throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
   const lines: string[] = [];
   try {
     if (action === 'list') return expectDone(yield { type: 'listPartitionReassignments' }).split('\n');
@@ -75,8 +76,8 @@ function* execute({ plan, options, site, lines }: Work): Asking<void> {
   const planned = new Set(plan.map(nameOf));
   lines.push('Current partition replica assignment', '', planAsJson(current.filter((row) => planned.has(nameOf(row)))), '');
   lines.push('Save this to use as the --reassignment-json-file option during rollback');
-  const throttle = options.number('throttle') ?? -1;
-  if (throttle >= 0) {
+  const throttle = BigInt(options.one('throttle') ?? -1);
+  if (throttle >= 0n) {
     lines.push(VERIFY_LATER);
     yield* throttleMoves({ plan, current, underWay }, throttle);
     lines.push(`The inter-broker throttle limit was set to ${throttle} B/s`);
@@ -139,7 +140,7 @@ function* clearThrottles({ plan, options, site, lines }: Work, begun: string): A
   if (options.has('preserve-throttles')) return;
   const brokers = [...new Set([...site.brokerIds, ...plan.flatMap(({ replicas }) => replicas)])].sort((a, b) => a - b);
   lines.push(`${begun}Clearing broker-level throttles on broker${plural(brokers)} ${brokers.join(',')}`);
-  for (const broker of brokers) expectDone(yield { type: 'alterConfig', broker, remove: BROKER_THROTTLES });
+  yield* askAll(brokers.map((broker) => ({ type: 'alterConfig', broker, remove: BROKER_THROTTLES })));
   const topics = hashOrderBy([...new Set(plan.map(({ topic }) => topic))], javaHashCode);
   lines.push(`Clearing topic-level throttles on topic${plural(topics)} ${topics.join(',')}`);
   for (const topic of topics) expectDone(yield { type: 'alterConfig', topic, remove: TOPIC_THROTTLES });

@@ -1,5 +1,5 @@
 import { nameOf, type ReassignmentPlan } from './reassignment-plan.ts';
-import { expectDone, type Asking } from './tool.ts';
+import { askAll, expectDone, type Asking } from './tool.ts';
 
 /** Who has a partition, and who is to copy it. */
 interface Copying {
@@ -20,7 +20,7 @@ export interface Moves {
  * `--throttle` (KIP-73): of the plan and of all that moves already, the replicas that have a partition are throttled as leaders and those that get it
  * as followers, and each of their brokers is given the rate.
  */
-export function* throttleMoves(moves: Moves, bytesPerSecond: number): Asking<void> {
+export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): Asking<void> {
   const all = copyingOf(moves);
   for (const topic of new Set(all.map((one) => one.topic))) {
     const replicas = (side: 'sources' | 'destinations'): string =>
@@ -33,7 +33,7 @@ export function* throttleMoves(moves: Moves, bytesPerSecond: number): Asking<voi
   }
   const set = { 'leader.replication.throttled.rate': String(bytesPerSecond), 'follower.replication.throttled.rate': String(bytesPerSecond) };
   const brokers = new Set(all.flatMap(({ sources, destinations }) => [...sources, ...destinations]));
-  for (const broker of [...brokers].sort((a, b) => a - b)) expectDone(yield { type: 'alterConfig', broker, set });
+  yield* askAll([...brokers].sort((a, b) => a - b).map((broker) => ({ type: 'alterConfig', broker, set })));
 }
 
 function copyingOf({ plan, current, underWay }: Moves): readonly Copying[] {

@@ -111,6 +111,12 @@ export function optionsOf(tool: ToolName): Readonly<Record<string, OptionValue>>
 /** Words that make no sense to a tool: it prints the message and does nothing (CommandLineUtils, jopt-simple). */
 export class UsageError extends Error {}
 
+/** A rate may be any of Java's longs, for it is handed on as a text; other numbers are reckoned with. */
+function isNumberFor(name: string, text: string): boolean {
+  if (name !== 'throttle') return /^[+-]?\d{1,15}$/.test(text);
+  return /^[+-]?\d+$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
+}
+
 /** Options of a command line: `--topic shop --if-exists`; one that stands twice has several values. */
 export class ToolOptions {
   readonly tool: ToolName;
@@ -131,13 +137,18 @@ export class ToolOptions {
       if (value === 'nothing') continue;
       const text = given ?? words[++i];
       if (text === undefined || (given === undefined && text.startsWith('--'))) throw new UsageError(`Option ${name} requires an argument`);
-      if (value === 'number' && !/^[+-]?\d{1,15}$/.test(text)) throw new UsageError(`Cannot parse argument '${text}' of option ${name}`);
+      if (value === 'number' && !isNumberFor(name, text)) throw new UsageError(`Cannot parse argument '${text}' of option ${name}`);
       list.push(text);
     }
   }
 
   has(name: string): boolean {
     return this.values.has(name);
+  }
+
+  /** In the order in which they were typed. */
+  names(): readonly string[] {
+    return [...this.values.keys()];
   }
 
   all(name: string): readonly string[] {

@@ -59,6 +59,13 @@ export function expectDone(answer: ToolAnswer): string {
   return answer.text;
 }
 
+/** Asks for all of them, and only then fails with the first that was refused, as an admin client's `all()` does. */
+export function* askAll(commands: readonly Command[]): Asking<void> {
+  const answers: ToolAnswer[] = [];
+  for (const command of commands) answers.push(yield command);
+  for (const answer of answers) expectDone(answer);
+}
+
 /** What stands in a list more than once. */
 export function duplicatesOf<Item>(items: readonly Item[]): readonly Item[] {
   return [...new Set(items.filter((item, i) => items.indexOf(item) < i))];
