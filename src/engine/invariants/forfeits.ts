@@ -10,7 +10,7 @@ type Acknowledged = Extract<TraceRecord['event'], { readonly type: 'RecordsAckno
  * Counts records that were acknowledged with acks=1 and that a later leader lacks. No promise is broken by that and no claim is relaxed, so they are
  * kept apart from the losses; the reader is told of both.
  *
- * Simplified: what a deposed leader acknowledged goes uncounted once its successor has cleaned or deleted past it, and where that leader has cut it off
+ * `Simplified:` what a deposed leader acknowledged goes uncounted once its successor has cleaned or deleted past it, and where that leader has cut it off
  * and leads again before its answer arrives.
  */
 export function noteForfeits(ghosts: Ghosts, record: TraceRecord): void {

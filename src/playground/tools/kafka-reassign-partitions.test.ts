@@ -143,7 +143,9 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
 
   test('[R8] a throttle may be the greatest long', () => {
     expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775808`)[0]).toContain('Cannot parse argument');
-    expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775807`)).toContain('The inter-broker throttle limit was set to 9223372036854775807 B/s');
+    expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775807`)).toContain(
+      'The inter-broker throttle limit was set to 9223372036854775807 B/s',
+    );
   });
 
   test('[R8] every broker is given the throttle before a dead one makes it fail', () => {
@@ -151,7 +153,7 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
     const run = throttleMoves({ plan: [{ ...row, replicas: [2, 3] }], current: [{ ...row, replicas: [1, 2] }], underWay: new Map() }, 5n);
     const asked: unknown[] = [];
     expect(() => {
-      for (let step = run.next(); step.done !== true; ) {
+      for (let step = run.next(); step.done !== true;) {
         const broker = 'broker' in step.value ? step.value.broker : null;
         asked.push(broker);
         step = run.next(broker === 1 ? { ok: false, error: 'REQUEST_TIMED_OUT', message: 'no answer' } : { ok: true, text: '' });

@@ -37,7 +37,8 @@ export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): 
   else if (action !== 'list') options.require('reassignment-json-file');
   const ofSomeAction: readonly string[] = Object.values(PERMITTED).flat();
   for (const name of options.names())
-    if (ofSomeAction.includes(name) && !PERMITTED[action].some((one) => one === name)) throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
+    if (ofSomeAction.includes(name) && !PERMITTED[action].some((one) => one === name))
+      throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
   const lines: string[] = [];
   try {
     if (action === 'list') return expectDone(yield { type: 'listPartitionReassignments' }).split('\n');
