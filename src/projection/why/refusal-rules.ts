@@ -1,15 +1,19 @@
 import type { BrokerState } from '../../engine/broker/broker-state.ts';
 import { findTopic } from '../../engine/broker/metadata/metadata-cache.ts';
+import { effectiveMinIsr, isUnderMinIsr, maximalIsr } from '../../engine/broker/replication/partition.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { producerHeader } from '../../engine/log/batch-header.ts';
+import { uuidToBase64 } from '../../engine/log/partition-metadata.ts';
 import { findProducer, lastSequence } from '../../engine/log/producer-state.ts';
 import type { FetchRequestFetchTopic } from '../../engine/protocol/generated/fetch-request.ts';
+import type { Causes } from '../../engine/world/causes.ts';
 import { runningBrokers } from '../leaders.ts';
 import { lastWordOn } from './evidence.ts';
 import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { epochSteps } from './leader-rules.ts';
 import { endedStory, silenceStory, storyOf } from './story.ts';
-import type { WhyStep } from './why-view.ts';
+import type { WhyFact, WhyStep } from './why-view.ts';
 
 type Refused = RecordOf<'RequestRefused'>;
 
@@ -32,8 +36,9 @@ export function explainRequest(inquiry: Inquiry, refused: Refused): readonly Why
         ...epochSteps(inquiry, event, id.atUs),
       ];
     case 'NOT_LEADER_OR_FOLLOWER':
+      return notLeader(inquiry, refused);
     case 'FENCED_LEADER_EPOCH':
-      return [factStep(inquiry, { type: 'outOfDate', from: event.from }, { host, key, by: refused }), ...epochSteps(inquiry, event, id.atUs)];
+      return outOfDate(inquiry, refused);
     case 'KAFKA_STORAGE_ERROR': {
       const failed = lastTold(inquiry.told, 'LogDirFailed', (_, record) => record.host === host, id.atUs + 1);
       return failed === null ? [] : storyOf(inquiry, failed);
@@ -64,22 +69,45 @@ function toldUpTo({ told }: Inquiry, { id }: Refused): Pick<Inquiry, 'told'> {
   return { told: told.filter((record) => record.id.atUs <= id.atUs) };
 }
 
+function outOfDate(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
+  const { event, host, id } = refused;
+  return [factStep(inquiry, { type: 'outOfDate', from: event.from }, { host, key: keyOf(event), by: refused }), ...epochSteps(inquiry, event, id.atUs)];
+}
+
+/** The sender asked the wrong broker, or the right one before that had heard of it, or for a topic that is being deleted. */
+function notLeader(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
+  const { event, host, id } = refused;
+  const key = keyOf(event) ?? '';
+  const elected = lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === key, id.atUs);
+  if (elected?.event.leader !== event.brokerId) return outOfDate(inquiry, refused);
+  const deleted = lastTold(inquiry.told, 'TopicDeletionQueued', (one, record) => one.topic === event.topic && record.id.atUs > elected.id.atUs, id.atUs);
+  if (deleted !== null) return storyOf(inquiry, deleted);
+  const broker = refuser(inquiry, refused);
+  if (broker === undefined || mapGet(broker.partitions, key)?.role.kind === 'leader') return epochSteps(inquiry, event, id.atUs);
+  const unaware = factStep(inquiry, { type: 'leadsUnawares', brokerId: event.brokerId }, { host, key, by: refused });
+  const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > elected.id.atUs, id.atUs);
+  return [unaware, ...(started === null ? storyOf(inquiry, elected) : [eventStep(started), ...endedStory(inquiry, host, id.atUs)])];
+}
+
 /** How many were in sync and how many were asked for, as the leader had both when it refused; and who was missing because of what. */
 function tooFew(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
   const leader = refuser(inquiry, refused);
   const then = leader === undefined ? undefined : mapGet(leader.partitions, key);
-  if (then?.role.kind !== 'leader') return [];
+  if (leader === undefined || then?.role.kind !== 'leader') return [];
   const isr = then.role.committedIsr;
   const by = lastWordOn(toldUpTo(inquiry, refused), event);
-  const fact = factStep(inquiry, { type: 'underMinIsr', count: isr.length, minIsr: then.log.config.minInsyncReplicas }, { host, key, by });
+  const counts = { count: isr.length, minIsr: then.log.config.minInsyncReplicas };
+  const needed = effectiveMinIsr(then, leader.features);
+  const lack: WhyFact = needed < counts.minIsr ? { type: 'underAllReplicas', ...counts, replicaCount: needed } : { type: 'underMinIsr', ...counts };
+  const fact = factStep(inquiry, lack, { host, key, by });
   const missing = then.replicas
     .filter((brokerId) => !isr.includes(brokerId))
     .flatMap((brokerId) => {
-      const silence = silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', id.atUs);
+      const silence = silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', id.atUs, [host]);
       if (silence.length > 0) return silence;
-      // It runs again and is not back yet: the story of its leaving ends at what took it away.
+      // It runs again and is not back yet, or is cut off from ZooKeeper: the story of its leaving ends at what took it away.
       const left = lastTold(
         inquiry.told,
         'IsrChanged',
@@ -91,7 +119,7 @@ function tooFew(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   return [fact, ...(missing.length > 0 || by === null ? missing : storyOf(inquiry, by))];
 }
 
-/** Followers did not fetch: they follow another one by now, or are silent, or are not ready after a start. */
+/** Too few were in sync, or members of the ISR did not fetch: they follow another one by now, or are silent, or are not ready after a start. */
 function timedOut(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
@@ -103,8 +131,13 @@ function timedOut(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   }
   const brokers = brokersAt(inquiry, refused);
   const leader = brokers.find(({ identity }) => identity.brokerId === event.brokerId);
-  const followers = (leader === undefined ? undefined : mapGet(leader.partitions, key))?.replicas.filter((brokerId) => brokerId !== event.brokerId) ?? [];
-  const silences = followers.flatMap((brokerId) => {
+  const then = leader === undefined ? undefined : mapGet(leader.partitions, key);
+  if (leader === undefined || then?.role.kind !== 'leader') return [fact];
+  if (leader.features.holdsBelowMinIsr && isUnderMinIsr(then, then.role, leader.features))
+    return [fact, factStep(inquiry, { type: 'waterHeld' }, { host, key, by: refused }), ...tooFew(inquiry, refused)];
+  const isr = maximalIsr(then.role);
+  const behind = then.role.followers.filter(({ brokerId, logEndOffset }) => isr.includes(brokerId) && logEndOffset < then.log.logEndOffset);
+  const silences = behind.flatMap(({ brokerId }) => {
     const follower = hostOfBroker(inquiry, brokerId) ?? '';
     const silence = silenceStory(inquiry, follower, id.atUs, [host]);
     return silence.length > 0 || brokers.some(({ identity }) => identity.brokerId === brokerId) ? silence : endedStory(inquiry, follower, id.atUs);
@@ -137,10 +170,30 @@ function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
     record.id.atUs >= sinceUs || story.some((step) => step.event?.machine === record.id.machine && step.event.step === record.id.step);
   const isIt = (one: Refused['event'], record: TraceRecord): boolean =>
     one.api === 'Produce' && one.from === from && keyOf(one) === key && !LEAVE_NO_GAP.has(one.error) && isOpen(record);
-  const earlier = lastTold(inquiry.told.slice(0, inquiry.told.indexOf(refused)), 'RequestRefused', isIt);
-  if (earlier === null) return [gap, ...story];
+  const causes = causesOfEvent(inquiry, id.atUs);
+  const sequence = sequenceOf(causes, refused);
+  // Without a written batch in sight the missing one may be older than all that is searched: then only its sequence makes a batch an earlier one.
+  const isEarlier = (one: Refused): boolean => {
+    const its = sequenceOf(causes, one);
+    return its === null || sequence === null ? written !== null : its < sequence;
+  };
+  const earlier = inquiry.told
+    .slice(0, inquiry.told.indexOf(refused))
+    .filter((record): record is Refused => record.event.type === 'RequestRefused' && isIt(record.event, record))
+    .findLast(isEarlier);
+  if (earlier === undefined) return [gap, ...story];
   const fact = { type: 'batchRefused', brokerId: earlier.event.brokerId, error: earlier.event.error } as const;
   return [gap, factStep(inquiry, fact, { host: earlier.host, key, by: earlier }), ...explainRequest(inquiry, earlier)];
+}
+
+/** The first sequence of the batch that was refused as it came. */
+function sequenceOf(causes: Causes, { event, id }: Refused): number | null {
+  const input = causes.stepOf(id)?.input;
+  const message = input?.type === 'packet' ? input.packet.message : null;
+  if (message?.kind !== 'request' || message.api !== 'Produce') return null;
+  const data = message.body.topicData.find(({ name }) => name === event.topic)?.partitionData.find(({ index }) => index === event.partition);
+  const batch = data?.records?.[0];
+  return batch === undefined ? null : producerHeader(batch).baseSequence;
 }
 
 /** The last batch of this producer that any leader of the partition wrote. */
@@ -184,19 +237,31 @@ function unknownPartition(inquiry: Inquiry, refused: Refused): readonly WhyStep[
   return [unheard, factStep(inquiry, { type: 'startsBlank' }, { host, key, by: started }), eventStep(started), ...endedStory(inquiry, host, id.atUs)];
 }
 
-/** The latest election of the partition that was asked for. A fetch names it by its topic's id, or not at all where its session has it. */
+/** The latest election of the partition that was asked for. A fetch names it by its topic's id, or not at all where its session has it: null where that leaves a doubt. */
 function meantBy(inquiry: Inquiry, refused: Refused): RecordOf<'LeaderElected'> | null {
   const { event, id } = refused;
   if (event.topic !== '') return lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === keyOf(event), id.atUs);
   const metadata = refuser(inquiry, refused)?.metadata;
   if (metadata === undefined) return null;
-  const isUnknown = (one: RecordOf<'LeaderElected'>['event']): boolean =>
-    one.partition === event.partition && one.replicas.includes(event.brokerId) && findTopic(metadata, one.topic)?.topicId !== one.topicId;
-  const named = fetchedTopics(inquiry, refused).map(({ topicId }) => topicId);
-  return (
-    lastTold(inquiry.told, 'LeaderElected', (one) => isUnknown(one) && named.includes(one.topicId), id.atUs) ??
-    lastTold(inquiry.told, 'LeaderElected', isUnknown, id.atUs)
+  // Events spell a topic's id as Kafka prints it, metadata and requests in hex.
+  const isUnknown = (one: RecordOf<'LeaderElected'>['event']): boolean => {
+    if (one.partition !== event.partition || !one.replicas.includes(event.brokerId)) return false;
+    const known = findTopic(metadata, one.topic);
+    return known === null || uuidToBase64(known.topicId) !== one.topicId;
+  };
+  const named = fetchedTopics(inquiry, refused)
+    .filter(({ partitions }) => partitions.some(({ partition }) => partition === event.partition))
+    .flatMap(({ topicId }) => lastTold(inquiry.told, 'LeaderElected', (one) => isUnknown(one) && one.topicId === uuidToBase64(topicId), id.atUs) ?? []);
+  // Refusals of one fetch that read alike come in the order in which it names their topics.
+  const alike = inquiry.told.filter(
+    (record) =>
+      record.id.machine === id.machine && record.id.step === id.step && record.event.type === 'RequestRefused' && keyOf(record.event) === keyOf(event),
   );
+  if (named.length === alike.length) return named[alike.indexOf(refused)] ?? null;
+  const latest = lastTold(inquiry.told, 'LeaderElected', isUnknown, id.atUs);
+  const isRival = (one: RecordOf<'LeaderElected'>['event']): boolean =>
+    isUnknown(one) && one.topic !== latest?.event.topic && lastTold(inquiry.told, 'TopicDeletionQueued', ({ topic }) => topic === one.topic, id.atUs) === null;
+  return lastTold(inquiry.told, 'LeaderElected', isRival, id.atUs) === null ? latest : null;
 }
 
 /** What the fetch named that was refused as it came. */
@@ -206,9 +271,9 @@ function fetchedTopics(inquiry: Inquiry, { id }: Refused): readonly FetchRequest
   return message?.kind === 'request' && message.api === 'Fetch' ? message.body.topics : [];
 }
 
-/** An offset that only an earlier leader had, or that was deleted. Null where the request does not name one outside of the log. */
+/** An offset that only an earlier leader had, that a follower has yet to copy, or that was deleted. Null where the request does not name one outside of the log. */
 function outOfRange(inquiry: Inquiry, refused: Refused): readonly WhyStep[] | null {
-  const { event, host, id } = refused;
+  const { event, host } = refused;
   const key = keyOf(event) ?? '';
   const broker = refuser(inquiry, refused);
   const log = broker === undefined ? undefined : mapGet(broker.partitions, key)?.log;
@@ -221,10 +286,24 @@ function outOfRange(inquiry: Inquiry, refused: Refused): readonly WhyStep[] | nu
   const isAbove = offset > log.logEndOffset;
   const bound = isAbove ? log.logEndOffset : log.logStartOffset;
   const fact = factStep(inquiry, { type: 'outOfRange', from: event.from, brokerId: event.brokerId, offset, bound }, { host, key, by: refused });
-  if (isAbove) return [fact, ...epochSteps(inquiry, event, id.atUs)];
+  if (isAbove) return [fact, ...beyondEnd(inquiry, refused, offset)];
   const deleted = toldUpTo(inquiry, refused).told.findLast(
     (record) =>
       record.host === host && keyOf(record.event) === key && (record.event.type === 'SegmentsDeleted' || record.event.type === 'LogStartOffsetIncremented'),
   );
   return [fact, ...(deleted === undefined ? [] : [eventStep(deleted)])];
+}
+
+/** Why a log ends before an offset; nothing where no log is known to have reached it. */
+function beyondEnd(inquiry: Inquiry, refused: Refused, offset: number): readonly WhyStep[] {
+  const { event, host, id } = refused;
+  const key = keyOf(event) ?? '';
+  const leaders = brokersAt(inquiry, refused).filter(({ partitions }) => mapGet(partitions, key)?.role.kind === 'leader');
+  if (!leaders.some(({ identity }) => identity.brokerId === event.brokerId)) {
+    const isThere = leaders.some(({ partitions }) => (mapGet(partitions, key)?.log.logEndOffset ?? 0) >= offset);
+    return isThere ? [factStep(inquiry, { type: 'followsBehind', brokerId: event.brokerId }, { host, key, by: refused })] : [];
+  }
+  const reaches = ({ event: one }: TraceRecord): boolean => one.type === 'RecordsAppended' && keyOf(one) === key && one.logEndOffset >= offset;
+  const reached = causesOfEvent(inquiry, id.atUs).lastStep(({ traces }) => traces.some(reaches), { atUs: id.atUs, withinUs: RETRIED_US });
+  return reached === null ? [] : epochSteps(inquiry, event, id.atUs);
 }

@@ -1,10 +1,11 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { brokerPath } from '../../engine/protocol/znodes.ts';
+import { brokerPath, CONTROLLER_PATH } from '../../engine/protocol/znodes.ts';
 import type { CausedStep, Causes } from '../../engine/world/causes.ts';
+import type { Command } from '../../engine/world/command.ts';
 import type { MessageView, ToldEvent, TraceEvent } from '../view.ts';
 import { registeredBroker } from '../narration/words.ts';
 import { brokersIn, concernOf, SAYS_ITS_COMMAND, weightiest, type Concern } from './bearing.ts';
-import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry } from './inquiry.ts';
+import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry, type RecordOf } from './inquiry.ts';
 import { silencedBy } from './silence.ts';
 import type { WhyStep } from './why-view.ts';
 
@@ -41,7 +42,7 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
     const cause = causes.causeOf(step, effect, concern.key);
     const isOwn = effect === null || !tookUpWaiting(step, cause);
     const isStart = step.origin.type === 'start';
-    const news = effect === null ? record : isOwn && !isStart ? weightiest(step.traces, concern) : null;
+    const news = effect === null ? record : isOwn && !isStart ? ownExpiry(inquiry, causes, told, weightiest(step.traces, concern)) : null;
     if (news !== null) {
       giveMessage(told, carried);
       carried = null;
@@ -64,7 +65,7 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
       const { commandId } = step.origin;
       const command = inquiry.world.commands[commandId]?.command;
       // A machine that is killed, stopped or cut off says so itself.
-      if (command !== undefined && (news === null || !SAYS_ITS_COMMAND.has(news.event.type)))
+      if (command !== undefined && !createsAnother(command, told) && (news === null || !SAYS_ITS_COMMAND.has(news.event.type)))
         told.push({ fact: { type: 'command', command }, event: step.id, host: hostOf(inquiry, step), key: null, message: null });
       return told;
     }
@@ -82,9 +83,24 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
   return told;
 }
 
+/** Sessions expire together, at a tick. Of those the one is meant that the way has just told of: by its id, by its broker, or as the last controller's. */
+function ownExpiry(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[], news: TraceRecord | null): TraceRecord | null {
+  const seen = told.at(-1)?.fact;
+  if (news?.event.type !== 'ZooKeeperSessionExpiring' || seen?.type !== 'event') return news;
+  const { event } = seen;
+  const isMeant = (closed: RecordOf<'ZooKeeperSessionClosed'>['event']): boolean => {
+    if ('sessionId' in event) return closed.sessionId === event.sessionId;
+    return event.type === 'ControllerElected' ? closed.ephemerals.includes(CONTROLLER_PATH) : brokersIn(event).includes(registeredBroker(closed) ?? -1);
+  };
+  const closed = inquiry.told.find(({ id, event: one }) => id.atUs >= news.id.atUs && one.type === 'ZooKeeperSessionClosed' && isMeant(one))?.event;
+  if (closed?.type !== 'ZooKeeperSessionClosed') return news;
+  const isIt = ({ event: one }: TraceRecord): boolean => one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.sessionId;
+  return causes.lastStep(({ traces }) => traces.some(isIt), { atUs: news.id.atUs + 1, withinUs: 2 })?.traces.find(isIt) ?? news;
+}
+
 /**
  * A watch fires for the first change, and the controller then reads all that there are. So where a way has just told that brokers came or went, it goes on at
- * the registration or the expired session of the one that it is about, or else of each; empty where it has told something else.
+ * the registration, the stop or the expired session of the one that it is about, or else of each; empty where it has told something else.
  */
 function brokerStories(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[]): readonly WhyStep[] {
   const seen = told.at(-1);
@@ -97,9 +113,10 @@ function brokerStories(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[
   return (meant === undefined ? event.brokerIds : [meant]).flatMap((brokerId) => {
     if (event.type === 'BrokerStartupHandled')
       return wayFrom(inquiry, causes, { ...way, start: causes.lastStep((step) => registers(step, brokerId), before), record: null });
-    const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, before.atUs)?.event;
-    if (closed?.expired !== true) return [];
-    const isIt = ({ event: one }: TraceRecord): boolean => one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.sessionId;
+    const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, before.atUs);
+    if (closed === null) return [];
+    if (!closed.event.expired) return silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', closed.id.atUs, []);
+    const isIt = ({ event: one }: TraceRecord): boolean => one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.event.sessionId;
     const start = causes.lastStep(({ traces }) => traces.some(isIt), before);
     return wayFrom(inquiry, causes, { ...way, start, record: start?.traces.find(isIt) ?? null });
   });
@@ -113,6 +130,12 @@ function registers({ input }: CausedStep, brokerId: number): boolean {
   const message = input.type === 'packet' ? input.packet.message : null;
   const operations = message?.kind === 'zkRequest' && message.operation.op === 'multi' ? message.operation.operations : [];
   return operations.some((one) => one.op === 'create' && one.path === brokerPath(brokerId));
+}
+
+/** The controller reads all new topics at the watch that fired for the first. */
+function createsAnother(command: Command, told: readonly WhyStep[]): boolean {
+  const last = told.at(-1)?.fact;
+  return command.type === 'createTopic' && last?.type === 'event' && last.event.type === 'TopicCreated' && last.event.topic !== command.topic;
 }
 
 function hostOf({ world }: Inquiry, { id }: CausedStep): string | null {

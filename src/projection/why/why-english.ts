@@ -101,6 +101,11 @@ export const whyEnglish: WhyWords = {
         : say`Broker ${fact.writer} had written it, but broker ${fact.brokerId} had no copy.`,
     unheardOf: (fact) => say`Broker ${fact.brokerId} had not yet heard of ${fact.key} from the controller (UpdateMetadata).`,
     noSuchPartition: (fact) => say`Broker ${fact.brokerId} knew no partition ${fact.key}.`,
+    waterHeld: () => say`The high watermark stands still while too few replicas are in sync.`,
+    underAllReplicas: (fact) =>
+      say`Only ${fact.count} of ${fact.replicaCount} replicas ${fact.count === 1 ? 'is' : 'are'} in sync, and min.insync.replicas=${fact.minIsr} asks for all of them.`,
+    leadsUnawares: (fact) => say`Broker ${fact.brokerId} had not yet heard that it is the leader (LeaderAndIsr).`,
+    followsBehind: (fact) => say`Broker ${fact.brokerId} was a follower, and had not copied that far yet.`,
     startsBlank: () => say`A broker starts without metadata: it keeps them in memory only.`,
     deposed: (fact) => say`Broker ${fact.brokerId} had not heard that ${leader(fact.leader)} had taken its place as the leader.`,
     outOfRange: (fact) =>

@@ -120,6 +120,13 @@ export type RefusalFact =
   | { readonly type: 'unheardOf'; readonly brokerId: BrokerId; readonly key: PartitionKey }
   | { readonly type: 'noSuchPartition'; readonly brokerId: BrokerId; readonly key: PartitionKey }
   | { readonly type: 'startsBlank' }
+  | { readonly type: 'waterHeld' }
+  /** min.insync.replicas is more than there are replicas, and so asks for all of them. */
+  | { readonly type: 'underAllReplicas'; readonly count: number; readonly replicaCount: number; readonly minIsr: number }
+  /** The controller has elected it, and it does not act as the leader yet. */
+  | { readonly type: 'leadsUnawares'; readonly brokerId: BrokerId }
+  /** A follower was asked for an offset that its leader has. */
+  | { readonly type: 'followsBehind'; readonly brokerId: BrokerId }
   /** It acts as the leader, and the controller has elected another one. */
   | { readonly type: 'deposed'; readonly brokerId: BrokerId; readonly leader: BrokerId }
   /** `bound`: the end of the log for an offset above it, else its start. */

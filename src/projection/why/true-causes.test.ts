@@ -1,0 +1,178 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import { consumerOf, controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../../playground/scenarios/building-blocks.ts';
+import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
+import { plainText, type Language } from '../narration/sentence.ts';
+import { tellFact } from './tell-why.ts';
+import type { WhyAnswer } from './why-view.ts';
+
+/** Broker 3 is the controller and broker 1 leads, unless `parts` say otherwise; commands by their second. */
+function played(untilS: number, commands: readonly (readonly [number, Command])[], parts: Partial<ClusterSpec> = {}): AskedRun {
+  const cluster = threeBrokers({
+    zookeeperServers: 1,
+    brokers: controllerFirst(3, 1, 2),
+    topics: [ordersTopic(1)],
+    producers: producer({}),
+    consumers: [],
+    ...parts,
+  });
+  const timed = commands.map(([atS, command]) => ({ atMs: atS * 1000, command }));
+  const run = askedRun({
+    format: 1,
+    name: 'causes',
+    title: { en: 'Causes', ko: '원인' },
+    seed: 11,
+    cluster,
+    commands: timed,
+    claims: [],
+    untilMs: untilS * 1000,
+  });
+  run.playTo(untilS * 1000);
+  return run;
+}
+
+function producer(configs: Readonly<Record<string, string>>): ClusterSpec['producers'] {
+  return [{ name: 'p', config: { ...steadyProducer(2), configs: { acks: 'all', ...configs } } }];
+}
+
+function withMinIsr(minIsr: number): ClusterSpec['topics'] {
+  return [{ ...ordersTopic(1), configs: { 'min.insync.replicas': String(minIsr) } }];
+}
+
+function told({ steps }: WhyAnswer, language: Language = 'en'): readonly string[] {
+  return steps.map(({ fact }) => plainText(tellFact(language, fact)).replaceAll('\u00a0', ' '));
+}
+
+const cut = (from: string, to: string): Command => ({ type: 'cutLink', from, to });
+const stop = (machine: string): Command => ({ type: 'stopProcess', machine });
+
+describe('a refusal blames nobody who had no part in it', () => {
+  test('[R9] a request does not time out for a replica that left the ISR long ago', () => {
+    const parts = { brokers: controllerFirst(1, 2, 3), topics: withMinIsr(1), producers: producer({ 'request.timeout.ms': '2000' }) };
+    const run = played(
+      44,
+      [
+        [20, stop('b2')],
+        [38, cut('b1', 'b3')],
+      ],
+      parts,
+    );
+    expect(told(run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' })).slice(1)).toEqual(['The cable between broker 1 and broker 3 was cut.']);
+  });
+
+  test('[R7] [R9] too few in sync hold the water; no more are asked for than there are, and a cable to a client takes nobody out', () => {
+    const run = played(
+      45,
+      [
+        [25, cut('b2', 'p')],
+        [26, cut('b1', 'b2')],
+      ],
+      { topics: withMinIsr(4), producers: producer({ 'request.timeout.ms': '14000' }) },
+    );
+    const tooFew = ['Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.', 'The cable between broker 1 and broker 2 was cut.'];
+    expect(told(run.askEvent('RequestRefused', { error: 'NOT_ENOUGH_REPLICAS' }))).toEqual(tooFew);
+    const timedOut = run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' });
+    expect(told(timedOut).slice(1)).toEqual(['The high watermark stands still while too few replicas are in sync.', ...tooFew]);
+    expect(told(timedOut, 'ko').slice(1, 3)).toEqual([
+      '동기화된 복제본이 모자라는 동안에는 하이 워터마크가 오르지 않습니다.',
+      '복제본 3개 중 2개만 동기화되어 있는데, min.insync.replicas가 4이므로 모두 필요합니다.',
+    ]);
+  });
+
+  test('[R9] the sender is not out of date where the new leader has not heard that it leads', () => {
+    const run = played(30, [
+      [24, cut('b3', 'b2')],
+      [25, stop('b1')],
+    ]);
+    const why = (brokerId: number): WhyAnswer => run.askEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId });
+    expect(told(why(1))[0]).toBe('p still went by what it knew of the leader before.');
+    expect(told(why(2))[0]).toBe('Broker 2 had not yet heard that it is the leader (LeaderAndIsr).');
+    expect(told(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).');
+  });
+
+  test('[R9] no election is the cause of an offset that no log ever reached', () => {
+    const run = played(30, [[25, { type: 'seek', client: 'c', topic: 'orders', partition: 0, to: 5000 }]], {
+      consumers: [{ name: 'c', config: consumerOf('orders') }],
+    });
+    expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' }))).toEqual([expect.stringContaining('c asked for offset 5000')]);
+  });
+
+  test('[R9] a batch is not its own earlier batch, however long ago the missing one was lost', () => {
+    const rate = (recordsPerSecond: number): Command => ({ type: 'alterProducer', client: 'p', workload: { recordsPerSecond } });
+    const start: Command = { type: 'start', machine: 'b1' };
+    const run = played(
+      170,
+      [
+        [33, rate(0)],
+        [35.5, { type: 'powerOff', machine: 'b1' }],
+        [40, start],
+        [160, { type: 'killProcess', machine: 'b1' }],
+        [160, rate(1)],
+        [161, start],
+      ],
+      {
+        brokers: [{ brokerId: 1 }],
+        brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' },
+        topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
+        producers: [{ name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } }],
+      },
+    );
+    expect(told(run.askEvent('RequestRefused', { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }))).toEqual([expect.stringContaining('an earlier one was missing')]);
+  });
+
+  test('[R9] of two unknown topics in one fetch each refusal names its own', () => {
+    const create = (topic: string): Command => ({ type: 'createTopic', topic, assignment: { 0: [2, 1] } });
+    const run = played(
+      45,
+      [
+        [24, cut('b3', 'b2')],
+        [25, create('aa')],
+        [25, create('bb')],
+        [31, { type: 'killProcess', machine: 'b1' }],
+        [35, { type: 'start', machine: 'b1' }],
+      ],
+      { producers: [], topics: [], brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' } },
+    );
+    const refusals = run.view().events.filter(({ event }) => event.type === 'RequestRefused' && event.error === 'UNKNOWN_TOPIC_ID');
+    const together = refusals.filter((one) => refusals.some((other) => other !== one && other.atUs === one.atUs)).slice(0, 2);
+    const named = together.map(({ id }) =>
+      [
+        ...new Set(
+          told(run.ask({ kind: 'event', id }))
+            .join(' ')
+            .match(/\b(aa|bb)\b/g),
+        ),
+      ].join(),
+    );
+    expect(named.toSorted((a, b) => a.localeCompare(b))).toEqual(['aa', 'bb']);
+  });
+});
+
+describe('two brokers that go together', () => {
+  test('[R5] each was told to stop', () => {
+    const run = played(
+      30,
+      [
+        [25, stop('b2')],
+        [25, stop('b3')],
+      ],
+      { brokers: controllerFirst(1, 2, 3), topics: [], producers: [] },
+    );
+    expect(told(run.askEvent('BrokerFailureHandled'))).toEqual(['Broker 2 was told to stop (SIGTERM).', 'Broker 3 was told to stop (SIGTERM).']);
+  });
+
+  test('[R5] of two sessions that expire at one tick, the controller’s brings the next controller', () => {
+    const off = (machine: string): Command => ({ type: 'powerOff', machine });
+    const run = played(
+      35,
+      [
+        [26, off('b1')],
+        [26, off('b2')],
+      ],
+      { brokers: [{ brokerId: 1 }, { brokerId: 2 }, { brokerId: 3 }] },
+    );
+    expect(told(run.askEvent('ControllerElected')).at(-1)).toBe('Broker 2 lost power.');
+    expect(told(run.askEvent('ZooKeeperSessionClosed')).at(-1)).toBe('Broker 2 lost power.');
+  });
+});
