@@ -13,7 +13,7 @@ import { runChannel, type RunChannel, type RunChannelOptions } from './run-chann
 import { liveTime, type LiveTime } from './live-time.ts';
 import { restingFrames } from './resting-frames.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
-import { viewChannel } from './view-channel.ts';
+import { viewChannel, type ViewChannel } from './view-channel.ts';
 import type { LinkedMoment, LinkRefusal, ScenarioChoice, Session, SessionFailure, SessionListener, SessionStatus } from './contract.ts';
 
 /** What the session needs of the browser around it. */
@@ -48,15 +48,10 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     time.frame(wallMs, lastStatus?.speed ?? 1);
     post({ type: 'frame', wallMs });
     const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
-    // A timer that is set in a frame runs when that is on the screen. Until a run's first picture is, no Worker is given more to do.
-    if (!isOpen && view.hasShown()) setTimeout(drawn);
+    if (!isOpen && view.hasShown()) goOnWhenDrawn(post, view);
     else view.want(moves ? wallMs : null);
     return moves;
   });
-  const drawn = (): void => {
-    post({ type: 'drawn' });
-    view.want(null);
-  };
   const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.asking.presentUs(), listener: () => listener });
   const view = viewChannel({ listener: () => listener, heard: frames.wake, looked: (answer) => time.keeper.looked(answer) });
 
@@ -130,6 +125,14 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       post({ type: 'close' });
     },
   };
+}
+
+/** No Worker is given more to do until a run's first picture is on the screen, which is when a timer runs that was set in its frame. */
+function goOnWhenDrawn(post: RunChannel['post'], view: ViewChannel): void {
+  setTimeout(() => {
+    post({ type: 'drawn' });
+    view.want(null);
+  });
 }
 
 /** A run that is not open yet has no other moment to look at. */

@@ -91,7 +91,7 @@ export const whyKorean: WhyWords = {
         : malhae`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 사본이 없었습니다.`,
     unheardOf: (fact) => malhae`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(UpdateMetadata).`,
     noSuchPartition: (fact) => malhae`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
-    waterHeld: () => malhae`동기화된 복제본이 모자라는 동안에는 하이 워터마크가 오르지 않습니다.`,
+    waterHeld: () => malhae`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
     underAllReplicas: (fact) =>
       malhae`복제본 ${fact.replicaCount}개 중 ${fact.count}개만 동기화되어 있는데, min.insync.replicas가 ${fact.minIsr}이므로 모두 필요합니다.`,
     leadsUnawares: (fact) => malhae`브로커 ${fact.brokerId}(은)는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).`,
