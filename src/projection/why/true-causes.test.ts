@@ -75,7 +75,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     const timedOut = run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' });
     expect(told(timedOut).slice(1)).toEqual(['The high watermark stands still while too few replicas are in sync.', ...tooFew]);
     expect(told(timedOut, 'ko').slice(1, 3)).toEqual([
-      '동기화된 복제본이 모자라는 동안에는 하이 워터마크가 오르지 않습니다.',
+      '동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.',
       '복제본 3개 중 2개만 동기화되어 있는데, min.insync.replicas가 4이므로 모두 필요합니다.',
     ]);
   });
