@@ -17,7 +17,7 @@ function indexOfTimer(timers: readonly TimerState[], timer: TimerName): number {
   return -1;
 }
 
-/** Never asks an array for place -1: that is a name to an engine, which looks it up the slow way from then on. */
+/** To V8 the index -1 is a property name: one such read makes every later one at that place slow. */
 function timerAt(timers: readonly TimerState[], at: number): TimerState | undefined {
   return at < 0 ? undefined : timers[at];
 }

@@ -49,7 +49,7 @@ export class LateChecker {
   }
 
   take(record: TraceRecord): void {
-    if (this.putOff?.length === MOST_PUT_OFF) this.asked();
+    if (this.putOff?.length === MOST_PUT_OFF) this.upToDate();
     if (this.putOff !== null) this.putOff.push(record);
     else if (this.isCurrent()) observe(this.checker, record);
     else this.waiting.push(record);
@@ -70,15 +70,15 @@ export class LateChecker {
   }
 
   breaches(): readonly Breach[] {
-    return this.isCurrent() ? breachesOf(this.asked()) : this.before;
+    return this.isCurrent() ? breachesOf(this.upToDate()) : this.before;
   }
 
   losses(): readonly Loss[] {
-    return this.isCurrent() ? lossesOf(this.asked()) : this.lossesBefore;
+    return this.isCurrent() ? lossesOf(this.upToDate()) : this.lossesBefore;
   }
 
   forfeits(): readonly Forfeit[] {
-    return this.isCurrent() ? this.asked().ghosts.forfeits : this.forfeitsBefore;
+    return this.isCurrent() ? this.upToDate().ghosts.forfeits : this.forfeitsBefore;
   }
 
   isCurrent(): boolean {
@@ -89,7 +89,7 @@ export class LateChecker {
     return this.putOff !== null;
   }
 
-  private asked(): Checker {
+  private upToDate(): Checker {
     for (const record of this.putOff ?? []) observe(this.checker, record);
     this.putOff = null;
     return this.checker;
