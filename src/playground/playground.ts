@@ -17,6 +17,7 @@ import { phaseOf, sessionLifecycle } from './session/lifecycle.ts';
 import type { ComparedDelta } from './session/time.ts';
 import type { ReadingsWatch } from './workers/readings.ts';
 import { createTraffic, type Traffic } from './store/traffic.ts';
+import { thinCrowds } from './thin-crowds.ts';
 import { watchTogether } from './store/watch-together.ts';
 import { applyView, createPlaygroundStore, forgetView, type PlaygroundState, type PlaygroundStore, type Preferences } from './store/playground-store.ts';
 
@@ -34,6 +35,8 @@ export interface Playground {
   watchClients(watch: ClientsWatch | null): void;
   /** Shows in the store these series, beside those that others look at, until the answer is called. */
   watchMetrics(series: readonly string[]): () => void;
+  /** Keeps all messages under way in the view, also where the stage draws none, until the answer is called. */
+  watchMessages(): () => void;
   /** Shows in the store who told whom what; null: nobody looks any more. */
   watchFlow(watch: FlowWatch | null): void;
   /** Keeps in the store what the run answers to these expressions; null: nobody asks any more. */
@@ -70,19 +73,15 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   lifecycle.start();
   // First, as a link may open files at once.
   const forgetFiles = holdFiles(store, session);
-  paceCrowds(store, session);
+  const watchMessages = thinCrowds(store, session);
   session.open({
     opened: (status, linkedMoment) => {
       store.setState({ linkedMoment });
       lifecycle.send({ type: 'opened', status });
       askWhatIsOpen(store, session);
     },
-    view: (delta) => {
-      applyView(store, delta);
-      const { time, view } = store.getState();
-      // What is looked at again has been counted.
-      if (delta.messages !== undefined && time.standing === 'live') traffic.see(view.messages);
-    },
+    view: (delta) => applyView(store, delta),
+    sent: (counts) => traffic.take(counts),
     files: (files) => store.setState({ files }),
     znodes: (delta) => store.setState((state) => ({ znodes: applyZnodes(state.znodes, delta) })),
     controllers: (controllers) => store.setState({ controllers }),
@@ -117,6 +116,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     session: notingDeeds(store, session),
     traffic,
     ...panelsOf(store, session),
+    watchMessages,
     dismissLink,
     openScenario: (choice) => {
       beginAnew();
@@ -137,15 +137,6 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       lifecycle.stop();
     },
   };
-}
-
-/** Where no packet travels and no water glides, twelve views a second show all there is. */
-const CROWD_PAUSE_MS = 80;
-
-function paceCrowds(store: PlaygroundStore, session: Session): void {
-  store.subscribe(({ look }, before) => {
-    if (look.isCrowd !== before.look.isCrowd) session.paceViews(look.isCrowd ? CROWD_PAUSE_MS : 0);
-  });
 }
 
 /** Whichever way a command comes, the store knows which events were there before it. */

@@ -6,7 +6,7 @@ import { programOf } from '../engine/machine/runner.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { unusualLinksOf } from './links.ts';
 import { remember } from './remember.ts';
-import type { MessageKind, MessageView } from './view.ts';
+import type { MessageKind, MessageView, View } from './view.ts';
 
 export const MESSAGE_LIMIT = 500;
 /** Said all the time and telling nothing: the picture leaves them out. */
@@ -23,9 +23,10 @@ export function messagesOf(world: World): Messages {
   const found: MessageView[] = [];
   let count = 0;
   const add = (packet: Packet, held: boolean): void => {
-    if (packet.message === null || packet.from === packet.to || isQuiet(packet.message)) return;
+    const message = shownMessageOf(packet);
+    if (message === null) return;
     count += 1;
-    if (found.length < MESSAGE_LIMIT) found.push(messageOf(world, packet, packet.message, held));
+    if (found.length < MESSAGE_LIMIT) found.push(messageOf(world, packet, message, held));
   };
   for (const runner of world.runners) {
     for (const event of runner.heap.items) if (event.input.type === 'packet') add(event.input.packet, false);
@@ -33,6 +34,17 @@ export function messagesOf(world: World): Messages {
   }
   found.sort((a, b) => a.arrivesUs - b.arrivesUs || a.id - b.id);
   return { messages: found, unseenMessageCount: count - found.length };
+}
+
+/** Null for what the picture leaves out. */
+export function shownMessageOf({ message, from, to }: Packet): WireMessage | null {
+  return message === null || from === to || isQuiet(message) ? null : message;
+}
+
+/** A view with no other messages than those of admin clients, whose commands say what they wait for. */
+export function withMessagesOfAdmins(view: View): View {
+  const messages = view.messages.filter(({ from, to }) => view.admins.some(({ host }) => host === from || host === to));
+  return { ...view, messages, unseenMessageCount: 0 };
 }
 
 function isQuiet(message: WireMessage): boolean {

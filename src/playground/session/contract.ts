@@ -6,7 +6,7 @@ import type { OpenedMessage } from '../../projection/flow/bytes/open-message.ts'
 import type { FlowView, FlowWatch } from '../../projection/flow/flow-view.ts';
 import type { FileContent, FilesView, FilesWatch } from '../../projection/disk/files-view.ts';
 import type { MetricsDelta } from '../../projection/metrics/metrics-view.ts';
-import type { ViewDelta } from '../../projection/view.ts';
+import type { Grown, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { Readings, ReadingsWatch } from '../workers/readings.ts';
@@ -30,6 +30,8 @@ export interface Session extends TimeTravel {
   setSpeed(speed: Speed): void;
   /** While time moves, a view comes no sooner than so many milliseconds after the one before; 0, as at first: with every frame. */
   paceViews(leastPauseMs: number): void;
+  /** Which messages under way the views have; at first, all. */
+  watchMessages(which: MessagesWatch): void;
   /** In the past it begins a branch there. */
   send(command: Command): Promise<CommandOutcome>;
   /** This run up to the moment that is shown, for a link or a file. Rejects with `RunGone` when there is none to be had. */
@@ -103,6 +105,8 @@ export interface SessionListener extends TimeListener {
   /** The link in the address says where to look. */
   linkLooksAt(look: SharedLook): void;
   view(delta: ViewDelta): void;
+  /** Before a view: how many messages the open branch sent in each stretch of `SENT_STRETCH_US`. */
+  sent(counts: Grown<number>): void;
   /** In answer to `watchFiles`; null when there is no such machine. */
   files(view: FilesView | null): void;
   /** In answer to `watchZnodes`: first the whole tree, then what changes. */

@@ -89,6 +89,7 @@ export function fixtureSession(scene: FixtureScene, clock: FixtureClock): Sessio
     pause: () => tell({ playing: false }),
     setSpeed: (speed: Speed) => tell({ speed }),
     paceViews: () => undefined,
+    watchMessages: () => undefined,
     stepToNextEvent: () => {
       settle();
       playedUs += 600_000;

@@ -220,8 +220,8 @@ test('[R12] a first visit begins with a picture; who has a run here, or comes by
 test('[R12] nothing of that picture stays when another run comes in its place', async () => {
   const page = openedAt('', false);
   page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } } });
-  await vi.waitFor(() => expect(page.told).toHaveLength(2));
-  const views = page.told.map(([, delta]) => delta as ViewDelta);
+  await vi.waitFor(() => expect(page.told).toHaveLength(3));
+  const views = page.told.filter(([what]) => what === 'view').map(([, delta]) => delta as ViewDelta);
   expect(applyDelta(EMPTY_VIEW, openingPicture).consumers).not.toEqual([]);
   expect(views.reduce(applyDelta, EMPTY_VIEW)).toEqual({ ...EMPTY_VIEW, nowUs: 5 });
   page.views[0]?.close();

@@ -46,10 +46,11 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   const { post } = worker;
   const frames = restingFrames(surroundings.everyFrame, (wallMs) => {
     time.frame(wallMs, lastStatus?.speed ?? 1);
-    post({ type: 'frame', wallMs });
     const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
+    if (!view.takeTurn(moves ? wallMs : null)) return moves;
+    post({ type: 'frame', wallMs });
     if (!isOpen && view.hasShown()) goOnWhenDrawn(post, view);
-    else view.want(moves ? wallMs : null);
+    else view.want();
     return moves;
   });
   const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.asking.presentUs(), listener: () => listener });
@@ -131,7 +132,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
 function goOnWhenDrawn(post: RunChannel['post'], view: ViewChannel): void {
   setTimeout(() => {
     post({ type: 'drawn' });
-    view.want(null);
+    view.want();
   });
 }
 

@@ -5,7 +5,7 @@ import type { OpenedMessage } from '../../projection/flow/bytes/open-message.ts'
 import type { FlowWatch } from '../../projection/flow/flow-view.ts';
 import type { FileContent, FilesWatch } from '../../projection/disk/files-view.ts';
 import { wholeView } from '../../projection/apply-delta.ts';
-import { EMPTY_VIEW, type ViewDelta } from '../../projection/view.ts';
+import { EMPTY_VIEW, type MessagesWatch, type ViewDelta } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ReadingsWatch } from '../workers/readings.ts';
 import type { FromViewPort, LookAt, ToViewPort } from '../workers/messages.ts';
@@ -22,8 +22,9 @@ export interface ViewChannel {
   readonly show: (delta: ViewDelta) => void;
   /** Whether the run that was opened last has shown anything, or something was shown for it. */
   readonly hasShown: () => boolean;
-  /** Once a frame; `wallMs` is null in one after which time may stand still. */
-  readonly want: (wallMs: number | null) => void;
+  /** Asked once a frame: whether a view is to be had in it. `wallMs` is null in one after which time may stand still. */
+  readonly takeTurn: (wallMs: number | null) => boolean;
+  readonly want: () => void;
   readonly look: (at: LookAt) => void;
   readonly asking: Asking;
 }
@@ -32,6 +33,7 @@ export interface ViewChannel {
 interface Asking {
   readonly presentUs: () => InstantUs;
   readonly paceViews: (leastPauseMs: number) => void;
+  readonly watchMessages: (which: MessagesWatch) => void;
   readonly watchFiles: (watch: FilesWatch | null) => void;
   readonly watchZnodes: (host: string | null) => void;
   readonly watchControllers: (watch: ControllersWatch | null) => void;
@@ -81,6 +83,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
         return;
       case 'delta':
         hasShown = true;
+        listener()?.sent(message.sent);
         return show(message.delta);
       case 'looked':
         return looked(message);
@@ -114,15 +117,17 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       hasShown = true;
     },
     hasShown: () => hasShown,
-    want: (wallMs) => {
-      if (wallMs !== null && wallMs - wantedMs < pauseMs) return;
+    takeTurn: (wallMs) => {
+      if (wallMs !== null && wallMs - wantedMs < pauseMs) return false;
       wantedMs = wallMs ?? -Infinity;
-      ask({ type: 'want' });
+      return true;
     },
+    want: () => ask({ type: 'want' }),
     look: (at) => ask({ type: 'look', at }),
     asking: {
       presentUs: () => nowUs,
       paceViews: (leastPauseMs) => void (pauseMs = leastPauseMs),
+      watchMessages: (which) => watch({ type: 'watchMessages', which }),
       watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),
       watchZnodes: (host) => watch({ type: 'watchZnodes', host }),
       watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),

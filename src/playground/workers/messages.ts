@@ -12,7 +12,7 @@ import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { SessionFailure, SessionStatus, Speed } from '../session/contract.ts';
 import type { SharedBranch, SharedCommand, SharedRun } from '../sharing/shared-run.ts';
-import type { EventView, ViewDelta } from '../../projection/view.ts';
+import type { EventView, Grown, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { Readings, ReadingsWatch } from './readings.ts';
 import type { BranchId, ComparedDelta, KeptHistory, TimeStatus } from '../session/time.ts';
 
@@ -108,6 +108,7 @@ export type BranchesStatus = Pick<TimeStatus, 'openBranch' | 'branches' | 'canUn
 /** Between the page and the history Worker. The page asks once a frame; the answer comes when there is news. */
 export type ToViewPort =
   | { readonly type: 'want' }
+  | { readonly type: 'watchMessages'; readonly which: MessagesWatch }
   /** Shows the run as it was at a moment, and goes on showing that. */
   | { readonly type: 'look'; readonly at: LookAt }
   | { readonly type: 'watchFiles'; readonly watch: FilesWatch | null }
@@ -128,7 +129,7 @@ export type LookAt =
   { readonly kind: 'moment'; readonly atUs: InstantUs } | { readonly kind: 'edge' } | { readonly kind: 'previousEvent' | 'nextEvent'; readonly of: EventsOf };
 
 export type FromViewPort =
-  | { readonly type: 'delta'; readonly delta: ViewDelta }
+  | { readonly type: 'delta'; readonly delta: ViewDelta; readonly sent: Grown<number> }
   /** Invariants have more of a branch's past to read, a little at each `want`. */
   | { readonly type: 'readingOn' }
   /** The answer to `look`, after the delta that shows it. A moment at or after the edge is the edge itself. */

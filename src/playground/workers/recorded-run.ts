@@ -8,6 +8,7 @@ import { newClientsMemory, rememberBatch, rememberTrace, sentBatches, type Clien
 import { LateRecorder } from '../../projection/metrics/late-recorder.ts';
 import { withTold } from '../../projection/narration/told-events.ts';
 import { newToldOnce } from '../../projection/narration/told-once.ts';
+import { SentCounts } from '../../projection/sent-counts.ts';
 import type { EventView } from '../../projection/view.ts';
 import { LateChecker } from './late-checker.ts';
 
@@ -28,6 +29,7 @@ export interface Recorded {
  */
 export class RecordedRun {
   events: readonly EventView[] = [];
+  readonly sentCounts: SentCounts;
   private readonly checker: LateChecker;
   private readonly told = newToldOnce();
   private readonly metrics: LateRecorder;
@@ -44,6 +46,7 @@ export class RecordedRun {
   /** `from` wrote down the past that this line shares with another one. A line that begins at virtual zero is first shown at `shownUs`. */
   constructor(line: Line, from: RecordedRun | null, shownUs: InstantUs = 0) {
     const { nowUs } = line.world;
+    this.sentCounts = from?.sentCounts.fork(nowUs) ?? new SentCounts();
     if (from === null) {
       this.metrics = LateRecorder.fromZero(line.again(), shownUs);
       this.checker = new LateChecker(line, shownUs > LONG_PAST_US ? 'later' : null);
@@ -102,6 +105,7 @@ export class RecordedRun {
 
   sent(world: World, packets: readonly Packet[]): void {
     this.metrics.sent(world, packets);
+    this.sentCounts.count(packets);
     for (const batch of sentBatches(world, packets)) this.batches.push(batch);
     this.forgetOldest(this.batches, MOST_BATCHES);
   }

@@ -2,9 +2,11 @@ import { expect, test } from 'vitest';
 import { issueCommand, newWorld } from '../../engine/world/world.ts';
 import { Line } from '../../host/history/line.ts';
 import { applyDelta } from '../../projection/apply-delta.ts';
-import { EMPTY_VIEW } from '../../projection/view.ts';
+import { messagesOf } from '../../projection/messages.ts';
+import { EMPTY_VIEW, SENT_STRETCH_US } from '../../projection/view.ts';
+import { createTraffic } from '../store/traffic.ts';
 import { firstLook } from '../scenarios/first-look.ts';
-import type { FromViewPort } from './messages.ts';
+import type { FromViewPort, ToViewPort } from './messages.ts';
 import { RunShow } from './show-run.ts';
 
 test('[R10] a branch that is compared after another one has nothing of that one', () => {
@@ -24,4 +26,53 @@ test('[R10] a branch that is compared after another one has nothing of that one'
   show.compared(whole, []);
   expect(beside.brokers).toHaveLength(3);
   expect(beside.links).toEqual([]);
+});
+
+/** A page that keeps what it is shown. */
+function watchedShow() {
+  const page = { view: EMPTY_VIEW, traffic: createTraffic(), ask: (_: ToViewPort): void => undefined };
+  const post = (message: FromViewPort): void => {
+    if (message.type !== 'delta') return;
+    page.view = applyDelta(page.view, message.delta);
+    page.traffic.take(message.sent);
+  };
+  const show = new RunShow({ post, onMessage: (listener) => void (page.ask = listener), close: () => undefined });
+  const play = (line: Line, untilUs: number): void => {
+    line.run(untilUs, { packets: (packets) => show.sent(line.world, packets) });
+    page.ask({ type: 'want' });
+    show.advanced();
+  };
+  const swell = (): number[] => Array.from({ length: 20_000_000 / SENT_STRETCH_US }, (_, i) => page.traffic.at(i * SENT_STRETCH_US));
+  return { page, show, play, swell };
+}
+
+test('[R15] the swell is the same however seldom the page looked, and is that of the open branch', () => {
+  const [seldom, often] = [watchedShow(), watchedShow()];
+  const [line, twin] = [new Line(newWorld(firstLook)), new Line(newWorld(firstLook))];
+  seldom.show.opened(line, null);
+  seldom.play(line, 20_000_000);
+  often.show.opened(twin, null);
+  for (let atUs = 100_000; atUs <= 20_000_000; atUs += 100_000) often.play(twin, atUs);
+  const whole = seldom.swell();
+  expect(whole.filter((count) => count > 0).length).toBeGreaterThan(whole.length / 2);
+  expect(often.swell()).toEqual(whole);
+  const branch = line.fork(10_000_000);
+  seldom.show.opened(branch, line);
+  seldom.play(branch, 10_000_000);
+  expect(seldom.swell()).toEqual(whole.map((count, i) => (i < whole.length / 2 ? count : 0)));
+  seldom.show.opened(line, null);
+  seldom.play(line, 20_000_000);
+  expect(seldom.swell()).toEqual(whole);
+});
+
+test('[R16] messages that the page did without come as soon as it wants them', () => {
+  const { page, show, play } = watchedShow();
+  const line = new Line(newWorld(firstLook));
+  show.opened(line, null);
+  page.ask({ type: 'watchMessages', which: 'ofAdmins' });
+  play(line, 20_000_000);
+  expect(page.view.messages).toEqual([]);
+  page.ask({ type: 'watchMessages', which: 'all' });
+  expect(page.view.messages).not.toEqual([]);
+  expect(page.view.messages).toEqual(messagesOf(line.world).messages);
 });

@@ -7,8 +7,9 @@ import { bytesOf, longestGapUs } from '../../host/history/moments.ts';
 import type { Line } from '../../host/history/line.ts';
 import type { HistoryObserver } from '../../host/workers/history.ts';
 import type { Port } from '../../host/workers/messages.ts';
+import { withMessagesOfAdmins } from '../../projection/messages.ts';
 import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
-import type { EventView, View } from '../../projection/view.ts';
+import type { EventView, MessagesWatch, View } from '../../projection/view.ts';
 import { Companion } from './companion.ts';
 import type { FromViewPort, LookAt, ToViewPort } from './messages.ts';
 import { WatchedReadings } from './readings.ts';
@@ -29,6 +30,7 @@ export class RunShow implements HistoryObserver {
   private course: readonly EventView[] | null = null;
   private companion: Companion | null = null;
   private readings: WatchedReadings | null = null;
+  private messages: MessagesWatch = 'all';
   private wanted = false;
   private news = false;
   private isFirst = true;
@@ -47,6 +49,7 @@ export class RunShow implements HistoryObserver {
     const shared = from === null ? null : (this.recordings.get(from) ?? null);
     const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared, shownUs);
     this.recordings.set(line, recorded);
+    recorded.sentCounts.tellAnew();
     const back = this.left?.line === line ? this.left : null;
     this.left = this.shown;
     this.shown = back ?? new ShownLine(line, recorded);
@@ -100,6 +103,8 @@ export class RunShow implements HistoryObserver {
         return this.showNews();
       case 'look':
         return shown === null ? undefined : this.look(shown, message.at);
+      case 'watchMessages':
+        return this.watchMessages(message.which);
       case 'askWhy':
         return this.port.post({ type: 'whyAnswered', request: message.request, answer: shown?.explain(message.question) ?? null });
       case 'watchReadings':
@@ -109,6 +114,13 @@ export class RunShow implements HistoryObserver {
         this.panels.take(message, shown?.world() ?? null);
         return this.askForTime();
     }
+  }
+
+  private watchMessages(which: MessagesWatch): void {
+    if (which === this.messages) return;
+    this.messages = which;
+    // Those that are too many go with the next view.
+    if (which === 'all' && this.shown !== null && !this.isFirst) this.show(this.shown);
   }
 
   /** A page that rests asks for nothing more, unless it is told that there is more to come. */
@@ -128,7 +140,7 @@ export class RunShow implements HistoryObserver {
 
   /** A long past is checked when its end is on the screen: the page is told that there is more to come. */
   private showUnchecked(shown: ShownLine): void {
-    this.port.post({ type: 'delta', delta: this.told.next(shown.projectUnchecked()) });
+    this.tell(shown, shown.projectUnchecked());
     this.news = true;
     this.port.post({ type: 'readingOn' });
   }
@@ -136,9 +148,14 @@ export class RunShow implements HistoryObserver {
   private show(shown: ShownLine): void {
     this.panels.show(shown.world());
     const view = shown.project();
-    this.port.post({ type: 'delta', delta: this.told.next(view) });
+    this.tell(shown, view);
     this.read(shown, view);
     this.showCompanion();
+  }
+
+  private tell({ recorded }: ShownLine, view: View): void {
+    const delta = this.told.next(this.messages === 'all' ? view : withMessagesOfAdmins(view));
+    this.port.post({ type: 'delta', delta, sent: recorded.sentCounts.news() });
   }
 
   private read(shown: ShownLine, view: View): void {

@@ -15,8 +15,10 @@ export interface PacedFrames {
 /** When frames take longer than this on average, sixty a second leave no time for the machines, nor for a press. */
 const STRAINED_MS = 10;
 const EASY_MS = 8;
-/** The average is of about so many frames, and no single one counts for more than a frame of the screen. */
-const AVERAGED = 30;
+/** To measure a frame is a good part of an easy one. Not in step with anything that the page does in turns. */
+const MEASURED_EVERY = 3;
+/** The average is of about so many measured frames, and no single one counts for more than a frame of the screen. */
+const AVERAGED = 12;
 const LONGEST_MS = 17;
 /** Of sixty frames a second this leaves out every other one. */
 const STRAINED_GAP_MS = 28;
@@ -24,7 +26,7 @@ const STRAINED_GAP_MS = 28;
 /** All frames of the screen where the computer has the strength, else an even thirty a second. */
 export function pacedFrames(source: FrameSource): PacedFrames {
   const waiting = new Map<number, (wallMs: number) => void>();
-  let [lastHandle, averageMs, lastMs, isStrained] = [0, 0, -Infinity, false];
+  let [lastHandle, frameCount, averageMs, lastMs, isStrained] = [0, 0, 0, -Infinity, false];
   let callOff: (() => void) | null = null;
   const note = (tookMs: number): void => {
     averageMs += (Math.min(tookMs, LONGEST_MS) - averageMs) / AVERAGED;
@@ -33,7 +35,7 @@ export function pacedFrames(source: FrameSource): PacedFrames {
   const frame = (wallMs: number): void => {
     callOff = null;
     lastMs = wallMs;
-    source.measure(note);
+    if (frameCount++ % MEASURED_EVERY === 0) source.measure(note);
     for (const [handle, callback] of Array.from(waiting)) {
       try {
         if (waiting.delete(handle)) callback(wallMs);

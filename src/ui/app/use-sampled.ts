@@ -3,22 +3,22 @@ import type { PlaygroundState } from '../../playground/store/playground-store.ts
 import { playsOn } from '../../playground/store/selectors.ts';
 import { usePlayground } from './playground-context.tsx';
 
-/** By the clock on the wall: a run may be far slower than it was asked to be. */
-const SAMPLE_MS = 1000;
-
 /**
- * A part of the state that changes faster than anybody reads. While the run plays it is looked at once a second, by all of one part of the page in the same frame
- * and by each part in another; while time stands still, and with `pace` `'exact'`, it is what it is.
+ * A part of the state that changes faster than anybody reads. While the run plays it is looked at once a second, by the whole page in the same frame, as
+ * each change of the document has its price whatever it is; while time stands still, and with `pace` `'exact'`, it is what it is.
  */
-export function useSampled<T>(selector: (state: PlaygroundState) => T, pace: Pace): T {
+export function useSampled<T>(selector: (state: PlaygroundState) => T, pace: Pace = 'sampled'): T {
   const kept = useRef<{ readonly sample: number | null; readonly value: T } | null>(null);
   return usePlayground((state) => {
-    const sample = pace !== 'exact' && playsOn(state) ? Math.floor(performance.now() / SAMPLE_MS + TURNS[pace]) : null;
+    const sample = pace !== 'exact' && playsOn(state) ? secondOf(state) : null;
     if (sample === null || kept.current?.sample !== sample) kept.current = { sample, value: selector(state) };
     return kept.current.value;
   });
 }
 
-const TURNS = { stage: 0, panel: 1 / 3, timeline: 2 / 3 } as const;
+/** Counts the reader's seconds by the run's own, so that at 1× they turn with the clock. A run may be far slower than it was asked to be. */
+function secondOf({ view, status }: PlaygroundState): number {
+  return Math.floor(view.nowUs / 1_000_000 / (status?.reachedSpeed ?? status?.speed ?? 1));
+}
 
-export type Pace = keyof typeof TURNS | 'exact';
+export type Pace = 'sampled' | 'exact';

@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
 import type { BrokerView, MessageView, ZooKeeperServerView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
@@ -16,7 +16,9 @@ import { EventSteps } from '../timeline/EventSteps.tsx';
 
 /** What can be said about the thing that was clicked. */
 export function DetailsPanel() {
+  const { playground } = usePage();
   const words = useWords();
+  useEffect(() => playground.watchMessages(), [playground]);
   const selected = usePlayground((state) => state.look.selected);
   if (selected === null) return <NothingSelected />;
   switch (selected.kind) {

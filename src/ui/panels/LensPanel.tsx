@@ -5,7 +5,7 @@ import type { BrokerView, PartitionView, ReplicaView, View } from '../../project
 import { byteSize } from '../../projection/narration/words.ts';
 import { brokerOutlines, focusPartition } from '../../playground/store/selectors.ts';
 import { showFiles } from '../../playground/store/panels.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSampled } from '../app/use-sampled.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -61,19 +61,24 @@ const replicasOf = remember((_run: View['run'], brokers: readonly BrokerView[], 
   brokers.map(({ replicas }) => replicas.find((replica) => replica.key === key)),
 );
 
+const rowsOf = remember((_run: View['run'], brokers: readonly ReplicaRow['broker'][], replicas: readonly (ReplicaView | undefined)[]) =>
+  brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])),
+);
+
 /** The same rows while only other partitions change. */
-function useReplicas({ key }: PartitionView): readonly ReplicaRow[] {
-  const brokers = usePlayground(brokerOutlines);
-  const replicas = usePlayground(({ view }) => replicasOf(view.run, view.brokers, key));
-  return useMemo(() => brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])), [brokers, replicas]);
+function rowsIn(state: PlaygroundState, { key }: PartitionView): readonly ReplicaRow[] {
+  const { run, brokers } = state.view;
+  return rowsOf(run, brokerOutlines(state), replicasOf(run, brokers, key));
+}
+
+function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
+  return usePlayground((state) => rowsIn(state, partition));
 }
 
 function Facts({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();
-  const rows = useReplicas(partition);
-  const leading = leadingReplica(rows, partition);
-  const standIn = standInOf(rows, partition);
+  const standIn = usePlayground((state) => standInOf(rowsIn(state, partition), partition));
   return (
     <section className="sec">
       <h3 className="f15">
@@ -121,7 +126,7 @@ function Facts({ partition }: { readonly partition: PartitionView }) {
           <dt>
             <Term id="highWatermark" text={words.panel.highWatermarkAndEnd} isStop={false} />
           </dt>
-          <dd>{leading === undefined ? '–' : `${leading.highWatermark} / ${leading.logEndOffset}`}</dd>
+          <Levels partition={partition} />
         </div>
       </dl>
       <div className="actions">
@@ -136,6 +141,12 @@ function Facts({ partition }: { readonly partition: PartitionView }) {
       </div>
     </section>
   );
+}
+
+/** On its own, as it changes with every record. */
+function Levels({ partition }: { readonly partition: PartitionView }) {
+  const leading = leadingReplica(useReplicas(partition), partition);
+  return <dd>{leading === undefined ? '–' : `${leading.highWatermark} / ${leading.logEndOffset}`}</dd>;
 }
 
 function placeBelow(element: HTMLElement): { readonly x: number; readonly y: number } {
@@ -256,6 +267,7 @@ interface LensLinesProps {
 
 interface LensLabel {
   readonly y: number;
+  readonly kind: 'end' | 'differs' | 'epochs' | 'water' | 'stable';
   readonly text: string;
   readonly color: string;
   /** Where its line begins; null for a label without one. */
@@ -270,17 +282,38 @@ function LensLines({ leading, rows, x0, x1, heightOf }: LensLinesProps) {
   const top = LENS_TOP + 6;
   const bottom = LENS_TOP + LENS_HEIGHT;
   const labels: LensLabel[] = [];
-  labels.push({ y: heightOf(leading.logEndOffset), text: words.stage.logEnd(leading.logEndOffset), color: 'var(--ink-2)', x0: x0 + 60, dash: '2 3' });
+  labels.push({
+    kind: 'end',
+    y: heightOf(leading.logEndOffset),
+    text: words.stage.logEnd(leading.logEndOffset),
+    color: 'var(--ink-2)',
+    x0: x0 + 60,
+    dash: '2 3',
+  });
   if (apart !== undefined && apart.divergedFrom !== null && apart.divergedFrom < leading.logEndOffset) {
     const mine = epochAt(apart.epochs, apart.divergedFrom);
     const theirs = epochAt(leading.epochs, apart.divergedFrom);
-    labels.push({ y: heightOf(apart.divergedFrom) - 10, text: words.panel.differs(apart.divergedFrom), color: 'var(--out)', x0: null, dash: '' });
-    labels.push({ y: heightOf(apart.divergedFrom) + 3, text: words.panel.epochs(mine, theirs), color: 'var(--ink-2)', x0: null, dash: '' });
+    labels.push({
+      kind: 'differs',
+      y: heightOf(apart.divergedFrom) - 10,
+      text: words.panel.differs(apart.divergedFrom),
+      color: 'var(--out)',
+      x0: null,
+      dash: '',
+    });
+    labels.push({ kind: 'epochs', y: heightOf(apart.divergedFrom) + 3, text: words.panel.epochs(mine, theirs), color: 'var(--ink-2)', x0: null, dash: '' });
   }
-  labels.push({ y: heightOf(leading.highWatermark), text: words.stage.highWatermark(leading.highWatermark), color: 'var(--surf)', x0, dash: '5 3' });
+  labels.push({
+    kind: 'water',
+    y: heightOf(leading.highWatermark),
+    text: words.stage.highWatermark(leading.highWatermark),
+    color: 'var(--surf)',
+    x0,
+    dash: '5 3',
+  });
   const { lastStableOffset } = leading;
   if (lastStableOffset < leading.highWatermark)
-    labels.push({ y: heightOf(lastStableOffset), text: words.stage.lastStable(lastStableOffset), color: 'var(--ink)', x0, dash: '4 2' });
+    labels.push({ kind: 'stable', y: heightOf(lastStableOffset), text: words.stage.lastStable(lastStableOffset), color: 'var(--ink)', x0, dash: '4 2' });
   labels.sort((a, b) => a.y - b.y);
   const heights = spreadLabels(
     labels.map((label) => Math.max(top, Math.min(bottom, label.y))),
@@ -293,7 +326,7 @@ function LensLines({ leading, rows, x0, x1, heightOf }: LensLinesProps) {
         const y = heights[i] ?? label.y;
         const lineY = Math.max(top, Math.min(bottom, label.y));
         return (
-          <g key={label.text}>
+          <g key={label.kind}>
             {label.x0 === null ? null : (
               <path d={`M${label.x0} ${lineY}H${x1}L${x1 + 5} ${y}`} fill="none" stroke={label.color} strokeWidth={1.3} strokeDasharray={label.dash} />
             )}
@@ -315,7 +348,7 @@ function epochsOf(replicas: readonly ReplicaView[]): number[] {
 function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();
-  const brokers = useSampled((state) => state.view.brokers, 'panel').filter(({ replicas }) => replicas.some(({ key }) => key === partition.key));
+  const brokers = useSampled((state) => state.view.brokers).filter(({ replicas }) => replicas.some(({ key }) => key === partition.key));
   const storage = usePlayground((state) => state.status?.storage ?? 'memory');
   if (brokers.length === 0) return null;
   return (

@@ -1,6 +1,7 @@
-import { memo } from 'react';
+import { memo, useMemo } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
 import { unreadOf } from '../../projection/leading-replica.ts';
+import { remember } from '../../projection/remember.ts';
 import type { PartitionView } from '../../projection/view.ts';
 import { showClient } from '../../playground/store/panels.ts';
 import { changeLook, type DialogName } from '../../playground/store/playground-store.ts';
@@ -26,7 +27,7 @@ import { SvgText } from './SvgText.tsx';
 /** Producers at the left, consumers at the right, and the buttons that add more. */
 export const Clients = memo(function Clients({ layout }: { readonly layout: StageLayout }) {
   // Where packets are drawn, a number changes as its packet arrives.
-  const pace = layout.traffic === 'packets' ? 'exact' : 'stage';
+  const pace = layout.traffic === 'packets' ? 'exact' : 'sampled';
   const producers = useSampled((state) => state.view.producers, pace);
   const consumers = useSampled((state) => state.view.consumers, pace);
   const words = useWords();
@@ -305,24 +306,29 @@ interface ConsumerBoxProps {
 /** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
 const LEAST_NAMED_WIDTH = 96;
 
+/** The same list while only the positions in those partitions change. */
+const assignmentOf = remember((_box: ColumnBox, positions: ConsumerView['positions']) => positions.map(({ key }) => ({ key })));
+
+function positionRow({ positions }: ConsumerView, key: string): FactRow {
+  return { name: key, value: String(positions.find((row) => row.key === key)?.position ?? '–'), color: 'var(--fetch)' };
+}
+
 const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port: side, form }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
   const look = usePlayground((state) => machineLook(consumer, state.view.brokers, state.view.links));
   const unread = useSampled(({ view }) => unreadOf(view, view.consumers.find(({ host }) => host === consumer.host) ?? consumer), pace);
-  const rows: FactRow[] = shownPositions(consumer.positions, focus).map((row) => ({
-    name: row.key,
-    value: row.position === null ? '–' : String(row.position),
-    color: 'var(--fetch)',
-  }));
+  const assignment = assignmentOf(box, consumer.positions);
+  const shown = useMemo(() => shownPositions(assignment, focus), [assignment, focus]);
+  const partitions = useMemo(() => partitionTexts(assignment), [assignment]);
+  const rows = shown.map(({ key }) => positionRow(consumer, key));
   const word = stateWord(words, look, consumer.process);
   const isNarrow = box.form === 'line' && box.width < LEAST_NAMED_WIDTH;
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
   const shortWidth = measure(short, { size: 11, bold: true });
   const dropX = box.x + (isNarrow ? 7 : box.width - 22 - shortWidth);
   const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
-  const partitions = partitionTexts(consumer.positions);
   // Beside the short name, or else beside what is unread, which has room for two digits so that nothing changes as it comes and goes.
   const taken = isNarrow ? 14 + shortWidth : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
   // A phone has no frame that says how the group stands, and a narrow box no name that tells it from the next.

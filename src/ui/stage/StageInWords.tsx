@@ -16,7 +16,7 @@ const WATER_MS = 20_000;
 export function StageInWords() {
   const words = useWords();
   const partition = usePlayground(focusPartition);
-  const brokers = useSampled((state) => state.view.brokers, 'timeline');
+  const brokers = useSampled((state) => state.view.brokers);
   const who = useUnhurried(partition === null ? '' : whoInWords(partition, brokers, words), WHO_MS);
   const water = useUnhurried(partition === null ? '' : waterInWords(partition, brokers, words), WATER_MS);
   return (

@@ -1,6 +1,6 @@
 import { area, curveBasis } from 'd3-shape';
 import { memo, useMemo } from 'react';
-import { TRAFFIC_STRETCH_US } from '../../playground/store/traffic.ts';
+import { SENT_STRETCH_US } from '../../projection/view.ts';
 import { usePage } from '../app/playground-context.tsx';
 import { useSampled } from '../app/use-sampled.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
@@ -19,13 +19,13 @@ const SAMPLES = 160;
 /** How busy the wires were, as a swell above the line. */
 export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: WaveProps) {
   const { playground } = usePage();
-  const untilUs = useSampled(({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US, 'timeline');
+  const untilUs = useSampled(({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US);
   const path = useMemo(() => {
-    const step = Math.max(TRAFFIC_STRETCH_US, (window.toUs - window.fromUs) / SAMPLES);
+    const step = Math.max(SENT_STRETCH_US, (window.toUs - window.fromUs) / SAMPLES);
     const points: { readonly x: number; readonly count: number }[] = [];
     for (let atUs = window.fromUs; atUs <= Math.min(untilUs, window.toUs); atUs += step) {
       let count = 0;
-      for (let inner = atUs; inner < atUs + step; inner += TRAFFIC_STRETCH_US) count += playground.traffic.at(inner);
+      for (let inner = atUs; inner < atUs + step; inner += SENT_STRETCH_US) count += playground.traffic.at(inner);
       points.push({ x: x0 + ((atUs - window.fromUs) / (window.toUs - window.fromUs)) * (x1 - x0), count });
     }
     const greatest = points.reduce((most, point) => Math.max(most, point.count), 4);

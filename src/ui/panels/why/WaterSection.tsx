@@ -1,4 +1,4 @@
-import { useMemo, useRef } from 'react';
+import { memo, useMemo, useRef } from 'react';
 import { plainText } from '../../../projection/narration/sentence.ts';
 import type { ReplicaRow } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
@@ -15,8 +15,6 @@ import { WhyButton } from './WhyButton.tsx';
 
 /** In the lens: what holds the water of a partition now, told no faster than one can read. What it came from is told to whoever asks. */
 export function WaterSection({ partition, rows }: { readonly partition: PartitionView; readonly rows: readonly ReplicaRow[] }) {
-  const words = useWords();
-  const language = usePlayground((state) => state.preferences.language);
   const brokers = useMemo(() => rows.map(({ broker, replica }) => ({ ...broker, replicas: [replica] })), [rows]);
   const topics = usePlayground((state) => state.view.topics);
   const configs = usePlayground((state) => state.view.configs);
@@ -27,12 +25,22 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
   );
   const isPlaying = usePlayground(playsOn);
   const held = useHeld(now, isPlaying ? 'playing' : 'still');
+  return <HeldWater partitionKey={partition.key} held={held} isPlaying={isPlaying} />;
+}
+
+interface HeldWaterProps {
+  readonly partitionKey: string;
+  readonly held: { readonly facts: ReturnType<typeof waterFacts>; readonly offset: ReturnType<typeof waterOf> };
+  readonly isPlaying: boolean;
+}
+
+const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }: HeldWaterProps) {
+  const words = useWords();
+  const language = usePlayground((state) => state.preferences.language);
   const { store } = usePage().playground;
   // What is held is soon behind the numbers above it, and would contradict them: its title has its time, and no offset.
   const { facts, offset, atUs } = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
-  const title = isPlaying
-    ? words.why.stood(clockText(atUs, 'seconds'))
-    : plainText(WATER_WORDS[language].waterStands({ type: 'waterStands', key: partition.key, offset }));
+  const title = isPlaying ? words.why.stood(clockText(atUs, 'seconds')) : plainText(WATER_WORDS[language].waterStands({ type: 'waterStands', key, offset }));
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (
@@ -50,7 +58,7 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
           </li>
         ))}
       </ol>
-      <WhyButton question={{ kind: 'highWatermark', key: partition.key }} about={title} text={words.why.whole} />
+      <WhyButton question={{ kind: 'highWatermark', key }} about={title} text={words.why.whole} />
     </section>
   );
-}
+});
