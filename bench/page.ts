@@ -7,16 +7,21 @@ import { findBrowser } from '../.ci/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import { encodeLink } from '../src/playground/sharing/link.ts';
 import type { SharedRun } from '../src/playground/sharing/shared-run.ts';
-import { launchBare, type BareBrowser } from './bare-browser.ts';
+import { launchBare } from './bare-browser.ts';
 import { crowdScenario } from './bench-scenario.ts';
 import { median, quantile, shown, type Line } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
 import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
+import { workerHeaps } from './worker-heaps.ts';
 
 const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code; they are told with the start. */
 const SETTLE_MS = 3_000;
-const OPENINGS = 7;
+/** A shared machine has slow spells of up to a minute. So what is near its limit is taken in several rounds, minutes apart, and all of them count. */
+const ROUNDS = 3;
+/** Of each kind, in a round. */
+const OPENINGS = 5;
+const BRANCHES = 7;
 /** All 800 partitions are written and read by then. */
 const CROWD_STANDS_US = 50_000_000;
 
@@ -26,33 +31,58 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
   if (executablePath === null) throw new Error('no browser to measure the page in');
   const outDir = mkdtempSync(join(tmpdir(), 'highwater-bench-'));
   let server: PreviewServer | null = null;
-  let bare: BareBrowser | null = null;
-  let browser: Browser | null = null;
   try {
     await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
     server = await preview({ logLevel: 'error', build: { outDir }, preview: { host: 'localhost', port: 0 } });
     const url = server.resolvedUrls?.local[0];
     if (url === undefined) throw new Error('the built page is not served');
-    bare = launchBare(executablePath);
-    const start = await measureStart(bare, url, say);
-    await bare.close();
-    bare = null;
-    browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
-    return [
-      ...start,
-      await measurePastedLink(browser, url, say),
-      ...(await measureFrames(browser, { url, scene: 'page', limits: { script: 6 }, say })),
-      ...(await measureFrames(browser, { url: url + crowdLink(), scene: 'page, 12 brokers of 200 replicas', limits: { all: 4 }, say })),
+    const rounds: Round[] = [];
+    for (let i = 0; i < ROUNDS; i++) rounds.push(await takeRound(executablePath, url, say));
+    return await inBrowser(executablePath, async (browser) => [
+      ...linesOfStart(rounds),
+      ...linesOfFrames('page', [await watchFrames(browser, url)], { script: 6 }),
+      ...linesOfFrames(
+        'page, 12 brokers of 200 replicas',
+        rounds.map(({ crowd }) => crowd),
+        { all: 4 },
+      ),
       await measureInput(browser, url, say),
       ...(await measureMemory(browser, url, say)),
       await measureBranch(browser, url, say),
-    ];
+    ]);
   } finally {
-    await bare?.close();
-    await browser?.close();
     await server?.close();
     rmSync(outDir, { recursive: true, force: true });
   }
+}
+
+async function inBrowser<Result>(executablePath: string, work: (browser: Browser) => Promise<Result>): Promise<Result> {
+  const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
+  try {
+    return await work(browser);
+  } finally {
+    await browser.close();
+  }
+}
+
+interface Round {
+  readonly first: readonly Seen[];
+  readonly linked: readonly Seen[];
+  readonly pastedMs: readonly number[];
+  readonly crowd: Frames;
+}
+
+async function takeRound(executablePath: string, url: string, say: (text: string) => void): Promise<Round> {
+  const { first, linked } = await openAnew(executablePath, url);
+  const { pastedMs, crowd } = await inBrowser(executablePath, async (browser) => ({
+    pastedMs: await pasteLink(browser, url),
+    crowd: await watchFrames(browser, url + crowdLink()),
+  }));
+  const list = (times: readonly number[]): string => `${times.map(shown).join(', ')} ms`;
+  say(`page: a picture of the cluster after ${list(first.map(({ picture }) => picture))}; it runs after ${list(first.map(({ live }) => live))}`);
+  say(`page: a link of 200 commands shows its moment after ${list(linked.map(({ picture }) => picture))}; pasted into an open page, after ${list(pastedMs)}`);
+  say(`page: 12 brokers of 200 replicas, work a frame, p50 and p95: ${list([median(crowd.all), quantile(crowd.all, 0.95)])}`);
+  return { first, linked, pastedMs, crowd };
 }
 
 function linkOf(run: SharedRun): string {
@@ -89,26 +119,33 @@ const WHEN_LIVE = `(async () => {
   return window.seen;
 })()`;
 
-/** Opens an address in fresh profiles: nothing cached, no run left behind. */
-async function measureOpenings(browser: BareBrowser, address: string): Promise<readonly Seen[]> {
-  const openings: Seen[] = [];
-  for (let i = 0; i < OPENINGS; i++) openings.push(await browser.visit<Seen>(address, { before: WATCH_START, asked: WHEN_LIVE }));
-  return openings;
+/** Opens the page and the long link in turn, each time in a fresh profile: nothing cached, no run left behind. */
+async function openAnew(executablePath: string, url: string): Promise<Pick<Round, 'first' | 'linked'>> {
+  const browser = launchBare(executablePath);
+  const visit = (address: string): Promise<Seen> => browser.visit(address, { before: WATCH_START, asked: WHEN_LIVE });
+  const [first, linked]: [Seen[], Seen[]] = [[], []];
+  try {
+    for (let i = 0; i < OPENINGS; i++) {
+      first.push(await visit(url));
+      linked.push(await visit(url + linkOf(runOfManyCommands())));
+    }
+  } finally {
+    await browser.close();
+  }
+  return { first, linked };
 }
 
-async function measureStart(browser: BareBrowser, url: string, say: (text: string) => void): Promise<Line[]> {
-  const openings = await measureOpenings(browser, url);
-  const [pictures, lives] = [openings.map((seen) => seen.picture), openings.map((seen) => seen.live)];
-  say(`page: a picture of the cluster after ${pictures.map(shown).join(', ')} ms, the cluster runs after ${lives.map(shown).join(', ')} ms`);
-  const linked = await measureOpenings(browser, url + linkOf(runOfManyCommands()));
-  const moments = linked.map((seen) => seen.picture);
-  say(`page: a link of 200 commands shows its moment, 10 virtual minutes in, after ${moments.map(shown).join(', ')} ms`);
+function linesOfStart(rounds: readonly Round[]): Line[] {
+  const [first, linked] = [rounds.flatMap((round) => round.first), rounds.flatMap((round) => round.linked)];
+  const [pictures, lives, moments] = [first.map((seen) => seen.picture), first.map((seen) => seen.live), linked.map((seen) => seen.picture)];
+  const pasted = rounds.flatMap((round) => round.pastedMs);
   return [
     { name: 'page: from opening it to a picture of the cluster', value: median(pictures), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes', value: median(moments), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: the same until the invariants of its past are checked', value: median(linked.map((seen) => seen.checked)), unit: 'ms' },
     { name: 'page: the same until its machines can go on from there', value: median(linked.map((seen) => seen.live)), unit: 'ms' },
+    { name: 'page: from pasting that link into an open page to its moment', value: median(pasted), unit: 'ms', limit: { below: 1000 } },
   ];
 }
 
@@ -127,7 +164,7 @@ const OPEN_PASTED = `(async () => {
 })()`;
 
 /** The long link once more, given to a page that is open: its history Worker has played a few seconds of another run. */
-async function measurePastedLink(browser: Browser, url: string, say: (text: string) => void): Promise<Line> {
+async function pasteLink(browser: Browser, url: string): Promise<number[]> {
   const taken: number[] = [];
   for (let i = 0; i < OPENINGS; i++) {
     const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
@@ -143,8 +180,7 @@ async function measurePastedLink(browser: Browser, url: string, say: (text: stri
     taken.push(await page.evaluate<number>(OPEN_PASTED));
     await page.context().close();
   }
-  say(`page: the same link, pasted into an open page, shows its moment after ${taken.map(shown).join(', ')} ms`);
-  return { name: 'page: from pasting that link into an open page to its moment', value: median(taken), unit: 'ms', limit: { below: 1000 } };
+  return taken;
 }
 
 /** From pressing play in the past until the machines of the new branch, with disks of their own, have moved on. */
@@ -153,7 +189,7 @@ async function measureBranch(browser: Browser, url: string, say: (text: string) 
   await openPage(page, url);
   await page.waitForTimeout(SETTLE_MS);
   const taken: number[] = [];
-  for (let i = 0; i < OPENINGS; i++) {
+  for (let i = 0; i < BRANCHES; i++) {
     await page.getByRole('slider', { name: 'The moment that is shown' }).press('ArrowLeft');
     await page.getByText('This is the past.').waitFor();
     // The clock has yet to go back, which is not to be taken for the branch.
@@ -216,43 +252,53 @@ const PRESS_ROUNDS = 8;
 /** The water of a tank reaches far below what is seen of it. */
 const UPPER_END = { x: 10, y: 40 };
 
-/** What the page itself holds after 10 and after 30 virtual minutes, its garbage collected. The run's history is kept in a Worker of its own. */
+/** What is held after 10 and after 30 virtual minutes, garbage collected. The logs and the run's history grow with every record; the page must not. */
 async function measureMemory(browser: Browser, url: string, say: (text: string) => void): Promise<Line[]> {
   const page = await (await browser.newContext()).newPage();
   await openPage(page, url);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '10×' });
   const devtools = await page.context().newCDPSession(page);
-  const held: number[] = [];
+  const held: Held[] = [];
   for (const minutes of [10, 20, 30]) {
     await page.waitForFunction((atLeast) => Number(document.querySelector('.playhead span')?.textContent?.split(':')[0]) >= atLeast, minutes, {
       timeout: 600_000,
     });
     await devtools.send('HeapProfiler.collectGarbage');
     const { usedSize } = await devtools.send('Runtime.getHeapUsage');
-    held.push(usedSize / 2 ** 20);
+    held.push(heldOf(usedSize, await workerHeaps(browser)));
   }
   await page.context().close();
-  say(`page: ${held.map(shown).join(', ')} MiB after 10, 20 and 30 virtual minutes`);
-  const [first = Number.NaN, , last = Number.NaN] = held;
+  const mebibytes = (part: keyof Held): number[] => held.map((one) => one[part] / 2 ** 20);
+  for (const part of ['page', 'brokers', 'history', 'others'] as const)
+    say(`page: memory of the ${part}, ${mebibytes(part).map(shown).join(', ')} MiB after 10, 20 and 30 virtual minutes`);
+  const last = (part: keyof Held): number => mebibytes(part).at(-1) ?? Number.NaN;
+  const grown = (part: keyof Held): number => (100 * last(part)) / (mebibytes(part)[0] ?? Number.NaN);
   return [
-    { name: 'page: memory after 30 virtual minutes', value: last, unit: 'MiB' },
-    { name: 'page: of what it had after 10', value: (100 * last) / first, unit: '%', limit: { below: 110 } },
+    { name: 'page: memory after 30 virtual minutes', value: last('page'), unit: 'MiB' },
+    { name: 'page: of what it had after 10', value: grown('page'), unit: '%', limit: { below: 110 } },
+    { name: 'page: the same of the Workers that keep neither log nor history', value: grown('others'), unit: '%', limit: { below: 110 } },
+    { name: 'page: the brokers after 30 virtual minutes, with their logs', value: last('brokers'), unit: 'MiB' },
+    { name: 'page: the history after 30 virtual minutes', value: last('history'), unit: 'MiB' },
   ];
 }
 
-interface Watched {
-  readonly url: string;
-  readonly scene: string;
-  /** Milliseconds a frame at p95: of script, and of all work with style, layout and paint. */
-  readonly limits: { readonly script?: number; readonly all?: number };
-  readonly say: (text: string) => void;
+/** Bytes. */
+type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others', number>>;
+
+function heldOf(page: number, workers: ReadonlyMap<string, number>): Held {
+  const sum = (names: RegExp): number => [...workers].reduce((bytes, [name, heap]) => bytes + (names.test(name) ? heap : 0), 0);
+  const [brokers, history] = [sum(/^machine b\d/), sum(/^history/)];
+  return { page, brokers, history, others: sum(/./) - brokers - history };
 }
 
 function below(limit: number | undefined): Pick<Line, 'limit'> {
   return limit === undefined ? {} : { limit: { below: limit } };
 }
 
-async function measureFrames(browser: Browser, { url, scene, limits, say }: Watched): Promise<Line[]> {
+/** Milliseconds of each frame: of script, and of all work with style, layout and paint. */
+type Frames = Readonly<Record<'script' | 'all', readonly number[]>>;
+
+async function watchFrames(browser: Browser, url: string): Promise<Frames> {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await openPage(page, url);
   const play = page.getByRole('button', { name: 'Play', exact: true });
@@ -261,19 +307,21 @@ async function measureFrames(browser: Browser, { url, scene, limits, say }: Watc
   await browser.startTracing(page, { categories: TRACE_CATEGORIES });
   await page.waitForTimeout(WATCHED_MS);
   const trace = (await browser.stopTracing()).toString('utf8');
-  const [frames, whole] = [workPerFrameMs(trace, 'script'), workPerFrameMs(trace, 'all')];
   await page.context().close();
-  if (frames.length < 100) throw new Error(`only ${frames.length} frames in ${WATCHED_MS} ms`);
-  const [p50, p95, p99] = [0.5, 0.95, 0.99].map((fraction) => quantile(frames, fraction));
-  say(
-    `${scene}: ${frames.length} frames in ${shown(WATCHED_MS / 1000)} s; main-thread script a frame p50 ${shown(p50 ?? 0)}, p95 ${shown(p95 ?? 0)}, p99 ${shown(p99 ?? 0)} ms`,
-  );
+  const frames = { script: workPerFrameMs(trace, 'script'), all: workPerFrameMs(trace, 'all') };
+  if (frames.all.length < 100) throw new Error(`only ${frames.all.length} frames in ${WATCHED_MS} ms`);
+  return frames;
+}
+
+/** `limits` are milliseconds at p95. */
+function linesOfFrames(scene: string, watched: readonly Frames[], limits: { readonly script?: number; readonly all?: number }): Line[] {
+  const [script, all] = [watched.flatMap((frames) => frames.script), watched.flatMap((frames) => frames.all)];
   return [
-    { name: `${scene}: frames a second`, value: (frames.length * 1000) / WATCHED_MS, unit: '' },
-    { name: `${scene}: main-thread script a frame, p50`, value: p50 ?? Number.NaN, unit: 'ms' },
-    { name: `${scene}: main-thread script a frame, p95`, value: p95 ?? Number.NaN, unit: 'ms', ...below(limits.script) },
-    { name: `${scene}: main-thread script a frame, p99`, value: p99 ?? Number.NaN, unit: 'ms' },
-    { name: `${scene}: all main-thread work a frame, p50`, value: median(whole), unit: 'ms' },
-    { name: `${scene}: all main-thread work a frame, p95`, value: quantile(whole, 0.95), unit: 'ms', ...below(limits.all) },
+    { name: `${scene}: frames a second`, value: (all.length * 1000) / (WATCHED_MS * watched.length), unit: '' },
+    { name: `${scene}: main-thread script a frame, p50`, value: median(script), unit: 'ms' },
+    { name: `${scene}: main-thread script a frame, p95`, value: quantile(script, 0.95), unit: 'ms', ...below(limits.script) },
+    { name: `${scene}: main-thread script a frame, p99`, value: quantile(script, 0.99), unit: 'ms' },
+    { name: `${scene}: all main-thread work a frame, p50`, value: median(all), unit: 'ms' },
+    { name: `${scene}: all main-thread work a frame, p95`, value: quantile(all, 0.95), unit: 'ms', ...below(limits.all) },
   ];
 }

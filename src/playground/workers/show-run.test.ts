@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { issueCommand, newWorld } from '../../engine/world/world.ts';
 import { Line } from '../../host/history/line.ts';
 import { applyDelta } from '../../projection/apply-delta.ts';
@@ -30,13 +30,13 @@ test('[R10] a branch that is compared after another one has nothing of that one'
 
 /** A page that keeps what it is shown. */
 function watchedShow() {
-  const page = { view: EMPTY_VIEW, traffic: createTraffic(), ask: (_: ToViewPort): void => undefined };
+  const page = { view: EMPTY_VIEW, traffic: createTraffic(), ask: vi.fn<(message: ToViewPort) => void>() };
   const post = (message: FromViewPort): void => {
     if (message.type !== 'delta') return;
     page.view = applyDelta(page.view, message.delta);
     page.traffic.take(message.sent);
   };
-  const show = new RunShow({ post, onMessage: (listener) => void (page.ask = listener), close: () => undefined });
+  const show = new RunShow({ post, onMessage: (listener) => void page.ask.mockImplementation(listener), close: () => undefined });
   const play = (line: Line, untilUs: number): void => {
     line.run(untilUs, { packets: (packets) => show.sent(line.world, packets) });
     page.ask({ type: 'want' });

@@ -13,7 +13,7 @@ import type { Recorded } from './recorded-run.ts';
 /** What panels that are open look at, told whenever it would look different. A panel that is closed costs nothing. */
 export interface WatchedPanels {
   /** Takes a message that concerns a panel. */
-  readonly take: (message: Exclude<ToViewPort, { type: 'want' | 'look' | 'askWhy' | 'watchReadings' }>, world: World | null) => void;
+  readonly take: (message: Exclude<ToViewPort, { type: 'want' | 'look' | 'askWhy' | 'watchReadings' | 'watchMessages' }>, world: World | null) => void;
   readonly show: (world: World) => void;
   /** Another run: what was told before means nothing. */
   readonly forget: () => void;
