@@ -78,12 +78,12 @@ export function observe(checker: Checker, told: TraceRecord): void {
   const record = withOwnTopic(checker.ghosts, told);
   const { event } = record;
   noteLostTails(checker.ghosts.lostTails, checker.ghosts, record);
+  noteForfeits(checker.ghosts, record);
   if ('brokerId' in event) {
     if (event.type === 'BrokerStarting') checker.ghosts.brokerOfHost.set(record.host, event.brokerId);
     if (event.type !== 'ControllerElected' && event.type !== 'ControllerResigned') applyToShadowLogs(checker.ghosts.logs, event);
   }
   noteCleaning(checker.ghosts, record);
-  noteForfeits(checker.ghosts, record);
   for (const invariant of checker.invariants) invariant.onTrace(record, checker.ghosts);
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { smallCluster } from '../../testing/small-cluster.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from '../world/command.ts';
 import type { Scenario } from '../world/scenario.ts';
@@ -27,7 +28,7 @@ const appends = (brokerId: number, leaderEpoch: number): Event => ({
   baseOffset: 0,
   logEndOffset: 1,
   sizeBytes: 70,
-  batchCrc: brokerId,
+  batchCrc: 10 * brokerId + leaderEpoch,
   producer: null,
 });
 const acknowledges = (nodeId: number): Event => ({
@@ -39,6 +40,19 @@ const acknowledges = (nodeId: number): Event => ({
   recordCount: 1,
   values: ['v'],
   nodeId,
+});
+
+const cuts = (brokerId: number): Event => ({ type: 'LogTruncated', ...ORDERS, brokerId, from: 1, to: 0, leaderEpoch: 1, reason: 'divergingEpoch' });
+
+function forfeitsOf(events: readonly Event[]): number {
+  const checker = newChecker();
+  events.forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
+  return checker.ghosts.forfeits.reduce((sum, { recordCount }) => sum + recordCount, 0);
+}
+
+test('[R5] a broker that has written anew at an offset answers twice for it, and one of the two is lost', () => {
+  const again = [leads(1, 0), appends(1, 0), leads(2, 1), cuts(1), leads(1, 2), appends(1, 2), acknowledges(1)];
+  expect([forfeitsOf(again), forfeitsOf([...again, acknowledges(1)])]).toEqual([0, 1]);
 });
 
 test('[R5] what a deposed leader acknowledges with acks=1 is forfeited, and no loss; what its successor does is kept', () => {
@@ -61,21 +75,13 @@ const ZOMBIE: Scenario = {
   name: 'zombie-leader',
   title: { en: 'Zombie leader', ko: '좀비 리더' },
   seed: 5,
-  cluster: {
-    mode: 'zookeeper',
-    zookeeperServers: 1,
-    // The first one is the controller, and has no replica.
-    brokers: [{ brokerId: 1, startMs: 2000 }, { brokerId: 2, startMs: 2000 }, { brokerId: 3 }],
-    brokerConfigs: {},
-    timing: 'classroom',
-    epochMs: 1_700_000_000_000,
-    topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
+  cluster: smallCluster({
     producers: [
       { name: 'stale', config: byHand('1') },
       { name: 'careful', config: byHand('all') },
     ],
     consumers: [],
-  },
+  }),
   commands: [],
   claims: [],
   untilMs: 90_000,
@@ -118,12 +124,34 @@ test('[R5] a zombie acknowledges offsets at which its successor has other record
   ).toEqual({ acknowledged: ['0 kept', '1 new 1', '2 new 2', '1 lost 1', '2 lost 2'], forfeited: 2 });
 });
 
+const healed = (atS: number): readonly (readonly [number, Command])[] => OTHERS.map((to) => [atS, { type: 'healLink', from: 'b1', to }]);
+const heldBack: readonly (readonly [number, Command])[] = [
+  [56, { type: 'cutLink', from: 'b1', to: 'stale', oneWay: true }],
+  [56, send('stale', 'lost')],
+];
+const arrives = [80, { type: 'healLink', from: 'b1', to: 'stale', oneWay: true }] as const;
+
 test('[R5] the word of a zombie arrives when it has cut the record off and copied the other one', () => {
-  const { acknowledged, forfeited } = afterZombie([
-    [56, { type: 'cutLink', from: 'b1', to: 'stale', oneWay: true }],
-    [56, send('stale', 'lost')],
-    ...OTHERS.map((to) => [57, { type: 'healLink', from: 'b1', to }] as const),
-    [75, { type: 'healLink', from: 'b1', to: 'stale', oneWay: true }],
-  ]);
+  const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), arrives]);
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
+});
+
+test('[R5] the word of a zombie arrives when its successor has deleted past the record', () => {
+  const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), [70, { type: 'deleteRecords', ...ORDERS, beforeOffset: 3 }], arrives]);
+  expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
+});
+
+test('[R5] the word of a zombie arrives when it leads again', () => {
+  const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), [74, { type: 'electLeaders', electionType: 'PREFERRED', ...ORDERS }], arrives]);
+  expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
+});
+
+test('[R5] nothing is lost where a topic is made anew, and another broker acknowledges the offsets that the old one had', () => {
+  const { acknowledged, forfeited } = afterZombie([
+    ...healed(51),
+    [62, { type: 'deleteTopic', topic: 'orders' }],
+    [68, { type: 'createTopic', topic: 'orders', assignment: { 0: [3, 1] } }],
+    [74, send('stale', 'anew')],
+  ]);
+  expect([acknowledged.at(-1), forfeited]).toEqual(['0 anew', 0]);
 });

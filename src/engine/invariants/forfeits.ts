@@ -1,60 +1,103 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { partitionKey, type Ghosts, type LeaderOnly } from './invariant.ts';
-import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 type Part = { readonly topic: string; readonly partition: number };
-type Acknowledged = Extract<TraceRecord['event'], { readonly type: 'RecordsAcknowledged' }>;
+type EventOf<Type> = Extract<TraceRecord['event'], { readonly type: Type }>;
 
 /**
  * Counts records that were acknowledged with acks=1 and that a later leader lacks. No promise is broken by that and no claim is relaxed, so they are
- * kept apart from the losses; the reader is told of both.
+ * kept apart from the losses; the reader is told of both. It has to see an event before the shadow logs do: it keeps what they are about to drop.
  *
- * `Simplified:` what a deposed leader acknowledged goes uncounted once its successor has cleaned or deleted past it, and where that leader has cut it off
- * and leads again before its answer arrives.
+ * `Simplified:` an answer names offsets, not a batch. Where its broker has cut the batch off and, leading again, has written one of as many records at the
+ * same offset, the loss is counted only once that one is acknowledged with acks=1 too.
  */
 export function noteForfeits(ghosts: Ghosts, record: TraceRecord): void {
   const { event } = record;
-  if (event.type === 'BecameLeader') {
-    const key = partitionKey(event);
-    const before = ghosts.leaderOnly.get(key) ?? { leader: event.brokerId, leaderEpoch: 0, reigns: new Map(), kept: new Set() };
-    before.reigns.set(event.leaderEpoch, event.brokerId);
-    if (event.leaderEpoch < before.leaderEpoch) return;
-    const now: LeaderOnly = { ...before, leader: event.brokerId, leaderEpoch: event.leaderEpoch };
-    ghosts.leaderOnly.set(key, now);
-    forfeitMissing(ghosts, { part: event, known: now, record }, Array.from(now.kept));
-  } else if (event.type === 'RecordsAcknowledged' && event.acks === 1) {
-    const known = ghosts.leaderOnly.get(partitionKey(event));
-    if (known === undefined) return;
-    const batch = acknowledgedIn(ghosts, known, event, event.nodeId) ?? acknowledgedIn(ghosts, known, event, known.leader);
-    if (batch !== null) {
-      known.kept.add(batch);
-      forfeitMissing(ghosts, { part: event, known, record }, [batch]);
-    } else if (event.nodeId !== known.leader && event.baseOffset >= cleanedBelow(ghosts, partitionKey(event))) {
-      // The answer of a deposed leader was so long on its way that the batch is cut off already.
-      ghosts.forfeits.push({ at: record.id, recordCount: event.recordCount });
-    }
+  switch (event.type) {
+    case 'BecameLeader':
+      return onLeader(ghosts, event, record);
+    case 'RecordsAcknowledged':
+      return event.acks === 1 ? onAcknowledged(ghosts, event, record) : undefined;
+    case 'LogTruncated':
+      return keepCutOff(ghosts, event, event.to);
+    case 'LogRecovered':
+      return keepCutOff(ghosts, event, event.logEndOffset);
+    case 'ReplicaStopped':
+      return event.deleted ? keepCutOff(ghosts, event, 0) : undefined;
+    case 'TopicDeletionQueued':
+      return forgetTopic(ghosts, event.topic);
+    default:
+      return;
   }
 }
 
-/** The batch that is meant, where this broker's log has it: it begins at that offset, and is of an epoch in which the one who answered led. */
-function acknowledgedIn(ghosts: Ghosts, { reigns }: LeaderOnly, event: Acknowledged, brokerId: number): ShadowBatch | null {
-  const batch = batchAt(shadowLog(ghosts.logs, brokerId, event.topic, event.partition), event.baseOffset);
-  return batch?.baseOffset === event.baseOffset && reigns.get(batch.leaderEpoch) === event.nodeId ? batch : null;
-}
-
-function forfeitMissing(
-  ghosts: Ghosts,
-  { part, known, record }: { readonly part: Part; readonly known: LeaderOnly; readonly record: TraceRecord },
-  batches: readonly ShadowBatch[],
-): void {
-  const log = shadowLog(ghosts.logs, known.leader, part.topic, part.partition);
-  const from = cleanedBelow(ghosts, partitionKey(part));
+function onLeader(ghosts: Ghosts, event: EventOf<'BecameLeader'>, record: TraceRecord): void {
+  const { brokerId: leader, leaderEpoch } = event;
+  const key = partitionKey(event);
+  const before: LeaderOnly = ghosts.leaderOnly.get(key) ?? { leader, leaderEpoch: 0, reigns: new Map(), kept: new Set(), cutOff: new Map() };
+  if (!before.reigns.has(leaderEpoch)) before.reigns.set(leaderEpoch, { leader, startOffset: event.logEndOffset });
+  if (leaderEpoch < before.leaderEpoch) return;
+  ghosts.leaderOnly.set(key, { ...before, leader, leaderEpoch });
+  const log = shadowLog(ghosts.logs, leader, event.topic, event.partition);
+  const from = cleanedBelow(ghosts, key);
   let recordCount = 0;
-  for (const batch of batches) {
+  for (const batch of before.kept) {
     if (batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc) continue;
-    known.kept.delete(batch);
-    recordCount += batch.endOffset - batch.baseOffset;
+    before.kept.delete(batch);
+    recordCount += sizeOf(batch);
   }
   if (recordCount > 0) ghosts.forfeits.push({ at: record.id, recordCount });
+}
+
+function onAcknowledged(ghosts: Ghosts, event: EventOf<'RecordsAcknowledged'>, record: TraceRecord): void {
+  const known = ghosts.leaderOnly.get(partitionKey(event));
+  const batch = known === undefined ? null : takeAcknowledged(ghosts, known, event);
+  if (known === undefined || batch === null) return;
+  if (isMissing(ghosts, { part: event, known }, batch)) ghosts.forfeits.push({ at: record.id, recordCount: sizeOf(batch) });
+  else known.kept.add(batch);
+}
+
+/** The batch that an answer is for: one that its broker wrote as the leader, and that no other answer was for. */
+function takeAcknowledged(ghosts: Ghosts, known: LeaderOnly, event: EventOf<'RecordsAcknowledged'>): ShadowBatch | null {
+  const { nodeId, baseOffset, recordCount } = event;
+  const inLog = batchAt(shadowLog(ghosts.logs, nodeId, event.topic, event.partition), baseOffset);
+  if (inLog?.baseOffset === baseOffset && sizeOf(inLog) === recordCount && isOpen(known, inLog, nodeId)) return inLog;
+  const name = `${nodeId} ${baseOffset}`;
+  const cut = known.cutOff.get(name);
+  if (cut === undefined || sizeOf(cut) !== recordCount) return null;
+  known.cutOff.delete(name);
+  return cut;
+}
+
+/** Where logs are cleaned or deleted, batches cannot be compared; but one is missing all the same if a later leader began before it. */
+function isMissing(ghosts: Ghosts, { part, known }: { readonly part: Part; readonly known: LeaderOnly }, batch: ShadowBatch): boolean {
+  const there = batchAt(shadowLog(ghosts.logs, known.leader, part.topic, part.partition), batch.baseOffset);
+  if (there?.crc === batch.crc) return false;
+  if (batch.baseOffset >= cleanedBelow(ghosts, partitionKey(part))) return true;
+  if (there?.leaderEpoch === batch.leaderEpoch) return false;
+  return Array.from(known.reigns).some(([leaderEpoch, { startOffset }]) => leaderEpoch > batch.leaderEpoch && startOffset <= batch.baseOffset);
+}
+
+function keepCutOff(ghosts: Ghosts, replica: Part & { readonly brokerId: number }, endOffset: number): void {
+  const known = ghosts.leaderOnly.get(partitionKey(replica));
+  if (known === undefined) return;
+  const { brokerId, topic, partition } = replica;
+  const log = shadowLog(ghosts.logs, brokerId, topic, partition);
+  for (const batch of log.slice(firstWithin(log, endOffset))) if (isOpen(known, batch, brokerId)) known.cutOff.set(`${brokerId} ${batch.baseOffset}`, batch);
+}
+
+/** Records that go with their topic are not lost. */
+function forgetTopic({ leaderOnly }: Ghosts, topic: string): void {
+  for (const key of leaderOnly.keys()) if (key.slice(0, key.lastIndexOf('-')) === topic) leaderOnly.delete(key);
+}
+
+/** Whether an answer of this broker may still come for a batch. */
+function isOpen({ reigns, kept }: LeaderOnly, batch: ShadowBatch, brokerId: number): boolean {
+  return reigns.get(batch.leaderEpoch)?.leader === brokerId && !kept.has(batch);
+}
+
+function sizeOf({ baseOffset, endOffset }: ShadowBatch): number {
+  return endOffset - baseOffset;
 }

@@ -86,9 +86,11 @@ export interface LeaderOnly {
   /** Who has begun to lead in the highest epoch. */
   readonly leader: number;
   readonly leaderEpoch: number;
-  /** Who led, by epoch. */
-  readonly reigns: Map<number, number>;
+  /** By epoch: who led, and where its log ended when it began. */
+  readonly reigns: Map<number, { readonly leader: number; readonly startOffset: number }>;
   readonly kept: Set<ShadowBatch>;
+  /** What a broker wrote as the leader and has no more, while its answer may be on the way; by broker and base offset. */
+  readonly cutOff: Map<string, ShadowBatch>;
 }
 
 /** Records that were acknowledged with acks=1, and that the leader lacks. */

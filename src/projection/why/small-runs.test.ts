@@ -3,6 +3,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { rebalance } from '../../playground/scenarios/rebalance.ts';
 import { transactions } from '../../playground/scenarios/transactions.ts';
 import { askedRun } from '../../testing/asked-run.ts';
+import { smallCluster } from '../../testing/small-cluster.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellFact } from './tell-why.ts';
 import type { WhyAnswer } from './why-view.ts';
@@ -12,21 +13,13 @@ const SCENARIO: Scenario = {
   name: 'why',
   title: { en: 'Why', ko: '왜' },
   seed: 11,
-  cluster: {
-    mode: 'zookeeper',
-    zookeeperServers: 1,
-    // The first one is the controller, and has no replica.
-    brokers: [{ brokerId: 1, startMs: 2000 }, { brokerId: 2, startMs: 2000 }, { brokerId: 3 }],
-    brokerConfigs: {},
-    timing: 'classroom',
-    epochMs: 1_700_000_000_000,
-    topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
+  cluster: smallCluster({
     producers: [{ name: 'p', config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 3, keyCount: 0, valueBytes: 10 } }],
     consumers: [
       { name: 'slow', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'slow', processingMs: 1000 } },
       { name: 'idle', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' } },
     ],
-  },
+  }),
   commands: [
     { atMs: 26_000, command: { type: 'pauseConsumer', client: 'idle' } },
     { atMs: 28_000, command: { type: 'cutLink', from: 'b1', to: 'b2' } },
