@@ -2,15 +2,20 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Sent } from './sent.ts';
 import { REST_MS, StepSlider } from './StepSlider.tsx';
 
 const STEPS = [0, 10, 20, 30];
 
 /** A slider at 0, the values that it has told, and a hand on it. */
-function slider() {
+function slider(run: 'takes' | 'refuses' = 'takes') {
   const told: number[] = [];
   const container = document.createElement('div');
-  act(() => createRoot(container).render(<StepSlider label="Records" value={0} steps={STEPS} onChange={(value) => told.push(value)} />));
+  const onChange = (value: number): Sent => {
+    told.push(value);
+    return { isTaken: Promise.resolve(run === 'takes') };
+  };
+  act(() => createRoot(container).render(<StepSlider label="Records" value={0} steps={STEPS} onChange={onChange} />));
   const input = container.querySelector('input');
   const fire = (type: string): void => act(() => void input?.dispatchEvent(new Event(type, { bubbles: true })));
   const moveTo = (step: number): void => {
@@ -18,7 +23,7 @@ function slider() {
     Reflect.set(HTMLInputElement.prototype, 'value', String(step), input);
     fire('input');
   };
-  return { told, fire, moveTo };
+  return { told, fire, moveTo, shown: () => container.querySelector('output')?.textContent };
 }
 
 const rest = (): void => act(() => void vi.advanceTimersByTime(REST_MS));
@@ -45,4 +50,33 @@ test.each(['focusout', 'pointerup'])('[R14] what is done next does not overtake 
   fire(leaving);
   rest();
   expect(told).toEqual([20]);
+});
+
+test('[R14] a slider that comes to rest where it stood tells nothing, though the run has yet to show what it was told', () => {
+  const { told, moveTo, shown } = slider();
+  const sweep = (...steps: readonly number[]): void => {
+    steps.forEach((step) => moveTo(step));
+    rest();
+  };
+  sweep(1, 0);
+  expect(told).toEqual([]);
+  sweep(2);
+  sweep(3, 2);
+  expect([told, shown()]).toEqual([[20], '20']);
+  sweep(0);
+  expect(told).toEqual([20, 0]);
+});
+
+test.each([
+  ['refuses', '0', [20, 20]],
+  ['takes', '20', [20]],
+] as const)('[R14] where the run %s a value the slider shows %s', async (run, text, all) => {
+  const { told, moveTo, shown } = slider(run);
+  moveTo(2);
+  await act(() => vi.advanceTimersByTimeAsync(REST_MS));
+  expect(shown()).toBe(text);
+  moveTo(1);
+  moveTo(2);
+  await act(() => vi.advanceTimersByTimeAsync(REST_MS));
+  expect(told).toEqual(all);
 });

@@ -1,4 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react';
+import type { Sent } from './sent.ts';
 
 interface StepSliderProps {
   readonly label: string;
@@ -7,7 +8,7 @@ interface StepSliderProps {
   readonly steps: readonly number[];
   readonly format?: (value: number) => string;
   readonly hint?: string;
-  readonly onChange: (value: number) => void;
+  readonly onChange: (value: number) => Sent;
 }
 
 /** How long the thumb has to rest before its value counts. */
@@ -15,7 +16,7 @@ export const REST_MS = 350;
 
 /**
  * A slider over chosen values, so that a small step is small everywhere. Its value counts once it rests, is let go or is
- * left: commands are given in the order in which the reader acted.
+ * left: commands are given in the order in which the reader acted. Where it comes to rest as it stood, nothing is told; a value that is refused goes back.
  */
 export function StepSlider({ label, value, steps, format = String, hint, onChange }: StepSliderProps) {
   const id = useId();
@@ -29,14 +30,27 @@ export function StepSlider({ label, value, steps, format = String, hint, onChang
     window.clearTimeout(pending?.timer);
     pending?.tell();
   };
+  /** What the run says, or has been told since. */
+  const standing = useRef<{ readonly value: number; readonly told: number | null }>({ value, told: null });
+  const tell = (next: number): void => {
+    const { value: said, told } = standing.current;
+    if (next === (told ?? said)) return setMoved(told);
+    standing.current = { value: said, told: next };
+    void onChange(next).isTaken.then((isTaken) => {
+      if (isTaken || standing.current.told !== next) return;
+      standing.current = { value: standing.current.value, told: null };
+      if (resting.current === null) setMoved(null);
+    });
+  };
   // The timer outlives the slider, and tells whom the slider was for: the reader may look at another client at once.
   const move = (next: number): void => {
     setMoved(next);
     window.clearTimeout(resting.current?.timer);
-    resting.current = { timer: window.setTimeout(settle, REST_MS), tell: () => onChange(next) };
+    resting.current = { timer: window.setTimeout(settle, REST_MS), tell: () => tell(next) };
   };
   // What the run says counts as soon as it says something else, unless the thumb has moved on since.
   useEffect(() => {
+    standing.current = { value, told: null };
     if (resting.current === null) setMoved(null);
   }, [value]);
   return (

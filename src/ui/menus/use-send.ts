@@ -4,6 +4,7 @@ import { changeLook, type PlaygroundStore } from '../../playground/store/playgro
 import { answerTo } from '../../playground/store/selectors.ts';
 import { usePage } from '../app/playground-context.tsx';
 import { showNotice } from '../components/notices.ts';
+import type { Sent } from '../components/sent.ts';
 
 export function useSend(): (commands: readonly Command[]) => void {
   const { playground } = usePage();
@@ -11,21 +12,29 @@ export function useSend(): (commands: readonly Command[]) => void {
 }
 
 /** Gives commands in order and says so when the world refuses one, or Kafka does. */
-export function sendCommands({ store, session }: Playground, commands: readonly Command[]): void {
-  changeLook(store, { menu: null });
-  void (async () => {
-    // Given together, so that no time passes between them.
-    const outcomes = await Promise.all(commands.map((command) => session.send(command)));
-    for (const [i, outcome] of outcomes.entries()) {
-      if (!outcome.ok) {
-        showNotice({ kind: 'refused', text: outcome.reason });
-        return;
-      }
-      const command = commands[i];
-      const told = command === undefined ? undefined : TOLD[command.type];
-      if (told !== undefined) noticeAnswer(store, outcome.commandId, told);
+export function sendCommands(playground: Playground, commands: readonly Command[]): void {
+  sendWatched(playground, commands);
+}
+
+/** The same, for whoever has to know how it went. */
+export function sendWatched(playground: Playground, commands: readonly Command[]): Sent {
+  changeLook(playground.store, { menu: null });
+  return { isTaken: give(playground, commands) };
+}
+
+async function give({ store, session }: Playground, commands: readonly Command[]): Promise<boolean> {
+  // Given together, so that no time passes between them.
+  const outcomes = await Promise.all(commands.map((command) => session.send(command)));
+  for (const [i, outcome] of outcomes.entries()) {
+    if (!outcome.ok) {
+      showNotice({ kind: 'refused', text: outcome.reason });
+      return false;
     }
-  })();
+    const command = commands[i];
+    const told = command === undefined ? undefined : TOLD[command.type];
+    if (told !== undefined) noticeAnswer(store, outcome.commandId, told);
+  }
+  return true;
 }
 
 /** What Kafka says to some commands is shown where they were given: all of it, or that it refuses. */

@@ -1,8 +1,9 @@
 import type { Workload } from '../../../engine/client/producer/producer-state.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import type { Sent } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
-import { useSend } from '../../menus/use-send.ts';
+import { sendWatched } from '../../menus/use-send.ts';
 import { Choice } from './Choice.tsx';
 import { LinesControls } from './LinesControls.tsx';
 import { RhythmControls } from './RhythmControls.tsx';
@@ -32,8 +33,8 @@ export function ProducerControls({ host }: { readonly host: string }) {
 
 function WorkloadControls({ host, workload }: { readonly host: string; readonly workload: Workload }) {
   const { clients } = useWords();
-  const send = useSend();
-  const make = (change: Partial<Workload>): void => send([{ type: 'alterProducer', client: host, workload: change }]);
+  const { playground } = usePage();
+  const make = (change: Partial<Workload>): Sent => sendWatched(playground, [{ type: 'alterProducer', client: host, workload: change }]);
   return (
     <section className="sec controls">
       <h3>{clients.workload}</h3>
@@ -68,11 +69,11 @@ function WorkloadControls({ host, workload }: { readonly host: string; readonly 
 
 function ConfigControls({ host }: { readonly host: string }) {
   const { clients } = useWords();
-  const send = useSend();
+  const { playground } = usePage();
   const texts = usePlayground((state) => state.view.configs.clients.find((row) => row.name === host)?.configs);
   const value = (name: string): string => inForce('producer', texts ?? {}, name);
   const number = (name: string): number => Number(value(name));
-  const configure = (configs: Readonly<Record<string, string | null>>): void => send([{ type: 'alterProducer', client: host, configs }]);
+  const configure = (configs: Readonly<Record<string, string | null>>): Sent => sendWatched(playground, [{ type: 'alterProducer', client: host, configs }]);
   const inFlight = number('max.in.flight.requests.per.connection');
   return (
     <section className="sec controls">

@@ -1,5 +1,6 @@
 import type { Arrivals, Workload } from '../../../engine/client/producer/producer-state.ts';
 import { useWords } from '../../app/playground-context.tsx';
+import type { Sent } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 
@@ -10,7 +11,7 @@ const RAMP_MS = [5000, 10_000, 30_000, 60_000, 300_000];
 
 interface RhythmControlsProps {
   readonly workload: Workload;
-  readonly onChange: (arrivals: Arrivals) => void;
+  readonly onChange: (arrivals: Arrivals) => Sent;
 }
 
 /** When the application's records come. */

@@ -1,15 +1,16 @@
 import type { Command } from '../../../engine/world/command.ts';
 import { usePage } from '../../app/playground-context.tsx';
-import { sendCommands } from '../../menus/use-send.ts';
+import type { Sent } from '../../components/sent.ts';
+import { sendWatched } from '../../menus/use-send.ts';
 
 type Change = Omit<Extract<Command, { type: 'alterConsumer' }>, 'type' | 'client'>;
 
 /** Changes every consumer of a group, as a deployment does. Also those that are down: with the old assignor the group would refuse them when they are back. */
-export function useAlterGroup(groupId: string): (change: Change) => void {
+export function useAlterGroup(groupId: string): (change: Change) => Sent {
   const { playground } = usePage();
   return (change) => {
     const own = playground.store.getState().view.consumers.filter((row) => row.group === groupId);
-    sendCommands(
+    return sendWatched(
       playground,
       own.map((row) => ({ type: 'alterConsumer', client: row.host, ...change })),
     );
