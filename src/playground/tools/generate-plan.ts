@@ -5,7 +5,7 @@ import { hasSomeRacks, placementProblem, placeReplicas, type BrokerPlace } from 
 import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
 import { jsonProblem } from '../scenarios/json-problem.ts';
 import { integer, list, object, optional, text } from '../scenarios/schema.ts';
-import { existingOf, expectInline, planAsJson, type ReassignmentPlan } from './reassignment-plan.ts';
+import { existingOf, expectInline, knownFieldsOf, planAsJson, type ReassignmentPlan } from './reassignment-plan.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { duplicatesOf, ToolError, type ToolRun, type ToolSite } from './tool.ts';
 
@@ -54,14 +54,9 @@ function brokersIn(listed: string): readonly number[] {
   return ids;
 }
 
-/** Kafka's tool passes over every other field. */
-function knownFieldsOf(source: string): unknown {
-  return JSON.parse(JSON.stringify(JSON.parse(source), ['version', 'topics', 'topic']));
-}
-
 function topicsIn(source: string): readonly string[] {
   if (jsonProblem(source) !== null) throw new ToolError('AdminOperationException', 'The input string is not a valid JSON');
-  const parsed = topicsParser(knownFieldsOf(source), '');
+  const parsed = topicsParser(knownFieldsOf(source, 'topics', ['topic']), '');
   if (!parsed.ok) throw new UsageError(`Failed to parse the topics JSON: ${parsed.path} ${parsed.reason}`);
   const { version = 1, topics = [] } = parsed.value;
   if (version !== 1) throw new ToolError('AdminOperationException', `Not supported version field value ${version}`);

@@ -133,8 +133,20 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
   const plan = `--reassignment-json-file '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,3]}]}'`;
 
   test('[R8] fields that it does not know are passed over', () => {
-    const topics = `--topics-to-move-json-file '{"note":1,"topics":[{"topic":"orders","why":"full"}]}'`;
+    const topics = `--topics-to-move-json-file '{"note":1,"topic":"x","topics":[{"topic":"orders","why":"full","version":2}]}'`;
     expect(shell.type(`${TOOL} --generate ${topics} --broker-list 1,2`)[0]).toBe('Current partition replica assignment');
+    const noted = `--reassignment-json-file '{"note":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,3],"size":5}]}'`;
+    expect(shell.type(`${TOOL} --verify ${noted} --preserve-throttles`)[0]).toBe('Status of partition reassignment:');
+  });
+
+  test('[R8] the throttle of every topic is cleared before one that is gone makes it fail', () => {
+    const own = terminal();
+    own.type('kafka-configs --alter --topic orders --add-config leader.replication.throttled.replicas=0:1');
+    const described = (): string => own.type('kafka-configs --describe --topic orders').join();
+    expect(described()).toContain('throttled');
+    const rows = ['a', 'p', 'q', 'orders'].map((topic) => ({ topic, partition: 0, replicas: [1] }));
+    own.type(`${TOOL} --verify --reassignment-json-file '${JSON.stringify({ partitions: rows })}'`);
+    expect(described()).not.toContain('throttled');
   });
 
   test('[R8] of several forbidden options the first that was typed is named', () => {

@@ -2,8 +2,9 @@ import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { DescriptionProblem } from '../import/described-cluster.ts';
 import { readMoves } from '../import/read-plan.ts';
+import { jsonProblem } from '../scenarios/json-problem.ts';
 import { generatePlan } from './generate-plan.ts';
-import { existingOf, expectInline, inOrder, nameOf, planAsJson, presentOf, type ReassignmentPlan } from './reassignment-plan.ts';
+import { existingOf, expectInline, inOrder, knownFieldsOf, nameOf, planAsJson, presentOf, type ReassignmentPlan } from './reassignment-plan.ts';
 import { throttleMoves } from './throttle-moves.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { askAll, duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
@@ -56,7 +57,8 @@ export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): 
 function planIn(text: string): ReassignmentPlan {
   expectInline(text);
   try {
-    return inOrder(readMoves(text, 1));
+    const known = jsonProblem(text) === null ? JSON.stringify(knownFieldsOf(text, 'partitions', ['topic', 'partition', 'replicas', 'log_dirs'])) : text;
+    return inOrder(readMoves(known, 1));
   } catch (error) {
     if (error instanceof DescriptionProblem) throw new UsageError(`Failed to parse the reassignment JSON: ${error.message}`);
     throw error;
@@ -144,7 +146,7 @@ function* clearThrottles({ plan, options, site, lines }: Work, begun: string): A
   yield* askAll(brokers.map((broker) => ({ type: 'alterConfig', broker, remove: BROKER_THROTTLES })));
   const topics = hashOrderBy([...new Set(plan.map(({ topic }) => topic))], javaHashCode);
   lines.push(`Clearing topic-level throttles on topic${plural(topics)} ${topics.join(',')}`);
-  for (const topic of topics) expectDone(yield { type: 'alterConfig', topic, remove: TOPIC_THROTTLES });
+  yield* askAll(topics.map((topic) => ({ type: 'alterConfig', topic, remove: TOPIC_THROTTLES })));
 }
 
 /** What `--list` says of each partition that moves, by its name. */

@@ -39,3 +39,19 @@ export function* existingOf(topics: readonly string[]): Asking<ReassignmentPlan>
 export function nameOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
   return `${topic}-${partition}`;
 }
+
+/** Valid JSON with its version and its list of rows, each with these fields alone: Kafka's tool passes over all others. */
+export function knownFieldsOf(source: string, list: string, fields: readonly string[]): unknown {
+  const known = only(JSON.parse(source), ['version', list]);
+  if (!isObject(known)) return known;
+  const rows = known[list];
+  return Array.isArray(rows) ? { ...known, [list]: rows.map((row: unknown) => only(row, fields)) } : known;
+}
+
+function only(value: unknown, fields: readonly string[]): unknown {
+  return isObject(value) ? Object.fromEntries(Object.entries(value).filter(([name]) => fields.includes(name))) : value;
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

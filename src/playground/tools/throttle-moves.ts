@@ -1,5 +1,6 @@
+import type { Command } from '../../engine/world/command.ts';
 import { nameOf, type ReassignmentPlan } from './reassignment-plan.ts';
-import { askAll, expectDone, type Asking } from './tool.ts';
+import { askAll, type Asking } from './tool.ts';
 
 /** Who has a partition, and who is to copy it. */
 interface Copying {
@@ -22,15 +23,16 @@ export interface Moves {
  */
 export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): Asking<void> {
   const all = copyingOf(moves);
-  for (const topic of new Set(all.map((one) => one.topic))) {
+  const ofTopics = [...new Set(all.map((one) => one.topic))].map((topic): Command => {
     const replicas = (side: 'sources' | 'destinations'): string =>
       all
         .flatMap((one) => (one.topic === topic ? one[side].map((brokerId) => `${one.partition}:${brokerId}`) : []))
         .toSorted((a, b) => (a < b ? -1 : 1))
         .join(',');
     const set = { 'leader.replication.throttled.replicas': replicas('sources'), 'follower.replication.throttled.replicas': replicas('destinations') };
-    expectDone(yield { type: 'alterConfig', topic, set });
-  }
+    return { type: 'alterConfig', topic, set };
+  });
+  yield* askAll(ofTopics);
   const set = { 'leader.replication.throttled.rate': String(bytesPerSecond), 'follower.replication.throttled.rate': String(bytesPerSecond) };
   const brokers = new Set(all.flatMap(({ sources, destinations }) => [...sources, ...destinations]));
   yield* askAll([...brokers].sort((a, b) => a - b).map((broker) => ({ type: 'alterConfig', broker, set })));
