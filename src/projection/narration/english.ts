@@ -191,7 +191,7 @@ export const english: Templates = {
     say`The controller hears that a log directory of ${brokers(event.brokerIds)} failed and asks which replicas are ${span('out', 'offline')} now.`,
   LeaderElected: (event) =>
     event.leader < 0
-      ? say`${span('out', `${partitionName(event)} has no leader`)} in epoch ${event.leaderEpoch}; its ISR is ${idList(event.isr, 'empty')}.`
+      ? say`${span('out', `${partitionName(event)} has no leader`)} in epoch ${event.leaderEpoch}; its ISR is ${idList(event.isr, 'empty')}. Removing a leader takes one epoch, electing one the next.`
       : say`The controller chose ${leader(event.leader)} to lead ${partitionName(event)} in ${epoch(event.leaderEpoch)}, ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]}.`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);

@@ -190,7 +190,7 @@ export const korean: Templates = {
     malhae`컨트롤러가 ${brokers(event.brokerIds)}의 로그 디렉터리가 고장 났다는 소식을 듣고 어느 복제본이 ${span('out', '오프라인')}인지 묻습니다.`,
   LeaderElected: (event) =>
     event.leader < 0
-      ? malhae`에포크 ${event.leaderEpoch}에서 ${span('out', `${partitionName(event)}에 리더가 없습니다`)}. ISR은 ${idList(event.isr, '비어 있음')}입니다.`
+      ? malhae`에포크 ${event.leaderEpoch}에서 ${span('out', `${partitionName(event)}에 리더가 없습니다`)}. ISR은 ${idList(event.isr, '비어 있음')}입니다. 에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.`
       : malhae`컨트롤러가 ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]} ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 선출했습니다(${epoch(event.leaderEpoch)}).`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);

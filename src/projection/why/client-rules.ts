@@ -5,6 +5,7 @@ import type { ProducerView } from '../clients/machines-view.ts';
 import type { PartitionKey } from '../view.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, rankOf, type Inquiry, type RecordOf } from './inquiry.ts';
 import { isRequest, lastStepOf, lastWordOn, partitionOf, replicaOn } from './evidence.ts';
+import { fencedProducer, isFence } from './fence-rules.ts';
 import { leaderless } from './leader-rules.ts';
 import { writeStory } from './record-story.ts';
 import { explainRequest, RETRIED_US } from './refusal-rules.ts';
@@ -101,6 +102,7 @@ export function explainRefusal(inquiry: Inquiry, failed: RecordOf<'RecordsFailed
   const subject = { type: 'produceRefused', host: client, error } as const;
   const story = storyOf(inquiry, failed);
   if (error === 'TimeoutException') return { subject, steps: [story[0] as WhyStep, ...leaderAtFailure(inquiry, failed)] };
+  if (isFence(error)) return { subject, steps: [...refusals(story), ...fencedProducer(inquiry, client, failed)] };
   const isIt = (event: RecordOf<'RequestRefused'>['event']): boolean => event.error === error && event.from === client && keyOf(event) === keyOf(failed.event);
   const refused = lastTold(inquiry.told, 'RequestRefused', isIt, failed.id.atUs);
   return { subject, steps: refused === null ? story : [...refusals(story), ...explainRequest(inquiry, refused)] };

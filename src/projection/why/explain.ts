@@ -1,9 +1,11 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { EventView } from '../view.ts';
+import { explainAdminRefusal } from './admin-rules.ts';
 import { explainProducer, explainRefusal } from './client-rules.ts';
 import { explainConsumer } from './consumer-rules.ts';
 import { causesOfEvent, eventStep, factStep, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { partitionOf } from './evidence.ts';
+import { fencedProducer, isFence, staleController } from './fence-rules.ts';
 import { explainReplica } from './isr-rules.ts';
 import { explainLeader, quorumSteps } from './leader-rules.ts';
 import { explainMessage } from './message-rule.ts';
@@ -58,6 +60,16 @@ function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
       return explainRefusal(inquiry, record as RecordOf<'RecordsFailed'>);
     case 'RequestRefused':
       return { subject, steps: orOrdinary(inquiry, record, explainRequest(inquiry, record as RecordOf<'RequestRefused'>)) };
+    case 'ControlRequestRefused':
+      if (event.error === 'STALE_CONTROLLER_EPOCH') return { subject, steps: staleController(inquiry, record as RecordOf<'ControlRequestRefused'>) };
+      break;
+    case 'ProducerFailed':
+    case 'CommandRefused': {
+      const ofAdmin = event.type === 'CommandRefused' ? explainAdminRefusal(inquiry, record as RecordOf<'CommandRefused'>) : null;
+      const steps = ofAdmin ?? (isFence(event.error) ? fencedProducer(inquiry, event.client, record) : []);
+      if (steps.length > 0) return { subject, steps };
+      break;
+    }
     case 'LogTruncated':
       return explainTruncation(inquiry, record as RecordOf<'LogTruncated'>);
     case 'GroupAssigned':
@@ -78,11 +90,13 @@ function withoutItself(inquiry: Inquiry, record: TraceRecord): readonly WhyStep[
   return orOrdinary(inquiry, record, issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }]);
 }
 
+const REFUSALS: ReadonlySet<TraceRecord['event']['type']> = new Set(['RequestRefused', 'ControlRequestRefused', 'CommandRefused', 'ProducerFailed']);
+
 /** Much happens only because it is time for it; a refusal does not. */
 function orOrdinary(inquiry: Inquiry, record: TraceRecord, steps: readonly WhyStep[]): readonly WhyStep[] {
   return steps.length > 0
     ? steps
-    : [factStep(inquiry, { type: record.event.type === 'RequestRefused' ? 'untraced' : 'ordinary' }, { host: record.host, key: null, by: record })];
+    : [factStep(inquiry, { type: REFUSALS.has(record.event.type) ? 'untraced' : 'ordinary' }, { host: record.host, key: null, by: record })];
 }
 
 function explainController(inquiry: Inquiry): Explained {

@@ -1,19 +1,21 @@
 import type { BrokerState } from '../../engine/broker/broker-state.ts';
 import { findTopic } from '../../engine/broker/metadata/metadata-cache.ts';
 import { effectiveMinIsr, isUnderMinIsr, maximalIsr } from '../../engine/broker/replication/partition.ts';
-import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { producerHeader } from '../../engine/log/batch-header.ts';
 import { uuidToBase64 } from '../../engine/log/partition-metadata.ts';
 import { findProducer, lastSequence } from '../../engine/log/producer-state.ts';
-import type { FetchRequestFetchTopic } from '../../engine/protocol/generated/fetch-request.ts';
+import type { FetchRequest } from '../../engine/protocol/generated/fetch-request.ts';
 import type { Causes } from '../../engine/world/causes.ts';
 import { runningBrokers } from '../leaders.ts';
 import { lastWordOn } from './evidence.ts';
+import { fencedProducer } from './fence-rules.ts';
 import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { epochSteps } from './leader-rules.ts';
 import { endedStory, silenceStory, storyOf } from './story.ts';
-import type { WhyFact, WhyStep } from './why-view.ts';
+import { tooFewInSync } from './water-facts.ts';
+import type { WhyStep } from './why-view.ts';
 
 type Refused = RecordOf<'RequestRefused'>;
 
@@ -43,6 +45,8 @@ export function explainRequest(inquiry: Inquiry, refused: Refused): readonly Why
       const failed = lastTold(inquiry.told, 'LogDirFailed', (_, record) => record.host === host, id.atUs + 1);
       return failed === null ? [] : storyOf(inquiry, failed);
     }
+    case 'INVALID_PRODUCER_EPOCH':
+      return fencedProducer(inquiry, event.from, refused);
     case 'OUT_OF_ORDER_SEQUENCE_NUMBER':
       return outOfOrder(inquiry, refused);
     case 'UNKNOWN_TOPIC_OR_PARTITION':
@@ -98,9 +102,7 @@ function tooFew(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   if (leader === undefined || then?.role.kind !== 'leader') return [];
   const isr = then.role.committedIsr;
   const by = lastWordOn(toldUpTo(inquiry, refused), event);
-  const counts = { count: isr.length, minIsr: then.log.config.minInsyncReplicas };
-  const needed = effectiveMinIsr(then, leader.features);
-  const lack: WhyFact = needed < counts.minIsr ? { type: 'underAllReplicas', ...counts, replicaCount: needed } : { type: 'underMinIsr', ...counts };
+  const lack = tooFewInSync({ count: isr.length, needed: effectiveMinIsr(then, leader.features), minIsr: then.log.config.minInsyncReplicas });
   const fact = factStep(inquiry, lack, { host, key, by });
   const missing = then.replicas
     .filter((brokerId) => !isr.includes(brokerId))
@@ -249,7 +251,7 @@ function meantBy(inquiry: Inquiry, refused: Refused): RecordOf<'LeaderElected'> 
     const known = findTopic(metadata, one.topic);
     return known === null || uuidToBase64(known.topicId) !== one.topicId;
   };
-  const named = fetchedTopics(inquiry, refused)
+  const named = (fetchOf(inquiry, refused)?.topics ?? [])
     .filter(({ partitions }) => partitions.some(({ partition }) => partition === event.partition))
     .flatMap(({ topicId }) => lastTold(inquiry.told, 'LeaderElected', (one) => isUnknown(one) && one.topicId === uuidToBase64(topicId), id.atUs) ?? []);
   // Refusals of one fetch that read alike come in the order in which it names their topics.
@@ -264,24 +266,33 @@ function meantBy(inquiry: Inquiry, refused: Refused): RecordOf<'LeaderElected'> 
   return lastTold(inquiry.told, 'LeaderElected', isRival, id.atUs) === null ? latest : null;
 }
 
-/** What the fetch named that was refused as it came. */
-function fetchedTopics(inquiry: Inquiry, { id }: Refused): readonly FetchRequestFetchTopic[] {
+/** The fetch that was refused as it came. */
+function fetchOf(inquiry: Inquiry, { id }: Refused): FetchRequest | null {
   const input = causesOfEvent(inquiry, id.atUs).stepOf(id)?.input;
   const message = input?.type === 'packet' ? input.packet.message : null;
-  return message?.kind === 'request' && message.api === 'Fetch' ? message.body.topics : [];
+  return message?.kind === 'request' && message.api === 'Fetch' ? message.body : null;
 }
 
-/** An offset that only an earlier leader had, that a follower has yet to copy, or that was deleted. Null where the request does not name one outside of the log. */
+/** A fetch names an offset only where it has changed; the others are in its session. */
+function offsetAsked(inquiry: Inquiry, refused: Refused, broker: BrokerState): number | undefined {
+  const { event } = refused;
+  const request = fetchOf(inquiry, refused);
+  const topicId = findTopic(broker.metadata, event.topic)?.topicId;
+  const named = request?.topics
+    .find((one) => one.topic === event.topic || one.topicId === topicId)
+    ?.partitions.find(({ partition }) => partition === event.partition);
+  const session = mapValues(broker.fetchSessions.sessions).find(({ sessionId }) => sessionId === request?.sessionId);
+  return (named ?? session?.partitions.find(({ key }) => key === keyOf(event))?.fetch)?.fetchOffset;
+}
+
+/** An offset that only an earlier leader had, that a follower has yet to copy, or that was deleted. Null where none outside of the log is known to be asked for. */
 function outOfRange(inquiry: Inquiry, refused: Refused): readonly WhyStep[] | null {
   const { event, host } = refused;
   const key = keyOf(event) ?? '';
   const broker = refuser(inquiry, refused);
   const log = broker === undefined ? undefined : mapGet(broker.partitions, key)?.log;
   if (broker === undefined || log === undefined) return null;
-  const topicId = findTopic(broker.metadata, event.topic)?.topicId;
-  const offset = fetchedTopics(inquiry, refused)
-    .find((one) => one.topic === event.topic || one.topicId === topicId)
-    ?.partitions.find(({ partition }) => partition === event.partition)?.fetchOffset;
+  const offset = offsetAsked(inquiry, refused, broker);
   if (offset === undefined || (offset >= log.logStartOffset && offset <= log.logEndOffset)) return null;
   const isAbove = offset > log.logEndOffset;
   const bound = isAbove ? log.logEndOffset : log.logStartOffset;
@@ -304,6 +315,11 @@ function beyondEnd(inquiry: Inquiry, refused: Refused, offset: number): readonly
     return isThere ? [factStep(inquiry, { type: 'followsBehind', brokerId: event.brokerId }, { host, key, by: refused })] : [];
   }
   const reaches = ({ event: one }: TraceRecord): boolean => one.type === 'RecordsAppended' && keyOf(one) === key && one.logEndOffset >= offset;
-  const reached = causesOfEvent(inquiry, id.atUs).lastStep(({ traces }) => traces.some(reaches), { atUs: id.atUs, withinUs: RETRIED_US });
-  return reached === null ? [] : epochSteps(inquiry, event, id.atUs);
+  const causes = causesOfEvent(inquiry, id.atUs);
+  const before = { atUs: id.atUs, withinUs: RETRIED_US };
+  if (causes.lastStep(({ traces }) => traces.some(reaches), before) === null) return [];
+  const own = causes.lastStep((step) => step.id.machine === id.machine && step.traces.some(reaches), before);
+  const off = own === null ? null : lastTold(inquiry.told, 'PoweredOff', (_, record) => record.host === host && record.id.atUs >= own.id.atUs, id.atUs);
+  // A leader that has lost the end of its own log may go on in the epoch that it had.
+  return off === null ? epochSteps(inquiry, event, id.atUs) : [eventStep(off)];
 }

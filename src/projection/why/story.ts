@@ -18,7 +18,23 @@ const LONGEST_WAY = 400;
  */
 export function storyOf(inquiry: Inquiry, record: TraceRecord): WhyStep[] {
   const causes = causesOfEvent(inquiry, record.id.atUs);
-  return wayFrom(inquiry, causes, { start: causes.stepOf(record.id), record, concern: concernOf(record), isOver: () => false });
+  return withRemoval(inquiry, wayFrom(inquiry, causes, { start: causes.stepOf(record.id), record, concern: concernOf(record), isOver: () => false }));
+}
+
+/**
+ * A new controller starts its replica state machine before that of partitions (KafkaController.onControllerFailover): so it writes leader -1 before it
+ * elects, and the epoch rises by two. One that was at work all along elects at once.
+ */
+function withRemoval(inquiry: Inquiry, story: WhyStep[]): WhyStep[] {
+  const at = story.findIndex(({ fact }) => fact.type === 'event' && fact.event.type === 'ControllerElected');
+  const step = story[at - 1];
+  if (step?.fact.type !== 'event' || step.fact.event.type !== 'LeaderElected' || step.event === null) return story;
+  const { controllerEpoch } = step.fact.event;
+  const isIt = (one: RecordOf<'LeaderElected'>['event']): boolean => keyOf(one) === step.key && one.leader < 0 && one.controllerEpoch === controllerEpoch;
+  const removed = lastTold(inquiry.told, 'LeaderElected', isIt, step.event.atUs + 1);
+  if (removed === null) return story;
+  const fact = { type: 'removedFirst', leaderEpoch: removed.event.leaderEpoch } as const;
+  return story.toSpliced(at, 0, factStep(inquiry, fact, { host: removed.host, key: step.key, by: removed }));
 }
 
 interface Way {
@@ -43,6 +59,7 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
     const isOwn = effect === null || !tookUpWaiting(step, cause);
     const isStart = step.origin.type === 'start';
     const news = effect === null ? record : isOwn && !isStart ? ownExpiry(inquiry, causes, told, weightiest(step.traces, concern)) : null;
+    if (news !== null && isAnotherTopic(news, told)) return [...told, ...beginning(inquiry, step, told)];
     if (news !== null) {
       giveMessage(told, carried);
       carried = null;
@@ -72,8 +89,7 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
     if (isStart) told.push({ fact: { type: 'scenarioBegan' }, event: step.id, host: hostOf(inquiry, step), key: null, message: null });
     if (cause === null || isOver(cause)) break;
     if (repeats(step, cause, since)) {
-      if (isOfBeginning(inquiry, step, told))
-        told.push({ fact: { type: 'scenarioBegan' }, event: step.id, host: hostOf(inquiry, step), key: null, message: null });
+      told.push(...beginning(inquiry, step, told));
       break;
     }
     effect = step;
@@ -136,6 +152,12 @@ function registers({ input }: CausedStep, brokerId: number): boolean {
 function createsAnother(command: Command, told: readonly WhyStep[]): boolean {
   const last = told.at(-1)?.fact;
   return command.type === 'createTopic' && last?.type === 'event' && last.event.type === 'TopicCreated' && last.event.topic !== command.topic;
+}
+
+/** A topic that was created just before is no cause either: the controller only looked again when it was done with that one. */
+function isAnotherTopic({ event }: TraceRecord, told: readonly WhyStep[]): boolean {
+  const last = told.at(-1)?.fact;
+  return event.type === 'TopicCreated' && last?.type === 'event' && last.event.type === 'TopicCreated' && last.event.topic !== event.topic;
 }
 
 function hostOf({ world }: Inquiry, { id }: CausedStep): string | null {
@@ -213,9 +235,10 @@ const LONG_US = 10_000_000;
 const BEGINNINGS: ReadonlySet<ToldEvent['type']> = new Set(['TopicCreated', 'LeaderElected', 'ControllerElected', 'ZooKeeperLeaderEstablished']);
 
 /** Before anybody has given a command, all comes from what the scenario begins with. */
-function isOfBeginning({ world }: Inquiry, { id }: CausedStep, told: readonly WhyStep[]): boolean {
+function beginning(inquiry: Inquiry, step: CausedStep, told: readonly WhyStep[]): readonly WhyStep[] {
   const last = told.at(-1)?.fact;
-  return last?.type === 'event' && BEGINNINGS.has(last.event.type) && world.commands.every(({ atUs }) => atUs > id.atUs);
+  const isOfIt = last?.type === 'event' && BEGINNINGS.has(last.event.type) && inquiry.world.commands.every(({ atUs }) => atUs > step.id.atUs);
+  return isOfIt ? [{ fact: { type: 'scenarioBegan' }, event: step.id, host: hostOf(inquiry, step), key: null, message: null }] : [];
 }
 
 function stepFor(inquiry: Inquiry, record: TraceRecord): WhyStep {

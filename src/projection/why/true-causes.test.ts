@@ -1,36 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
-import { consumerOf, controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../../playground/scenarios/building-blocks.ts';
-import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
-import { plainText, type Language } from '../narration/sentence.ts';
-import { tellFact } from './tell-why.ts';
+import { consumerOf, controllerFirst, ordersTopic, steadyProducer } from '../../playground/scenarios/building-blocks.ts';
+import { played, told } from '../../testing/played-causes.ts';
 import type { WhyAnswer } from './why-view.ts';
-
-/** Broker 3 is the controller and broker 1 leads, unless `parts` say otherwise; commands by their second. */
-function played(untilS: number, commands: readonly (readonly [number, Command])[], parts: Partial<ClusterSpec> = {}): AskedRun {
-  const cluster = threeBrokers({
-    zookeeperServers: 1,
-    brokers: controllerFirst(3, 1, 2),
-    topics: [ordersTopic(1)],
-    producers: producer({}),
-    consumers: [],
-    ...parts,
-  });
-  const timed = commands.map(([atS, command]) => ({ atMs: atS * 1000, command }));
-  const run = askedRun({
-    format: 1,
-    name: 'causes',
-    title: { en: 'Causes', ko: '원인' },
-    seed: 11,
-    cluster,
-    commands: timed,
-    claims: [],
-    untilMs: untilS * 1000,
-  });
-  run.playTo(untilS * 1000);
-  return run;
-}
 
 function producer(configs: Readonly<Record<string, string>>): ClusterSpec['producers'] {
   return [{ name: 'p', config: { ...steadyProducer(2), configs: { acks: 'all', ...configs } } }];
@@ -38,10 +11,6 @@ function producer(configs: Readonly<Record<string, string>>): ClusterSpec['produ
 
 function withMinIsr(minIsr: number): ClusterSpec['topics'] {
   return [{ ...ordersTopic(1), configs: { 'min.insync.replicas': String(minIsr) } }];
-}
-
-function told({ steps }: WhyAnswer, language: Language = 'en'): readonly string[] {
-  return steps.map(({ fact }) => plainText(tellFact(language, fact)).replaceAll('\u00a0', ' '));
 }
 
 const cut = (from: string, to: string): Command => ({ type: 'cutLink', from, to });
@@ -96,6 +65,24 @@ describe('a refusal blames nobody who had no part in it', () => {
       consumers: [{ name: 'c', config: consumerOf('orders') }],
     });
     expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' }))).toEqual([expect.stringContaining('c asked for offset 5000')]);
+  });
+
+  test('[R9] no election is the cause of an offset that the leader lost with its page cache', () => {
+    const run = played(
+      60,
+      [
+        [33, { type: 'killProcess', machine: 'p' }],
+        [35.5, { type: 'powerOff', machine: 'b1' }],
+        [37, { type: 'start', machine: 'b1' }],
+      ],
+      {
+        brokers: [{ brokerId: 1 }],
+        topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
+        producers: [{ name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } }],
+        consumers: [{ name: 'c', config: consumerOf('orders') }],
+      },
+    );
+    expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' })).slice(1)).toEqual(['Broker 1 lost power.']);
   });
 
   test('[R9] a batch is not its own earlier batch, however long ago the missing one was lost', () => {

@@ -28,6 +28,8 @@ export const waterEnglish: WaterWords = {
       fact.offset === 0 ? say`Nothing has been written to it yet.` : say`Every in-sync replica has all that was written, up to ${water(fact.offset)}.`,
     underMinIsr: (fact) =>
       say`Only ${many(fact.count, 'replica')} ${fact.count === 1 ? 'is' : 'are'} in sync, and min.insync.replicas asks for ${fact.minIsr}.`,
+    underAllReplicas: (fact) =>
+      say`Only ${fact.count} of ${fact.replicaCount} replicas ${fact.count === 1 ? 'is' : 'are'} in sync, and min.insync.replicas=${fact.minIsr} asks for all of them.`,
     leaderDown: (fact) => say`The cluster counts on ${leader(fact.leader)} to lead, and it says nothing.`,
     justCreated: () => say`It is just being created: the controller has yet to choose its first leader.`,
     hearsLater: (fact) => say`${Leader(fact.leader)} is to lead in epoch ${fact.leaderEpoch}, and has not been told yet.`,

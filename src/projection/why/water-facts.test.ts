@@ -42,6 +42,16 @@ describe('what holds the water, told as it changes', () => {
     expect(waterFacts(leading(VIEW, { isr: [2] }), { ...PARTITION, isr: [2] })).toEqual([{ type: 'underMinIsr', count: 1, minIsr: 2 }]);
   });
 
+  test('[R6] min.insync.replicas asks for no more replicas than the leader knows of', () => {
+    const strict: View = { ...VIEW, topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': '4' } })) };
+    const followers = [1, 3].map((brokerId) => ({ brokerId, logEndOffset: 20 }));
+    const two = leading(strict, { followers });
+    expect(told(two, PARTITION)).toEqual(['Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.']);
+    expect(told(two, PARTITION, 'ko')).toEqual(['복제본 3개 중 2개만 동기화되어 있는데, min.insync.replicas가 4이므로 모두 필요합니다.']);
+    const all = leading(strict, { followers, isr: [1, 2, 3], highWatermark: 20 });
+    expect(waterFacts(all, { ...PARTITION, replicas: [1, 2, 3, 4] })).toEqual([{ type: 'allHave', offset: 20 }]);
+  });
+
   test('[R6] nobody leads, the leader is gone, or has not been told', () => {
     expect(waterFacts(VIEW, { ...PARTITION, leader: -1 })).toEqual([{ type: 'noLeader', isr: [2, 3] }]);
     expect(waterFacts(VIEW, { ...PARTITION, leader: 1 })).toEqual([{ type: 'leaderDown', leader: 1 }]);

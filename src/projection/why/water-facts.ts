@@ -18,7 +18,7 @@ export function waterOf(rows: readonly ReplicaRow[], partition: PartitionView): 
  */
 export function waterFacts(cluster: Cluster, partition: PartitionView): readonly WaterFact[] {
   const { brokers, run } = cluster;
-  const { leader: leaderId, key, leaderEpoch, replicas } = partition;
+  const { leader: leaderId, key, leaderEpoch } = partition;
   if (leaderId === null) return [{ type: 'justCreated' }];
   if (leaderId < 0) return [{ type: 'noLeader', isr: partition.isr }];
   const leader = brokers.find((broker) => broker.brokerId === leaderId);
@@ -30,7 +30,9 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
   // What the leader goes by: the cluster may have decided otherwise, and he has not heard yet.
   const { highWatermark, logEndOffset, isr } = replica;
   const minIsr = minIsrOf(cluster, partition);
-  if (run.features.holdsBelowMinIsr !== false && isr.length < Math.min(minIsr, replicas.length)) return [{ type: 'underMinIsr', count: isr.length, minIsr }];
+  // No more are needed than the leader knows of (Partition.effectiveMinIsr).
+  const needed = Math.min(minIsr, replica.followers.length + 1);
+  if (run.features.holdsBelowMinIsr !== false && isr.length < needed) return [tooFewInSync({ count: isr.length, needed, minIsr })];
   if (highWatermark >= logEndOffset) return [{ type: 'allHave', offset: highWatermark }];
   const facts: WaterFact[] = [{ type: 'leastEnd', isr, offset: highWatermark }];
   for (const { brokerId, logEndOffset: known } of replica.followers) {
@@ -40,4 +42,9 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
     else if (known < logEndOffset) facts.push({ type: 'fetchedUpTo', brokerId, offset: known, logEndOffset });
   }
   return facts;
+}
+
+/** `needed` is what decides; `minIsr` is what was configured, and may be more than there are replicas. */
+export function tooFewInSync({ count, needed, minIsr }: { readonly count: number; readonly needed: number; readonly minIsr: number }): WaterFact {
+  return needed < minIsr ? { type: 'underAllReplicas', count, replicaCount: needed, minIsr } : { type: 'underMinIsr', count, minIsr };
 }

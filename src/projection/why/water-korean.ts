@@ -26,6 +26,8 @@ export const waterKorean: WaterWords = {
         ? malhae`아직 아무것도 쓰이지 않았습니다.`
         : malhae`동기화된 모든 복제본이 오프셋 ${water(fact.offset)} 앞의 레코드를 전부 가지고 있습니다.`,
     underMinIsr: (fact) => malhae`동기화된 복제본은 ${fact.count}개뿐인데 min.insync.replicas는 ${fact.minIsr}입니다.`,
+    underAllReplicas: (fact) =>
+      malhae`복제본 ${fact.replicaCount}개 중 ${fact.count}개만 동기화되어 있는데, min.insync.replicas가 ${fact.minIsr}이므로 모두 필요합니다.`,
     leaderDown: (fact) => malhae`클러스터는 ${leader(fact.leader)}(을)를 리더로 여기지만 응답이 없습니다.`,
     justCreated: () => malhae`막 만들어지는 중이라, 컨트롤러가 첫 리더를 아직 고르지 않았습니다.`,
     hearsLater: (fact) => malhae`${leader(fact.leader)}(이)가 에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 그 소식을 듣지 못했습니다.`,

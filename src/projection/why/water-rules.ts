@@ -30,6 +30,7 @@ function stepsOf(inquiry: Inquiry, partition: PartitionView, fact: WaterFact): r
     case 'logOffline':
       return unheard(inquiry, partition);
     case 'underMinIsr':
+    case 'underAllReplicas':
       return [factStep(inquiry, fact, { ...about, by: lastWordOn(inquiry, partition) }), ...outsiders(inquiry, partition)];
     case 'allHave': {
       const rise = lastRise(inquiry, partition);

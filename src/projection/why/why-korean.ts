@@ -92,14 +92,31 @@ export const whyKorean: WhyWords = {
     unheardOf: (fact) => malhae`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(UpdateMetadata).`,
     noSuchPartition: (fact) => malhae`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
     waterHeld: () => malhae`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
-    underAllReplicas: (fact) =>
-      malhae`복제본 ${fact.replicaCount}개 중 ${fact.count}개만 동기화되어 있는데, min.insync.replicas가 ${fact.minIsr}이므로 모두 필요합니다.`,
     leadsUnawares: (fact) => malhae`브로커 ${fact.brokerId}(은)는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).`,
     followsBehind: (fact) => malhae`브로커 ${fact.brokerId}(은)는 팔로워였고, 아직 거기까지 복제하지 못했습니다.`,
     startsBlank: () => malhae`브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.`,
     deposed: (fact) => malhae`브로커 ${fact.brokerId}(은)는 리더가 ${leader(fact.leader)}(으)로 바뀐 것을 모르고 있었습니다.`,
     outOfRange: (fact) =>
       malhae`${sender(fact.from)}(은)는 오프셋 ${fact.offset}(을)를 요청했지만, 브로커 ${fact.brokerId}의 로그는 ${fact.bound}에서 ${fact.offset > fact.bound ? '끝났습니다' : '시작했습니다'}.`,
+    removedFirst: (fact) => malhae`새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 ${fact.leaderEpoch}(을)를 썼습니다.`,
+    oldController: (fact) => malhae`브로커 ${fact.brokerId}(이)가 에포크 ${fact.controllerEpoch}의 컨트롤러로서 보낸 요청입니다.`,
+    newerController: (fact) =>
+      malhae`브로커 ${fact.brokerId}(은)는 이미 에포크 ${fact.controllerEpoch}의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.`,
+    oldProducer: (fact) =>
+      malhae`${fact.client}(은)는 아직 ${fact.transactionalId}의 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
+    idTaken: (fact) => malhae`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.`,
+    turnedDown: (fact) => malhae`${machine(fact.host)}(이)가 ${fact.api} 요청을 거절했습니다.`,
+    answeredLate: (fact) => malhae`${machine(fact.host)}(이)가 ${fact.api} 요청을 제한 시간 안에 끝내지 못했습니다.`,
+    stoppedAt: (fact) => malhae`${machine(fact.host)}의 ${fact.api} 응답을 보고 명령을 멈췄습니다.`,
+    gaveUp: (fact) => malhae`어드민 클라이언트가 ${secondsKo(fact.waitedMs)} 만에 포기했습니다(default.api.timeout.ms).`,
+    commandGiven: (fact) => malhae`누군가 ${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령을 내렸습니다.`,
+    noSuchTopic: (fact) => malhae`토픽 ${fact.topic}(이)가 없었습니다.`,
+    tooFewBrokers: (fact) => malhae`복제본 ${fact.replicationFactor}개는 저마다 다른 브로커에 있어야 하는데, 등록된 브로커는 ${fact.count}대였습니다.`,
+    ledAlready: (fact) => malhae`${leader(fact.leader)}(이)가 이미 ${fact.key}의 리더여서 선출할 필요가 없었습니다.`,
+    preferredUnfit: (fact) => malhae`선호 리더인 브로커 ${fact.brokerId}(은)는 살아 있고 ISR에 들어 있어야만 리더가 될 수 있습니다.`,
+    noReplicaAlive: (fact) => malhae`${fact.key}에 살아 있는 복제본이 없어, 언클린 선출로도 뽑을 수 없었습니다.`,
+    groupActive: (fact) => malhae`그룹 ${fact.group}에 아직 멤버가 있어, 오프셋을 바꿔도 멤버의 커밋이 덮어쓰게 됩니다.`,
+    controllerNeeded: (fact) => malhae`컨트롤러인 브로커 ${fact.brokerId}만 할 수 있는 일이었습니다.`,
     lagged: (fact) =>
       malhae`브로커 ${fact.brokerId}(이)가 ${secondsKo(fact.maxLagMs)} 동안 ${leader(fact.leader)}(을)를 따라잡지 못했습니다(replica.lag.time.max.ms).`,
     sessionExpired: (fact) => malhae`ZooKeeper가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 소식을 듣지 못해 세션을 끝냈습니다.`,

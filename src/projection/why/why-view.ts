@@ -42,6 +42,8 @@ export type WhyFact =
   | WaterFact
   | ClusterFact
   | RefusalFact
+  | FenceFact
+  | AdminFact
   | ClientFact;
 
 /** Why the water of a partition stands where it stands. */
@@ -51,6 +53,8 @@ export type WaterFact =
   | { readonly type: 'fetchedUpTo'; readonly brokerId: BrokerId; readonly offset: Offset; readonly logEndOffset: Offset }
   | { readonly type: 'allHave'; readonly offset: Offset }
   | { readonly type: 'underMinIsr'; readonly count: number; readonly minIsr: number }
+  /** min.insync.replicas is more than there are replicas, and so asks for all of them. */
+  | { readonly type: 'underAllReplicas'; readonly count: number; readonly replicaCount: number; readonly minIsr: number }
   | { readonly type: 'leaderDown'; readonly leader: BrokerId }
   /** The broker that is to lead runs, and the directory with this log has failed. */
   | { readonly type: 'logOffline'; readonly leader: BrokerId }
@@ -79,6 +83,8 @@ export type ClusterFact =
   | { readonly type: 'cutsToWater' }
   /** Nobody leads, though one who may is alive. */
   | { readonly type: 'electing' }
+  /** A new controller writes the state of a partition twice: without the leader that is gone, then with the one that it elects. */
+  | { readonly type: 'removedFirst'; readonly leaderEpoch: LeaderEpoch }
   /** A produce request was in the purgatory until its time was over. */
   | { readonly type: 'timedOut' }
   /** A way that ends where the scenario switches its machines on, and one in which nothing but time led on. */
@@ -121,8 +127,6 @@ export type RefusalFact =
   | { readonly type: 'noSuchPartition'; readonly brokerId: BrokerId; readonly key: PartitionKey }
   | { readonly type: 'startsBlank' }
   | { readonly type: 'waterHeld' }
-  /** min.insync.replicas is more than there are replicas, and so asks for all of them. */
-  | { readonly type: 'underAllReplicas'; readonly count: number; readonly replicaCount: number; readonly minIsr: number }
   /** The controller has elected it, and it does not act as the leader yet. */
   | { readonly type: 'leadsUnawares'; readonly brokerId: BrokerId }
   /** A follower was asked for an offset that its leader has. */
@@ -131,6 +135,31 @@ export type RefusalFact =
   | { readonly type: 'deposed'; readonly brokerId: BrokerId; readonly leader: BrokerId }
   /** `bound`: the end of the log for an offset above it, else its start. */
   | { readonly type: 'outOfRange'; readonly from: string; readonly brokerId: BrokerId; readonly offset: Offset; readonly bound: Offset };
+
+/** Whose epoch is over, and who ended it. */
+export type FenceFact =
+  | { readonly type: 'oldController'; readonly brokerId: BrokerId; readonly controllerEpoch: number }
+  /** `brokerId` is the one that refuses. */
+  | { readonly type: 'newerController'; readonly brokerId: BrokerId; readonly controllerEpoch: number }
+  | { readonly type: 'oldProducer'; readonly client: HostName; readonly transactionalId: string; readonly producerEpoch: number }
+  | { readonly type: 'idTaken'; readonly client: HostName; readonly transactionalId: string };
+
+/** What became of a command of the admin client, and what stood in its way. */
+export type AdminFact =
+  | { readonly type: 'turnedDown'; readonly host: HostName; readonly api: string }
+  /** The answer says only that the request's time is over. */
+  | { readonly type: 'answeredLate'; readonly host: HostName; readonly api: string }
+  /** The answer had no error; what it said made the tool stop. */
+  | { readonly type: 'stoppedAt'; readonly host: HostName; readonly api: string }
+  | { readonly type: 'gaveUp'; readonly waitedMs: number }
+  | { readonly type: 'commandGiven'; readonly name: Command['type']; readonly atUs: InstantUs }
+  | { readonly type: 'noSuchTopic'; readonly topic: string }
+  | { readonly type: 'tooFewBrokers'; readonly count: number; readonly replicationFactor: number }
+  | { readonly type: 'ledAlready'; readonly key: PartitionKey; readonly leader: BrokerId }
+  | { readonly type: 'preferredUnfit'; readonly brokerId: BrokerId }
+  | { readonly type: 'noReplicaAlive'; readonly key: PartitionKey }
+  | { readonly type: 'groupActive'; readonly group: string }
+  | { readonly type: 'controllerNeeded'; readonly brokerId: BrokerId };
 
 export type ClientFact =
   | { readonly type: 'requestAt'; readonly client: HostName; readonly brokerId: BrokerId; readonly key: PartitionKey }

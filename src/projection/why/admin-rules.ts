@@ -1,0 +1,181 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { CausedStep } from '../../engine/world/causes.ts';
+import type { ClientCommand, Command } from '../../engine/world/command.ts';
+import { projectView } from '../project.ts';
+import type { MessageView, PartitionView } from '../view.ts';
+import { partitionOf } from './evidence.ts';
+import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, newInquiry, type Inquiry, type RecordOf } from './inquiry.ts';
+import { explainReplica } from './isr-rules.ts';
+import { epochSteps, leaderless, quorumSteps } from './leader-rules.ts';
+import { absenceStory, silenceStory, storyOf } from './story.ts';
+import type { AdminFact, WhyStep } from './why-view.ts';
+
+type AdminCommand = Exclude<ClientCommand, { readonly client: string }>;
+
+/** A refused command, and the cluster as it was when that was decided. */
+interface Refusal {
+  readonly then: Inquiry;
+  readonly command: AdminCommand;
+  readonly refused: RecordOf<'CommandRefused'>;
+}
+
+const US_PER_MS = 1000;
+
+/** Why the admin client's command was refused: who said no or nothing, and what stood in the way. Null for a command of anybody else. */
+export function explainAdminRefusal(inquiry: Inquiry, refused: RecordOf<'CommandRefused'>): readonly WhyStep[] | null {
+  const { event, host, id } = refused;
+  const issued = inquiry.world.commands[event.commandId];
+  if (issued === undefined || !isOfAdmin(issued.command)) return null;
+  const { command } = issued;
+  const causes = causesOfEvent(inquiry, id.atUs);
+  const step = causes.stepOf(id);
+  const message = step === null ? null : messageInto(inquiry, step);
+  const answered = step === null || message === null ? null : causes.causeOf(step, null);
+  const first = endOf(event.error, message, (id.atUs - issued.atUs) / US_PER_MS);
+  const answer = first === null ? [] : [factStep(inquiry, first, { host: 'host' in first ? first.host : host, key: null, by: step ?? refused })];
+  const reasons = reasonsOf({ then: inquiryAt(inquiry, answered?.id.atUs ?? id.atUs), command, refused });
+  if (reasons.length > 0) return [...answer, ...reasons];
+  const isGiven = ({ origin }: CausedStep): boolean => origin.type === 'command' && origin.commandId === issued.id;
+  const by = causes.lastStep(isGiven, { atUs: id.atUs + 1, withinUs: id.atUs + 1 - issued.atUs }) ?? refused;
+  return [...answer, factStep(inquiry, { type: 'commandGiven', name: command.type, atUs: issued.atUs }, { host, key: null, by })];
+}
+
+/** How the call ended. An answer to these two refuses nothing: the tool reads it, and stops by itself. */
+function endOf(error: string, message: MessageView | null, waitedMs: number): AdminFact | null {
+  const isRead = message?.api === 'Metadata' || message?.api === 'DescribeGroups';
+  const isLate = error === 'TimeoutException';
+  if (isLate && (message === null || isRead)) return { type: 'gaveUp', waitedMs };
+  return message === null ? null : { type: isLate ? 'answeredLate' : isRead ? 'stoppedAt' : 'turnedDown', host: message.from, api: message.api };
+}
+
+/** Others name the client or the machine that they are for, and those for the whole site are never refused. */
+function isOfAdmin(command: Command): command is AdminCommand {
+  return !('client' in command) && !('machine' in command);
+}
+
+/** The question as it would have been asked at an earlier moment. */
+function inquiryAt({ replay, told }: Inquiry, atUs: InstantUs): Inquiry {
+  const world = replay(atUs, atUs + 1, {});
+  const view = projectView({ world, ghosts: { breaches: [], losses: [], forfeits: [] }, events: [] });
+  return newInquiry({ world, view, told: told.filter(({ id }) => id.atUs <= atUs), replay });
+}
+
+/** Nothing where the fault lies in the command alone: Kafka's message says that. */
+function reasonsOf(refusal: Refusal): readonly WhyStep[] {
+  const { then, command, refused } = refusal;
+  const topic = 'topic' in command ? command.topic : undefined;
+  const partition = partitionOf(then, keyOf(command) ?? '');
+  switch (refused.event.error) {
+    case 'TimeoutException':
+      return unanswered(refusal, partition);
+    case 'TopicExistsException':
+      return storyIf(then, deletionOf(then, topic) ?? lastTold(then.told, 'TopicCreated', (one) => one.topic === topic));
+    case 'InvalidTopicException':
+      return storyIf(then, deletionOf(then, topic));
+    case 'UnknownTopicOrPartitionException':
+    case 'IllegalArgumentException':
+      return unknownTopic(refusal, command.type === 'describeTopics' ? command.topics : [topic ?? []].flat());
+    case 'InvalidReplicationFactorException':
+      return command.type === 'createTopic' ? tooFewBrokers(refusal, command.replicationFactor ?? 0) : [];
+    case 'ReassignmentInProgressException':
+      return storyIf(then, moveOf(then, topic));
+    case 'ElectionNotNeededException':
+      return partition === null ? [] : ledAlready(refusal, partition);
+    case 'PreferredLeaderNotAvailableException':
+      return partition === null ? [] : preferredIsOut(refusal, partition);
+    case 'EligibleLeadersNotAvailableException':
+      return partition === null ? [] : [say(refusal, { type: 'noReplicaAlive', key: partition.key }), ...absences(then, partition.replicas)];
+    default:
+      return command.type === 'resetOffsets' ? activeGroup(refusal, command.group) : [];
+  }
+}
+
+function say({ then, refused, command }: Refusal, fact: AdminFact): WhyStep {
+  return factStep(then, fact, { host: null, key: keyOf(command), by: refused });
+}
+
+function storyIf(then: Inquiry, record: TraceRecord | null): readonly WhyStep[] {
+  return record === null ? [] : storyOf(then, record);
+}
+
+/** What took those of these brokers away that ZooKeeper does not count. */
+function absences(then: Inquiry, brokerIds: readonly number[]): readonly WhyStep[] {
+  return brokerIds.filter((brokerId) => !then.view.truth.liveBrokers.includes(brokerId)).flatMap((brokerId) => absenceStory(then, brokerId));
+}
+
+/** The deletion of the latest topic of this name. */
+function deletionOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
+  const last = told.findLast(({ event }) => (event.type === 'TopicCreated' || event.type === 'TopicDeletionQueued') && event.topic === topic);
+  return last?.event.type === 'TopicDeletionQueued' ? last : null;
+}
+
+/** The start of a move that has not ended. */
+function moveOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
+  const isOver = (move: object, { id }: TraceRecord): boolean =>
+    lastTold(told, 'ReassignmentCompleted', (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs) !== null;
+  return lastTold(told, 'ReassignmentStarted', (one, record) => one.topic === topic && !isOver(one, record));
+}
+
+function unknownTopic(refusal: Refusal, topics: readonly string[]): readonly WhyStep[] {
+  const { then } = refusal;
+  const topic = topics.find((name) => deletionOf(then, name) !== null || !then.view.topics.some((row) => row.topic === name));
+  if (topic === undefined) return [];
+  const deleted = deletionOf(then, topic);
+  return deleted === null ? [say(refusal, { type: 'noSuchTopic', topic })] : storyOf(then, deleted);
+}
+
+function tooFewBrokers(refusal: Refusal, replicationFactor: number): readonly WhyStep[] {
+  const { view } = refusal.then;
+  const count = view.truth.liveBrokers.length;
+  if (replicationFactor <= count) return [];
+  // Those that are away are no cause where even all of them would be too few.
+  const missed = view.brokers.length < replicationFactor ? [] : view.brokers.map(({ brokerId }) => brokerId);
+  return [say(refusal, { type: 'tooFewBrokers', count, replicationFactor }), ...absences(refusal.then, missed)];
+}
+
+function ledAlready(refusal: Refusal, partition: PartitionView): readonly WhyStep[] {
+  const { key, leader } = partition;
+  return leader === null || leader < 0 ? [] : [say(refusal, { type: 'ledAlready', key, leader }), ...epochSteps(refusal.then, partition)];
+}
+
+function preferredIsOut(refusal: Refusal, partition: PartitionView): readonly WhyStep[] {
+  const { then } = refusal;
+  const [brokerId] = partition.replicas;
+  if (brokerId === undefined) return [];
+  const fact = say(refusal, { type: 'preferredUnfit', brokerId });
+  return [fact, ...(partition.isr.includes(brokerId) ? absenceStory(then, brokerId) : explainReplica(then, partition, brokerId).steps)];
+}
+
+function activeGroup(refusal: Refusal, group: string): readonly WhyStep[] {
+  const { then, refused } = refusal;
+  if (refused.event.error !== 'Error') return [];
+  const stays = (memberId: string, { id }: TraceRecord): boolean =>
+    lastTold(then.told, 'GroupMemberRemoved', (one, record) => one.memberId === memberId && record.id.atUs >= id.atUs) === null;
+  const added = lastTold(then.told, 'GroupMemberAdded', (one, record) => one.groupId === group && stays(one.memberId, record));
+  return [say(refusal, { type: 'groupActive', group }), ...(added === null ? [] : [eventStep(added)])];
+}
+
+/** Any broker answers these from what it knows. */
+const OF_ANY_BROKER: ReadonlySet<AdminCommand['type']> = new Set(['listTopics', 'describeConfigs', 'describeTopics', 'resetOffsets']);
+
+/** Who was needed, and was silent when the time was over. */
+function unanswered(refusal: Refusal, partition: PartitionView | null): readonly WhyStep[] {
+  const { then, command, refused } = refusal;
+  const { view, world, told } = then;
+  const silence = (brokerId: number | null): readonly WhyStep[] => silenceStory(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
+  if (command.type === 'deleteRecords' || command.type === 'listOffsets') {
+    if (partition === null) return unknownTopic(refusal, [command.topic]);
+    return (partition.leader ?? -1) < 0 ? leaderless(then, partition) : silence(partition.leader);
+  }
+  const named = 'broker' in command && typeof command.broker === 'number' ? silence(command.broker) : [];
+  if (named.length > 0) return named;
+  const all = view.brokers.map(({ brokerId }) => silence(brokerId));
+  if (all.every((steps) => steps.length > 0)) return all.flat();
+  if (OF_ANY_BROKER.has(command.type)) return [];
+  const undecided = quorumSteps(then);
+  if (undecided !== null || command.type === 'alterConfig') return undecided ?? [];
+  const controller = lastTold(told, 'ControllerElected', () => true)?.event.brokerId ?? null;
+  const silent = silence(controller);
+  return controller === null || silent.length === 0 ? [] : [say(refusal, { type: 'controllerNeeded', brokerId: controller }), ...silent];
+}

@@ -1,0 +1,114 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import { controllerFirst, producerByHand } from '../../playground/scenarios/building-blocks.ts';
+import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
+import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
+import { played, told } from '../../testing/played-causes.ts';
+import { plainText } from '../narration/sentence.ts';
+import { tellSubject } from './tell-why.ts';
+import type { WhyAnswer } from './why-view.ts';
+
+/** The APIs of the messages that an answer leads to; each of its events happened, and each message was sent. */
+function linked(run: AskedRun, { steps }: WhyAnswer): readonly string[] {
+  for (const { event, message } of steps) expect(event !== null && run.hasStep(event) && (message === null || run.hasMessage(message.id))).toBe(true);
+  return steps.flatMap(({ message }) => message?.api ?? []);
+}
+
+test('[R3] [R10] behind a stale controller epoch stands what ended that controller', () => {
+  const run = askedRun(zombieController);
+  run.playTo(46_000);
+  const answer = run.askEvent('ControlRequestRefused', { error: 'STALE_CONTROLLER_EPOCH', brokerId: 2, api: 'UpdateMetadata' });
+  expect(told(answer)).toEqual([
+    'Broker 1 had sent it as the controller of epoch 1.',
+    'Broker 2 had heard from the controller of epoch 2, and obeys no older one.',
+    'Broker 3 was the first to create /controller.',
+    'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
+    'Broker 1 was stopped where it stood (SIGSTOP).',
+  ]);
+  expect(told(answer, 'ko').slice(0, 2)).toEqual([
+    '브로커 1이 에포크 1의 컨트롤러로서 보낸 요청입니다.',
+    '브로커 2는 이미 에포크 2의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.',
+  ]);
+  expect(linked(run, answer)[0]).toBe('UpdateMetadata');
+  expect(answer.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
+});
+
+describe('a fenced producer', () => {
+  const transactional = (configs = {}) => producerByHand('orders', { 'transactional.id': 'payments', ...configs });
+  const send: Command = { type: 'produce', client: 'first', topic: 'orders', partition: 0, key: null, value: 'v' };
+  const begin: Command = { type: 'beginTransaction', client: 'first' };
+  const commit: Command = { type: 'commitTransaction', client: 'first' };
+  const second: Command = { type: 'addProducer', name: 'second', config: transactional() };
+  const opened = (untilS: number, commands: Parameters<typeof played>[1], configs = {}): AskedRun =>
+    played(untilS, [[25, begin], [25.5, send], ...commands], {
+      brokers: [{ brokerId: 1 }],
+      brokerConfigs: { 'transaction.state.log.replication.factor': '1', 'transaction.state.log.min.isr': '1', 'transaction.state.log.num.partitions': '1' },
+      topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
+      producers: [{ name: 'first', config: transactional(configs) }],
+    });
+  const OLD = 'first still had epoch 0 of payments, and only the newest epoch may write.';
+  const TAKEN = [OLD, 'second had asked for payments too (InitProducerId), so the coordinator raised the epoch.', 'second was started.'];
+
+  test('[R3] [R10] another one took its id: so are told its end, and each call and record after it', () => {
+    const run = opened(47, [
+      [30, second],
+      [42, commit],
+      [45, begin],
+      [46, send],
+    ]);
+    const answer = run.askEvent('ProducerFailed', { error: 'PRODUCER_FENCED' });
+    expect([told(answer), linked(run, answer)]).toEqual([TAKEN, ['EndTxn', 'InitProducerId']]);
+    expect(told(answer, 'ko').slice(0, 2)).toEqual([
+      'first는 아직 payments의 에포크 0을 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.',
+      'second도 payments를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.',
+    ]);
+    expect(told(run.askEvent('CommandRefused'))).toEqual(TAKEN);
+    expect(told(run.askEvent('RecordsFailed')).slice(1)).toEqual(TAKEN);
+  });
+
+  test('[R10] a leader refuses its records for the same reason', () => {
+    const run = opened(44, [
+      [30, second],
+      [42, send],
+    ]);
+    expect(told(run.askEvent('RequestRefused', { error: 'INVALID_PRODUCER_EPOCH' }))).toEqual(TAKEN);
+  });
+
+  test('[R10] its transaction had timed out, and who came after that is not blamed', () => {
+    const run = opened(
+      57,
+      [
+        [45, second],
+        [55, commit],
+      ],
+      { 'transaction.timeout.ms': '3000' },
+    );
+    expect(told(run.askEvent('ProducerFailed'))).toEqual([OLD, expect.stringContaining('transaction.timeout.ms is 3000'), 'first began a transaction.']);
+  });
+});
+
+describe('the leader is killed', () => {
+  const after = (controller: number, ...others: readonly number[]): AskedRun =>
+    played(38, [[25, { type: 'killProcess', machine: 'b1' }]], { brokers: controllerFirst(controller, ...others), producers: [] });
+
+  test('[R12] it was the controller too: the next one takes two epochs, and says what for', () => {
+    const run = after(1, 2, 3);
+    const answer = run.ask({ kind: 'leader', key: 'orders-0' });
+    expect(told(answer).slice(0, 3)).toEqual([
+      'The controller made broker 2 the leader of orders-0, in epoch 2.',
+      'The controller left orders-0 without a leader, with the ISR {2, 3}.',
+      'A new controller first removes a leader that is gone, and elects only then: the removal took epoch 1.',
+    ]);
+    expect(told(answer).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
+    expect(told(answer, 'ko')[2]).toBe('새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.');
+    const { subject } = run.askEvent('LeaderElected', { leader: -1 });
+    expect(plainText(tellSubject('en', subject))).toContain('Removing a leader takes one epoch, electing one the next.');
+    expect(plainText(tellSubject('ko', subject))).toContain('에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.');
+  });
+
+  test('[R12] a controller that lives elects at once', () => {
+    const answer = told(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
+    expect(answer[0]).toBe('The controller made broker 2 the leader of orders-0, in epoch 1.');
+    expect(answer.join()).not.toContain('removal');
+  });
+});
