@@ -155,3 +155,16 @@ test('[R5] nothing is lost where a topic is made anew, and another broker acknow
   ]);
   expect([acknowledged.at(-1), forfeited]).toEqual(['0 anew', 0]);
 });
+
+test('[R5] what is lost of a topic that was made anew counts, at an offset that the old one had too', () => {
+  const { acknowledged, forfeited } = afterZombie([
+    ...healed(51),
+    [56, { type: 'deleteTopic', topic: 'orders' }],
+    [62, { type: 'createTopic', topic: 'orders', assignment: { 0: [2, 1] } }],
+    [66, { type: 'addProducer', name: 'fresh', config: byHand('1') }],
+    [70, { type: 'cutLink', from: 'b1', to: 'b2' }],
+    [70, send('fresh', 'anew')],
+    [74, { type: 'killProcess', machine: 'b2' }],
+  ]);
+  expect([acknowledged.at(-1), forfeited]).toEqual(['0 anew', 1]);
+});

@@ -1,6 +1,7 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { partitionKey, type Ghosts, type LeaderOnly } from './invariant.ts';
+import { presentTopic } from './own-topics.ts';
 import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 type Part = { readonly topic: string; readonly partition: number };
@@ -51,7 +52,10 @@ function onLeader(ghosts: Ghosts, event: EventOf<'BecameLeader'>, record: TraceR
   if (recordCount > 0) ghosts.forfeits.push({ at: record.id, recordCount });
 }
 
-function onAcknowledged(ghosts: Ghosts, event: EventOf<'RecordsAcknowledged'>, record: TraceRecord): void {
+function onAcknowledged(ghosts: Ghosts, told: EventOf<'RecordsAcknowledged'>, record: TraceRecord): void {
+  // An answer that comes before its records are committed is easily taken for one of an earlier topic of that name, of which nothing counts any more.
+  const topic = presentTopic(ghosts, told.topic);
+  const event = topic === told.topic ? told : { ...told, topic };
   const known = ghosts.leaderOnly.get(partitionKey(event));
   const batch = known === undefined ? null : takeAcknowledged(ghosts, known, event);
   if (known === undefined || batch === null) return;

@@ -32,7 +32,14 @@ export function withOwnTopic(ghosts: Ghosts, record: TraceRecord): TraceRecord {
 
 /** The key in the ghosts of the partition that exists now; `partitionKey` where the topic was made once. */
 export function presentKey(ghosts: Ghosts, { topic, partition }: { readonly topic: string; readonly partition: number }): string {
-  return partitionKey({ topic: ownName(ghosts.topics, topic, ghosts.topics.ids.get(topic)?.at(-1)), partition });
+  return partitionKey({ topic: presentTopic(ghosts, topic), partition });
+}
+
+/** The own name of the topic that exists now, given its name or the own name of an earlier one. */
+export function presentTopic({ topics }: Ghosts, topic: string): string {
+  const at = topic.indexOf('#');
+  const name = at < 0 ? topic : topic.slice(0, at);
+  return ownName(topics, name, topics.ids.get(name)?.at(-1));
 }
 
 function hearOf(topics: OwnTopics, topic: string, topicId: string): void {
