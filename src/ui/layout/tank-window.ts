@@ -55,13 +55,17 @@ export function tankWindow(greatestEnd: number, rows: number, water: number): Ta
 
 /**
  * The shared window, unless this replica's water would sink in it, as it lags or has not heard the high watermark yet. Then its lower rows are its own:
- * water, and a fold above. Its end stays where the shared window has it, or in the second row when that is out of sight.
+ * water, and a fold above. Its end stays where the shared window has it, or in the second row when that is out of sight, also where it has no water at all.
  */
 export function ownWindow(shared: TankWindow, replica: Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'logEndOffset'>): TankWindow {
   const { base, rows, fold } = shared;
-  const { highWatermark, logEndOffset } = replica;
+  const { logStartOffset, highWatermark, logEndOffset } = replica;
   const wetRows = Math.min(highWatermark, Math.max(1, Math.min(wetRowsOf(rows) - 1, logEndOffset - base - 2)));
-  if (highWatermark - base >= wetRows || highWatermark <= replica.logStartOffset) return shared;
+  if (highWatermark <= logStartOffset) {
+    const hasSunk = logStartOffset < Math.min(base, logEndOffset) && logEndOffset < base + 2;
+    return hasSunk ? { base: logStartOffset, rows, fold: { first: logStartOffset + 1, end: base + 2 } } : shared;
+  }
+  if (highWatermark - base >= wetRows) return shared;
   const own = highWatermark - wetRows;
   const isInFold = fold !== null && logEndOffset > fold.first;
   return { base: own, rows, fold: isInFold ? { first: fold.first - base + own, end: fold.end } : { first: highWatermark, end: base + wetRows + 1 } };

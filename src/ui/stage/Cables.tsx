@@ -1,8 +1,9 @@
 import { memo } from 'react';
 import type { View } from '../../projection/view.ts';
 import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
+import { isDown } from '../../projection/leading-replica.ts';
 import { isAtWork } from '../../projection/standing.ts';
-import { brokerByHost, isCut } from '../../playground/store/selectors.ts';
+import { brokerByHost, brokerOutlines, isCut } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
@@ -37,6 +38,11 @@ export const CableLabels = memo(function CableLabels({ layout }: { readonly layo
   const links = usePlayground((state) => state.view.links);
   return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => <NamedBreak key={label.text} label={label} />);
 });
+
+/** Those whose process is gone: no cable of theirs is in use, whoever still believes in them. */
+function useDownHosts(): readonly string[] {
+  return usePlayground(brokerOutlines).flatMap((broker) => (isDown(broker) ? broker.host : []));
+}
 
 function openLink(playground: ReturnType<typeof usePage>['playground'], a: string, b: string): (at: { readonly x: number; readonly y: number }) => void {
   return (at) => changeLook(playground.store, { menu: { kind: 'link', host: a, peer: b, at }, selected: { kind: 'link', a, b } });
@@ -128,13 +134,14 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
   const fetches = usePlayground((state) => fetchesBetween(state.view, a.brokerId, b.brokerId));
   const { playground } = usePage();
   const words = useWords();
+  const isDead = useDownHosts().some((host) => host === a.host || host === b.host);
   const neighbours = haveGutter(layout, a, b);
   if (!neighbours && !cut && !fetches) return null;
   const forth = routeOf(layout, a.host, b.host, 'fetch');
   const back = routeOf(layout, b.host, a.host, 'fetch');
   if (forth === null || back === null) return null;
   const label = words.stage.linkAria(words.stage.broker(a.brokerId), words.stage.broker(b.brokerId), cut ? words.stage.linkCut : words.stage.linkWhole);
-  const color = cut ? 'var(--out)' : 'var(--fetch)';
+  const color = cut ? 'var(--out)' : isDead ? 'var(--dead)' : 'var(--fetch)';
   const middle = pointAlong(forth.track, forth.track.length / 2);
   const isShared = !neighbours && layout.cards.length > (layout.form === 'phone' ? 2 : 3);
   // Among many brokers each direction has a lane of its own below them too.
@@ -164,8 +171,8 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
               fill="none"
               stroke={color}
               strokeWidth={1.3}
-              strokeDasharray={cut ? '3 4' : undefined}
-              strokeOpacity={cut ? 0.8 : fetches ? 0.5 : 0.22}
+              strokeDasharray={cut ? '3 4' : isDead ? '1.5 3' : undefined}
+              strokeOpacity={cut || isDead ? 0.8 : fetches ? 0.5 : 0.22}
             />
             {cut ? null : <Port x={start.x} y={start.y} color={color} />}
             {cut ? null : <Port x={end.x} y={end.y} color={color} />}
@@ -232,10 +239,12 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
   const producers = usePlayground((state) => state.view.producers);
   const consumers = usePlayground((state) => state.view.consumers);
   const links = usePlayground((state) => state.view.links);
+  const down = useDownHosts();
   const waysOf = (from: string, inUse: readonly number[], color: string) =>
     layout.cards.map(({ host, brokerId }) => {
       const cut = isCut(links, from, host);
-      return cut || inUse.includes(brokerId) ? <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} /> : null;
+      const isLit = inUse.includes(brokerId) && !down.includes(host);
+      return cut || isLit ? <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} /> : null;
     });
   return (
     <g>
@@ -257,12 +266,14 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
   const controller = usePlayground(controllerHost);
   const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
   const links = usePlayground((state) => state.view.links);
+  const down = useDownHosts();
   if (controller === null) return null;
   return (
     <g>
       {layout.cards.map((card) => {
         const cut = isCut(links, controller, card.host);
-        if (card.host === controller || !(liveBrokers.includes(card.brokerId) || cut)) return null;
+        const isLit = liveBrokers.includes(card.brokerId) && !down.includes(card.host);
+        if (card.host === controller || !(isLit || cut)) return null;
         return <Way key={card.host} route={routeOf(layout, controller, card.host, 'control')} color="var(--control)" cut={cut} />;
       })}
     </g>

@@ -121,7 +121,7 @@ const Blocks = memo(function Blocks({ first, end, epoch, state, isGone, isAtRisk
     <>
       <path
         d={boxes.map((box) => roundedBox(box, Math.min(2, inset))).join('')}
-        fill={look.fill}
+        fill={isDead && isAtRisk ? 'var(--dead-fill)' : look.fill}
         stroke={look.stroke}
         strokeOpacity={isDead && !isAtRisk ? 0.55 : 1}
         strokeWidth={state === 'diverged' ? 1.3 : 1}

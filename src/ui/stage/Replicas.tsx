@@ -190,9 +190,9 @@ function NarrowNotes({
   readonly nameRoom: number | null;
 }) {
   const x = slot.x + slot.width / 2;
-  // A long number would touch that of the next tank; the lens has it.
+  // A long number would touch that of the next tank; the lens has it. That of a dead tank is an old checkpoint, and would be read as what it holds.
   const water = String(replica.highWatermark);
-  const hasWater = measure(water, WATER) < slot.hit.width;
+  const hasWater = !isDead && measure(water, WATER) < slot.hit.width;
   return (
     <g>
       <SvgText
@@ -204,7 +204,7 @@ function NarrowNotes({
         anchor="middle"
         color={isDead ? 'var(--ink-3)' : 'var(--ink-2)'}
       />
-      {hasWater ? <SvgText x={x} y={bottom + 31} text={water} {...WATER} anchor="middle" color={isDead ? 'var(--ink-3)' : 'var(--surf)'} /> : null}
+      {hasWater ? <SvgText x={x} y={bottom + 31} text={water} {...WATER} anchor="middle" color="var(--surf)" /> : null}
     </g>
   );
 }

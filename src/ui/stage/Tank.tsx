@@ -175,9 +175,11 @@ function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowPr
   const isWet = replica.highWatermark >= end;
   const ink = isDead ? 'var(--ink-2)' : isWet ? 'var(--on-water)' : 'var(--on-dry)';
   const box = { x, y: y - height, width, height };
+  // Stripes would cross the numerals.
+  const deadFill = !numbered && replica.flushedOffset >= end ? 'url(#dead-water)' : 'var(--dead-fill)';
   return (
     <g>
-      <rect {...box} fill={!isWet ? 'var(--well)' : isDead ? 'var(--dead-fill)' : 'var(--water-2)'} />
+      <rect {...box} fill={isDead ? deadFill : isWet ? 'var(--water-2)' : 'var(--well)'} />
       {isWet ? null : <rect {...box} fill={isDead ? 'none' : 'var(--dry-fill)'} stroke={isDead ? 'var(--dead)' : 'var(--dry)'} strokeDasharray="3 2" />}
       {numbered ? (
         <text x={x + width / 2} y={y - height / 2 + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink }}>

@@ -238,3 +238,22 @@ test('[R5] on a phone the cut cables of one broker have one label', () => {
   );
   expect(all('text').map((text) => text.textContent)).toEqual(['b3 ↔ b1, b2']);
 });
+
+test('[R16] a dead broker’s narrow tank has its partition below it, and no saved high watermark', () => {
+  const { all } = draw(DESK, cardsAndStrip);
+  expect(['b1', 'b2'].map((host) => all(`[data-host=${host}] [data-partition="orders-1"] text`).length)).toEqual([1, 2]);
+});
+
+test('[R16] no cable of a dead broker has a live colour, though all still believe in it', () => {
+  const { all } = draw(DESK, cables, ({ brokers, truth }) => ({
+    links: [],
+    truth: { ...truth, liveBrokers: [1, 2, 3] },
+    brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, process: 'killed' } : row)),
+  }));
+  const live = all('path[stroke="var(--fetch)"], path[stroke="var(--produce)"], path[stroke="var(--control)"]').map((path) => path.getAttribute('d'));
+  const { layout } = draw(DESK, cables);
+  const others = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes].map(({ host }) => host);
+  const ways = (to: string) =>
+    others.flatMap((from) => (['fetch', 'control'] as const).flatMap((kind) => (from === to ? [] : (routeOf(layout, from, to, kind)?.track ?? [])))).map((track) => trackPath(track));
+  expect(['b1', 'b2', 'b3'].map((host) => ways(host).some((way) => live.includes(way)))).toEqual([false, true, false]);
+});

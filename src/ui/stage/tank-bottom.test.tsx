@@ -61,3 +61,20 @@ test.each([0, 3, 7])('[R8] a dead tank is striped as far as its disk reaches, wi
   );
   expect(Number(document.querySelector('rect[fill="url(#dead-water)"]')?.getAttribute('y'))).toBe((highWatermark - 5) * ROW_HEIGHT);
 });
+
+test.each([
+  { logEndOffset: 11, flushedOffset: 11, fill: 'url(#dead-water)', rows: 2 },
+  { logEndOffset: 43, flushedOffset: 41, fill: 'url(#dead-water)', rows: 1 },
+  { logEndOffset: 43, flushedOffset: 0, fill: 'var(--dead-fill)', rows: 1 },
+])('[R16] a dead tank that has saved no high watermark is not empty: $flushedOffset of $logEndOffset records on its disk', ({ fill, rows, ...marks }) => {
+  const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
+  if (first === undefined) throw new Error('expected a replica');
+  const replica = { ...first, ...marks, logStartOffset: 0, highWatermark: 0 };
+  document.body.innerHTML = renderToStaticMarkup(
+    <svg>
+      <Tank replica={replica} look="out" isDead window={{ base: 40, rows: 6, fold: null }} x={0} y={0} width={18} height={6 * ROW_HEIGHT} numbered={false} />
+    </svg>,
+  );
+  const topmost = [...document.querySelectorAll('rect:not([fill=none])')].at(-1);
+  expect([topmost?.getAttribute('fill'), Number(topmost?.getAttribute('height'))]).toEqual([fill, rows * ROW_HEIGHT]);
+});
