@@ -239,8 +239,8 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
   expect(await nameWidth()).toBeGreaterThan(usual * 1.08);
 });
 
-test('the stage of a small phone is drawn smaller with all its clients, and the pointer still finds its place', async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 540 });
+test('the stage of a small phone held sideways is drawn smaller with all its clients, and the pointer still finds its place', async ({ page }) => {
+  await page.setViewportSize({ width: 568, height: 300 });
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', /^0/);
   await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 0.9999 });

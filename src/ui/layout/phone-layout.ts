@@ -4,12 +4,12 @@ import { layoutCellsWithAdd } from './side-column.ts';
 import { topicLoads, type StageInput, type StageLayout } from './stage-types.ts';
 
 /**
- * Above the cards of a phone: the strip, and the controller's lane. Below them: a lane between brokers, one for consumers, one for producers,
+ * Above the cards of a phone: the strip, and the controller's lane. Below them: one lane for all other traffic,
  * and the line of clients. On a low stage these move closer.
  */
 const HEIGHTS = {
-  roomy: { strip: { y: 10, height: 40 }, top: 92, first: 13, apart: 16, line: 58, below: 108 },
-  low: { strip: { y: 2, height: 28 }, top: 70, first: 11, apart: 14, line: 49, below: 94 },
+  roomy: { strip: { y: 10, height: 40 }, top: 92, lane: 19, line: 38, below: 88 },
+  low: { strip: { y: 2, height: 28 }, top: 70, lane: 13, line: 26, below: 72 },
 } as const;
 const CLIENT_HEIGHT = 44;
 /** With a tank of four rows. */
@@ -41,7 +41,7 @@ export function layoutPhone(input: StageInput): StageLayout {
   const height = Math.floor(input.height - top - heights.below);
   const start = Math.round((input.width - columns * width - (columns - 1) * gap) / 2);
   const strip = { x: margin, width: input.width - 2 * margin, ...heights.strip };
-  const lane = (index: number): number[] => [top + height + heights.first + index * heights.apart];
+  const lane = [top + height + heights.lane];
   return {
     form: 'phone',
     cardForm: 'phone',
@@ -57,7 +57,7 @@ export function layoutPhone(input: StageInput): StageLayout {
     rowCount: 1,
     gap,
     ...layoutCellsWithAdd({ left: input.producers, right: input.consumers }, { ...strip, y: top + height + heights.line, height: CLIENT_HEIGHT }),
-    lanes: [{ brokers: lane(0), consumers: lane(1), producers: lane(2) }],
+    lanes: [{ brokers: lane, consumers: lane, producers: lane }],
     admins: [],
     ensembleLaneY: 0,
     controlLaneY: top - 13,

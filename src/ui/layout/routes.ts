@@ -57,13 +57,17 @@ function backwards(route: Route | null): Route | null {
 }
 
 /** Nothing but tracks is drawn in a lane, so a tag may stand anywhere along it, also where its own way has turned off. */
-function laneRoute(layout: StageLayout, corners: readonly Point[], laneY: number): Route {
+function laneRoute(layout: StageLayout, corners: readonly Point[], laneY: number, radius?: number): Route {
   const xs = [...corners.map((corner) => corner.x), ...layout.cards.flatMap((card) => [card.x, rightOf(card)])];
   const left = Math.min(...xs);
-  return { track: trackThrough(corners), tag: 'beside', tagRoom: { x: left, y: laneY - TAG_HEIGHT / 2, width: Math.max(...xs) - left, height: TAG_HEIGHT } };
+  return {
+    track: trackThrough(corners, radius),
+    tag: 'beside',
+    tagRoom: { x: left, y: laneY - TAG_HEIGHT / 2, width: Math.max(...xs) - left, height: TAG_HEIGHT },
+  };
 }
 
-/** A phone has no room between its cards, so that all go below. Neighbours speak across their gutter, a lane for each direction; the others through the lanes below their row. */
+/** Neighbours speak across their gutter, a lane for each direction; the others through the lanes below their row. */
 function replicationRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Route | null {
   if (haveGutter(layout, from, to)) return gutterRoute(layout, from, to);
   const upper = Math.min(from.row, to.row);
@@ -72,6 +76,7 @@ function replicationRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard)
   if (laneY === undefined) return null;
   // In one lane there is one cable, for both directions.
   if (lanes.length === 1 && from.brokerId > to.brokerId) return backwards(replicationRoute(layout, to, from));
+  if (layout.form === 'phone') return busRoute(layout, busPort(from), to);
   const portOut = { x: Math.round(from.x + from.width * 0.42), y: from.row > upper ? from.y : bottomOf(from) };
   const portIn = { x: Math.round(to.x + to.width * 0.58), y: to.row > upper ? to.y : bottomOf(to) };
   return laneRoute(layout, [portOut, { x: portOut.x, y: laneY }, { x: portIn.x, y: laneY }, portIn], laneY);
@@ -175,16 +180,34 @@ function clientRoute(layout: StageLayout, host: string, to: PlacedCard): Route |
   return consumerBox === undefined ? null : rightRoute(layout, { box: consumerBox, lane: consumer % lanes.consumers.length }, to);
 }
 
-/** On a phone clients stand in a line below the lanes, and their ways go straight up into them. */
+/** On a phone clients stand in a line below the lane. */
 function lineRoute(layout: StageLayout, host: string, to: PlacedCard): Route | null {
-  const producer = layout.left.boxes.find((box) => box.host === host);
-  const box = producer ?? layout.right.boxes.find((other) => other.host === host);
-  const lanes = layout.lanes[to.row];
-  const laneY = producer === undefined ? lanes?.consumers[0] : lanes?.producers[0];
-  if (box === undefined || laneY === undefined) return null;
-  const start = clientPort(box, 'top');
-  const port = { x: Math.round(to.x + to.width * (producer === undefined ? 0.8 : 0.24)), y: bottomOf(to) };
-  return laneRoute(layout, [start, { x: start.x, y: laneY }, { x: port.x, y: laneY }, port], laneY);
+  const box = [...layout.left.boxes, ...layout.right.boxes].find((one) => one.host === host);
+  return box === undefined ? null : busRoute(layout, clientBusPort(layout, box), to);
+}
+
+/** Four rounder ones in one place would look like the controller's diamond. */
+const BUS_CORNER = 3;
+
+/** A phone has one line below its brokers, on which each machine hangs by one cable: no two lines cross. */
+function busRoute(layout: StageLayout, start: Point, to: PlacedCard): Route | null {
+  const laneY = layout.lanes[to.row]?.brokers[0];
+  if (laneY === undefined) return null;
+  const port = busPort(to);
+  return laneRoute(layout, start.x === port.x ? [start, port] : [start, { x: start.x, y: laneY }, { x: port.x, y: laneY }, port], laneY, BUS_CORNER);
+}
+
+export function busPort(card: PlacedCard): Point {
+  return { x: Math.round(card.x + card.width / 2), y: bottomOf(card) };
+}
+
+/** So much of a client's edge is its round corner. */
+const CLIENT_CORNER = 14;
+
+/** Right below a broker's where the box allows it, so that the cable has no kink. */
+export function clientBusPort({ cards }: StageLayout, box: Rect): Point {
+  const above = cards.map(busPort).find(({ x }) => Math.abs(x - box.x - box.width / 2) <= box.width / 2 - CLIENT_CORNER);
+  return { x: above?.x ?? Math.round(box.x + box.width / 2), y: box.y };
 }
 
 interface Seat {
@@ -213,7 +236,6 @@ function rightRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | nu
   return laneRoute(layout, [start, { x: channel, y: start.y }, { x: channel, y: laneY }, { x: port.x, y: laneY }, port], laneY);
 }
 
-export function clientPort(box: Rect, side: 'left' | 'right' | 'top'): Point {
-  if (side === 'top') return { x: Math.round(box.x + box.width / 2), y: box.y };
+export function clientPort(box: Rect, side: 'left' | 'right'): Point {
   return { x: side === 'right' ? rightOf(box) : box.x, y: Math.round(box.y + Math.min(box.height / 2, 64)) };
 }

@@ -150,6 +150,14 @@ describe('a stage', () => {
     }
   });
 
+  test('[R6] below the brokers of a phone there is one line, and each machine has one cable to it', () => {
+    const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 1 }));
+    const below = pairsOf({ ...layout, admins: [] }).filter(([, , kind]) => kind !== 'control');
+    const routes = below.flatMap((pair) => routeOf(layout, ...pair) ?? []);
+    expect(new Set(routes.map(({ tagRoom }) => tagRoom?.y)).size).toBe(1);
+    expect(new Set(routes.map(({ track }) => JSON.stringify(track.points[0]))).size).toBe(6);
+  });
+
   test('[R6] a phone shows one partition on up to four brokers; of more it shows all replicas and who copies from whom', () => {
     for (const brokers of [1, 2, 3, 4, 5, 8, 12]) {
       const layout = layoutStage(inputOf({ width: 390, height: 514, brokers }));
@@ -200,7 +208,7 @@ test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and t
 
 test.each([
   [360, 344],
-  [360, 305],
+  [360, 282],
   [360, 249],
   [320, 229],
   [800, 200],
@@ -208,7 +216,7 @@ test.each([
   const size = fitStage({ width, height });
   expect(size.width * size.scale).toBeLessThanOrEqual(width);
   expect(size.height * size.scale).toBeCloseTo(height);
-  expect(size.scale === 1).toBe(height > 300);
+  expect(size.scale === 1).toBe(height >= 282);
   for (const brokers of [3, 6, 12]) {
     const layout = layoutStage(inputOf({ ...size, brokers }));
     expect([...layout.left.boxes, ...layout.right.boxes]).toHaveLength(2);

@@ -13,7 +13,7 @@ const CORNER_RADIUS = 10;
 const CORNER_STEPS = 4;
 
 /** The flattened track through corner points. Points in one place count once. */
-export function trackThrough(corners: readonly Point[]): Track {
+export function trackThrough(corners: readonly Point[], radius = CORNER_RADIUS): Track {
   const points: Point[] = [];
   const push = (point: Point): void => {
     const last = points[points.length - 1];
@@ -23,13 +23,13 @@ export function trackThrough(corners: readonly Point[]): Track {
     const before = corners[i - 1];
     const after = corners[i + 1];
     if (before === undefined || after === undefined) push(corner);
-    else for (const point of roundCorner(before, corner, after)) push(point);
+    else for (const point of roundCorner(before, corner, after, radius)) push(point);
   });
   return measured(points);
 }
 
-function roundCorner(before: Point, corner: Point, after: Point): Point[] {
-  const radius = cornerRadius(before, corner, after);
+function roundCorner(before: Point, corner: Point, after: Point, wished: number): Point[] {
+  const radius = Math.min(wished, distance(before, corner) / 2, distance(corner, after) / 2);
   if (radius < 0.5) return [corner];
   const enter = towards(corner, before, radius);
   const leave = towards(corner, after, radius);
@@ -40,10 +40,6 @@ function roundCorner(before: Point, corner: Point, after: Point): Point[] {
     points.push({ x: u * u * enter.x + 2 * u * t * corner.x + t * t * leave.x, y: u * u * enter.y + 2 * u * t * corner.y + t * t * leave.y });
   }
   return points;
-}
-
-function cornerRadius(before: Point, corner: Point, after: Point): number {
-  return Math.min(CORNER_RADIUS, distance(before, corner) / 2, distance(corner, after) / 2);
 }
 
 function distance(a: Point, b: Point): number {

@@ -9,7 +9,7 @@ import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import { brokerPairs, cutLabels, type CutLabel } from '../layout/cut-label.ts';
-import { gutterY, haveGutter, routeOf, sessionRoute, type Route } from '../layout/routes.ts';
+import { busPort, clientBusPort, gutterY, haveGutter, routeOf, sessionRoute, type Route } from '../layout/routes.ts';
 import type { PlacedCard, StageLayout } from '../layout/stage-types.ts';
 import { pointAlong, trackPath } from '../layout/track.ts';
 import { sessionLook } from './appearance.ts';
@@ -17,6 +17,10 @@ import { SvgText } from './SvgText.tsx';
 
 /** The lines that messages travel, beneath everything else. Cables between machines can be cut by a press. */
 export const Cables = memo(function Cables({ layout }: { readonly layout: StageLayout }) {
+  const isPhone = layout.form === 'phone';
+  const pairs = brokerPairs(layout);
+  // On one line a press between two neighbours means their cable.
+  const longestFirst = pairs.toSorted(([a, b], [c, d]) => d.x - c.x - (b.x - a.x));
   return (
     <g>
       <Wiring layout={layout} />
@@ -26,9 +30,10 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
       {layout.cards.map((card) => (
         <SessionLine key={card.host} layout={layout} card={card} />
       ))}
-      {brokerPairs(layout).map(([a, b]) => (
+      {(isPhone ? longestFirst : pairs).map(([a, b]) => (
         <BrokerCable key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />
       ))}
+      {isPhone ? <BusPorts layout={layout} /> : null}
     </g>
   );
 });
@@ -143,7 +148,8 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
   const label = words.stage.linkAria(words.stage.broker(a.brokerId), words.stage.broker(b.brokerId), cut ? words.stage.linkCut : words.stage.linkWhole);
   const color = cut ? 'var(--out)' : isDead ? 'var(--dead)' : 'var(--fetch)';
   const middle = pointAlong(forth.track, forth.track.length / 2);
-  const isShared = !neighbours && layout.cards.length > (layout.form === 'phone' ? 2 : 3);
+  const isPhone = layout.form === 'phone';
+  const isShared = isPhone || (!neighbours && layout.cards.length > 3);
   // Among many brokers each direction has a lane of its own below them too.
   const lanes = neighbours || forth.tagRoom?.y !== back.tagRoom?.y ? [forth, back] : [forth];
   return (
@@ -161,7 +167,7 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
       ) : (
         <path className="cable-hit" d={trackPath(forth.track)} />
       )}
-      {lanes.map((route, i) => {
+      {(isPhone && !cut ? [] : lanes).map((route, i) => {
         const start = pointAlong(route.track, 0);
         const end = pointAlong(route.track, route.track.length);
         return (
@@ -198,13 +204,28 @@ function fetchesBetween(view: View, a: number, b: number): boolean {
 const Wiring = memo(function Wiring({ layout }: { readonly layout: StageLayout }) {
   const links = usePlayground((state) => state.view.links);
   const { cards, left, right, admins } = layout;
-  const ways = cards.flatMap(({ host: to }) => [
-    ...cards.map(({ host }) => (host === to ? null : routeOf(layout, host, to, 'control'))),
-    ...[...cards, ...left.boxes, ...right.boxes, ...admins].map(({ host }) =>
-      host === to || isCut(links, host, to) ? null : routeOf(layout, host, to, 'fetch'),
-    ),
-  ]);
-  return <path d={ways.map((way) => (way === null ? '' : trackPath(way.track))).join('')} fill="none" stroke="var(--line-2)" strokeOpacity={0.45} />;
+  const above = cards.flatMap(({ host: to }) => cards.map(({ host }) => (host === to ? null : routeOf(layout, host, to, 'control'))));
+  const below = cards.flatMap(({ host: to }) =>
+    [...cards, ...left.boxes, ...right.boxes, ...admins].map(({ host }) => (host === to || isCut(links, host, to) ? null : routeOf(layout, host, to, 'fetch'))),
+  );
+  const pathOf = (ways: readonly (Route | null)[]): string => ways.map((way) => (way === null ? '' : trackPath(way.track))).join('');
+  return (
+    <g fill="none">
+      <path d={pathOf(above)} stroke="var(--line-2)" strokeOpacity={0.45} />
+      <path d={pathOf(below)} stroke="var(--line-2)" {...(layout.form === 'phone' ? { strokeWidth: 1.3 } : { strokeOpacity: 0.45 })} />
+    </g>
+  );
+});
+
+/** A phone's one line has no colour, as all travel it: its ends and its packets have. */
+const BusPorts = memo(function BusPorts({ layout }: { readonly layout: StageLayout }) {
+  const down = useDownHosts();
+  const { cards, left, right } = layout;
+  return [
+    ...cards.map((card) => <Port key={card.host} {...busPort(card)} color={down.includes(card.host) ? 'var(--dead)' : 'var(--fetch)'} />),
+    ...left.boxes.map((box) => <Port key={box.host} {...clientBusPort(layout, box)} color="var(--produce)" />),
+    ...right.boxes.map((box) => <Port key={box.host} {...clientBusPort(layout, box)} color="var(--fetch)" />),
+  ];
 });
 
 /** How far a cut cable lies beside its lane, which whole ones share. */
@@ -243,7 +264,7 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
   const waysOf = (from: string, inUse: readonly number[], color: string) =>
     layout.cards.map(({ host, brokerId }) => {
       const cut = isCut(links, from, host);
-      const isLit = inUse.includes(brokerId) && !down.includes(host);
+      const isLit = layout.form === 'wide' && inUse.includes(brokerId) && !down.includes(host);
       return cut || isLit ? <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} /> : null;
     });
   return (

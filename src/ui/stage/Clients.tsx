@@ -31,8 +31,8 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
   const consumers = useSampled((state) => state.view.consumers, pace);
   const words = useWords();
   const { left, right } = layout;
-  // Ways end at the side that faces the brokers; where none are drawn there is no port.
-  const port = layout.traffic === 'matrix' ? null : layout.form === 'phone' ? 'top' : 'side';
+  // Ways end at the side that faces the brokers; where none are drawn there is no port, and a phone's are with its cables.
+  const port = layout.traffic === 'matrix' || layout.form === 'phone' ? null : 'side';
   return (
     <g>
       {left.boxes.map((box) => {
@@ -60,9 +60,9 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
   );
 });
 
-type PortSide = 'side' | 'top' | null;
+type PortSide = 'side' | null;
 
-function ClientPort({ box, side, color }: { readonly box: Rect; readonly side: 'left' | 'right' | 'top' | null; readonly color: string }) {
+function ClientPort({ box, side, color }: { readonly box: Rect; readonly side: 'left' | 'right' | null; readonly color: string }) {
   if (side === null) return null;
   const { x, y } = clientPort(box, side);
   return <Port x={x} y={y} color={color} />;

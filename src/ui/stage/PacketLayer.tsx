@@ -11,7 +11,7 @@ import type { StageLayout } from '../layout/stage-types.ts';
 import type { Zoom } from '../layout/zoom.ts';
 import type { TagPlace } from '../layout/tag-placement.ts';
 import { readTokens } from './layer-canvas.ts';
-import { packetUnder, packetsAt, routeCache, tagsFor, type PacketColors, type RouteCache } from './packet-painter.ts';
+import { messagesInFocus, packetUnder, packetsAt, routeCache, tagsFor, type PacketColors, type RouteCache } from './packet-painter.ts';
 import { paintFrame, spritesOf } from './packet-sprites.ts';
 import { SpritePool } from './sprites.ts';
 
@@ -58,9 +58,10 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     if (ways.current?.layout !== layout || ways.current.zoom !== shown) ways.current = { layout, zoom: shown, routes: routeCache(layout, shown) };
     const { routes } = ways.current;
     const state = playground.store.getState();
-    const packets = packetsAt({ layout, messages: state.view.messages, nowUs, routes, still });
+    const leaders = layout.form === 'phone' ? leadersInFocus(state) : null;
+    const packets = packetsAt({ layout, messages: messagesInFocus(state.view.messages, leaders), nowUs, routes, still });
     const tags = tagsFor(packets, places.current, measure, {
-      leaders: layout.form === 'phone' ? leadersInFocus(state) : null,
+      leaders,
       texts: cutLabelsInSight(layout, state.view.links, shown),
     });
     const sprites = spritesOf({ packets, tags, colors: colors.current, still }, layout);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { MessageView } from '../../projection/view.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
 import { roughMeasure } from '../layout/text-measure.ts';
-import { packetsAt, packetUnder, routeCache, tagsFor } from './packet-painter.ts';
+import { messagesInFocus, packetsAt, packetUnder, routeCache, tagsFor } from './packet-painter.ts';
 
 const LAYOUT = layoutStage({
   width: 1120,
@@ -73,6 +73,22 @@ describe('packets of a frame', () => {
     expect(tagged(new Map(), null)).toEqual([1, 2, 3]);
     expect(tagged(new Map(), ['b1'])).toEqual([2]);
     expect(tagged(new Map([[3, 'right']]), ['b1'])).toEqual([3]);
+  });
+
+  test('[R5] a phone leaves out fetches of other partitions, but nothing that is stuck, refused or about something else', () => {
+    const other = { from: 'b1', to: 'b2' };
+    const changes = [
+      {},
+      other,
+      { ...other, answer: true },
+      { ...other, held: true },
+      { answer: true, label: 'refused' },
+      { ...other, api: 'JoinGroup' },
+      { answer: true },
+    ];
+    const messages = changes.map((change, id) => message({ ...change, id }));
+    expect(messagesInFocus(messages, ['b1']).map(({ id }) => id)).toEqual([0, 2, 3, 4, 5]);
+    expect(messagesInFocus(messages, null)).toBe(messages);
   });
 
   test('[R6] ZooKeeper packets have no tag; a press finds the packet or its tag', () => {

@@ -96,6 +96,12 @@ function concernsLeaders({ kind, answer, from, to }: MessageView, leaders: reado
   return kind === 'control' || leaders.includes(answer ? from : to);
 }
 
+/** A phone shows one partition, so it leaves out the records and fetches of brokers that do not lead it, unless they are stuck or refused. */
+export function messagesInFocus(messages: readonly MessageView[], leaders: readonly string[] | null): readonly MessageView[] {
+  if (leaders === null) return messages;
+  return messages.filter((one) => (one.api !== 'Fetch' && one.api !== 'Produce') || one.held || one.label === 'refused' || concernsLeaders(one, leaders));
+}
+
 export interface TagSetting {
   /** Of the one partition that a phone shows: only their traffic has tags there, one a lane, which keeps it until it arrives. */
   readonly leaders?: readonly string[] | null;
