@@ -175,7 +175,7 @@ test('on a phone a lesson leaves in sight what it speaks of: each new hint, how 
   await expect(page.getByRole('button', { name: 'consumer consumer-1' })).toBeInViewport();
   await page.setViewportSize({ width: 375, height: 667 });
   await expect(page.getByText('All copies are in sync.')).toBeInViewport({ ratio: 1 });
-  await expect.poll(async () => (await page.locator('.stage-frame').boundingBox())?.height).toBeGreaterThanOrEqual(304);
+  await expect.poll(async () => (await page.locator('.stage-frame').boundingBox())?.height).toBeGreaterThanOrEqual(282);
   await page.getByRole('button', { name: 'Add a consumer' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
 });

@@ -1,5 +1,5 @@
 import { expect, test, type Locator } from '@playwright/test';
-import { openMoment } from './reader.ts';
+import { openMoment, toPrediction } from './reader.ts';
 
 /** Where room is short nothing is cut off, covered or too small for a thumb. */
 
@@ -56,6 +56,22 @@ test('a phone has buttons and timeline in one row, and undo in its menu; a low o
   await page.locator('.more > summary').click();
   await page.getByRole('button', { name: 'Undo the last thing you did' }).click();
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
+});
+
+test('a lesson on a phone shows all three answers; on the smallest its stage keeps its size, beside question, answer and buttons', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/?paused&lang=en#/1/lesson/what-a-broker-remembers');
+  await toPrediction(page);
+  for (const part of ['legend', 'label >> nth=2']) await expect(page.locator(`.lesson-answers ${part}`)).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 375, height: 553 });
+  await page.locator('.lesson-answers').evaluate((answers) => answers.scrollIntoView());
+  await expect.poll(async () => (await page.locator('.stage-fit').boundingBox())?.height).toBeLessThan(300);
+  await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
+  await expect(page.getByRole('radio').first()).toBeInViewport({ ratio: 1 });
+  await page.getByRole('radio').first().check();
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await page.locator('.lesson-place .btn').click();
+  await expect(page.locator('.left-dock')).toHaveCount(0);
 });
 
 test.describe('on a phone', () => {

@@ -53,14 +53,15 @@ function machinesOf({ cards, servers, left, right }: StageLayout): readonly (Rec
 }
 
 /** Null: the card has no tank of its own for the partition. */
-function inTank({ card }: StageLayout, placed: PlacedCard, key: string): MarkPlace | null {
+function inTank({ card, cardForm }: StageLayout, placed: PlacedCard, key: string): MarkPlace | null {
   const slot = card.slots.find((one) => one.key === key);
   if (slot === undefined) return null;
   if (slot.form !== 'focus') return { x: placed.x + slot.x + slot.width / 2, y: placed.y + slot.top + MARK_RADIUS + 4, goesOn: 'down' };
   const { hit } = slot;
   return {
     x: placed.x + hit.x + hit.width - MARK_RADIUS,
-    y: placed.y + Math.min(hit.y + hit.height, card.height) - MARK_RADIUS - 2,
+    // On a phone tags reach down to the floor of the tank, so the line below it has the mark.
+    y: placed.y + (cardForm === 'phone' ? slot.top + slot.height + MARK_RADIUS + 2 : Math.min(hit.y + hit.height, card.height) - MARK_RADIUS - 2),
     goesOn: card.slots.length === 1 ? 'right' : 'up',
   };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { bottomOf, overlaps, rightOf, type Rect } from './geometry.ts';
+import { MARK_RADIUS, placeLessonMarks } from './mark-places.ts';
 import { routeOf } from './routes.ts';
 import { fitStage, layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
@@ -196,6 +197,14 @@ test.each([
   expect(places).toHaveLength(producers + consumers - hiddenCount);
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   for (const side of [left, right]) expect(side.more === undefined).toBe(side.hiddenCount === 0);
+});
+
+test.each([282, 395, 514])('[R11] on a phone’s stage of %i a lesson’s number stands below the tags of a tank, within its card', (height) => {
+  const layout = layoutStage(inputOf({ width: 390, height, brokers: 2 }));
+  const [mark] = placeLessonMarks(layout, [{ number: 1, target: { kind: 'partition', host: 'b1', key: layout.card.slots[0]?.key ?? '' } }]);
+  const y = (mark?.y ?? NaN) - (layout.cards[0]?.y ?? NaN);
+  expect(y - MARK_RADIUS).toBeGreaterThan(layout.card.tankTop + layout.card.tankHeight);
+  expect(y + MARK_RADIUS).toBeLessThanOrEqual(layout.card.beliefHeight > 0 ? layout.card.beliefTop : layout.card.height);
 });
 
 test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
