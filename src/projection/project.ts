@@ -13,6 +13,7 @@ import { consumerOf, producerOf } from './clients/project-machines.ts';
 import { groupsOf } from './groups/project-groups.ts';
 import { linksOf } from './links.ts';
 import { partitionsByKey, replicaOn } from './look-up.ts';
+import { lossesOf } from './losses.ts';
 import { messagesOf } from './messages.ts';
 import { minIsrInForce, minIsrOf } from './min-isr.ts';
 import { remember } from './remember.ts';
@@ -49,6 +50,7 @@ export function projectView(input: ProjectionInput): View {
     partitions,
   );
   const configs = configsOf(world, tree);
+  const lost = [...input.ghosts.losses, ...input.ghosts.forfeits];
   return {
     nowUs: world.nowUs,
     run: runOf(world, { topics, partitions, configs }),
@@ -65,7 +67,8 @@ export function projectView(input: ProjectionInput): View {
     ...messagesOf(world),
     events: input.events,
     invariants: invariantsOf(input.ghosts),
-    lostRecordCount: [...input.ghosts.losses, ...input.ghosts.forfeits].reduce((sum, loss) => sum + loss.recordCount, 0),
+    lostRecordCount: lost.reduce((sum, loss) => sum + loss.recordCount, 0),
+    losses: lossesOf(lost, input.events),
     configs,
   };
 }

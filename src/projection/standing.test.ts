@@ -47,6 +47,15 @@ describe('how the cluster stands', () => {
     expect(counts).toEqual([0, 1, 1]);
   });
 
+  test('[R15] a lost record has its partition and its offset, until the topic is deleted', () => {
+    const player = newPlayer(acks1LosesData);
+    playUntil(player, 47_000);
+    const input = { world: player.world, ghosts: player.checker.ghosts };
+    expect(projectView({ ...input, events: [] }).losses).toEqual([{ key: 'payments-0', fromOffset: 4, recordCount: 1 }]);
+    const event = { type: 'TopicDeleted', topic: 'payments', controllerEpoch: 1 } as const;
+    expect(projectView({ ...input, events: [{ id: 1, atUs: 47_000_000, host: 'b3', event }] }).losses).toEqual([]);
+  });
+
   test('[R11] whole, while every copy is in sync; a copy that is still being made is not missed', () => {
     expect(standingOf(cluster({}), null)).toEqual({ kind: 'whole' });
     expect(standingOf(cluster({ partition: { replicas: [1, 2, 3, 4], adding: [4] } }), null)).toEqual({ kind: 'whole' });

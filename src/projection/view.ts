@@ -39,6 +39,8 @@ export interface View {
   readonly invariants: readonly InvariantView[];
   /** Records that were acknowledged and are gone: with acks=all as faults voided the promise, with acks=1 as it promises no more. */
   readonly lostRecordCount: number;
+  /** Where they were: one row for each partition that has lost any. */
+  readonly losses: readonly LossView[];
   readonly configs: ConfigsView;
 }
 
@@ -132,6 +134,13 @@ export interface PartitionView {
   readonly isr: readonly BrokerId[];
   /** The node's version. */
   readonly partitionEpoch: PartitionEpoch;
+}
+
+export interface LossView {
+  readonly key: PartitionKey;
+  /** The least offset that one of them had; another record may have it now. */
+  readonly fromOffset: Offset;
+  readonly recordCount: number;
 }
 
 export interface BrokerView {
@@ -347,6 +356,7 @@ export interface ViewDelta {
   readonly events?: Grown<EventView>;
   readonly invariants?: readonly InvariantView[];
   readonly lostRecordCount?: number;
+  readonly losses?: readonly LossView[];
   readonly configs?: ConfigsView;
 }
 
@@ -369,5 +379,6 @@ export const EMPTY_VIEW: View = {
   events: [],
   invariants: [],
   lostRecordCount: 0,
+  losses: [],
   configs: { brokers: [], clients: [], timing: { broker: {}, producer: {}, consumer: {} } },
 };

@@ -32,7 +32,7 @@ export function noteForfeits(ghosts: Ghosts, record: TraceRecord): void {
       forfeitMissing(ghosts, { part: event, known, record }, [batch]);
     } else if (event.nodeId !== known.leader && event.baseOffset >= cleanedBelow(ghosts, partitionKey(event))) {
       // The answer of a deposed leader was so long on its way that the batch is cut off already.
-      ghosts.forfeits.push({ at: record.id, recordCount: event.recordCount });
+      ghosts.forfeits.push({ at: record.id, partition: partitionKey(event), fromOffset: event.baseOffset, recordCount: event.recordCount });
     }
   }
 }
@@ -51,10 +51,12 @@ function forfeitMissing(
   const log = shadowLog(ghosts.logs, known.leader, part.topic, part.partition);
   const from = cleanedBelow(ghosts, partitionKey(part));
   let recordCount = 0;
+  let fromOffset = Infinity;
   for (const batch of batches) {
     if (batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc) continue;
     known.kept.delete(batch);
+    fromOffset = Math.min(fromOffset, batch.baseOffset);
     recordCount += batch.endOffset - batch.baseOffset;
   }
-  if (recordCount > 0) ghosts.forfeits.push({ at: record.id, recordCount });
+  if (recordCount > 0) ghosts.forfeits.push({ at: record.id, partition: partitionKey(part), fromOffset, recordCount });
 }

@@ -94,6 +94,8 @@ export interface LeaderOnly {
 /** Records that were acknowledged with acks=1, and that the leader lacks. */
 export interface Forfeit {
   readonly at: EventId;
+  readonly partition: string;
+  readonly fromOffset: number;
   readonly recordCount: number;
 }
 

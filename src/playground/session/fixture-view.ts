@@ -145,6 +145,7 @@ export function fixtureView(scene: FixtureScene, elapsedUs: number): View {
     events,
     invariants: INVARIANTS,
     lostRecordCount: 0,
+    losses: [],
     configs: {
       brokers: [1, 2, 3].map((brokerId) => ({
         brokerId,

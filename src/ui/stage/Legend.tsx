@@ -12,6 +12,7 @@ import { MARK_TO_TEXT, placeMarks } from '../layout/line-of-marks.ts';
 import type { ReplicaField } from '../layout/replica-field.ts';
 import type { ReplicaLook } from './appearance.ts';
 import { HoleMark } from './Holes.tsx';
+import { LostMark } from './LostMark.tsx';
 import { PacketShape } from './PacketShape.tsx';
 import { ReplicaCap } from './ReplicaCap.tsx';
 import { seamPath, waveOpen } from './shapes.ts';
@@ -133,6 +134,7 @@ function useTankEntries(): Entry[] {
   const hasHoles = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)));
   const hasOpen = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((one) => one.lastStableOffset < one.highWatermark)));
   const hasSeams = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((replica) => replica.rolledAt.length > 0)));
+  const hasLost = usePlayground(({ view }) => view.losses.length > 0);
   const isMoving = usePlayground(({ view }) => view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0));
   const { legend } = words.stage;
   const caps: readonly ReplicaLook[] = ['leader', ...(hasGhost ? (['ghost'] as const) : []), 'isr', 'out', ...(isMoving ? (['coming', 'going'] as const) : [])];
@@ -144,6 +146,7 @@ function useTankEntries(): Entry[] {
       markWidth: 16,
       mark: (y) => <rect x={0.5} y={y - 5} width={15} height={10} rx={2} fill="var(--dry-fill)" stroke="var(--dry)" strokeDasharray="3 2" />,
     },
+    ...(hasLost ? [{ text: legend.lost, short: legend.lostShort, markWidth: 16, mark: (y: number) => <LostMark x={1} y={y} /> }] : []),
     ...(hasOpen ? [{ text: legend.open, short: legend.openShort, markWidth: 16, mark: (y: number) => <OpenMark y={y} /> }] : []),
     ...(hasSeams ? [{ text: legend.segment, markWidth: 16, mark: (y: number) => <path d={seamPath(y, 16)} fill="var(--ink)" /> }] : []),
     ...(hasHoles

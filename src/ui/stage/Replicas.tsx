@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
-import type { BrokerView, PartitionView, ReplicaView } from '../../projection/view.ts';
+import type { BrokerView, LossView, PartitionView, ReplicaView } from '../../projection/view.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
@@ -11,6 +11,7 @@ import { spreadOver } from '../layout/spread.ts';
 import { ownWindow, windowBase, windowFrom, type TankWindow } from '../layout/tank-window.ts';
 import { dropsOf, replicaLook, type BrokerLook, type ReplicaLook } from './appearance.ts';
 import { FieldParts } from './FieldParts.tsx';
+import { LostMark } from './LostMark.tsx';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
 import { SvgText } from './SvgText.tsx';
 import { Tank } from './Tank.tsx';
@@ -99,6 +100,9 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const end = usePlayground((state) => greatestOf(state.view.brokers, slot.key, 'logEndOffset'));
   // Water that rises within the window leaves it as it is, and so need not draw anything anew.
   const base = usePlayground((state) => windowBase(end, card.rows, greatestOf(state.view.brokers, slot.key, 'highWatermark')));
+  // The log that counts is the one that lacks them: the leader's, or, while nobody leads, that of the last in sync.
+  const counts = partition !== null && brokerId === (partition.leader === -1 ? partition.isr[0] : partition.leader);
+  const loss = usePlayground((state) => (counts ? state.view.losses.find((row) => row.key === slot.key) : undefined));
   const window = windowFrom(base, { greatestEnd: end, rows: card.rows });
   const bottom = card.tankTop + card.tankHeight;
   if (partition === null) return null;
@@ -116,7 +120,13 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   // The first press looks at a partition, the next one asks what can be done with it.
   const press = pressable((at) => changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key }));
   return (
-    <g {...press} data-partition={slot.key} aria-label={label} aria-haspopup={isFocus ? 'menu' : undefined} className="pressable">
+    <g
+      {...press}
+      data-partition={slot.key}
+      aria-label={loss === undefined ? label : `${label} ${words.narrator.standing.lost(loss.recordCount)}`}
+      aria-haspopup={isFocus ? 'menu' : undefined}
+      className="pressable"
+    >
       {isFocus && form === 'wide' ? (
         <rect
           className="hit"
@@ -142,8 +152,9 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
         <ReplicaCap look={look} isDead={isDead} x={isFocus ? slot.x : slot.x - 1} y={card.tankTop - 24} width={isFocus ? slot.width : slot.width + 2} />
       )}
       <Tank replica={replica} look={look} isDead={isDead} window={window} x={slot.x} y={slot.top} width={slot.width} height={slot.height} numbered={isFocus} />
+      {loss === undefined || (isFocus && tagRoomOf(props) >= LEAST_TAG_ROOM) ? null : <LostMark x={slot.x + slot.width / 2 - 7} y={slot.top + 9} />}
       {isFocus ? (
-        <FocusNotes {...props} replica={replica} partition={partition} window={ownWindow(window, replica)} />
+        <FocusNotes {...props} loss={loss} replica={replica} partition={partition} window={ownWindow(window, replica)} />
       ) : slot.form === 'narrow' ? (
         <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition} nameRoom={nameRoomOf(card, slot)} />
       ) : null}
@@ -217,17 +228,27 @@ interface FocusNotesProps extends ReplicaTankProps {
   readonly replica: ReplicaView;
   readonly partition: PartitionView;
   readonly window: TankWindow;
+  readonly loss: LossView | undefined;
+}
+
+function tagRoomOf({ slot, card, form }: Pick<ReplicaTankProps, 'slot' | 'card' | 'form'>): number {
+  return (form === 'phone' ? card.width - 3 : slot.hit.x + slot.hit.width) - slot.x - slot.width;
 }
 
 /** Name and epoch under the wide tank, tags at its right wall. */
-function FocusNotes({ slot, partition, replica, brokerId, isDead, card, window, form }: FocusNotesProps) {
+function FocusNotes({ slot, partition, replica, brokerId, isDead, card, window, form, loss }: FocusNotesProps) {
   const words = useWords();
   const consumers = usePlayground((state) => state.view.consumers);
   const bottom = card.tankTop + card.tankHeight;
   const stale = partition.leaderEpoch !== replica.leaderEpoch;
   const epoch = words.stage.epoch(replica.leaderEpoch);
-  const tagRoom = (form === 'phone' ? card.width - 3 : slot.hit.x + slot.hit.width) - slot.x - slot.width;
+  const tagRoom = tagRoomOf({ slot, card, form });
   const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter((tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM);
+  if (loss !== undefined) {
+    const short = tagRoom < LEAST_DROP_ROOM ? String(loss.recordCount) : words.stage.legend.lostShort;
+    // Before the others that a low tank leaves out.
+    tags.splice(isDead ? 3 : 2, 0, { id: 'lost', at: loss.fromOffset, text: words.stage.lost(loss.recordCount), short, color: 'var(--out)', isLoss: true });
+  }
   return (
     <g>
       {form === 'phone' ? null : (

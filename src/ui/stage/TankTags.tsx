@@ -4,6 +4,7 @@ import type { TermId } from '../glossary/terms.ts';
 import { measure } from '../interactions/measure.ts';
 import { placeTankTags, type TankWindow } from '../layout/tank-window.ts';
 import { Eased } from './Eased.tsx';
+import { LostMark } from './LostMark.tsx';
 
 export interface TankTag {
   /** What it marks: it stays the same tag wherever that goes. */
@@ -17,6 +18,8 @@ export interface TankTag {
   readonly term?: TermId;
   /** Of the tag before it, whose tie serves both. */
   readonly isSecondLine?: boolean;
+  /** It stands for records that are gone, and is drawn as their block. */
+  readonly isLoss?: boolean;
 }
 
 interface TankTagsProps {
@@ -32,6 +35,7 @@ interface TankTagsProps {
 /** With less room beside the tank, ties are shorter, and then letters as small as those within it. */
 const LEAST_FOR_TIES = 60;
 const LEAST_ROOMY = 52;
+const LOSS_PAD = 3;
 
 /** Tags at the right wall of a tank, each tied to its level. When the window of the tank moves on they go with the records as one. */
 export function TankTags({ tags, x, room, window, tank }: TankTagsProps) {
@@ -43,13 +47,16 @@ export function TankTags({ tags, x, room, window, tank }: TankTagsProps) {
   return (
     <Eased x={x} y={zeroY} scale={scale}>
       {placeTankTags(tags, window, tank).map(({ tag, level, y }) => {
-        const textX = tie + 2 + (tag.icon === undefined ? 0 : 11);
+        const textX = tie + 2 + (tag.icon === undefined && tag.isLoss !== true ? 0 : 11);
+        const font = { size, bold: true };
+        const text = measure(tag.text, font) > room - textX - (tag.isLoss === true ? LOSS_PAD : 0) ? tag.short : tag.text;
         return (
           <Eased key={tag.id} x={0} y={y - zeroY} scale={scale}>
             {tag.isSecondLine === true ? null : <path d={`M1 ${level - y}L${tie - 3} 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />}
             {tag.icon === undefined ? null : <Glyph name={tag.icon} x={tie + 1} y={-5} size={10} color={tag.color} />}
+            {tag.isLoss === true ? <LostMark x={tie} y={0} width={textX - tie + measure(text, font) + LOSS_PAD} /> : null}
             <text x={textX} y={3.9} data-term={tag.term} style={{ fontSize: size, fontWeight: 700, fill: tag.color }}>
-              {measure(tag.text, { size, bold: true }) > room - textX ? tag.short : tag.text}
+              {text}
             </text>
           </Eased>
         );

@@ -22,6 +22,7 @@ import { castKeeper } from './cast.ts';
 import { Clients } from './Clients.tsx';
 import { DenseCard } from './DenseCard.tsx';
 import { EnsembleStrip } from './EnsembleStrip.tsx';
+import { LegendList } from './Legend.tsx';
 
 const DESK = { width: 1120, height: 712 };
 const PHONE = { width: 390, height: 460 };
@@ -256,4 +257,19 @@ test('[R16] no cable of a dead broker has a live colour, though all still believ
   const ways = (to: string) =>
     others.flatMap((from) => (['fetch', 'control'] as const).flatMap((kind) => (from === to ? [] : (routeOf(layout, from, to, kind)?.track ?? [])))).map((track) => trackPath(track));
   expect(['b1', 'b2', 'b3'].map((host) => ways(host).some((way) => live.includes(way)))).toEqual([false, true, false]);
+});
+
+const withLosses = (): Partial<View> => ({ losses: ['orders-0', 'orders-1'].map((key) => ({ key, fromOffset: 12, recordCount: 2 })) });
+
+test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width', (size) => {
+  const marks = draw(size, cardsAndStrip, withLosses).all('[data-partition="orders-0"] .lost-mark');
+  expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
+  expect(marks[0]?.parentElement?.textContent).toMatch(/lost$/);
+  expect(marks[0]?.closest('[data-partition]')?.getAttribute('aria-label')).toContain('2 acknowledged records are lost');
+});
+
+test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
+  expect(draw(DESK, cardsAndStrip, withLosses).all('[data-partition="orders-1"] .lost-mark')).toHaveLength(1);
+  const named = [withLosses, undefined].map((change) => draw(DESK, () => <LegendList field={null} />, change).all('li:has(.lost-mark)').map((entry) => entry.textContent));
+  expect(named).toEqual([['acknowledged, then lost'], []]);
 });
