@@ -1,4 +1,5 @@
 import { expect, test, type Locator } from '@playwright/test';
+import { bringOwnFonts } from './fonts.ts';
 import { openMoment, toPrediction } from './reader.ts';
 
 /** Where room is short nothing is cut off, covered or too small for a thumb. */
@@ -27,6 +28,24 @@ test('the palette shows whole columns, and a notice lies below the stage and wha
   await context.setOffline(true);
   const [notice, time] = [await page.locator('.notice').boundingBox(), await page.locator('.time').boundingBox()];
   expect(notice?.y).toBeGreaterThan(time?.y ?? Infinity);
+});
+
+test('a text of the stage is as wide as a canvas measures it, digits and all', async ({ page }) => {
+  await bringOwnFonts(page);
+  await page.goto(`${FAILOVER}&paused`);
+  await expect(page.locator('svg.stage')).toContainText('Broker 1');
+  const wider = await page.locator('svg.stage text').evaluateAll((all: SVGTextElement[]) => {
+    const pen = new OffscreenCanvas(1, 1).getContext('2d');
+    if (pen === null) throw new Error('expected a canvas');
+    return all.flatMap((text) => {
+      const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
+      pen.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+      const shown = text.firstChild?.textContent ?? '';
+      const more = text.getComputedTextLength() - pen.measureText(shown).width;
+      return more > 1 ? `${shown}: ${more.toFixed(1)} px` : [];
+    });
+  });
+  expect(wider).toEqual([]);
 });
 
 test('a low projector says in words how the cluster stands, and has the legend behind a button', async ({ page }) => {

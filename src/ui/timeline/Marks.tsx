@@ -33,7 +33,7 @@ export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
     return { labels: spots, partings: partingsOf(wishes, spots) };
   }, [marks, x0, x1, size]);
   return (
-    <g className="timeline-marks">
+    <g>
       {marks.map((mark, i) => (
         <Mark key={mark.event.id} mark={mark} labelX={labels[i]?.x ?? null} size={size} />
       ))}
