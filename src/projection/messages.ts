@@ -100,7 +100,7 @@ function describeRequest(frame: RequestFrame): Told {
       return told('fetch', `Fetch ${frame.body.topics[0]?.partitions[0]?.fetchOffset ?? ''}`.trim());
     case 'LeaderAndIsr': {
       const parts = frame.body.topicStates.flatMap((topic) => topic.partitionStates);
-      return told('control', `LeaderAndIsr e${parts.reduce((greatest, part) => Math.max(greatest, part.leaderEpoch), 0)}`);
+      return told('control', `LeaderAndIsr epoch ${parts.reduce((greatest, part) => Math.max(greatest, part.leaderEpoch), 0)}`);
     }
     default:
       return told(kindOfOther(frame), frame.api);

@@ -254,7 +254,7 @@ export interface MessageView {
   readonly to: HostName;
   readonly sentUs: InstantUs;
   readonly arrivesUs: InstantUs;
-  /** In Kafka's words, short enough for a tag: `Fetch 16`, `12–15`, `LeaderAndIsr e4`. */
+  /** In Kafka's words, short enough for a tag: `Fetch 16`, `12–15`, `LeaderAndIsr epoch 4`. */
   readonly label: string;
   readonly api: string;
   readonly answer: boolean;

@@ -17,7 +17,7 @@ interface Rhythm {
 
 const RHYTHMS: readonly Rhythm[] = [
   { kind: 'control', from: 'b2', to: 'b3', label: 'UpdateMetadata', api: 'UpdateMetadata', periodUs: 4_000_000, flightUs: 460_000, startsAt: 0.3 },
-  { kind: 'control', from: 'b2', to: 'b3', label: 'LeaderAndIsr e4', api: 'LeaderAndIsr', periodUs: 4_000_000, flightUs: 460_000, startsAt: 0.74 },
+  { kind: 'control', from: 'b2', to: 'b3', label: 'LeaderAndIsr epoch 4', api: 'LeaderAndIsr', periodUs: 4_000_000, flightUs: 460_000, startsAt: 0.74 },
   { kind: 'produce', from: 'producer-1', to: 'b2', label: 'Produce ×3', api: 'Produce', periodUs: 1_500_000, flightUs: 420_000, startsAt: 0.62 },
   { kind: 'produce', from: 'producer-2', to: 'b3', label: 'Produce ×1', api: 'Produce', periodUs: 1_800_000, flightUs: 420_000, startsAt: 0.72 },
   { kind: 'data', from: 'b2', to: 'consumer-3', label: '12–15', api: 'Fetch', periodUs: 2_200_000, flightUs: 420_000, startsAt: 0.34 },

@@ -22,7 +22,7 @@ export function saidText({ flow }: Pick<Dictionary, 'flow'>, said: Said): string
     case 'leaderIs':
       return said.isStale ? flow.staleLeaderIs(said.leader) : flow.leaderIs(said.leader);
     case 'request':
-      return said.leaderEpoch === null ? said.api : `${said.api} e${said.leaderEpoch}`;
+      return said.leaderEpoch === null ? said.api : flow.inEpoch(said.api, said.leaderEpoch);
     case 'answer':
       return `${said.api} ✓`;
     case 'znode':

@@ -16,6 +16,7 @@ export const flowEn = {
   acknowledged: (offset: string) => `ack ${offset}`,
   fetch: (offset: string) => `Fetch ${offset}`,
   records: (range: string, count: number) => `${count === 1 ? 'record' : 'records'} ${range}`,
+  inEpoch: (api: string, epoch: number) => `${api}, epoch ${epoch}`,
   nothingNew: 'nothing new',
   leaderIs: (leader: number) => `leader is ${leader}`,
   staleLeaderIs: (leader: number) => `leader is ${leader}: stale`,

@@ -14,6 +14,7 @@ export const flowKo: Dictionary['flow'] = {
   acknowledged: (offset) => `ack ${offset}`,
   fetch: (offset) => `Fetch ${offset}`,
   records: (range) => `레코드 ${range}`,
+  inEpoch: (api, epoch) => `${api}, 에포크 ${epoch}`,
   nothingNew: '새 레코드 없음',
   leaderIs: (leader) => `리더는 ${leader}`,
   staleLeaderIs: (leader) => `리더는 ${leader}: 옛 정보`,

@@ -80,12 +80,12 @@ export const stageEn = {
     short: {
       believed: (what: string) => `believes ${what}`,
       leaderSilent: 'but silent',
-      cluster: (leader: number, epoch: number) => `cluster: ${leader < 0 ? 'none' : leader}, e${epoch}`,
+      cluster: (leader: number, epoch: number) => `cluster: ${leader < 0 ? 'none' : leader}, epoch ${epoch}`,
       dirOffline: 'offline',
     },
     least: {
-      leads: (epoch: number) => `it leads, e${epoch}`,
-      follows: (leader: number, epoch: number) => (leader < 0 ? `no leader, e${epoch}` : `${leader} leads, e${epoch}`),
+      leads: (epoch: number) => `it leads, epoch ${epoch}`,
+      follows: (leader: number, epoch: number) => (leader < 0 ? `no leader, epoch ${epoch}` : `${leader} leads, epoch ${epoch}`),
       nothing: 'no replica',
       untold: 'not told yet',
       empty: 'no records',

@@ -83,12 +83,12 @@ export const stageKo: Dictionary['stage'] = {
     short: {
       believed: (what) => `믿음: ${what}`,
       leaderSilent: '리더 무응답',
-      cluster: (leader, epoch) => `클러스터: ${leader < 0 ? '없음' : leader}, e${epoch}`,
+      cluster: (leader, epoch) => `클러스터: ${leader < 0 ? '없음' : leader}, 에포크 ${epoch}`,
       dirOffline: '오프라인',
     },
     least: {
-      leads: (epoch) => `자신이 리더 e${epoch}`,
-      follows: (leader, epoch) => (leader < 0 ? `리더 없음 e${epoch}` : `리더 ${leader}, e${epoch}`),
+      leads: (epoch) => `자신이 리더, 에포크 ${epoch}`,
+      follows: (leader, epoch) => (leader < 0 ? `리더 없음, 에포크 ${epoch}` : `리더 ${leader}, 에포크 ${epoch}`),
       nothing: '복제본 없음',
       untold: '아직 모름',
       empty: '레코드 없음',

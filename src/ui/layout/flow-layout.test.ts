@@ -81,6 +81,12 @@ describe('the message flow', () => {
     }
   });
 
+  test('[14] a request says its epoch as a word, and only its name where the line is short', () => {
+    const textsAt = (width: number) => (runs[1]?.of ?? []).flatMap((view) => laidOut(view, width).lines.map(({ label }) => label?.text));
+    expect(textsAt(1080)).toContain('LeaderAndIsr, epoch 1');
+    expect(textsAt(390)).toContain('LeaderAndIsr');
+  });
+
   test('[15] time runs down without a step back, and each height is a moment', () => {
     for (const { of } of runs) {
       for (const { stretches } of of) {

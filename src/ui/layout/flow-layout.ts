@@ -146,7 +146,10 @@ function placeLines(input: FlowInput, ground: Ground): readonly PlacedLine[] {
   const labelOf = (way: Way): PlacedLabel | null => {
     const isNear = ({ way: other }: { readonly way: Way }): boolean => other !== way && other.from.y < way.to.y + NEAR && other.to.y > way.from.y - NEAR;
     const lines = way.message.weight >= HEAVY ? [] : strokes.filter(isNear).map(({ box }) => box);
-    return placeLabel(input.textOf(way.message), passed(way, nowUs), input.measure, { ...ground, lines });
+    const place = (text: string): PlacedLabel | null => placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines });
+    const { said } = way.message;
+    // An epoch is a whole word, or it is left out.
+    return place(input.textOf(way.message)) ?? (said.type === 'request' && said.leaderEpoch !== null ? place(said.api) : null);
   };
   const labels = new Map(order.map((way) => [way.message, labelOf(way)]));
   return ways.map((way) => ({ ...way, label: labels.get(way.message) ?? null }));

@@ -3,6 +3,7 @@ import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
 import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
+import type { TextStyle } from '../layout/text-measure.ts';
 import type { Belief, BrokerLook } from './appearance.ts';
 import { SvgText } from './SvgText.tsx';
 
@@ -17,10 +18,15 @@ const BELIEFS = {
 /** Here a card has little room beside its words. */
 const NARROW_CARD = 150;
 
-/** A phone's card leaves it out: it stands right above, under the tank, as a whole word. */
-const SHORT_EPOCH = /,? e\d+$/;
+/** It may be left out where it stands right above, under the tank. */
+const LAST_EPOCH = /, (?:epoch|에포크) (\d+)$/;
 
-/** The epoch that a broker believes in is its leader's; it is written `e4` where room is short. */
+/** The first that fits; else the last, with its epoch as `e4`. */
+function fitting(texts: readonly string[], style: TextStyle, room: number): string {
+  return texts.find((text) => measure(text, style) <= room) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, ', e$1');
+}
+
+/** The epoch that a broker believes in is its leader's: the glossary says so under the pointer, also of `e4`. */
 function termIn(text: string): 'leaderEpoch' | undefined {
   return /epoch|에포크|\be\d/.test(text) ? 'leaderEpoch' : undefined;
 }
@@ -58,7 +64,7 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
     const isHollow = belief.kind === 'hollow';
     // Two lines move up for a third.
     const y = top + (isHollow ? 15 : 20);
-    const text = belief.least.replace(SHORT_EPOCH, '');
+    const text = belief.least.replace(LAST_EPOCH, '');
     // Who has no replica, or was told nothing of it, believes nothing.
     const isBlank = belief.least === captions.nothing || belief.least === captions.untold;
     const caption = belief.kind === 'disk' ? captions.disk : isBlank ? captions.role : captions.believes;
@@ -75,9 +81,9 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
   const single = card.beliefHeight < 30;
   const indent = card.width < NARROW_CARD ? 23 : 29;
   const room = width - indent - 5;
-  const fits = (text: string): boolean => measure(text, { size: 12, bold: true }) <= room;
-  const detail = measure(belief.detail, { size: 11 }) <= room ? belief.detail : (belief.shortDetail ?? belief.detail);
-  const title = fits(belief.title) ? belief.title : fits(belief.short) ? belief.short : belief.least;
+  const detail = fitting([belief.detail, belief.shortDetail ?? belief.detail], { size: 11 }, room);
+  const withoutEpoch = card.density === 'full' ? [belief.short.replace(LAST_EPOCH, '')] : [];
+  const title = fitting([belief.title, belief.short, ...withoutEpoch, belief.least], { size: 12, bold: true }, room);
   return (
     <g>
       {frame}

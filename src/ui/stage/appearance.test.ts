@@ -66,7 +66,7 @@ describe('what a broker believes', () => {
       kind: 'stale',
       title: 'believes 1 leads, epoch 3',
       detail: 'the cluster: 2 leads, epoch 4',
-      shortDetail: 'cluster: 2, e4',
+      shortDetail: 'cluster: 2, epoch 4',
     });
     expect(believe(FAILOVER, 1)).toMatchObject({ kind: 'disk', detail: 'from 17 on not the leader’s' });
     expect(believe(ZOMBIE, 1)).toMatchObject({ kind: 'stale', title: 'believes it leads, epoch 3' });
@@ -97,7 +97,7 @@ describe('what a broker believes', () => {
   });
 
   test('[R3] in fewer words a belief is still called one, and a disk a disk', () => {
-    expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual(['believes it leads, e4', 'believes 1 leads, e3']);
+    expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual(['believes it leads, epoch 4', 'believes 1 leads, epoch 3']);
     expect(believe(FAILOVER, 1).short).toMatch(/^on disk: /);
   });
 

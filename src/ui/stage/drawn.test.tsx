@@ -255,7 +255,9 @@ test('[R16] no cable of a dead broker has a live colour, though all still believ
   const { layout } = draw(DESK, cables);
   const others = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes].map(({ host }) => host);
   const ways = (to: string) =>
-    others.flatMap((from) => (['fetch', 'control'] as const).flatMap((kind) => (from === to ? [] : (routeOf(layout, from, to, kind)?.track ?? [])))).map((track) => trackPath(track));
+    others
+      .flatMap((from) => (['fetch', 'control'] as const).flatMap((kind) => (from === to ? [] : (routeOf(layout, from, to, kind)?.track ?? []))))
+      .map((track) => trackPath(track));
   expect(['b1', 'b2', 'b3'].map((host) => ways(host).some((way) => live.includes(way)))).toEqual([false, true, false]);
 });
 
@@ -270,6 +272,18 @@ test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at
 
 test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
   expect(draw(DESK, cardsAndStrip, withLosses).all('[data-partition="orders-1"] .lost-mark')).toHaveLength(1);
-  const named = [withLosses, undefined].map((change) => draw(DESK, () => <LegendList field={null} />, change).all('li:has(.lost-mark)').map((entry) => entry.textContent));
+  const named = [withLosses, undefined].map((change) =>
+    draw(DESK, () => <LegendList field={null} />, change)
+      .all('li:has(.lost-mark)')
+      .map((entry) => entry.textContent),
+  );
   expect(named).toEqual([['acknowledged, then lost'], []]);
+});
+
+test.each([
+  [{ width: 1000, height: 712 }, 'believes 1 leads'],
+  [{ width: 1000, height: 489 }, '1 leads, epoch 3'],
+])('[R3] a narrow card spells the epoch out, or leaves it to the line under its tank: %o', (size, said) => {
+  const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all('[data-host=b3] text');
+  expect(texts.map((text) => text.textContent)).toContain(said);
 });
