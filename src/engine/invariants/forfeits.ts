@@ -43,13 +43,14 @@ function onLeader(ghosts: Ghosts, event: EventOf<'BecameLeader'>, record: TraceR
   ghosts.leaderOnly.set(key, { ...before, leader, leaderEpoch });
   const log = shadowLog(ghosts.logs, leader, event.topic, event.partition);
   const from = cleanedBelow(ghosts, key);
-  let recordCount = 0;
+  let [recordCount, fromOffset] = [0, Infinity];
   for (const batch of before.kept) {
     if (batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc) continue;
     before.kept.delete(batch);
+    fromOffset = Math.min(fromOffset, batch.baseOffset);
     recordCount += sizeOf(batch);
   }
-  if (recordCount > 0) ghosts.forfeits.push({ at: record.id, recordCount });
+  if (recordCount > 0) ghosts.forfeits.push({ at: record.id, partition: key, fromOffset, recordCount });
 }
 
 function onAcknowledged(ghosts: Ghosts, told: EventOf<'RecordsAcknowledged'>, record: TraceRecord): void {
@@ -59,7 +60,8 @@ function onAcknowledged(ghosts: Ghosts, told: EventOf<'RecordsAcknowledged'>, re
   const known = ghosts.leaderOnly.get(partitionKey(event));
   const batch = known === undefined ? null : takeAcknowledged(ghosts, known, event);
   if (known === undefined || batch === null) return;
-  if (isMissing(ghosts, { part: event, known }, batch)) ghosts.forfeits.push({ at: record.id, recordCount: sizeOf(batch) });
+  if (isMissing(ghosts, { part: event, known }, batch))
+    ghosts.forfeits.push({ at: record.id, partition: partitionKey(event), fromOffset: batch.baseOffset, recordCount: sizeOf(batch) });
   else known.kept.add(batch);
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { bottomOf, overlaps, rightOf, type Rect } from './geometry.ts';
+import { MARK_RADIUS, placeLessonMarks } from './mark-places.ts';
 import { routeOf } from './routes.ts';
 import { fitStage, layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
@@ -150,6 +151,14 @@ describe('a stage', () => {
     }
   });
 
+  test('[R6] below the brokers of a phone there is one line, and each machine has one cable to it', () => {
+    const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 1 }));
+    const below = pairsOf({ ...layout, admins: [] }).filter(([, , kind]) => kind !== 'control');
+    const routes = below.flatMap((pair) => routeOf(layout, ...pair) ?? []);
+    expect(new Set(routes.map(({ tagRoom }) => tagRoom?.y)).size).toBe(1);
+    expect(new Set(routes.map(({ track }) => JSON.stringify(track.points[0]))).size).toBe(6);
+  });
+
   test('[R6] a phone shows one partition on up to four brokers; of more it shows all replicas and who copies from whom', () => {
     for (const brokers of [1, 2, 3, 4, 5, 8, 12]) {
       const layout = layoutStage(inputOf({ width: 390, height: 514, brokers }));
@@ -190,6 +199,14 @@ test.each([
   for (const side of [left, right]) expect(side.more === undefined).toBe(side.hiddenCount === 0);
 });
 
+test.each([282, 395, 514])('[R11] on a phone’s stage of %i a lesson’s number stands below the tags of a tank, within its card', (height) => {
+  const layout = layoutStage(inputOf({ width: 390, height, brokers: 2 }));
+  const [mark] = placeLessonMarks(layout, [{ number: 1, target: { kind: 'partition', host: 'b1', key: layout.card.slots[0]?.key ?? '' } }]);
+  const y = (mark?.y ?? NaN) - (layout.cards[0]?.y ?? NaN);
+  expect(y - MARK_RADIUS).toBeGreaterThan(layout.card.tankTop + layout.card.tankHeight);
+  expect(y + MARK_RADIUS).toBeLessThanOrEqual(layout.card.beliefHeight > 0 ? layout.card.beliefTop : layout.card.height);
+});
+
 test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
   const layout = layoutStage(inputOf({ width: 390, height: 370, brokers: 3, producers: 1, consumers: 3 }));
   expect(layout.card.rows).toBeGreaterThanOrEqual(5);
@@ -200,7 +217,7 @@ test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and t
 
 test.each([
   [360, 344],
-  [360, 305],
+  [360, 282],
   [360, 249],
   [320, 229],
   [800, 200],
@@ -208,7 +225,7 @@ test.each([
   const size = fitStage({ width, height });
   expect(size.width * size.scale).toBeLessThanOrEqual(width);
   expect(size.height * size.scale).toBeCloseTo(height);
-  expect(size.scale === 1).toBe(height > 300);
+  expect(size.scale === 1).toBe(height >= 282);
   for (const brokers of [3, 6, 12]) {
     const layout = layoutStage(inputOf({ ...size, brokers }));
     expect([...layout.left.boxes, ...layout.right.boxes]).toHaveLength(2);

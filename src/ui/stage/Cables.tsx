@@ -1,14 +1,15 @@
 import { memo } from 'react';
 import type { View } from '../../projection/view.ts';
 import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
+import { isDown } from '../../projection/leading-replica.ts';
 import { isAtWork } from '../../projection/standing.ts';
-import { brokerByHost, isCut } from '../../playground/store/selectors.ts';
+import { brokerByHost, brokerOutlines, isCut } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import { brokerPairs, cutLabels, type CutLabel } from '../layout/cut-label.ts';
-import { gutterY, haveGutter, routeOf, sessionRoute, type Route } from '../layout/routes.ts';
+import { busPort, clientBusPort, gutterY, haveGutter, routeOf, sessionRoute, type Route } from '../layout/routes.ts';
 import type { PlacedCard, StageLayout } from '../layout/stage-types.ts';
 import { pointAlong, trackPath } from '../layout/track.ts';
 import { sessionLook } from './appearance.ts';
@@ -16,6 +17,10 @@ import { SvgText } from './SvgText.tsx';
 
 /** The lines that messages travel, beneath everything else. Cables between machines can be cut by a press. */
 export const Cables = memo(function Cables({ layout }: { readonly layout: StageLayout }) {
+  const isPhone = layout.form === 'phone';
+  const pairs = brokerPairs(layout);
+  // On one line a press between two neighbours means their cable.
+  const longestFirst = pairs.toSorted(([a, b], [c, d]) => d.x - c.x - (b.x - a.x));
   return (
     <g>
       <Wiring layout={layout} />
@@ -25,9 +30,10 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
       {layout.cards.map((card) => (
         <SessionLine key={card.host} layout={layout} card={card} />
       ))}
-      {brokerPairs(layout).map(([a, b]) => (
+      {(isPhone ? longestFirst : pairs).map(([a, b]) => (
         <BrokerCable key={`${a.host} ${b.host}`} layout={layout} a={a} b={b} />
       ))}
+      {isPhone ? <BusPorts layout={layout} /> : null}
     </g>
   );
 });
@@ -37,6 +43,11 @@ export const CableLabels = memo(function CableLabels({ layout }: { readonly layo
   const links = usePlayground((state) => state.view.links);
   return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => <NamedBreak key={label.text} label={label} />);
 });
+
+/** Those whose process is gone: no cable of theirs is in use, whoever still believes in them. */
+function useDownHosts(): readonly string[] {
+  return usePlayground(brokerOutlines).flatMap((broker) => (isDown(broker) ? broker.host : []));
+}
 
 function openLink(playground: ReturnType<typeof usePage>['playground'], a: string, b: string): (at: { readonly x: number; readonly y: number }) => void {
   return (at) => changeLook(playground.store, { menu: { kind: 'link', host: a, peer: b, at }, selected: { kind: 'link', a, b } });
@@ -128,15 +139,17 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
   const fetches = usePlayground((state) => fetchesBetween(state.view, a.brokerId, b.brokerId));
   const { playground } = usePage();
   const words = useWords();
+  const isDead = useDownHosts().some((host) => host === a.host || host === b.host);
   const neighbours = haveGutter(layout, a, b);
   if (!neighbours && !cut && !fetches) return null;
   const forth = routeOf(layout, a.host, b.host, 'fetch');
   const back = routeOf(layout, b.host, a.host, 'fetch');
   if (forth === null || back === null) return null;
   const label = words.stage.linkAria(words.stage.broker(a.brokerId), words.stage.broker(b.brokerId), cut ? words.stage.linkCut : words.stage.linkWhole);
-  const color = cut ? 'var(--out)' : 'var(--fetch)';
+  const color = cut ? 'var(--out)' : isDead ? 'var(--dead)' : 'var(--fetch)';
   const middle = pointAlong(forth.track, forth.track.length / 2);
-  const isShared = !neighbours && layout.cards.length > (layout.form === 'phone' ? 2 : 3);
+  const isPhone = layout.form === 'phone';
+  const isShared = isPhone || (!neighbours && layout.cards.length > 3);
   // Among many brokers each direction has a lane of its own below them too.
   const lanes = neighbours || forth.tagRoom?.y !== back.tagRoom?.y ? [forth, back] : [forth];
   return (
@@ -154,7 +167,7 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
       ) : (
         <path className="cable-hit" d={trackPath(forth.track)} />
       )}
-      {lanes.map((route, i) => {
+      {(isPhone && !cut ? [] : lanes).map((route, i) => {
         const start = pointAlong(route.track, 0);
         const end = pointAlong(route.track, route.track.length);
         return (
@@ -164,8 +177,8 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
               fill="none"
               stroke={color}
               strokeWidth={1.3}
-              strokeDasharray={cut ? '3 4' : undefined}
-              strokeOpacity={cut ? 0.8 : fetches ? 0.5 : 0.22}
+              strokeDasharray={cut ? '3 4' : isDead ? '1.5 3' : undefined}
+              strokeOpacity={cut || isDead ? 0.8 : fetches ? 0.5 : 0.22}
             />
             {cut ? null : <Port x={start.x} y={start.y} color={color} />}
             {cut ? null : <Port x={end.x} y={end.y} color={color} />}
@@ -191,13 +204,28 @@ function fetchesBetween(view: View, a: number, b: number): boolean {
 const Wiring = memo(function Wiring({ layout }: { readonly layout: StageLayout }) {
   const links = usePlayground((state) => state.view.links);
   const { cards, left, right, admins } = layout;
-  const ways = cards.flatMap(({ host: to }) => [
-    ...cards.map(({ host }) => (host === to ? null : routeOf(layout, host, to, 'control'))),
-    ...[...cards, ...left.boxes, ...right.boxes, ...admins].map(({ host }) =>
-      host === to || isCut(links, host, to) ? null : routeOf(layout, host, to, 'fetch'),
-    ),
-  ]);
-  return <path d={ways.map((way) => (way === null ? '' : trackPath(way.track))).join('')} fill="none" stroke="var(--line-2)" strokeOpacity={0.45} />;
+  const above = cards.flatMap(({ host: to }) => cards.map(({ host }) => (host === to ? null : routeOf(layout, host, to, 'control'))));
+  const below = cards.flatMap(({ host: to }) =>
+    [...cards, ...left.boxes, ...right.boxes, ...admins].map(({ host }) => (host === to || isCut(links, host, to) ? null : routeOf(layout, host, to, 'fetch'))),
+  );
+  const pathOf = (ways: readonly (Route | null)[]): string => ways.map((way) => (way === null ? '' : trackPath(way.track))).join('');
+  return (
+    <g fill="none">
+      <path d={pathOf(above)} stroke="var(--line-2)" strokeOpacity={0.45} />
+      <path d={pathOf(below)} stroke="var(--line-2)" {...(layout.form === 'phone' ? { strokeWidth: 1.3 } : { strokeOpacity: 0.45 })} />
+    </g>
+  );
+});
+
+/** A phone's one line has no colour, as all travel it: its ends and its packets have. */
+const BusPorts = memo(function BusPorts({ layout }: { readonly layout: StageLayout }) {
+  const down = useDownHosts();
+  const { cards, left, right } = layout;
+  return [
+    ...cards.map((card) => <Port key={card.host} {...busPort(card)} color={down.includes(card.host) ? 'var(--dead)' : 'var(--fetch)'} />),
+    ...left.boxes.map((box) => <Port key={box.host} {...clientBusPort(layout, box)} color="var(--produce)" />),
+    ...right.boxes.map((box) => <Port key={box.host} {...clientBusPort(layout, box)} color="var(--fetch)" />),
+  ];
 });
 
 /** How far a cut cable lies beside its lane, which whole ones share. */
@@ -232,10 +260,12 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
   const producers = usePlayground((state) => state.view.producers);
   const consumers = usePlayground((state) => state.view.consumers);
   const links = usePlayground((state) => state.view.links);
+  const down = useDownHosts();
   const waysOf = (from: string, inUse: readonly number[], color: string) =>
     layout.cards.map(({ host, brokerId }) => {
       const cut = isCut(links, from, host);
-      return cut || inUse.includes(brokerId) ? <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} /> : null;
+      const isLit = layout.form === 'wide' && inUse.includes(brokerId) && !down.includes(host);
+      return cut || isLit ? <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} /> : null;
     });
   return (
     <g>
@@ -257,12 +287,14 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
   const controller = usePlayground(controllerHost);
   const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
   const links = usePlayground((state) => state.view.links);
+  const down = useDownHosts();
   if (controller === null) return null;
   return (
     <g>
       {layout.cards.map((card) => {
         const cut = isCut(links, controller, card.host);
-        if (card.host === controller || !(liveBrokers.includes(card.brokerId) || cut)) return null;
+        const isLit = liveBrokers.includes(card.brokerId) && !down.includes(card.host);
+        if (card.host === controller || !(isLit || cut)) return null;
         return <Way key={card.host} route={routeOf(layout, controller, card.host, 'control')} color="var(--control)" cut={cut} />;
       })}
     </g>

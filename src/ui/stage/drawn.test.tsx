@@ -22,6 +22,7 @@ import { castKeeper } from './cast.ts';
 import { Clients } from './Clients.tsx';
 import { DenseCard } from './DenseCard.tsx';
 import { EnsembleStrip } from './EnsembleStrip.tsx';
+import { LegendList } from './Legend.tsx';
 
 const DESK = { width: 1120, height: 712 };
 const PHONE = { width: 390, height: 460 };
@@ -237,4 +238,52 @@ test('[R5] on a phone the cut cables of one broker have one label', () => {
     () => ({ links: ['b1', 'b2'].map((a) => ({ a, b: 'b3', cut: 'both', slow: false })) }),
   );
   expect(all('text').map((text) => text.textContent)).toEqual(['b3 ↔ b1, b2']);
+});
+
+test('[R16] a dead broker’s narrow tank has its partition below it, and no saved high watermark', () => {
+  const { all } = draw(DESK, cardsAndStrip);
+  expect(['b1', 'b2'].map((host) => all(`[data-host=${host}] [data-partition="orders-1"] text`).length)).toEqual([1, 2]);
+});
+
+test('[R16] no cable of a dead broker has a live colour, though all still believe in it', () => {
+  const { all } = draw(DESK, cables, ({ brokers, truth }) => ({
+    links: [],
+    truth: { ...truth, liveBrokers: [1, 2, 3] },
+    brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, process: 'killed' } : row)),
+  }));
+  const live = all('path[stroke="var(--fetch)"], path[stroke="var(--produce)"], path[stroke="var(--control)"]').map((path) => path.getAttribute('d'));
+  const { layout } = draw(DESK, cables);
+  const others = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes].map(({ host }) => host);
+  const ways = (to: string) =>
+    others
+      .flatMap((from) => (['fetch', 'control'] as const).flatMap((kind) => (from === to ? [] : (routeOf(layout, from, to, kind)?.track ?? []))))
+      .map((track) => trackPath(track));
+  expect(['b1', 'b2', 'b3'].map((host) => ways(host).some((way) => live.includes(way)))).toEqual([false, true, false]);
+});
+
+const withLosses = (): Partial<View> => ({ losses: ['orders-0', 'orders-1'].map((key) => ({ key, fromOffset: 12, recordCount: 2 })) });
+
+test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width', (size) => {
+  const marks = draw(size, cardsAndStrip, withLosses).all('[data-partition="orders-0"] .lost-mark');
+  expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
+  expect(marks[0]?.parentElement?.textContent).toMatch(/lost$/);
+  expect(marks[0]?.closest('[data-partition]')?.getAttribute('aria-label')).toContain('2 acknowledged records are lost');
+});
+
+test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
+  expect(draw(DESK, cardsAndStrip, withLosses).all('[data-partition="orders-1"] .lost-mark')).toHaveLength(1);
+  const named = [withLosses, undefined].map((change) =>
+    draw(DESK, () => <LegendList field={null} />, change)
+      .all('li:has(.lost-mark)')
+      .map((entry) => entry.textContent),
+  );
+  expect(named).toEqual([['acknowledged, then lost'], []]);
+});
+
+test.each([
+  [{ width: 1000, height: 712 }, 'believes 1 leads'],
+  [{ width: 1000, height: 489 }, '1 leads, epoch 3'],
+])('[R3] a narrow card spells the epoch out, or leaves it to the line under its tank: %o', (size, said) => {
+  const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all('[data-host=b3] text');
+  expect(texts.map((text) => text.textContent)).toContain(said);
 });
