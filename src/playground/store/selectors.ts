@@ -32,6 +32,11 @@ export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
   return phase === 'playing' || phase === 'replaying';
 }
 
+/** Beside a crowd that plays at 1× or faster, the clock shows whole seconds and the lens what is so at each. */
+export function goesBySeconds(state: Pick<PlaygroundState, 'phase' | 'look' | 'status'>): boolean {
+  return state.look.isCrowd && playsOn(state) && (state.status?.speed ?? 1) >= 1;
+}
+
 export function brokerByHost(view: View, host: string): BrokerView | null {
   return view.brokers.find((broker) => broker.host === host) ?? null;
 }

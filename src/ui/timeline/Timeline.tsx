@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react';
-import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import { changeLook } from '../../playground/store/playground-store.ts';
+import { goesBySeconds, playsOn } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
@@ -100,11 +100,6 @@ function pixelOf(span: Span, atUs: number): number {
 /** A clock that runs is written anew no more often than this. */
 const CLOCK_MS = 60;
 
-/** Each new text has the browser go through the whole page. Beside a crowd that is not spent on digits that pass too fast to be read. */
-function clockDetail(state: PlaygroundState): 'seconds' | 'millis' {
-  return state.look.isCrowd && playsOn(state) && (state.status?.speed ?? 1) >= 1 ? 'seconds' : 'millis';
-}
-
 function Playhead(span: Span) {
   const { store } = usePage().playground;
   const written = useRef({ text: '', wallMs: -Infinity });
@@ -115,7 +110,7 @@ function Playhead(span: Span) {
     const wallMs = performance.now();
     const state = store.getState();
     if (clock.current === null || (playsOn(state) && wallMs - written.current.wallMs < CLOCK_MS)) return;
-    const text = clockText(nowUs, clockDetail(state));
+    const text = clockText(nowUs, goesBySeconds(state) ? 'seconds' : 'millis');
     if (text === written.current.text) return;
     written.current = { text, wallMs };
     const node = clock.current.firstChild instanceof Text ? clock.current.firstChild : clock.current.appendChild(new Text());
