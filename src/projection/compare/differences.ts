@@ -1,4 +1,5 @@
 import type { Loss } from '../../engine/invariants/invariant.ts';
+import { asKafkaNamesIt } from '../../engine/invariants/own-topics.ts';
 import type { BrokerId, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey, PartitionView, ProcessView, View } from '../view.ts';
 
@@ -53,7 +54,7 @@ function lost([here, there]: readonly [readonly Loss[], readonly Loss[]]): Diffe
   const only = (own: readonly Loss[], other: readonly Loss[], where: 'here' | 'there'): Difference[] =>
     own
       .filter((loss) => !other.some((one) => one.partition === loss.partition && one.at.atUs === loss.at.atUs))
-      .map((loss) => ({ type: 'lost', key: loss.partition, fromOffset: loss.fromOffset, where }));
+      .map((loss) => ({ type: 'lost', key: asKafkaNamesIt(loss.partition), fromOffset: loss.fromOffset, where }));
   return [...only(here, there, 'here'), ...only(there, here, 'there')];
 }
 
