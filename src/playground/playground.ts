@@ -17,7 +17,7 @@ import { phaseOf, sessionLifecycle } from './session/lifecycle.ts';
 import type { ComparedDelta } from './session/time.ts';
 import type { ReadingsWatch } from './workers/readings.ts';
 import { createTraffic, type Traffic } from './store/traffic.ts';
-import { thinCrowds } from './thin-crowds.ts';
+import { thinCrowds } from './session/thin-crowds.ts';
 import { watchTogether } from './store/watch-together.ts';
 import { applyView, createPlaygroundStore, forgetView, type PlaygroundState, type PlaygroundStore, type Preferences } from './store/playground-store.ts';
 

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { applyDelta } from '../../projection/apply-delta.ts';
 import { EMPTY_VIEW, type ViewDelta } from '../../projection/view.ts';
 import { ENGINE_VERSION } from '../engine-version.ts';
@@ -6,7 +6,7 @@ import { builtInScenarios } from '../scenarios/built-in-scenarios.ts';
 import { firstLook } from '../scenarios/first-look.ts';
 import { openingPicture } from '../scenarios/opening/generated/opening-picture.ts';
 import { decodeLink } from '../sharing/link.ts';
-import type { FromRunWorker, ToRunWorker } from '../workers/messages.ts';
+import type { FromRunWorker, FromViewPort, ToRunWorker, ToViewPort } from '../workers/messages.ts';
 import type { RunWorkers } from '../workers/page-workers.ts';
 import type { SessionListener } from './contract.ts';
 import { liveSession } from './live-session.ts';
@@ -219,7 +219,7 @@ test('[R12] a first visit begins with a picture; who has a run here, or comes by
 
 test('[R12] nothing of that picture stays when another run comes in its place', async () => {
   const page = openedAt('', false);
-  page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } } });
+  page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } }, sent: { keep: 0, added: [] } });
   await vi.waitFor(() => expect(page.told).toHaveLength(3));
   const views = page.told.filter(([what]) => what === 'view').map(([, delta]) => delta as ViewDelta);
   expect(applyDelta(EMPTY_VIEW, openingPicture).consumers).not.toEqual([]);
@@ -227,22 +227,48 @@ test('[R12] nothing of that picture stays when another run comes in its place', 
   page.views[0]?.close();
 });
 
-test('[R15] views come as seldom as the page says while time moves, and at once when it stands', async () => {
+/** A page whose history answers a look at once, and what it asks for in so many frames of 20 ms. */
+function pacedPage() {
   const page = openedAt('#/1/first-look?t=9s');
-  const wanted = async (fromMs: number, frameCount: number): Promise<number> => {
-    let count = 0;
-    page.views[0]?.addEventListener('message', () => count++);
-    page.views[0]?.start();
+  const posted = vi.spyOn(MessagePort.prototype, 'postMessage').mockImplementation(function (this: MessagePort, message: ToViewPort) {
+    const data: FromViewPort = { type: 'looked', atUs: 0, atEdge: false, edgeUs: 9_000_000, hash: '', kept: AT_THE_BEGINNING.kept };
+    if (message.type === 'look') this.onmessage?.({ data } as MessageEvent);
+  });
+  onTestFinished(() => {
+    posted.mockRestore();
+    page.views[0]?.close();
+  });
+  const pass = (fromMs: number, frameCount: number) => {
+    posted.mockClear();
+    page.asked.length = 0;
     for (let i = 0; i < frameCount; i++) page.frames.at(-1)?.(fromMs + i * 20);
-    await new Promise((resolve) => setTimeout(resolve, 20));
-    return count;
+    return { ofHistory: posted.mock.calls.map(([message]) => message as ToViewPort), ofRun: [...page.asked] };
   };
   page.open();
-  page.say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
-  expect(await wanted(0, 10)).toBe(10);
-  page.session.paceViews(100);
-  expect(await wanted(1000, 10)).toBe(2);
-  page.say({ type: 'status', status: STATUS });
-  expect(await wanted(1181, 1)).toBe(1);
-  page.views[0]?.close();
+  return { ...page, pass };
+}
+
+test('[R15] the run is moved on and shown as seldom as the page says while time moves, and at once when it stands', () => {
+  const { session, say, pass } = pacedPage();
+  say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
+  expect(pass(0, 10).ofHistory).toHaveLength(10);
+  session.paceViews(100);
+  expect(pass(1000, 10)).toEqual({
+    ofHistory: [{ type: 'want' }, { type: 'want' }],
+    ofRun: [
+      { type: 'frame', wallMs: 1000, leftOutMs: 0 },
+      { type: 'frame', wallMs: 1100, leftOutMs: 80 },
+    ],
+  });
+  say({ type: 'status', status: STATUS });
+  expect(pass(1181, 1).ofHistory).toEqual([{ type: 'want' }]);
+});
+
+test('[R15] so is the past that is watched again, and it loses no time by that', () => {
+  const { session, pass } = pacedPage();
+  session.seekTo(0);
+  session.watchAgain();
+  session.paceViews(110);
+  const looks = pass(0, 13).ofHistory.flatMap((message) => (message.type === 'look' ? message.at : []));
+  expect(looks).toEqual([0, 120_000, 240_000].map((atUs) => ({ kind: 'moment', atUs })));
 });

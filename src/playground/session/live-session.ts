@@ -10,6 +10,7 @@ import { givenRun } from '../workers/given-run.ts';
 import type { GivenRun, RunChoice, RunStatus } from '../workers/messages.ts';
 import type { PageWorkers, RunWorkers } from '../workers/page-workers.ts';
 import { runChannel, type RunChannel, type RunChannelOptions } from './run-channel.ts';
+import { frameTurns } from './frame-turns.ts';
 import { liveTime, type LiveTime } from './live-time.ts';
 import { restingFrames } from './resting-frames.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
@@ -44,11 +45,13 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   const shelf = scenarioShelf(surroundings.loadScenarios, () => (lastStatus === null ? undefined : listener?.status(whole(lastStatus))));
   const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
   const { post } = worker;
+  const turns = frameTurns();
   const frames = restingFrames(surroundings.everyFrame, (wallMs) => {
-    time.frame(wallMs, lastStatus?.speed ?? 1);
     const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
-    if (!view.takeTurn(moves ? wallMs : null)) return moves;
-    post({ type: 'frame', wallMs });
+    const turn = moves ? turns.whileMoving(wallMs) : turns.atRest(wallMs);
+    if (turn === null) return true;
+    time.frame(turn, lastStatus?.speed ?? 1);
+    post({ type: 'frame', ...turn });
     if (!isOpen && view.hasShown()) goOnWhenDrawn(post, view);
     else view.want();
     return moves;
@@ -106,10 +109,10 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       const isDrawn = says === null && isFirstVisit(surroundings);
       start(opening, says, { isDrawn });
       if (isDrawn) view.show(openingPicture);
-      if (refusal !== null) to.linkRefused(refusal);
-      if (says !== null) to.linkLooksAt(says.look);
+      tellOfLink(to, refusal, says);
     },
     ...view.asking,
+    paceViews: turns.pace,
     ...onceOpen(time.calls, () => isOpen),
     setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
     send: (command) => worker.command(command, time.leaveForCommand()),
@@ -134,6 +137,11 @@ function goOnWhenDrawn(post: RunChannel['post'], view: ViewChannel): void {
     post({ type: 'drawn' });
     view.want();
   });
+}
+
+function tellOfLink(listener: SessionListener, refusal: LinkRefusal | null, says: LinkSays | null): void {
+  if (refusal !== null) listener.linkRefused(refusal);
+  if (says !== null) listener.linkLooksAt(says.look);
 }
 
 /** A run that is not open yet has no other moment to look at. */

@@ -1,6 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { BranchesStatus, LookAt, ToRunWorker } from '../workers/messages.ts';
 import type { Session, SessionListener, Speed } from './contract.ts';
+import type { Turn } from './frame-turns.ts';
 import type { TimeTravel } from './time.ts';
 import { TimeKeeper } from './time-keeper.ts';
 
@@ -16,8 +17,8 @@ interface LiveTimeOptions {
 
 export interface LiveTime {
   readonly keeper: TimeKeeper;
-  /** Once a frame, with the speed that the reader chose. */
-  readonly frame: (wallMs: number, speed: Speed) => void;
+  /** In each frame that has a turn, with the speed that the reader chose. */
+  readonly frame: (turn: Turn, speed: Speed) => void;
   /** Where a command is given that the reader gives now: null at the edge, else a branch begins there. */
   readonly leaveForCommand: () => InstantUs | null;
   /** The run's Worker tells of its branches. */
@@ -49,8 +50,8 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
   };
   return {
     keeper,
-    frame: (wallMs, speed) => {
-      keeper.passed(Math.min(LONGEST_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
+    frame: ({ wallMs, leftOutMs }, speed) => {
+      keeper.passed(Math.min(leftOutMs + LONGEST_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
       lastFrameMs = wallMs;
     },
     leaveForCommand: () => {

@@ -12,7 +12,7 @@ import type { FromViewPort, LookAt, ToViewPort } from '../workers/messages.ts';
 import type { SessionListener } from './contract.ts';
 import { newRequests } from './requests.ts';
 
-/** The page's end of the channel to whoever shows the run: asks for views once a frame, and for what is on open panels while somebody looks. */
+/** The page's end of the channel to whoever shows the run: asks for views, and for what is on open panels while somebody looks. */
 export interface ViewChannel {
   /** Goes on with the channel of a new run; what was watched goes on being watched. */
   readonly open: (end: MessagePort) => void;
@@ -22,8 +22,7 @@ export interface ViewChannel {
   readonly show: (delta: ViewDelta) => void;
   /** Whether the run that was opened last has shown anything, or something was shown for it. */
   readonly hasShown: () => boolean;
-  /** Asked once a frame: whether a view is to be had in it. `wallMs` is null in one after which time may stand still. */
-  readonly takeTurn: (wallMs: number | null) => boolean;
+  /** Asks for a view, which comes when there is news. */
   readonly want: () => void;
   readonly look: (at: LookAt) => void;
   readonly asking: Asking;
@@ -32,7 +31,6 @@ export interface ViewChannel {
 /** What the page asks for itself. */
 interface Asking {
   readonly presentUs: () => InstantUs;
-  readonly paceViews: (leastPauseMs: number) => void;
   readonly watchMessages: (which: MessagesWatch) => void;
   readonly watchFiles: (watch: FilesWatch | null) => void;
   readonly watchZnodes: (host: string | null) => void;
@@ -65,7 +63,6 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   /** What a run says first is all that it has; what it has not, it does not name. */
   let isPrepared = false;
   let hasShown = false;
-  let [pauseMs, wantedMs] = [0, -Infinity];
   const ask = (message: ToViewPort): void => port?.postMessage(message);
   const watch = (message: ToViewPort): void => {
     watches.set(message.type, message);
@@ -117,16 +114,10 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       hasShown = true;
     },
     hasShown: () => hasShown,
-    takeTurn: (wallMs) => {
-      if (wallMs !== null && wallMs - wantedMs < pauseMs) return false;
-      wantedMs = wallMs ?? -Infinity;
-      return true;
-    },
     want: () => ask({ type: 'want' }),
     look: (at) => ask({ type: 'look', at }),
     asking: {
       presentUs: () => nowUs,
-      paceViews: (leastPauseMs) => void (pauseMs = leastPauseMs),
       watchMessages: (which) => watch({ type: 'watchMessages', which }),
       watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),
       watchZnodes: (host) => watch({ type: 'watchZnodes', host }),

@@ -50,7 +50,7 @@ export type ToRunWorker =
   | { readonly type: 'historyDied'; readonly message: string }
   /** The page has drawn the first picture that this run gave it. */
   | { readonly type: 'drawn' }
-  | { readonly type: 'frame'; readonly wallMs: number }
+  | { readonly type: 'frame'; readonly wallMs: number; readonly leftOutMs: number }
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: Speed }

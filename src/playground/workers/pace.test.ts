@@ -15,7 +15,7 @@ async function played(pace: { readonly speed: 1 | 10; readonly mostUs: number; r
   run.begin(true);
   run.setSpeed(pace.speed);
   for (let frame = 0; frame < pace.frames; frame++) {
-    run.frame(frame * FRAME_MS + (frame > pace.frames / 2 ? (pace.hiddenMs ?? 0) : 0));
+    run.frame({ wallMs: frame * FRAME_MS + (frame > pace.frames / 2 ? (pace.hiddenMs ?? 0) : 0), leftOutMs: 0 });
     await new Promise((resolve) => setImmediate(resolve));
   }
   return run;
@@ -43,7 +43,7 @@ test('[R8] a run is sent ahead in short stretches and stands exactly there; a pa
   let wallMs = 0;
   const frames = async (count: number): Promise<void> => {
     for (let frame = 0; frame < count; frame++) {
-      run.frame((wallMs += 500));
+      run.frame({ wallMs: (wallMs += 500), leftOutMs: 70 });
       await new Promise((resolve) => setImmediate(resolve));
     }
   };
@@ -56,4 +56,16 @@ test('[R8] a run is sent ahead in short stretches and stands exactly there; a pa
   run.play(false);
   await frames(3);
   expect(nowUs()).toBe(320_000_001);
+});
+
+test('[R17] frames that the page left out count in full, one that took long does not', async () => {
+  let nowUs = 0;
+  const run = new Pace({ nowUs: () => nowUs, advance: async (toUs) => void (nowUs = toUs), changed: () => undefined, hasStopped: () => false });
+  const after = async (wallMs: number): Promise<number> => {
+    run.frame({ wallMs, leftOutMs: 70 });
+    await new Promise((resolve) => setImmediate(resolve));
+    return nowUs;
+  };
+  run.begin(true);
+  expect([await after(0), await after(120), await after(60_000)]).toEqual([0, 120_000, 290_000]);
 });

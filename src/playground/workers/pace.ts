@@ -1,5 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Speed } from '../session/contract.ts';
+import type { Turn } from '../session/frame-turns.ts';
 
 /** A frame that took longer (a busy computer, a tab that was hidden) counts as this much. */
 const LONGEST_FRAME_MS = 100;
@@ -93,9 +94,10 @@ export class Pace {
     return this.stepTo(Promise.resolve(this.advancing).then(() => atUs));
   }
 
-  frame(wallMs: number): void {
+  frame({ wallMs, leftOutMs }: Turn): void {
     const frameMs = this.lastWallMs === null ? 0 : wallMs - this.lastWallMs;
-    const elapsedMs = Math.min(LONGEST_FRAME_MS, frameMs);
+    // The way to a stop keeps its short stretches.
+    const elapsedMs = Math.min(LONGEST_FRAME_MS + (this.stopAt === null ? leftOutMs : 0), frameMs);
     this.lastWallMs = wallMs;
     if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
     if (!this.isIdle() || !this.needsFrames) return;

@@ -81,7 +81,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       case 'drawn':
         return picture.drawn();
       case 'frame':
-        return pace.frame(message.wallMs);
+        return pace.frame(message);
       case 'play':
       case 'pause':
         if (live === null) earlyPlay = message.type === 'play';

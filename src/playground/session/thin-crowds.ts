@@ -1,5 +1,5 @@
-import type { Session } from './session/contract.ts';
-import type { PlaygroundStore } from './store/playground-store.ts';
+import type { Session } from './contract.ts';
+import type { PlaygroundStore } from '../store/playground-store.ts';
 
 /** Where no packet travels and no water glides, twelve views a second show all there is. */
 const CROWD_PAUSE_MS = 80;
