@@ -40,6 +40,14 @@ test('a computer that is strained draws every other frame, and all again once it
   expect(pass(60, 3)).toBe(60);
 });
 
+test.each([0, 1, 2])('work that comes in every third frame counts as a third, whichever it is (%i)', (heavy) => {
+  const { frames, pass } = newScreen();
+  const again = (): void => void frames.request(again);
+  again();
+  const drawn = Array.from({ length: 300 }, (_, i) => pass(1, i % 3 === heavy ? 16 : 1));
+  expect(drawn).not.toContain(0);
+});
+
 test('all who asked share one frame, and there is none when they have called it off', () => {
   const { frames, pass } = newScreen();
   const called: string[] = [];

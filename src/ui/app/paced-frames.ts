@@ -15,8 +15,10 @@ export interface PacedFrames {
 /** When frames take longer than this on average, sixty a second leave no time for the machines, nor for a press. */
 const STRAINED_MS = 10;
 const EASY_MS = 8;
-/** To measure a frame is a good part of an easy one. Not in step with anything that the page does in turns. */
-const MEASURED_EVERY = 3;
+/** To measure a frame is a good part of an easy one, so only this share of them is. */
+const MEASURED_SHARE = 1 / 3;
+/** Picks those frames. The golden ratio is in step with nothing that the page does in turns, such as a crowd's view in every third frame of thirty. */
+const GOLDEN = 0.618_034;
 /** The average is of about so many measured frames, and no single one counts for more than a frame of the screen. */
 const AVERAGED = 12;
 const LONGEST_MS = 17;
@@ -35,7 +37,7 @@ export function pacedFrames(source: FrameSource): PacedFrames {
   const frame = (wallMs: number): void => {
     callOff = null;
     lastMs = wallMs;
-    if (frameCount++ % MEASURED_EVERY === 0) source.measure(note);
+    if ((frameCount++ * GOLDEN) % 1 < MEASURED_SHARE) source.measure(note);
     for (const [handle, callback] of Array.from(waiting)) {
       try {
         if (waiting.delete(handle)) callback(wallMs);
