@@ -8,14 +8,14 @@ import { REST_MS, StepSlider } from './StepSlider.tsx';
 const STEPS = [0, 10, 20, 30];
 
 /** A slider at 0, the values that it has told, and a hand on it. */
-function slider(run: 'takes' | 'refuses' = 'takes') {
+function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
   const told: number[] = [];
   const container = document.createElement('div');
   const onChange = (value: number): Sent => {
     told.push(value);
     return { isTaken: Promise.resolve(run === 'takes') };
   };
-  act(() => createRoot(container).render(<StepSlider label="Records" value={0} steps={STEPS} onChange={onChange} />));
+  act(() => createRoot(container).render(<StepSlider label="Records" value={0} steps={STEPS} isMixed={isMixed} onChange={onChange} />));
   const input = container.querySelector('input');
   const fire = (type: string): void => act(() => void input?.dispatchEvent(new Event(type, { bubbles: true })));
   const moveTo = (step: number): void => {
@@ -65,6 +65,14 @@ test('[R14] a slider that comes to rest where it stood tells nothing, though the
   expect([told, shown()]).toEqual([[20], '20']);
   sweep(0);
   expect(told).toEqual([20, 0]);
+});
+
+test('[R14] one that stands for members that differ gives all of them the value at which it stood', () => {
+  const { told, moveTo } = slider('takes', { isMixed: true });
+  moveTo(1);
+  moveTo(0);
+  rest();
+  expect(told).toEqual([0]);
 });
 
 test.each([

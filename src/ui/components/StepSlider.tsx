@@ -8,6 +8,8 @@ interface StepSliderProps {
   readonly steps: readonly number[];
   readonly format?: (value: number) => string;
   readonly hint?: string;
+  /** It stands for several that differ: to choose `value` changes the others. */
+  readonly isMixed?: boolean;
   readonly onChange: (value: number) => Sent;
 }
 
@@ -18,7 +20,7 @@ export const REST_MS = 350;
  * A slider over chosen values, so that a small step is small everywhere. Its value counts once it rests, is let go or is
  * left: commands are given in the order in which the reader acted. Where it comes to rest as it stood, nothing is told; a value that is refused goes back.
  */
-export function StepSlider({ label, value, steps, format = String, hint, onChange }: StepSliderProps) {
+export function StepSlider({ label, value, steps, format = String, hint, isMixed = false, onChange }: StepSliderProps) {
   const id = useId();
   const [moved, setMoved] = useState<number | null>(null);
   const all = steps.includes(value) ? steps : [...steps, value].toSorted((a, b) => a - b);
@@ -34,7 +36,7 @@ export function StepSlider({ label, value, steps, format = String, hint, onChang
   const standing = useRef<{ readonly value: number; readonly told: number | null }>({ value, told: null });
   const tell = (next: number): void => {
     const { value: said, told } = standing.current;
-    if (next === (told ?? said)) return setMoved(told);
+    if (next === (told ?? (isMixed ? null : said))) return setMoved(told);
     standing.current = { value: said, told: next };
     void onChange(next).isTaken.then((isTaken) => {
       if (isTaken || standing.current.told !== next) return;

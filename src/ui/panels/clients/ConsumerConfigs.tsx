@@ -1,5 +1,7 @@
 import { inForce } from '../../../playground/configs/in-force.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
+import { remember } from '../../../projection/remember.ts';
+import type { View } from '../../../projection/view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
@@ -19,6 +21,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
   const alter = useAlterGroup(groupId);
   const first = usePlayground(({ view }) => view.consumers.find((row) => row.group === groupId)?.host);
   const texts = usePlayground(({ view }) => view.configs.clients.find((row) => row.name === first)?.configs);
+  const mixed = usePlayground(({ view }) => mixedIn(view.configs.clients, view.consumers, groupId));
   if (texts === undefined) return null;
   return (
     <section className="sec controls">
@@ -30,6 +33,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
           value={Number(inForce('consumer', texts, name))}
           steps={steps}
           format={format}
+          isMixed={mixed.includes(name)}
           onChange={(value) => alter({ configs: { [name]: String(value) } })}
         />
       ))}
@@ -43,3 +47,9 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
     </section>
   );
 }
+
+/** The names of the sliders on which members of a group differ. */
+const mixedIn = remember((clients: View['configs']['clients'], consumers: View['consumers'], groupId: string) => {
+  const own = clients.filter(({ name }) => consumers.some(({ host, group }) => host === name && group === groupId));
+  return SLIDERS.flatMap(({ name }) => (new Set(own.map(({ configs }) => inForce('consumer', configs, name))).size > 1 ? name : []));
+});

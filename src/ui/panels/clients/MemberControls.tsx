@@ -29,6 +29,7 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
         label={words.dialog.processing}
         value={processingMs}
         steps={WORK_MS}
+        isMixed={least !== most}
         format={(ms) => (least === most ? String(ms) : `${least}–${most}`)}
         onChange={(ms) => alter({ processingMs: ms })}
       />
@@ -37,6 +38,7 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
         hint={clients.failuresHint}
         value={inverse(failEvery)}
         steps={FAILING_PERCENT}
+        isMixed={own.some((row) => row.application.failEvery !== failEvery)}
         format={(percent) => clients.failsEvery(Math.round(inverse(percent)))}
         onChange={(percent) => alter({ failEvery: Math.round(inverse(percent)) })}
       />
