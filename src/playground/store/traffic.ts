@@ -1,21 +1,22 @@
-import { SENT_STRETCH_US, type Grown } from '../../projection/view.ts';
+import type { Grown } from '../../projection/view.ts';
 
-/** How many messages the open branch sent in each stretch of virtual time. It grows with every view, and so is not part of any state. */
+/** How many messages the open branch sent in each stretch of `SENT_STRETCH_US`. It grows with every view, and so is not part of any state. */
 export interface Traffic {
   take(sent: Grown<number>): void;
-  /** Messages sent in the stretch that holds `atUs`. */
-  at(atUs: number): number;
+  /** The same list while it grows; another one when all is told anew, as of another branch. */
+  counts(): readonly number[];
   forget(): void;
 }
 
 export function createTraffic(): Traffic {
-  const counts: number[] = [];
+  let counts: number[] = [];
   return {
     take: ({ keep, added }) => {
+      if (keep === 0) counts = [];
       counts.length = keep;
       for (const count of added) counts.push(count);
     },
-    at: (atUs) => counts[Math.floor(atUs / SENT_STRETCH_US)] ?? 0,
-    forget: () => void (counts.length = 0),
+    counts: () => counts,
+    forget: () => void (counts = []),
   };
 }

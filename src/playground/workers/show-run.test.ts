@@ -42,7 +42,7 @@ function watchedShow() {
     page.ask({ type: 'want' });
     show.advanced();
   };
-  const swell = (): number[] => Array.from({ length: 20_000_000 / SENT_STRETCH_US }, (_, i) => page.traffic.at(i * SENT_STRETCH_US));
+  const swell = (): number[] => Array.from({ length: 20_000_000 / SENT_STRETCH_US }, (_, i) => page.traffic.counts()[i] ?? 0);
   return { page, show, play, swell };
 }
 

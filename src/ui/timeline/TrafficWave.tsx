@@ -1,7 +1,7 @@
 import { area, curveBasis } from 'd3-shape';
 import { memo, useMemo } from 'react';
 import { SENT_STRETCH_US } from '../../projection/view.ts';
-import { usePage } from '../app/playground-context.tsx';
+import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { useSampled } from '../app/use-sampled.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
@@ -20,12 +20,14 @@ const SAMPLES = 160;
 export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: WaveProps) {
   const { playground } = usePage();
   const untilUs = useSampled(({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US);
+  // Counts come just before a view, so the store's news are theirs too.
+  const counts = usePlayground(() => playground.traffic.counts());
   const path = useMemo(() => {
     const step = Math.max(SENT_STRETCH_US, (window.toUs - window.fromUs) / SAMPLES);
     const points: { readonly x: number; readonly count: number }[] = [];
     for (let atUs = window.fromUs; atUs <= Math.min(untilUs, window.toUs); atUs += step) {
       let count = 0;
-      for (let inner = atUs; inner < atUs + step; inner += SENT_STRETCH_US) count += playground.traffic.at(inner);
+      for (let inner = atUs; inner < atUs + step; inner += SENT_STRETCH_US) count += counts[Math.floor(inner / SENT_STRETCH_US)] ?? 0;
       points.push({ x: x0 + ((atUs - window.fromUs) / (window.toUs - window.fromUs)) * (x1 - x0), count });
     }
     const greatest = points.reduce((most, point) => Math.max(most, point.count), 4);
@@ -34,6 +36,6 @@ export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: Wave
       .y0(y)
       .y1((point) => y - (point.count / greatest) * GREATEST_HEIGHT)
       .curve(curveBasis)(points);
-  }, [playground, window, x0, x1, y, untilUs]);
+  }, [counts, window, x0, x1, y, untilUs]);
   return path === null ? null : <path d={path} fill="var(--accent)" fillOpacity={0.34} />;
 });
