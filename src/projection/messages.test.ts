@@ -3,7 +3,8 @@ import { emptyArray } from '../engine/kernel/persistent-array.ts';
 import type { Packet } from '../engine/machine/contract.ts';
 import type { WireMessage } from '../engine/protocol/wire.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { messagesOf } from './messages.ts';
+import { messagesOf, withMessagesOfAdmins } from './messages.ts';
+import { EMPTY_VIEW } from './view.ts';
 
 const HOSTS = ['b1', 'b2', 'producer-1', 'consumer-1', 'admin'];
 const KINDS = ['kafka', 'kafka', 'producer', 'consumer', 'admin'];
@@ -26,9 +27,9 @@ function metadata(from: string, to: string): Packet {
 }
 
 /** As much of a world as the messages of it are read from. */
-function worldWith(packet: Packet): World {
+function worldWith(...packets: readonly Packet[]): World {
   const runners = KINDS.map((kind, rank) => ({
-    heap: { items: rank === packet.to ? [{ input: { type: 'packet', packet } }] : [] },
+    heap: { items: packets.flatMap((packet) => (rank === packet.to ? { input: { type: 'packet', packet } } : [])) },
     state: { links: emptyArray() },
     environment: { spec: { process: { kind } } },
   }));
@@ -55,5 +56,13 @@ describe('messages under way', () => {
   test('[R5] a fetch that was refused is told as that, not as a high watermark of -1', () => {
     expect(messagesOf(worldWith(fetched(0, 7))).messages).toMatchObject([{ label: 'HW 7' }]);
     expect(messagesOf(worldWith(fetched(74, -1))).messages).toMatchObject([{ label: 'refused' }]);
+  });
+
+  test('[R16] among too many, those of an admin client are kept and the rest is counted', () => {
+    const others = Array.from({ length: 510 }, () => metadata('b2', 'b1'));
+    const all = messagesOf(worldWith(...others, metadata('admin', 'b2'), metadata('b1', 'admin')));
+    expect([all.messages.length, all.unseenMessageCount]).toEqual([502, 10]);
+    const thin = withMessagesOfAdmins({ ...EMPTY_VIEW, ...all, admins: [{ host: 'admin', name: 'admin', process: 'running' }] });
+    expect(thin).toMatchObject({ messages: [{ to: 'admin' }, { from: 'admin' }], unseenMessageCount: 510 });
   });
 });

@@ -6,9 +6,9 @@ import { programOf } from '../engine/machine/runner.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { unusualLinksOf } from './links.ts';
 import { remember } from './remember.ts';
-import type { MessageKind, MessageView, View } from './view.ts';
+import { messageCountOf, type MessageKind, type MessageView, type View } from './view.ts';
 
-export const MESSAGE_LIMIT = 500;
+const MESSAGE_LIMIT = 500;
 /** Said all the time and telling nothing: the picture leaves them out. */
 const QUIET: readonly ZooKeeperMessage['kind'][] = ['zkPing', 'zkPong', 'zabPing', 'zabPong'];
 const SEQUENCE_SPAN = 4294967296;
@@ -26,7 +26,7 @@ export function messagesOf(world: World): Messages {
     const message = shownMessageOf(packet);
     if (message === null) return;
     count += 1;
-    if (found.length < MESSAGE_LIMIT) found.push(messageOf(world, packet, message, held));
+    if (found.length < MESSAGE_LIMIT || isOfAdmin(world, packet)) found.push(messageOf(world, packet, message, held));
   };
   for (const runner of world.runners) {
     for (const event of runner.heap.items) if (event.input.type === 'packet') add(event.input.packet, false);
@@ -41,10 +41,14 @@ export function shownMessageOf({ message, from, to }: Packet): WireMessage | nul
   return message === null || from === to || isQuiet(message) ? null : message;
 }
 
-/** A view with no other messages than those of admin clients, whose commands say what they wait for. */
+/** A view that only counts all messages but those of admin clients, whose commands say what they wait for. */
 export function withMessagesOfAdmins(view: View): View {
   const messages = view.messages.filter(({ from, to }) => view.admins.some(({ host }) => host === from || host === to));
-  return { ...view, messages, unseenMessageCount: 0 };
+  return { ...view, messages, unseenMessageCount: messageCountOf(view) - messages.length };
+}
+
+function isOfAdmin({ runners }: World, { from, to }: Packet): boolean {
+  return [runners[from], runners[to]].some((runner) => runner !== undefined && programOf(runner).kind === 'admin');
 }
 
 function isQuiet(message: WireMessage): boolean {

@@ -31,7 +31,7 @@ export interface View {
   readonly admins: readonly AdminView[];
   /** Links that somebody changed; all others are as the timing profile has them. */
   readonly links: readonly LinkView[];
-  /** At most 500; what is beyond is only counted. */
+  /** At most 500 besides those of admin clients, and those alone where the page does without the others; the rest is only counted. */
   readonly messages: readonly MessageView[];
   readonly unseenMessageCount: number;
   /** Events worth a word, oldest first: narrator, log and timeline read them. */
@@ -360,13 +360,18 @@ export interface ViewDelta {
   readonly configs?: ConfigsView;
 }
 
-/** Before anything is known. */
 /** Messages are counted for the swell over the timeline in stretches of this length. */
 export const SENT_STRETCH_US = 250_000;
 
 /** Which of the messages under way a view has. */
 export type MessagesWatch = 'all' | 'ofAdmins';
 
+/** How many messages are under way, whether the view has them or not. */
+export function messageCountOf({ messages, unseenMessageCount }: View): number {
+  return messages.length + unseenMessageCount;
+}
+
+/** Before anything is known. */
 export const EMPTY_VIEW: View = {
   nowUs: 0,
   run: { scenario: '', title: { en: '', ko: '' }, facts: '', mode: 'zookeeper', timing: 'classroom', features: {}, seed: 0, text: { en: '', ko: '' } },

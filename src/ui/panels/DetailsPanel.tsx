@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
-import type { BrokerView, MessageView, ZooKeeperServerView } from '../../projection/view.ts';
+import { messageCountOf, type BrokerView, type MessageView, type ZooKeeperServerView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { brokerByHost, linkBetween } from '../../playground/store/selectors.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
@@ -16,9 +16,7 @@ import { EventSteps } from '../timeline/EventSteps.tsx';
 
 /** What can be said about the thing that was clicked. */
 export function DetailsPanel() {
-  const { playground } = usePage();
   const words = useWords();
-  useEffect(() => playground.watchMessages(), [playground]);
   const selected = usePlayground((state) => state.look.selected);
   if (selected === null) return <NothingSelected />;
   switch (selected.kind) {
@@ -35,7 +33,9 @@ export function DetailsPanel() {
 function NothingSelected() {
   const { playground } = usePage();
   const words = useWords();
+  useAllMessages();
   const messages = usePlayground((state) => state.view.messages);
+  const count = usePlayground((state) => messageCountOf(state.view));
   const [places, setPlaces] = useState<readonly (number | null)[]>([]);
   const next = keepPlaces(
     places,
@@ -46,7 +46,7 @@ function NothingSelected() {
   return (
     <section className="sec">
       <p className="empty inline">{words.panel.nothingSelected}</p>
-      <h3>{words.stage.packetsAria(messages.length)}</h3>
+      <h3>{words.stage.packetsAria(count)}</h3>
       <ul className="plain-list under-way">
         {next.map((id, i) => {
           const message = id === null ? undefined : messages.find((row) => row.id === id);
@@ -67,6 +67,12 @@ function NothingSelected() {
 }
 
 const LISTED_MESSAGES = 24;
+
+/** Beside a crowd they are most of each view, so the details of a machine or a link do without them. */
+function useAllMessages(): void {
+  const { playground } = usePage();
+  useEffect(() => playground.watchMessages(), [playground]);
+}
 
 type Row = readonly [name: string, value: ReactNode];
 
@@ -252,6 +258,7 @@ function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
 function MessageDetails({ id, words }: { readonly id: number; readonly words: Dictionary }) {
   const opened = useOpened(id);
   const message = usePlayground((state) => state.view.messages.find((row) => row.id === id) ?? null);
+  useAllMessages();
   if (opened !== null && opened !== undefined) return <MessagePanel key={id} opened={opened} />;
   if (message === null) return <p className="empty">{opened === undefined ? words.flow.message.looking : words.details.messageGone}</p>;
   return (

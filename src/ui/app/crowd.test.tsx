@@ -1,0 +1,90 @@
+// @vitest-environment happy-dom
+import { act, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, onTestFinished, test } from 'vitest';
+import { startPlayground } from '../../playground/playground.ts';
+import type { SessionStatus } from '../../playground/session/contract.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { applyView, changeLook } from '../../playground/store/playground-store.ts';
+import type { MessagesWatch } from '../../projection/view.ts';
+import { fetchWords } from '../i18n/dictionary.ts';
+import { DetailsPanel } from '../panels/DetailsPanel.tsx';
+import { TrafficWave } from '../timeline/TrafficWave.tsx';
+import { InWords, PageContext, type PageTools } from './playground-context.tsx';
+import { useSampled } from './use-sampled.ts';
+
+/** What the page leaves out to be fast must not make it wrong. */
+
+Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+await fetchWords('en');
+
+/** One part of the page, on a prepared picture in which no time passes. */
+async function shown(part: ReactNode) {
+  const asked: MessagesWatch[] = [];
+  const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const playground = startPlayground({ ...session, watchMessages: (which) => asked.push(which) }, { language: 'en', theme: 'dark' });
+  const container = document.createElement('div');
+  const root = createRoot(container);
+  onTestFinished(() => act(() => root.unmount()));
+  await act(async () =>
+    root.render(
+      <PageContext value={{ playground } as PageTools}>
+        <InWords>{part}</InWords>
+      </PageContext>,
+    ),
+  );
+  return { ...playground, container, asked };
+}
+
+test('Details has a crowd’s messages sent while it lists them, and not for a machine', async () => {
+  const { store, asked } = await shown(<DetailsPanel />);
+  act(() => changeLook(store, { isCrowd: true }));
+  expect(asked.at(-1)).toBe('all');
+  act(() => changeLook(store, { selected: { kind: 'machine', host: 'b1' } }));
+  expect(asked.at(-1)).toBe('ofAdmins');
+});
+
+test('Details counts the messages that the view leaves out, too', async () => {
+  const { store, container } = await shown(<DetailsPanel />);
+  const { nowUs, messages } = store.getState().view;
+  act(() => applyView(store, { nowUs, unseenMessageCount: 700 }));
+  expect(container.querySelector('h3')?.textContent).toBe(`${messages.length + 700} messages under way`);
+});
+
+test('the swell is drawn anew when other counts come for the same moment', async () => {
+  const { store, traffic, container } = await shown(
+    <svg>
+      <TrafficWave window={{ fromUs: 0, toUs: 1_000_000 }} x0={0} x1={100} y={20} />
+    </svg>,
+  );
+  const swellOf = (added: readonly number[]): string | null | undefined => {
+    traffic.take({ keep: 0, added });
+    act(() => applyView(store, { nowUs: store.getState().view.nowUs }));
+    return container.querySelector('path')?.getAttribute('d');
+  };
+  expect(swellOf([9, 0, 0, 0])).toMatch(/^M0,7/);
+  expect(swellOf([0, 9, 0, 0])).toMatch(/^M0,20/);
+});
+
+function SampledClock() {
+  return useSampled((state) => state.view.nowUs);
+}
+
+test.each([
+  [{ speed: 1, reachedSpeed: null }, 1_000_000],
+  [{ speed: 0.1, reachedSpeed: null }, 100_000],
+  [{ speed: 10, reachedSpeed: 2 }, 2_000_000],
+] satisfies [Partial<SessionStatus>, number][])(
+  'what is sampled at %j is a second of the reader’s old at most, and exact once paused',
+  async (pace, secondUs) => {
+    const { store, container } = await shown(<SampledClock />);
+    const at = (nowUs: number): number => {
+      act(() => applyView(store, { nowUs }));
+      return Number(container.textContent);
+    };
+    act(() => store.setState(({ status }) => ({ phase: 'playing', status: status === null ? null : { ...status, ...pace } })));
+    expect([0, 0.9, 1.1, 1.5].map((seconds) => at(seconds * secondUs))).toEqual([0, 0, 1.1 * secondUs, 1.1 * secondUs]);
+    act(() => store.setState({ phase: 'paused' }));
+    expect(Number(container.textContent)).toBe(1.5 * secondUs);
+  },
+);
