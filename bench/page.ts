@@ -241,6 +241,7 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
   }
   const taken = await page.evaluate(() => Array.from((window as unknown as { taken: Map<unknown, number> }).taken.values()));
   await page.context().close();
+  if (taken.length === 0) throw new Error('the browser told of no press');
   const presses = PRESS_ROUNDS * 9;
   // What took less than a frame is not told.
   const all = [...taken, ...Array.from({ length: Math.max(0, presses - taken.length) }, () => 8)];
@@ -264,8 +265,8 @@ async function measureMemory(browser: Browser, url: string, say: (text: string) 
       timeout: 600_000,
     });
     await devtools.send('HeapProfiler.collectGarbage');
-    const { usedSize } = await devtools.send('Runtime.getHeapUsage');
-    held.push(heldOf(usedSize, await workerHeaps(browser)));
+    const { usedSize, backingStorageSize } = await devtools.send('Runtime.getHeapUsage');
+    held.push(heldOf(usedSize + backingStorageSize, await workerHeaps(browser)));
   }
   await page.context().close();
   const mebibytes = (part: keyof Held): number[] => held.map((one) => one[part] / 2 ** 20);
@@ -276,7 +277,7 @@ async function measureMemory(browser: Browser, url: string, say: (text: string) 
   return [
     { name: 'page: memory after 30 virtual minutes', value: last('page'), unit: 'MiB' },
     { name: 'page: of what it had after 10', value: grown('page'), unit: '%', limit: { below: 110 } },
-    { name: 'page: the same of the Workers that keep neither log nor history', value: grown('others'), unit: '%', limit: { below: 110 } },
+    { name: 'page: the same of the Workers of the run, of ZooKeeper and of the clients', value: grown('others'), unit: '%', limit: { below: 110 } },
     { name: 'page: the brokers after 30 virtual minutes, with their logs', value: last('brokers'), unit: 'MiB' },
     { name: 'page: the history after 30 virtual minutes', value: last('history'), unit: 'MiB' },
   ];
@@ -288,6 +289,7 @@ type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others', number>>;
 function heldOf(page: number, workers: ReadonlyMap<string, number>): Held {
   const sum = (names: RegExp): number => [...workers].reduce((bytes, [name, heap]) => bytes + (names.test(name) ? heap : 0), 0);
   const [brokers, history] = [sum(/^machine b\d/), sum(/^history/)];
+  if (brokers === 0 || history === 0) throw new Error(`expected brokers and a history among the Workers: ${[...workers.keys()].join(', ')}`);
   return { page, brokers, history, others: sum(/./) - brokers - history };
 }
 
@@ -295,8 +297,13 @@ function below(limit: number | undefined): Pick<Line, 'limit'> {
   return limit === undefined ? {} : { limit: { below: limit } };
 }
 
-/** Milliseconds of each frame: of script, and of all work with style, layout and paint. */
-type Frames = Readonly<Record<'script' | 'all', readonly number[]>>;
+interface Frames {
+  /** Milliseconds of each frame: of script, and of all work with style, layout and paint. */
+  readonly script: readonly number[];
+  readonly all: readonly number[];
+  /** How far the run's clock went meanwhile, to the second: a run that stands still has cheap frames. */
+  readonly playedMs: number;
+}
 
 async function watchFrames(browser: Browser, url: string): Promise<Frames> {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
@@ -304,11 +311,14 @@ async function watchFrames(browser: Browser, url: string): Promise<Frames> {
   const play = page.getByRole('button', { name: 'Play', exact: true });
   if (await play.isVisible()) await play.click();
   await page.waitForTimeout(SETTLE_MS);
+  const virtualMs = async (): Promise<number> => Number(await page.locator('.scrubber').getAttribute('aria-valuenow'));
+  const fromMs = await virtualMs();
   await browser.startTracing(page, { categories: TRACE_CATEGORIES });
   await page.waitForTimeout(WATCHED_MS);
+  const playedMs = (await virtualMs()) - fromMs;
   const trace = (await browser.stopTracing()).toString('utf8');
   await page.context().close();
-  const frames = { script: workPerFrameMs(trace, 'script'), all: workPerFrameMs(trace, 'all') };
+  const frames = { script: workPerFrameMs(trace, 'script'), all: workPerFrameMs(trace, 'all'), playedMs };
   if (frames.all.length < 100) throw new Error(`only ${frames.all.length} frames in ${WATCHED_MS} ms`);
   return frames;
 }
@@ -323,5 +333,12 @@ function linesOfFrames(scene: string, watched: readonly Frames[], limits: { read
     { name: `${scene}: main-thread script a frame, p99`, value: quantile(script, 0.99), unit: 'ms' },
     { name: `${scene}: all main-thread work a frame, p50`, value: median(all), unit: 'ms' },
     { name: `${scene}: all main-thread work a frame, p95`, value: quantile(all, 0.95), unit: 'ms', ...below(limits.all) },
+    { name: `${scene}: all main-thread work a frame, p99`, value: quantile(all, 0.99), unit: 'ms' },
+    {
+      name: `${scene}: virtual seconds a second meanwhile`,
+      value: median(watched.map(({ playedMs }) => playedMs / WATCHED_MS)),
+      unit: '',
+      limit: { atLeast: 0.8 },
+    },
   ];
 }

@@ -346,11 +346,14 @@ function epochsOf(replicas: readonly ReplicaView[]): number[] {
   return epochs.sort((a, b) => a - b);
 }
 
+const hostsOf = remember((_partition: PartitionView, rows: readonly ReplicaRow[]) => rows.map(({ broker }) => broker.host));
+
 /** What of the leader's bytes is on the device, and what a power cut could take. */
 function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();
-  const brokers = useSampled((state) => state.view.brokers).filter(({ replicas }) => replicas.some(({ key }) => key === partition.key));
+  const hosts = usePlayground((state) => hostsOf(partition, rowsIn(state, partition)));
+  const brokers = useSampled((state) => state.view.brokers).filter(({ host }) => hosts.includes(host));
   const storage = usePlayground((state) => state.status?.storage ?? 'memory');
   if (brokers.length === 0) return null;
   return (

@@ -4,7 +4,7 @@ import { unreadOf } from '../../projection/leading-replica.ts';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView } from '../../projection/view.ts';
 import { showClient } from '../../playground/store/panels.ts';
-import { changeLook, type DialogName } from '../../playground/store/playground-store.ts';
+import { changeLook } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSampled, type Pace } from '../app/use-sampled.ts';
@@ -15,12 +15,13 @@ import type { Rect } from '../layout/geometry.ts';
 import { clientPort } from '../layout/routes.ts';
 import type { ColumnBox, ColumnLayout } from '../layout/side-column.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
+import { AddButton } from './AddButton.tsx';
 import { machineLook, type MachineLook } from './appearance.ts';
 import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
 import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
-import { ROW } from './client-sizes.ts';
+import { LEAST_NAMED_WIDTH, ROW } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { SvgText } from './SvgText.tsx';
 
@@ -114,7 +115,7 @@ interface ClientFrameProps extends BoxFrameProps {
 }
 
 /** What a producer's and a consumer's box have in common: the frame, the coloured edge, the name. */
-function ClientFrame({ box, isSelected, look, name, stripe, room }: ClientFrameProps) {
+const ClientFrame = memo(function ClientFrame({ box, isSelected, look, name, stripe, room }: ClientFrameProps) {
   const isDown = look === 'dead';
   const isLeft = stripe === 'left';
   const inset = isLeft ? 14 : 12;
@@ -130,7 +131,7 @@ function ClientFrame({ box, isSelected, look, name, stripe, room }: ClientFrameP
       <SvgText x={box.x + inset} y={box.y + 22} text={name} isName size={12} bold room={room} color={isDown ? 'var(--ink-2)' : 'var(--ink)'} />
     </>
   );
-}
+});
 
 const ProducerBox = memo(function ProducerBox({
   producer,
@@ -303,9 +304,6 @@ interface ConsumerBoxProps {
   readonly form: StageLayout['form'];
 }
 
-/** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
-const LEAST_NAMED_WIDTH = 96;
-
 /** The same list while only the positions in those partitions change. */
 const assignmentOf = remember((_box: ColumnBox, positions: ConsumerView['positions']) => positions.map(({ key }) => ({ key })));
 
@@ -399,7 +397,7 @@ interface MoreButtonProps {
 }
 
 /** Counts the clients that a phone has no room for, and leads to the panel that has them all. */
-function MoreButton({ line: { more: box, hiddenCount }, next, text, color }: MoreButtonProps) {
+const MoreButton = memo(function MoreButton({ line: { more: box, hiddenCount }, next, text, color }: MoreButtonProps) {
   const { playground } = usePage();
   const words = useWords();
   if (box === undefined || next === undefined) return null;
@@ -410,32 +408,4 @@ function MoreButton({ line: { more: box, hiddenCount }, next, text, color }: Mor
       <SvgText x={box.x + box.width / 2} y={box.y + box.height / 2 + 4} text={more} size={11} bold color={color} anchor="middle" room={box.width - 8} />
     </g>
   );
-}
-
-/** A dashed button below a column; it also says how many clients found no room. */
-function AddButton({ box, dialog, text, more }: { readonly box: Rect; readonly dialog: DialogName; readonly text: string; readonly more: number }) {
-  const { playground } = usePage();
-  const words = useWords();
-  const label = more > 0 ? `${text} · ${words.stage.more(more)}` : text;
-  const hasWord = box.width >= LEAST_NAMED_WIDTH;
-  const textWidth = hasWord ? measure(label, { size: 12 }) + 18 : 12;
-  const middle = box.y + box.height / 2;
-  const x = box.x + Math.max(6, box.width / 2 - textWidth / 2);
-  return (
-    <g data-button {...pressable(() => changeLook(playground.store, { dialog }))} aria-label={words.stage.add(text)} className="pressable">
-      <rect
-        className="hit"
-        x={box.x + 0.5}
-        y={box.y + 0.5}
-        width={box.width - 1}
-        height={box.height - 1}
-        rx={10}
-        fill="transparent"
-        stroke="var(--line-2)"
-        strokeDasharray="4 4"
-      />
-      <Glyph name="plus" x={x} y={middle - 6} size={12} color="var(--ink-2)" weight={1.8} />
-      {hasWord ? <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" room={box.width - 26} /> : null}
-    </g>
-  );
-}
+});

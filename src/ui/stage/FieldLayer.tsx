@@ -7,7 +7,7 @@ import { fieldPlaces, type ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { shownPartitions } from './cast.ts';
-import { changedMarks, fieldMarks, marksSince, type FieldMark } from './field-marks.ts';
+import { changedMarks, fieldMarks, markOf, marksAround, marksSince, type FieldMark } from './field-marks.ts';
 import { FIELD_TOKENS, onStage, paintField, paintRing, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
 import { pixelRatio, readTokens } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
@@ -153,13 +153,17 @@ function repaint(pool: SpritePool, { placed, before, picture }: CardChange, scen
     pool.touchUp(canvasOf(scene), [onStage(placed, { x, y, scale: k })], (pen) => paintCard(pen, picture, scene));
     return marks.length;
   }
-  for (const mark of changed) {
-    // Whole pixels are painted, and its neighbours may reach into those.
-    const reach = grownBy(withCap(mark), NEIGHBOURS_PIXELS / frame.scale);
-    const near = marks.filter((other) => Math.abs(other.x - mark.x) < 2 * reach.width && overlaps(withCap(other), reach));
-    pool.touchUp(canvasOf(scene), [onStage(withCap(mark), frame)], (pen) => paintCard(pen, { ...picture, marks: near }, scene));
-  }
+  const parts = changed.map((mark) => onStage(withCap(mark), frame));
+  pool.touchUp(canvasOf(scene), parts, (pen, at) => paintCard(pen, around(picture, changed[at]), scene));
   return changed.length;
+}
+
+/** As much of a card as shows where a mark is: whole pixels are painted, and its neighbours may reach into those. */
+function around(picture: CardPicture, mark: FieldMark | undefined): CardPicture {
+  if (mark === undefined) return picture;
+  const reach = grownBy(withCap(mark), NEIGHBOURS_PIXELS / picture.frame.scale);
+  const marks = marksAround(picture.marks, mark, (other) => Math.abs(other.x - mark.x) < 2 * reach.width && overlaps(withCap(other), reach));
+  return { ...picture, marks };
 }
 
 const NEIGHBOURS_PIXELS = 1;
@@ -188,7 +192,7 @@ function pictureOf(placed: PlacedCard, { view, shown, zoom }: Scene, before: Car
   if (field === null || broker === undefined) return null;
   const marks = (before === null ? null : marksSince(before, broker, view)) ?? fieldMarks(broker, placesOf(placed, field, view.partitions, focus), view);
   const frame = { x: placed.x * zoom.k + zoom.x, y: placed.y * zoom.k + zoom.y, scale: (card.scale * zoom.k) / k };
-  return { field, view, marks, chosen: marks.find((mark) => mark.key === focus), frame };
+  return { field, view, marks, chosen: markOf(marks, focus), frame };
 }
 
 function paintCard(pen: Pen, picture: CardPicture, { colors }: Scene): void {

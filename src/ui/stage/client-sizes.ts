@@ -8,3 +8,6 @@ const CONSUMER_HEAD = 30;
 export function consumerHeight(positionCount: number): number {
   return CONSUMER_HEAD + Math.min(GREATEST_POSITIONS, Math.max(1, positionCount)) * ROW + ROW + 6;
 }
+
+/** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
+export const LEAST_NAMED_WIDTH = 96;

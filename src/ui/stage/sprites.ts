@@ -44,17 +44,19 @@ export class SpritePool {
     for (const sprite of sprites) place(this.slotFor(sprite), sprite);
   }
 
-  /** Paints parts of one that is there anew, and leaves the rest of it. `paint` is told each part, grown to whole pixels, and cannot paint outside it. */
-  touchUp({ id, box }: Pick<Sprite, 'id' | 'box'>, parts: readonly Rect[], paint: (pen: Pen, part: Rect) => void): void {
+  /** Paints parts of one that is there anew, and leaves the rest of it. `paint` is told the number of each part, and cannot paint outside it, grown to whole pixels. */
+  touchUp({ id, box }: Pick<Sprite, 'id' | 'box'>, parts: readonly Rect[], paint: (pen: Pen, at: number) => void): void {
+    if (parts.length === 0) return;
     const context = this.slots.find((slot) => slot.id === id)?.canvas.getContext('2d') ?? null;
     if (context === null) return;
-    for (const part of parts.map((one) => onWholePixels(one, box))) {
+    const ratio = pixelRatio();
+    for (const [at, part] of parts.map((one) => onWholePixels(one, box, ratio)).entries()) {
       context.save();
       context.beginPath();
       context.rect(part.x, part.y, part.width, part.height);
       context.clip();
       context.clearRect(part.x, part.y, part.width, part.height);
-      paint(context, part);
+      paint(context, at);
       context.restore();
     }
   }
@@ -69,8 +71,7 @@ export class SpritePool {
 }
 
 /** Of the canvas whose corner is at `corner`. */
-function onWholePixels(rect: Rect, corner: Point): Rect {
-  const ratio = pixelRatio();
+function onWholePixels(rect: Rect, corner: Point, ratio: number): Rect {
   const snap = (at: number, from: number, round: (pixels: number) => number): number => from + round((at - from) * ratio) / ratio;
   const [x, y] = [snap(rect.x, corner.x, Math.floor), snap(rect.y, corner.y, Math.floor)];
   return { x, y, width: snap(rightOf(rect), corner.x, Math.ceil) - x, height: snap(bottomOf(rect), corner.y, Math.ceil) - y };
