@@ -1,4 +1,5 @@
 import type { Forfeit } from '../engine/invariants/invariant.ts';
+import { plainName } from '../engine/invariants/own-topics.ts';
 import type { EventView, LossView } from './view.ts';
 
 const NO_LOSSES: readonly LossView[] = [];
@@ -9,7 +10,8 @@ export function lossesOf(lost: readonly Forfeit[], events: readonly EventView[])
   const deletedAtUs = new Map<string, number>();
   for (const { event, atUs } of events) if (event.type === 'TopicDeleted') deletedAtUs.set(event.topic, atUs);
   const rows = new Map<string, LossView>();
-  for (const { at, partition: key, fromOffset, recordCount } of lost) {
+  for (const { at, partition, fromOffset, recordCount } of lost) {
+    const key = plainName(partition);
     if (recordCount === 0 || at.atUs <= (deletedAtUs.get(key.slice(0, key.lastIndexOf('-'))) ?? -1)) continue;
     const before = rows.get(key) ?? { fromOffset, recordCount: 0 };
     rows.set(key, { key, fromOffset: Math.min(before.fromOffset, fromOffset), recordCount: before.recordCount + recordCount });

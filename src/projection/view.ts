@@ -360,13 +360,13 @@ export interface ViewDelta {
   readonly configs?: ConfigsView;
 }
 
-/** Before anything is known. */
 /** Messages are counted for the swell over the timeline in stretches of this length. */
 export const SENT_STRETCH_US = 250_000;
 
 /** Which of the messages under way a view has. */
 export type MessagesWatch = 'all' | 'ofAdmins';
 
+/** Before anything is known. */
 export const EMPTY_VIEW: View = {
   nowUs: 0,
   run: { scenario: '', title: { en: '', ko: '' }, facts: '', mode: 'zookeeper', timing: 'classroom', features: {}, seed: 0, text: { en: '', ko: '' } },

@@ -37,9 +37,13 @@ export function presentKey(ghosts: Ghosts, { topic, partition }: { readonly topi
 
 /** The own name of the topic that exists now, given its name or the own name of an earlier one. */
 export function presentTopic({ topics }: Ghosts, topic: string): string {
-  const at = topic.indexOf('#');
-  const name = at < 0 ? topic : topic.slice(0, at);
+  const name = plainName(topic);
   return ownName(topics, name, topics.ids.get(name)?.at(-1));
+}
+
+/** What the cluster calls a topic or a partition of the ghosts: `orders-0` for `orders#2-0`. */
+export function plainName(own: string): string {
+  return own.replace(/#\d+/, '');
 }
 
 function hearOf(topics: OwnTopics, topic: string, topicId: string): void {

@@ -8,7 +8,7 @@ import type { View } from '../../../projection/view.ts';
 export interface Evidence {
   readonly view: View;
   readonly world: World;
-  /** How many records were lost though their producers had been told that they are kept. */
+  /** How many records were lost though their producers had been told that they are kept, with acks=all. */
   readonly lostCount: number;
   readonly metrics: () => MetricsHistory;
   readonly openedUs: InstantUs;
