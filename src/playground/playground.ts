@@ -55,9 +55,9 @@ export interface Playground {
   close(): void;
 }
 
-function comparedWith({ view, compared }: PlaygroundState, { delta, losses }: ComparedDelta): PlaygroundState['compared'] {
+function comparedWith({ view, compared }: PlaygroundState, { delta }: ComparedDelta): PlaygroundState['compared'] {
   const other = applyDelta(compared?.view ?? EMPTY_VIEW, delta);
-  const differences = differencesOf(view, other, losses);
+  const differences = differencesOf(view, other);
   return { view: other, differences, hosts: hostsThatDiffer(differences) };
 }
 

@@ -1,6 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { Loss } from '../../engine/invariants/invariant.ts';
 import type { EventsOf } from '../../engine/world/markers.ts';
 import type { EventView, ViewDelta } from '../../projection/view.ts';
 
@@ -103,8 +102,6 @@ export interface TimeListener {
 
 export interface ComparedDelta {
   readonly delta: ViewDelta;
-  /** Acknowledged records that are gone: of the open branch, and of the one compared with. */
-  readonly losses: readonly [readonly Loss[], readonly Loss[]];
 }
 
 /** For a session that keeps no past, as a prepared picture. */

@@ -1,4 +1,3 @@
-import type { Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { issueCommand } from '../../engine/world/world.ts';
 import type { Line } from '../../host/history/line.ts';
@@ -28,10 +27,6 @@ export class Companion {
     this.shown.lookAt(atUs);
     this.shown.recorded.catchUp();
     return this.told.next(this.shown.project());
-  }
-
-  losses(): readonly Loss[] {
-    return this.shown.losses();
   }
 
   private runTo(atUs: InstantUs): void {

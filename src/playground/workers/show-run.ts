@@ -166,7 +166,7 @@ export class RunShow implements HistoryObserver {
   private showCompanion(): void {
     if (this.companion === null || this.shown === null) return;
     const delta = this.companion.showAt(this.shown.world().nowUs);
-    this.port.post({ type: 'compared', compared: { delta, losses: [this.shown.losses(), this.companion.losses()] } });
+    this.port.post({ type: 'compared', compared: { delta } });
   }
 
   private tellCourse({ recorded: { events } }: ShownLine): void {

@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { acks1LosesData } from '../../playground/scenarios/acks1-loses-data.ts';
 import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { askedRun } from '../../testing/asked-run.ts';
 import { differencesOf, hostsThatDiffer } from './differences.ts';
 
 const here = fixtureView('failover', 0);
 
 describe('two futures', () => {
   test('[R1] that are the same have no difference', () => {
-    expect(differencesOf(here, structuredClone(here), [[], []])).toEqual([]);
+    expect(differencesOf(here, structuredClone(here))).toEqual([]);
   });
 
   test('[R1] [R2] tell who runs and leads, who is in sync, what is committed and what was lost', () => {
@@ -14,6 +16,7 @@ describe('two futures', () => {
     if (part === undefined) throw new Error('a partition expected');
     const there = {
       ...here,
+      losses: [{ key: part.key, fromOffset: 16, recordCount: 1 }],
       truth: { ...here.truth, controller: 9 },
       partitions: here.partitions.map((one) => (one.key === part.key ? { ...one, leader: 3, isr: [3] } : one)),
       brokers: here.brokers.map((one) => ({
@@ -22,10 +25,19 @@ describe('two futures', () => {
         replicas: one.replicas.map((replica) => (replica.key === part.key ? { ...replica, highWatermark: 3 } : replica)),
       })),
     };
-    const loss = { at: { atUs: 5, machine: 1, step: 1 }, kind: 'unclean election' as const, partition: part.key, fromOffset: 16, recordCount: 1 };
-    const found = differencesOf(here, there, [[], [loss]]);
+    const found = differencesOf(here, there);
     expect(found.map((one) => one.type)).toEqual(['process', 'lost', 'controller', 'leader', 'isr', 'highWatermark']);
     expect(found).toContainEqual({ type: 'lost', key: part.key, fromOffset: 16, where: 'there' });
     expect(hostsThatDiffer(found)).toEqual(new Set(['b2', 'b3']));
+  });
+
+  test('[R1] what acks=1 has lost in one of them is a difference; a loss that both have is none', () => {
+    const [lossy, calm] = [askedRun(acks1LosesData), askedRun({ ...acks1LosesData, commands: [] })].map((run) => {
+      run.playTo(47_000);
+      return run.view();
+    });
+    if (lossy === undefined || calm === undefined) throw new Error('two views expected');
+    expect(differencesOf(lossy, calm)).toContainEqual({ type: 'lost', key: 'payments-0', fromOffset: 4, where: 'here' });
+    expect(differencesOf(lossy, structuredClone(lossy))).toEqual([]);
   });
 });

@@ -1,6 +1,5 @@
-import type { Loss } from '../../engine/invariants/invariant.ts';
 import type { BrokerId, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
-import type { PartitionKey, PartitionView, ProcessView, View } from '../view.ts';
+import type { LossView, PartitionKey, PartitionView, ProcessView, View } from '../view.ts';
 
 /** What is otherwise in another future; `here` is the open branch. */
 export type Difference =
@@ -9,7 +8,7 @@ export type Difference =
   | { readonly type: 'leader'; readonly key: PartitionKey; readonly here: Led; readonly there: Led }
   | { readonly type: 'isr'; readonly key: PartitionKey; readonly here: readonly BrokerId[]; readonly there: readonly BrokerId[] }
   | { readonly type: 'highWatermark'; readonly key: PartitionKey; readonly here: Offset; readonly there: Offset }
-  /** Acknowledged records from that offset on are gone, in one future alone. */
+  /** Acknowledged records from that offset on are gone in that future, and not the same ones in the other. */
   | { readonly type: 'lost'; readonly key: PartitionKey; readonly fromOffset: Offset; readonly where: 'here' | 'there' };
 
 export interface Led {
@@ -19,8 +18,8 @@ export interface Led {
 }
 
 /** What differs between two futures at one virtual time, the weightiest first. */
-export function differencesOf(here: View, there: View, losses: readonly [readonly Loss[], readonly Loss[]]): Difference[] {
-  return [...processes(here, there), ...lost(losses), ...controllers(here, there), ...here.partitions.flatMap((part) => ofPartition(part, here, there))];
+export function differencesOf(here: View, there: View): Difference[] {
+  return [...processes(here, there), ...lost(here, there), ...controllers(here, there), ...here.partitions.flatMap((part) => ofPartition(part, here, there))];
 }
 
 /** Brokers that a difference is about, to be marked on the stage. */
@@ -49,11 +48,11 @@ function processes(here: View, there: View): Difference[] {
   });
 }
 
-function lost([here, there]: readonly [readonly Loss[], readonly Loss[]]): Difference[] {
-  const only = (own: readonly Loss[], other: readonly Loss[], where: 'here' | 'there'): Difference[] =>
+function lost({ losses: here }: View, { losses: there }: View): Difference[] {
+  const only = (own: readonly LossView[], other: readonly LossView[], where: 'here' | 'there'): Difference[] =>
     own
-      .filter((loss) => !other.some((one) => one.partition === loss.partition && one.at.atUs === loss.at.atUs))
-      .map((loss) => ({ type: 'lost', key: loss.partition, fromOffset: loss.fromOffset, where }));
+      .filter((loss) => !other.some((one) => one.key === loss.key && one.fromOffset === loss.fromOffset && one.recordCount >= loss.recordCount))
+      .map((loss) => ({ type: 'lost', key: loss.key, fromOffset: loss.fromOffset, where }));
   return [...only(here, there, 'here'), ...only(there, here, 'there')];
 }
 
