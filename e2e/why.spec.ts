@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { choose, lens, openMoment, openPanel, playhead } from './reader.ts';
+import { choose, lens, openMoment, openPanel, playhead, sharedLink } from './reader.ts';
 
 /** Asking Why? of what is stuck, by the page alone. */
 
@@ -62,6 +62,15 @@ test('Why? of a refused record leads back to a broker that was stopped; of a hig
     .click();
   await expect(answer(page).getByRole('heading')).toContainText('NOT_ENOUGH_REPLICAS');
   await expect(answer(page).getByRole('listitem').last()).toContainText(/broker 3.*stop/i);
+});
+
+test('Why? of a lost record is answered while the broker that had it is still dead, and a link carries the question', async ({ page }) => {
+  await openMoment(page, 'acks1-loses-data?t=47s');
+  await page.getByRole('button', { name: /^payments-0: leader, high watermark/ }).click();
+  await page.getByRole('menuitem', { name: 'Why were records lost?' }).click();
+  await expect(answer(page).getByRole('heading')).toHaveText('Why is the record at offset 4 of payments-0 lost?');
+  await expect(answer(page).getByRole('list')).toContainText('asked for acks=1');
+  expect(await sharedLink(page)).toContain('&why=lost:payments-0&');
 });
 
 test('Why? of an idle consumer counts members and partitions; a sentence leads to its message, which says its version', async ({ page }) => {

@@ -51,7 +51,8 @@ export function askedRun(scenario: Scenario): AskedRun {
   const view = (): View => projectView({ world: player.world, ghosts: player.checker.ghosts, events });
   const ask = (question: WhyQuestion): WhyAnswer => {
     const told = log.filter(isTold);
-    const answer = explain(newInquiry({ world: player.world, view: view(), told, replay: (...stretch) => line.replay(...stretch) }), question);
+    const lost = [...player.checker.ghosts.losses, ...player.checker.ghosts.forfeits];
+    const answer = explain(newInquiry({ world: player.world, view: view(), told, lost, replay: (...stretch) => line.replay(...stretch) }), question);
     if (answer === null) throw new Error(`No answer to ${JSON.stringify(question)}`);
     return answer;
   };

@@ -1,4 +1,4 @@
-import type { Loss } from '../../engine/invariants/invariant.ts';
+import type { Forfeit, Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { Line } from '../../host/history/line.ts';
@@ -44,8 +44,7 @@ export class ShownLine {
   project(): View {
     const { events, breaches } = this.written();
     const world = this.world();
-    const forfeits = this.recorded.forfeits().filter(({ at }) => at.atUs < world.nowUs);
-    return projectView({ world, ghosts: { breaches: breaches.slice(), losses: this.losses().slice(), forfeits }, events });
+    return projectView({ world, ghosts: { breaches: breaches.slice(), losses: this.losses().slice(), forfeits: this.forfeits() }, events });
   }
 
   /** The edge without a word on invariants and losses. */
@@ -63,10 +62,16 @@ export class ShownLine {
     return explainMessage(this.inquiry(), id)?.steps ?? [];
   }
 
+  private forfeits(): Forfeit[] {
+    const { nowUs } = this.world();
+    return this.recorded.forfeits().filter(({ at }) => at.atUs < nowUs);
+  }
+
   private inquiry(): Inquiry {
     const world = this.world();
     const told = this.recorded.toldBefore(world.nowUs);
-    return newInquiry({ world, view: this.project(), told, replay: (...stretch) => this.line.replay(...stretch) });
+    const lost = [...this.losses(), ...this.forfeits()];
+    return newInquiry({ world, view: this.project(), told, lost, replay: (...stretch) => this.line.replay(...stretch) });
   }
 }
 

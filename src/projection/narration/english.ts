@@ -161,8 +161,7 @@ export const english: Templates = {
     say`Broker ${event.brokerId} ${span('out', 'cuts')} ${partitionName(event)} from ${event.from} back to ${span('out', event.to)}, ${TRUNCATION_REASONS[event.reason]}${discarded(event)}.`,
   IsrChangeRequested: (event) =>
     say`Broker ${event.brokerId} asks the controller to ${event.change === 'shrink' ? 'take' : 'let'} ${brokers(event.replicas)} ${event.change === 'shrink' ? 'out of' : 'into'} the ISR of ${partitionName(event)}.`,
-  IsrChangeRefused: (event) =>
-    say`The controller refuses the ISR that broker ${event.brokerId} asked for on ${partitionName(event)}: ${span('out', event.error)}.`,
+  IsrChangeRefused: (event) => say`The ISR that broker ${event.brokerId} asked for on ${partitionName(event)} is refused: ${span('out', event.error)}.`,
   IsrShrunk: (event) =>
     say`Broker ${event.brokerId}, the leader, has it confirmed that broker ${idList(event.removed, '?')} left the ISR of ${partitionName(event)}: ${span('isr', idList(event.isr, 'empty'))}.`,
   IsrExpanded: (event) =>
@@ -191,7 +190,7 @@ export const english: Templates = {
     say`The controller hears that a log directory of ${brokers(event.brokerIds)} failed and asks which replicas are ${span('out', 'offline')} now.`,
   LeaderElected: (event) =>
     event.leader < 0
-      ? say`${span('out', `${partitionName(event)} has no leader`)} in epoch ${event.leaderEpoch}; its ISR is ${idList(event.isr, 'empty')}. Removing a leader takes one epoch, electing one the next.`
+      ? say`${span('out', `${partitionName(event)} has no leader`)} in epoch ${event.leaderEpoch}; its ISR is ${idList(event.isr, 'empty')}. Removing a leader takes an epoch, and so does electing one.`
       : say`The controller chose ${leader(event.leader)} to lead ${partitionName(event)} in ${epoch(event.leaderEpoch)}, ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]}.`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);

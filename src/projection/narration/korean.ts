@@ -163,7 +163,7 @@ export const korean: Templates = {
     event.change === 'shrink'
       ? malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에서 ${brokers(event.replicas)}(을)를 빼 달라고 컨트롤러에 요청합니다.`
       : malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에 ${brokers(event.replicas)}(을)를 넣어 달라고 컨트롤러에 요청합니다.`,
-  IsrChangeRefused: (event) => malhae`컨트롤러가 브로커 ${event.brokerId}의 ${partitionName(event)} ISR 변경 요청을 거절했습니다: ${span('out', event.error)}.`,
+  IsrChangeRefused: (event) => malhae`브로커 ${event.brokerId}의 ${partitionName(event)} ISR 변경 요청이 거절되었습니다: ${span('out', event.error)}.`,
   IsrShrunk: (event) =>
     malhae`리더인 브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에서 ${brokers(event.removed)}(이)가 빠진 것을 확인했습니다: ${span('isr', idList(event.isr, '없음'))}.`,
   IsrExpanded: (event) =>

@@ -107,3 +107,63 @@ test.each<[string, Command, string]>([
   );
   expect([answer.length, answer[0], answer.at(-1)]).toEqual([3, '어드민 클라이언트가 60초 만에 포기했습니다(default.api.timeout.ms).', cause]);
 });
+
+test('[R11] a description waits for the controller, too', () => {
+  const commands = [
+    [25, { type: 'cutLink', from: 'admin', to: 'b3' }],
+    [26, { type: 'describeTopics', topics: ['orders'] }],
+  ] as const;
+  expect(why(played(87, commands, { producers: [] }), 26).slice(1)).toEqual([
+    'Only the controller can do this, and that was broker 3.',
+    'The cable between broker 3 and admin was cut.',
+  ]);
+});
+
+test('[R11] offsets are not reset while the coordinator of their group is out of reach', () => {
+  const run = played(
+    93,
+    [
+      [31, { type: 'cutLink', from: 'admin', to: 'b1' }],
+      [32, { type: 'resetOffsets', group: 'g', ...ORDERS, to: 0 }],
+    ],
+    {
+      producers: [],
+      consumers: [{ name: 'c', config: { ...consumerOf('orders'), group: 'g' } }],
+      topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [2] } }],
+    },
+  );
+  expect([run.view().groups[0]?.coordinator, why(run, 32).at(-1)]).toEqual([1, 'The cable between broker 1 and admin was cut.']);
+});
+
+describe('a dead broker stands in the way of commands that do not name it', () => {
+  let run: AskedRun;
+  beforeAll(() => {
+    run = played(
+      101,
+      [
+        [20, { type: 'stopProcess', machine: 'c' }],
+        [26, kill('b1')],
+        [40, { type: 'resetOffsets', group: 'g', ...ORDERS, to: 0 }],
+        [41, { type: 'createPartitions', topic: 'three', totalCount: 2 }],
+        [42, { type: 'createTopic', topic: 'usual' }],
+      ],
+      {
+        producers: [],
+        brokerConfigs: { 'default.replication.factor': '3' },
+        consumers: [{ name: 'c', config: { ...consumerOf('orders'), group: 'g' } }],
+        topics: [
+          { topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [1] } },
+          { topic: 'three', partitionCount: 1, replicationFactor: 3 },
+        ],
+      },
+    );
+  });
+
+  test('[R11] offsets are not reset without the leader of their partition', () => {
+    expect(why(run, 40).at(-1)).toBe(KILLED);
+  });
+
+  test.each([41, 42])('[R11] replicas that the command at %i s does not count are too many all the same', (atS) => {
+    expect(why(run, atS).slice(1)).toEqual(['Each of 3 replicas needs a broker of its own, and 2 brokers were registered.', KILLED]);
+  });
+});

@@ -8,7 +8,7 @@ import { partitionOf } from './evidence.ts';
 import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, newInquiry, type Inquiry, type RecordOf } from './inquiry.ts';
 import { explainReplica } from './isr-rules.ts';
 import { epochSteps, leaderless, quorumSteps } from './leader-rules.ts';
-import { absenceStory, silenceStory, storyOf } from './story.ts';
+import { absenceStory, brokerConfig, silenceStory, storyOf } from './story.ts';
 import type { AdminFact, WhyStep } from './why-view.ts';
 
 type AdminCommand = Exclude<ClientCommand, { readonly client: string }>;
@@ -58,7 +58,7 @@ function isOfAdmin(command: Command): command is AdminCommand {
 function inquiryAt({ replay, told }: Inquiry, atUs: InstantUs): Inquiry {
   const world = replay(atUs, atUs + 1, {});
   const view = projectView({ world, ghosts: { breaches: [], losses: [], forfeits: [] }, events: [] });
-  return newInquiry({ world, view, told: told.filter(({ id }) => id.atUs <= atUs), replay });
+  return newInquiry({ world, view, told: told.filter(({ id }) => id.atUs <= atUs), lost: [], replay });
 }
 
 /** Nothing where the fault lies in the command alone: Kafka's message says that. */
@@ -77,7 +77,7 @@ function reasonsOf(refusal: Refusal): readonly WhyStep[] {
     case 'IllegalArgumentException':
       return unknownTopic(refusal, command.type === 'describeTopics' ? command.topics : [topic ?? []].flat());
     case 'InvalidReplicationFactorException':
-      return command.type === 'createTopic' ? tooFewBrokers(refusal, command.replicationFactor ?? 0) : [];
+      return tooFewBrokers(refusal, replicasAsked(refusal));
     case 'ReassignmentInProgressException':
       return storyIf(then, moveOf(then, topic));
     case 'ElectionNotNeededException':
@@ -125,6 +125,13 @@ function unknownTopic(refusal: Refusal, topics: readonly string[]): readonly Why
   return deleted === null ? [say(refusal, { type: 'noSuchTopic', topic })] : storyOf(then, deleted);
 }
 
+/** Of each new partition: as many as the command says, else the broker's default; for more partitions, as the topic's first one has. */
+function replicasAsked({ then, command }: Refusal): number {
+  if (command.type === 'createPartitions') return partitionOf(then, `${command.topic}-0`)?.replicas.length ?? 0;
+  if (command.type !== 'createTopic') return 0;
+  return command.replicationFactor ?? brokerConfig(then, then.view.truth.controller ?? -1)?.defaultReplicationFactor ?? 0;
+}
+
 function tooFewBrokers(refusal: Refusal, replicationFactor: number): readonly WhyStep[] {
   const { view } = refusal.then;
   const count = view.truth.liveBrokers.length;
@@ -157,23 +164,29 @@ function activeGroup(refusal: Refusal, group: string): readonly WhyStep[] {
 }
 
 /** Any broker answers these from what it knows. */
-const OF_ANY_BROKER: ReadonlySet<AdminCommand['type']> = new Set(['listTopics', 'describeConfigs', 'describeTopics', 'resetOffsets']);
+const OF_ANY_BROKER: ReadonlySet<AdminCommand['type']> = new Set(['listTopics', 'describeConfigs']);
 
 /** Who was needed, and was silent when the time was over. */
 function unanswered(refusal: Refusal, partition: PartitionView | null): readonly WhyStep[] {
   const { then, command, refused } = refusal;
   const { view, world, told } = then;
   const silence = (brokerId: number | null): readonly WhyStep[] => silenceStory(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
-  if (command.type === 'deleteRecords' || command.type === 'listOffsets') {
-    if (partition === null) return unknownTopic(refusal, [command.topic]);
-    return (partition.leader ?? -1) < 0 ? leaderless(then, partition) : silence(partition.leader);
+  const ofLeader = (row: PartitionView): readonly WhyStep[] => ((row.leader ?? -1) < 0 ? leaderless(then, row) : silence(row.leader));
+  if (command.type === 'deleteRecords' || command.type === 'listOffsets' || command.type === 'resetOffsets') {
+    // The coordinator of a group leads its partition of __consumer_offsets, and is asked first.
+    const group = view.groups.find(({ groupId }) => 'group' in command && groupId === command.group);
+    const kept = group === undefined ? null : partitionOf(then, `__consumer_offsets-${group.partition}`);
+    const ofCoordinator = kept === null ? [] : ofLeader(kept);
+    if (ofCoordinator.length > 0) return ofCoordinator;
+    return partition === null ? unknownTopic(refusal, [command.topic]) : ofLeader(partition);
   }
   const named = 'broker' in command && typeof command.broker === 'number' ? silence(command.broker) : [];
   if (named.length > 0) return named;
   const all = view.brokers.map(({ brokerId }) => silence(brokerId));
   if (all.every((steps) => steps.length > 0)) return all.flat();
   if (OF_ANY_BROKER.has(command.type)) return [];
-  const undecided = quorumSteps(then);
+  // A description asks the controller for the moves under way, which it knows without ZooKeeper.
+  const undecided = command.type === 'describeTopics' ? null : quorumSteps(then);
   if (undecided !== null || command.type === 'alterConfig') return undecided ?? [];
   const controller = lastTold(told, 'ControllerElected', () => true)?.event.brokerId ?? null;
   const silent = silence(controller);

@@ -5,7 +5,7 @@ import { explainProducer, explainRefusal } from './client-rules.ts';
 import { explainConsumer } from './consumer-rules.ts';
 import { causesOfEvent, eventStep, factStep, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { partitionOf } from './evidence.ts';
-import { fencedProducer, isFence, staleController } from './fence-rules.ts';
+import { fencedProducer, isFence, staleBroker, staleController, staleLeader } from './fence-rules.ts';
 import { explainReplica } from './isr-rules.ts';
 import { explainLeader, quorumSteps } from './leader-rules.ts';
 import { explainMessage } from './message-rule.ts';
@@ -13,7 +13,7 @@ import { explainRequest } from './refusal-rules.ts';
 import { shorten } from './shorten.ts';
 import { downBy } from './silence.ts';
 import { absenceStory, silenceStory, storyOf } from './story.ts';
-import { explainTruncation } from './truncation-rule.ts';
+import { explainLoss, explainTruncation } from './truncation-rule.ts';
 import { explainWater } from './water-rules.ts';
 import type { Explained, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
 
@@ -36,6 +36,10 @@ function answerTo(inquiry: Inquiry, question: WhyQuestion): Explained | null {
       if (partition === null) return null;
       if (question.kind === 'replica') return explainReplica(inquiry, partition, question.brokerId);
       return question.kind === 'leader' ? explainLeader(inquiry, partition) : explainWater(inquiry, partition);
+    }
+    case 'lost': {
+      const loss = inquiry.view.losses.find(({ key }) => key === question.key);
+      return loss === undefined ? null : explainLoss(inquiry, loss);
     }
     case 'machine':
       return explainMachine(inquiry, question.host);
@@ -60,9 +64,15 @@ function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
       return explainRefusal(inquiry, record as RecordOf<'RecordsFailed'>);
     case 'RequestRefused':
       return { subject, steps: orOrdinary(inquiry, record, explainRequest(inquiry, record as RecordOf<'RequestRefused'>)) };
-    case 'ControlRequestRefused':
-      if (event.error === 'STALE_CONTROLLER_EPOCH') return { subject, steps: staleController(inquiry, record as RecordOf<'ControlRequestRefused'>) };
+    case 'ControlRequestRefused': {
+      const rule = event.error === 'STALE_CONTROLLER_EPOCH' ? staleController : staleBroker;
+      return { subject, steps: orOrdinary(inquiry, record, rule(inquiry, record as RecordOf<'ControlRequestRefused'>)) };
+    }
+    case 'IsrChangeRefused': {
+      const steps = staleLeader(inquiry, record as RecordOf<'IsrChangeRefused'>);
+      if (steps.length > 0) return { subject, steps };
       break;
+    }
     case 'ProducerFailed':
     case 'CommandRefused': {
       const ofAdmin = event.type === 'CommandRefused' ? explainAdminRefusal(inquiry, record as RecordOf<'CommandRefused'>) : null;
@@ -90,7 +100,13 @@ function withoutItself(inquiry: Inquiry, record: TraceRecord): readonly WhyStep[
   return orOrdinary(inquiry, record, issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }]);
 }
 
-const REFUSALS: ReadonlySet<TraceRecord['event']['type']> = new Set(['RequestRefused', 'ControlRequestRefused', 'CommandRefused', 'ProducerFailed']);
+const REFUSALS: ReadonlySet<TraceRecord['event']['type']> = new Set([
+  'RequestRefused',
+  'ControlRequestRefused',
+  'IsrChangeRefused',
+  'CommandRefused',
+  'ProducerFailed',
+]);
 
 /** Much happens only because it is time for it; a refusal does not. */
 function orOrdinary(inquiry: Inquiry, record: TraceRecord, steps: readonly WhyStep[]): readonly WhyStep[] {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { controllerFirst, producerByHand } from '../../playground/scenarios/building-blocks.ts';
+import { controllerFirst, producerByHand, steadyProducer } from '../../playground/scenarios/building-blocks.ts';
 import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
 import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
 import { played, told } from '../../testing/played-causes.ts';
@@ -31,6 +31,51 @@ test('[R3] [R10] behind a stale controller epoch stands what ended that controll
   ]);
   expect(linked(run, answer)[0]).toBe('UpdateMetadata');
   expect(answer.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
+});
+
+test('[R3] [R10] behind a stale broker epoch stands what ended the earlier registration', () => {
+  const run = played(
+    42,
+    [
+      [25, { type: 'killProcess', machine: 'b1' }],
+      [25.5, { type: 'stopProcess', machine: 'b2' }],
+      [30, { type: 'cutLink', from: 'b3', to: 'zk1' }],
+      [34, { type: 'start', machine: 'b1' }],
+    ],
+    { producers: [] },
+  );
+  const [before, after] = run.log.flatMap(({ event }) => (event.type === 'BrokerRegistered' && event.brokerId === 1 ? [event.brokerEpoch] : []));
+  const answer = run.askEvent('ControlRequestRefused', { error: 'STALE_BROKER_EPOCH' });
+  expect(told(answer)).toEqual([
+    `Broker 3 had addressed it to broker 1 in its broker epoch ${before}.`,
+    `Broker 1 had registered in ZooKeeper again, which gave it broker epoch ${after}.`,
+    'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
+    'Broker 1 was killed (SIGKILL).',
+  ]);
+  expect(told(answer, 'ko')[1]).toMatch(new RegExp(`^브로커 1은 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${after}[을를] 받았습니다.$`));
+  expect(answer.steps[0]?.message?.from).toBe('b3');
+  expect(linked(run, answer)).not.toEqual([]);
+});
+
+test.each([{}, { isrWriter: 'leader' }] as const)('[R10] the ISR of a deposed leader is refused for what deposed it, not for its return: %o', (features) => {
+  const run = played(
+    60,
+    [
+      [25, { type: 'pauseProcess', machine: 'b1' }],
+      [45, { type: 'resumeProcess', machine: 'b1' }],
+      // One that asks no controller would hear from it too soon.
+      ...('isrWriter' in features ? [[45, { type: 'cutLink', from: 'b3', to: 'b1' }] as const] : []),
+    ],
+    { features, producers: [{ name: 'p', config: { ...steadyProducer(2), configs: { acks: '1', 'enable.idempotence': 'false' } } }] },
+  );
+  const answer = run.askEvent('IsrChangeRefused');
+  expect([told(answer)[0], told(answer)[1], told(answer).at(-1)]).toEqual([
+    'Broker 1 had asked in a leader epoch of orders-0 that was over.',
+    'The controller made broker 2 the leader of orders-0, in epoch 1.',
+    'Broker 1 was stopped where it stood (SIGSTOP).',
+  ]);
+  expect(plainText(tellSubject('en', answer.subject))).toMatch(/^The ISR that broker 1 asked for on orders-0 is refused/);
+  expect(told(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더 에포크로 요청했습니다.');
 });
 
 describe('a fenced producer', () => {
@@ -102,7 +147,7 @@ describe('the leader is killed', () => {
     expect(told(answer).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
     expect(told(answer, 'ko')[2]).toBe('새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.');
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
-    expect(plainText(tellSubject('en', subject))).toContain('Removing a leader takes one epoch, electing one the next.');
+    expect(plainText(tellSubject('en', subject))).toContain('Removing a leader takes an epoch, and so does electing one.');
     expect(plainText(tellSubject('ko', subject))).toContain('에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.');
   });
 

@@ -1,10 +1,13 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { CausedStep } from '../../engine/world/causes.ts';
-import { causesOfEvent, eventStep, factStep, hostOfBroker, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
+import { runningBrokers } from '../leaders.ts';
+import { registeredBroker } from '../narration/words.ts';
+import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
+import { epochSteps } from './leader-rules.ts';
 import { storyOf } from './story.ts';
 import type { WhyStep } from './why-view.ts';
 
-/** Refusals of somebody whose epoch is over: a controller, or a transactional producer. */
+/** Refusals of somebody whose epoch is over: a controller, a broker's registration, a leader, or a transactional producer. */
 
 /** How far back the step is looked for that began the newer epoch. */
 const SEARCHED_US = 120_000_000;
@@ -28,6 +31,38 @@ export function staleController(inquiry: Inquiry, refused: RecordOf<'ControlRequ
 function controllerEpochOf({ input }: CausedStep): number | null {
   const message = input.type === 'packet' ? input.packet.message : null;
   return message?.kind === 'request' && 'controllerEpoch' in message.body ? message.body.controllerEpoch : null;
+}
+
+/** STALE_BROKER_EPOCH: which registration the request was for, which one had taken its place, and what had ended the earlier one. */
+export function staleBroker(inquiry: Inquiry, refused: RecordOf<'ControlRequestRefused'>): readonly WhyStep[] {
+  const { event, host, id } = refused;
+  const { brokerId, controllerId } = event;
+  const causes = causesOfEvent(inquiry, id.atUs);
+  const step = causes.stepOf(id);
+  const message = step?.input.type === 'packet' ? step.input.packet.message : null;
+  const broker = runningBrokers(inquiry.replay(id.atUs, id.atUs + 1, {})).find(({ identity }) => identity.brokerId === brokerId);
+  if (broker === undefined) return [];
+  const registers = ({ event: one }: TraceRecord): boolean => one.type === 'BrokerRegistered' && one.brokerId === brokerId;
+  const registered = causes.lastStep(({ traces }) => traces.some(registers), { atUs: id.atUs + 1, withinUs: SEARCHED_US });
+  const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, (registered ?? refused).id.atUs);
+  const meant = message?.kind === 'request' && 'brokerEpoch' in message.body ? message.body.brokerEpoch : null;
+  const sent = { host: hostOfBroker(inquiry, controllerId), key: null, by: step };
+  return [
+    ...(meant === null ? [] : [factStep(inquiry, { type: 'oldRegistration', controllerId, brokerId, brokerEpoch: meant }, sent)]),
+    factStep(inquiry, { type: 'registeredAgain', brokerId, brokerEpoch: broker.brokerEpoch }, { host, key: null, by: registered ?? refused }),
+    ...(closed === null ? [] : storyOf(inquiry, closed).slice(closed.event.expired ? 1 : 0)),
+  ];
+}
+
+/** A change of the ISR by one whose leader epoch is over: what began the one in force. Empty where it was refused for another reason. */
+export function staleLeader(inquiry: Inquiry, refused: RecordOf<'IsrChangeRefused'>): readonly WhyStep[] {
+  const { event, host, id } = refused;
+  // A leader that writes its ISR itself learns only that the znode has another version; nobody else but the controller writes there.
+  const writesItself = inquiry.view.run.features.isrWriter === 'leader';
+  if (event.error !== (writesItself ? 'INVALID_UPDATE_VERSION' : 'FENCED_LEADER_EPOCH')) return [];
+  const key = keyOf(event) ?? '';
+  const by = causesOfEvent(inquiry, id.atUs).stepOf(id) ?? refused;
+  return [factStep(inquiry, { type: 'oldLeader', brokerId: event.brokerId, key }, { host, key, by }), ...epochSteps(inquiry, event, id.atUs)];
 }
 
 /** The coordinator says the first, a partition's leader the second. */

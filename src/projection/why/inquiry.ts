@@ -1,3 +1,4 @@
+import type { Forfeit } from '../../engine/invariants/invariant.ts';
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf, type CausedStep, type Causes, type Replay } from '../../engine/world/causes.ts';
@@ -12,13 +13,15 @@ export interface Inquiry {
   readonly view: View;
   /** What `isTold` lets through, since the beginning, in order. */
   readonly told: readonly TraceRecord[];
+  /** Acknowledged records that are gone, as the observer found them. */
+  readonly lost: readonly Forfeit[];
   /** Causes of what came before this moment. */
   readonly recent: Causes;
   /** Answers with the world as it stood at the end of the stretch. */
   readonly replay: (...stretch: Parameters<Replay>) => World;
 }
 
-export function newInquiry(facts: Pick<Inquiry, 'world' | 'view' | 'told' | 'replay'>): Inquiry {
+export function newInquiry(facts: Pick<Inquiry, 'world' | 'view' | 'told' | 'lost' | 'replay'>): Inquiry {
   return { ...facts, recent: causesOf(facts.replay, facts.world.nowUs) };
 }
 

@@ -1,16 +1,26 @@
+import { plainName } from '../../engine/invariants/own-topics.ts';
 import type { BrokerId, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf } from '../../engine/world/causes.ts';
 import { recordsOfReplica } from '../facts.ts';
+import type { LossView, PartitionKey } from '../view.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
-import type { Explained } from './why-view.ts';
+import type { Explained, WhyStep } from './why-view.ts';
 
 /** An acknowledgement may still be under way when its broker ends. */
 const UNDER_WAY_US = 2_000_000;
 const SEARCHED_US = 30_000_000;
 const SEARCHED_REIGNS = 3;
+
+/** Offsets that a broker had, or could have had, and that are gone by an instant. */
+interface Gone {
+  readonly key: PartitionKey;
+  readonly offset: Offset;
+  readonly end: Offset;
+  readonly atUs: InstantUs;
+}
 
 /** Records that producers were told are kept, and by whom. */
 interface Promised {
@@ -39,14 +49,45 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
     const story = storyOf(inquiry, cut);
     return { subject: plain, steps: rule.length + story.length > 1 ? [...rule, ...story.slice(1)] : story };
   }
-  const { leader, strategy } = elected.event;
+  const { leader } = elected.event;
   const leaderHost = hostOfBroker(inquiry, leader);
   const found = causesOf(inquiry.replay, cut.id.atUs + 1).stepOf(cut.id);
   const parted = factStep(inquiry, { type: 'epochEnded', leader, offset: to }, { host: leaderHost, key, by: found });
-  const lost = promisedBefore(inquiry, { ...cut, event: { ...event, to } }, elected);
+  const lost = promisedBefore(inquiry, cut, { gone: { key, offset: to, end: event.from, atUs: cut.id.atUs }, elected });
   if (lost === null)
     return { subject: plain, steps: [parted, factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }), ...storyOf(inquiry, elected)] };
-  const { brokerId, acknowledged, offset, end, ended } = lost;
+  return {
+    subject: { type: 'recordLost', key, offset: lost.offset, end: lost.end },
+    steps: [eventStep(cut), parted, eventStep(elected), ...lossSteps(inquiry, lost, elected)],
+  };
+}
+
+/** Records are lost as soon as one leads who lacks them: nobody has to cut them off for that, and their last copy may never come back. */
+export function explainLoss(inquiry: Inquiry, { key, fromOffset: offset }: LossView): Explained {
+  const found = inquiry.lost.filter((one) => plainName(one.partition) === key && one.fromOffset === offset && one.recordCount > 0);
+  const atUs = found.reduce((latest, { at }) => Math.max(latest, at.atUs), 0);
+  const reigns = reignsOf(inquiry, key, atUs + 1);
+  const elected = reigns.at(-1);
+  const first = { type: 'recordLost', key, offset, end: offset + 1 } as const;
+  if (elected === undefined) return { subject: first, steps: [] };
+  const gone = { key, offset, end: Infinity, atUs: atUs + 1 };
+  // The latest comes last: one that has lost the end of its own log may go on in the epoch that it had.
+  for (const reign of [...reigns.slice(-1 - SEARCHED_REIGNS, -1).toReversed(), elected]) {
+    const lost = promisedIn(inquiry, reign, gone);
+    if (lost !== null)
+      return {
+        subject: { ...first, offset: lost.offset, end: lost.end },
+        steps: [...(reign === elected ? [] : [eventStep(elected)]), ...lossSteps(inquiry, lost, elected)],
+      };
+  }
+  return { subject: first, steps: storyOf(inquiry, elected) };
+}
+
+/** Why the leader lacked the records, and who had promised them. */
+function lossSteps(inquiry: Inquiry, { brokerId, acknowledged, offset, end, ended }: Promised, elected: RecordOf<'LeaderElected'>): readonly WhyStep[] {
+  const { leader, strategy } = elected.event;
+  const leaderHost = hostOfBroker(inquiry, leader);
+  const key = keyOf(elected.event);
   const { client, acks } = acknowledged.event;
   const as = strategy === 'unclean' ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
   const loss = lastTold(
@@ -61,18 +102,13 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
         ? []
         : [eventStep(loss)]
       : silenceStory(inquiry, leaderHost ?? '', acknowledged.id.atUs, [hostOfBroker(inquiry, brokerId)]);
-  return {
-    subject: { type: 'recordLost', key, offset, end },
-    steps: [
-      eventStep(cut),
-      parted,
-      eventStep(elected),
-      factStep(inquiry, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
-      ...(ended === null ? [] : [eventStep(ended)]),
-      factStep(inquiry, { type: 'acknowledged', client, brokerId, offset, end, acks }, { host: acknowledged.host, key, by: acknowledged }),
-      ...lacked,
-    ],
-  };
+  return [
+    factStep(inquiry, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
+    ...(ended === null ? [] : [eventStep(ended)]),
+    factStep(inquiry, { type: 'acknowledged', client, brokerId, offset, end, acks }, { host: acknowledged.host, key, by: acknowledged }),
+    // One that ran on, beside a successor that could reach it, was deposed for a reason of its own.
+    ...(ended === null && lacked.length === 0 ? storyOf(inquiry, elected).slice(1).slice(-1) : lacked),
+  ];
 }
 
 /** The first of the offsets that were cut whose record the leader lacks. A follower that goes by its high watermark also cuts what the leader has. */
@@ -83,60 +119,69 @@ function lackedFrom({ replay }: Inquiry, { event }: RecordOf<'LogTruncated'>, el
 }
 
 /** The replica wrote what it cuts when it led last, or copied it from one of the last leaders before the one that it follows now. */
-function promisedBefore(inquiry: Inquiry, cut: RecordOf<'LogTruncated'>, elected: RecordOf<'LeaderElected'>): Promised | null {
-  const reigns = inquiry.told.filter(
-    (record): record is RecordOf<'LeaderElected'> =>
-      record.event.type === 'LeaderElected' && record.event.leader >= 0 && keyOf(record.event) === keyOf(cut.event) && record.id.atUs < elected.id.atUs,
-  );
+function promisedBefore(
+  inquiry: Inquiry,
+  cut: RecordOf<'LogTruncated'>,
+  { gone, elected }: { readonly gone: Gone; readonly elected: RecordOf<'LeaderElected'> },
+): Promised | null {
+  const reigns = reignsOf(inquiry, gone.key, elected.id.atUs);
   const own = reigns.findLast(({ event }) => event.leader === cut.event.brokerId);
-  const written = own === undefined ? null : promisedIn(inquiry, own, cut);
+  const written = own === undefined ? null : promisedIn(inquiry, own, gone);
   if (written !== null) return written;
   for (const reign of reigns.slice(-SEARCHED_REIGNS).toReversed()) {
-    const copied = reign === own ? null : promisedIn(inquiry, reign, cut);
+    const copied = reign === own ? null : promisedIn(inquiry, reign, gone);
     // What was written while the replica was down is not what it has at these offsets.
     if (copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null) return copied;
   }
   return null;
 }
 
-/** What a leader acknowledged of the offsets that were cut, towards the end of the reign that began with this election. */
-function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, cut: RecordOf<'LogTruncated'>): Promised | null {
+function reignsOf({ told }: Inquiry, key: PartitionKey, beforeUs: InstantUs): readonly RecordOf<'LeaderElected'>[] {
+  return told.filter(
+    (record): record is RecordOf<'LeaderElected'> =>
+      record.event.type === 'LeaderElected' && record.event.leader >= 0 && keyOf(record.event) === key && record.id.atUs < beforeUs,
+  );
+}
+
+/** What a leader acknowledged of the offsets that are gone, towards the end of the reign that began with this election. */
+function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Gone): Promised | null {
   const { replay, world } = inquiry;
-  const { from, to } = cut.event;
+  const { key, offset, end: goneEnd } = gone;
   const brokerId = reign.event.leader;
   const host = hostOfBroker(inquiry, brokerId);
-  const { ended, atUs } = endOf(inquiry, reign, cut);
+  const { ended, atUs } = endOf(inquiry, reign, gone);
   const isIt = (record: TraceRecord): record is RecordOf<'RecordsAcknowledged'> => {
     const { event } = record;
-    return event.type === 'RecordsAcknowledged' && keyOf(event) === keyOf(cut.event) && event.baseOffset < from && event.baseOffset + event.recordCount > to;
+    return event.type === 'RecordsAcknowledged' && keyOf(event) === key && event.baseOffset < goneEnd && event.baseOffset + event.recordCount > offset;
   };
   const found: RecordOf<'RecordsAcknowledged'>[] = [];
   causesOf(replay, atUs).lastStep(
     ({ traces, input }) => {
       if (input.type === 'packet' && world.surroundings.hosts[input.packet.from] === host) found.push(...traces.filter(isIt));
-      return found.some(({ event }) => event.baseOffset <= to);
+      return found.some(({ event }) => event.baseOffset <= offset);
     },
     { atUs, withinUs: Math.min(SEARCHED_US, atUs - reign.id.atUs) },
   );
   const [acknowledged] = found.toSorted((a, b) => a.event.baseOffset - b.event.baseOffset);
   if (acknowledged === undefined) return null;
-  const end = Math.min(from, Math.max(...found.map(({ event }) => event.baseOffset + event.recordCount)));
-  return { brokerId, acknowledged, offset: Math.max(to, acknowledged.event.baseOffset), end, ended };
+  const end = Math.min(goneEnd, Math.max(...found.map(({ event }) => event.baseOffset + event.recordCount)));
+  // A start that failed may have ended it once more: what counts is the end of the process that answered.
+  const isNext = (one: TraceRecord): boolean => one.host === host && one.event.type === 'ProcessStarting' && one.id.atUs > acknowledged.id.atUs;
+  const started = inquiry.told.find((one) => one.id.atUs < atUs && isNext(one));
+  const own = started === undefined ? ended : downBy(inquiry.told, started.host, started.id.atUs - 1);
+  return { brokerId, acknowledged, offset: Math.max(offset, acknowledged.event.baseOffset), end, ended: own };
 }
 
 /** A leader acknowledges until it is ended, or else until it hears of the next one, which may be just before the cut. */
-function endOf(
-  inquiry: Inquiry,
-  reign: RecordOf<'LeaderElected'>,
-  cut: RecordOf<'LogTruncated'>,
-): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
+function endOf(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Gone): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
   const { told } = inquiry;
   const host = hostOfBroker(inquiry, reign.event.leader) ?? '';
-  const next = told.find(({ id, event }) => id.atUs > reign.id.atUs && event.type === 'LeaderElected' && keyOf(event) === keyOf(cut.event)) ?? cut;
-  const started = lastTold(told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > reign.id.atUs, next.id.atUs);
-  const ended = downBy(told, host, next.id.atUs) ?? (started === null ? null : downBy(told, host, started.id.atUs - 1));
-  if (ended === null) return { ended, atUs: cut.id.atUs };
+  const next = told.find(({ id, event }) => id.atUs > reign.id.atUs && event.type === 'LeaderElected' && keyOf(event) === gone.key);
+  const nextUs = Math.min(next?.id.atUs ?? Infinity, gone.atUs);
+  const started = lastTold(told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > reign.id.atUs, nextUs);
+  const ended = downBy(told, host, nextUs) ?? (started === null ? null : downBy(told, host, started.id.atUs - 1));
+  if (ended === null) return { ended, atUs: gone.atUs };
   // One that is told to stop goes on until it has handed over.
-  const lastUs = ended.event.type === 'ProcessStopping' ? next.id.atUs : ended.id.atUs;
-  return { ended, atUs: Math.min(cut.id.atUs, lastUs + UNDER_WAY_US) };
+  const lastUs = ended.event.type === 'ProcessStopping' ? nextUs : ended.id.atUs;
+  return { ended, atUs: Math.min(gone.atUs, lastUs + UNDER_WAY_US) };
 }

@@ -11,6 +11,8 @@ export type WhyQuestion =
   | { readonly kind: 'highWatermark'; readonly key: PartitionKey }
   /** Who leads a partition in which epoch, or why nobody does. */
   | { readonly kind: 'leader'; readonly key: PartitionKey }
+  /** The first of the acknowledged records that a partition has lost (`View.losses`). */
+  | { readonly kind: 'lost'; readonly key: PartitionKey }
   /** An entry of the ISR, or a replica that is not in it. */
   | { readonly kind: 'replica'; readonly key: PartitionKey; readonly brokerId: BrokerId }
   /** A broker, a ZooKeeper server, a producer or a consumer. */
@@ -141,6 +143,10 @@ export type FenceFact =
   | { readonly type: 'oldController'; readonly brokerId: BrokerId; readonly controllerEpoch: number }
   /** `brokerId` is the one that refuses. */
   | { readonly type: 'newerController'; readonly brokerId: BrokerId; readonly controllerEpoch: number }
+  /** A request for `brokerId`, by the broker epoch that the controller knew. */
+  | { readonly type: 'oldRegistration'; readonly controllerId: BrokerId; readonly brokerId: BrokerId; readonly brokerEpoch: number }
+  | { readonly type: 'registeredAgain'; readonly brokerId: BrokerId; readonly brokerEpoch: number }
+  | { readonly type: 'oldLeader'; readonly brokerId: BrokerId; readonly key: PartitionKey }
   | { readonly type: 'oldProducer'; readonly client: HostName; readonly transactionalId: string; readonly producerEpoch: number }
   | { readonly type: 'idTaken'; readonly client: HostName; readonly transactionalId: string };
 

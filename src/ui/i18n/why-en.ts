@@ -16,6 +16,7 @@ export const whyEn = {
   machineHint: 'what it waits for, or what became of it',
   water: 'Why does the water stand there?',
   leader: 'Why this leader?',
+  lost: 'Why were records lost?',
   quorum: 'Why is there a majority, or none?',
   controller: 'Why this controller?',
 };

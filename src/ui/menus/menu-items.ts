@@ -94,11 +94,13 @@ export function partitionItems(playground: Playground, words: Dictionary, row: P
   const { operator, why, panel } = words;
   const { topic, partition, key } = row;
   const isMoving = row.adding.length + row.removing.length > 0;
+  const hasLost = playground.store.getState().view.losses.some((loss) => loss.key === key);
   const takeBack = (): void => sendCommands(playground, [{ type: 'alterPartitionReassignments', topic, partition, replicas: null }]);
   const znode = (): void => showZnode(playground.store, `/brokers/topics/${topic}/partitions/${partition}/state`);
   return [
     { id: 'water', icon: 'search', text: why.water, hint: '', press: () => playground.askWhy({ kind: 'highWatermark', key }) },
     { id: 'leader', icon: 'crown', text: why.leader, hint: '', press: () => playground.askWhy({ kind: 'leader', key }) },
+    ...only(hasLost, { id: 'lost', icon: 'search', text: why.lost, hint: '', press: () => playground.askWhy({ kind: 'lost', key }) }),
     { id: 'reassign', icon: 'move', text: operator.reassign, hint: operator.reassignHint, press: opening(playground, 'reassign', key) },
     ...only(isMoving, { id: 'cancelMove', icon: 'cross', text: operator.cancelMove, hint: operator.cancelMoveHint, press: takeBack }),
     { id: 'elect', icon: 'crown', text: operator.elect, hint: operator.electHint, press: opening(playground, 'electLeader', key) },
