@@ -75,7 +75,7 @@ test.each([{}, { isrWriter: 'leader' }] as const)('[R10] the ISR of a deposed le
     'Broker 1 was stopped where it stood (SIGSTOP).',
   ]);
   expect(plainText(tellSubject('en', answer.subject))).toMatch(/^The ISR that broker 1 asked for on orders-0 is refused/);
-  expect(told(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더 에포크로 요청했습니다.');
+  expect(told(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
 });
 
 describe('a fenced producer', () => {
