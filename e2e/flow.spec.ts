@@ -39,3 +39,19 @@ test('on a phone those who are silent have no column, and the narrator below is 
   const isCut = (element: Element): boolean => element.scrollHeight > element.clientHeight + 4;
   expect(await page.locator('.narrator-line').evaluate(isCut)).toBe(false);
 });
+
+test('a line falls by the time that its message takes: over a slow cable it is steeper', async ({ page }) => {
+  const drops = (): Promise<number[]> =>
+    page
+      .locator('.flow-hit')
+      .evaluateAll((paths: SVGPathElement[]) => paths.map((path) => path.getPointAtLength(path.getTotalLength()).y - path.getPointAtLength(0).y));
+  const steepest = async (run: string): Promise<number> => {
+    await openMoment(page, `first-look?${run}t=27s&view=flow`);
+    await expect.poll(async () => (await drops()).length).toBeGreaterThan(5);
+    const all = await drops();
+    expect(Math.min(...all)).toBeGreaterThan(0);
+    return Math.max(...all);
+  };
+  const usual = await steepest('');
+  expect(await steepest('do=22s:slowLink(from=b1;to=b2;latencyMs=1200)&')).toBeGreaterThan(2 * usual);
+});
