@@ -37,12 +37,12 @@ export function presentKey(ghosts: Ghosts, { topic, partition }: { readonly topi
 
 /** The own name of the topic that exists now, given its name or the own name of an earlier one. */
 export function presentTopic({ topics }: Ghosts, topic: string): string {
-  const name = asKafkaNamesIt(topic);
+  const name = plainName(topic);
   return ownName(topics, name, topics.ids.get(name)?.at(-1));
 }
 
-/** An own name, or the key of a partition with one, as everybody but the observer has it. No name of Kafka's has a `#`. */
-export function asKafkaNamesIt(own: string): string {
+/** What the cluster calls a topic or a partition of the ghosts: `orders-0` for `orders#2-0`. */
+export function plainName(own: string): string {
   return own.replace(/#\d+/, '');
 }
 
