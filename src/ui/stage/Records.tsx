@@ -46,7 +46,7 @@ function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps
   const which = count === 1 ? String(level) : `${level}–${level + count - 1}`;
   return (
     <>
-      <rect x={0} y={y - rowHeight / 2 + 1} width={width} height={rowHeight - 2} fill={fill} stroke={stroke} strokeDasharray={dash} />
+      <path d={`M0 ${y + rowHeight / 2 - 1}V${y - rowHeight / 2}h${width}v${rowHeight - 1}`} fill={fill} stroke={stroke} strokeDasharray={dash} />
       <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
         {which.length > LONGEST_RANGE || state === 'diverged' ? `+${count}` : which}
       </text>
@@ -80,6 +80,9 @@ function runsOf(replica: ReplicaView, { first, end }: Pick<Run, 'first' | 'end'>
 
 /** In a narrower bar there is just no block. */
 const LEAST_DOTTED = 8;
+
+/** In a lower row the dashes of a block would run into its numeral: there it stands on the one below, and they share one line. */
+const LEAST_FRAMED_ROW = 16;
 
 type BlockState = 'wet' | 'dry' | 'diverged' | 'dead' | 'deadDry';
 
@@ -116,16 +119,21 @@ const Blocks = memo(function Blocks({ first, end, epoch, state, isGone, isAtRisk
     width: Math.max(1, width - 2 * inset),
     height: Math.max(1, rowHeight - 2.5),
   }));
+  const dash = isDead && isAtRisk ? '1.5 2' : look.dash;
+  const outlineOf = (box: Rect): string =>
+    numbered && dash !== undefined && rowHeight < LEAST_FRAMED_ROW
+      ? `M${box.x} ${(box.y + box.height).toFixed(2)}V${(box.y - 1.25).toFixed(2)}h${box.width}V${(box.y + box.height).toFixed(2)}`
+      : roundedBox(box, Math.min(2, inset));
   const stripeOf = ({ x, y, height }: Rect): Rect => ({ x: x + 0.5, y: y + 0.5, width: width > 30 ? 3.5 : 2.2, height: Math.max(1, height - 1) });
   return (
     <>
       <path
-        d={boxes.map((box) => roundedBox(box, Math.min(2, inset))).join('')}
+        d={boxes.map(outlineOf).join('')}
         fill={isDead && isAtRisk ? 'var(--dead-fill)' : look.fill}
         stroke={look.stroke}
         strokeOpacity={isDead && !isAtRisk ? 0.55 : 1}
         strokeWidth={state === 'diverged' ? 1.3 : 1}
-        strokeDasharray={isDead && isAtRisk ? '1.5 2' : look.dash}
+        strokeDasharray={dash}
       />
       {width > 10 ? <EpochStripes epoch={epoch} boxes={boxes.map(stripeOf)} opacity={isDead ? 0.6 : 1} /> : null}
       {numbered

@@ -65,6 +65,7 @@ export const Tank = memo(function Tank({ replica, look, isDead, window: shared, 
       <g clipPath={`url(#${clip})`}>
         <Eased x={x} y={y + height + window.base * rowHeight} scale={wide ? `${replica.key} ${rowHeight}` : null}>
           <Water replica={replica} window={window} isDead={isDead} width={width} rowHeight={rowHeight} wide={wide} depth={height + window.base * rowHeight} />
+          {isDead ? null : <Undecided replica={replica} width={width} rowHeight={rowHeight} />}
           <Records
             replica={replica}
             isDead={isDead}
@@ -75,7 +76,6 @@ export const Tank = memo(function Tank({ replica, look, isDead, window: shared, 
             numbered={numbered}
           />
           {wide ? <Seams replica={replica} window={window} width={width} rowHeight={rowHeight} /> : null}
-          {isDead ? null : <Undecided replica={replica} width={width} rowHeight={rowHeight} />}
         </Eased>
         {below ? (
           <Below

@@ -78,3 +78,17 @@ test.each([
   const topmost = [...document.querySelectorAll('rect:not([fill=none])')].at(-1);
   expect([topmost?.getAttribute('fill'), Number(topmost?.getAttribute('height'))]).toEqual([fill, rows * ROW_HEIGHT]);
 });
+
+test('[R18] in a low row no dash runs into a numeral, and no hatching lies over one', () => {
+  const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
+  if (first === undefined) throw new Error('expected a replica');
+  const replica = { ...first, logStartOffset: 0, lastStableOffset: 0, highWatermark: 1, logEndOffset: 3 };
+  document.body.innerHTML = renderToStaticMarkup(
+    <svg>
+      <Tank replica={replica} look="leader" isDead={false} window={{ base: 0, rows: 6, fold: null }} x={0} y={0} width={40} height={6 * 13} numbered />
+    </svg>,
+  );
+  const outline = document.querySelector('path[stroke="var(--dry)"]')?.getAttribute('d') ?? '';
+  expect([...outline.matchAll(/V([-\d.]+)h/g)].map(([, y]) => Number(y))).toEqual([-2 * 13, -3 * 13]);
+  expect(document.querySelector('text, [fill="url(#hatch-open)"]')?.tagName).toBe('rect');
+});
