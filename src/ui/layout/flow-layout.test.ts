@@ -81,6 +81,14 @@ describe('the message flow', () => {
     }
   });
 
+  test('[14] no name lies across the line of the present, where the packets are', () => {
+    for (const view of runs.flatMap(({ of }) => of)) {
+      const { lines, scale } = laidOut(view, 390);
+      const present = uprightBox(0, scale.yOf(view.stretches.at(-1)?.toUs ?? 0) + 3, 390, 1);
+      expect(lines.filter(({ label }) => label !== null && boxesTouch(label.box, present)).map(({ label }) => label?.text)).toEqual([]);
+    }
+  });
+
   test('[14] a request says its epoch as a word, and only its name where the line is short', () => {
     const textsAt = (width: number) => (runs[1]?.of ?? []).flatMap((view) => laidOut(view, width).lines.map(({ label }) => label?.text));
     expect(textsAt(1080)).toContain('LeaderAndIsr, epoch 1');

@@ -127,6 +127,7 @@ const HEAVY = 8;
 /** In a narrower flow lines are so close that only a weighty name may lie across another message's. */
 const LEAST_WIDE = 600;
 const NEAR = BELOW + TEXT_HEIGHT;
+const PRESENT_REACH = 2;
 
 function placeLines(input: FlowInput, ground: Ground): readonly PlacedLine[] {
   const { view, named } = input;
@@ -142,11 +143,13 @@ function placeLines(input: FlowInput, ground: Ground): readonly PlacedLine[] {
   const rank = ({ message }: { readonly message: FlowMessage }): number => (message.weight >= HEAVY ? 2 : named.has(message.id) ? 1 : 0);
   const order = ways.slice().sort((a, b) => rank(b) - rank(a) || b.message.weight - a.message.weight || a.message.sentUs - b.message.sentUs);
   const nowUs = view.stretches.at(-1)?.toUs ?? 0;
+  // What is under way stands as a packet on the line of the present.
+  const present = uprightBox(0, scale.yOf(nowUs) - PRESENT_REACH, input.width, 2 * PRESENT_REACH);
   const strokes = input.width < LEAST_WIDE ? ways.map((way) => ({ way, box: strokeOf(passed(way, nowUs)) })) : [];
   const labelOf = (way: Way): PlacedLabel | null => {
     const isNear = ({ way: other }: { readonly way: Way }): boolean => other !== way && other.from.y < way.to.y + NEAR && other.to.y > way.from.y - NEAR;
     const lines = way.message.weight >= HEAVY ? [] : strokes.filter(isNear).map(({ box }) => box);
-    const place = (text: string): PlacedLabel | null => placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines });
+    const place = (text: string): PlacedLabel | null => placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
     const { said } = way.message;
     // An epoch is a whole word, or it is left out.
     return place(input.textOf(way.message)) ?? (said.type === 'request' && said.leaderEpoch !== null ? place(said.api) : null);
