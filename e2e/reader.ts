@@ -12,10 +12,15 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
         [...group.querySelectorAll('title, [aria-label]')].map((element) => element.getAttribute('aria-label') ?? element.textContent).join('\n') +
         (group.textContent ?? ''),
     );
-  const truth = /leader (\d+), epoch (\d+), ISR ([\d ]*\d)/.exec(stage);
+  const truth = /leader (\d+), epoch (\d+), ISR ([\d,]*\d)/.exec(stage);
   const panel = (await page.getByRole('tabpanel').innerText()).replace(/\s+/g, ' ');
   const highWatermark = /HW \/ end (\d+) \//.exec(panel);
-  return { leader: Number(truth?.[1] ?? -1), epoch: Number(truth?.[2] ?? -1), isr: truth?.[3] ?? '', highWatermark: Number(highWatermark?.[1] ?? -1) };
+  return {
+    leader: Number(truth?.[1] ?? -1),
+    epoch: Number(truth?.[2] ?? -1),
+    isr: truth?.[3]?.replaceAll(',', ' ') ?? '',
+    highWatermark: Number(highWatermark?.[1] ?? -1),
+  };
 }
 
 /** The cluster of the page runs; a picture of its first moment may be there before. */

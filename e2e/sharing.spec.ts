@@ -93,7 +93,7 @@ test('what kafka-topics.sh --describe printed is pasted, and that cluster stands
   await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 5\tReplicas: 5,4\tIsr: 5,4');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Broker 5, running/ })).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5 4/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5,4/ })).toBeVisible({ timeout: 60_000 });
 });
 
 test('what kafka-consumer-groups.sh printed and a plan are pasted: the group forms on the plan’s two brokers', async ({ page }) => {
@@ -110,7 +110,7 @@ Warning: Consumer group 'audit' is rebalancing.
 {"version":1,"partitions":[{"topic":"pay","partition":0,"replicas":[5,4]}]}`);
   await expect(dialog.getByRole('status')).toContainText(/With 2 brokers, offsets\.topic\.replication\.factor.*members of group audit are not listed/);
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5 4/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5,4/ })).toBeVisible({ timeout: 60_000 });
   await openPanel(page, 'Clients');
   await page.getByRole('tabpanel').getByText('billing').first().click();
   await expect(page.getByRole('tabpanel')).toContainText(/Stable/);

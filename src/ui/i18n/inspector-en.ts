@@ -20,6 +20,7 @@ export const panelEn = {
   standIn: { follower: 'leader down: followers’ HW', checkpoint: 'leader down: its saved HW' },
   standInHint: 'The leader is down. Its own high watermark may have been higher, and consumers may have read that far.',
   noPartition: 'There is no topic yet. Create one.',
+  lostFrom: (offset: number) => `The loss began at offset ${offset}; another record may have that offset now.`,
   holes: (gone: number, left: number) =>
     `The cleaner has taken ${gone} ${gone === 1 ? 'record' : 'records'} whose key has a newer one; ${left} are left. Offsets stay as they were.`,
   openTransaction: (offset: number) =>

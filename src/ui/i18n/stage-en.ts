@@ -62,8 +62,8 @@ export const stageEn = {
     leads: (epoch: number) => `believes it leads, epoch ${epoch}`,
     follows: (leader: number, epoch: number) => `believes ${leader} leads, epoch ${epoch}`,
     leaderless: (epoch: number) => `believes nobody leads, epoch ${epoch}`,
-    untold: 'knows nothing of it',
-    nothing: 'no replica of it',
+    untold: 'not told who leads',
+    nothing: 'holds no replica',
     dirOffline: 'its log dir is offline',
     diskLeads: (epoch: number) => `was leader in epoch ${epoch}`,
     diskKept: (epoch: number) => `its disk ends in epoch ${epoch}`,
@@ -73,7 +73,7 @@ export const stageEn = {
     cluster: (leader: number, epoch: number) => `the cluster: ${leader} leads, epoch ${epoch}`,
     clusterNobody: (epoch: number) => `cluster: no leader, epoch ${epoch}`,
     diverged: (offset: number) => `from ${offset} on not the leader’s`,
-    keeps: (offset: number) => `keeps records up to ${offset}`,
+    keeps: (offset: number) => `last record: offset ${offset}`,
     cachedOnly: (offsets: string) => `${offsets} only in page cache`,
     empty: 'keeps no records',
     truthUnknown: 'ZooKeeper is silent',
@@ -117,6 +117,8 @@ export const stageEn = {
   /** What a consumer reads, by its `isolation.level`. */
   reads: { read_committed: 'committed', read_uncommitted: 'uncommitted' },
   admin: 'admin client',
+  /** What the tag of a packet says besides Kafka's names. */
+  tag: { empty: 'empty', refused: 'refused', epoch: 'epoch' },
   crowd: crowdEn,
   carry: carryEn,
   zoom: zoomEn,

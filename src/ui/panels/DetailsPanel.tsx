@@ -12,6 +12,7 @@ import { MessagePanel } from './message/MessagePanel.tsx';
 import { useOpened } from './message/use-opened.ts';
 import { MachineActions } from '../menus/MachineActions.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
+import { tagText } from '../stage/tag-text.ts';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 
 /** What can be said about the thing that was clicked. */
@@ -55,7 +56,7 @@ function NothingSelected() {
           ) : (
             <li key={message.id}>
               <button type="button" className="link" onClick={() => changeLook(playground.store, { selected: { kind: 'message', id: message.id } })}>
-                {message.label === '' ? message.api : message.label}
+                {tagText(message, words.stage.tag)}
               </button>
               <span className="dim">{`${message.from} → ${message.to}`}</span>
             </li>
@@ -96,8 +97,8 @@ function MachineDetails({ host }: { readonly host: string }) {
       {producer === null ? null : <ProducerDetails producer={producer} words={words} />}
       {consumer === null ? null : <ConsumerDetails consumer={consumer} words={words} />}
       <section className="sec">
-        <EventSteps of={{ kind: 'machine', host }} name={broker === null ? host : words.stage.broker(broker.brokerId)} />
         <MachineActions host={host} />
+        <EventSteps of={{ kind: 'machine', host }} name={broker === null ? host : words.stage.broker(broker.brokerId)} />
       </section>
     </>
   );
@@ -131,9 +132,15 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
             <tr>
               <th scope="col">{details.replica}</th>
               <th scope="col">{details.role}</th>
-              <th scope="col">{words.panel.epoch}</th>
-              <th scope="col">HW</th>
-              <th scope="col">LEO</th>
+              <th scope="col" className="num">
+                {words.panel.epoch}
+              </th>
+              <th scope="col" className="num">
+                HW
+              </th>
+              <th scope="col" className="num">
+                LEO
+              </th>
             </tr>
           </thead>
           <tbody>
@@ -257,7 +264,7 @@ function MessageDetails({ id, words }: { readonly id: number; readonly words: Di
   return (
     <section className="sec">
       <h3 className="f15">
-        {message.label === '' ? message.api : message.label}
+        {tagText(message, words.stage.tag)}
         <WhyButton question={{ kind: 'message', id }} about={message.api} />
       </h3>
       <Rows rows={messageRows(message, words)} />

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { isDown, leadingReplica, standInOf, type ReplicaRow } from '../../projection/leading-replica.ts';
 import { remember } from '../../projection/remember.ts';
-import type { BrokerView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
+import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { brokerOutlines, focusPartition } from '../../playground/store/selectors.ts';
 import { showFiles } from '../../playground/store/panels.ts';
@@ -13,6 +13,7 @@ import { Term } from '../glossary/Prose.tsx';
 import { epochAt, levelOf, offsetInRow, ownWindow, spreadLabels, tankWindow, type TankWindow } from '../layout/tank-window.ts';
 import { replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
+import { LostMark } from '../stage/LostMark.tsx';
 import { SvgText } from '../stage/SvgText.tsx';
 import { TrafficSection } from '../stage/TrafficSection.tsx';
 import { EpochStripes } from '../stage/Records.tsx';
@@ -178,6 +179,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) => (i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []))).flat();
   const epochs = epochsOf(rows.map((row) => row.replica));
   const right = LENS_LEFT + rows.length * step;
+  const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
   return (
     <section className="sec lens">
       <svg
@@ -227,7 +229,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
           );
         })}
         {leading === undefined ? null : (
-          <LensLines leading={leading} rows={rows.map((row) => row.replica)} x0={28} x1={right} heightOf={heightIn(ownWindow(window, leading))} />
+          <LensLines leading={leading} loss={loss} rows={rows.map((row) => row.replica)} x0={28} x1={right} heightOf={heightIn(ownWindow(window, leading))} />
         )}
         {epochs.slice(-4).map((epoch, i) => (
           <g key={epoch}>
@@ -236,11 +238,25 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
           </g>
         ))}
       </svg>
+      {loss === undefined ? null : <LossNote loss={loss} />}
       {leading === undefined || leading.lastStableOffset >= leading.highWatermark ? null : (
         <p className="note">{words.panel.openTransaction(leading.lastStableOffset)}</p>
       )}
       {leading === undefined || leading.holes.count === 0 ? null : <HolesNote replica={leading} />}
     </section>
+  );
+}
+
+/** Other records may have their offsets by now, so the tanks alone would not tell. */
+function LossNote({ loss: { recordCount, fromOffset } }: { readonly loss: LossView }) {
+  const words = useWords();
+  return (
+    <p className="note">
+      <svg width={16} height={17} aria-hidden="true">
+        <LostMark x={1} y={8.5} />
+      </svg>
+      {`${words.narrator.standing.lost(recordCount)} ${words.panel.lostFrom(fromOffset)}`}
+    </p>
   );
 }
 
@@ -258,6 +274,7 @@ function HolesNote({ replica }: { readonly replica: ReplicaView }) {
 }
 
 interface LensLinesProps {
+  readonly loss: LossView | undefined;
   readonly leading: ReplicaView;
   readonly rows: readonly ReplicaView[];
   readonly x0: number;
@@ -267,7 +284,7 @@ interface LensLinesProps {
 
 interface LensLabel {
   readonly y: number;
-  readonly kind: 'end' | 'differs' | 'epochs' | 'water' | 'stable';
+  readonly kind: 'end' | 'differs' | 'epochs' | 'water' | 'stable' | 'lost';
   readonly text: string;
   readonly color: string;
   /** Where its line begins; null for a label without one. */
@@ -276,7 +293,7 @@ interface LensLabel {
 }
 
 /** The leader's high watermark across all tanks, its log end, and where another log parts from it. */
-function LensLines({ leading, rows, x0, x1, heightOf }: LensLinesProps) {
+function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
   const words = useWords();
   const apart = rows.find((row) => row.divergedFrom !== null);
   const top = LENS_TOP + 6;
@@ -314,6 +331,8 @@ function LensLines({ leading, rows, x0, x1, heightOf }: LensLinesProps) {
   const { lastStableOffset } = leading;
   if (lastStableOffset < leading.highWatermark)
     labels.push({ kind: 'stable', y: heightOf(lastStableOffset), text: words.stage.lastStable(lastStableOffset), color: 'var(--ink)', x0, dash: '4 2' });
+  if (loss !== undefined)
+    labels.push({ kind: 'lost', y: heightOf(loss.fromOffset), text: words.stage.lost(loss.recordCount), color: 'var(--out)', x0, dash: '1 2' });
   labels.sort((a, b) => a.y - b.y);
   const heights = spreadLabels(
     labels.map((label) => Math.max(top, Math.min(bottom, label.y))),

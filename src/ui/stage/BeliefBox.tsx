@@ -88,7 +88,7 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
     <g>
       {frame}
       <Glyph name={style.icon} x={pad + (indent < 29 ? 5 : 8)} y={top + (single ? 5.5 : 11.5)} size={14} color={style.color} weight={1.8} />
-      <SvgText x={pad + indent} y={top + 16} text={title} term={termIn(title)} size={12} bold color={ink} room={room} />
+      <SvgText x={pad + indent} y={top + (single || detail !== '' ? 16 : 23)} text={title} term={termIn(title)} size={12} bold color={ink} room={room} />
       {single ? null : (
         <SvgText
           x={pad + indent}

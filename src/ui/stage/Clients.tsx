@@ -20,7 +20,7 @@ import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
 import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
-import { ROW } from './client-sizes.ts';
+import { lineY, nameY, ROW } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { SvgText } from './SvgText.tsx';
 
@@ -127,7 +127,7 @@ function ClientFrame({ box, isSelected, look, name, stripe, room }: ClientFrameP
         strokeWidth={3}
         strokeLinecap="round"
       />
-      <SvgText x={box.x + inset} y={box.y + 22} text={name} isName size={12} bold room={room} color={isDown ? 'var(--ink-2)' : 'var(--ink)'} />
+      <SvgText x={box.x + inset} y={nameY(box)} text={name} isName size={12} bold room={room} color={isDown ? 'var(--ink-2)' : 'var(--ink)'} />
     </>
   );
 }
@@ -159,6 +159,7 @@ const ProducerBox = memo(function ProducerBox({
   const besideName = fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }));
   // Where the name leaves no room for the size, that takes the place of acks.
   const belowName = besideName === '' && word === '' && refusal === null ? fitting([size, percent], box.width - 16) : '';
+  const acks = `acks=${acksText(producer)}`;
   const lastY = box.y + 41 + rows.length * ROW - 5;
   return (
     <g>
@@ -170,7 +171,7 @@ const ProducerBox = memo(function ProducerBox({
         className="pressable"
       >
         <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 18} />
-        {besideName === '' ? null : <SvgText x={box.x + box.width - 11} y={box.y + 22} text={besideName} size={11} color="var(--produce)" anchor="end" />}
+        {besideName === '' ? null : <SvgText x={box.x + box.width - 11} y={nameY(box)} text={besideName} size={11} color="var(--produce)" anchor="end" />}
         {refusal === null ? null : (
           <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
             <title>{refusal}</title>
@@ -179,12 +180,12 @@ const ProducerBox = memo(function ProducerBox({
         {box.form !== 'line' ? (
           <FactRows rows={rows} box={box} top={41} inset={14} />
         ) : belowName !== '' ? (
-          <SvgText x={box.x + 14} y={box.y + 38} text={belowName} size={11} color="var(--produce)" />
+          <SvgText x={box.x + 14} y={lineY(box)} text={belowName} size={11} color="var(--produce)" />
         ) : (
           <SvgText
             x={box.x + 14}
-            y={box.y + 38}
-            text={word === '' ? `acks=${acksText(producer)}${refusal === null ? '' : `, ${words.stage.refused}`}` : word}
+            y={lineY(box)}
+            text={word !== '' ? word : refusal === null ? acks : fitting([`${acks}, ${words.stage.refused}`], box.width - 18) || words.stage.refused}
             room={box.width - 18}
             size={11}
             color={word === '' && refusal !== null ? 'var(--out)' : 'var(--ink-2)'}
@@ -355,15 +356,15 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port
         className="pressable"
       >
         <ClientFrame box={box} isSelected={isSelected} look={look} name={isNarrow ? '' : consumer.name} stripe="right" room={box.width - 36 - shortWidth} />
-        <Glyph name="drop" x={dropX} y={box.y + 13} size={10} color="var(--fetch)" />
-        <SvgText x={dropX + 11 + shortWidth} y={box.y + 22} text={short} size={11} bold color="var(--fetch)" anchor="end" />
+        <Glyph name="drop" x={dropX} y={nameY(box) - 9} size={10} color="var(--fetch)" />
+        <SvgText x={dropX + 11 + shortWidth} y={nameY(box)} text={short} size={11} bold color="var(--fetch)" anchor="end" />
         {assigned === '' ? null : (
-          <SvgText x={box.x + box.width - 8} y={box.y + (isNarrow ? 22 : 38)} text={assigned} size={11} color="var(--fetch)" anchor="end" />
+          <SvgText x={box.x + box.width - 8} y={isNarrow ? nameY(box) : lineY(box)} text={assigned} size={11} color="var(--fetch)" anchor="end" />
         )}
         {box.form === 'line' ? (
           <SvgText
             x={box.x + inset}
-            y={box.y + 38}
+            y={lineY(box)}
             text={word === '' ? line : word}
             room={box.width - inset - 4}
             size={11}

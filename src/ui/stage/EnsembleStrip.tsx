@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { memo } from 'react';
 import { idRanges } from '../../projection/narration/words.ts';
 import type { TruthView, ZooKeeperServerView } from '../../projection/view.ts';
@@ -122,8 +123,11 @@ function Truth({ room }: { readonly room: Rect }) {
   const words = useWords();
   const facts = factsOf(words, truth, partition);
   const unnoticed = useUnnoticed();
-  const wished = facts.map((fact) => Math.max(measure(fact.text, { size: 13, bold: true }), Math.min(120, measure(fact.path, { size: 11, mono: true }))) + 16);
-  const total = wished.reduce((sum, width) => sum + width, 0);
+  const widthsWith = (longestPath: number): number[] =>
+    facts.map(({ text, path }) => Math.max(measure(text, { size: 13, bold: true }), Math.min(longestPath, measure(path, { size: 11, mono: true }))) + 16);
+  const whole = widthsWith(Infinity);
+  const wished = sum(whole) <= room.width ? whole : widthsWith(120);
+  const total = sum(wished);
   const spare = Math.max(0, (room.width - total) / facts.length);
   let x = room.x;
   return (
@@ -181,7 +185,8 @@ function factsOf(words: Dictionary, truth: TruthView, partition: ReturnType<type
 }
 
 function partitionFact(words: Dictionary, partition: NonNullable<ReturnType<typeof focusPartition>>): string {
-  const isr = partition.isr.join(' ');
+  // As Kafka's tools write it; with spaces, “1 2” would pass for twelve.
+  const isr = partition.isr.join(',');
   return partition.leader === null || partition.leader < 0
     ? words.stage.partitionOffline(partition.leaderEpoch, isr)
     : words.stage.partitionFact(partition.leader, partition.leaderEpoch, isr);

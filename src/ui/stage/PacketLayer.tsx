@@ -59,7 +59,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     const { routes } = ways.current;
     const state = playground.store.getState();
     const leaders = layout.form === 'phone' ? leadersInFocus(state) : null;
-    const packets = packetsAt({ layout, messages: messagesInFocus(state.view.messages, leaders), nowUs, routes, still });
+    const packets = packetsAt({ layout, messages: messagesInFocus(state.view.messages, leaders), nowUs, routes, still, words: words.stage.tag });
     const tags = tagsFor(packets, places.current, measure, {
       leaders,
       texts: cutLabelsInSight(layout, state.view.links, shown),

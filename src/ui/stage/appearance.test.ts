@@ -75,7 +75,7 @@ describe('what a broker believes', () => {
   test.each([
     [5, '5–7 only in page cache'],
     [7, '7 only in page cache'],
-    [8, 'keeps records up to 7'],
+    [8, 'last record: offset 7'],
   ])('[R8] a dead broker that has flushed below %i says: %s', (flushedOffset, detail) => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };

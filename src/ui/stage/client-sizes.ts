@@ -1,3 +1,5 @@
+import type { Rect } from '../layout/geometry.ts';
+
 /** Rows of facts that a client's box has at most. */
 export const PRODUCER_HEIGHT = 130;
 export const GREATEST_POSITIONS = 4;
@@ -7,4 +9,13 @@ const CONSUMER_HEAD = 30;
 /** A consumer's box is as high as it has positions to show. */
 export function consumerHeight(positionCount: number): number {
   return CONSUMER_HEAD + Math.min(GREATEST_POSITIONS, Math.max(1, positionCount)) * ROW + ROW + 6;
+}
+
+/** The baseline of a client's name. In a box of two lines both stand around its middle. */
+export function nameY({ y, height }: Rect): number {
+  return y + Math.min(22, Math.floor(height / 2) - 3);
+}
+
+export function lineY(box: Rect): number {
+  return nameY(box) + 15;
 }

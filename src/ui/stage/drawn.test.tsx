@@ -16,6 +16,7 @@ import { routeOf } from '../layout/routes.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { trackPath, trackThrough } from '../layout/track.ts';
+import { LensPanel } from '../panels/LensPanel.tsx';
 import { BrokerCard } from './BrokerCard.tsx';
 import { CableLabels, Cables } from './Cables.tsx';
 import { castKeeper } from './cast.ts';
@@ -286,4 +287,53 @@ test.each([
 ])('[R3] a narrow card spells the epoch out, or leaves it to the line under its tank: %o', (size, said) => {
   const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all('[data-host=b3] text');
   expect(texts.map((text) => text.textContent)).toContain(said);
+});
+
+test('[R14] both lines of a small client’s box stay clear of its lower edge', () => {
+  const { layout, all } = draw(PHONE, (placed) => <Clients layout={placed} />);
+  const [box] = layout.left.boxes;
+  const lowest = Math.max(...all(`[data-host="${box?.host}"] text`).map((text) => Number(text.getAttribute('y'))));
+  expect((box?.y ?? 0) + (box?.height ?? 0) - lowest).toBeGreaterThanOrEqual(9);
+});
+
+test('[R3] the path of the partition in ZooKeeper is whole where the strip has room for it', () => {
+  const { all } = draw(
+    DESK,
+    (layout) => <EnsembleStrip layout={layout} />,
+    ({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, topic: 'lines-none' })) }),
+  );
+  expect(all('text').map((text) => text.firstChild?.textContent)).toContain('lines-none/partitions/0/state');
+});
+
+test('[R17] the lens says how many records are lost, and where', () => {
+  const said = draw(
+    DESK,
+    () => (
+      <foreignObject>
+        <LensPanel />
+      </foreignObject>
+    ),
+    withLosses,
+  )
+    .all('.lens text, .lens .note')
+    .map((part) => part.textContent);
+  expect(said).toEqual(expect.arrayContaining(['2 lost', expect.stringContaining('The loss began at offset 12')]));
+});
+
+test.each([DESK, PHONE])('[R3] the members of the ISR cannot be read as one number, at $width', (size) => {
+  const texts = draw(size, (layout) => <EnsembleStrip layout={layout} />).all('text');
+  expect(texts.map((text) => text.textContent)).toContain('leader 2, epoch 4, ISR 2,3');
+});
+
+test('[R13] a producer that is refused says that word whole, however narrow its box', () => {
+  const { all } = draw(
+    { width: 320, height: 460 },
+    (layout) => <Clients layout={layout} />,
+    ({ producers, nowUs }) => {
+      const from = producers[0]?.name ?? '';
+      const event = { type: 'RequestRefused', brokerId: 2, api: 'Produce', from, topic: 'orders', partition: 0, error: 'NOT_ENOUGH_REPLICAS' } as const;
+      return { events: [{ id: 0, atUs: nowUs, host: 'b2', event }] };
+    },
+  );
+  expect(all('text').map((text) => text.firstChild?.textContent)).toContain('refused');
 });

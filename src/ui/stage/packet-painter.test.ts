@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { MessageView } from '../../projection/view.ts';
+import { en } from '../i18n/en.ts';
+import { ko } from '../i18n/ko.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
 import { roughMeasure } from '../layout/text-measure.ts';
 import { messagesInFocus, packetsAt, packetUnder, routeCache, tagsFor } from './packet-painter.ts';
@@ -33,8 +35,8 @@ function message(change: Partial<MessageView>): MessageView {
   };
 }
 
-function at(messages: readonly MessageView[], nowUs: number, still = false): ReturnType<typeof packetsAt> {
-  return packetsAt({ layout: LAYOUT, messages, nowUs, routes: routeCache(LAYOUT), still });
+function at(messages: readonly MessageView[], nowUs: number, still = false, { stage } = en): ReturnType<typeof packetsAt> {
+  return packetsAt({ layout: LAYOUT, messages, nowUs, routes: routeCache(LAYOUT), still, words: stage.tag });
 }
 
 describe('packets of a frame', () => {
@@ -59,6 +61,19 @@ describe('packets of a frame', () => {
 
   test('[R5] with reduced motion packets stand at their place', () => {
     expect(at([message({})], 1100, true)[0]?.at).toEqual(at([message({})], 1900, true)[0]?.at);
+  });
+
+  test.each([
+    { from: 'b2', to: 'b1', answer: { from: 'b2', to: 'b1' } },
+    { from: 'b3', to: 'b1', answer: { from: 'b1', to: 'b3' } },
+  ])('[R5] with reduced motion a fetch from $from does not hide records on its way', ({ answer, ...way }) => {
+    const [fetch, records] = at([message(way), message({ ...answer, id: 2, kind: 'data', answer: true })], 1500, true);
+    expect(Math.abs((fetch?.at.x ?? 0) - (records?.at.x ?? 0))).toBeGreaterThan(12);
+  });
+
+  test('[R5] a tag speaks the reader’s language, and calls an empty answer so', () => {
+    const messages = ['LeaderAndIsr epoch 1', 'UpdateMetadata refused', 'HW', 'HW 4'].map((label) => message({ label }));
+    expect(at(messages, 1500, false, ko).map(({ text }) => text)).toEqual(['LeaderAndIsr 에포크 1', 'UpdateMetadata 거부됨', '빈 응답', 'HW 4']);
   });
 
   test('[R5] a message whose way is not on the stage is not drawn', () => {

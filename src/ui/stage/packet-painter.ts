@@ -1,4 +1,5 @@
 import type { MessageKind, MessageView } from '../../projection/view.ts';
+import type { Dictionary } from '../i18n/en.ts';
 import type { Measure } from '../layout/text-measure.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { routeInSight, routeOf, type Route } from '../layout/routes.ts';
@@ -7,6 +8,7 @@ import { placeTags, type PlacedTag, type TagPlace, type TagWish } from '../layou
 import { pointAlong, progressOf, stretchOf } from '../layout/track.ts';
 import type { Point } from '../layout/geometry.ts';
 import { WHOLE, type Zoom } from '../layout/zoom.ts';
+import { rememberedTagText } from './tag-text.ts';
 
 /** The colours of packets, read from the tokens when the theme changes. */
 export interface PacketColors {
@@ -48,21 +50,38 @@ export interface DrawnPacket {
   readonly at: Point;
   /** Pixels from the start of its way. */
   readonly along: number;
+  /** What its tag says. */
+  readonly text: string;
 }
 
 /** What waits for a cut cable stands before the mark of the cut, which is in the middle. */
 const HELD_AT = 0.25;
+/** With reduced motion a request stands in the middle of its way and an answer a little further, so that neither hides the other. */
+function stillAt({ answer }: MessageView, { track }: Route): number {
+  return answer ? 0.5 + Math.min(0.25, ANSWER_AHEAD / track.length) : 0.5;
+}
+
+const ANSWER_AHEAD = 16;
+
+interface PacketsInput {
+  readonly layout: StageLayout;
+  readonly messages: readonly MessageView[];
+  readonly nowUs: number;
+  readonly routes: RouteCache;
+  readonly still: boolean;
+  readonly words: Dictionary['stage']['tag'];
+}
 
 /** Where each message is at `nowUs`; those that are not under way then, or whose way is not shown, are left out. */
-export function packetsAt(input: { layout: StageLayout; messages: readonly MessageView[]; nowUs: number; routes: RouteCache; still: boolean }): DrawnPacket[] {
+export function packetsAt(input: PacketsInput): DrawnPacket[] {
   const drawn: DrawnPacket[] = [];
   for (const message of input.messages) {
     if (!message.held && (input.nowUs < message.sentUs || input.nowUs >= message.arrivesUs)) continue;
     const route = input.routes.get(message);
     if (route === null) continue;
-    const progress = message.held ? HELD_AT : input.still ? 0.5 : progressOf(message, input.nowUs);
+    const progress = message.held ? HELD_AT : input.still ? stillAt(message, route) : progressOf(message, input.nowUs);
     const along = progress * route.track.length;
-    drawn.push({ message, route, along, at: pointAlong(route.track, along) });
+    drawn.push({ message, route, along, at: pointAlong(route.track, along), text: rememberedTagText(message, input.words) });
   }
   return drawn;
 }
@@ -122,7 +141,7 @@ export function tagsFor(
     return {
       id,
       at: packet.at,
-      width: hasTag ? measure(label, TAG_TEXT) + TAG_PAD : 0,
+      width: hasTag ? measure(packet.text, TAG_TEXT) + TAG_PAD : 0,
       tag: hasTag ? packet.route.tag : 'none',
       room: packet.route.tagRoom,
       weight: WEIGHTS[kind] + (leaders !== null && before.has(id) ? WEIGHTS.control : 0),
@@ -203,7 +222,7 @@ function paintShape(context: Pen, packet: { kind: MessageKind; at: Point; color:
   context.stroke();
 }
 
-export function paintTag(context: Pen, input: { tag: PlacedTag; message: MessageView; colors: PacketColors }): void {
+export function paintTag(context: Pen, input: { tag: PlacedTag; message: MessageView; text: string; colors: PacketColors }): void {
   const { rect } = input.tag;
   const color = input.message.held ? input.colors.dead : colorOf(input.message.kind, input.colors);
   context.beginPath();
@@ -214,7 +233,7 @@ export function paintTag(context: Pen, input: { tag: PlacedTag; message: Message
   context.lineWidth = 1.2;
   context.stroke();
   context.fillStyle = color;
-  context.fillText(input.message.label, rect.x + TAG_PAD / 2, rect.y + 13);
+  context.fillText(input.text, rect.x + TAG_PAD / 2, rect.y + 13);
 }
 
 function colorOf(kind: MessageKind, colors: PacketColors): string {

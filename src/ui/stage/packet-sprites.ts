@@ -54,15 +54,16 @@ function packetSprites({ packets, colors, still }: Frame): Sprite[] {
 
 function tagSprites({ packets, tags, colors }: Frame): Sprite[] {
   return tags.flatMap((tag): Sprite[] => {
-    const message = packets.find((packet) => packet.message.id === tag.id)?.message;
-    if (message === undefined) return [];
+    const packet = packets.find(({ message }) => message.id === tag.id);
+    if (packet === undefined) return [];
+    const { message, text } = packet;
     const { x, y, width, height } = tag.rect;
     const paint = (pen: Pen): void => {
       pen.font = TAG_FONT;
       pen.textBaseline = 'alphabetic';
-      paintTag(pen, { tag, message, colors });
+      paintTag(pen, { tag, message, text, colors });
     };
     const box = { x: x - RIM, y: y - RIM, width: Math.max(TAG_ROOM, width + 2 * RIM), height: height + 2 * RIM };
-    return [{ id: tag.id, box, look: `${colors.ground} ${message.kind} ${message.held} ${width} ${message.label}`, paint }];
+    return [{ id: tag.id, box, look: `${colors.ground} ${message.kind} ${message.held} ${width} ${text}`, paint }];
   });
 }

@@ -27,7 +27,7 @@ beforeEach(() => {
 function packet(id: number, along: number): DrawnPacket {
   const [message] = fixtureMessages('failover', FIXTURE_NOW_US, FIXTURE_NOW_US);
   if (message === undefined) throw new Error('expected a message');
-  return { message: { ...message, id }, route: { track: TRACK, tag: 'none', tagRoom: STAGE }, along, at: pointAlong(TRACK, along) };
+  return { message: { ...message, id }, route: { track: TRACK, tag: 'none', tagRoom: STAGE }, text: '', along, at: pointAlong(TRACK, along) };
 }
 
 /** Shows a frame, and says how many packets were painted for it and where the canvases stand. */
