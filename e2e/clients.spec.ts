@@ -222,6 +222,7 @@ test('lines that are pasted, and those of a text file that is dropped, are repla
   const text = panel.getByRole('textbox', { name: 'Lines to replay' });
   await text.fill('pasted one\npasted two');
   await replay(2);
+  await expect(panel.getByRole('slider', { name: 'Value' })).toHaveCount(0);
   const dataTransfer = await page.evaluateHandle(() => {
     const transfer = new DataTransfer();
     transfer.items.add(new File(['파일 하나\r\n파일 둘\r\n파일 셋\r\n'], 'lines.txt'));

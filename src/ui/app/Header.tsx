@@ -63,7 +63,7 @@ export function InvariantsPill() {
   // Whoever speaks to the page says what they see, which may be either.
   const name = text.includes(short) ? text : `${text} ${short}`;
   return (
-    <button type="button" className={ok ? 'pill' : 'pill bad'} onClick={() => showPanel(playground.store, 'configs')} aria-label={name}>
+    <button type="button" className={ok ? 'pill' : 'pill bad'} onClick={() => showPanel(playground.store, 'configs')} aria-label={name} title={text}>
       <Icon name={ok ? 'shield' : 'shieldBroken'} size={14} />
       <span className="pill-long">{text}</span>
       <span className="pill-short">{short}</span>

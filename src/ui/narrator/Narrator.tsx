@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { Fragment, useMemo } from 'react';
 import { narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
@@ -95,8 +95,11 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
         <span className="mono greeting-step">{`${greeting.step + 1}/${steps.length}`}</span>
       )}
       <p className="narrator-line" role="status" aria-live="polite" aria-label={words.narrator.label} title={greets ?? whole}>
-        {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
-        {greeting === null ? more : null}
+        {/* Another event is another text, not the same words a little further on. */}
+        <Fragment key={told?.id}>
+          {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
+          {greeting === null ? more : null}
+        </Fragment>
       </p>
       {passedOver === 0 || greeting !== null ? null : <PassedOver count={passedOver} />}
       {greeting === null ? <StandingNow /> : <GreetingButtons {...greeting} />}

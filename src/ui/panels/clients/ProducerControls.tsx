@@ -61,7 +61,16 @@ function WorkloadControls({ host, workload }: { readonly host: string; readonly 
         format={(skew) => (skew === 0 ? clients.even : String(skew))}
         onChange={(keySkew) => make({ keySkew })}
       />
-      <StepSlider label={clients.valueSize} value={workload.valueBytes} steps={VALUE_BYTES} format={byteSize} onChange={(valueBytes) => make({ valueBytes })} />
+      {/* A line that is replayed is as long as it is. */}
+      {(workload.lines?.length ?? 0) > 0 ? null : (
+        <StepSlider
+          label={clients.valueSize}
+          value={workload.valueBytes}
+          steps={VALUE_BYTES}
+          format={byteSize}
+          onChange={(valueBytes) => make({ valueBytes })}
+        />
+      )}
       <LinesControls workload={workload} onChange={make} />
     </section>
   );

@@ -134,7 +134,7 @@ const Line = memo(
         </span>
         <span className="znode-name">{line.name}</span>
         {isEphemeral ? <Icon name="clock" size={11} /> : null}
-        <span className="znode-brief">{line.childCount > 0 && !line.isOpen && row.data === '' ? line.childCount : briefText(row.data)}</span>
+        <span className="znode-brief">{line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)}</span>
         {row.watchers.length === 0 ? null : (
           <span className="znode-eye">
             <Icon name="eye" size={12} />
