@@ -1,3 +1,5 @@
+import type { Rect } from '../layout/geometry.ts';
+
 /** Rows of facts that a client's box has at most. */
 export const PRODUCER_HEIGHT = 130;
 export const GREATEST_POSITIONS = 4;
@@ -11,3 +13,12 @@ export function consumerHeight(positionCount: number): number {
 
 /** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
 export const LEAST_NAMED_WIDTH = 96;
+
+/** The baseline of a client's name. In a box of two lines both stand around its middle. */
+export function nameY({ y, height }: Rect): number {
+  return y + Math.min(22, Math.floor(height / 2) - 3);
+}
+
+export function lineY(box: Rect): number {
+  return nameY(box) + 15;
+}

@@ -64,8 +64,8 @@ export const whatABrokerRemembers: Lesson = {
         ko: `{${WATER}}부터. 수면 위는 잘라 내니까`,
         holds: `${FETCHED_FROM} > 0 && ${FETCHED_FROM} <= opening(${WATER})`,
         reply: {
-          en: 'So it was before Kafka 0.11, and it lost records. Today a follower keeps them and compares leader epochs with the leader.',
-          ko: '카프카 0.11 전에는 그랬고, 그래서 레코드를 잃기도 했습니다. 지금은 자르지 않고 리더와 리더에포크를 비교합니다.',
+          en: 'Your prediction was true before Kafka 0.11, and that lost records. Today a follower keeps them and compares leader epochs with the leader.',
+          ko: '카프카 0.11 전에는 예상한 대로 잘라 냈고, 그래서 레코드를 잃기도 했습니다. 지금은 자르지 않고 리더와 리더에포크를 비교합니다.',
           holds: 'count("LogTruncated topic=orders brokerId=2") == 0',
           at: 'orders-0@b2',
         },
