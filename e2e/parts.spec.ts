@@ -29,6 +29,29 @@ for (const language of ['en', 'ko'])
     expect(await shifts(page)).toEqual([]);
   });
 
+for (const panel of ['lens', 'clients', 'metrics', 'flow'])
+  test(`nothing jumps while a link to the panel ${panel} opens and plays`, async ({ page }) => {
+    // All of the panel is in sight.
+    await page.setViewportSize({ width: 1440, height: 1500 });
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.goto(`/#/1/first-look?panel=${panel}`);
+    await expect(page.locator('.playhead span')).toHaveText(/^00:2[4-9]|^00:[3-5]/, { timeout: 60_000 });
+    expect(await shifts(page)).toEqual([]);
+  });
+
+test('the lines of the log glide down when a new one comes', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openMoment(page, 'kill-the-leader?t=19s&panel=events');
+  await expect(page.locator('.events li').first()).toBeVisible();
+  await page.evaluate(() => {
+    const list = document.querySelector('.events');
+    if (list !== null)
+      new MutationObserver(() => list.toggleAttribute('data-glides', list.getAnimations({ subtree: true }).length > 0)).observe(list, { childList: true });
+  });
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.locator('.events')).toHaveAttribute('data-glides', '', { timeout: 30_000 });
+});
+
 test('what is said of a long past a moment after its picture moves nothing', async ({ page }) => {
   await openMoment(page, 'acks1-loses-data?t=90s&panel=configs');
   await expect(page.locator('.standing')).toContainText('lost');

@@ -76,7 +76,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const watchMessages = thinCrowds(store, session);
   session.open({
     opened: (status, linkedMoment) => {
-      store.setState({ linkedMoment });
+      store.setState({ linkedMoment, isOpeningLink: false });
       lifecycle.send({ type: 'opened', status });
       askWhatIsOpen(store, session);
     },
@@ -97,7 +97,10 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     },
     course: (course) => store.setState({ course }),
     compared: (told) => store.setState((state) => ({ compared: told === null ? null : comparedWith(state, told) })),
-    linkLooksAt: (look) => takeLook(store, look),
+    linkLooksAt: (look) => {
+      store.setState({ isOpeningLink: true });
+      takeLook(store, look);
+    },
     linkRefused: (linkRefusal) => store.setState({ linkRefusal }),
   });
   const dismissLink = (): void => {

@@ -46,6 +46,8 @@ export interface PlaygroundState {
   readonly failure: SessionFailure | null;
   /** Whether the moment of the link that was opened came out equal; null when no link said. */
   readonly linkedMoment: LinkedMoment | null;
+  /** From when the link in the address is read until its run is open. */
+  readonly isOpeningLink: boolean;
   /** Why the link in the address could not be read, until the reader has seen it. */
   readonly linkRefusal: LinkRefusal | null;
   readonly preferences: Preferences;
@@ -275,6 +277,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     status: null,
     failure: null,
     linkedMoment: null,
+    isOpeningLink: false,
     linkRefusal: null,
     preferences,
     look: NOTHING_CHOSEN,
@@ -304,6 +307,7 @@ export function forgetView(store: PlaygroundStore): void {
     lastBeforeDeed: null,
     failure: null,
     linkedMoment: null,
+    isOpeningLink: false,
     look: { ...NOTHING_CHOSEN, ...staying(state.look) },
   }));
 }

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } fr
 import { FLOW_GROUPS, type FlowMark, type FlowView, type FlowWatch } from '../../projection/flow/flow-view.ts';
 import { selectMessage } from '../../playground/show-message.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import { AXIS_PIXELS } from '../layout/flow-layout.ts';
@@ -23,6 +23,10 @@ import { useFlowLayout } from './use-flow-layout.ts';
 
 /** Who told whom what: a column a node, time downwards, each message a line from its sending to its arrival. */
 export function Flow() {
+  return usePlayground(hasNoPicture) ? null : <FramedFlow />;
+}
+
+function FramedFlow() {
   const words = useWords();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);

@@ -37,8 +37,7 @@ export interface Greeting {
 export function useGreeting(): Greeting | null {
   const [step, setStep] = useState(() => (isFirstVisit() ? 0 : null));
   const hasActed = usePlayground(({ time }) => time.canUndo || time.canRedo);
-  // Until there is a picture, it may be a link that is being opened.
-  const isHeldBack = usePlayground((state) => state.look.lesson !== null || state.linkedMoment !== null || hasNoPicture(state));
+  const isHeldBack = usePlayground((state) => state.look.lesson !== null || state.isOpeningLink || state.linkedMoment !== null || hasNoPicture(state));
   const [isDue] = useState(step !== null);
   if (hasActed && !isHeldBack && step !== null) setStep(null);
   useEffect(() => {

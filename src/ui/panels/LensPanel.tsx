@@ -8,6 +8,7 @@ import { showFiles } from '../../playground/store/panels.ts';
 import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSampled } from '../app/use-sampled.ts';
+import { CacheBar } from '../components/CacheBar.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Term } from '../glossary/Prose.tsx';
 import { epochAt, levelOf, offsetInRow, ownWindow, spreadLabels, tankWindow, type TankWindow } from '../layout/tank-window.ts';
@@ -389,19 +390,17 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
               <button type="button" className="link" onClick={() => showFiles(playground.store, broker.host)}>
                 {words.panel.lensBroker(broker.brokerId)}
               </button>
-              <span className="bar" aria-hidden="true">
-                <i style={{ width: `${all === 0 ? 0 : (broker.disk.flushedBytes / all) * 100}%` }} />
-                <i style={{ width: `${all === 0 ? 0 : (broker.disk.dirtyBytes / all) * 100}%` }} />
+              <CacheBar bytes={all} unwrittenBytes={broker.disk.dirtyBytes} />
+              <span key={byteSize(all)} className="n">
+                {byteSize(all)}
               </span>
-              <span className="n">{byteSize(all)}</span>
             </div>
           );
         })}
       </div>
       <p className="note">
         <span className="bar swatch" aria-hidden="true">
-          <i style={{ width: 0 }} />
-          <i style={{ width: '100%' }} />
+          <i />
         </span>
         {words.panel.powerCutNote}
       </p>

@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { useRef, type CSSProperties } from 'react';
 import type { AccumulatorView, BatchView, ProducerInsideView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { useFrame, useWords } from '../../app/playground-context.tsx';
@@ -49,17 +49,17 @@ function Queue({ partition, underWay, lingerMs }: QueueProps) {
     <li aria-label={words.clients.queueAria({ key, waiting: records(batches), underWay: records(underWay), leader })}>
       <span className="mono">{key}</span>
       <span className="batches waiting" aria-hidden>
-        {batches.length > waiting.length ? <small>+{batches.length - waiting.length}</small> : null}
-        {waiting.toReversed().map((batch) => (
-          <Batch key={batch.id} batch={batch} lingerMs={batch === batches.at(-1) ? lingerMs : 0} />
+        {waiting.map((batch, place) => (
+          <Batch key={batch.id} batch={batch} place={place} lingerMs={batch === batches.at(-1) ? lingerMs : 0} />
         ))}
+        {batches.length > waiting.length ? <small style={placed(GREATEST_SHOWN)}>+{batches.length - waiting.length}</small> : null}
       </span>
       <span className="door" aria-hidden />
       <span className="batches under-way" aria-hidden>
-        {underWay.slice(0, GREATEST_SHOWN).map((batch) => (
-          <Batch key={batch.id} batch={batch} lingerMs={0} />
+        {underWay.slice(0, GREATEST_SHOWN).map((batch, place) => (
+          <Batch key={batch.id} batch={batch} place={place} lingerMs={0} />
         ))}
-        {underWay.length > GREATEST_SHOWN ? <small>+{underWay.length - GREATEST_SHOWN}</small> : null}
+        {underWay.length > GREATEST_SHOWN ? <small style={placed(GREATEST_SHOWN)}>+{underWay.length - GREATEST_SHOWN}</small> : null}
       </span>
       <span className="queue-leader" title={words.clients.leaderOf(key)}>
         <Icon name="crown" size={12} />
@@ -69,8 +69,13 @@ function Queue({ partition, underWay, lingerMs }: QueueProps) {
   );
 }
 
+/** So many places from the door. The style sheet lets it glide there. */
+function placed(place: number): CSSProperties {
+  return { transform: `translateX(calc(${place} * var(--pitch)))` };
+}
+
 /** The number is how many records it has; the line below it runs out with `linger.ms`. */
-function Batch({ batch, lingerMs }: { readonly batch: BatchView; readonly lingerMs: number }) {
+function Batch({ batch, place, lingerMs }: { readonly batch: BatchView; readonly place: number; readonly lingerMs: number }) {
   const words = useWords();
   const linger = useRef<HTMLElement>(null);
   const { recordCount, sizeBytes, bufferBytes, createdUs, attempts } = batch;
@@ -82,6 +87,7 @@ function Batch({ batch, lingerMs }: { readonly batch: BatchView; readonly linger
   return (
     <span
       className={attempts > 0 ? 'batch again' : 'batch'}
+      style={placed(place)}
       title={words.clients.batch({ records: recordCount, size: byteSize(sizeBytes), of: byteSize(bufferBytes), attempts })}
     >
       <i style={{ width: `${Math.max(6, Math.min(100, (sizeBytes / bufferBytes) * 100))}%` }} />

@@ -1,6 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import type { ShownClient } from '../../../playground/store/playground-store.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
+import { hasNoPicture } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { ConsumerSection } from './ConsumerSection.tsx';
@@ -12,11 +13,17 @@ import { clientNames, shownClient } from './shown-client.ts';
 
 /** What producers and consumer groups do, one at a time. Only while this is on the page does anybody look inside them. */
 export function ClientsPanel() {
+  return usePlayground(hasNoPicture) ? null : <Clients />;
+}
+
+function Clients() {
   const { playground } = usePage();
   const words = useWords();
   const names = usePlayground(clientNames);
   const shownName = usePlayground(shownClient);
   const record = usePlayground((state) => state.look.clients.record);
+  // Until the first answer nobody knows whether a client runs, nor how much room it needs.
+  const isTold = usePlayground((state) => state.clients !== null);
   const picks = useMemo(() => picksOf(names), [names]);
   const shown = picks.find((pick) => pick.name === shownName)?.client ?? null;
   const producer = shown?.kind === 'producer' ? shown.host : null;
@@ -45,12 +52,16 @@ export function ClientsPanel() {
           <Icon name="plus" size={12} />
         </button>
       </div>
-      {shown === null ? <p className="empty">{words.clients.nobody}</p> : null}
-      {record === null ? null : <JourneySection record={record} />}
-      {shown?.kind === 'producer' ? <ProducerSection key={shown.host} host={shown.host} /> : null}
-      {shown?.kind === 'group' ? <GroupSection key={shown.group} groupId={shown.group} /> : null}
-      {shown?.kind === 'consumer' ? <ConsumerSection key={shown.host} host={shown.host} /> : null}
-      <FollowOffset />
+      {isTold ? (
+        <>
+          {shown === null ? <p className="empty">{words.clients.nobody}</p> : null}
+          {record === null ? null : <JourneySection record={record} />}
+          {shown?.kind === 'producer' ? <ProducerSection key={shown.host} host={shown.host} /> : null}
+          {shown?.kind === 'group' ? <GroupSection key={shown.group} groupId={shown.group} /> : null}
+          {shown?.kind === 'consumer' ? <ConsumerSection key={shown.host} host={shown.host} /> : null}
+          <FollowOffset />
+        </>
+      ) : null}
     </div>
   );
 }

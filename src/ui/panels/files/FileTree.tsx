@@ -2,6 +2,7 @@ import { useState, type KeyboardEvent } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { useWords } from '../../app/playground-context.tsx';
+import { CacheBar } from '../../components/CacheBar.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { FileName } from './FileName.tsx';
 import { treeRows, type TreeRow } from './file-tree.ts';
@@ -66,21 +67,11 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
             {row.kind === 'folder' ? (row.isOpen ? '▾' : '▸') : ''}
           </span>
           <FileName name={row.name} />
-          {fails(row) ? <span className="eio">EIO</span> : <CacheBar row={row} />}
+          {fails(row) ? <span className="eio">EIO</span> : <CacheBar bytes={row.dataBytes} unwrittenBytes={row.unwrittenBytes} isFlushing={row.flushing} />}
           <span className="file-size">{byteSize(row.dataBytes)}</span>
         </li>
       ))}
     </ul>
-  );
-}
-
-function CacheBar({ row }: { readonly row: TreeRow }) {
-  const share = row.dataBytes === 0 ? 0 : row.unwrittenBytes / row.dataBytes;
-  return (
-    <span className={row.flushing ? 'bar flushing' : 'bar'} aria-hidden="true">
-      {row.dataBytes === 0 ? null : <i style={{ clipPath: `inset(0 ${share * 100}% 0 0)` }} />}
-      <i style={{ clipPath: `inset(0 0 0 ${(1 - share) * 100}%)` }} />
-    </span>
   );
 }
 

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
-import { focusKey } from '../../../playground/store/selectors.ts';
+import { focusKey, hasNoPicture } from '../../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
@@ -33,6 +33,10 @@ interface MetricGroup {
 
 /** What Kafka's JMX says, over virtual time. */
 export function MetricsPanel() {
+  return usePlayground(hasNoPicture) ? null : <Metrics />;
+}
+
+function Metrics() {
   const words = useWords();
   const focus = usePlayground(focusKey);
   const [owner, setOwner] = useState<MetricOwner>('broker');

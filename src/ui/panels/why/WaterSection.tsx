@@ -1,5 +1,5 @@
 import { memo, useMemo, useRef } from 'react';
-import { plainText } from '../../../projection/narration/sentence.ts';
+import { plainText, type Sentence } from '../../../projection/narration/sentence.ts';
 import type { ReplicaRow } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { tellWater, WATER_WORDS } from '../../../projection/why/tell-water.ts';
@@ -53,8 +53,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
         {/* By place: a fact that comes or goes moves no other. */}
         {facts.map((fact, i) => (
           <li key={i} className={i === facts.length - 1 ? 'now' : undefined}>
-            {/* Another fact is another text, not the same words elsewhere. */}
-            <Told key={fact.type} sentence={tellWater(language, fact)} />
+            <NewText sentence={tellWater(language, fact)} />
           </li>
         ))}
       </ol>
@@ -62,3 +61,8 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
     </section>
   );
 });
+
+/** Another fact, or an offset with a digit more, is another text, not the same words elsewhere. */
+function NewText({ sentence }: { readonly sentence: Sentence }) {
+  return <Told key={plainText(sentence).replaceAll(/\d/g, '0')} sentence={sentence} />;
+}
