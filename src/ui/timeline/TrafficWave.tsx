@@ -16,7 +16,7 @@ const REDRAW_US = 500_000;
 const GREATEST_HEIGHT = 13;
 const SAMPLES = 160;
 
-/** How busy the wires were, as a swell above the line. */
+/** How busy the wires were, as a swell above the line. By the square root, so that one burst does not flatten all the rest. */
 export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: WaveProps) {
   const { playground } = usePage();
   const untilUs = useSampled(({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US);
@@ -34,7 +34,7 @@ export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: Wave
     return area<{ readonly x: number; readonly count: number }>()
       .x((point) => point.x)
       .y0(y)
-      .y1((point) => y - (point.count / greatest) * GREATEST_HEIGHT)
+      .y1((point) => y - Math.sqrt(point.count / greatest) * GREATEST_HEIGHT)
       .curve(curveBasis)(points);
   }, [counts, window, x0, x1, y, untilUs]);
   return path === null ? null : <path d={path} fill="var(--accent)" fillOpacity={0.34} />;
