@@ -4,9 +4,8 @@ import type { ReplicaRow } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { tellWater, WATER_WORDS } from '../../../projection/why/tell-water.ts';
 import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
-import { goesBySeconds, playsOn } from '../../../playground/store/selectors.ts';
+import { playsOn } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
-import { useSampled } from '../../app/use-sampled.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
@@ -26,23 +25,21 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
   );
   const isPlaying = usePlayground(playsOn);
   const held = useHeld(now, isPlaying ? 'playing' : 'still');
-  const { store } = usePage().playground;
-  // What is held is soon behind the numbers above it, and would contradict them: its title has its time, and no offset.
-  const dated = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
-  const shown = useSampled(() => dated, usePlayground(goesBySeconds) ? 'sampled' : 'exact');
-  return <HeldWater partitionKey={partition.key} held={shown} isPlaying={isPlaying} />;
+  return <HeldWater partitionKey={partition.key} held={held} isPlaying={isPlaying} />;
 }
 
 interface HeldWaterProps {
   readonly partitionKey: string;
-  readonly held: { readonly facts: ReturnType<typeof waterFacts>; readonly offset: ReturnType<typeof waterOf>; readonly atUs: number };
+  readonly held: { readonly facts: ReturnType<typeof waterFacts>; readonly offset: ReturnType<typeof waterOf> };
   readonly isPlaying: boolean;
 }
 
 const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }: HeldWaterProps) {
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
-  const { facts, offset, atUs } = held;
+  const { store } = usePage().playground;
+  // What is held is soon behind the numbers above it, and would contradict them: its title has its time, and no offset.
+  const { facts, offset, atUs } = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
   const title = isPlaying ? words.why.stood(clockText(atUs, 'seconds')) : plainText(WATER_WORDS[language].waterStands({ type: 'waterStands', key, offset }));
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
