@@ -103,7 +103,8 @@ const WATCH_START = `(function look() {
   if (document.querySelector('.pill-long') !== null) seen.checked ??= now;
   const play = document.querySelector('.transport .play');
   if (seen.checked !== undefined && play !== null && !play.disabled) seen.live ??= now;
-  if (seen.live === undefined) setTimeout(look, 8);
+  if (seen.live !== undefined && document.querySelector('.transport[data-host=workers]') !== null) seen.seated ??= now;
+  if (seen.seated === undefined) setTimeout(look, 8);
 })()`;
 
 interface Seen {
@@ -112,10 +113,12 @@ interface Seen {
   /** Its invariants are shown. */
   readonly checked: number;
   readonly live: number;
+  /** Every machine runs in its Worker. */
+  readonly seated: number;
 }
 
 const WHEN_LIVE = `(async () => {
-  while (window.seen?.live === undefined) await new Promise((later) => setTimeout(later, 200));
+  while (window.seen?.seated === undefined) await new Promise((later) => setTimeout(later, 200));
   return window.seen;
 })()`;
 
@@ -142,16 +145,17 @@ function linesOfStart(rounds: readonly Round[]): Line[] {
   return [
     { name: 'page: from opening it to a picture of the cluster', value: median(pictures), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms', limit: { below: 1000 } },
+    { name: 'page: the same until every machine has its Worker', value: median(first.map((seen) => seen.seated)), unit: 'ms' },
     { name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes', value: median(moments), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: the same until the invariants of its past are checked', value: median(linked.map((seen) => seen.checked)), unit: 'ms' },
-    { name: 'page: the same until its machines can go on from there', value: median(linked.map((seen) => seen.live)), unit: 'ms' },
+    { name: 'page: the same until every machine has its Worker', value: median(linked.map((seen) => seen.seated)), unit: 'ms' },
     { name: 'page: from pasting that link into an open page to its moment', value: median(pasted), unit: 'ms', limit: { below: 1000 } },
   ];
 }
 
 async function openPage(page: Page, url: string): Promise<void> {
   await page.goto(url);
-  await page.locator('.transport .play:enabled').waitFor({ timeout: 60_000 });
+  await page.locator('.transport[data-host=workers] .play:enabled').waitFor({ timeout: 60_000 });
 }
 
 /** Presses Open, and answers when the clock shows the link's moment. Text, as `WATCH_START`. */

@@ -1,5 +1,5 @@
-import { expect, test } from '@playwright/test';
-import { choose, expectAllInvariantsHold, lens, openPage, sharedLink } from './reader.ts';
+import { expect, test, type Page } from '@playwright/test';
+import { choose, expectAllInvariantsHold, lens, openPage, playhead, sharedLink } from './reader.ts';
 
 /** A person's first minutes: water rises, the leader is killed, another leads, the tab is reloaded, the link is shared. */
 
@@ -12,19 +12,36 @@ test('with no click the cluster runs: records are committed and the consumer dri
   await expect(page.getByRole('button', { name: /^consumer/ })).toBeVisible();
 });
 
-test('whoever kills a broker before the cluster runs sees it killed as soon as it does', async ({ page }) => {
+/** Opens the page and holds a script back, until the answer is called. */
+async function openWithout(page: Page, script: RegExp): Promise<() => void> {
   let letStart = (): void => undefined;
   const mayStart = new Promise<void>((resolve) => (letStart = resolve));
-  await page.route(/\/assets\/machine-worker-/, async (route) => {
+  await page.route(script, async (route) => {
     await mayStart;
     await route.continue();
   });
   await page.goto('/');
+  return letStart;
+}
+
+test('whoever kills a broker before the cluster runs sees it killed as soon as it does', async ({ page }) => {
+  const letStart = await openWithout(page, /\/assets\/history-worker-/);
   await page.getByRole('button', { name: 'Menu of Broker 2' }).click();
   await expect(page.locator('.transport .play')).toBeDisabled();
   await page.getByRole('menuitem', { name: /^Kill/ }).click();
   letStart();
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible({ timeout: 60_000 });
+  await expectAllInvariantsHold(page);
+});
+
+test('the cluster plays while the Workers of its machines still start; they catch up, and take what was asked for meanwhile', async ({ page }) => {
+  const letStart = await openWithout(page, /\/assets\/machine-worker-/);
+  await expect.poll(async () => (await playhead(page).innerText()) > '00:23.000', { timeout: 60_000 }).toBe(true);
+  await choose(page, 'Menu of Broker 2', /^Kill/);
+  letStart();
+  await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible({ timeout: 60_000 });
+  // Their hashes have been compared many times by then.
+  await expect.poll(async () => (await playhead(page).innerText()) > '00:28.000').toBe(true);
   await expectAllInvariantsHold(page);
 });
 

@@ -23,9 +23,13 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
   };
 }
 
-/** The cluster of the page runs; a picture of its first moment may be there before. */
+/** Every machine runs in its Worker. The cluster is seen, and plays, before that. */
+async function hasMachines(page: Page): Promise<void> {
+  await expect(page.locator('.transport[data-host=workers] .play')).toBeEnabled({ timeout: 60_000 });
+}
+
 export async function runs(page: Page): Promise<void> {
-  await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
+  await hasMachines(page);
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
 }
 
@@ -42,7 +46,7 @@ export async function openPage(page: Page, path = '/'): Promise<void> {
 export async function openMoment(page: Page, link: string): Promise<void> {
   await page.goto('about:blank');
   await page.goto(`/?paused#/1/${link}`);
-  await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
+  await hasMachines(page);
   await expect(playhead(page)).toHaveText(/[1-9]/);
   await isChecked(page);
 }

@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { playhead } from './reader.ts';
+import { playhead, runs } from './reader.ts';
 import type * as StoragePage from './storage-page.ts';
 
 /** Storage in a real browser: the rules of the port, a page that goes away in the middle of writing, and two tabs. */
@@ -90,8 +90,9 @@ test('a tab of an older page that keeps a disk open is told of, not waited for; 
 test('a disk that the browser deleted between two visits is written anew, and the page says so', async ({ page }) => {
   test.setTimeout(120_000);
   await page.goto('/');
-  // The picture of 00:22 is there before any disk is; by now the run has marked how far they are.
-  await expect.poll(async () => (await playhead(page).innerText()) > '00:23.000', { timeout: 60_000 }).toBe(true);
+  await runs(page);
+  // The cluster plays before any disk is there; by now the run has marked how far they are.
+  await expect.poll(async () => (await playhead(page).innerText()) > '00:28.000', { timeout: 60_000 }).toBe(true);
   await open(page);
   const deleted = await page.evaluate(async () => {
     const names = (await indexedDB.databases()).flatMap(({ name }) => (name !== undefined && name.endsWith('b1') ? [name] : []));

@@ -63,12 +63,22 @@ export interface LineTarget {
   readonly trial: Command | null;
 }
 
+/** So many windows the history may be ahead of machines that are being started: they make up for that in a moment. */
+const LEAD_WINDOWS = 40;
+
 /**
  * Drives the machines' Workers through windows in which none can affect another, routes what they sent, and keeps the
  * history Worker one step behind. One thing at a time: `advanceTo` and `command` wait for each other.
  */
 export class Conductor {
+  /** How far the history has been told to go. */
   nowUs: InstantUs = 0;
+  /** How far the machines are: the same, except while the run is being opened. */
+  private seatsUs: InstantUs = 0;
+  /** Up to where the history may go by itself; null once the machines are level with it. */
+  private leadUntilUs: InstantUs | null = null;
+  /** Pieces of work that are under way or wait for their turn. */
+  private workCount = 0;
   private readonly options: ConductorOptions;
   private seats: Seat[] = [];
   private readonly questions = new Map<number, { resolve(message: FromHistory): void; reject(error: Error): void }>();
@@ -89,7 +99,10 @@ export class Conductor {
     options.history.onMessage((message) => this.onHistory(message));
   }
 
-  /** Replays the run in the history Worker and boots every machine from there. `prepare` comes in between: it learns what was replayed and may make room. */
+  /**
+   * Replays the run in the history Worker and boots every machine from there. `prepare` comes in between: it learns what was replayed and may make room.
+   * From then on `advanceTo` moves the history by itself; this resolves when the machines have caught up with it.
+   */
   open(run: OpenRun, prepare: (opened: OpenedRun) => Promise<void>): Promise<OpenedRun> {
     return this.exclusively(async () => {
       this.usesZstd = namesZstd(run.scenario, run.commands);
@@ -109,7 +122,13 @@ export class Conductor {
       this.lastMarkUs = run.atUs;
       const replayed: OpenedRun = { hash: opened.hash, commands: opened.commands, hosts: opened.machines.map((machine) => machine.spec.host) };
       await prepare(replayed);
-      await this.seatAll(opened);
+      this.leadUntilUs = run.atUs + LEAD_WINDOWS * opened.lookaheadUs;
+      try {
+        await this.seatAll(opened);
+        while (this.seatsUs < this.nowUs && !this.broken) await this.window(this.nowUs);
+      } finally {
+        this.leadUntilUs = null;
+      }
       return replayed;
     });
   }
@@ -165,8 +184,15 @@ export class Conductor {
 
   /** Runs every event before `untilUs`, however many windows that takes. */
   advanceTo(untilUs: InstantUs): Promise<void> {
+    // Whoever waits for the machines means the moment that stands now.
+    const leads = this.leadUntilUs !== null && untilUs <= this.leadUntilUs && this.workCount === 1 && !this.broken;
+    if (leads) return Promise.resolve(this.advanceHistory(untilUs));
     return this.exclusively(async () => {
-      while (this.nowUs < untilUs && !this.broken) await this.window(untilUs);
+      while (this.nowUs < untilUs && !this.broken) {
+        await this.window(untilUs);
+        this.advanceHistory(this.seatsUs);
+        if (this.nowUs - this.lastMarkUs >= this.options.markEveryUs) await this.mark();
+      }
     });
   }
 
@@ -212,7 +238,8 @@ export class Conductor {
   }
 
   private exclusively<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.busy.then(work);
+    this.workCount += 1;
+    const result = this.busy.then(work).finally(() => (this.workCount -= 1));
     this.busy = result.catch((error: unknown) => this.failWith(error));
     return result;
   }
@@ -263,12 +290,13 @@ export class Conductor {
 
   private facts(): BootFacts {
     assert(this.surroundings !== null, 'a run that is open');
-    return { seed: this.seed, epochMs: this.epochMs, surroundings: this.surroundings, atUs: this.nowUs, usesZstd: this.usesZstd };
+    return { seed: this.seed, epochMs: this.epochMs, surroundings: this.surroundings, atUs: this.seatsUs, usesZstd: this.usesZstd };
   }
 
   /** Workers of `before` that still run take the same machine up again; the others end. */
   private async seatAll(world: Extract<FromHistory, { type: 'opened' }>, before: readonly Seat[] = []): Promise<void> {
     this.seats = [];
+    this.seatsUs = this.nowUs;
     this.surroundings = world.surroundings;
     this.lookaheadUs = world.lookaheadUs;
     const kept = before.filter((seat) => seat.isAwake() && world.machines[seat.rank]?.spec.host === seat.host);
@@ -300,14 +328,18 @@ export class Conductor {
 
   private async window(untilUs: InstantUs): Promise<void> {
     const first = this.seats.reduce((least, seat) => Math.min(least, seat.nextUs), Infinity);
-    const endUs = Math.min(untilUs, Math.max(this.nowUs + 1, first + this.lookaheadUs));
+    const endUs = Math.min(untilUs, Math.max(this.seatsUs + 1, first + this.lookaheadUs));
     const due = this.seats.filter((seat) => seat.nextUs < endUs);
     const facts = this.facts();
     const answers = await Promise.all(due.map((seat) => seat.runWindow(endUs, facts)));
     for (const answer of answers) this.route(answer, endUs);
-    this.nowUs = endUs;
-    this.options.history.post({ type: 'advance', toUs: endUs });
-    if (endUs - this.lastMarkUs >= this.options.markEveryUs) await this.mark();
+    this.seatsUs = endUs;
+  }
+
+  private advanceHistory(toUs: InstantUs): void {
+    if (toUs <= this.nowUs) return;
+    this.nowUs = toUs;
+    this.options.history.post({ type: 'advance', toUs });
   }
 
   private route(answer: Extract<FromMachine, { type: 'windowDone' }>, endUs: InstantUs): void {

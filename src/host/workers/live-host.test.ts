@@ -1,6 +1,6 @@
 import { codecsFor } from '../codecs/load-codecs.ts';
 import { codecs } from '../codecs/loaded-codecs.ts';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { lanesToHex } from '../../engine/kernel/hash.ts';
 import { checkpointRunner, type Runner } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -32,8 +32,16 @@ interface Live {
   hash(): string;
 }
 
+interface Hindrances {
+  /** This machine is booted with a wrong hash. */
+  readonly corrupt?: string;
+  readonly journalling?: () => Promise<void> | void;
+  /** No machine is booted before this resolves. */
+  readonly booting?: Promise<void>;
+}
+
 /** The live host with every Worker in this thread: the same code, messages cloned as between Workers. */
-async function live(seed: number, corrupt?: string, journalling: () => Promise<void> | void = () => undefined): Promise<Live> {
+function unopened({ corrupt, journalling, booting }: Hindrances = {}): Live {
   const failures: RunFailure[] = [];
   const journal: IssuedCommand[] = [];
   const marks: number[] = [];
@@ -59,7 +67,8 @@ async function live(seed: number, corrupt?: string, journalling: () => Promise<v
     spawn: (host) => {
       const [port, end] = portPair<ToMachine, FromMachine>();
       serveMachine(end, {
-        openDevice: (boot) => {
+        openDevice: async (boot) => {
+          await booting;
           if (host === corrupt) Object.assign(boot.checkpoint.state, { lanes: { a: 1, b: 2 } });
           return openDevice(boot);
         },
@@ -71,7 +80,7 @@ async function live(seed: number, corrupt?: string, journalling: () => Promise<v
     },
     journal: {
       appendCommands: async (issued) => {
-        await journalling();
+        await journalling?.();
         journal.push(...issued);
       },
       mark: async (mark) => void marks.push(mark.atUs),
@@ -80,8 +89,24 @@ async function live(seed: number, corrupt?: string, journalling: () => Promise<v
     markEveryUs: 1_000_000,
     failed: (failure) => failures.push(failure),
   });
-  await conductor.open({ scenario, seed, commands: [], atUs: 20_000_000 }, async () => undefined);
   return { conductor, failures, journal, marks, started, ended, posted, hash: () => hash() };
+}
+
+const OPENING_US = 20_000_000;
+
+async function live(seed: number, hindrances?: Hindrances): Promise<Live> {
+  const run = unopened(hindrances);
+  await run.conductor.open({ scenario, seed, commands: [], atUs: OPENING_US }, async () => undefined);
+  return run;
+}
+
+/** A run that is replayed, and whose machines boot when `letBoot` is called. */
+async function booting(seed: number, hindrances?: Hindrances): Promise<Live & { letBoot(): Promise<unknown> }> {
+  let release = (): void => undefined;
+  const run = unopened({ ...hindrances, booting: new Promise((resolve) => (release = resolve)) });
+  const opened = run.conductor.open({ scenario, seed, commands: [], atUs: OPENING_US }, async () => undefined);
+  await vi.waitUntil(() => run.started.length > 0);
+  return { ...run, letBoot: () => (release(), opened) };
 }
 
 const STORY: readonly [number, Command][] = [
@@ -143,7 +168,7 @@ describe('live host', () => {
   });
 
   test('[R3] a machine that differs from the history stops the run as a bug', async () => {
-    const run = await live(1, 'b2');
+    const run = await live(1, { corrupt: 'b2' });
     await run.conductor.advanceTo(23_000_000);
     await run.conductor.findNext(1);
     expect(run.failures.map((failure) => [failure.kind, failure.where])).toEqual([['divergence', 'b2']]);
@@ -209,7 +234,7 @@ describe('live host', () => {
   test('[R2] no machine hears of a command, and no time passes, before the journal has it', async () => {
     const held: (() => void)[] = [];
     let holds = false;
-    const run = await live(6, undefined, () => (holds ? new Promise((resolve) => held.push(resolve)) : undefined));
+    const run = await live(6, { journalling: () => (holds ? new Promise((resolve) => held.push(resolve)) : undefined) });
     holds = true;
     for (const command of [
       { type: 'killProcess', machine: 'b1' },
@@ -231,9 +256,10 @@ describe('live host', () => {
 
   test('[R6] after its storage failed a run goes on from the history, where it stood, with the command that met the failure', async () => {
     let full = false;
-    const run = await live(6, undefined, () => {
+    const journalling = (): void => {
       if (full) throw new StorageError({ kind: 'quota', message: 'no room' });
-    });
+    };
+    const run = await live(6, { journalling });
     await run.conductor.advanceTo(23_000_000);
     full = true;
     await expect(run.conductor.command({ type: 'killProcess', machine: 'b1' })).rejects.toThrow('no room');
@@ -248,6 +274,46 @@ describe('live host', () => {
     playUntil(player, END_US / 1000);
     expect((await run.conductor.hashes()).hash).toBe(hashOf(player));
     expect(run.failures).toHaveLength(1);
+  });
+});
+
+describe('while machines are booted', () => {
+  test('[R10] the history plays by itself, and they catch up and go on as one thread would', async () => {
+    const run = await booting(3);
+    const atOpening = run.hash();
+    await run.conductor.advanceTo(21_500_000);
+    await vi.waitUntil(() => run.hash() !== atOpening);
+    expect([run.conductor.nowUs, run.marks]).toEqual([21_500_000, []]);
+    await run.letBoot();
+    const player = newPlayer(scenario, { seed: 3 });
+    playUntil(player, 21_500);
+    expect(await run.conductor.hashes()).toMatchObject({ atUs: 21_500_000, hash: hashOf(player) });
+    await expectAsInOneThread(run, 3, STORY);
+  });
+
+  test('[R10] it does not go far without them', async () => {
+    const run = await booting(3);
+    const far = run.conductor.advanceTo(30_000_000);
+    expect(run.conductor.nowUs).toBe(OPENING_US);
+    await Promise.all([run.letBoot(), far]);
+    expect([run.conductor.nowUs, run.failures]).toEqual([30_000_000, []]);
+  });
+
+  test('[R10] a command waits for them, and time with it', async () => {
+    const run = await booting(3);
+    await run.conductor.advanceTo(20_500_000);
+    const given = [run.conductor.command({ type: 'killProcess', machine: 'b1' }), run.conductor.advanceTo(21_000_000)];
+    await Promise.all([run.letBoot(), ...given]);
+    expect(run.journal).toMatchObject([{ atUs: 20_500_000 }]);
+  });
+
+  test('[R10] one that then differs is found at the first mark', async () => {
+    const run = await booting(1, { corrupt: 'b2' });
+    await run.conductor.advanceTo(21_500_000);
+    await run.letBoot();
+    await run.conductor.advanceTo(21_500_001);
+    await run.conductor.findNext(1);
+    expect(run.failures).toMatchObject([{ kind: 'divergence', where: 'b2' }]);
   });
 });
 

@@ -62,9 +62,6 @@ export function serveMachine(port: Port<FromMachine, ToMachine>, { openDevice, c
   let queue: Promise<void> = Promise.resolve();
   const handle = async (message: ToMachine): Promise<void> => {
     switch (message.type) {
-      case 'expect':
-        // The boot asks again, and tells what went wrong.
-        return void programsOf(message.kind).catch(() => undefined);
       case 'boot': {
         const { seed, epochMs, surroundings } = message;
         const { spec, state, events } = message.checkpoint;

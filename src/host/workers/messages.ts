@@ -1,6 +1,6 @@
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
 import type { TraceLanes } from '../../engine/kernel/hash.ts';
-import type { MachineEvent, MachineKind, Surroundings } from '../../engine/machine/contract.ts';
+import type { MachineEvent, Surroundings } from '../../engine/machine/contract.ts';
 import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { StorageProblem } from '../storage/contract.ts';
@@ -11,8 +11,6 @@ import type { IssuedCommand } from '../../engine/world/world-state.ts';
 
 /** What the conductor tells the Worker of one machine. */
 export type ToMachine =
-  /** It will be booted as such a machine, and may fetch the code now. Not answered: where that fails, the boot does. */
-  | { readonly type: 'expect'; readonly kind: MachineKind }
   | {
       readonly type: 'boot';
       readonly seed: number;
@@ -94,7 +92,7 @@ export type ToHistory =
       readonly commands: readonly { readonly atUs: InstantUs; readonly command: Command }[];
       readonly atUs: InstantUs;
     }
-  /** The conductor has committed all events before `toUs`. */
+  /** The machines have handled all events before `toUs`, or will once they are booted. */
   | { readonly type: 'advance'; readonly toUs: InstantUs }
   /** The machines' hashes at the moment of the last `advance`. */
   | { readonly type: 'mark'; readonly lanes: readonly TraceLanes[] }

@@ -154,7 +154,7 @@ export interface SessionStatus {
   readonly speed: Speed;
   /** Slower than asked for, because this computer cannot keep up; the speed that it reaches. */
   readonly reachedSpeed: number | null;
-  /** `fixture`: a prepared picture, nothing runs. */
+  /** `in-process`: the history plays by itself while the machines' Workers start. `fixture`: a prepared picture, nothing runs. */
   readonly host: 'workers' | 'in-process' | 'fixture';
   readonly storage: 'indexeddb' | 'memory';
   /**

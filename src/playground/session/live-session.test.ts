@@ -12,7 +12,7 @@ import type { SessionListener } from './contract.ts';
 import { liveSession } from './live-session.ts';
 import { AT_THE_BEGINNING } from './time.ts';
 
-const STATUS = { playing: false, needsFrames: false, speed: 1, reachedSpeed: null, storage: 'memory', storageReason: null } as const;
+const STATUS = { playing: false, needsFrames: false, speed: 1, reachedSpeed: null, host: 'workers', storage: 'memory', storageReason: null } as const;
 
 /** The page opened at an address, with a run Worker that only listens. `hasRun`: somebody has been here before. */
 function openedAt(hash: string, hasRun = true) {

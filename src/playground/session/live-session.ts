@@ -62,7 +62,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
   const whole = (status: RunStatus): SessionStatus => {
     lastStatus = status;
-    return { ...status, host: 'workers', scenarios: shelf.titles() };
+    return { ...status, scenarios: shelf.titles() };
   };
   const failed = (where: string, message: string): void => listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
   const ownScenario = async (): Promise<Scenario> => (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
@@ -86,7 +86,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     }
   };
 
-  const start = (run: RunChoice, says: LinkSays | null, { inMemory = !surroundings.keepsRuns, isDrawn = false } = {}): void => {
+  const start = (run: RunChoice, says: LinkSays | null, { inMemory = !surroundings.keepsRuns } = {}): void => {
     shelf.forgetWish();
     linked = says;
     choice = run.kind === 'given' ? run : run.otherwise;
@@ -94,7 +94,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     const workers = workersFor(run, surroundings, post);
     if (workers === null) return worker.refuse();
     view.open(workers.view);
-    worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory, isDrawn });
+    worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory });
     time.keeper.forget();
     frames.wake();
   };
@@ -106,9 +106,8 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     open: (to) => {
       listener = to;
       const { choice: opening, refusal, says } = choiceOf(surroundings);
-      const isDrawn = says === null && isFirstVisit(surroundings);
-      start(opening, says, { isDrawn });
-      if (isDrawn) view.show(openingPicture);
+      start(opening, says);
+      if (says === null && isFirstVisit(surroundings)) view.show(openingPicture);
       tellOfLink(to, refusal, says);
     },
     ...view.asking,

@@ -44,8 +44,6 @@ export type ToRunWorker =
       /** The conductor's end of its channel to the history Worker. */
       readonly historyPort: MessagePort;
       readonly inMemory: boolean;
-      /** The page shows the moment already, from a picture that came with it. */
-      readonly isDrawn: boolean;
     }
   | { readonly type: 'historyDied'; readonly message: string }
   /** The page has drawn the first picture that this run gave it. */
@@ -98,7 +96,7 @@ export type FromRunWorker =
   | { readonly type: 'failed'; readonly failure: SessionFailure }
   | { readonly type: 'closed' };
 
-export type RunStatus = Pick<SessionStatus, 'playing' | 'speed' | 'reachedSpeed' | 'storage' | 'storageReason'> & {
+export type RunStatus = Pick<SessionStatus, 'playing' | 'speed' | 'reachedSpeed' | 'host' | 'storage' | 'storageReason'> & {
   /** It plays, or is on its way to the next event. */
   readonly needsFrames: boolean;
 };

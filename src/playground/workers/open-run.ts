@@ -1,5 +1,4 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { buildCluster } from '../../engine/world/cluster.ts';
 import { Conductor, type OpenedRun, type RunFailure } from '../../host/workers/conductor.ts';
 import type { FromHistory, Port, ToHistory } from '../../host/workers/messages.ts';
 import { StorageError, type StorageProblem } from '../../host/storage/contract.ts';
@@ -9,7 +8,7 @@ import { Branches } from './branches.ts';
 import { Keeping, type KeptRun } from './keeping.ts';
 import type { GivenRun, ToRunWorker } from './messages.ts';
 import { newRun, planOf, type Plan } from './plan-run.ts';
-import { machinesAhead } from './spawn-workers.ts';
+import { spawnMachine } from './spawn-workers.ts';
 
 const MARK_EVERY_US = 250_000;
 
@@ -38,6 +37,8 @@ export interface Opened {
   readonly resumed: boolean;
   /** Commands that made no sense when their time came. */
   readonly passedOver: readonly SharedCommand[];
+  /** Resolves when every machine runs in its Worker; until then the history plays by itself. */
+  readonly seated: Promise<void>;
 }
 
 /** Opens what was chosen: in IndexedDB if that can be had, else in memory, with the reason kept for the reader. */
@@ -51,10 +52,9 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, h
     // A failure on the way is told by the conductor.
     moving.catch(() => undefined);
   });
-  if (message.isDrawn) await events.drawn();
   const conductor = new Conductor({
     history,
-    spawn: machinesAhead(message.isDrawn ? buildCluster(plan.given.scenario).machines.map(({ machine, kind }) => ({ host: machine.host, kind })) : []),
+    spawn: spawnMachine,
     journal: keeping.journal,
     storageOf: (host) => keeping.storageOf(host),
     markEveryUs: MARK_EVERY_US,
@@ -65,10 +65,10 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, h
   });
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
   const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
-  const replayed = await bootRun(live, plan, { movingToMemory: () => moving, replayed: () => events.drawn() });
+  const { replayed, seated } = await bootRun(live, plan, { movingToMemory: () => moving, replayed: () => events.drawn() });
   branches.open.commands.splice(0, Infinity, ...replayed.commands);
   live.openingUs = null;
-  return { live, hash: replayed.hash, resumed: plan.runId !== null, passedOver: withoutIssued(plan.commands, replayed.commands) };
+  return { live, hash: replayed.hash, resumed: plan.runId !== null, passedOver: withoutIssued(plan.commands, replayed.commands), seated };
 }
 
 /** Those that were given and not issued; the replay keeps their order. */
@@ -87,23 +87,27 @@ interface BootWaits {
   readonly replayed: OpenEvents['drawn'];
 }
 
-/** Replays and boots; when only storage fails on the way, the run is opened all the same, in memory. */
-async function bootRun({ conductor, keeping }: Live, plan: Plan, { movingToMemory, replayed }: BootWaits): Promise<OpenedRun> {
+/** Resolves once the run is replayed and written down. When only storage fails, then or while the machines boot, it goes on in memory. */
+function bootRun({ conductor, keeping }: Live, plan: Plan, waits: BootWaits): Promise<{ readonly replayed: OpenedRun; readonly seated: Promise<void> }> {
   const { given, commands, atUs, open } = plan;
-  const replay: { opened: OpenedRun | null } = { opened: null };
-  try {
-    await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, async (opened) => {
-      replay.opened = opened;
-      await Promise.all([replayed(), keeping.journal.appendCommands(opened.commands.slice(plan.journalled))]);
-    });
-  } catch (error) {
-    if (movingToMemory() === null) throw error;
-  }
-  // A run that is left for a branch before it was ever played has come this far all the same.
-  if (plan.runId === null) await keeping.journal.mark({ atUs, flushSequences: {} });
-  await movingToMemory();
-  if (replay.opened === null) throw new Error('The run could not be replayed.');
-  return replay.opened;
+  return new Promise((resolve, reject) => {
+    const prepare = async (replayed: OpenedRun): Promise<void> => {
+      await Promise.all([waits.replayed(), keeping.journal.appendCommands(replayed.commands.slice(plan.journalled))]);
+      resolve({ replayed, seated });
+    };
+    const boot = async (): Promise<void> => {
+      try {
+        await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, prepare);
+      } catch (error) {
+        if (waits.movingToMemory() === null) throw error;
+      }
+      // A run that is left for a branch before it was ever played has come this far all the same.
+      if (plan.runId === null) await keeping.journal.mark({ atUs, flushSequences: {} });
+      await waits.movingToMemory();
+    };
+    const seated = boot();
+    seated.catch(reject);
+  });
 }
 
 async function prepareRun(message: Extract<ToRunWorker, { type: 'open' }>): Promise<KeptRun> {

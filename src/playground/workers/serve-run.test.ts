@@ -15,7 +15,7 @@ vi.mock('./open-run.ts', () => ({
     const { branches, script, atUs } = await planOf({ kind: 'given', ...given }, null);
     const conductor = { nowUs: atUs, goTo: () => Promise.resolve({ ok: true }) };
     const keeping = { storage: 'memory', reason: null, arrived: () => Promise.reject(new Error('no such branch is kept')) };
-    return { live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null }, hash: '', resumed: false, passedOver: [] };
+    return { live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null }, hash: '', resumed: false, passedOver: [], seated: Promise.resolve() };
   },
 }));
 
@@ -27,7 +27,7 @@ async function served(early: readonly ToRunWorker[] = []) {
   serveRun(worker);
   for (const message of early) page.post(message);
   const historyPort = new MessageChannel().port1;
-  page.post({ type: 'open', choice: { kind: 'given', ...given, standsStill: true }, historyPort, inMemory: true, isDrawn: true }, [historyPort]);
+  page.post({ type: 'open', choice: { kind: 'given', ...given, standsStill: true }, historyPort, inMemory: true }, [historyPort]);
   await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));
   return { page, told };
 }

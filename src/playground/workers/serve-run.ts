@@ -20,6 +20,7 @@ const LINK_PATIENCE_MS = 3000;
 export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   let live: Live | null = null;
   let failureTold = false;
+  let host: RunStatus['host'] = 'in-process';
   /** What was asked for before the run was open: it is done as soon as that stands. */
   const early: CommandMessage[] = [];
   let earlyPlay: boolean | null = null;
@@ -30,6 +31,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     needsFrames: pace.needsFrames,
     speed: pace.speed,
     reachedSpeed: pace.reachedSpeed,
+    host,
     storage: keeping.storage,
     storageReason: keeping.reason,
   });
@@ -55,18 +57,15 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
-    const {
-      live: run,
-      hash,
-      resumed,
-      passedOver,
-    } = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
+    const { live: run, hash, resumed, passedOver, seated } = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
     live = run;
     pace.begin(earlyPlay ?? playsAtOnce(message.choice));
     port.post({ type: 'opened', status: statusOf(run), traceHash: hash, resumed, passedOver });
     port.post({ type: 'branches', status: run.branches.status() });
     // Asked for at once, so that no time passes between them and nobody overtakes them.
-    await Promise.all(early.splice(0).map((command) => answerCommand(port, { run, pace }, command)));
+    await Promise.all([seated, ...early.splice(0).map((command) => answerCommand(port, { run, pace }, command))]);
+    host = 'workers';
+    tell();
     // Neither a power cut nor the link of a failure should wait for the network. Each deals with what could not be had.
     void Promise.allSettled([import('../../host/workers/serve-dark.ts'), import('../sharing/link.ts')]);
   };

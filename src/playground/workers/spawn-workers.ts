@@ -1,19 +1,8 @@
-import type { MachineKind } from '../../engine/machine/contract.ts';
 import type { FromMachine, Port, ToMachine } from '../../host/workers/messages.ts';
 import { deathOf, portOf } from './worker-port.ts';
 
-/** Starts the Workers of these machines at once. Answers with what hands each out, once; whoever else is asked for gets a new one. */
-export function machinesAhead(machines: readonly { readonly host: string; readonly kind: MachineKind }[]): (host: string) => Port<ToMachine, FromMachine> {
-  const waiting = new Map(machines.map(({ host }) => [host, spawnMachine(host)]));
-  for (const { host, kind } of machines) waiting.get(host)?.post({ type: 'expect', kind });
-  return (host) => {
-    const port = waiting.get(host) ?? spawnMachine(host);
-    waiting.delete(host);
-    return port;
-  };
-}
-
-function spawnMachine(host: string): Port<ToMachine, FromMachine> {
+/** Starts the Worker of a machine. */
+export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
   const worker = new Worker(new URL('./machine-worker.ts', import.meta.url), { type: 'module', name: `machine ${host}` });
   const port = portOf<ToMachine, FromMachine>(worker, () => worker.terminate());
   return withDeath(port, worker, (message) => ({ type: 'failed', kind: 'assertion', problem: null, message, stack: '' }));

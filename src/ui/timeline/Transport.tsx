@@ -16,7 +16,7 @@ export function Transport() {
   const off = phase === 'loading' || phase === 'failed' || phase === 'branching';
   const { session } = playground;
   return (
-    <div className="transport" role="group" aria-label={words.timeline.play}>
+    <div className="transport" role="group" aria-label={words.timeline.play} data-host={status?.host}>
       <IconButton
         icon="previous"
         label={words.timeline.previous}
