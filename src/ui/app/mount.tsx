@@ -5,6 +5,7 @@ import type { Playground } from '../../playground/playground.ts';
 import { playsOn } from '../../playground/store/selectors.ts';
 import { createFrameLoop } from './frame-loop.ts';
 import { EmbedPage, type EmbedControls } from './EmbedPage.tsx';
+import { onceAFrame } from './once-a-frame.ts';
 import { pageFrames } from './paced-frames.ts';
 import { Page } from './Page.tsx';
 import { leaveMemoryNote, takeMemoryNote } from './memory-note.ts';
@@ -20,6 +21,9 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
     playing: () => playsOn(playground.store.getState()),
     ...pageFrames,
   });
+  const shown = onceAFrame(playground.store);
+  // First, so that what moves in a frame goes by the structure of that frame.
+  frames.add(() => flushSync(shown.catchUp));
   const forgetFrames = playground.store.subscribe(() => frames.wake());
   const forgetPreferences = playground.store.subscribe((state, before) => {
     if (state.preferences !== before.preferences && embedded === null) keepPreferences(state.preferences);
@@ -46,7 +50,7 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
   flushSync(() =>
     root.render(
       <StrictMode>
-        <PageContext value={{ playground, frames, memoryOnlySinceUs, packets }}>
+        <PageContext value={{ playground: { ...playground, store: shown.store }, frames, memoryOnlySinceUs, packets }}>
           <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
         </PageContext>
       </StrictMode>,
@@ -61,6 +65,7 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
     forgetStart();
     forgetPrint?.();
     frames.stop();
+    shown.stop();
     root.unmount();
   };
 }

@@ -8,7 +8,7 @@ import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { shownPartitions } from './cast.ts';
 import { changedMarks, fieldMarks, markOf, marksAround, marksSince, type FieldMark } from './field-marks.ts';
-import { FIELD_TOKENS, onStage, paintField, paintRing, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
+import { FIELD_TOKENS, onStage, paintField, paintRing, RING_PIXELS, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
 import { pixelRatio, readTokens } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
 import { SpritePool, type Sprite } from './sprites.ts';
@@ -163,7 +163,9 @@ function around(picture: CardPicture, mark: FieldMark | undefined): CardPicture 
   if (mark === undefined) return picture;
   const reach = grownBy(withCap(mark), NEIGHBOURS_PIXELS / picture.frame.scale);
   const marks = marksAround(picture.marks, mark, (other) => Math.abs(other.x - mark.x) < 2 * reach.width && overlaps(withCap(other), reach));
-  return { ...picture, marks };
+  const { chosen, field } = picture;
+  const isRinged = chosen !== undefined && overlaps(grownBy(ringAround(chosen, field.form === 'cells'), RING_PIXELS / picture.frame.scale), reach);
+  return { ...picture, marks, chosen: isRinged ? chosen : undefined };
 }
 
 const NEIGHBOURS_PIXELS = 1;

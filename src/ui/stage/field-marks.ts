@@ -1,4 +1,5 @@
 import { partitionsByKey, replicaOn } from '../../projection/look-up.ts';
+import { remember } from '../../projection/remember.ts';
 import type { BrokerView, PartitionView, View } from '../../projection/view.ts';
 import type { Rect } from '../layout/geometry.ts';
 import type { FieldPlace } from '../layout/replica-field.ts';
@@ -98,9 +99,11 @@ function changedPartitions(before: readonly BrokerView[], now: readonly BrokerVi
   return changed;
 }
 
+const brokersById = remember((brokers: readonly BrokerView[]) => new Map(brokers.map((row) => [row.brokerId, row])));
+
 function marker(broker: BrokerView, view: FieldView): (place: Rect & { readonly key: string }) => FieldMark | null {
   const partitions = partitionsByKey(view.partitions);
-  const brokers = new Map(view.brokers.map((row) => [row.brokerId, row]));
+  const brokers = brokersById(view.brokers);
   const isDead = brokerLook(broker, view.truth) === 'dead';
   return ({ key, x, y, width, height }) => {
     const replica = replicaOn(broker, key);

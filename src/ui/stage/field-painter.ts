@@ -117,10 +117,13 @@ function frame(layer: Layer, { x, y, width, height }: Rect): void {
   layer.push({ x, y: y + line, width: line, height: height - 2 * line }, { x: x + width - line, y: y + line, width: line, height: height - 2 * line });
 }
 
+/** How wide the ring is, with its halo. */
+export const RING_PIXELS = 4;
+
 /** A ring around the partition in focus, cap and all. */
 export function paintRing(pen: Pen, rect: Rect, colors: FieldColors): void {
   for (const [color, width] of [
-    [colors.bg, 4],
+    [colors.bg, RING_PIXELS],
     [colors.ink, 1.8],
   ] as const) {
     pen.beginPath();
