@@ -158,7 +158,7 @@ test('a Worker that cannot even start stops the run and says which', async ({ pa
 });
 
 test('a run that never opened cannot be shared or saved, and that is said', async ({ page }) => {
-  await withSpoilt({ 'run-worker': `throw new Error('no such luck')` }, page, async () => {
+  await withSpoilt({ 'history-worker': `throw new Error('no such luck')` }, page, async () => {
     await expect(page.getByRole('alert')).toContainText('no such luck', { timeout: 60_000 });
     await page.getByRole('button', { name: 'Share' }).click();
     await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');

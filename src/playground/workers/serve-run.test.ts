@@ -15,7 +15,13 @@ vi.mock('./open-run.ts', () => ({
     const { branches, script, atUs } = await planOf({ kind: 'given', ...given }, null);
     const conductor = { nowUs: atUs, goTo: () => Promise.resolve({ ok: true }) };
     const keeping = { storage: 'memory', reason: null, arrived: () => Promise.reject(new Error('no such branch is kept')) };
-    return { live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null }, hash: '', resumed: false, passedOver: [], seated: Promise.resolve() };
+    return {
+      live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null },
+      hash: '',
+      resumed: false,
+      passedOver: [],
+      seated: Promise.resolve(),
+    };
   },
 }));
 

@@ -57,7 +57,13 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
-    const { live: run, hash, resumed, passedOver, seated } = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
+    const {
+      live: run,
+      hash,
+      resumed,
+      passedOver,
+      seated,
+    } = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
     live = run;
     pace.begin(earlyPlay ?? playsAtOnce(message.choice));
     port.post({ type: 'opened', status: statusOf(run), traceHash: hash, resumed, passedOver });

@@ -10,15 +10,21 @@ import { usePlayground } from './playground-context.tsx';
 export function useSampled<T>(selector: (state: PlaygroundState) => T, pace: Pace = 'sampled'): T {
   const kept = useRef<{ readonly sample: number | null; readonly value: T } | null>(null);
   return usePlayground((state) => {
-    const sample = pace !== 'exact' && playsOn(state) ? secondOf(state) : null;
+    const sample = pace === 'exact' ? null : secondOf(state);
     if (sample === null || kept.current?.sample !== sample) kept.current = { sample, value: selector(state) };
     return kept.current.value;
   });
 }
 
+/** The second that `useSampled` goes by; null while time stands still. */
+export function useSecond(): number | null {
+  return usePlayground(secondOf);
+}
+
 /** Counts the reader's seconds by the run's own, so that at 1× they turn with the clock. A run may be far slower than it was asked to be. */
-function secondOf({ view, status }: PlaygroundState): number {
-  return Math.floor(view.nowUs / 1_000_000 / (status?.reachedSpeed ?? status?.speed ?? 1));
+function secondOf(state: PlaygroundState): number | null {
+  const { view, status } = state;
+  return playsOn(state) ? Math.floor(view.nowUs / 1_000_000 / (status?.reachedSpeed ?? status?.speed ?? 1)) : null;
 }
 
 export type Pace = 'sampled' | 'exact';

@@ -77,7 +77,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
       before.scene.zoom === zoom.live.current &&
       before.scene.colors === colors.current;
     if (isSamePlace) {
-      // A frame that brings a new view has the clock and all else to draw, so it is left out, though not twice in a row.
+      // A frame that brings a new view has all else to render and draw, so it is left out, though not twice in a row.
       const isBusy = seen.current.view !== view && !seen.current.wasBusy;
       seen.current = { view, wasBusy: isBusy };
       if (isBusy || !catchUp(pool.current, { ...before.scene, view }, before.pictures)) frames.wake();

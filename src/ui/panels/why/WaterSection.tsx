@@ -4,8 +4,8 @@ import type { ReplicaRow } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { tellWater, WATER_WORDS } from '../../../projection/why/tell-water.ts';
 import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
-import { playsOn } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { useSecond } from '../../app/use-sampled.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
@@ -23,9 +23,9 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
     () => ({ facts: waterFacts({ brokers, topics, configs, run }, partition), offset: waterOf(rows, partition) }),
     [brokers, topics, configs, run, partition, rows],
   );
-  const isPlaying = usePlayground(playsOn);
-  const held = useHeld(now, isPlaying ? 'playing' : 'still');
-  return <HeldWater partitionKey={partition.key} held={held} isPlaying={isPlaying} />;
+  const second = useSecond();
+  const held = useHeld(now, second);
+  return <HeldWater partitionKey={partition.key} held={held} isPlaying={second !== null} />;
 }
 
 interface HeldWaterProps {

@@ -1,29 +1,24 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
-import { expect, test, vi } from 'vitest';
-import { HOLD_MS, useHeld } from './use-held.ts';
+import { expect, test } from 'vitest';
+import { useHeld } from './use-held.ts';
 
-function Shown({ offset, time }: { readonly offset: number; readonly time: 'playing' | 'still' }) {
-  return useHeld({ offset }, time).offset;
+function Shown({ offset, second }: { readonly offset: number; readonly second: number | null }) {
+  return useHeld({ offset }, second).offset;
 }
 
 test('[R15] while the run plays, what is told stays until it is read; paused, it is exact', () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  vi.useFakeTimers();
   const container = document.createElement('div');
   const root = createRoot(container);
-  const show = (offset: number, time: 'playing' | 'still'): string | null => {
-    act(() => root.render(<Shown offset={offset} time={time} />));
+  const show = (offset: number, second: number | null): string | null => {
+    act(() => root.render(<Shown offset={offset} second={second} />));
     return container.textContent;
   };
-  const wait = (): void => act(() => void vi.advanceTimersByTime(HOLD_MS));
-  expect([1, 2, 3].map((offset) => show(offset, 'playing'))).toEqual(['1', '1', '1']);
-  wait();
-  expect(container.textContent).toBe('3');
-  wait();
-  expect([3, 4, 5].map((offset) => show(offset, 'playing'))).toEqual(['3', '4', '4']);
-  expect([5, 6].map((offset) => show(offset, 'still'))).toEqual(['5', '6']);
+  expect([show(1, 10), show(2, 11), show(3, 13), show(3, 14)]).toEqual(['1', '1', '1', '3']);
+  expect([show(3, 18), show(4, 18), show(5, 19)]).toEqual(['3', '4', '4']);
+  expect([show(5, null), show(6, null)]).toEqual(['5', '6']);
+  expect([show(6, 30), show(7, 33), show(7, 34)]).toEqual(['6', '6', '7']);
   act(() => root.unmount());
-  vi.useRealTimers();
 });
