@@ -81,6 +81,7 @@ export const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Ext
     logEndOffset: 'number',
     sizeBytes: 'number',
     batchCrc: 'number',
+    sentCrc: 'number',
     producer: 'structure',
   },
   SegmentRolled: { ...replica, baseOffset: 'number' },
@@ -215,7 +216,7 @@ export const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Ext
   ZooKeeperSessionExpiring: { server: 'number', sessionId: 'text' },
   ZooKeeperSessionClosed: { server: 'number', sessionId: 'text', expired: 'flag', ephemerals: 'texts' },
 
-  RecordsAcknowledged: { ...byClient, acks: 'number', baseOffset: 'number', recordCount: 'number', values: 'texts', nodeId: 'number' },
+  RecordsAcknowledged: { ...byClient, acks: 'number', baseOffset: 'number', recordCount: 'number', values: 'texts', nodeId: 'number', sentCrc: 'number' },
   RecordsFailed: { ...byClient, recordCount: 'number', values: 'texts', error: 'text', message: 'text' },
   ProduceRetried: { ...byClient, error: 'text', attempt: 'number', recordCount: 'number' },
   ProducerReplaced: { client: 'text' },

@@ -270,6 +270,7 @@ function batchesOf(player: Player, brokerId: number, key: string): ShadowBatch[]
     endOffset: lastOffset(slice) + 1,
     leaderEpoch: partitionLeaderEpoch(slice),
     crc: storedCrc(slice),
+    sentCrc: storedCrc(slice),
     producer: null,
   }));
 }

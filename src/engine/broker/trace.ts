@@ -70,6 +70,8 @@ export type BrokerTrace =
       readonly logEndOffset: Offset;
       readonly sizeBytes: number;
       readonly batchCrc: number;
+      /** As it came: a leader that compresses a batch anew or stamps its time gives it another CRC. */
+      readonly sentCrc: number;
       /** Who sent it; null for a producer without idempotence. */
       readonly producer: BatchProducer | null;
     })

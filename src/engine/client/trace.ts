@@ -65,6 +65,8 @@ export type ClientTrace =
       readonly values: readonly string[];
       /** The broker that answered; with acks=0, the one that was sent to. */
       readonly nodeId: number;
+      /** CRC of the batch in the request that was answered: an answer itself names only offsets. */
+      readonly sentCrc: number;
     }
   | {
       readonly type: 'RecordsFailed';

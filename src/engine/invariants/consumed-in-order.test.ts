@@ -12,7 +12,7 @@ const elected = (leader: number, leaderEpoch: number, strategy: 'newPartition' |
 const LEADER = { brokerId: 1, ...ORDERS, role: 'leader', leaderEpoch: 0 } as const;
 const FOUR_RECORDS: readonly Event[] = [
   ...elected(1, 0, 'newPartition'),
-  { type: 'RecordsAppended', ...LEADER, baseOffset: 0, logEndOffset: 4, sizeBytes: 70, batchCrc: 1, producer: null },
+  { type: 'RecordsAppended', ...LEADER, baseOffset: 0, logEndOffset: 4, sizeBytes: 70, batchCrc: 1, sentCrc: 1, producer: null },
   { type: 'HighWatermarkAdvanced', ...LEADER, highWatermark: 4, previous: 0 },
 ];
 const READ_TWO: Event = {

@@ -29,9 +29,10 @@ const appends = (brokerId: number, leaderEpoch: number): Event => ({
   logEndOffset: 1,
   sizeBytes: 70,
   batchCrc: 10 * brokerId + leaderEpoch,
+  sentCrc: 10 * brokerId + leaderEpoch,
   producer: null,
 });
-const acknowledges = (nodeId: number): Event => ({
+const acknowledges = (nodeId: number, writtenInEpoch: number): Event => ({
   type: 'RecordsAcknowledged',
   client: 'p',
   ...ORDERS,
@@ -40,6 +41,7 @@ const acknowledges = (nodeId: number): Event => ({
   recordCount: 1,
   values: ['v'],
   nodeId,
+  sentCrc: 10 * nodeId + writtenInEpoch,
 });
 
 const cuts = (brokerId: number): Event => ({ type: 'LogTruncated', ...ORDERS, brokerId, from: 1, to: 0, leaderEpoch: 1, reason: 'divergingEpoch' });
@@ -51,13 +53,14 @@ function forfeitsOf(events: readonly Event[]): number {
 }
 
 test('[R5] a broker that has written anew at an offset answers twice for it, and one of the two is lost', () => {
-  const again = [leads(1, 0), appends(1, 0), leads(2, 1), cuts(1), leads(1, 2), appends(1, 2), acknowledges(1)];
-  expect([forfeitsOf(again), forfeitsOf([...again, acknowledges(1)])]).toEqual([0, 1]);
+  const again = [leads(1, 0), appends(1, 0), leads(2, 1), cuts(1), leads(1, 2), appends(1, 2)];
+  const answered = (...epochs: readonly number[]): number => forfeitsOf([...again, ...epochs.map((epoch) => acknowledges(1, epoch))]);
+  expect([answered(2), answered(0), answered(2, 0), answered(0, 2)]).toEqual([0, 1, 1, 1]);
 });
 
 test('[R5] what a deposed leader acknowledges with acks=1 is forfeited, and no loss; what its successor does is kept', () => {
   const checker = newChecker();
-  const events = [leads(1, 0), leads(2, 1), appends(1, 0), acknowledges(1), appends(2, 1), acknowledges(2)];
+  const events = [leads(1, 0), leads(2, 1), appends(1, 0), acknowledges(1, 0), appends(2, 1), acknowledges(2, 1)];
   events.forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
   expect(checker.ghosts).toMatchObject({ forfeits: [{ at: { atUs: 3 }, recordCount: 1 }], losses: [] });
 });
@@ -90,8 +93,15 @@ const ZOMBIE: Scenario = {
 const send = (client: string, value: string): Command => ({ type: 'produce', client, ...ORDERS, key: null, value });
 const OTHERS = ['zk1', 'b2', 'b3', 'careful'];
 
-/** Broker 1 is cut off from all but one producer, and broker 2 writes offsets 1 and 2 for the other; then come these commands, by their second. */
-function afterZombie(commands: readonly (readonly [number, Command])[]): { readonly acknowledged: readonly string[]; readonly forfeited: number } {
+type Timed = readonly (readonly [number, Command])[];
+
+const SUCCESSOR_WRITES: Timed = [
+  [36, send('careful', 'new 1')],
+  [50, send('careful', 'new 2')],
+];
+
+/** Broker 1 is cut off from all but one producer, and meanwhile broker 2 writes offsets 1 and 2 for the other; then come these commands, by their second. */
+function afterZombie(commands: Timed, meanwhile = SUCCESSOR_WRITES): { readonly acknowledged: readonly string[]; readonly forfeited: number } {
   const world = newWorld(ZOMBIE);
   const checker = newChecker();
   const acknowledged: string[] = [];
@@ -100,13 +110,8 @@ function afterZombie(commands: readonly (readonly [number, Command])[]): { reado
     const { event } = record;
     if (event.type === 'RecordsAcknowledged') acknowledged.push(`${event.baseOffset} ${event.values.join()}`);
   };
-  const before: typeof commands = [
-    [20, send('stale', 'kept')],
-    ...OTHERS.map((to) => [25, { type: 'cutLink', from: 'b1', to }] as const),
-    [36, send('careful', 'new 1')],
-    [50, send('careful', 'new 2')],
-  ];
-  for (const [atS, command] of [...before, ...commands]) {
+  const before: typeof commands = [[20, send('stale', 'kept')], ...OTHERS.map((to) => [25, { type: 'cutLink', from: 'b1', to }] as const)];
+  for (const [atS, command] of [...before, ...meanwhile, ...commands].toSorted(([a], [b]) => a - b)) {
     runUntil(world, atS * 1_000_000, { trace });
     expect(issueCommand(world, command)).toMatchObject({ ok: true });
   }
@@ -124,8 +129,8 @@ test('[R5] a zombie acknowledges offsets at which its successor has other record
   ).toEqual({ acknowledged: ['0 kept', '1 new 1', '2 new 2', '1 lost 1', '2 lost 2'], forfeited: 2 });
 });
 
-const healed = (atS: number): readonly (readonly [number, Command])[] => OTHERS.map((to) => [atS, { type: 'healLink', from: 'b1', to }]);
-const heldBack: readonly (readonly [number, Command])[] = [
+const healed = (atS: number): Timed => OTHERS.map((to) => [atS, { type: 'healLink', from: 'b1', to }]);
+const heldBack: Timed = [
   [56, { type: 'cutLink', from: 'b1', to: 'stale', oneWay: true }],
   [56, send('stale', 'lost')],
 ];
@@ -145,6 +150,21 @@ test('[R5] the word of a zombie arrives when it leads again', () => {
   const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), [74, { type: 'electLeaders', electionType: 'PREFERRED', ...ORDERS }], arrives]);
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });
+
+test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
+  '[R5] the word of a zombie arrives when it leads again and has written another record at that offset: %o',
+  (set) => {
+    const configured: Timed = Object.keys(set).length === 0 ? [] : [[21, { type: 'alterConfig', topic: 'orders', set }]];
+    const leadsAgain: Timed = [
+      [68, { type: 'electLeaders', electionType: 'PREFERRED', ...ORDERS }],
+      [74, send('careful', 'other')],
+    ];
+    expect(afterZombie([...heldBack, ...healed(57), ...leadsAgain, arrives], configured)).toEqual({
+      acknowledged: ['0 kept', '1 other', '1 lost'],
+      forfeited: 1,
+    });
+  },
+);
 
 test('[R5] nothing is lost where a topic is made anew, and another broker acknowledges the offsets that the old one had', () => {
   const { acknowledged, forfeited } = afterZombie([

@@ -10,9 +10,6 @@ type EventOf<Type> = Extract<TraceRecord['event'], { readonly type: Type }>;
 /**
  * Counts records that were acknowledged with acks=1 and that a later leader lacks. No promise is broken by that and no claim is relaxed, so they are
  * kept apart from the losses; the reader is told of both. It has to see an event before the shadow logs do: it keeps what they are about to drop.
- *
- * `Simplified:` an answer names offsets, not a batch. Where its broker has cut the batch off and, leading again, has written one of as many records at the
- * same offset, the loss is counted only once that one is acknowledged with acks=1 too.
  */
 export function noteForfeits(ghosts: Ghosts, record: TraceRecord): void {
   const { event } = record;
@@ -65,16 +62,19 @@ function onAcknowledged(ghosts: Ghosts, told: EventOf<'RecordsAcknowledged'>, re
   else known.kept.add(batch);
 }
 
-/** The batch that an answer is for: one that its broker wrote as the leader, and that no other answer was for. */
+/** The batch that an answer is for: one that its broker wrote as the leader, and that no other answer was for. It may have written another at that offset since. */
 function takeAcknowledged(ghosts: Ghosts, known: LeaderOnly, event: EventOf<'RecordsAcknowledged'>): ShadowBatch | null {
-  const { nodeId, baseOffset, recordCount } = event;
+  const { nodeId, baseOffset, sentCrc } = event;
   const inLog = batchAt(shadowLog(ghosts.logs, nodeId, event.topic, event.partition), baseOffset);
-  if (inLog?.baseOffset === baseOffset && sizeOf(inLog) === recordCount && isOpen(known, inLog, nodeId)) return inLog;
-  const name = `${nodeId} ${baseOffset}`;
-  const cut = known.cutOff.get(name);
-  if (cut === undefined || sizeOf(cut) !== recordCount) return null;
+  if (inLog?.baseOffset === baseOffset && inLog.sentCrc === sentCrc && isOpen(known, inLog, nodeId)) return inLog;
+  const name = cutName(nodeId, event);
+  const cut = known.cutOff.get(name) ?? null;
   known.cutOff.delete(name);
   return cut;
+}
+
+function cutName(brokerId: number, { baseOffset, sentCrc }: Pick<ShadowBatch, 'baseOffset' | 'sentCrc'>): string {
+  return `${brokerId} ${baseOffset} ${sentCrc}`;
 }
 
 /** Where logs are cleaned or deleted, batches cannot be compared; but one is missing all the same if a later leader began before it. */
@@ -91,7 +91,7 @@ function keepCutOff(ghosts: Ghosts, replica: Part & { readonly brokerId: number 
   if (known === undefined) return;
   const { brokerId, topic, partition } = replica;
   const log = shadowLog(ghosts.logs, brokerId, topic, partition);
-  for (const batch of log.slice(firstWithin(log, endOffset))) if (isOpen(known, batch, brokerId)) known.cutOff.set(`${brokerId} ${batch.baseOffset}`, batch);
+  for (const batch of log.slice(firstWithin(log, endOffset))) if (isOpen(known, batch, brokerId)) known.cutOff.set(cutName(brokerId, batch), batch);
 }
 
 /** Records that go with their topic are not lost. */

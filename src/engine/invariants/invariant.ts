@@ -89,7 +89,7 @@ export interface LeaderOnly {
   /** By epoch: who led, and where its log ended when it began. */
   readonly reigns: Map<number, { readonly leader: number; readonly startOffset: number }>;
   readonly kept: Set<ShadowBatch>;
-  /** What a broker wrote as the leader and has no more, while its answer may be on the way; by broker and base offset. */
+  /** What a broker wrote as the leader and has no more, while its answer may be on the way; by broker, base offset and CRC. */
   readonly cutOff: Map<string, ShadowBatch>;
 }
 

@@ -35,18 +35,18 @@ const leads = (brokerId: number, leaderEpoch: number, logEndOffset = 0): Told =>
   `b${brokerId}`,
   { type: 'BecameLeader', ...on(brokerId), topicId: 'first', leaderEpoch, isr: [1, 2, 3], logEndOffset, highWatermark: 0 },
 ];
-const appends = (brokerId: number, leaderEpoch: number, baseOffset: number, batchCrc = 100 + baseOffset, role: 'leader' | 'follower' = 'leader'): Told => [
-  `b${brokerId}`,
-  { type: 'RecordsAppended', ...on(brokerId), role, leaderEpoch, baseOffset, logEndOffset: baseOffset + 1, sizeBytes: 70, batchCrc, producer: null },
-];
+const appends = (brokerId: number, leaderEpoch: number, baseOffset: number, batchCrc = 100 + baseOffset, role: 'leader' | 'follower' = 'leader'): Told => {
+  const batch = { baseOffset, logEndOffset: baseOffset + 1, sizeBytes: 70, batchCrc, sentCrc: batchCrc, producer: null };
+  return [`b${brokerId}`, { type: 'RecordsAppended', ...on(brokerId), role, leaderEpoch, ...batch }];
+};
 const highWatermark = (brokerId: number, leaderEpoch: number, to: number, role: 'leader' | 'follower' = 'leader', previous = to - 1): Told => [
   `b${brokerId}`,
   { type: 'HighWatermarkAdvanced', ...on(brokerId), role, leaderEpoch, highWatermark: to, previous },
 ];
-const acknowledged = (baseOffset: number, acks: -1 | 1 = -1): Told => [
-  'p',
-  { type: 'RecordsAcknowledged', client: 'p', topic: 'orders', partition: 0, acks, baseOffset, recordCount: 1, values: ['v'], nodeId: 1 },
-];
+const acknowledged = (baseOffset: number, acks: -1 | 1 = -1): Told => {
+  const batch = { baseOffset, recordCount: 1, values: ['v'], sentCrc: 100 + baseOffset };
+  return ['p', { type: 'RecordsAcknowledged', client: 'p', topic: 'orders', partition: 0, acks, ...batch, nodeId: 1 }];
+};
 const consumed = (nextOffset: number, upTo: number): Told => [
   'c',
   {

@@ -16,11 +16,21 @@ function breaches(events: readonly Event[], timeOf = (i: number): number => i): 
 function appended(baseOffset: number, producer: Partial<BatchProducer> | null, count = 1): Event {
   const full = producer === null ? null : { producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: false, marker: null, ...producer };
   const offsets = { leaderEpoch: 0, baseOffset, logEndOffset: baseOffset + count };
-  return { type: 'RecordsAppended', brokerId: 1, ...ORDERS, role: 'leader', ...offsets, sizeBytes: 70, batchCrc: baseOffset, producer: full };
+  return {
+    type: 'RecordsAppended',
+    brokerId: 1,
+    ...ORDERS,
+    role: 'leader',
+    ...offsets,
+    sizeBytes: 70,
+    batchCrc: baseOffset,
+    sentCrc: baseOffset,
+    producer: full,
+  };
 }
 
 function acknowledged(baseOffset: number, ...values: readonly string[]): Event {
-  return { type: 'RecordsAcknowledged', client: 'p', ...ORDERS, acks: 1, baseOffset, recordCount: values.length, values, nodeId: 1 };
+  return { type: 'RecordsAcknowledged', client: 'p', ...ORDERS, acks: 1, baseOffset, recordCount: values.length, values, nodeId: 1, sentCrc: 0 };
 }
 
 const ID: Event = { type: 'ProducerIdAssigned', client: 'p', transactionalId: null, producerId: 7, producerEpoch: 0 };

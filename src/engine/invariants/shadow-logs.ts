@@ -6,6 +6,8 @@ export interface ShadowBatch {
   readonly endOffset: number;
   readonly leaderEpoch: number;
   readonly crc: number;
+  /** As it came to this replica; at the leader that wrote it, by what its producer knows it. */
+  readonly sentCrc: number;
   readonly producer: BatchProducer | null;
 }
 
@@ -32,7 +34,8 @@ export function applyToShadowLogs(logs: ShadowLogs, event: BrokerTrace): void {
     case 'RecordsAppended': {
       const key = replicaKey(event.brokerId, event.topic, event.partition);
       const log = logs.replicas.get(key) ?? [];
-      log.push({ baseOffset: event.baseOffset, endOffset: event.logEndOffset, leaderEpoch: event.leaderEpoch, crc: event.batchCrc, producer: event.producer });
+      const { baseOffset, logEndOffset: endOffset, leaderEpoch, batchCrc: crc, sentCrc, producer } = event;
+      log.push({ baseOffset, endOffset, leaderEpoch, crc, sentCrc, producer });
       logs.replicas.set(key, log);
       return;
     }

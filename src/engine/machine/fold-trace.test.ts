@@ -4,7 +4,7 @@ import type { Draft } from './draft.ts';
 import { foldEffect } from './fold-trace.ts';
 import type { ProcessTrace } from './process-kinds.ts';
 
-/** The words of a trace event, by the rule: its name, then every field in order, of the values of records their lengths. The `nodeId` of an acknowledgement counts with its packet. */
+/** The words of a trace event, by the rule: its name, then every field in order, of the values of records their lengths. The `nodeId` of an acknowledgement counts with its packet, a `sentCrc` with its batch. */
 function wordsOf(event: ProcessTrace): number[] {
   const wordsOfValue = (value: unknown): number[] => {
     if (typeof value === 'string') return [hashString(value)];
@@ -14,7 +14,7 @@ function wordsOf(event: ProcessTrace): number[] {
     return value > 2147483647 || value < -2147483648 ? [value | 0, Math.floor(value / 4294967296) | 0] : [value | 0];
   };
   const wordsOfField = ([name, value]: [string, unknown]): number[] =>
-    name === 'nodeId' ? [] : name === 'values' ? (value as string[]).map((text) => text.length) : wordsOfValue(value);
+    name === 'nodeId' || name === 'sentCrc' ? [] : name === 'values' ? (value as string[]).map((text) => text.length) : wordsOfValue(value);
   return [hashString(event.type), ...Object.entries(event).flatMap(wordsOfField)];
 }
 
@@ -40,6 +40,7 @@ describe('trace hash', () => {
       logEndOffset: 42,
       sizeBytes: 180,
       batchCrc: 3_057_144_490,
+      sentCrc: 8,
       producer: null,
     },
     {
@@ -51,6 +52,7 @@ describe('trace hash', () => {
       logEndOffset: 5_000_000_009,
       sizeBytes: 70,
       batchCrc: 9,
+      sentCrc: 9,
       producer: { producerId: 7, producerEpoch: 0, baseSequence: 3, isTransactional: false, marker: null },
     },
     { type: 'HighWatermarkAdvanced', ...replica, role: 'follower', leaderEpoch: 3, highWatermark: 4_294_967_296, previous: 17 },
@@ -64,6 +66,7 @@ describe('trace hash', () => {
       recordCount: 2,
       values: ['v-1', 'a value of more than two dozen letters'],
       nodeId: 2,
+      sentCrc: 8,
     },
     {
       type: 'RecordsConsumed',

@@ -128,7 +128,7 @@ function foldEvent(draft: Draft, event: ProcessTrace): void {
   }
 }
 
-/** What `foldFields` would fold, field by field in the order in which `traceAppend` writes them. */
+/** What `foldFields` would fold, field by field in the order in which `traceAppend` writes them. `sentCrc` is left out: `batchCrc` comes of it. */
 function foldAppended(draft: Draft, event: Extract<ProcessTrace, { type: 'RecordsAppended' }>): void {
   fold(draft, APPENDED);
   fold(draft, APPENDED);
@@ -156,7 +156,7 @@ function foldWatermark(draft: Draft, event: Extract<ProcessTrace, { type: 'HighW
   foldNumber(draft, event.previous);
 }
 
-/** As `foldAppended`, for the producer's `complete`. Its `nodeId` is left out: the packet has folded who answered or was sent to. */
+/** As `foldAppended`, for the producer's `complete`. `nodeId` and `sentCrc` are left out: the packet has folded who answered, the append what. */
 function foldAcknowledged(draft: Draft, event: Extract<ProcessTrace, { type: 'RecordsAcknowledged' }>): void {
   fold(draft, ACKNOWLEDGED);
   fold(draft, ACKNOWLEDGED);

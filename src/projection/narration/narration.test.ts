@@ -75,7 +75,16 @@ describe('sentences', () => {
   });
 
   test('[R3] with acks=0 nobody says where a record is, so no offset is told', () => {
-    const acknowledged = { type: 'RecordsAcknowledged', client: 'p', topic: 'orders', partition: 0, recordCount: 1, values: ['a'], nodeId: 1 } as const;
+    const acknowledged = {
+      type: 'RecordsAcknowledged',
+      client: 'p',
+      topic: 'orders',
+      partition: 0,
+      recordCount: 1,
+      values: ['a'],
+      nodeId: 1,
+      sentCrc: 1,
+    } as const;
     const tell = (language: 'en' | 'ko', acks: 0 | 1, baseOffset: number): string =>
       plainText(narrate(language, { host: 'p', event: { ...acknowledged, acks, baseOffset } }));
     expect(tell('en', 0, -1)).toBe('p: 1 record for orders-0 sent; with acks=0 nobody says whether it arrived.');
@@ -106,6 +115,7 @@ describe('what is told', () => {
         logEndOffset: 1,
         sizeBytes: 9,
         batchCrc: 1,
+        sentCrc: 1,
         producer: null,
       }),
     ).toBe('quiet');

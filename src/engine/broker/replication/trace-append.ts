@@ -16,12 +16,13 @@ import type { BrokerScope } from '../contract.ts';
 import type { BatchProducer } from '../trace.ts';
 import { onReplica, type Partition } from './partition.ts';
 
-/** One event a batch, as replicas append the same batches in other portions. */
-export function traceAppend(partition: Partition, info: AppendInfo, brokerId: BrokerId, scope: BrokerScope): void {
+/** One event a batch, as replicas append the same batches in other portions. `sent`: the one batch of a Produce request, as it came. */
+export function traceAppend(partition: Partition, info: AppendInfo, brokerId: BrokerId, scope: BrokerScope, sent?: Uint8Array): void {
   const role = partition.role.kind === 'leader' ? 'leader' : 'follower';
   if (info.rolledTo !== null)
     scope.effects.push({ type: 'trace', event: { type: 'SegmentRolled', ...onReplica(partition, brokerId), baseOffset: info.rolledTo } });
   for (const batch of info.batches) {
+    const batchCrc = storedCrc(batch);
     scope.effects.push({
       type: 'trace',
       event: {
@@ -34,7 +35,8 @@ export function traceAppend(partition: Partition, info: AppendInfo, brokerId: Br
         baseOffset: baseOffset(batch),
         logEndOffset: lastOffset(batch) + 1,
         sizeBytes: batch.length,
-        batchCrc: storedCrc(batch),
+        batchCrc,
+        sentCrc: sent === undefined ? batchCrc : storedCrc(sent),
         producer: producerOf(batch),
       },
     });

@@ -133,7 +133,7 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
     };
     return { state: putPartition(state, written), status: refusedStatus(produce, key, refusal), appended: null };
   }
-  traceAppend(written, result.info, state.identity.brokerId, scope);
+  traceAppend(written, result.info, state.identity.brokerId, scope, data.records?.[0]);
   const advanced = maybeIncrementLeaderHighWatermark(written, replicationFacts(state), scope);
   const status = appendedStatus(produce, key, result.info, acks);
   return { state: putPartition(state, advanced), status, appended: { key, highWatermarkMoved: advanced !== written } };

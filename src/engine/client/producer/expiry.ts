@@ -45,7 +45,8 @@ export function takeExpiredInFlight(work: Work): Expired {
     const gone = request.batches.filter((batch) => nowUs - batch.createdUs >= limitUs);
     for (const batch of gone) expired.push(batch);
     const noted = [...request.expired, ...gone.map((batch) => ({ batch, sequence: sequenceOf(work, batch) }))];
-    work.state.requests = mapSet(work.state.requests, tag, { nodeId: request.nodeId, batches: left, expired: noted });
+    const crcs = request.batches.flatMap((batch, i) => (left.includes(batch) ? (request.crcs[i] ?? []) : []));
+    work.state.requests = mapSet(work.state.requests, tag, { nodeId: request.nodeId, batches: left, crcs, expired: noted });
   }
   return { expired, nextUs };
 }

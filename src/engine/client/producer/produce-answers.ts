@@ -15,11 +15,20 @@ import type { ProducerException } from './transaction-manager.ts';
 
 /** What becomes of the batches of a request (Sender.handleProduceResponse, completeBatch). */
 
-interface Refusal {
+/** Where a batch was sent, and its CRC on that way. */
+interface Sent {
+  readonly nodeId: number;
+  readonly sentCrc: number;
+}
+
+interface Refusal extends Sent {
   readonly error: ErrorName;
   readonly message: string | null;
   readonly logStartOffset: number;
-  readonly nodeId: number;
+}
+
+function sentAt({ nodeId, crcs }: ProducerRequest, place: number): Sent {
+  return { nodeId, sentCrc: crcs[place] ?? -1 };
 }
 
 function takeRequest(work: Work, tag: string): ProducerRequest | undefined {
@@ -40,14 +49,14 @@ function unmute(work: Work, batch: ProducerBatch): void {
 /** acks=0: what was handed to the network counts as sent, with no offset. */
 export function onSentWithoutAck(work: Work, tag: string): void {
   const request = takeRequest(work, tag);
-  if (request !== undefined) for (const batch of request.batches) complete(work, batch, request, -1);
+  if (request !== undefined) request.batches.forEach((batch, i) => complete(work, batch, sentAt(request, i), -1));
 }
 
 export function onRequestLost(work: Work, tag: string, error: 'REQUEST_TIMED_OUT' | 'NETWORK_EXCEPTION'): void {
   const request = takeRequest(work, tag);
   if (request === undefined) return;
   const message = `Disconnected from node ${request.nodeId}${error === 'REQUEST_TIMED_OUT' ? ' due to timeout' : ''}`;
-  for (const batch of request.batches) onRefused(work, batch, { error, message, logStartOffset: -1, nodeId: request.nodeId });
+  request.batches.forEach((batch, i) => onRefused(work, batch, { error, message, logStartOffset: -1, ...sentAt(request, i) }));
 }
 
 export function onProduced(work: Work, tag: string, response: ProduceResponse): void {
@@ -60,18 +69,18 @@ export function onProduced(work: Work, tag: string, response: ProduceResponse): 
     const answer = answers.get(queueKey(batch.topic, batch.partition));
     if (answer?.errorCode === 0) onBatchCompleted(work, batch, { baseOffset: answer.baseOffset, expired: sequence });
   }
-  for (const batch of request.batches) {
+  for (const [i, batch] of request.batches.entries()) {
     const answer = answers.get(queueKey(batch.topic, batch.partition));
     const error = answer === undefined ? 'UNKNOWN_SERVER_ERROR' : errorName(answer.errorCode);
-    if (error === 'NONE') complete(work, batch, request, answer?.baseOffset ?? -1);
-    else onRefused(work, batch, { error, message: answer?.errorMessage ?? null, logStartOffset: answer?.logStartOffset ?? -1, nodeId: request.nodeId });
+    if (error === 'NONE') complete(work, batch, sentAt(request, i), answer?.baseOffset ?? -1);
+    else onRefused(work, batch, { error, message: answer?.errorMessage ?? null, logStartOffset: answer?.logStartOffset ?? -1, ...sentAt(request, i) });
     const tellsLeader = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH';
     if (tellsLeader && answer !== undefined) news.push({ topic: batch.topic, partition: batch.partition, ...answer.currentLeader });
   }
   takeLeaders(work, news, response.nodeEndpoints);
 }
 
-function complete(work: Work, batch: ProducerBatch, { nodeId }: { readonly nodeId: number }, baseOffset: number): void {
+function complete(work: Work, batch: ProducerBatch, { nodeId, sentCrc }: Sent, baseOffset: number): void {
   const { config, settings } = work.state;
   const values = valuesOf(batch);
   onBatchCompleted(work, batch, { baseOffset });
@@ -89,6 +98,7 @@ function complete(work: Work, batch: ProducerBatch, { nodeId }: { readonly nodeI
       recordCount: values.length,
       values,
       nodeId,
+      sentCrc,
     },
   });
 }

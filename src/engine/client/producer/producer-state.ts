@@ -143,6 +143,8 @@ export interface ProducerBatch {
 export interface ProducerRequest {
   readonly nodeId: number;
   readonly batches: readonly ProducerBatch[];
+  /** Of `batches`, as they were sent. */
+  readonly crcs: readonly number[];
   /** Batches of this request that have expired meanwhile, with the sequences that they had. */
   readonly expired: readonly ExpiredBatch[];
 }

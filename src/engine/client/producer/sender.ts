@@ -4,7 +4,7 @@ import { backoffEndUs, canSend, connectNode } from '../../network-client/connect
 import { isReady, queueRequest } from '../../network-client/network-client.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { produceRequest, produceRequestPartitionProduceData, produceRequestTopicProduceData } from '../../protocol/generated/produce-request.ts';
-import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch } from '../../protocol/record-batch.ts';
+import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
 import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
 import { METADATA_TAG, nextUpdateUs } from '../shared/metadata.ts';
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
@@ -112,25 +112,20 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
   const node = state.metadata.brokers.find((broker) => broker.nodeId === nodeId);
   if (node === undefined) return;
   const tag = `produce-${batches.map((batch) => `${batch.id}.${batch.attempts}`).join('-')}`;
-  const topics = new Map<string, ProducerBatch[]>();
-  for (const batch of batches) topics.set(batch.topic, [...(topics.get(batch.topic) ?? []), batch]);
+  const topics = new Map<string, ReturnType<typeof produceRequestPartitionProduceData>[]>();
+  const crcs: number[] = [];
+  for (const batch of batches) {
+    const bytes = encodeBatch(work, batch);
+    crcs.push(storedCrc(bytes));
+    topics.set(batch.topic, [...(topics.get(batch.topic) ?? []), produceRequestPartitionProduceData({ index: batch.partition, records: [bytes] })]);
+  }
   const body = produceRequest({
     acks: state.settings.acks,
     timeoutMs: state.settings.requestTimeoutMs,
     transactionalId: state.settings.transactionalId,
-    topicData: [...topics].map(([name, parts]) =>
-      produceRequestTopicProduceData({
-        name,
-        partitionData: parts.map((batch) =>
-          produceRequestPartitionProduceData({
-            index: batch.partition,
-            records: [encodeBatch(work, batch)],
-          }),
-        ),
-      }),
-    ),
+    topicData: [...topics].map(([name, partitionData]) => produceRequestTopicProduceData({ name, partitionData })),
   });
-  work.state.requests = mapSet(state.requests, tag, { nodeId, batches, expired: [] });
+  work.state.requests = mapSet(state.requests, tag, { nodeId, batches, crcs, expired: [] });
   takeNetwork(
     work,
     queueRequest(work.state.net, { node, api: 'Produce', version: LATEST_VERSIONS.Produce, body, tag, expectsResponse: state.settings.acks !== 0 }, scope),
