@@ -122,6 +122,13 @@ test('nothing serious in what only a run fills: Why?, a message, the flow, the p
   await expectNothingSerious(page, { part: 'main', filled: 'text=killed here' });
 });
 
+test('nothing serious where records are lost: their mark is no button within a button', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openMoment(page, 'acks1-loses-data?t=47s');
+  await expectNothingSerious(page, { part: 'main', filled: '.lost-mark' });
+  await expectNothingSerious(page, { part: '.side', filled: '.lost-mark' });
+});
+
 test('nothing serious in Korean, in a lesson, on the map of lessons, and embedded', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/?lang=ko&theme=dark#/1/lesson/high-watermark?seed=7');

@@ -73,6 +73,40 @@ test('Why? of a lost record is answered while the broker that had it is still de
   expect(await sharedLink(page)).toContain('&why=lost:payments-0&');
 });
 
+test('the mark of lost records asks Why?, on the stage and in the lens, by pointer and by keyboard', async ({ page }) => {
+  await openMoment(page, 'acks1-loses-data?t=47s');
+  const mark = page.getByRole('group', { name: 'Cluster' }).getByRole('button', { name: 'Why were records lost? payments-0, 1 lost' });
+  const panel = page.getByRole('tabpanel');
+  for (const ask of [
+    () => mark.click(),
+    () => mark.press('Enter'),
+    () => panel.getByText('1 lost', { exact: true }).click(),
+    () => panel.getByRole('button', { name: 'Why? payments-0, 1 lost' }).press('Enter'),
+  ]) {
+    await ask();
+    await expect(answer(page).getByRole('heading')).toHaveText('Why is the record at offset 4 of payments-0 lost?');
+    await expect(page.getByRole('menu')).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect(answer(page)).toBeHidden();
+  }
+});
+
+test('a partition that has lost records twice offers each loss, and a link carries which one is asked', async ({ page }) => {
+  const send = 'produce(client=producer-1;topic=payments;partition=0;value=again)';
+  const again = ['100s:cutLink(from=b1;to=b2)', `100s:${send}`, '103s:powerOff(machine=b2)'];
+  await openMoment(page, `acks1-loses-data?do=${again.join('&do=')}&why=lost:payments-0&t=120s`);
+  const losses = answer(page).getByRole('group', { name: 'Each loss has its own cause' }).getByRole('button');
+  await expect(losses).toHaveText([/^00:4\d.*1 lost$/, /^01:[45]\d.*1 lost$/]);
+  await expect(losses.first()).toHaveAttribute('aria-pressed', 'true');
+  await expect(answer(page).getByRole('list')).toContainText('Broker 1 was killed');
+  await losses.last().press('Enter');
+  await expect(answer(page).getByRole('list')).toContainText('Broker 2 lost power');
+  await expect(losses.last()).toHaveAttribute('aria-pressed', 'true');
+  const link = await sharedLink(page);
+  await openMoment(page, link.slice(link.indexOf('#/1/') + '#/1/'.length));
+  await expect(answer(page).getByRole('list')).toContainText('Broker 2 lost power');
+});
+
 test('Why? of an idle consumer counts members and partitions; a sentence leads to its message, which says its version', async ({ page }) => {
   await openMoment(page, 'one-consumer-too-many?t=50s');
   await choose(page, 'consumer consumer-4', /^Why\?/);

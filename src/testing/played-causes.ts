@@ -31,7 +31,53 @@ export function played(untilS: number, commands: readonly (readonly [number, Com
   return run;
 }
 
+/** A cluster of one broker, whose producer's records are so large that some of them are only in the page cache. */
+export const ONLY_COPY: Partial<ClusterSpec> = {
+  brokers: [{ brokerId: 1 }],
+  topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
+  producers: [{ name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } }],
+};
+
+/** That broker loses the end of its log with its power, and comes back to a producer that sends nothing again. */
+export function playedPowerCut(untilS: number, parts: Partial<ClusterSpec> = {}): AskedRun {
+  return played(
+    untilS,
+    [
+      [33, kill('p')],
+      [35.5, powerOff('b1')],
+      [37, start('b1')],
+    ],
+    { ...ONLY_COPY, ...parts },
+  );
+}
+
+/** The producer `p`, with two records a second and these configs. */
+export function producerWith(configs: Readonly<Record<string, string>>): ClusterSpec['producers'] {
+  return [{ name: 'p', config: { ...steadyProducer(2), configs } }];
+}
+
+export const ACKS_1 = { acks: '1', 'enable.idempotence': 'false' };
+
+export const cut = (from: string, to: string): Command => ({ type: 'cutLink', from, to });
+export const heal = (from: string, to: string): Command => ({ type: 'healLink', from, to });
+export const kill = (machine: string): Command => ({ type: 'killProcess', machine });
+export const stop = (machine: string): Command => ({ type: 'stopProcess', machine });
+export const start = (machine: string): Command => ({ type: 'start', machine });
+export const powerOff = (machine: string): Command => ({ type: 'powerOff', machine });
+
+/** What kind each sentence of an answer is: the type of its fact, or of its event. */
+export function types({ steps }: WhyAnswer): readonly string[] {
+  return steps.map(({ fact }) => (fact.type === 'event' ? fact.event.type : fact.type));
+}
+
 /** The sentences of an answer. */
 export function told({ steps }: WhyAnswer, language: Language = 'en'): readonly string[] {
   return steps.map(({ fact }) => plainText(tellFact(language, fact)).replaceAll('\u00a0', ' '));
+}
+
+/** The APIs of the messages that an answer leads to. Throws unless each of its events happened, and each message was sent. */
+export function linked(run: AskedRun, { steps }: WhyAnswer): readonly string[] {
+  for (const { fact, event, message } of steps)
+    if (event === null || !run.hasStep(event) || (message !== null && !run.hasMessage(message.id))) throw new Error(`${JSON.stringify(fact)} leads nowhere.`);
+  return steps.flatMap(({ message }) => message?.api ?? []);
 }

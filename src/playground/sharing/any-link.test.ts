@@ -61,6 +61,7 @@ const lookArbitrary: fc.Arbitrary<SharedLook> = fc.record(
       fc.record({ kind: fc.constantFrom('controller' as const, 'quorum' as const) }),
       fc.record({ kind: fc.constantFrom('event' as const, 'message' as const), id: fc.maxSafeNat() }),
       fc.record({ kind: fc.constantFrom('leader' as const, 'highWatermark' as const, 'lost' as const), key: name }),
+      fc.record({ kind: fc.constant('lost' as const), key: name, nth: fc.integer({ min: 1, max: 99 }) }),
       fc.record({ kind: fc.constant('replica' as const), key: name, brokerId: fc.nat(1000) }),
       fc.record({ kind: fc.constant('machine' as const), host: name }),
     ),

@@ -151,6 +151,7 @@ describe('readable links', () => {
     ['#/1/first-look?select=', 22, /is empty/],
     ['#/1/first-look?why=controller:1', 29, /such as controller, leader:orders-0/],
     ['#/1/first-look?why=replica:orders-0', 35, /such as controller/],
+    ['#/1/first-look?why=lost:orders-0:last', 33, /a whole number/],
     ['#/1/first-look?why=god:orders-0', 19, /no a question named "god"/],
     ['#/1/first-look?branch=what-if&t=9s', 22, /such as what-if@12.5s/],
     ['#/1/first-look?branch=what-if@10s&t=9s', 22, /begins after the moment/],
@@ -236,6 +237,18 @@ describe('compressed links', () => {
     }));
     expect(encodeLink({ ...RUN, commands: many })).toMatchObject({ ok: false, reason: expect.stringMatching(/characters; at most 65536/) });
     expect(decodeLink(`#/1/${'a'.repeat(LINK_LIMITS.chars)}`)).toMatchObject({ ok: false, position: LINK_LIMITS.chars });
+  });
+
+  test('[R6] a link holds 10,000 commands, and one more is refused by whoever writes it and whoever reads it', () => {
+    const having = (length: number): SharedRun => ({
+      ...RUN,
+      commands: Array.from({ length }, () => ({ atUs: 1, command: { type: 'start', machine: 'b1' } })),
+    });
+    const encoded = encodeLink(having(10_000));
+    expect(encoded.ok && decodeLink(encoded.link).ok).toBe(true);
+    const refused = { ok: false, reason: expect.stringMatching(/10000/) };
+    expect(encodeLink(having(10_001))).toMatchObject(refused);
+    expect(decodeLink(`#/1/~${writePacked(having(10_001), 'first-look')}`)).toMatchObject(refused);
   });
 
   test('[R6] a link leads to the first two hours and no further; its commands may come later', () => {

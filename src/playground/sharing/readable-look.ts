@@ -89,7 +89,7 @@ function readSelected(value: string, position: number): unknown {
   return { kind: 'link', a: unescapeText(value.slice(0, comma), position), b: unescapeText(value.slice(comma + 1), position + comma + 1) };
 }
 
-/** `highWatermark:orders-0`, `replica:orders-0:3`, `event:12`, `controller`. */
+/** `highWatermark:orders-0`, `replica:orders-0:3`, `lost:orders-0:2`, `event:12`, `controller`. */
 function writeWhy(question: WhyQuestion): string | null {
   switch (question.kind) {
     case 'controller':
@@ -100,9 +100,11 @@ function writeWhy(question: WhyQuestion): string | null {
       return `${question.kind}:${question.id}`;
     case 'machine':
       return joined(':', question.kind, question.host);
-    case 'replica': {
-      const replica = joined(':', question.kind, question.key);
-      return replica === null ? null : `${replica}:${question.brokerId}`;
+    case 'replica':
+    case 'lost': {
+      const partition = joined(':', question.kind, question.key);
+      const which = question.kind === 'lost' ? question.nth : question.brokerId;
+      return partition === null || which === undefined ? partition : `${partition}:${which}`;
     }
     default:
       return joined(':', question.kind, question.key);
@@ -110,14 +112,15 @@ function writeWhy(question: WhyQuestion): string | null {
 }
 
 function readWhy(value: string, position: number): unknown {
-  const [kind = '', about = '', brokerId] = value.split(':');
+  const [kind = '', about = '', which] = value.split(':');
   const at = position + kind.length + 1;
   if (kind === 'controller' || kind === 'quorum') return value === kind ? { kind } : refuseMore(value, position + kind.length);
   if (kind === 'event' || kind === 'message') return { kind, id: readWhole(value.slice(kind.length + 1), at) };
   const name = unescapeText(about, at);
-  if (kind === 'replica' && brokerId === undefined) return refuseMore(value, position + value.length);
-  if (kind === 'replica') return { kind, key: name, brokerId: readWhole(value.slice(kind.length + about.length + 2), at + about.length + 1) };
-  if (brokerId !== undefined) return refuseMore(value, at + about.length);
+  if (kind === 'replica' && which === undefined) return refuseMore(value, position + value.length);
+  if ((kind === 'replica' || kind === 'lost') && which !== undefined)
+    return { kind, key: name, [kind === 'lost' ? 'nth' : 'brokerId']: readWhole(value.slice(kind.length + about.length + 2), at + about.length + 1) };
+  if (which !== undefined) return refuseMore(value, at + about.length);
   return kind === 'machine' ? { kind, host: name } : { kind, key: name };
 }
 

@@ -2,14 +2,13 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { consumerOf } from '../../playground/scenarios/building-blocks.ts';
 import type { AskedRun } from '../../testing/asked-run.ts';
-import { played, told } from '../../testing/played-causes.ts';
+import { kill, played, told } from '../../testing/played-causes.ts';
 import type { Language } from '../narration/sentence.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const KILLED = 'Broker 1 was killed (SIGKILL).';
 const create = (topic: string, replicationFactor = 1): Command => ({ type: 'createTopic', topic, partitionCount: 1, replicationFactor });
 const elect = (electionType: 'PREFERRED' | 'UNCLEAN'): Command => ({ type: 'electLeaders', electionType, ...ORDERS });
-const kill = (machine: string): Command => ({ type: 'killProcess', machine });
 
 /** Why the command of that second was refused. */
 function why(run: AskedRun, atS: number, language: Language = 'en'): readonly string[] {

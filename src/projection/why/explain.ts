@@ -6,6 +6,7 @@ import { explainConsumer } from './consumer-rules.ts';
 import { causesOfEvent, eventStep, factStep, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
 import { partitionOf } from './evidence.ts';
 import { fencedProducer, isFence, staleBroker, staleController, staleLeader } from './fence-rules.ts';
+import { ineligibleReplica } from './ineligible-rule.ts';
 import { explainReplica } from './isr-rules.ts';
 import { explainLeader, quorumSteps } from './leader-rules.ts';
 import { explainMessage } from './message-rule.ts';
@@ -20,7 +21,7 @@ import type { Explained, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
 /** The answer to Why?, of the moment at which the world stands. Null when there is no such thing any more. */
 export function explain(inquiry: Inquiry, question: WhyQuestion): WhyAnswer | null {
   const explained = answerTo(inquiry, question);
-  return explained === null ? null : { question, atUs: inquiry.world.nowUs, subject: explained.subject, steps: shorten(explained.steps) };
+  return explained === null ? null : { question, atUs: inquiry.world.nowUs, ...explained, steps: shorten(explained.steps) };
 }
 
 function answerTo(inquiry: Inquiry, question: WhyQuestion): Explained | null {
@@ -37,10 +38,8 @@ function answerTo(inquiry: Inquiry, question: WhyQuestion): Explained | null {
       if (question.kind === 'replica') return explainReplica(inquiry, partition, question.brokerId);
       return question.kind === 'leader' ? explainLeader(inquiry, partition) : explainWater(inquiry, partition);
     }
-    case 'lost': {
-      const loss = inquiry.view.losses.find(({ key }) => key === question.key);
-      return loss === undefined ? null : explainLoss(inquiry, loss);
-    }
+    case 'lost':
+      return explainLoss(inquiry, question);
     case 'machine':
       return explainMachine(inquiry, question.host);
     case 'message':
@@ -69,7 +68,7 @@ function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
       return { subject, steps: orOrdinary(inquiry, record, rule(inquiry, record as RecordOf<'ControlRequestRefused'>)) };
     }
     case 'IsrChangeRefused': {
-      const steps = staleLeader(inquiry, record as RecordOf<'IsrChangeRefused'>);
+      const steps = (event.error === 'INELIGIBLE_REPLICA' ? ineligibleReplica : staleLeader)(inquiry, record as RecordOf<'IsrChangeRefused'>);
       if (steps.length > 0) return { subject, steps };
       break;
     }

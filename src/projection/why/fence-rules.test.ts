@@ -1,18 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { controllerFirst, producerByHand, steadyProducer } from '../../playground/scenarios/building-blocks.ts';
+import { controllerFirst, producerByHand } from '../../playground/scenarios/building-blocks.ts';
 import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
 import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
-import { played, told } from '../../testing/played-causes.ts';
+import { ACKS_1, linked, played, producerWith, told } from '../../testing/played-causes.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellSubject } from './tell-why.ts';
-import type { WhyAnswer } from './why-view.ts';
-
-/** The APIs of the messages that an answer leads to; each of its events happened, and each message was sent. */
-function linked(run: AskedRun, { steps }: WhyAnswer): readonly string[] {
-  for (const { event, message } of steps) expect(event !== null && run.hasStep(event) && (message === null || run.hasMessage(message.id))).toBe(true);
-  return steps.flatMap(({ message }) => message?.api ?? []);
-}
 
 test('[R3] [R10] behind a stale controller epoch stands what ended that controller', () => {
   const run = askedRun(zombieController);
@@ -66,7 +59,7 @@ test.each([{}, { isrWriter: 'leader' }] as const)('[R10] the ISR of a deposed le
       // One that asks no controller would hear from it too soon.
       ...('isrWriter' in features ? [[45, { type: 'cutLink', from: 'b3', to: 'b1' }] as const] : []),
     ],
-    { features, producers: [{ name: 'p', config: { ...steadyProducer(2), configs: { acks: '1', 'enable.idempotence': 'false' } } }] },
+    { features, producers: producerWith(ACKS_1) },
   );
   const answer = run.askEvent('IsrChangeRefused');
   expect([told(answer)[0], told(answer)[1], told(answer).at(-1)]).toEqual([

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
 import { acks1LosesData } from '../../playground/scenarios/acks1-loses-data.ts';
-import { producerByHand, steadyProducer } from '../../playground/scenarios/building-blocks.ts';
+import { producerByHand } from '../../playground/scenarios/building-blocks.ts';
 import { askedRun } from '../../testing/asked-run.ts';
-import { played, told } from '../../testing/played-causes.ts';
+import { ACKS_1, cut, heal, kill, linked, ONLY_COPY, played, playedPowerCut, powerOff, producerWith, start, told } from '../../testing/played-causes.ts';
 
 const LOST = { kind: 'lost', key: 'orders-0' } as const;
-const ACKS_1 = { acks: '1', 'enable.idempotence': 'false' };
 const PAIR = { topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } };
 
 test('[R3] [R8] a lost record is explained before anybody has cut it off', () => {
@@ -26,24 +26,12 @@ test('[R3] [R8] a lost record is explained before anybody has cut it off', () =>
 });
 
 test('[R8] the only copy goes with the page cache: the power cut is told, not a start that failed after it', () => {
-  const run = played(
-    55,
-    [
-      [33, { type: 'killProcess', machine: 'p' }],
-      [35.5, { type: 'powerOff', machine: 'b1' }],
-      [37, { type: 'start', machine: 'b1' }],
-    ],
-    {
-      brokers: [{ brokerId: 1 }],
-      topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
-      producers: [{ name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } }],
-    },
-  );
+  const run = playedPowerCut(55);
   expect(told(run.ask(LOST))).toEqual([expect.stringContaining('had lost its copy'), 'Broker 1 lost power.', expect.stringContaining('(acks=all)')]);
 });
 
 test('[R4] [R8] behind what a deposed leader acknowledged stands what deposed it', () => {
-  const run = played(40, [[25, { type: 'cutLink', from: 'b1', to: 'zk1' }]], { producers: [{ name: 'p', config: { ...steadyProducer(2), configs: ACKS_1 } }] });
+  const run = played(40, [[25, cut('b1', 'zk1')]], { producers: producerWith(ACKS_1) });
   expect(told(run.ask(LOST)).at(-1)).toMatch(/^The cable between (broker 1 and zk1|zk1 and broker 1) was cut/);
 });
 
@@ -54,12 +42,93 @@ test('[R8] a topic that was made anew loses records under its own name', () => {
       [22, { type: 'deleteTopic', topic: 'orders' }],
       [30, { type: 'createTopic', topic: 'orders', assignment: PAIR.assignment }],
       [34, { type: 'addProducer', name: 'fresh', config: producerByHand('orders', ACKS_1) }],
-      [40, { type: 'cutLink', from: 'b1', to: 'b2' }],
+      [40, cut('b1', 'b2')],
       [40, { type: 'produce', client: 'fresh', topic: 'orders', partition: 0, key: null, value: 'v' }],
-      [44, { type: 'killProcess', machine: 'b1' }],
+      [44, kill('b1')],
     ],
     { topics: [PAIR], producers: [] },
   );
   expect(run.view().losses).toMatchObject([{ key: 'orders-0', fromOffset: 0, recordCount: 1 }]);
   expect(told(run.ask(LOST))).toContain('fresh asked for acks=1, so broker 1 alone said that offset 0 was kept.');
+});
+
+const send = (value: string): Command => ({ type: 'produce', client: 'p', topic: 'orders', partition: 0, key: null, value });
+
+test('[R3] [R8] a partition that has lost records twice tells each loss by its own cause, though the offsets are the same', () => {
+  const run = played(
+    80,
+    [
+      [25, cut('b1', 'b2')],
+      [25, send('first')],
+      [28, kill('b1')],
+      [38, heal('b1', 'b2')],
+      [38, start('b1')],
+      [60, cut('b1', 'b2')],
+      [60, send('second')],
+      [60.5, send('third')],
+      [65, powerOff('b2')],
+    ],
+    { topics: [PAIR], producers: [{ name: 'p', config: producerByHand('orders', ACKS_1) }] },
+  );
+  expect(run.view().losses).toEqual([{ key: 'orders-0', fromOffset: 0, recordCount: 3 }]);
+  const [first, second] = [run.ask(LOST), run.ask({ ...LOST, nth: 2 })];
+  expect(first.losses?.map(({ recordCount }) => recordCount)).toEqual([1, 2]);
+  expect(second.losses).toEqual(first.losses);
+  expect(first.subject).toMatchObject({ offset: 0, end: 1 });
+  expect(told(first).slice(1, 3)).toEqual(['Broker 2 had no copy of offset 0, and was in the ISR all the same.', 'Broker 1 was killed (SIGKILL).']);
+  expect(second.subject).toMatchObject({ offset: 0, end: 2 });
+  expect(told(second).slice(1, 4)).toEqual([
+    'Broker 1 had no copy of offsets 0–1, and was in the ISR all the same.',
+    'Broker 2 lost power.',
+    'p asked for acks=1, so broker 2 alone said that offsets 0–1 were kept.',
+  ]);
+  expect(told(second, 'ko')[1]).toBe('브로커 1에는 오프셋 0–1의 사본이 없었지만 ISR에는 들어 있었습니다.');
+  linked(run, second);
+  expect(() => run.ask({ ...LOST, nth: 3 })).toThrow(/No answer/);
+});
+
+test('[R8] two power cuts of the only copy are two losses, each with its own', () => {
+  const producer = (name: string): Command[] => (ONLY_COPY.producers ?? []).map(({ config }) => ({ type: 'addProducer', name, config }));
+  const cutAt = (atS: number, client: string) => [[atS - 2.5, kill(client)] as const, [atS, powerOff('b1')] as const, [atS + 1.5, start('b1')] as const];
+  const run = played(78, [...cutAt(35.5, 'p'), ...producer('q').map((command) => [52, command] as const), ...cutAt(62, 'q')], ONLY_COPY);
+  const answers = [1, 2].map((nth) => run.ask({ ...LOST, nth }));
+  const powerCuts = answers.map(({ steps }) => steps.find(({ fact }) => fact.type === 'event' && fact.event.type === 'PoweredOff')?.event?.atUs);
+  expect(powerCuts).toEqual([35_500_000, 62_000_000]);
+  expect(answers.map((answer) => told(answer).at(-1)?.[0])).toEqual(['p', 'q']);
+});
+
+test('[R8] all that a deposed leader goes on acknowledging is one loss, and is told whole', () => {
+  const others = ['zk1', 'b2', 'b3'].map((host) => [25, cut('b1', host)] as const);
+  const run = played(45, others, { producers: producerWith(ACKS_1) });
+  const [{ fromOffset, recordCount } = { fromOffset: 0, recordCount: 0 }] = run.view().losses;
+  const answer = run.ask(LOST);
+  expect(answer.losses).toMatchObject([{ recordCount }]);
+  expect(answer.subject).toMatchObject({ offset: fromOffset, end: fromOffset + recordCount });
+  expect(told(answer)).toContain(`p asked for acks=1, so broker 1 alone said that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`);
+});
+
+test('[R8] a word that arrives when its broker leads again is lost by the election in between', () => {
+  const others = ['zk1', 'b2', 'b3'];
+  const held = { from: 'b1', to: 'p', oneWay: true };
+  const run = played(
+    62,
+    [
+      [22, send('kept')],
+      ...others.map((host) => [25, cut('b1', host)] as const),
+      [36, { type: 'cutLink', ...held }],
+      [36, send('lost')],
+      ...others.map((host) => [38, heal('b1', host)] as const),
+      [52, { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 0 }],
+      [58, { type: 'healLink', ...held }],
+    ],
+    {
+      topics: [PAIR],
+      producers: [{ name: 'p', config: producerByHand('orders', { ...ACKS_1, 'request.timeout.ms': '30000', 'delivery.timeout.ms': '60000' }) }],
+    },
+  );
+  expect(run.view().partitions[0]?.leader).toBe(1);
+  expect(told(run.ask(LOST)).slice(0, 2)).toEqual([
+    'The controller made broker 2 the leader of orders-0, in epoch 1.',
+    'Broker 2 had no copy of offset 1, and was in the ISR all the same.',
+  ]);
 });

@@ -3,6 +3,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { rebalance } from '../../playground/scenarios/rebalance.ts';
 import { transactions } from '../../playground/scenarios/transactions.ts';
 import { askedRun } from '../../testing/asked-run.ts';
+import { told, types } from '../../testing/played-causes.ts';
 import { smallCluster } from '../../testing/small-cluster.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellFact } from './tell-why.ts';
@@ -28,13 +29,8 @@ const SCENARIO: Scenario = {
   untilMs: 60_000,
 };
 
-function types({ steps }: WhyAnswer): readonly string[] {
-  return steps.map(({ fact }) => (fact.type === 'event' ? fact.event.type : fact.type));
-}
-
-function last({ steps }: WhyAnswer, language: 'en' | 'ko'): string {
-  const fact = steps.at(-1)?.fact;
-  return fact === undefined ? '' : plainText(tellFact(language, fact)).replaceAll('\u00a0', ' ');
+function last(answer: WhyAnswer, language: 'en' | 'ko'): string {
+  return told(answer, language).at(-1) ?? '';
 }
 
 describe('a cut cable, a slow application, a paused one', () => {

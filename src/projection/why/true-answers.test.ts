@@ -9,6 +9,7 @@ import { minIsrRefusal } from '../../playground/scenarios/min-isr-refusal.ts';
 import { oneDiskOfTwo } from '../../playground/scenarios/one-disk-of-two.ts';
 import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
 import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
+import { cut } from '../../testing/played-causes.ts';
 import { markerOf } from '../narration/markers.ts';
 import { narrate } from '../narration/narrate.ts';
 import { plainText, type Language } from '../narration/sentence.ts';
@@ -136,7 +137,6 @@ describe('min.insync.replicas that the topic does not set', () => {
 });
 
 describe('cables between ZooKeeper servers', () => {
-  const cut = (from: string, to: string): Command => ({ type: 'cutLink', from, to });
   const run = runOf(
     [
       [22, cut('zk1', 'zk2')],

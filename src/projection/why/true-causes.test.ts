@@ -1,24 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
-import { consumerOf, controllerFirst, ordersTopic, steadyProducer } from '../../playground/scenarios/building-blocks.ts';
-import { played, told } from '../../testing/played-causes.ts';
+import { consumerOf, controllerFirst, ordersTopic } from '../../playground/scenarios/building-blocks.ts';
+import { cut, kill, ONLY_COPY, played, playedPowerCut, powerOff, producerWith, start, stop, told } from '../../testing/played-causes.ts';
 import type { WhyAnswer } from './why-view.ts';
-
-function producer(configs: Readonly<Record<string, string>>): ClusterSpec['producers'] {
-  return [{ name: 'p', config: { ...steadyProducer(2), configs: { acks: 'all', ...configs } } }];
-}
 
 function withMinIsr(minIsr: number): ClusterSpec['topics'] {
   return [{ ...ordersTopic(1), configs: { 'min.insync.replicas': String(minIsr) } }];
 }
 
-const cut = (from: string, to: string): Command => ({ type: 'cutLink', from, to });
-const stop = (machine: string): Command => ({ type: 'stopProcess', machine });
-
 describe('a refusal blames nobody who had no part in it', () => {
   test('[R9] a request does not time out for a replica that left the ISR long ago', () => {
-    const parts = { brokers: controllerFirst(1, 2, 3), topics: withMinIsr(1), producers: producer({ 'request.timeout.ms': '2000' }) };
+    const parts = { brokers: controllerFirst(1, 2, 3), topics: withMinIsr(1), producers: producerWith({ acks: 'all', 'request.timeout.ms': '2000' }) };
     const run = played(
       44,
       [
@@ -37,7 +30,7 @@ describe('a refusal blames nobody who had no part in it', () => {
         [25, cut('b2', 'p')],
         [26, cut('b1', 'b2')],
       ],
-      { topics: withMinIsr(4), producers: producer({ 'request.timeout.ms': '14000' }) },
+      { topics: withMinIsr(4), producers: producerWith({ acks: 'all', 'request.timeout.ms': '14000' }) },
     );
     const tooFew = ['Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.', 'The cable between broker 1 and broker 2 was cut.'];
     expect(told(run.askEvent('RequestRefused', { error: 'NOT_ENOUGH_REPLICAS' }))).toEqual(tooFew);
@@ -68,42 +61,23 @@ describe('a refusal blames nobody who had no part in it', () => {
   });
 
   test('[R9] no election is the cause of an offset that the leader lost with its page cache', () => {
-    const run = played(
-      60,
-      [
-        [33, { type: 'killProcess', machine: 'p' }],
-        [35.5, { type: 'powerOff', machine: 'b1' }],
-        [37, { type: 'start', machine: 'b1' }],
-      ],
-      {
-        brokers: [{ brokerId: 1 }],
-        topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
-        producers: [{ name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } }],
-        consumers: [{ name: 'c', config: consumerOf('orders') }],
-      },
-    );
+    const run = playedPowerCut(60, { consumers: [{ name: 'c', config: consumerOf('orders') }] });
     expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' })).slice(1)).toEqual(['Broker 1 lost power.']);
   });
 
   test('[R9] a batch is not its own earlier batch, however long ago the missing one was lost', () => {
     const rate = (recordsPerSecond: number): Command => ({ type: 'alterProducer', client: 'p', workload: { recordsPerSecond } });
-    const start: Command = { type: 'start', machine: 'b1' };
     const run = played(
       170,
       [
         [33, rate(0)],
-        [35.5, { type: 'powerOff', machine: 'b1' }],
-        [40, start],
-        [160, { type: 'killProcess', machine: 'b1' }],
+        [35.5, powerOff('b1')],
+        [40, start('b1')],
+        [160, kill('b1')],
         [160, rate(1)],
-        [161, start],
+        [161, start('b1')],
       ],
-      {
-        brokers: [{ brokerId: 1 }],
-        brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' },
-        topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
-        producers: [{ name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } }],
-      },
+      { ...ONLY_COPY, brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' } },
     );
     expect(told(run.askEvent('RequestRefused', { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }))).toEqual([expect.stringContaining('an earlier one was missing')]);
   });
@@ -116,8 +90,8 @@ describe('a refusal blames nobody who had no part in it', () => {
         [24, cut('b3', 'b2')],
         [25, create('aa')],
         [25, create('bb')],
-        [31, { type: 'killProcess', machine: 'b1' }],
-        [35, { type: 'start', machine: 'b1' }],
+        [31, kill('b1')],
+        [35, start('b1')],
       ],
       { producers: [], topics: [], brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' } },
     );
@@ -150,12 +124,11 @@ describe('two brokers that go together', () => {
   });
 
   test('[R5] of two sessions that expire at one tick, the controller’s brings the next controller', () => {
-    const off = (machine: string): Command => ({ type: 'powerOff', machine });
     const run = played(
       35,
       [
-        [26, off('b1')],
-        [26, off('b2')],
+        [26, powerOff('b1')],
+        [26, powerOff('b2')],
       ],
       { brokers: [{ brokerId: 1 }, { brokerId: 2 }, { brokerId: 3 }] },
     );

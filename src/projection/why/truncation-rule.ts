@@ -1,13 +1,13 @@
-import { plainName } from '../../engine/invariants/own-topics.ts';
 import type { BrokerId, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf } from '../../engine/world/causes.ts';
 import { recordsOfReplica } from '../facts.ts';
-import type { LossView, PartitionKey } from '../view.ts';
+import type { PartitionKey } from '../view.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
+import { lostStretches, type LostStretch } from './lost-stretches.ts';
 import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
-import type { Explained, WhyStep } from './why-view.ts';
+import type { Explained, WhyQuestion, WhyStep } from './why-view.ts';
 
 /** An acknowledgement may still be under way when its broker ends. */
 const UNDER_WAY_US = 2_000_000;
@@ -63,24 +63,29 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
 }
 
 /** Records are lost as soon as one leads who lacks them: nobody has to cut them off for that, and their last copy may never come back. */
-export function explainLoss(inquiry: Inquiry, { key, fromOffset: offset }: LossView): Explained {
-  const found = inquiry.lost.filter((one) => plainName(one.partition) === key && one.fromOffset === offset && one.recordCount > 0);
-  const atUs = found.reduce((latest, { at }) => Math.max(latest, at.atUs), 0);
-  const reigns = reignsOf(inquiry, key, atUs + 1);
-  const elected = reigns.at(-1);
-  const first = { type: 'recordLost', key, offset, end: offset + 1 } as const;
-  if (elected === undefined) return { subject: first, steps: [] };
-  const gone = { key, offset, end: Infinity, atUs: atUs + 1 };
-  // The latest comes last: one that has lost the end of its own log may go on in the epoch that it had.
-  for (const reign of [...reigns.slice(-1 - SEARCHED_REIGNS, -1).toReversed(), elected]) {
-    const lost = promisedIn(inquiry, reign, gone);
-    if (lost !== null)
-      return {
-        subject: { ...first, offset: lost.offset, end: lost.end },
-        steps: [...(reign === elected ? [] : [eventStep(elected)]), ...lossSteps(inquiry, lost, elected)],
-      };
+export function explainLoss(inquiry: Inquiry, { key, nth = 1 }: Extract<WhyQuestion, { readonly kind: 'lost' }>): Explained | null {
+  const stretches = lostStretches(inquiry, key);
+  const stretch = stretches[nth - 1];
+  return stretch === undefined ? null : { ...explainStretch(inquiry, key, stretch), losses: stretches.map(({ atUs, recordCount }) => ({ atUs, recordCount })) };
+}
+
+function explainStretch(inquiry: Inquiry, key: PartitionKey, { offset, end, foundUs, isAfterStart }: LostStretch): Explained {
+  const reigns = reignsOf(inquiry, key, foundUs + 1);
+  const latest = reigns.at(-1);
+  const subject = { type: 'recordLost', key, offset, end } as const;
+  if (latest === undefined) return { subject, steps: [] };
+  const earlier = reigns.slice(-1 - SEARCHED_REIGNS, -1).toReversed();
+  // One that has lost the end of its own log may go on in the epoch that it had.
+  for (const reign of isAfterStart ? [latest, ...earlier] : [...earlier, latest]) {
+    const found = promisedIn(inquiry, reign, { key, offset, end: Infinity, atUs: foundUs + 1 });
+    if (found === null) continue;
+    const lost = { ...found, end: Math.max(found.end, end) };
+    // A word that arrives when its broker leads again is of what it had cut off for the one in between.
+    const isBack = lost.brokerId === latest.event.leader && lost.acknowledged.id.atUs > latest.id.atUs;
+    const elected = (isBack ? reigns.find(({ id, event }) => id.atUs > reign.id.atUs && event.leader !== lost.brokerId) : undefined) ?? latest;
+    return { subject: { ...subject, end: lost.end }, steps: [...(reign === elected ? [] : [eventStep(elected)]), ...lossSteps(inquiry, lost, elected)] };
   }
-  return { subject: first, steps: storyOf(inquiry, elected) };
+  return { subject, steps: storyOf(inquiry, latest) };
 }
 
 /** Why the leader lacked the records, and who had promised them. */

@@ -114,6 +114,8 @@ export const whyEnglish: WhyWords = {
     oldRegistration: (fact) => say`Broker ${fact.controllerId} had addressed it to broker ${fact.brokerId} in its broker epoch ${fact.brokerEpoch}.`,
     registeredAgain: (fact) => say`Broker ${fact.brokerId} had registered in ZooKeeper again, which gave it broker epoch ${fact.brokerEpoch}.`,
     oldLeader: (fact) => say`Broker ${fact.brokerId} had asked in a leader epoch of ${fact.key} that was over.`,
+    ineligible: (fact) =>
+      say`To the controller broker ${fact.brokerId} was ${fact.isStopping ? 'shutting down' : 'not registered'}, and it accepts no ISR with such a broker.`,
     oldProducer: (fact) => say`${fact.client} still had epoch ${fact.producerEpoch} of ${fact.transactionalId}, and only the newest epoch may write.`,
     idTaken: (fact) => say`${fact.client} had asked for ${fact.transactionalId} too (InitProducerId), so the coordinator raised the epoch.`,
     turnedDown: (fact) => say`${Machine(fact.host)} refused the ${fact.api} request.`,

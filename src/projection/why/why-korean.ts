@@ -106,6 +106,8 @@ export const whyKorean: WhyWords = {
       malhae`브로커 ${fact.controllerId}(이)가 브로커 ${fact.brokerId}의 브로커 에포크를 ${fact.brokerEpoch}(으)로 알고 보낸 요청입니다.`,
     registeredAgain: (fact) => malhae`브로커 ${fact.brokerId}(은)는 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${fact.brokerEpoch}(을)를 받았습니다.`,
     oldLeader: (fact) => malhae`브로커 ${fact.brokerId}(은)는 이미 끝난 ${fact.key}의 리더에포크로 요청했습니다.`,
+    ineligible: (fact) =>
+      malhae`컨트롤러가 보기에 브로커 ${fact.brokerId}(은)는 ${fact.isStopping ? '종료하는 중이었고' : '등록되어 있지 않았고'}, 그런 브로커가 든 ISR은 받아 주지 않습니다.`,
     oldProducer: (fact) =>
       malhae`${fact.client}(은)는 아직 ${fact.transactionalId}의 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
     idTaken: (fact) => malhae`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.`,

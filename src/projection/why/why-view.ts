@@ -11,8 +11,8 @@ export type WhyQuestion =
   | { readonly kind: 'highWatermark'; readonly key: PartitionKey }
   /** Who leads a partition in which epoch, or why nobody does. */
   | { readonly kind: 'leader'; readonly key: PartitionKey }
-  /** The first of the acknowledged records that a partition has lost (`View.losses`). */
-  | { readonly kind: 'lost'; readonly key: PartitionKey }
+  /** Acknowledged records that a partition has lost (`View.losses`). `nth`: which of its losses, from 1; the first unless it is given. */
+  | { readonly kind: 'lost'; readonly key: PartitionKey; readonly nth?: number }
   /** An entry of the ISR, or a replica that is not in it. */
   | { readonly kind: 'replica'; readonly key: PartitionKey; readonly brokerId: BrokerId }
   /** A broker, a ZooKeeper server, a producer or a consumer. */
@@ -135,6 +135,8 @@ export type RefusalFact =
   | { readonly type: 'followsBehind'; readonly brokerId: BrokerId }
   /** It acts as the leader, and the controller has elected another one. */
   | { readonly type: 'deposed'; readonly brokerId: BrokerId; readonly leader: BrokerId }
+  /** The controller did not count it as live: it had asked to shut down, or had no registration. */
+  | { readonly type: 'ineligible'; readonly brokerId: BrokerId; readonly isStopping: boolean }
   /** `bound`: the end of the log for an offset above it, else its start. */
   | { readonly type: 'outOfRange'; readonly from: string; readonly brokerId: BrokerId; readonly offset: Offset; readonly bound: Offset };
 
@@ -194,6 +196,14 @@ export type ClientFact =
 export interface Explained {
   readonly subject: WhySubject;
   readonly steps: readonly WhyStep[];
+  readonly losses?: readonly OneLoss[];
+}
+
+/** Records that a partition lost together, for one reason. */
+export interface OneLoss {
+  /** When the first of them was found to be gone. */
+  readonly atUs: InstantUs;
+  readonly recordCount: number;
 }
 
 /** One sentence of an answer, and where it leads. */
@@ -215,6 +225,8 @@ export interface WhyAnswer {
   readonly subject: WhySubject;
   /** From what is so now back to what it came from; at most `GREATEST_STEPS`. */
   readonly steps: readonly WhyStep[];
+  /** Of a question for lost records: all losses of the partition, in order. The answer is of one, and each has its own. */
+  readonly losses?: readonly OneLoss[];
 }
 
 export const GREATEST_STEPS = 7;

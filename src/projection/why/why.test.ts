@@ -7,6 +7,7 @@ import { oneConsumerTooMany } from '../../playground/scenarios/one-consumer-too-
 import { zookeeperMajority } from '../../playground/scenarios/zookeeper-majority.ts';
 import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
 import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
+import { kill, played, told, types } from '../../testing/played-causes.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellFact, tellSubject } from './tell-why.ts';
 import { GREATEST_STEPS, type WhyAnswer, type WhyFact } from './why-view.ts';
@@ -29,6 +30,7 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
     for (const language of ['en', 'ko'] as const) {
       const text = plainText(tellFact(language, fact));
       expect(text).toMatch(/^[^.].*\.$/);
+      expect(/[가-힣]/.test(text), text).toBe(language === 'ko');
       expect(text.length, text).toBeLessThanOrEqual(GREATEST_LENGTH[language]);
       expect(text).not.toMatch(/\((이|은|을|과|으)\)[가는를와로]|undefined|NaN|\?/);
       expect(text.split(/\. /).length, text).toBeLessThanOrEqual(2);
@@ -65,14 +67,6 @@ function expectTrue(run: AskedRun, fact: WhyFact, key: string): void {
     }
     default:
   }
-}
-
-function told(answer: WhyAnswer, language: 'en' | 'ko' = 'en'): readonly string[] {
-  return answer.steps.map(({ fact }) => plainText(tellFact(language, fact)).replaceAll('\u00a0', ' '));
-}
-
-function types({ steps }: WhyAnswer): readonly string[] {
-  return steps.map(({ fact }) => (fact.type === 'event' ? fact.event.type : fact.type));
 }
 
 function factOf<Type extends WhyFact['type']>({ steps }: WhyAnswer, type: Type): Extract<WhyFact, { readonly type: Type }> {
@@ -158,6 +152,22 @@ describe('kill the leader', () => {
     const moved = sound(run, run.ask({ kind: 'machine', host: 'consumer-1' }));
     expect(['consumerIdle', 'consumerLags']).toContain(moved.subject.type);
   });
+});
+
+test('[R1] the water has moved: who was the last to copy, and who wrote', () => {
+  const run = played(34, [[28, kill('p')]]);
+  const answer = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
+  const { highWatermark } = leaderOf(run, 'orders-0').log;
+  const offset = highWatermark - 1;
+  const copies = run.log.flatMap(({ event }) => (event.type === 'RecordsAppended' && event.logEndOffset === highWatermark ? [event.brokerId] : []));
+  expect(copies).toHaveLength(3);
+  expect(told(answer).slice(1)).toEqual([
+    `The high watermark rose from ${offset} to ${highWatermark}.`,
+    `Broker ${copies.at(-1)} was the last in the ISR to copy offset ${offset}.`,
+    `Broker 1 wrote offset ${offset}.`,
+  ]);
+  expect(told(answer, 'ko')[2]).toMatch(new RegExp(`^ISR에서 브로커 ${copies.at(-1)}[이가] 마지막으로 오프셋 ${offset}[을를] 복제했습니다.$`));
+  expect(answer.steps[2]?.message).toMatchObject({ api: 'Fetch', from: `b${copies.at(-1)}` });
 });
 
 test('[R1] a record is lost: who had promised it alone, and who had no copy', () => {

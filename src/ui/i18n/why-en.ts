@@ -17,6 +17,7 @@ export const whyEn = {
   water: 'Why does the water stand there?',
   leader: 'Why this leader?',
   lost: 'Why were records lost?',
+  eachLoss: 'Each loss has its own cause',
   quorum: 'Why is there a majority, or none?',
   controller: 'Why this controller?',
 };

@@ -17,6 +17,7 @@ export const whyKo: Dictionary['why'] = {
   water: '왜 물이 거기까지 찼나요?',
   leader: '왜 이 리더인가요?',
   lost: '왜 레코드가 유실되었나요?',
+  eachLoss: '유실마다 원인이 따로 있습니다',
   quorum: '과반수가 왜 있거나 없나요?',
   controller: '왜 이 컨트롤러인가요?',
 };

@@ -25,6 +25,7 @@ import { MoveSection } from './lens/MoveSection.tsx';
 import { RackSpread } from './lens/RackSpread.tsx';
 import { IsrRings } from './why/IsrRings.tsx';
 import { WaterSection } from './why/WaterSection.tsx';
+import { WhyButton } from './why/WhyButton.tsx';
 
 /** One partition's replicas side by side by offset, and why its water stands where it stands. */
 export function LensPanel() {
@@ -249,7 +250,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
 }
 
 /** Other records may have their offsets by now, so the tanks alone would not tell. */
-function LossNote({ loss: { recordCount, fromOffset } }: { readonly loss: LossView }) {
+function LossNote({ loss: { key, recordCount, fromOffset } }: { readonly loss: LossView }) {
   const words = useWords();
   return (
     <p className="note">
@@ -257,6 +258,7 @@ function LossNote({ loss: { recordCount, fromOffset } }: { readonly loss: LossVi
         <LostMark x={1} y={8.5} />
       </svg>
       {`${words.narrator.standing.lost(recordCount)} ${words.panel.lostFrom(fromOffset)}`}
+      <WhyButton question={{ kind: 'lost', key }} about={`${key}, ${words.stage.lost(recordCount)}`} />
     </p>
   );
 }
@@ -296,6 +298,9 @@ interface LensLabel {
 /** The leader's high watermark across all tanks, its log end, and where another log parts from it. */
 function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
   const words = useWords();
+  const { playground } = usePage();
+  // Within a picture, so for the pointer; the note below has the button.
+  const asksWhy = { className: 'pressable', onClick: () => playground.askWhy({ kind: 'lost', key: leading.key }) };
   const apart = rows.find((row) => row.divergedFrom !== null);
   const top = LENS_TOP + 6;
   const bottom = LENS_TOP + LENS_HEIGHT;
@@ -346,7 +351,7 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
         const y = heights[i] ?? label.y;
         const lineY = Math.max(top, Math.min(bottom, label.y));
         return (
-          <g key={label.kind}>
+          <g key={label.kind} {...(label.kind === 'lost' ? asksWhy : {})}>
             {label.x0 === null ? null : (
               <path d={`M${label.x0} ${lineY}H${x1}L${x1 + 5} ${y}`} fill="none" stroke={label.color} strokeWidth={1.3} strokeDasharray={label.dash} />
             )}

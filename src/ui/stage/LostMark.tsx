@@ -1,4 +1,8 @@
+import type { ReactNode } from 'react';
+import type { LossView } from '../../projection/view.ts';
+import { usePage, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
+import { pressable } from '../interactions/press.ts';
 
 /** The block of a record that was acknowledged and is gone: crossed out. `y` is its middle; a word may follow the cross within it. */
 export function LostMark({ x, y, width = 14 }: { readonly x: number; readonly y: number; readonly width?: number }) {
@@ -6,6 +10,32 @@ export function LostMark({ x, y, width = 14 }: { readonly x: number; readonly y:
     <g className="lost-mark">
       <rect x={x} y={y - 7.5} width={width} height={15} rx={3} fill="var(--out-soft)" stroke="var(--out)" />
       <Glyph name="cross" x={x + 2} y={y - 5} size={10} color="var(--out)" weight={2.6} />
+    </g>
+  );
+}
+
+interface LostButtonProps {
+  readonly loss: LossView;
+  readonly x: number;
+  readonly y: number;
+  readonly width?: number;
+  /** The word within the block. */
+  readonly children?: ReactNode;
+}
+
+/** The block as a button that asks Why? It is drawn over its tank and not within it: a button within a button is lost on a screen reader. */
+export function LostButton({ loss: { key, recordCount }, x, y, width = 14, children }: LostButtonProps) {
+  const { playground } = usePage();
+  const words = useWords();
+  return (
+    <g
+      {...pressable(() => playground.askWhy({ kind: 'lost', key }))}
+      aria-label={`${words.why.lost} ${key}, ${words.stage.lost(recordCount)}`}
+      className="pressable"
+    >
+      <rect className="hit" x={x - 2} y={y - 10} width={width + 4} height={20} rx={5} fill="transparent" />
+      <LostMark x={x} y={y} width={width} />
+      {children}
     </g>
   );
 }

@@ -11,7 +11,7 @@ import { spreadOver } from '../layout/spread.ts';
 import { ownWindow, windowBase, windowFrom, type TankWindow } from '../layout/tank-window.ts';
 import { dropsOf, replicaLook, type BrokerLook, type ReplicaLook } from './appearance.ts';
 import { FieldParts } from './FieldParts.tsx';
-import { LostMark } from './LostMark.tsx';
+import { LostButton } from './LostMark.tsx';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
 import { SvgText } from './SvgText.tsx';
 import { Tank } from './Tank.tsx';
@@ -119,7 +119,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   });
   // The first press looks at a partition, the next one asks what can be done with it.
   const press = pressable((at) => changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key }));
-  return (
+  const tank = (
     <g
       {...press}
       data-partition={slot.key}
@@ -152,13 +152,22 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
         <ReplicaCap look={look} isDead={isDead} x={isFocus ? slot.x : slot.x - 1} y={card.tankTop - 24} width={isFocus ? slot.width : slot.width + 2} />
       )}
       <Tank replica={replica} look={look} isDead={isDead} window={window} x={slot.x} y={slot.top} width={slot.width} height={slot.height} numbered={isFocus} />
-      {loss === undefined || (isFocus && tagRoomOf(props) >= LEAST_TAG_ROOM) ? null : <LostMark x={slot.x + slot.width / 2 - 7} y={slot.top + 9} />}
       {isFocus ? (
         <FocusNotes {...props} loss={loss} replica={replica} partition={partition} window={ownWindow(window, replica)} />
       ) : slot.form === 'narrow' ? (
         <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition} nameRoom={nameRoomOf(card, slot)} />
       ) : null}
     </g>
+  );
+  return (
+    <>
+      {tank}
+      {loss === undefined ? null : isFocus && tagRoomOf(props) >= LEAST_TAG_ROOM ? (
+        <FocusTags {...props} loss={loss} replica={replica} partition={partition} window={ownWindow(window, replica)} drawn="loss" />
+      ) : (
+        <LostButton loss={loss} x={slot.x + slot.width / 2 - 7} y={slot.top + 9} />
+      )}
+    </>
   );
 });
 
@@ -236,19 +245,12 @@ function tagRoomOf({ slot, card, form }: Pick<ReplicaTankProps, 'slot' | 'card' 
 }
 
 /** Name and epoch under the wide tank, tags at its right wall. */
-function FocusNotes({ slot, partition, replica, brokerId, isDead, card, window, form, loss }: FocusNotesProps) {
+function FocusNotes(props: FocusNotesProps) {
+  const { slot, partition, replica, isDead, card, form } = props;
   const words = useWords();
-  const consumers = usePlayground((state) => state.view.consumers);
   const bottom = card.tankTop + card.tankHeight;
   const stale = partition.leaderEpoch !== replica.leaderEpoch;
   const epoch = words.stage.epoch(replica.leaderEpoch);
-  const tagRoom = tagRoomOf({ slot, card, form });
-  const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter((tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM);
-  if (loss !== undefined) {
-    const short = tagRoom < LEAST_DROP_ROOM ? String(loss.recordCount) : words.stage.legend.lostShort;
-    // Before the others that a low tank leaves out.
-    tags.splice(isDead ? 3 : 2, 0, { id: 'lost', at: loss.fromOffset, text: words.stage.lost(loss.recordCount), short, color: 'var(--out)', isLoss: true });
-  }
   return (
     <g>
       {form === 'phone' ? null : (
@@ -283,9 +285,22 @@ function FocusNotes({ slot, partition, replica, brokerId, isDead, card, window, 
           room={slot.hit.width - 8}
         />
       ) : null}
-      {tagRoom < LEAST_TAG_ROOM ? null : <TankTags tags={tags} x={slot.x + slot.width} room={tagRoom} window={window} tank={slot} />}
+      {tagRoomOf(props) < LEAST_TAG_ROOM ? null : <FocusTags {...props} drawn="levels" />}
     </g>
   );
+}
+
+function FocusTags({ slot, replica, brokerId, isDead, card, window, form, loss, drawn }: FocusNotesProps & { readonly drawn: 'levels' | 'loss' }) {
+  const words = useWords();
+  const consumers = usePlayground((state) => state.view.consumers);
+  const tagRoom = tagRoomOf({ slot, card, form });
+  const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter((tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM);
+  if (loss !== undefined) {
+    const short = tagRoom < LEAST_DROP_ROOM ? String(loss.recordCount) : words.stage.legend.lostShort;
+    // Before the others that a low tank leaves out.
+    tags.splice(isDead ? 3 : 2, 0, { id: 'lost', at: loss.fromOffset, text: words.stage.lost(loss.recordCount), short, color: 'var(--out)', loss });
+  }
+  return <TankTags tags={tags} x={slot.x + slot.width} room={tagRoom} window={window} tank={slot} drawn={drawn} />;
 }
 
 function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: number; isDead: boolean; consumers: readonly ConsumerView[] }): TankTag[] {

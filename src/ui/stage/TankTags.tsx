@@ -1,10 +1,11 @@
+import type { LossView } from '../../projection/view.ts';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import type { TermId } from '../glossary/terms.ts';
 import { measure } from '../interactions/measure.ts';
 import { placeTankTags, type TankWindow } from '../layout/tank-window.ts';
 import { Eased } from './Eased.tsx';
-import { LostMark } from './LostMark.tsx';
+import { LostButton } from './LostMark.tsx';
 
 export interface TankTag {
   /** What it marks: it stays the same tag wherever that goes. */
@@ -19,7 +20,7 @@ export interface TankTag {
   /** Of the tag before it, whose tie serves both. */
   readonly isSecondLine?: boolean;
   /** It stands for records that are gone, and is drawn as their block. */
-  readonly isLoss?: boolean;
+  readonly loss?: LossView;
 }
 
 interface TankTagsProps {
@@ -30,6 +31,8 @@ interface TankTagsProps {
   readonly room: number;
   readonly window: TankWindow;
   readonly tank: { readonly top: number; readonly height: number };
+  /** All have their places, and these are drawn: the tag of a loss is a button of its own. */
+  readonly drawn: 'levels' | 'loss';
 }
 
 /** With less room beside the tank, ties are shorter, and then letters as small as those within it. */
@@ -38,7 +41,7 @@ const LEAST_ROOMY = 52;
 const LOSS_PAD = 3;
 
 /** Tags at the right wall of a tank, each tied to its level. When the window of the tank moves on they go with the records as one. */
-export function TankTags({ tags, x, room, window, tank }: TankTagsProps) {
+export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) {
   const rowHeight = tank.height / window.rows;
   const zeroY = tank.top + tank.height + window.base * rowHeight;
   const scale = `${x} ${rowHeight}`;
@@ -47,17 +50,27 @@ export function TankTags({ tags, x, room, window, tank }: TankTagsProps) {
   return (
     <Eased x={x} y={zeroY} scale={scale}>
       {placeTankTags(tags, window, tank).map(({ tag, level, y }) => {
-        const textX = tie + 2 + (tag.icon === undefined && tag.isLoss !== true ? 0 : 11);
+        const { loss } = tag;
+        if (drawn !== (loss === undefined ? 'levels' : 'loss')) return null;
+        const textX = tie + 2 + (tag.icon === undefined && loss === undefined ? 0 : 11);
         const font = { size, bold: true };
-        const text = measure(tag.text, font) > room - textX - (tag.isLoss === true ? LOSS_PAD : 0) ? tag.short : tag.text;
+        const text = measure(tag.text, font) > room - textX - (loss === undefined ? 0 : LOSS_PAD) ? tag.short : tag.text;
+        const said = (
+          <text x={textX} y={3.9} data-term={tag.term} style={{ fontSize: size, fontWeight: 700, fill: tag.color }}>
+            {text}
+          </text>
+        );
         return (
           <Eased key={tag.id} x={0} y={y - zeroY} scale={scale}>
             {tag.isSecondLine === true ? null : <path d={`M1 ${level - y}L${tie - 3} 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />}
             {tag.icon === undefined ? null : <Glyph name={tag.icon} x={tie + 1} y={-5} size={10} color={tag.color} />}
-            {tag.isLoss === true ? <LostMark x={tie} y={0} width={textX - tie + measure(text, font) + LOSS_PAD} /> : null}
-            <text x={textX} y={3.9} data-term={tag.term} style={{ fontSize: size, fontWeight: 700, fill: tag.color }}>
-              {text}
-            </text>
+            {loss === undefined ? (
+              said
+            ) : (
+              <LostButton loss={loss} x={tie} y={0} width={textX - tie + measure(text, font) + LOSS_PAD}>
+                {said}
+              </LostButton>
+            )}
           </Eased>
         );
       })}

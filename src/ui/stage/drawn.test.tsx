@@ -265,14 +265,17 @@ test('[R16] no cable of a dead broker has a live colour, though all still believ
 const withLosses = (): Partial<View> => ({ losses: ['orders-0', 'orders-1'].map((key) => ({ key, fromOffset: 12, recordCount: 2 })) });
 
 test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width', (size) => {
-  const marks = draw(size, cardsAndStrip, withLosses).all('[data-partition="orders-0"] .lost-mark');
+  const marks = draw(size, cardsAndStrip, withLosses).all('[aria-label*="orders-0"] .lost-mark');
   expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
   expect(marks[0]?.parentElement?.textContent).toMatch(/lost$/);
-  expect(marks[0]?.closest('[data-partition]')?.getAttribute('aria-label')).toContain('2 acknowledged records are lost');
+  expect(marks[0]?.closest('[role=button]')?.getAttribute('aria-label')).toBe('Why were records lost? orders-0, 2 lost');
+  expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"]')?.getAttribute('aria-label')).toContain(
+    '2 acknowledged records are lost',
+  );
 });
 
 test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
-  expect(draw(DESK, cardsAndStrip, withLosses).all('[data-partition="orders-1"] .lost-mark')).toHaveLength(1);
+  expect(draw(DESK, cardsAndStrip, withLosses).all('[role=button][aria-label="Why were records lost? orders-1, 2 lost"] .lost-mark')).toHaveLength(1);
   const named = [withLosses, undefined].map((change) =>
     draw(DESK, () => <LegendList field={null} />, change)
       .all('li:has(.lost-mark)')

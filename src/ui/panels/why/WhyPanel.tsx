@@ -38,6 +38,7 @@ export function WhyPanel() {
           <Icon name="cross" size={13} />
         </button>
       </header>
+      {answer === null ? null : <Losses answer={answer} />}
       {answer === null ? <p className="empty">{why.isAnswered ? words.why.gone : words.why.looking}</p> : <Answer answer={answer} />}
       {why.isAnswered ? (
         <p className="why-moment">
@@ -48,6 +49,29 @@ export function WhyPanel() {
         </p>
       ) : null}
     </section>
+  );
+}
+
+/** A partition that has lost records more than once: an answer is of one loss, and these ask for the others. */
+function Losses({ answer: { question, losses } }: { readonly answer: WhyAnswer }) {
+  const { playground } = usePage();
+  const words = useWords();
+  if (question.kind !== 'lost' || losses === undefined || losses.length < 2) return null;
+  return (
+    <div className="why-losses" role="group" aria-label={words.why.eachLoss}>
+      <span>{words.why.eachLoss}</span>
+      {losses.map(({ atUs, recordCount }, i) => (
+        <button
+          key={i}
+          type="button"
+          className="why-ask"
+          aria-pressed={i + 1 === (question.nth ?? 1)}
+          onClick={() => playground.askWhy({ ...question, nth: i + 1 })}
+        >
+          <span className="mono">{clockText(atUs, 'seconds')}</span> · {words.stage.lost(recordCount)}
+        </button>
+      ))}
+    </div>
   );
 }
 

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import type { AskedRun } from '../../testing/asked-run.ts';
+import { cut, heal, kill, linked, played, stop, told } from '../../testing/played-causes.ts';
+import type { WhyAnswer } from './why-view.ts';
+
+/** Broker 2 is out of the ISR and catches up; the request to take it in is long on its way to the controller, and meanwhile this happens. */
+function refused(...meanwhile: readonly (readonly [number, Command])[]): { readonly run: AskedRun; readonly answer: WhyAnswer } {
+  const catchesUp: typeof meanwhile = [
+    [22, cut('b1', 'b2')],
+    [39, { type: 'slowLink', from: 'b1', to: 'b3', latencyMs: 1500 }],
+    [40, heal('b1', 'b2')],
+  ];
+  const run = played(
+    48,
+    [...catchesUp, ...meanwhile].toSorted(([a], [b]) => a - b),
+  );
+  return { run, answer: run.askEvent('IsrChangeRefused', { error: 'INELIGIBLE_REPLICA' }) };
+}
+
+const ASKED = 'Broker 2 had caught up, and broker 1 asked to take it in.';
+
+test('[R3] [R13] the follower was shutting down when the controller answered, though it is gone by now', () => {
+  const { run, answer } = refused([43, stop('b2')]);
+  expect(run.view().truth.liveBrokers).not.toContain(2);
+  expect(told(answer)).toEqual([
+    ASKED,
+    'To the controller broker 2 was shutting down, and it accepts no ISR with such a broker.',
+    'Broker 2 was told to stop (SIGTERM).',
+  ]);
+  expect(told(answer, 'ko')[1]).toBe('컨트롤러가 보기에 브로커 2는 종료하는 중이었고, 그런 브로커가 든 ISR은 받아 주지 않습니다.');
+  expect(linked(run, answer)).toEqual(['AlterPartition', 'ControlledShutdown']);
+});
+
+test('[R3] [R4] [R13] the follower fetches on without a session, and its leader has yet to hear of that', () => {
+  const { run, answer } = refused([37, cut('b2', 'zk1')]);
+  expect(told(answer)).toEqual([
+    ASKED,
+    'To the controller broker 2 was not registered, and it accepts no ISR with such a broker.',
+    'The controller, broker 3, saw that broker 2 was gone.',
+    'ZooKeeper had no word from broker 2 for 6 s and ended its session.',
+    expect.stringMatching(/^The cable between (broker 2 and zk1|zk1 and broker 2) was cut/),
+  ]);
+  expect(told(answer, 'ko')[1]).toBe('컨트롤러가 보기에 브로커 2는 등록되어 있지 않았고, 그런 브로커가 든 ISR은 받아 주지 않습니다.');
+  expect(linked(run, answer)[0]).toBe('AlterPartition');
+});
+
+test('[R13] the follower had stopped in good order; that another broker was killed since is no cause', () => {
+  const { answer } = refused([41, stop('b2')], [47, kill('b3')]);
+  expect(told(answer).slice(2)).toEqual([
+    'The controller, broker 3, saw that broker 2 was gone.',
+    'Broker 2 closed its ZooKeeper session.',
+    'Broker 2 was told to stop (SIGTERM).',
+  ]);
+});
+
+test('[R13] it is the leader itself that shuts down, and the follower is not blamed', () => {
+  const run = played(
+    48,
+    [
+      [22, cut('b1', 'b2')],
+      [40, heal('b1', 'b2')],
+      [40, stop('b1')],
+    ],
+    { topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }] },
+  );
+  expect(told(run.askEvent('IsrChangeRefused', { error: 'INELIGIBLE_REPLICA' }))).toEqual([
+    ASKED,
+    'To the controller broker 1 was shutting down, and it accepts no ISR with such a broker.',
+    'Broker 1 was told to stop (SIGTERM).',
+  ]);
+});

@@ -1,0 +1,74 @@
+import { isLive, isRegistered, type ActiveController } from '../../engine/controller/state.ts';
+import type { BrokerId, InstantUs } from '../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { CausedStep, Causes } from '../../engine/world/causes.ts';
+import { registeredBroker } from '../narration/words.ts';
+import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry, type RecordOf } from './inquiry.ts';
+import { storyOf } from './story.ts';
+import type { WhyStep } from './why-view.ts';
+
+/** How far back the requests are looked for: that of the leader, and that of a broker that shuts down. */
+const SEARCHED_US = 120_000_000;
+
+/**
+ * INELIGIBLE_REPLICA: which ISR the leader had asked for, which member of it the controller did not count as live when it answered, and what had made it so.
+ * The error names nobody, and the member need not be the one that was to be taken in: a leader that shuts down is one too.
+ */
+export function ineligibleReplica(inquiry: Inquiry, refused: RecordOf<'IsrChangeRefused'>): readonly WhyStep[] {
+  const { event, host, id } = refused;
+  const key = keyOf(event);
+  const causes = causesOfEvent(inquiry, id.atUs);
+  const heard = causes.stepOf(id);
+  const answered = heard === null ? null : causes.causeOf(heard, null);
+  if (heard === null || answered === null) return [];
+  const asks = (one: TraceRecord): one is RecordOf<'IsrChangeRequested'> =>
+    one.event.type === 'IsrChangeRequested' && one.host === host && keyOf(one.event) === key;
+  const asked = causes.lastStep(({ traces }) => traces.some(asks), { atUs: answered.id.atUs, withinUs: SEARCHED_US })?.traces.find(asks);
+  if (asked === undefined) return [];
+  // In the step that answers, the controller may go on to its next event; only where that step also ended the one before does it tell more afterwards.
+  for (const atUs of [answered.id.atUs, answered.id.atUs + 1]) {
+    const active = controllerAt(inquiry, answered, atUs);
+    const brokerId = active === null ? undefined : asked.event.isr.find((member) => !isLive(active, member));
+    if (active === null || brokerId === undefined) continue;
+    const isStopping = isRegistered(active, brokerId);
+    const judged = factStep(inquiry, { type: 'ineligible', brokerId, isStopping }, { host: hostOfBroker(inquiry, brokerId), key, by: answered });
+    return [
+      eventStep(asked),
+      { ...judged, message: messageInto(inquiry, heard) },
+      ...(isStopping ? shutdownSteps(inquiry, causes, { brokerId, atUs }) : goneSteps(inquiry, { brokerId, atUs })),
+    ];
+  }
+  return [];
+}
+
+function controllerAt({ replay }: Inquiry, { id }: CausedStep, atUs: InstantUs): ActiveController | null {
+  const process = replay(atUs, atUs, {}).runners[id.machine]?.state.process.state;
+  return process?.kind === 'kafka' ? process.state.controller.active : null;
+}
+
+/** A broker that the controller did not count as live at an instant. */
+interface Unfit {
+  readonly brokerId: BrokerId;
+  readonly atUs: InstantUs;
+}
+
+/** What it was told, and the request by which the controller heard of it. */
+function shutdownSteps(inquiry: Inquiry, causes: Causes, { brokerId, atUs }: Unfit): readonly WhyStep[] {
+  const tells = ({ input }: CausedStep): boolean => {
+    const message = input.type === 'packet' ? input.packet.message : null;
+    return message?.kind === 'request' && message.api === 'ControlledShutdown' && message.body.brokerId === brokerId;
+  };
+  const heard = causes.lastStep(tells, { atUs, withinUs: SEARCHED_US });
+  const host = hostOfBroker(inquiry, brokerId);
+  const stopped = lastTold(inquiry.told, 'ProcessStopping', (_, record) => record.host === host, heard?.id.atUs ?? atUs);
+  return stopped === null ? [] : [eventStep(stopped, heard === null ? null : messageInto(inquiry, heard))];
+}
+
+/** What had ended its registration. */
+function goneSteps(inquiry: Inquiry, { brokerId, atUs }: Unfit): readonly WhyStep[] {
+  const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, atUs);
+  if (closed === null) return [];
+  // A controller that was elected after that has never seen it go.
+  const seen = lastTold(inquiry.told, 'BrokerFailureHandled', (one, { id }) => one.brokerIds.includes(brokerId) && id.atUs > closed.id.atUs, atUs);
+  return [...(seen === null ? [] : [eventStep(seen)]), ...storyOf(inquiry, closed).slice(closed.event.expired ? 1 : 0)];
+}
