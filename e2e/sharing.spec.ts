@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { openMoment, openPage, openPanel, sharedLink } from './reader.ts';
+import { openMoment, openPage, openPanel, playhead, sharedLink } from './reader.ts';
 
 /** Ways out of the page and back into it: the same picture by a link, files, and a cluster that Kafka's tools described. */
 
@@ -40,6 +40,13 @@ test('whoever opens a link sees what its sender looked at, in the sender’s lan
   await expect(other.locator('html')).toHaveAttribute('lang', 'ko');
   await expect(other.getByText(/똑같은 상태에 이르렀습니다/)).toBeVisible({ timeout: 60_000 });
   await context.close();
+});
+
+test('a link of another version of the engine says so, and is played on', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s&v=1&hash=0123456789abcdef');
+  await expect(page.getByText(/not the same state.*Another version of the engine made the link/)).toBeVisible();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect.poll(async () => (await playhead(page).innerText()) > '00:24.500').toBe(true);
 });
 
 test('a run is saved as a scenario, a trace, a picture and a cluster for docker; the scenario is dropped on the page and plays', async ({ page }) => {

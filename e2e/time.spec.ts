@@ -101,6 +101,44 @@ test('steps stop at a truncation, a refusal and a change of the ISR, or at the e
   await expect(playhead(page)).toHaveText('00:28.000');
 });
 
+test('steps of a partition pass over what is not about it', async ({ page }) => {
+  await openMoment(page, 'first-look?do=24s:killProcess(b1)&do=40s:killProcess(consumer-1)&t=42s');
+  await step(page, 'Back to the event before');
+  await expect(playhead(page)).toHaveText('00:40.000');
+  await page.getByRole('button', { name: /^Back to the present/ }).click();
+  await expect(playhead(page)).toHaveText('00:42.000');
+  await step(page, 'Back to the last event of orders-0');
+  await expect(playhead(page)).toHaveText(/^00:3/);
+  await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('orders-0');
+});
+
+test('a branch has disks of its own in IndexedDB, with the files of the moment at which it began', async ({ page }) => {
+  /** Databases of broker 1 with the file that it wrote at its first start. */
+  const disks = (): Promise<string[]> =>
+    page.evaluate(async () => {
+      const result = <T>(request: IDBRequest<T>): Promise<T> => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+      const found: string[] = [];
+      for (const { name = '' } of await indexedDB.databases()) {
+        if (!name.endsWith('b1')) continue;
+        const database = await result(indexedDB.open(name));
+        const files = await result(database.transaction('inodes').objectStore('inodes').getAllKeys());
+        database.close();
+        if (JSON.stringify(files).includes('meta.properties')) found.push(name);
+      }
+      return found;
+    });
+  await openMoment(page, 'first-look?t=24s');
+  const before = await disks();
+  expect(before).toHaveLength(1);
+  await step(page, 'Back to the event before');
+  await press(page, 'Play');
+  await press(page, 'Pause');
+  await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled();
+  const names = (): Promise<unknown[]> => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
+  await expect.poll(names).not.toContain(before[0]);
+  expect(await disks()).toHaveLength(1);
+});
+
 test('a moment of the past is on the stage exactly as it was live, also from behind a reload', async ({ page }) => {
   await openMoment(page, 'first-look?t=24s&panel=events');
   await choose(page, 'Menu of Broker 3', /^Kill/);

@@ -90,6 +90,22 @@ describe('order and time', () => {
     expect(told).toEqual(sorted);
   });
 
+  test('[R4] checkpoints share what has not changed between them', () => {
+    const objectsIn = (value: unknown, found = new Set<unknown>()): Set<unknown> => {
+      if (typeof value !== 'object' || value === null || found.has(value)) return found;
+      found.add(value);
+      if (!ArrayBuffer.isView(value)) for (const part of Object.values(value)) objectsIn(part, found);
+      return found;
+    };
+    const world = worldAt(6_000_000);
+    const earlier = objectsIn(checkpointWorld(world).runners.map(({ state }) => state));
+    runUntil(world, 7_000_000);
+    const later = [...objectsIn(checkpointWorld(world).runners.map(({ state }) => state))];
+    const sharedCount = later.filter((part) => earlier.has(part)).length;
+    expect(sharedCount).toBeLessThan(later.length);
+    expect(sharedCount).toBeGreaterThan(later.length / 2);
+  });
+
   test('[R4] a checkpoint goes on to the very same states as the world that it was taken of, and is not changed by it', () => {
     const world = worldAt(6_000_000);
     const checkpoint = checkpointWorld(world);

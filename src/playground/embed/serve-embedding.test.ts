@@ -36,7 +36,8 @@ test('[R1] only the page that holds the frame is heard, and of that only the ori
   open.say({ highwater: 1, type: 'play' }, { source: null });
   expect(open.done).toEqual([]);
   open.say({ highwater: 1, type: 'play' });
-  expect(open.done).toEqual(['play']);
+  open.say({ highwater: 1, type: 'pause' });
+  expect(open.done).toEqual(['play', 'pause']);
   const closed = embedded('https://lessons.example');
   closed.say({ highwater: 1, type: 'play' });
   expect(closed.done).toEqual([]);

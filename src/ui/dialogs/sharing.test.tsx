@@ -88,6 +88,23 @@ test('[R7] a link that is refused, and one that came out otherwise, are told in 
   expect(told).toMatch(/Another version of the engine made this link.*A command of the link made no sense here and was passed over: killProcess\(%3Cimg/);
 });
 
+test('[R7] a link of another engine that this one cannot play says so', async () => {
+  const { listener } = await pageWith({});
+  await show(() => listener.failed({ kind: 'otherEngine', where: 'history', message: 'expected an epoch', atUs: 0, replayLink: null }));
+  expect(document.querySelector('[role=alert]')?.textContent).toContain('Another version of the engine made this link, and this one cannot play its run.');
+});
+
+test('[R17] Share writes a frame of 600 by 400 that embeds the same moment', async () => {
+  const { playground } = await pageWith({});
+  await show(() => changeLook(playground.store, { dialog: 'share' }));
+  const written = (): string => document.querySelector('textarea')?.value ?? '';
+  const link = written().slice(written().indexOf('#'));
+  await show(() => [...document.querySelectorAll<HTMLElement>('dialog [role=radio]')].find(({ textContent }) => textContent === 'Embed')?.click());
+  const [, address = ''] = /^<iframe src="([^"]+)" width="600" height="400"/.exec(written()) ?? [];
+  expect(decodeLink(link).ok).toBe(true);
+  expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({ search: '?embed=minimal', hash: link });
+});
+
 test('[R17] a described cluster is shown with what could not be taken over, and begun when that is wanted', async () => {
   const { playground, opened } = await pageWith({});
   const given = 'Topic: pay Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nhello <b>there</b>';
