@@ -36,7 +36,8 @@ function Head({ column, x, width }: { readonly column: FlowColumn; readonly x: n
   const what = isShort && (kind === 'producer' || kind === 'consumer') && measure(stage[kind], { size: 11 }) <= width - 4 ? stage[kind] : '';
   const state = office === '' ? what : office;
   return (
-    <g>
+    <g role="img" aria-label={state === '' ? name : `${name}, ${state}`}>
+      {isShort ? <title>{name}</title> : null}
       <rect
         x={x - width / 2 + 0.5}
         y={4.5}

@@ -147,6 +147,7 @@ export const stageEn = {
     control: 'controller',
     zk: 'ZooKeeper',
   },
+  notHere: (key: string) => `No replica of ${key} here`,
   partitionAria: (input: { key: string; role: string; highWatermark: number; logEnd: number; isFocus: boolean }) =>
     `${input.key}: ${input.role}, high watermark ${input.highWatermark}, log end ${input.logEnd}. ${input.isFocus ? 'Press for its menu.' : 'Press to look at it.'}`,
   brokerAria: (input: { id: number; process: string; belief: string }) => `Broker ${input.id}, ${input.process}. ${input.belief}`,

@@ -146,6 +146,7 @@ export const stageKo: Dictionary['stage'] = {
     control: '컨트롤러',
     zk: 'ZooKeeper',
   },
+  notHere: (key) => `이 브로커에는 ${key} 복제본이 없습니다`,
   partitionAria: (input) =>
     `${input.key}: ${input.role}, 하이워터마크 ${input.highWatermark}, 로그 끝 ${input.logEnd}. 누르면 ${input.isFocus ? '메뉴가 열립니다' : '자세히 봅니다'}.`,
   brokerAria: (input) => `브로커 ${input.id}, ${input.process}. ${input.belief}`,

@@ -27,3 +27,8 @@ export function overlaps(a: Rect, b: Rect, slack = 0): boolean {
 export function clamp(value: number, least: number, greatest: number): number {
   return Math.max(least, Math.min(greatest, value));
 }
+
+/** Where a line of one pixel runs along the inner edge of a box. */
+export function outlineOf({ x, y, width, height }: Rect): Rect {
+  return { x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1 };
+}

@@ -8,7 +8,7 @@ export interface TextStyle {
 /** Width of a text in pixels. */
 export type Measure = (text: string, style: TextStyle) => number;
 
-const ELLIPSIS = '…';
+export const ELLIPSIS = '…';
 
 /** A rule of thumb, for tests and wherever there is no canvas: wide letters are one em, others a little over half. */
 export function roughMeasure(text: string, style: TextStyle): number {

@@ -4,7 +4,7 @@ import { usePage, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
-import type { Rect } from '../layout/geometry.ts';
+import { outlineOf, type Rect } from '../layout/geometry.ts';
 import { LEAST_NAMED_WIDTH } from './client-sizes.ts';
 import { SvgText } from './SvgText.tsx';
 
@@ -29,17 +29,7 @@ export const AddButton = memo(function AddButton({
   const x = box.x + Math.max(6, box.width / 2 - textWidth / 2);
   return (
     <g data-button {...pressable(() => changeLook(playground.store, { dialog }))} aria-label={words.stage.add(text)} className="pressable">
-      <rect
-        className="hit"
-        x={box.x + 0.5}
-        y={box.y + 0.5}
-        width={box.width - 1}
-        height={box.height - 1}
-        rx={10}
-        fill="transparent"
-        stroke="var(--line-2)"
-        strokeDasharray="4 4"
-      />
+      <rect className="hit" {...outlineOf(box)} rx={10} fill="transparent" stroke="var(--line-2)" strokeDasharray="4 4" />
       <Glyph name="plus" x={x} y={middle - 6} size={12} color="var(--ink-2)" weight={1.8} />
       {hasWord ? <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" room={box.width - 26} /> : null}
     </g>

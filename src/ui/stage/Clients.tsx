@@ -261,6 +261,7 @@ function FactRows({ rows, box, top, inset }: { readonly rows: readonly FactRow[]
               text={measure(row.name, { size: 11 }) > room ? (row.short ?? row.name) : row.name}
               size={11}
               color={row.value === '' ? row.color : 'var(--ink-3)'}
+              isName
               room={room}
             />
             <SvgText x={box.x + box.width - 11} y={box.y + top + i * ROW} text={row.value} size={11} color={row.color} anchor="end" />

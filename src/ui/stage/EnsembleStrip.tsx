@@ -9,7 +9,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
-import type { Rect } from '../layout/geometry.ts';
+import { outlineOf, type Rect } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { machineLook, silentLeader } from './appearance.ts';
 import { FrameShape } from './CardFrame.tsx';
@@ -29,16 +29,7 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
   if (layout.form === 'phone') return <PhoneStrip strip={strip} quorum={short} spoken={quorum} color={color} />;
   return (
     <g>
-      <rect
-        x={strip.x + 0.5}
-        y={strip.y + 0.5}
-        width={strip.width - 1}
-        height={strip.height - 1}
-        rx={12}
-        fill="var(--card)"
-        stroke="var(--line)"
-        strokeWidth={1.2}
-      />
+      <rect {...outlineOf(strip)} rx={12} fill="var(--card)" stroke="var(--line)" strokeWidth={1.2} />
       <SvgText x={strip.x + 14} y={strip.y + 23} text="ZooKeeper" size={13} bold />
       <g>
         <title>{ensemble.inQuorumCount === 0 ? quorum : words.stage.spare(spare)}</title>
@@ -77,10 +68,7 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
     <g {...pressable(openMenu)} data-host={server.host} aria-label={`${server.host}, ${word}`} aria-haspopup="menu" className="pressable">
       <rect
         className="hit"
-        x={box.x + 0.5}
-        y={box.y + 0.5}
-        width={box.width - 1}
-        height={box.height - 1}
+        {...outlineOf(box)}
         rx={8}
         fill={leads ? 'var(--control-soft)' : alive ? 'var(--raised)' : 'var(--bg-2)'}
         stroke={isSelected ? 'var(--focus)' : leads ? 'var(--control)' : alive ? 'var(--line)' : 'var(--dead)'}
@@ -214,16 +202,7 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const used = name + measure(quorum, { size: 12 });
   return (
     <g {...pressable(openMenu)} aria-label={`ZooKeeper ${spoken}. ${text}`} aria-haspopup="menu" className="pressable">
-      <rect
-        className="hit"
-        x={strip.x + 0.5}
-        y={strip.y + 0.5}
-        width={strip.width - 1}
-        height={strip.height - 1}
-        rx={10}
-        fill="var(--card)"
-        stroke="var(--line)"
-      />
+      <rect className="hit" {...outlineOf(strip)} rx={10} fill="var(--card)" stroke="var(--line)" />
       <SvgText x={strip.x + 12} y={strip.y + strip.height / 2 + 5} text="ZooKeeper" size={13} bold />
       <SvgText x={strip.x + name} y={strip.y + strip.height / 2 + 5} text={quorum} size={12} color={color} />
       <SvgText

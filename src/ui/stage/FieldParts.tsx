@@ -105,7 +105,7 @@ function BlockName({ name, count, x, y, width, chosen }: BlockNameProps) {
   const head = placeBlockHead({ topic: name, count, x, width, chosen: chosen === null ? null : { key: chosen.key, at: chosen.x + chosen.width / 2 } }, measure);
   return (
     <>
-      <SvgText x={x} y={y} text={name} size={NOTE.size} color="var(--ink-2)" room={width} />
+      <SvgText x={x} y={y} text={name} isName size={NOTE.size} color="var(--ink-2)" room={width} />
       {head.count === null ? null : <SvgText x={head.count.x} y={y} text={head.count.text} size={NOTE.size} color="var(--ink-3)" />}
       {head.chosen === null ? null : (
         <g>

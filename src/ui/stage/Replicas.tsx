@@ -106,7 +106,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const window = windowFrom(base, { greatestEnd: end, rows: card.rows });
   const bottom = card.tankTop + card.tankHeight;
   if (partition === null) return null;
-  if (replica === null) return <EmptySlot slot={slot} top={slot.top} height={slot.height} />;
+  if (replica === null) return <EmptySlot slot={slot} />;
   const look = replicaLook(replica, partition, { brokerId }, props.isDead);
   const isDead = props.isDead || replica.role === 'failed';
   const isFocus = slot.form === 'focus';
@@ -162,14 +162,13 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   );
 });
 
-function EmptySlot({ slot, top, height }: { readonly slot: TankSlot; readonly top: number; readonly height: number }) {
+/** Without a number: below an empty place that would be read as what it holds. */
+function EmptySlot({ slot }: { readonly slot: TankSlot }) {
+  const words = useWords();
   return (
-    <g>
-      <rect x={slot.x + 0.5} y={top} width={Math.max(1, slot.width - 1)} height={height} rx={5} fill="url(#void-slot)" opacity={0.5} />
-      {slot.form === 'bar' ? null : (
-        <SvgText x={slot.x + slot.width / 2} y={top + height + 17} text={String(slot.partition)} anchor="middle" color="var(--ink-3)" />
-      )}
-    </g>
+    <rect x={slot.x + 0.5} y={slot.top} width={Math.max(1, slot.width - 1)} height={slot.height} rx={5} fill="url(#void-slot)" opacity={0.5}>
+      <title>{words.stage.notHere(slot.key)}</title>
+    </rect>
   );
 }
 
@@ -256,6 +255,7 @@ function FocusNotes({ slot, partition, replica, brokerId, isDead, card, window, 
           x={slot.hit.x + slot.hit.width / 2 - 2}
           y={bottom + 17}
           text={slot.key}
+          isName
           bold
           anchor="middle"
           color={isDead ? 'var(--ink-2)' : 'var(--ink)'}

@@ -1,7 +1,8 @@
 import { memo, type CSSProperties } from 'react';
 import type { TermId } from '../glossary/terms.ts';
 import { measure } from '../interactions/measure.ts';
-import { fitName, fitText } from '../layout/text-measure.ts';
+import { fitText } from '../layout/text-measure.ts';
+import { CutName } from './CutName.tsx';
 
 interface SvgTextProps {
   readonly x: number;
@@ -14,7 +15,7 @@ interface SvgTextProps {
   readonly anchor?: 'start' | 'middle' | 'end';
   /** Cut with an ellipsis beyond this; the whole text is in the tooltip then. */
   readonly room?: number;
-  /** A name that ends with a number keeps that when it is cut. */
+  /** A name keeps what tells it from the others when it is cut. */
   readonly isName?: boolean;
   /** What explains it under the pointer. */
   readonly term?: TermId | undefined;
@@ -34,12 +35,20 @@ export const SvgText = memo(function SvgText({
   isName = false,
   term,
 }: SvgTextProps) {
-  const shown = room === undefined ? text : (isName ? fitName : fitText)(text, { size, bold, mono }, { width: room, measure });
+  const shown = room === undefined ? text : fitText(text, { size, bold, mono }, { width: room, measure });
   const style: CSSProperties = { fontSize: size, fill: color, ...(bold ? { fontWeight: 700 } : {}), ...(mono ? { fontFamily: 'var(--mono)' } : {}) };
   return (
     <text x={x} y={y} textAnchor={anchor} style={style} data-term={term}>
-      {shown}
-      {shown === text ? null : <title>{text}</title>}
+      {shown === text || room === undefined ? (
+        text
+      ) : isName ? (
+        <CutName name={text} room={room} size={size} bold={bold} />
+      ) : (
+        <>
+          {shown}
+          <title>{text}</title>
+        </>
+      )}
     </text>
   );
 });

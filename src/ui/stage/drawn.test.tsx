@@ -337,3 +337,17 @@ test('[R13] a producer that is refused says that word whole, however narrow its 
   );
   expect(all('text').map((text) => text.firstChild?.textContent)).toContain('refused');
 });
+
+test('the place of a replica that a broker does not have has no number below it, and says what it is', () => {
+  const without = ({ brokers }: View): Partial<View> => ({ brokers: brokers.map((broker) => ({ ...broker, replicas: [] })) });
+  const { all } = draw(
+    DESK,
+    (layout) =>
+      layout.cards
+        .slice(1, 2)
+        .map((card) => <BrokerCard key={card.host} placed={card} card={layout.card} scale={1} focus="orders-0" form="wide" isInCrowd={false} />),
+    without,
+  );
+  expect(all('text').filter((text) => /^\d+$/.test(text.textContent))).toEqual([]);
+  expect(all('rect > title').map((title) => title.textContent)).toContain('No replica of orders-0 here');
+});
