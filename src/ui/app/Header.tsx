@@ -21,8 +21,8 @@ export function Header() {
       </div>
       <RunTitle />
       <span className="spacer" />
-      <OldRulesPill />
       <InvariantsPill />
+      <OldRulesPill />
       <ViewSwitch />
       <AddButtons />
       <TimingSegment />
@@ -61,9 +61,16 @@ export function InvariantsPill() {
   const text = words.header.invariantsHold(holding, all);
   const short = words.header.invariantsShort(holding, all);
   // Whoever speaks to the page says what they see, which may be either.
-  const name = text.includes(short) ? text : `${text} ${short}`;
+  const name = `${text}, ${short}`;
   return (
-    <button type="button" className={ok ? 'pill' : 'pill bad'} onClick={() => showPanel(playground.store, 'configs')} aria-label={name} title={text}>
+    <button
+      key={holding}
+      type="button"
+      className={ok ? 'pill' : 'pill bad'}
+      onClick={() => showPanel(playground.store, 'configs')}
+      aria-label={name}
+      title={`${text}\n${words.header.invariantsHint}`}
+    >
       <Icon name={ok ? 'shield' : 'shieldBroken'} size={14} />
       <span className="pill-long">{text}</span>
       <span className="pill-short">{short}</span>

@@ -85,8 +85,8 @@ function PhoneHeader({ onLegendPlace }: HeaderProps) {
         <span className="phone-title">{title}</span>
       </div>
       <span className="spacer" />
-      <OldRulesPill />
       <InvariantsPill />
+      <OldRulesPill />
       <ShareButton />
       <MoreMenu onLegendPlace={onLegendPlace} />
     </header>

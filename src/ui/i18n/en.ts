@@ -33,7 +33,9 @@ export const en = {
     timing: 'Timing',
     timingHint: (name: string) => `Starts this scenario anew in ${name} timing`,
     invariantsHold: (holding: number, all: number) => `${holding} of ${all} invariants hold`,
-    invariantsShort: (holding: number, all: number) => `${holding} of ${all}`,
+    invariantsShort: (holding: number, all: number) =>
+      holding === all ? `${all} checks pass` : all - holding === 1 ? '1 check fails' : `${all - holding} checks fail`,
+    invariantsHint: 'What must always be true of the cluster, checked as it runs.',
     more: 'More',
     source: 'Apache Kafka 3.9 with ZooKeeper',
   },
