@@ -93,6 +93,65 @@ test('a lesson on a phone shows all three answers; on the smallest its stage kee
   await expect(page.locator('.left-dock')).toHaveCount(0);
 });
 
+for (const [language, lesson] of [
+  ['en', 'unclean-election'],
+  ['ko', 'what-a-broker-remembers'],
+])
+  test(`on the smallest phone a question and all its answers are in sight at once, above the whole stage (${language})`, async ({ page }) => {
+    await page.setViewportSize({ width: 375, height: 553 });
+    await page.goto(`/?paused&lang=${language}#/1/lesson/${lesson}`);
+    await expect(page.locator('.lesson-texts li').first()).toBeVisible({ timeout: 60_000 });
+    while ((await page.getByRole('radio').count()) === 0) await page.locator('.lesson-foot .pri').click();
+    const answers = await page.locator('.lesson-answers label').all();
+    for (const part of [page.locator('.lesson-answers legend'), ...answers, page.locator('.lesson-foot .pri')]) await expect(part).toBeInViewport({ ratio: 1 });
+    for (const answer of answers) expect((await answer.boundingBox())?.height).toBeGreaterThanOrEqual(44);
+    await expect(page.locator('.stage-frame')).toBeInViewport({ ratio: 1 });
+    expect(Number(await page.locator('.stage-fit').getAttribute('data-scale'))).toBeGreaterThan(0.9);
+  });
+
+test('on a phone the flow has the room of what is said twice or is not about it', async ({ page }) => {
+  const height = async (): Promise<number | undefined> => (await page.locator('.flow-frame').boundingBox())?.height;
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openMoment(page, 'first-look?t=24s&view=flow');
+  await expect(page.locator('.flow-partition')).toBeInViewport({ ratio: 1 });
+  await expect.poll(height).toBeGreaterThan(450);
+  await page.setViewportSize({ width: 375, height: 553 });
+  await expect.poll(height).toBeGreaterThan(260);
+  await expect(page.locator('.standing')).toBeInViewport({ ratio: 1 });
+});
+
+for (const [language, said] of [
+  ['en', /^\d+ checks pass$/],
+  ['ko', /^검사 \d+개 통과$/],
+] as const)
+  test(`the header says in words what it counts, and has room for them (${language})`, async ({ page }) => {
+    await page.goto(`/?paused&lang=${language}#/1/acks1-loses-data?t=20s`);
+    for (const width of [1440, 1241, 1081, 900]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expect(page.locator('.top .pill')).toHaveText(said, { useInnerText: true });
+      await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
+      if (width === 1440) expect(await page.locator('.crumb b').evaluate((title) => title.scrollWidth - title.clientWidth)).toBe(0);
+    }
+  });
+
+test('long names that differ in their middle look different, and are whole for pointer and keyboard', async ({ page }) => {
+  const made = ['eu', 'us'].map((region) => `do=16s:createTopic(topic=payments-of-${region}-settled-daily;partitionCount=1;replicationFactor=3)`).join('&');
+  for (const region of ['eu', 'us']) {
+    const key = `payments-of-${region}-settled-daily-0`;
+    await openMoment(page, `first-look?${made}&t=26s&focus=${key}`);
+    const tank = page.locator(`.stage [data-partition="${key}"]`).first();
+    await expect(tank).toHaveAccessibleName(new RegExp(key));
+    const name = tank.locator('text:has(> title)').first();
+    await expect(name.locator('title')).toHaveText(key);
+    expect(await name.evaluate((text) => text.firstChild?.textContent)).toMatch(new RegExp(`^p.*…${region}…-0$`));
+    await page.keyboard.press('Tab');
+    await tank.focus();
+    await expect(page.locator('.whole-name')).toHaveText(key);
+    await tank.blur();
+    await expect(page.locator('.whole-name')).toHaveCount(0);
+  }
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, storageState: { cookies: [], origins: [] } });
 

@@ -43,11 +43,14 @@ function FramedFlow() {
 
 /** So fast does time run down the page: an ordinary message slants well in either timing. */
 const PIXELS_PER_US = { classroom: 0.00028, kafka: 0.11 } as const;
+/** Between close columns lines lie close too; where there is height for it, time is drawn larger. */
+const UPRIGHT = { greatestWidth: 600, leastHeight: 380, stretch: 1.4 } as const;
 const LEAST_COLUMN_PIXELS = 46;
 /** With less, those who are silent give up theirs. */
 const GOOD_COLUMN_PIXELS = 64;
 /** Room below the present for what is on its way. */
 const AHEAD_PART = 0.16;
+const LEAST_AHEAD_PIXELS = 46;
 const MOST_SCREENS = 32;
 
 function SizedFlow({ size }: { readonly size: Size }) {
@@ -55,7 +58,8 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
   const look = usePlayground((state) => state.look.flow);
-  const pixelsPerUs = usePlayground((state) => PIXELS_PER_US[state.view.run.timing]) * look.zoom;
+  const stretch = size.width < UPRIGHT.greatestWidth && size.height >= UPRIGHT.leastHeight ? UPRIGHT.stretch : 1;
+  const pixelsPerUs = usePlayground((state) => PIXELS_PER_US[state.view.run.timing]) * look.zoom * stretch;
   const view = usePlayground((state) => state.flow);
   const all = useColumns(look.serversApart);
   const wished = useMemo(() => all.filter(({ id }) => !look.hidden.includes(id)), [all, look.hidden]);
@@ -69,7 +73,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
   useWatch({ untilUs: heldUs, screens, screenUs: Math.round(height / pixelsPerUs) });
   const width = Math.max(size.width, AXIS_PIXELS + columns.length * LEAST_COLUMN_PIXELS);
   const layout = useFlowLayout(view, { width, columns, pixelsPerUs });
-  const aheadPixels = Math.round(height * AHEAD_PART);
+  const aheadPixels = Math.max(LEAST_AHEAD_PIXELS, Math.round(height * AHEAD_PART));
   const scroller = useScroller({ layout, height, aheadPixels, heldUs });
   // While it follows, the present is ahead of what was told last.
   const lastUs = layout.scale.stretches.at(-1)?.stretch.toUs ?? 0;

@@ -62,6 +62,20 @@ describe('the message flow', () => {
     { name: 'a rebalance', of: views(rebalance, 20, [30, 40]) },
   ];
 
+  test('[14] on a phone the name of an ordinary message lies on nothing that waits', () => {
+    const covering = runs
+      .flatMap(({ of }) => of.map((view) => laidOut(view, 390)))
+      .flatMap(({ lines, waits }) => {
+        const bars = waits.flatMap(({ x, top, bottom }) => (bottom === null ? [] : [uprightBox(x + 3, top + 2, 1, bottom - top - 4)]));
+        return lines.filter(({ label, message }) => {
+          if (label === null || message.weight >= 8) return false;
+          const letters = { ...label.box, halfWidth: label.box.halfWidth - 3, halfHeight: label.box.halfHeight - 2 };
+          return bars.some((bar) => boxesTouch(letters, bar));
+        });
+      });
+    expect(covering.map(({ label }) => label?.text)).toEqual([]);
+  });
+
   test.each(runs)('[14] $name: no name lies on another one, on an event or on a fold', ({ of }) => {
     for (const view of of) {
       for (const width of [390, 1080]) {

@@ -80,8 +80,9 @@ export function layoutFlow(input: FlowInput): FlowLayout {
     .filter(({ stretch }) => stretch.folded !== null)
     .map(({ top, bottom }) => uprightBox(0, top, width, bottom - top));
   const marks = placeMarks(input, { scale, columns, taken });
-  const lines = placeLines(input, { scale, columns, taken });
-  return { scale, width, columns, lines, marks, waits: placeWaits(view.waits, scale, columns) };
+  const waits = placeWaits(view.waits, scale, columns);
+  const lines = placeLines(input, { scale, columns, taken }, waits);
+  return { scale, width, columns, lines, marks, waits };
 }
 
 interface Ground {
@@ -124,12 +125,12 @@ function isFree(box: SlantedBox, taken: readonly SlantedBox[]): boolean {
 }
 
 const HEAVY = 8;
-/** In a narrower flow lines are so close that only a weighty name may lie across another message's. */
+/** In a narrower flow lines are so close that only a weighty name may lie across another message's, or across what waits. */
 const LEAST_WIDE = 600;
 const NEAR = BELOW + TEXT_HEIGHT;
 const PRESENT_REACH = 2;
 
-function placeLines(input: FlowInput, ground: Ground): readonly PlacedLine[] {
+function placeLines(input: FlowInput, ground: Ground, waits: readonly PlacedWait[]): readonly PlacedLine[] {
   const { view, named } = input;
   const { scale, columns } = ground;
   const ways = view.messages.flatMap((message) => {
@@ -146,9 +147,10 @@ function placeLines(input: FlowInput, ground: Ground): readonly PlacedLine[] {
   // What is under way stands as a packet on the line of the present.
   const present = uprightBox(0, scale.yOf(nowUs) - PRESENT_REACH, input.width, 2 * PRESENT_REACH);
   const strokes = input.width < LEAST_WIDE ? ways.map((way) => ({ way, box: strokeOf(passed(way, nowUs)) })) : [];
+  const bars = input.width < LEAST_WIDE ? waits.map(({ x, top, bottom }) => uprightBox(x, top, WAIT_PIXELS - 3, (bottom ?? scale.yOf(nowUs)) - top)) : [];
   const labelOf = (way: Way): PlacedLabel | null => {
     const isNear = ({ way: other }: { readonly way: Way }): boolean => other !== way && other.from.y < way.to.y + NEAR && other.to.y > way.from.y - NEAR;
-    const lines = way.message.weight >= HEAVY ? [] : strokes.filter(isNear).map(({ box }) => box);
+    const lines = way.message.weight >= HEAVY ? [] : [...strokes.filter(isNear).map(({ box }) => box), ...bars];
     const place = (text: string): PlacedLabel | null => placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
     const { said } = way.message;
     // An epoch is a whole word, or it is left out.
