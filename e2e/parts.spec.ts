@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { choose, openMoment, openPanel, runs } from './reader.ts';
+import { choose, openMoment, openPanel, playhead, runs } from './reader.ts';
 
 /** Parts of the page whose scripts come after the first picture. */
 
@@ -38,6 +38,86 @@ for (const panel of ['lens', 'clients', 'metrics', 'flow'])
     await expect(page.locator('.playhead span')).toHaveText(/^00:2[4-9]|^00:[3-5]/, { timeout: 60_000 });
     expect(await shifts(page)).toEqual([]);
   });
+
+const SIZES = { desk: { width: 1440, height: 1500 }, phone: { width: 390, height: 844 } } as const;
+
+/** Runs in which much happens: where they begin, and the second at which all of it is over. */
+const STORIES = {
+  'the cluster starts': { link: 'first-look?t=1s', untilS: 26 },
+  'the leader dies and returns': { link: 'kill-the-leader?t=22s', untilS: 70 },
+  'the controller is killed': { link: 'first-look?do=18s:killProcess(b1)&t=18s', untilS: 36 },
+  'a controller becomes a zombie': { link: 'zombie-controller?t=18s', untilS: 62 },
+  'a replica moves': { link: 'add-a-broker?t=30s', untilS: 50 },
+  'consumers come and go': { link: 'one-consumer-too-many?t=22s', untilS: 56 },
+  'transactions begin and end': { link: 'transactions?t=22s', untilS: 62 },
+} as const;
+
+const WATCHED: readonly (readonly [story: keyof typeof STORIES, size: keyof typeof SIZES, speed: 1 | 10, looks: readonly string[]])[] = [
+  [
+    'the leader dies and returns',
+    'desk',
+    10,
+    ['view=flow', 'panel=events', 'panel=znodes', 'panel=clients', 'panel=metrics', 'panel=details&select=b1', 'file=b1:orders-0/00000000000000000000.log'],
+  ],
+  ['the leader dies and returns', 'phone', 10, ['focus=orders-0', 'panel=lens', 'panel=events', 'panel=controller', 'view=flow']],
+  ['the cluster starts', 'desk', 10, ['panel=znodes']],
+  ['the controller is killed', 'desk', 1, ['panel=events']],
+  ['the controller is killed', 'phone', 1, ['panel=znodes']],
+  ['a controller becomes a zombie', 'desk', 10, ['panel=controller', 'panel=states']],
+  ['a replica moves', 'desk', 10, ['panel=lens']],
+  ['consumers come and go', 'desk', 10, ['panel=clients&client=group:billing']],
+  ['transactions begin and end', 'desk', 10, ['panel=clients']],
+];
+
+/** Plays without a press, after which a browser would excuse what moves. */
+async function playUntil(page: Page, untilS: number): Promise<void> {
+  await page.locator('.transport .play').dispatchEvent('click');
+  const second = async (): Promise<number> => {
+    const [minutes = 0, seconds = 0] = ((await playhead(page).textContent()) ?? '').split(':').map(Number);
+    return 60 * minutes + seconds;
+  };
+  await expect.poll(second, { timeout: 90_000, intervals: [300] }).toBeGreaterThanOrEqual(untilS);
+}
+
+/** The rows of stacks that lie on the one before, once all have come to rest. */
+function overlapping(page: Page): Promise<(string | null)[]> {
+  return page
+    .locator('.stack > * + *')
+    .evaluateAll((rows) =>
+      rows
+        .filter((row) => row.getBoundingClientRect().top < (row.previousElementSibling?.getBoundingClientRect().bottom ?? 0) - 1)
+        .map((row) => row.textContent),
+    );
+}
+
+for (const [story, size, speed, looks] of WATCHED)
+  for (const look of looks)
+    test(`nothing jumps while ${story} (${size}, ${speed}×, ${look})`, async ({ page }) => {
+      await page.setViewportSize(SIZES[size]);
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await openMoment(page, `${STORIES[story].link}&${look}`);
+      const speeds = page.locator('.speed select');
+      if (speed === 10) await speeds.press('End');
+      await expect(speeds).toHaveValue(String(speed));
+      await playUntil(page, STORIES[story].untilS);
+      expect(await shifts(page)).toEqual([]);
+      await page.locator('.transport .play').click();
+      await expect.poll(() => overlapping(page)).toEqual([]);
+    });
+
+test('a line of the log that the reader has scrolled to stays where it is while new ones come', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 640 });
+  await openMoment(page, 'kill-the-leader?t=25s&panel=events');
+  const lines = page.locator('.events li');
+  const line = await lines.nth(3).elementHandle();
+  await page.getByRole('tabpanel').evaluate((panel) => panel.scrollTo(0, 200));
+  const [count, before] = [await lines.count(), await line?.boundingBox()];
+  await page.locator('.speed select').press('End');
+  await playUntil(page, 40);
+  expect(await lines.count()).toBeGreaterThan(count);
+  expect(await line?.boundingBox()).toEqual(before);
+  expect(await shifts(page)).toEqual([]);
+});
 
 test('the lines of the log glide down when a new one comes', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });

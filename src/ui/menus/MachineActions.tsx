@@ -40,15 +40,17 @@ export function MachineActions({ host }: { readonly host: string }) {
   usePlayground((state) => state.view.brokers);
   usePlayground((state) => state.view.ensemble);
   usePlayground((state) => state.view.links);
+  const actions = machineActions(playground.store.getState().view, host);
   return (
-    <div className="actions">
+    // Other actions are another row: no button slides under the pointer.
+    <div key={actions.map(({ id }) => id).join()} className="actions">
       {isClient ? null : (
         <button type="button" className="btn" onClick={() => showFiles(playground.store, host)}>
           <Icon name="list" size={13} />
           {words.files.open}
         </button>
       )}
-      {machineActions(playground.store.getState().view, host).map((action) => (
+      {actions.map((action) => (
         <button
           key={action.id + (action.dir ?? '')}
           type="button"

@@ -101,7 +101,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
           {greeting === null ? more : null}
         </Fragment>
       </p>
-      {passedOver === 0 || greeting !== null ? null : <PassedOver count={passedOver} />}
+      {passedOver === 0 || greeting !== null ? null : <PassedOver key={words.narrator.passedOver(passedOver).length} count={passedOver} />}
       {greeting === null ? <StandingNow /> : <GreetingButtons {...greeting} />}
       <button type="button" className="btn why-button" disabled={question === null} onClick={() => playground.askWhy(question)}>
         <Icon name="search" size={13} />

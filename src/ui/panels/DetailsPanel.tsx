@@ -1,10 +1,12 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useState } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
 import { messageCountOf, type BrokerView, type MessageView, type ZooKeeperServerView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { brokerByHost, linkBetween } from '../../playground/store/selectors.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { Pairs, type Pair } from '../components/Pairs.tsx';
+import { Stack } from '../components/Stack.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { keepPlaces } from '../layout/keep-places.ts';
 import { clockText } from '../layout/timeline-layout.ts';
@@ -75,21 +77,6 @@ function useAllMessages(): void {
   useEffect(() => playground.watchMessages(), [playground]);
 }
 
-type Row = readonly [name: string, value: ReactNode];
-
-function Rows({ rows }: { readonly rows: readonly Row[] }) {
-  return (
-    <dl className="pairs">
-      {rows.map(([name, value]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
-
 function MachineDetails({ host }: { readonly host: string }) {
   const words = useWords();
   const broker = usePlayground((state) => brokerByHost(state.view, host));
@@ -97,16 +84,16 @@ function MachineDetails({ host }: { readonly host: string }) {
   const producer = usePlayground((state) => state.view.producers.find((row) => row.host === host) ?? null);
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host) ?? null);
   return (
-    <>
+    <Stack>
       {broker === null ? null : <BrokerDetails broker={broker} words={words} />}
       {server === null ? null : <ServerDetails server={server} words={words} />}
       {producer === null ? null : <ProducerDetails producer={producer} words={words} />}
       {consumer === null ? null : <ConsumerDetails consumer={consumer} words={words} />}
-      <section className="sec">
+      <Stack as="section" className="sec">
         <MachineActions host={host} />
         <EventSteps of={{ kind: 'machine', host }} name={broker === null ? host : words.stage.broker(broker.brokerId)} />
-      </section>
-    </>
+      </Stack>
+    </Stack>
   );
 }
 
@@ -117,10 +104,10 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
     <>
       <section className="sec">
         <h3 className="f15">{words.stage.broker(broker.brokerId)}</h3>
-        <Rows
+        <Pairs
           rows={[
             [details.process, words.stage.processes[broker.process]],
-            [details.since, <span className="mono">{clockText(broker.processSinceUs, 'millis')}</span>],
+            [details.since, clockText(broker.processSinceUs, 'millis'), 'mono'],
             [details.session, details.sessions[broker.session]],
             [details.controller, broker.isController ? details.yes : details.no],
             [details.rack, broker.rack ?? details.none],
@@ -133,7 +120,7 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
       </section>
       <section className="sec">
         <h3>{details.replicas}</h3>
-        <table className="grid">
+        <table className="grid replicas">
           <thead>
             <tr>
               <th scope="col">{details.replica}</th>
@@ -154,9 +141,11 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
               <tr key={replica.key}>
                 <th scope="row">{replica.key}</th>
                 <td>{words.stage.replicaRoles[replica.role]}</td>
-                <td className="num">{replica.leaderEpoch < 0 ? UNKNOWN : replica.leaderEpoch}</td>
-                <td className="num">{replica.highWatermark}</td>
-                <td className="num">{replica.logEndOffset}</td>
+                {[replica.leaderEpoch < 0 ? UNKNOWN : replica.leaderEpoch, replica.highWatermark, replica.logEndOffset].map((value, i) => (
+                  <td key={`${i} ${String(value).length}`} className="num">
+                    {value}
+                  </td>
+                ))}
               </tr>
             ))}
           </tbody>
@@ -175,12 +164,12 @@ function ServerDetails({ server, words }: { readonly server: ZooKeeperServerView
   return (
     <section className="sec">
       <h3 className="f15">{server.host}</h3>
-      <Rows
+      <Pairs
         rows={[
           [details.process, words.stage.processes[server.process]],
           [details.role, words.stage.roles[server.role]],
           [details.zabEpoch, isUp ? server.epoch : UNKNOWN],
-          [details.zxid, <span className="mono">{isUp ? `0x${server.lastZxid.toString(16)}` : UNKNOWN}</span>],
+          [details.zxid, isUp ? `0x${server.lastZxid.toString(16)}` : UNKNOWN, 'mono'],
         ]}
       />
     </section>
@@ -191,9 +180,9 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
   const { playground } = usePage();
   const { details } = words;
   return (
-    <section className="sec">
+    <Stack as="section" className="sec">
       <h3 className="f15">{producer.name}</h3>
-      <Rows
+      <Pairs
         rows={[
           [details.process, words.stage.processes[producer.process]],
           [details.acks, producer.acks === -1 ? words.stage.acksAll : producer.acks],
@@ -211,17 +200,17 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
         {words.codecs.open}
       </button>
       <h3>{details.leaders}</h3>
-      <Rows
+      <Pairs
         rows={producer.leaders.map((row) => [row.key, `${row.leader < 0 ? '–' : words.stage.broker(row.leader)}, ${words.stage.epoch(row.leaderEpoch)}`])}
       />
-    </section>
+    </Stack>
   );
 }
 
 const US_PER_MS = 1000;
 
 /** Nothing for a producer that does not compress. */
-function compressionRows({ compression }: ProducerView, { details }: Dictionary): readonly Row[] {
+function compressionRows({ compression }: ProducerView, { details }: Dictionary): readonly Pair[] {
   if (compression === null) return [];
   const { codec, recordBytes, compressedBytes, cpuUs } = compression;
   const ratio = compressedBytes === 0 ? UNKNOWN : (recordBytes / compressedBytes).toFixed(1);
@@ -237,14 +226,14 @@ function ConsumerDetails({ consumer, words }: { readonly consumer: ConsumerView;
   return (
     <section className="sec">
       <h3 className="f15">{consumer.name}</h3>
-      <Rows
+      <Pairs
         rows={[
           [details.process, words.stage.processes[consumer.process]],
           [details.consumed, consumer.consumedCount],
         ]}
       />
       <h3>{details.positions}</h3>
-      <Rows rows={consumer.positions.map((row) => [row.key, `${row.position ?? '–'}, HW ${row.highWatermark ?? '–'}`])} />
+      <Pairs rows={consumer.positions.map((row) => [row.key, `${row.position ?? '–'}, HW ${row.highWatermark ?? '–'}`])} />
     </section>
   );
 }
@@ -256,7 +245,7 @@ function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
   return (
     <section className="sec">
       <h3 className="f15">{`${a} – ${b}`}</h3>
-      <Rows rows={[[words.details.state, cut ? words.stage.linkCut : words.stage.linkWhole]]} />
+      <Pairs rows={[[words.details.state, cut ? words.stage.linkCut : words.stage.linkWhole]]} />
     </section>
   );
 }
@@ -274,19 +263,19 @@ function MessageDetails({ id, words }: { readonly id: number; readonly words: Di
         {tagText(message, words.stage.tag)}
         <WhyButton question={{ kind: 'message', id }} about={message.api} />
       </h3>
-      <Rows rows={messageRows(message, words)} />
+      <Pairs rows={messageRows(message, words)} />
     </section>
   );
 }
 
-function messageRows(message: MessageView, words: Dictionary): Row[] {
+function messageRows(message: MessageView, words: Dictionary): Pair[] {
   const { details } = words;
   return [
     [details.api, `${message.api} (${message.answer ? details.answer : details.request})`],
     [details.from, message.from],
     [details.to, message.to],
-    [details.sent, <span className="mono">{clockText(message.sentUs, 'millis')}</span>],
-    [details.arrives, message.held ? details.held : <span className="mono">{clockText(message.arrivesUs, 'millis')}</span>],
+    [details.sent, clockText(message.sentUs, 'millis'), 'mono'],
+    message.held ? [details.arrives, details.held] : [details.arrives, clockText(message.arrivesUs, 'millis'), 'mono'],
     [details.size, details.bytes(message.sizeBytes)],
   ];
 }

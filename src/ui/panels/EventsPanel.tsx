@@ -1,10 +1,10 @@
-import { useMemo, useRef, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { EVENT_SUBJECTS, partitionOf, subjectOf } from '../../projection/narration/event-subject.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { useGlide } from '../interactions/use-glide.ts';
+import { Stack } from '../components/Stack.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Told } from '../narrator/Narrator.tsx';
 import { EVERYTHING, logOf, type LogFilter } from '../narrator/log.ts';
@@ -21,8 +21,6 @@ export function EventsPanel() {
   const [filter, setFilter] = useState(EVERYTHING);
   const [most, setMost] = useState(SHOWN);
   const log = useMemo(() => logOf(events, filter, language), [events, filter, language]);
-  const list = useRef<HTMLOListElement>(null);
-  useGlide(list);
   if (events.length === 0) return <p className="empty">{words.panel.noEvents}</p>;
   return (
     <>
@@ -35,11 +33,11 @@ export function EventsPanel() {
           </button>
         </p>
       ) : null}
-      <ol ref={list} className="events" aria-label={words.panel.eventsLabel}>
+      <Stack as="ol" className="events" aria-label={words.panel.eventsLabel}>
         {log.slice(0, most).map((told) => (
           <LogLine key={told.id} told={told} />
         ))}
-      </ol>
+      </Stack>
       {log.length > most ? (
         <button type="button" className="btn events-more" onClick={() => setMost(most + SHOWN)}>
           {words.narrator.earlier(Math.min(SHOWN, log.length - most))}

@@ -10,6 +10,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { useSampled } from '../app/use-sampled.ts';
 import { CacheBar } from '../components/CacheBar.tsx';
 import { Icon } from '../components/Icon.tsx';
+import { Stack } from '../components/Stack.tsx';
 import { Term } from '../glossary/Prose.tsx';
 import { epochAt, levelOf, offsetInRow, ownWindow, spreadLabels, tankWindow, type TankWindow } from '../layout/tank-window.ts';
 import { replicaLook } from '../stage/appearance.ts';
@@ -37,7 +38,7 @@ export function LensPanel() {
 
 function PartitionLens({ partition }: { readonly partition: PartitionView }) {
   return (
-    <>
+    <Stack>
       <Facts partition={partition} />
       <DeletionNotice topic={partition.topic} />
       <MoveSection partition={partition} />
@@ -50,7 +51,7 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
       <Lesson />
       <RackSpread topic={partition.topic} />
       <LeaderDisk partition={partition} />
-    </>
+    </Stack>
   );
 }
 
@@ -375,7 +376,7 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   const storage = usePlayground((state) => state.status?.storage ?? 'memory');
   if (brokers.length === 0) return null;
   return (
-    <section className="sec">
+    <section key={brokers.length} className="sec">
       <h3>
         {words.panel.disks}
         <small>{words.panel.storage[storage]}</small>

@@ -2,6 +2,7 @@ import { useRef, type CSSProperties } from 'react';
 import type { AccumulatorView, BatchView, ProducerInsideView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { useFrame, useWords } from '../../app/playground-context.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 const US_PER_MS = 1000;
@@ -19,12 +20,12 @@ export function Accumulator({ inside }: { readonly inside: ProducerInsideView })
         <span>{clients.filling}</span>
         <span>{clients.underWay}</span>
       </div>
-      <ul className="accumulator">
+      <Stack as="ul" className="accumulator">
         {inside.partitions.map((partition) => {
           const underWay = inside.requests.flatMap((request) => request.batches.filter((batch) => batch.key === partition.key));
           return <Queue key={partition.key} partition={partition} underWay={underWay} lingerMs={inside.lingerMs} />;
         })}
-      </ul>
+      </Stack>
       {inside.blockedCount === 0 ? null : (
         <p className="outlook bad">
           <Icon name="warning" size={13} /> {clients.blocked(inside.blockedCount)}
@@ -91,7 +92,7 @@ function Batch({ batch, place, lingerMs }: { readonly batch: BatchView; readonly
       title={words.clients.batch({ records: recordCount, size: byteSize(sizeBytes), of: byteSize(bufferBytes), attempts })}
     >
       <i style={{ width: `${Math.max(6, Math.min(100, (sizeBytes / bufferBytes) * 100))}%` }} />
-      <b>{recordCount}</b>
+      <b key={recordCount}>{recordCount}</b>
       {lingerMs > 0 ? <em ref={linger} /> : null}
     </span>
   );

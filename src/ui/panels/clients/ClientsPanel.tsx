@@ -3,6 +3,7 @@ import type { ShownClient } from '../../../playground/store/playground-store.ts'
 import { changeLook } from '../../../playground/store/playground-store.ts';
 import { hasNoPicture } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { ConsumerSection } from './ConsumerSection.tsx';
 import { FollowOffset } from './FollowOffset.tsx';
@@ -32,7 +33,7 @@ function Clients() {
   useEffect(() => () => playground.watchClients(null), [playground]);
   const pick = (client: ShownClient): void => changeLook(playground.store, { clients: { shown: client, record } });
   return (
-    <div className="clients">
+    <Stack className="clients">
       <div className="client-picks">
         <div role="radiogroup" aria-label={words.clients.pick}>
           {picks.map(({ name, client, text }) => (
@@ -62,7 +63,7 @@ function Clients() {
           <FollowOffset />
         </>
       ) : null}
-    </div>
+    </Stack>
   );
 }
 

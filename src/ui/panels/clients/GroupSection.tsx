@@ -1,6 +1,7 @@
 import { CONSUMER_GROUP_CHART, GROUP_CHART, type ConsumerGroupState, type GroupState, type GroupView } from '../../../projection/groups/groups-view.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { StateChart } from '../controller/StateChart.tsx';
 import { AssignorTable } from './AssignorTable.tsx';
@@ -20,10 +21,10 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
   const { clients } = words;
   return (
     <>
-      <section className="sec">
+      <Stack as="section" className="sec">
         <h3 className="f15">
           {groupId}
-          <small>{group === null ? clients.noGroupYet : clients.groupIs[group.state]}</small>
+          <small key={group?.state}>{group === null ? clients.noGroupYet : clients.groupIs[group.state]}</small>
         </h3>
         {group === null ? null : <GroupFacts group={group} />}
         <Members groupId={groupId} group={group} />
@@ -37,7 +38,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
             {clients.resetOffsets}
           </button>
         </div>
-      </section>
+      </Stack>
       <MemberControls groupId={groupId} />
       {group === null ? null : <LagSection reader={{ kind: 'group', groupId, partitions: group.offsets.map((offset) => offset.key) }} />}
       {rebalance === null ? null : <RebalanceSection rebalance={rebalance} />}
@@ -54,7 +55,6 @@ function GroupFacts({ group }: { readonly group: GroupView }) {
   const { clients, details } = words;
   return (
     <>
-      {' '}
       <dl className="facts group-facts">
         <div>
           <dt>{clients.generation}</dt>

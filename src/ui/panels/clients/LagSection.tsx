@@ -1,8 +1,11 @@
 import { useMemo } from 'react';
 import { committedSeries, lagSeries, offsetSeries } from '../../../projection/metrics/jmx.ts';
 import { useWords } from '../../app/playground-context.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
+import { measure } from '../../interactions/measure.ts';
+import { fitNameAmong } from '../../layout/name-among.ts';
 import { lookOf } from '../metrics/line-looks.ts';
 
 /** Whose lag: of a group what it has not committed, of a consumer by itself what it has not read. */
@@ -11,6 +14,7 @@ export type LagReader =
   | { readonly kind: 'consumer'; readonly host: string; readonly partitions: readonly string[] };
 
 const GREATEST_LINES = 6;
+const NAME_WIDTH = 52;
 
 /**
  * Lag by partition over virtual time. Of a group as Kafka's tools count it: the high watermark less the committed offset; of a consumer by itself its own
@@ -30,12 +34,12 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
   );
   const lines = useMemo(
     () =>
-      (key === '' ? [] : key.split(' ')).map((partition, i): NamedLine => {
+      (key === '' ? [] : key.split(' ')).map((partition, i, all): NamedLine => {
         const committed = group === null ? [] : (series[committedSeries(partition, group)] ?? []);
         const ends = group === null ? [] : (series[offsetSeries(partition, 'highWatermark')] ?? []);
         return {
           id: partition,
-          name: partition.length > 9 ? `…${partition.slice(-6)}` : partition,
+          name: partition.length > 9 ? fitNameAmong(partition, all, { size: 11 }, { width: NAME_WIDTH, measure }) : partition,
           values: group === null ? (series[lagSeries(partition, host)] ?? []) : ends.map((end, at) => Math.max(0, end - (committed[at] ?? Number.NaN))),
           look: lookOf('var(--fetch)', i),
           isStepped: true,
@@ -45,7 +49,7 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
   );
   const title = reader.kind === 'group' ? clients.lagOverTime : clients.unreadOverTime;
   return (
-    <section className="sec">
+    <Stack as="section" className="sec">
       <h3>
         {title}
         <small>{reader.kind === 'group' ? clients.notCommitted : clients.notRead}</small>
@@ -57,6 +61,6 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
       )}
       {reader.kind === 'group' ? <p className="note">{clients.lagNote}</p> : null}
       {reader.partitions.length > GREATEST_LINES ? <p className="note">{words.stage.more(reader.partitions.length - GREATEST_LINES)}</p> : null}
-    </section>
+    </Stack>
   );
 }

@@ -1,6 +1,7 @@
 import type { GroupMemberView, GroupView } from '../../../projection/groups/groups-view.ts';
 import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
@@ -13,11 +14,11 @@ export function Members({ groupId, group }: { readonly groupId: string; readonly
   const own = consumers.filter((row) => row.group === groupId);
   if (own.length === 0) return <p className="note">{words.clients.noMembers}</p>;
   return (
-    <ul className="members" aria-label={words.clients.members}>
+    <Stack as="ul" className="members" aria-label={words.clients.members}>
       {own.map((consumer) => (
         <Member key={consumer.host} consumer={consumer} group={group} />
       ))}
-    </ul>
+    </Stack>
   );
 }
 
@@ -58,17 +59,16 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
         </span>
         <span className="spacer" />
         <WhyButton question={{ kind: 'machine', host }} about={host} />
-        {runs ? (
-          <button
-            type="button"
-            className="btn icon small"
-            aria-label={`${application.isPaused ? clients.resume : clients.pause} ${host}`}
-            title={application.isPaused ? clients.resumeHint : clients.pauseHint}
-            onClick={() => send([{ type: application.isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }])}
-          >
-            <Icon name={application.isPaused ? 'play' : 'pause'} size={11} />
-          </button>
-        ) : null}
+        <button
+          type="button"
+          className="btn icon small"
+          disabled={!runs}
+          aria-label={`${application.isPaused ? clients.resume : clients.pause} ${host}`}
+          title={application.isPaused ? clients.resumeHint : clients.pauseHint}
+          onClick={() => send([{ type: application.isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }])}
+        >
+          <Icon name={application.isPaused ? 'play' : 'pause'} size={11} />
+        </button>
         <button
           type="button"
           className="btn icon small"
@@ -79,11 +79,13 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
           <Icon name={runs ? 'cross' : 'power'} size={11} />
         </button>
       </div>
-      <div className="owned">
+      <div key={[assignment, member?.waitsFor, member?.isLeader, group?.state].join()} className="owned">
         {assignment.map((key) => (
           <span key={key} className="owned-partition mono">
             {key}
-            {lagOf(key) > 0 ? <small title={clients.lagOf(key, lagOf(key))}>{clients.lagShort(lagOf(key))}</small> : null}
+            <small className={lagOf(key) > 0 ? undefined : 'none'} title={clients.lagOf(key, lagOf(key))}>
+              {clients.lagShort(lagOf(key))}
+            </small>
           </span>
         ))}
         {assignment.length > 0 ? null : (

@@ -27,12 +27,13 @@ export function ProducerSection({ host }: { readonly host: string }) {
   const inside = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.producer : null));
   const process = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.process ?? 'off');
   const { timesUs, series } = useSeries(CHARTS.map((metric) => seriesOf(host, metric.id)));
+  const identity = inside === null ? words.stage.processes[process] : identityOf(words.clients, inside);
   return (
     <>
       <section className="sec">
         <h3 className="f15">
           {host}
-          <small>{inside === null ? words.stage.processes[process] : identityOf(words.clients, inside)}</small>
+          <small key={identity}>{identity}</small>
           <WhyButton question={{ kind: 'machine', host }} about={host} />
         </h3>
         {inside === null ? <p className="dim">{words.clients.notRunning}</p> : <Accumulator inside={inside} />}

@@ -2,6 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import { useRef } from 'react';
 import type { RebalanceMember, RebalanceView } from '../../../projection/clients/panel-view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { useSize } from '../../interactions/use-size.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
@@ -26,7 +27,7 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
   const height = HEAD + members.length * ROW + 14;
   const tookMs = Math.round(((assignedUs ?? nowUs) - startedUs) / US_PER_MS);
   return (
-    <section className="sec rebalance">
+    <Stack as="section" className="sec rebalance">
       <h3>
         {clients.lastRebalance}
         <small className="mono">{clockText(startedUs, 'tenths')}</small>
@@ -48,15 +49,15 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
         <li className="sync">SyncGroup</li>
         <li className="stable">Heartbeat</li>
       </ul>
-      <ul className="moved">
+      <Stack as="ul" className="moved">
         {members.map((member) => (
           <li key={member.client}>
             <b>{member.client}</b>
-            <span>{movedText(clients, member)}</span>
+            <span key={movedText(clients, member)}>{movedText(clients, member)}</span>
           </li>
         ))}
-      </ul>
-    </section>
+      </Stack>
+    </Stack>
   );
 }
 
@@ -84,7 +85,7 @@ function MemberRow({ member, y, xOf, endUs }: MemberRowProps) {
     fromUs === null ? null : <rect className={className} x={xOf(fromUs)} y={y + 6} width={Math.max(2, xOf(toUs) - xOf(fromUs))} height={11} rx={3} />;
   return (
     <g className={isGone ? 'gone' : undefined}>
-      <SvgText x={0} y={y + 16} text={client} size={11} room={NAME_WIDTH - 6} color={isGone ? 'var(--dead)' : 'var(--ink-2)'} />
+      <SvgText x={0} y={y + 16} text={client} isName size={11} room={NAME_WIDTH - 6} color={isGone ? 'var(--dead)' : 'var(--ink-2)'} />
       {bar(joiningUs, joinedUs ?? endUs, 'join')}
       {bar(joinedUs, assignedUs ?? endUs, 'sync')}
       {bar(assignedUs, endUs, 'stable')}

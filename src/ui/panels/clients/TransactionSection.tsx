@@ -1,5 +1,7 @@
 import type { TransactionView } from '../../../projection/producer/producer-view.ts';
 import { useWords } from '../../app/playground-context.tsx';
+import { Pairs, type Pair } from '../../components/Pairs.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { TransactionCharts } from './TransactionCharts.tsx';
 import { TransactionOffsets } from './TransactionOffsets.tsx';
@@ -10,38 +12,20 @@ export function TransactionSection({ host, transaction }: { readonly host: strin
   const send = useSend();
   const { clients, stage } = words;
   const { state, partitions, pendingPartitions, coordinator, lastError, request, transactionalId } = transaction;
+  const rows: Pair[] = [
+    [clients.transactionState, state, 'mono'],
+    [clients.coordinator, coordinator === null ? clients.coordinatorUnknown : stage.broker(coordinator)],
+    [clients.txnPartitions, [...partitions.toSorted(), ...pendingPartitions.map((key) => `(${key})`)].join(' ') || '–', 'mono'],
+    [clients.txnRequest, request ?? '–', 'mono'],
+  ];
+  if (lastError !== null) rows.push([words.details.lastError, lastError, 'mono']);
   return (
-    <section className="sec">
+    <Stack as="section" className="sec">
       <h3>
         {clients.transaction}
         <small className="mono">{transactionalId}</small>
       </h3>
-      <dl className="pairs">
-        <div>
-          <dt>{clients.transactionState}</dt>
-          <dd className="mono">{state}</dd>
-        </div>
-        <div>
-          <dt>{clients.coordinator}</dt>
-          <dd>{coordinator === null ? clients.coordinatorUnknown : stage.broker(coordinator)}</dd>
-        </div>
-        <div>
-          <dt>{clients.txnPartitions}</dt>
-          <dd className="mono">{[...partitions.toSorted(), ...pendingPartitions.map((key) => `(${key})`)].join(' ') || '–'}</dd>
-        </div>
-        {request === null ? null : (
-          <div>
-            <dt>{clients.txnRequest}</dt>
-            <dd className="mono">{request}</dd>
-          </div>
-        )}
-        {lastError === null ? null : (
-          <div>
-            <dt>{words.details.lastError}</dt>
-            <dd className="mono">{lastError}</dd>
-          </div>
-        )}
-      </dl>
+      <Pairs rows={rows} />
       <div className="actions">
         <button type="button" className="btn" disabled={state !== 'READY'} onClick={() => send([{ type: 'beginTransaction', client: host }])}>
           {clients.begin}
@@ -60,6 +44,6 @@ export function TransactionSection({ host, transaction }: { readonly host: strin
       </div>
       <TransactionCharts transaction={transaction} />
       <TransactionOffsets host={host} isOpen={state === 'IN_TRANSACTION'} />
-    </section>
+    </Stack>
   );
 }

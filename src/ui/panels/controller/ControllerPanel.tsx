@@ -1,8 +1,10 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { PARTITION_CHART, REPLICA_CHART, type ChannelView, type ControllerView } from '../../../projection/controller/controller-view.ts';
 import { focusKey } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { Stack } from '../../components/Stack.tsx';
+import { useTallest } from '../../interactions/use-tallest.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { StateChart } from './StateChart.tsx';
 
@@ -18,9 +20,9 @@ export function ControllerPanel() {
   const shown = controllers.find((one) => one.host === picked) ?? controllers.find((one) => one.isElected) ?? controllers[0];
   if (shown === undefined) return <p className="empty">{words.controller.none}</p>;
   return (
-    <div className="controller">
-      <section className="sec">
-        {controllers.length < 2 ? null : (
+    <Stack className="controller">
+      {controllers.length < 2 ? null : (
+        <section className="sec">
           <div className="seg" role="radiogroup" aria-label={words.controller.pick}>
             {controllers.map((one) => (
               <button key={one.host} type="button" role="radio" aria-checked={one === shown} onClick={() => setPicked(one.host)}>
@@ -28,7 +30,9 @@ export function ControllerPanel() {
               </button>
             ))}
           </div>
-        )}
+        </section>
+      )}
+      <section className="sec">
         <h3 className="f15">
           <Icon name="hexagon" size={16} />
           {words.stage.broker(shown.brokerId)}
@@ -51,7 +55,7 @@ export function ControllerPanel() {
         <h3>{words.controller.replicaStates}</h3>
         <StateChart chart={REPLICA_CHART} counts={shown.replicaCounts} ringed={ringedReplicas(shown)} />
       </section>
-    </div>
+    </Stack>
   );
 }
 
@@ -64,13 +68,16 @@ function ringedReplicas({ focus }: ControllerView): Readonly<Record<string, stri
 
 function Now({ controller: { current } }: { readonly controller: ControllerView }) {
   const words = useWords();
+  const section = useRef<HTMLElement>(null);
+  useTallest(section);
   return (
-    <section className="sec controller-now">
+    <section ref={section} className="sec controller-now">
       <h3>{words.controller.now}</h3>
       {current === null ? (
         <p className="dim">{words.controller.idle}</p>
       ) : (
-        <>
+        // Another step is another text, not the same words elsewhere.
+        <div key={[current.type, current.about, current.stepCount, current.awaits?.operation, current.awaits?.isConnected].join()}>
           <p>
             <b className="mono">{current.type}</b> {current.about}
           </p>
@@ -97,7 +104,7 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
               {current.stepCount > current.steps.length ? <li>{words.controller.moreSteps(current.stepCount - current.steps.length)}</li> : null}
             </ol>
           )}
-        </>
+        </div>
       )}
     </section>
   );
@@ -105,16 +112,19 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
 
 function Queue({ controller: { queue, queuedCount } }: { readonly controller: ControllerView }) {
   const words = useWords();
+  const section = useRef<HTMLElement>(null);
+  useTallest(section);
   return (
-    <section className="sec">
+    <section ref={section} className="sec">
       <h3>
         {words.controller.queue}
-        <small>{queuedCount}</small>
+        <small key={queuedCount}>{queuedCount}</small>
       </h3>
+      <p className="note first">{words.controller.queueNote}</p>
       {queue.length === 0 ? (
         <p className="dim">{words.controller.queueEmpty}</p>
       ) : (
-        <ol className="controller-queue">
+        <ol key={queue.map(({ type, about }) => type + about).join()} className="controller-queue">
           {queue.map((event, i) => (
             <li key={i} title={words.controller.events[event.type]}>
               <b className="mono">{event.type}</b> {event.about}
@@ -123,7 +133,6 @@ function Queue({ controller: { queue, queuedCount } }: { readonly controller: Co
           {queuedCount > queue.length ? <li className="dim">{words.controller.moreSteps(queuedCount - queue.length)}</li> : null}
         </ol>
       )}
-      <p className="note">{words.controller.queueNote}</p>
     </section>
   );
 }
@@ -133,22 +142,23 @@ function Channels({ channels }: { readonly channels: readonly ChannelView[] }) {
   return (
     <section className="sec">
       <h3>{words.controller.channels}</h3>
-      <dl className="controller-channels">
+      <p className="note first">{words.controller.channelNote}</p>
+      <Stack as="dl" className="controller-channels">
         {channels.map(({ brokerId, sending, waiting, waitingCount }) => {
           const head = sending ?? waiting[0] ?? null;
           const behind = sending === null ? Math.max(0, waitingCount - 1) : waitingCount;
+          const text = head === null ? words.controller.nothingSent : words.controller.request(head.api, head.partitionCount);
           return (
             <div key={brokerId}>
               <dt>{words.stage.broker(brokerId)}</dt>
-              <dd className={head === null ? 'dim' : undefined}>
-                {head === null ? words.controller.nothingSent : words.controller.request(head.api, head.partitionCount)}
+              <dd key={text} className={head === null ? 'dim' : undefined}>
+                {text}
                 {behind === 0 ? null : <span className="dim"> {words.controller.thenRequests(behind)}</span>}
               </dd>
             </div>
           );
         })}
-      </dl>
-      <p className="note">{words.controller.channelNote}</p>
+      </Stack>
     </section>
   );
 }

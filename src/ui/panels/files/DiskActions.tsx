@@ -15,7 +15,7 @@ export function DiskActions({ host }: { readonly host: string }) {
   const view = usePlayground((state) => state.view);
   const actions = machineActions(view, host).filter((action) => SHOWN.includes(action.id));
   return (
-    <div className="disk-actions">
+    <div key={actions.map(({ id }) => id).join()} className="disk-actions">
       {actions.map((action) => (
         <button
           key={action.id + (action.dir ?? '')}

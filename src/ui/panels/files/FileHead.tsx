@@ -25,6 +25,11 @@ export function FileHead(props: {
   const expireMs = usePlayground((state) => state.files?.dirtyExpireMs ?? 0);
   const unwritten = status === null ? 0 : status.dataEnd - status.onDeviceUpTo;
   const page = picked === null ? null : Math.floor(picked / PAGE_BYTES);
+  const dirtySinceUs = status?.dirtySinceUs ?? null;
+  const risk =
+    unwritten <= 0
+      ? words.files.allOnDevice
+      : words.files.atRisk(byteSize(unwritten), dirtySinceUs === null ? null : (Math.max(0, nowUs - dirtySinceUs) / 1_000_000).toFixed(1));
   return (
     <header className="file-head">
       <div className="file-title">
@@ -53,13 +58,8 @@ export function FileHead(props: {
       {status === null ? null : (
         <div className="file-pages">
           <PageStrip file={status} />
-          <p>
-            {unwritten <= 0
-              ? words.files.allOnDevice
-              : words.files.atRisk(
-                  byteSize(unwritten),
-                  status.dirtySinceUs === null ? null : (Math.max(0, nowUs - status.dirtySinceUs) / 1_000_000).toFixed(1),
-                )}
+          <p key={`${Math.ceil(status.dataEnd / PAGE_BYTES)} ${risk.replaceAll(/\d/g, '0')}`}>
+            {risk}
             {status.flushing ? <b> {words.files.flushing}</b> : unwritten > 0 ? ` ${words.files.writeBack(expireMs / 1000)}` : null}
           </p>
         </div>

@@ -2,6 +2,7 @@ import { useState, type KeyboardEvent } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { useWords } from '../../app/playground-context.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { CacheBar } from '../../components/CacheBar.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { FileName } from './FileName.tsx';
@@ -29,7 +30,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
     if (row.kind === 'folder') toggle(row.path);
     else onChoose(row.path);
   };
-  const onKeyDown = (event: KeyboardEvent<HTMLUListElement>): void => {
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const at = rows.findIndex((row) => row.path === current);
     const row = rows[at];
     const moves: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 };
@@ -48,7 +49,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
     event.preventDefault();
   };
   return (
-    <ul className="file-tree" role="tree" aria-label={words.files.treeLabel} onKeyDown={onKeyDown}>
+    <Stack as="ul" className="file-tree" role="tree" aria-label={words.files.treeLabel} onKeyDown={onKeyDown}>
       {rows.map((row) => (
         <li
           key={row.path}
@@ -68,10 +69,12 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
           </span>
           <FileName name={row.name} />
           {fails(row) ? <span className="eio">EIO</span> : <CacheBar bytes={row.dataBytes} unwrittenBytes={row.unwrittenBytes} isFlushing={row.flushing} />}
-          <span className="file-size">{byteSize(row.dataBytes)}</span>
+          <span key={byteSize(row.dataBytes)} className="file-size">
+            {byteSize(row.dataBytes)}
+          </span>
         </li>
       ))}
-    </ul>
+    </Stack>
   );
 }
 

@@ -58,7 +58,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
       <PanelHead look={look} files={all} onClose={isPhone ? close : null} />
       <div className={status === null && look.dropped === null ? 'files-body none-chosen' : 'files-body'}>
         {look.dropped === null ? (
-          <div className="files-side">
+          <div key={all.length === 0 ? 'empty' : 'filled'} className="files-side">
             {isThere || files === null ? (
               <>
                 <DiskNote faults={faults} />
@@ -100,6 +100,7 @@ function PanelHead({ look, files, onClose }: { readonly look: FilesLook; readonl
   const dataBytes = files.reduce((sum, file) => sum + file.dataEnd, 0);
   const atRisk = files.reduce((sum, file) => sum + unwrittenBytes(file), 0);
   const folder = look.path === null || !look.path.includes('/') ? '' : look.path.slice(0, look.path.lastIndexOf('/'));
+  const sum = look.dropped === null ? words.files.sum(files.length, byteSize(dataBytes)) : words.files.staysHere;
   const hosts = [...brokers.map((row) => row.host), ...servers.map((row) => row.host)];
   return (
     <div className="files-top">
@@ -122,8 +123,8 @@ function PanelHead({ look, files, onClose }: { readonly look: FilesLook; readonl
             })}
           </select>
         ) : null}
-        <p className="files-sum">
-          {look.dropped === null ? words.files.sum(files.length, byteSize(dataBytes)) : words.files.staysHere}
+        <p key={`${hosts.length} ${sum}`} className="files-sum">
+          {sum}
           {look.dropped === null && atRisk > 0 ? <b className="at-risk">{words.files.onlyInCache(byteSize(atRisk))}</b> : null}
         </p>
         <span className="spacer" />

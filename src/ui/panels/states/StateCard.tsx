@@ -29,11 +29,13 @@ export function StateCard<State extends string>({ title, chart, state, last }: S
     <section className="sec">
       <h3>
         {title}
-        <small className="mono">{state}</small>
+        <small key={state} className="mono">
+          {state}
+        </small>
       </h3>
       <StateChart chart={chart} counts={counts} ringed={{}} isOfOne last={change} />
       {change === null ? (
-        <p className="note">{words.charts.noChange}</p>
+        <p className="note state-change">{words.charts.noChange}</p>
       ) : (
         <button type="button" className="link state-change" title={words.narrator.toMoment} onClick={() => playground.session.seekTo(change.atUs)}>
           <span className="mono">{clockText(change.atUs, 'millis')}</span> {`${change.from} → ${change.to}`}

@@ -7,6 +7,7 @@ import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
 import { playsOn } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { Told } from '../../narrator/Narrator.tsx';
@@ -44,7 +45,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (
-    <section className="sec">
+    <Stack as="section" className="sec">
       <h3 className="water-title">
         <Icon name="search" size={14} />
         {title}
@@ -58,7 +59,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
         ))}
       </ol>
       <WhyButton question={{ kind: 'highWatermark', key }} about={title} text={words.why.whole} />
-    </section>
+    </Stack>
   );
 });
 

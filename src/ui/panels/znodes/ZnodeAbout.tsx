@@ -1,7 +1,11 @@
-import { useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { formattedText } from '../../../projection/znodes/znode-text.ts';
 import type { SessionRow, TransactionRow, TransactionStep, ZnodeRow, ZnodesHead } from '../../../projection/znodes/znodes-view.ts';
+import { playsOn } from '../../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { Pairs } from '../../components/Pairs.tsx';
+import { Stack } from '../../components/Stack.tsx';
+import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { purposeOf } from './znode-purpose.ts';
 import { clientName, zxidText } from './znode-words.ts';
@@ -20,27 +24,27 @@ export function ZnodeAbout({ head, path, row, onChoose }: ZnodeAboutProps) {
   const purpose = words.znodes.purposes[purposeOf(path)];
   return (
     <div className="znode-about">
-      <section className="sec">
-        <h3 className="mono znode-path">{path}</h3>
-        {purpose === '' ? null : <p className="znode-purpose">{purpose}</p>}
-        {row === null ? <p className="dim">{words.znodes.notThere(path)}</p> : <Content row={row} />}
-      </section>
-      {row === null || row.stat === null ? null : (
+      <Stack key={path}>
         <section className="sec">
-          <Facts row={row} head={head} />
+          <h3 className="mono znode-path">{path}</h3>
+          {purpose === '' ? null : <p className="znode-purpose">{purpose}</p>}
+          {row === null ? <p className="dim">{words.znodes.notThere(path)}</p> : <Content row={row} />}
         </section>
-      )}
-      <section className="sec">
+        {row === null || row.stat === null ? null : (
+          <section className="sec">
+            <Facts row={row} head={head} />
+          </section>
+        )}
         <Watchers row={row} />
-      </section>
-      <section className="sec">
-        <h3>{words.znodes.changes}</h3>
-        <ol className="znode-changes">
-          {head.transactions.map((transaction) => (
-            <Transaction key={transaction.zxid} transaction={transaction} onChoose={onChoose} />
-          ))}
-        </ol>
-      </section>
+        <section className="sec">
+          <h3>{words.znodes.changes}</h3>
+          <Stack as="ol" className="znode-changes">
+            {head.transactions.map((transaction) => (
+              <Transaction key={transaction.zxid} transaction={transaction} onChoose={onChoose} />
+            ))}
+          </Stack>
+        </section>
+      </Stack>
     </div>
   );
 }
@@ -48,12 +52,24 @@ export function ZnodeAbout({ head, path, row, onChoose }: ZnodeAboutProps) {
 function Content({ row }: { readonly row: ZnodeRow }) {
   const words = useWords();
   const [isRaw, setRaw] = useState(false);
-  const { presence, leaderHas } = row;
+  const { presence } = row;
+  const leaderHas = useLasts(row.leaderHas !== null) ? row.leaderHas : null;
   const isFormatted = formattedText(row.data) !== row.data;
   const textOf = (data: string): string => (data === '' ? words.znodes.noData : isRaw ? data : formattedText(data));
   return (
     <>
-      {presence === 'here' ? null : <p className={presence === 'gone' ? 'znode-mark out' : 'znode-mark stale'}>{words.znodes.presence[presence]}</p>}
+      <p className="znode-data-head">
+        {presence === 'here' ? (
+          words.znodes.data
+        ) : (
+          <span className={presence === 'gone' ? 'znode-mark out' : 'znode-mark stale'}>{words.znodes.presence[presence]}</span>
+        )}
+        {isFormatted ? (
+          <button type="button" className="link" aria-pressed={isRaw} onClick={() => setRaw(!isRaw)}>
+            {isRaw ? words.znodes.formatted : words.znodes.raw}
+          </button>
+        ) : null}
+      </p>
       {presence === 'awaited' ? null : (
         <pre className={`znode-data${isRaw ? ' raw' : ''}`} aria-label={words.znodes.data}>
           {textOf(row.data)}
@@ -67,13 +83,24 @@ function Content({ row }: { readonly row: ZnodeRow }) {
           <pre className="znode-data stale">{textOf(leaderHas.data)}</pre>
         </>
       )}
-      {isFormatted ? (
-        <button type="button" className="link" aria-pressed={isRaw} onClick={() => setRaw(!isRaw)}>
-          {isRaw ? words.znodes.formatted : words.znodes.raw}
-        </button>
-      ) : null}
     </>
   );
+}
+
+const LASTS_MS = 1500;
+
+/** Each write is at the leader a moment earlier. While the run plays, only a difference that lasts is worth the room that it takes. */
+function useLasts(differs: boolean): boolean {
+  const isPlaying = usePlayground(playsOn);
+  const [hasLasted, setLasted] = useState(false);
+  const lasts = differs && (hasLasted || !isPlaying);
+  if (lasts !== hasLasted) setLasted(lasts);
+  useEffect(() => {
+    if (!differs) return undefined;
+    const timer = setTimeout(() => setLasted(true), LASTS_MS);
+    return () => clearTimeout(timer);
+  }, [differs]);
+  return lasts;
 }
 
 function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHead }) {
@@ -82,7 +109,7 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
   const { stat } = row;
   if (stat === null) return null;
   const session = head.sessions.find((one) => one.sessionId === stat.ephemeralOwner) ?? null;
-  const facts: readonly (readonly [string, ReactNode])[] = [
+  const facts: readonly (readonly [string, string | number])[] = [
     [fields.version, stat.version],
     [fields.cversion, stat.cversion],
     [fields.children, stat.numChildren],
@@ -94,14 +121,7 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
   ];
   return (
     <>
-      <dl className="pairs">
-        {facts.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd className="mono">{value}</dd>
-          </div>
-        ))}
-      </dl>
+      <Pairs rows={facts.map(([name, value]) => [name, value, 'mono'])} />
       {session === null || row.presence === 'gone' ? null : <SessionEnd session={session} />}
     </>
   );
@@ -118,23 +138,25 @@ function SessionEnd({ session }: { readonly session: SessionRow }) {
 function Watchers({ row }: { readonly row: ZnodeRow | null }) {
   const words = useWords();
   const watchers = row?.watchers ?? [];
+  const section = useRef<HTMLElement>(null);
+  useTallest(section);
   return (
-    <>
+    <section ref={section} className="sec">
       <h3>{words.znodes.watchers}</h3>
+      <p className="note first">{words.znodes.watchNote}</p>
       {watchers.length === 0 ? (
         <p className="dim">{words.znodes.noWatchers}</p>
       ) : (
-        <ul className="plain-list">
+        <Stack as="ul" className="plain-list">
           {watchers.map((watcher) => (
             <li key={`${watcher.client} ${watcher.list}`}>
               <span>{`${clientName(words, watcher.client)}: ${words.znodes.watches[watcher.list]}`}</span>
               <span className="dim">{words.znodes.through(watcher.server)}</span>
             </li>
           ))}
-        </ul>
+        </Stack>
       )}
-      {watchers.length === 0 ? null : <p className="note">{words.znodes.watchNote}</p>}
-    </>
+    </section>
   );
 }
 

@@ -23,7 +23,7 @@ export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
   const words = useWords();
   const box = useRef<HTMLDivElement>(null);
   const rowHeight = useMedia('(max-width: 899px)') ? PHONE_ROW : ROW;
-  const [open, setOpen] = useState(OPEN_AT_FIRST);
+  const [open, setOpen] = useState(() => withAncestors(OPEN_AT_FIRST, chosen));
   const { children } = znodes;
   const lines = useMemo(() => treeLines(children, (path) => open.has(path)), [children, open]);
   const { first, end } = useVirtual(box, lines.length, rowHeight);
@@ -60,13 +60,14 @@ export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
       tabIndex={0}
       onKeyDown={onKeyDown}
     >
-      <div role="none" style={{ height: lines.length * rowHeight, paddingTop: first * rowHeight }}>
-        {lines.slice(first, end).map((line) => (
+      <div role="none" style={{ height: lines.length * rowHeight }}>
+        {lines.slice(first, end).map((line, i) => (
           <Line
             key={line.path}
             line={line}
             row={rowAt(znodes, line.path)}
             isChosen={line.path === chosen}
+            top={(first + i) * rowHeight}
             height={rowHeight}
             onPress={() => {
               if (line.path === chosen || line.childCount > 0) setLine(line.path, !line.isOpen);
@@ -97,12 +98,13 @@ interface LineProps {
   readonly line: TreeLine;
   readonly row: ZnodeRow | null;
   readonly isChosen: boolean;
+  readonly top: number;
   readonly height: number;
   readonly onPress: () => void;
 }
 
 const Line = memo(
-  function Line({ line, row, isChosen, height, onPress }: LineProps) {
+  function Line({ line, row, isChosen, top, height, onPress }: LineProps) {
     const words = useWords();
     const changedAtUs = row?.changedAtUs ?? null;
     const isFresh = usePlayground((state) => changedAtUs !== null && state.view.nowUs - changedAtUs < FRESH_US);
@@ -124,9 +126,9 @@ const Line = memo(
         aria-expanded={line.childCount > 0 ? line.isOpen : undefined}
         aria-selected={isChosen}
         aria-label={[line.name, ...marks].join(', ')}
-        title={marks.join(', ')}
+        title={[line.name, ...marks].join(', ')}
         className={`znode-line ${presence}${isFresh ? ' fresh' : ''}${isStale ? ' stale' : ''}`}
-        style={{ height, paddingLeft: 6 + (line.level - 1) * 13 }}
+        style={{ height, paddingLeft: 6 + (line.level - 1) * 13, transform: `translateY(${top}px)` }}
         onClick={onPress}
       >
         <span className="twist" aria-hidden="true">
@@ -134,21 +136,26 @@ const Line = memo(
         </span>
         <span className="znode-name">{line.name}</span>
         {isEphemeral ? <Icon name="clock" size={11} /> : null}
-        <span className="znode-brief">{line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)}</span>
+        <span key={String(isEphemeral)} className="znode-brief">
+          {line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)}
+        </span>
+        {isStale ? <span className="znode-differs">≠</span> : null}
         {row.watchers.length === 0 ? null : (
           <span className="znode-eye">
             <Icon name="eye" size={12} />
             {row.watchers.length}
           </span>
         )}
-        {isStale ? <span className="znode-differs">≠</span> : null}
-        <span className="znode-version">{stat === null ? '' : words.znodes.version(stat.version)}</span>
+        <span key={stat?.version} className="znode-version">
+          {stat === null ? '' : words.znodes.version(stat.version)}
+        </span>
       </div>
     );
   },
   (before, after) =>
     before.row === after.row &&
     before.isChosen === after.isChosen &&
+    before.top === after.top &&
     before.height === after.height &&
     before.line.path === after.line.path &&
     before.line.isOpen === after.line.isOpen &&

@@ -78,7 +78,9 @@ function Level({ head }: { readonly head: ZnodesHead }) {
   return (
     <p className={isStale ? 'znode-level stale' : 'znode-level'}>
       <span>{text}</span>
-      <span className="mono">{words.znodes.zxid(zxidText(head.lastZxid))}</span>
+      <span key={zxidText(head.lastZxid).length} className="mono">
+        {words.znodes.zxid(zxidText(head.lastZxid))}
+      </span>
     </p>
   );
 }
