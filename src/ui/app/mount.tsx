@@ -50,7 +50,7 @@ export function mountPage(container: HTMLElement, playground: Playground, embedd
   flushSync(() =>
     root.render(
       <StrictMode>
-        <PageContext value={{ playground: { ...playground, store: shown.store }, frames, memoryOnlySinceUs, packets }}>
+        <PageContext value={{ playground, shown: shown.store, frames, memoryOnlySinceUs, packets }}>
           <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
         </PageContext>
       </StrictMode>,

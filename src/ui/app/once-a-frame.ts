@@ -4,7 +4,7 @@ import { playsOn } from '../../playground/store/selectors.ts';
 
 /** The store as the page sees it. */
 export interface ShownStore {
-  /** Reads what is shown; writes go to the store behind it. */
+  /** Only to be read. */
   readonly store: PlaygroundStore;
   /** Shows what has come since. Called at the beginning of a frame. */
   readonly catchUp: () => void;
@@ -21,7 +21,7 @@ export function onceAFrame(source: PlaygroundStore): ShownStore {
   const stop = source.subscribe((state, before) => {
     if (!playsOn(state) || !onlyFeedsDiffer(state, before)) catchUp();
   });
-  return { store: { ...shown, setState: source.setState }, catchUp, stop };
+  return { store: shown, catchUp, stop };
 }
 
 function onlyFeedsDiffer(state: PlaygroundState, before: PlaygroundState): boolean {

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundState } from '../../playground/store/playground-store.ts';
-import { nothingPainted, PageContext, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { nothingPainted, PageContext, usePage, usePlayground, useShownStore, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { branchName, differenceText } from './branch-words.ts';
@@ -17,7 +17,8 @@ export function OtherFuture() {
 function Other() {
   const page = usePage();
   const words = useWords();
-  const { session, store } = page.playground;
+  const { session } = page.playground;
+  const store = useShownStore();
   const branch = usePlayground(({ time }) => time.branches.find((one) => one.id === time.comparedWith) ?? null);
   const open = usePlayground(({ time }) => time.branches.find((one) => one.id === time.openBranch) ?? null);
   const differences = usePlayground((state) => state.compared?.differences ?? null);
@@ -26,7 +27,7 @@ function Other() {
   /** The same page with the other view in it; only to be looked at. */
   const mirror = useMemo(() => createStore<PlaygroundState>(() => mirrored(store.getState())), [store]);
   useEffect(() => store.subscribe((state) => mirror.setState(mirrored(state))), [store, mirror]);
-  const context = useMemo(() => ({ ...page, packets: nothingPainted(), playground: { ...page.playground, store: mirror } }), [page, mirror]);
+  const context = useMemo(() => ({ ...page, packets: nothingPainted(), shown: mirror, playground: { ...page.playground, store: mirror } }), [page, mirror]);
   return (
     <section className={seesOther ? 'other-future seen' : 'other-future'} aria-label={branch === null ? words.time.compare : branchName(words, branch)}>
       <div className="other-heading">
