@@ -77,6 +77,40 @@ test('a phone has buttons and timeline in one row, and undo in its menu; a low o
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
 });
 
+test('on a small phone the partitions stand in the header, can be pressed, and lie below its menu', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  await openMoment(page, 'first-look?t=24s');
+  const pick = page.getByRole('radio', { name: 'orders-1' });
+  await pick.click({ timeout: 5000 });
+  await expect(pick).toBeChecked();
+  await page.locator('.more > summary').click();
+  await page.getByRole('button', { name: 'Legend' }).click();
+  await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible();
+});
+
+test('on a phone held sideways the title has its room, and a focus ring at the edge is whole', async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  await openMoment(page, 'first-look?t=24s');
+  expect.soft((await page.locator('.phone-title').boundingBox())?.height).toBeLessThan(25);
+  const stage = page.getByRole('navigation').getByRole('button', { name: 'Stage' });
+  await page.keyboard.press('Tab');
+  await stage.focus();
+  const reach = await stage.evaluate((button) => parseFloat(getComputedStyle(button).outlineOffset) + parseFloat(getComputedStyle(button).outlineWidth));
+  expect(reach).toBeLessThanOrEqual(0);
+});
+
+test('the details of a broker have one amount a line, and as much room above its buttons as below them', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s&select=b1&panel=details');
+  await expect(page.locator('.pairs dd', { hasText: 'sendfile' })).toBeVisible();
+  const lines = (await page.locator('.pairs dd').allInnerTexts()).flatMap((text) => text.split('\n'));
+  expect.soft(lines.filter((line) => /\d .*B .*\d/.test(line))).toEqual([]);
+  const room = await page.locator('.sec:has(> .event-steps)').evaluate((section) => {
+    const [whole, first, last] = [section, section.firstElementChild, section.lastElementChild].map((part) => part?.getBoundingClientRect());
+    return [(first?.top ?? 0) - (whole?.top ?? 0), (whole?.bottom ?? 0) - (last?.bottom ?? 0)];
+  });
+  for (const gap of room) expect(gap).toBeLessThan(15);
+});
+
 test('a lesson on a phone shows all three answers; on the smallest its stage keeps its size, beside question, answer and buttons', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?paused&lang=en#/1/lesson/what-a-broker-remembers');

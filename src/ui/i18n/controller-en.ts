@@ -15,7 +15,7 @@ export const controllerEn = {
   moreSteps: (count: number) => `and ${count} more`,
   queue: 'Waits in its queue',
   queueEmpty: 'nothing',
-  queueNote: 'One event at a time: all others wait, whatever it waits for.',
+  queueNote: 'One event at a time: the rest wait until it is done.',
   channels: 'Under way to brokers',
   nothingSent: 'nothing',
   request: (api: string, partitions: number) => `${api}, ${partitions} partition${partitions === 1 ? '' : 's'}`,

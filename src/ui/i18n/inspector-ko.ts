@@ -29,7 +29,7 @@ export const panelKo: Dictionary['panel'] = {
   lensBroker: (id) => `브로커 ${id}`,
   differs: (offset) => `${offset} ≠ ${offset}`,
   epochs: (mine, theirs) => `에포크 ${mine} / ${theirs}`,
-  disks: '디스크',
+  disks: '디스크와 페이지 캐시',
   storage: { indexeddb: 'IndexedDB', memory: '메모리' },
   flushedBytes: '장치에 있음',
   dirtyBytes: '페이지 캐시에만',
@@ -58,7 +58,7 @@ export const panelsKo: Dictionary['panels'] = {
 };
 
 export const chartsKo: Dictionary['charts'] = {
-  hint: '고른 머신과 선택한 파티션이 카프카의 상태 머신에서 지금 어디에 있는지 보여 줍니다.',
+  hint: '선택한 머신과 파티션이 카프카의 상태 머신에서 지금 어디에 있는지 보여 줍니다.',
   process: (name) => `${name}의 프로세스`,
   session: (name) => `${name}의 ZooKeeper 세션`,
   member: (name) => `그룹 멤버로서의 ${name}`,
@@ -82,9 +82,9 @@ export const detailsKo: Dictionary['details'] = {
   flushed: '장치에 있음',
   dirty: '페이지 캐시에만',
   diskWrites: '장치에 쓴 양',
-  diskWritesText: (flushed: string, writtenBack: string) => `플러시 ${flushed}, 지연 쓰기 ${writtenBack}`,
+  diskWritesText: (flushed: string, writtenBack: string) => `플러시 ${flushed}\n지연 쓰기 ${writtenBack}`,
   diskReads: '읽은 양',
-  diskReadsText: (cached: string, device: string, sendfile: string) => `캐시 ${cached}, 장치 ${device}, 그중 sendfile ${sendfile}`,
+  diskReadsText: (cached: string, device: string, sendfile: string) => `캐시에서 ${cached}\n장치에서 ${device}\n그중 sendfile ${sendfile}`,
   role: '역할',
   zabEpoch: '에포크',
   zxid: '마지막 zxid',

@@ -17,7 +17,7 @@ export const narratorKo: Dictionary['narrator'] = {
   quiet: '재생을 누르세요. 이야기할 만한 일이 여기에 나옵니다.',
   nothingNew: '지금은 새 소식이 없습니다. 앞서 있었던 일은 ‘이벤트’에서 볼 수 있습니다.',
   why: '왜?',
-  alike: (count) => `같은 일이 ${count}건 더 있습니다.`,
+  alike: (count) => `비슷한 일이 ${count}건 더 있습니다.`,
   passedOver: (count) => `이벤트\n${count}건 더`,
   passedOverHint: '보기: 읽는 동안 지나간 일입니다',
   logSubject: '종류',
