@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { bringOwnFonts } from './fonts.ts';
-import { openFilledPanel, openPage, openPanel, runs } from './reader.ts';
+import { openFilledPanel, openMoment, openPage, openPanel, runs } from './reader.ts';
 
 test('panels stand in one row with More; one that is put below the stage covers nothing, and opens there after a reload too', async ({ page }) => {
   await openPage(page);
@@ -74,4 +74,13 @@ test('in the narrowest wide window all of the header is in sight, and Files besi
   await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Files/ }).click();
   await expect.poll(async () => (await page.getByRole('tree', { name: 'Meaning' }).boundingBox())?.width).toBeGreaterThan(280);
+});
+
+test('the checks in the header lead to what each of them claims, in the reader’s language', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s');
+  await page.getByRole('button', { name: /invariants hold/ }).click();
+  await page.getByRole('heading', { name: /^Invariants/ }).click();
+  await expect(page.getByRole('listitem').filter({ hasText: 'at most one leader in each leader epoch' })).toContainText('holds');
+  await page.getByRole('button', { name: /switch to Korean/ }).click();
+  await expect(page.getByText('파티션의 리더는 많아야 하나입니다')).toBeVisible();
 });

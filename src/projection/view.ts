@@ -1,5 +1,6 @@
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import type { ConfigTexts } from '../engine/configs/config-def.ts';
+import type { InvariantId } from '../engine/invariants/invariant.ts';
 import type { BrokerId, ControllerEpoch, HostName, InstantUs, LeaderEpoch, Offset, PartitionEpoch, PartitionId, Zxid } from '../engine/kernel/units.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
@@ -295,7 +296,7 @@ export interface EventView {
 }
 
 export interface InvariantView {
-  readonly id: string;
+  readonly id: InvariantId;
   readonly holds: boolean;
   /** What broke it; empty while it holds. */
   readonly detail: string;

@@ -3,6 +3,8 @@ import { configRows, configSubjects, type ConfigRow, type ConfigSubject } from '
 import { isChecked } from '../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
+import { invariantsEn } from '../i18n/invariants-en.ts';
+import { invariantsKo } from '../i18n/invariants-ko.ts';
 import { ConfigItem } from './configs/ConfigItem.tsx';
 import { meaningOf } from './configs/meaning.ts';
 import { OldRules } from './OldRules.tsx';
@@ -105,21 +107,31 @@ function nameOf(subject: ConfigSubject, { subjects }: Dictionary['configs']): st
   }
 }
 
+const CLAIMS = { en: invariantsEn, ko: invariantsKo };
+
 function Invariants() {
   const words = useWords();
   const invariants = usePlayground((state) => state.view.invariants);
+  const claims = usePlayground((state) => CLAIMS[state.preferences.language]);
+  const holding = invariants.filter((row) => row.holds).length;
   return (
-    <section className="sec">
-      <h3>{words.panel.invariants}</h3>
+    <details className="sec invariants" open={holding < invariants.length}>
+      <summary>
+        <h3>
+          {words.panel.invariants}
+          <small>{words.header.invariantsShort(holding, invariants.length)}</small>
+        </h3>
+      </summary>
+      <p className="note">{words.header.invariantsHint}</p>
       <ul className="plain-list lights">
         {invariants.map((row) => (
           <li key={row.id} className={row.holds ? 'holds' : 'broken'}>
-            <span className="mono">{row.id}</span>
+            <span title={row.id}>{claims[row.id]}</span>
             <b>{row.holds ? words.panel.holds : words.panel.broken}</b>
             {row.detail === '' ? null : <p>{row.detail}</p>}
           </li>
         ))}
       </ul>
-    </section>
+    </details>
   );
 }

@@ -1,0 +1,21 @@
+import type { invariantsEn } from './invariants-en.ts';
+
+/** 각 불변식이 보장하는 것, 한 문장씩. */
+export const invariantsKo: typeof invariantsEn = {
+  'one-leader-an-epoch': '한 리더에포크에서 파티션의 리더는 많아야 하나입니다.',
+  'epochs-never-go-back': '에포크와 한 리더의 하이워터마크는 뒤로 가지 않습니다.',
+  'isr-within-replicas': 'ISR에는 리더가 들어 있고, 복제본만 들어갑니다.',
+  'committed-prefix': '하이워터마크 아래에서는 복제본들의 레코드가 같습니다.',
+  'log-matching': '같은 배치를 가진 복제본들은 그 앞부분도 모두 같습니다.',
+  'acknowledged-records': 'acks=all로 확인된 레코드는 카프카가 견디지 못한다고 알려진 장애에서만 유실됩니다.',
+  'consumers-below-high-watermark': '컨슈머는 하이워터마크 아래의 레코드만 받습니다.',
+  'groups-outlive-coordinators': '그룹의 새 코디네이터는 커밋된 오프셋을 모두 알고 있습니다.',
+  'one-owner-a-generation': '그룹의 한 세대에서 한 파티션을 두 멤버가 맡지 않습니다.',
+  'delivery-as-configured': '컨슈머는 설정한 대로 처리하고 커밋합니다.',
+  'consumed-in-order': '컨슈머는 로그의 순서대로, 빠뜨리지 않고 읽습니다.',
+  'zookeeper-agreement': 'ZooKeeper 서버들은 커밋된 내용이 모두 같습니다.',
+  'znodes-keep-their-rules': '임시 znode는 세션과 함께 사라지고, 버전은 바뀐 횟수와 같습니다.',
+  'sequences-without-gaps': '멱등 프로듀서의 시퀀스 번호는 빠지거나 겹치지 않습니다.',
+  'produced-in-order': '멱등 프로듀서의 레코드는 순서가 지켜집니다.',
+  'read-committed': '트랜잭션은 전부 반영되거나 전혀 반영되지 않고, read_committed에는 열려 있거나 중단된 것이 보이지 않습니다.',
+};
