@@ -16,15 +16,24 @@ export function useSampled<T>(selector: (state: PlaygroundState) => T, pace: Pac
   });
 }
 
-/** The second that `useSampled` goes by; null while time stands still. */
-export function useSecond(): number | null {
-  return usePlayground(secondOf);
+export interface ReaderClock {
+  /** The one that `useSampled` goes by; null while time stands still. */
+  readonly second: number | null;
+  /** How many of the run's seconds one of these is. */
+  readonly speed: number;
+}
+
+export function useReaderClock(): ReaderClock {
+  return { second: usePlayground(secondOf), speed: usePlayground(speedOf) };
 }
 
 /** Counts the reader's seconds by the run's own, so that at 1× they turn with the clock. A run may be far slower than it was asked to be. */
 function secondOf(state: PlaygroundState): number | null {
-  const { view, status } = state;
-  return playsOn(state) ? Math.floor(view.nowUs / 1_000_000 / (status?.reachedSpeed ?? status?.speed ?? 1)) : null;
+  return playsOn(state) ? Math.floor(state.view.nowUs / 1_000_000 / speedOf(state)) : null;
+}
+
+function speedOf({ status }: PlaygroundState): number {
+  return status?.reachedSpeed ?? status?.speed ?? 1;
 }
 
 export type Pace = 'sampled' | 'exact';

@@ -5,7 +5,7 @@ import type { PartitionView } from '../../../projection/view.ts';
 import { tellWater, WATER_WORDS } from '../../../projection/why/tell-water.ts';
 import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
-import { useSecond } from '../../app/use-sampled.ts';
+import { useReaderClock } from '../../app/use-sampled.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Stack } from '../../components/Stack.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
@@ -24,9 +24,9 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
     () => ({ facts: waterFacts({ brokers, topics, configs, run }, partition), offset: waterOf(rows, partition) }),
     [brokers, topics, configs, run, partition, rows],
   );
-  const second = useSecond();
-  const held = useHeld(now, second);
-  return <HeldWater partitionKey={partition.key} held={held} isPlaying={second !== null} />;
+  const clock = useReaderClock();
+  const held = useHeld(now, clock);
+  return <HeldWater partitionKey={partition.key} held={held} isPlaying={clock.second !== null} />;
 }
 
 interface HeldWaterProps {
