@@ -129,6 +129,20 @@ test('nothing serious where records are lost: their mark is no button within a b
   await expectNothingSerious(page, { part: '.side', filled: '.lost-mark' });
 });
 
+test('nothing serious in the glossary, the sheet of keys, Save and Open, on a projector, while it loads and when it has failed', async ({ page }) => {
+  await openFixture(page, 'light');
+  for (const wanted of ['glossary', 'keyboard', 'save as a file', 'open a file']) {
+    await byPalette(page, wanted);
+    await expectNothingSerious(page, { part: 'dialog', filled: 'header' });
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  }
+  for (const [query, filled] of Object.entries({ 'failover&projector': '[data-host=b2]', loading: '.skeleton', failed: '[role=alert]' })) {
+    await page.goto(`/?lang=en&fixture=${query}`);
+    await expectNothingSerious(page, { part: 'html', filled });
+  }
+});
+
 test('nothing serious in Korean, in a lesson, on the map of lessons, and embedded', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/?lang=ko&theme=dark#/1/lesson/high-watermark?seed=7');

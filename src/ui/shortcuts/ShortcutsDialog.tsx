@@ -8,7 +8,7 @@ export function ShortcutsDialog() {
   const onMac = isMac();
   return (
     <Modal title={words.title}>
-      <dl className="shortcuts">
+      <dl className="shortcuts" tabIndex={0}>
         {SHORTCUTS.map(({ id, keys }) => (
           <div key={id}>
             <dt>
