@@ -3,6 +3,7 @@ import { changeLook, changePreferences } from '../../playground/store/playground
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';
 import { ViewSwitch } from '../flow/ViewSwitch.tsx';
+import { useKeptFocus } from '../interactions/use-kept-focus.ts';
 import { useIsPanelOpen } from '../panels/frame/use-docking.ts';
 import { OldRulesPill } from '../panels/OldRules.tsx';
 import { HelpMenu } from './HelpMenu.tsx';
@@ -53,6 +54,7 @@ export function InvariantsPill() {
   const { playground } = usePage();
   const words = useWords();
   const invariants = usePlayground((state) => state.view.invariants);
+  const keptFocus = useKeptFocus();
   const holding = invariants.filter((row) => row.holds).length;
   const all = invariants.length;
   // Before the cluster runs none is checked; what comes later moves nothing else.
@@ -65,6 +67,7 @@ export function InvariantsPill() {
   return (
     <button
       key={holding}
+      ref={keptFocus}
       type="button"
       className={ok ? 'pill' : 'pill bad'}
       onClick={() => showPanel(playground.store, 'configs')}

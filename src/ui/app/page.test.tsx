@@ -11,6 +11,7 @@ import type { FixtureScene } from '../../playground/session/fixture-view.ts';
 import { decodeLink } from '../../playground/sharing/link.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { termsOf } from '../glossary/machine-terms.ts';
+import { en } from '../i18n/en.ts';
 import { mountPage } from './mount.tsx';
 import { loadParts } from './parts.ts';
 
@@ -183,6 +184,32 @@ describe('the page', () => {
     expect(document.querySelector('[role="menu"]')).toBeNull();
   });
 
+  test('[R2] the focus stays in the buttons of Details, and on the count of invariants, when they are replaced', async () => {
+    const { playground } = await show('failover');
+    act(() => changeLook(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
+    const button = (text: string) => Array.from(document.querySelectorAll<HTMLElement>('.actions button')).find((one) => one.textContent === text);
+    button(en.menu.kill)?.focus();
+    await act(() => playground.session.send({ type: 'pauseProcess', machine: 'b2' }));
+    expect(button(en.menu.resume)).toBeDefined();
+    expect(document.activeElement).toBe(button(en.menu.kill));
+    await act(() => playground.session.send({ type: 'killProcess', machine: 'b2' }));
+    expect(document.activeElement).toBe(button(en.files.open));
+
+    labelled(/invariants hold/).focus();
+    const { view } = playground.store.getState();
+    act(() => playground.store.setState({ view: { ...view, invariants: view.invariants.slice(1) } }));
+    expect(document.activeElement).toBe(labelled(/invariants hold/));
+  });
+
+  test('the stage in words follows what happens', async () => {
+    const { playground } = await show('failover');
+    const told = (): string => labelled(/^The partition in words$/).textContent;
+    expect(told()).toContain('Down: 1.');
+    await act(() => playground.session.send({ type: 'killProcess', machine: 'b3' }));
+    await act(() => new Promise((resolve) => setTimeout(resolve)));
+    expect(told()).toContain('Down: 1, 3.');
+  });
+
   test('[R21] the terms that are written on a broker are explained in its menu, by the keyboard', async () => {
     const { playground } = await show('failover');
     const written = new Set(Array.from(document.querySelectorAll('[data-host=b2] [data-term]'), (word) => word.getAttribute('data-term')));
@@ -241,6 +268,15 @@ describe('the page', () => {
       await Promise.resolve();
     });
     expect(commands).toEqual([{ type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: [2, 3] }]);
+  });
+
+  test('[R3] the menu of a partition moves its leader', async () => {
+    const { commands } = await show('failover');
+    await press(labelled(/^orders-0: leader/), 'Enter');
+    await press(menuItem(en.operator.elect));
+    await press(document.querySelector('dialog [role=radio]:last-child') ?? document.body);
+    await act(async () => void document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })));
+    expect(commands).toEqual([{ type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }]);
   });
 
   test('[R10] [R11] nobody looks at ZooKeeper’s tree or at the controller but while their panel is open; a stale server says so', async () => {

@@ -8,7 +8,7 @@ import { routeOf } from './routes.ts';
 import { layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
 import { placeTags, type TagWish } from './tag-placement.ts';
-import { placeTankTags, TANK_TAG_HEIGHT, tankWindow } from './tank-window.ts';
+import { levelOf, ownWindow, placeTankTags, TANK_TAG_HEIGHT, tankWindow } from './tank-window.ts';
 import { roughMeasure } from './text-measure.ts';
 import { placeMarkLabels } from './timeline-layout.ts';
 import { pointAlong } from './track.ts';
@@ -172,6 +172,26 @@ describe('on 100 random clusters, at six sizes', () => {
       expectWithin(card.field, { x: 0, y: 0, width: card.width, height: card.height });
     });
     expect(fault).toBeNull();
+  });
+
+  test('[R10] the water and the newest record of a replica are within its tank, however far it lags', () => {
+    let count = 0;
+    const fault = faultOnRandomClusters(({ card: { slots, rows } }, input) => {
+      if (slots.length === 0) return;
+      for (let i = 0; i < 20; i++, count++) {
+        const end = input.partitions.length * (1 + i * i);
+        const water = Math.round(end * scattered(i, end));
+        const logEndOffset = i % 2 === 0 ? end : Math.round(end * scattered(3 * i, end));
+        const highWatermark = Math.min(logEndOffset, Math.round(water * (i % 3 === 0 ? scattered(7 * i, end) : 1)));
+        const window = ownWindow(tankWindow(end, rows, water), { logStartOffset: 0, highWatermark, logEndOffset });
+        for (const offset of [highWatermark, logEndOffset]) {
+          const row = levelOf(window, offset) - window.base;
+          if (row > rows || (row < 0 && offset > 0)) throw new Error(`offset ${offset} stands in row ${row} of ${rows}`);
+        }
+      }
+    });
+    expect(fault).toBeNull();
+    expect(count).toBeGreaterThan(500);
   });
 
   test('[R11] the tags of a tank stand apart, beside it and clear of the name below it, wherever the water is', () => {

@@ -3,6 +3,7 @@ import { showFiles } from '../../playground/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
+import { useKeptFocus } from '../interactions/use-kept-focus.ts';
 import { actionText, keepsFiles, machineActions, type MachineActionId } from './machine-actions.ts';
 import { useSend } from './use-send.ts';
 
@@ -36,6 +37,7 @@ export function MachineActions({ host }: { readonly host: string }) {
   const { playground } = usePage();
   const words = useWords();
   const send = useSend();
+  const keptFocus = useKeptFocus();
   const isClient = usePlayground((state) => !keepsFiles(state.view, host));
   usePlayground((state) => state.view.brokers);
   usePlayground((state) => state.view.ensemble);
@@ -43,7 +45,7 @@ export function MachineActions({ host }: { readonly host: string }) {
   const actions = machineActions(playground.store.getState().view, host);
   return (
     // Other actions are another row: no button slides under the pointer.
-    <div key={actions.map(({ id }) => id).join()} className="actions">
+    <div key={actions.map(({ id }) => id).join()} ref={keptFocus} className="actions">
       {isClient ? null : (
         <button type="button" className="btn" onClick={() => showFiles(playground.store, host)}>
           <Icon name="list" size={13} />

@@ -4,6 +4,7 @@ import { ACTION_ICONS, hintOf } from '../../menus/MachineActions.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { useKeptFocus } from '../../interactions/use-kept-focus.ts';
 
 /** What a disk makes a difference for. */
 const SHOWN: readonly MachineActionId[] = ['kill', 'powerOff', 'tearPages', 'start', 'stop'];
@@ -12,10 +13,11 @@ const SHOWN: readonly MachineActionId[] = ['kill', 'powerOff', 'tearPages', 'sta
 export function DiskActions({ host }: { readonly host: string }) {
   const words = useWords();
   const send = useSend();
+  const keptFocus = useKeptFocus();
   const view = usePlayground((state) => state.view);
   const actions = machineActions(view, host).filter((action) => SHOWN.includes(action.id));
   return (
-    <div key={actions.map(({ id }) => id).join()} className="disk-actions">
+    <div key={actions.map(({ id }) => id).join()} ref={keptFocus} className="disk-actions">
       {actions.map((action) => (
         <button
           key={action.id + (action.dir ?? '')}

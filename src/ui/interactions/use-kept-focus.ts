@@ -1,0 +1,14 @@
+import { useCallback, useRef, type RefCallback } from 'react';
+
+/** For a button, or a row of them, that a new `key` replaces: the focus goes on to the one that says the same, or else to the first. */
+export function useKeptFocus(): RefCallback<HTMLElement> {
+  const focusedText = useRef<string | null>(null);
+  return useCallback((element: HTMLElement) => {
+    const buttons = [...element.querySelectorAll('button'), element];
+    if (focusedText.current !== null) (buttons.find((one) => one.textContent === focusedText.current) ?? buttons[0])?.focus({ preventScroll: true });
+    return () => {
+      const focused = document.activeElement;
+      focusedText.current = focused !== null && element.contains(focused) ? focused.textContent : null;
+    };
+  }, []);
+}
