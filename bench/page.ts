@@ -148,7 +148,7 @@ function linesOfStart(rounds: readonly Round[]): Line[] {
     { name: 'page: the same until every machine has its Worker', value: median(first.map((seen) => seen.seated)), unit: 'ms' },
     { name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes', value: median(moments), unit: 'ms', limit: { below: 1000 } },
     { name: 'page: the same until the invariants of its past are checked', value: median(linked.map((seen) => seen.checked)), unit: 'ms' },
-    { name: 'page: the same until every machine has its Worker', value: median(linked.map((seen) => seen.seated)), unit: 'ms' },
+    { name: 'page: that link until every machine has its Worker', value: median(linked.map((seen) => seen.seated)), unit: 'ms' },
     { name: 'page: from pasting that link into an open page to its moment', value: median(pasted), unit: 'ms', limit: { below: 1000 } },
   ];
 }

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { choose, openMoment, openPanel, playhead, runs } from './reader.ts';
+import { choose, hasMachines, openMoment, openPanel, playhead, runs } from './reader.ts';
 
 /** Parts of the page whose scripts come after the first picture. */
 
@@ -24,7 +24,7 @@ function shifts(page: Page): Promise<string[]> {
 for (const language of ['en', 'ko'])
   test(`from the first picture on nothing moves that nobody touched (${language})`, async ({ page }) => {
     await page.goto(`/?lang=${language}`);
-    await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
+    await hasMachines(page);
     await page.waitForTimeout(6000);
     expect(await shifts(page)).toEqual([]);
   });
@@ -69,8 +69,12 @@ const WATCHED: readonly (readonly [story: keyof typeof STORIES, size: keyof type
   ['transactions begin and end', 'desk', 10, ['panel=clients']],
 ];
 
-/** Plays without a press, after which a browser would excuse what moves. */
+/** So long after a press, also of a key, a browser excuses what moves: at 10× five seconds of the story. */
+const EXCUSED_MS = 500;
+
+/** Plays without a press, and not in the shelter of the last one. */
 async function playUntil(page: Page, untilS: number): Promise<void> {
+  await page.waitForTimeout(EXCUSED_MS);
   await page.locator('.transport .play').dispatchEvent('click');
   const second = async (): Promise<number> => {
     const [minutes = 0, seconds = 0] = ((await playhead(page).textContent()) ?? '').split(':').map(Number);

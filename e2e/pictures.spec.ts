@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { bringOwnFonts } from './fonts.ts';
 import { MOMENTS, type Moment } from './moments.ts';
-import { isChecked } from './reader.ts';
+import { hasMachines, isChecked } from './reader.ts';
 
 /**
  * Twenty moments as pictures: in both themes, both languages, on a desk and on a phone. A picture that changed for a good reason is
@@ -67,6 +67,8 @@ async function open(page: Page, moment: Moment): Promise<void> {
   await page.goto(`/?paused&lang=en&theme=dark${query === undefined ? '' : `&${query}`}${hash ?? ''}`);
   // It stands still at the moment, and can be played on.
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeEnabled({ timeout: 60_000 });
+  // Else the run would play on while a command of `reach` waits for them.
+  if (hash !== undefined) await hasMachines(page);
   await isChecked(page);
   await moment.reach?.(page);
   await resize(page, moment, 'desk');

@@ -23,8 +23,8 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
   };
 }
 
-/** Every machine runs in its Worker. The cluster is seen, and plays, before that. */
-async function hasMachines(page: Page): Promise<void> {
+/** Every machine runs in its Worker. The cluster is seen, and plays, before that, and a command waits. */
+export async function hasMachines(page: Page): Promise<void> {
   await expect(page.locator('.transport[data-host=workers] .play')).toBeEnabled({ timeout: 60_000 });
 }
 
