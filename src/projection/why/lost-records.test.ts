@@ -132,3 +132,22 @@ test('[R8] a word that arrives when its broker leads again is lost by the electi
     'Broker 2 had no copy of offset 1, and was in the ISR all the same.',
   ]);
 });
+
+test('[R1] [R8] a leader that was elected uncleanly, and later loses what it wrote itself, was in the ISR', () => {
+  const run = played(
+    100,
+    [
+      [20, kill('b2')],
+      [32, kill('b1')],
+      [42, start('b2')],
+      [52, { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }],
+      [62, send('own')],
+      [65, powerOff('b2')],
+      // No controller has seen it go: it leads on in its epoch.
+      [80, start('b2')],
+    ],
+    { brokers: [{ brokerId: 1 }, { brokerId: 2 }], topics: [PAIR], producers: [{ name: 'p', config: producerByHand('orders', ACKS_1) }] },
+  );
+  expect(run.log.findLast(({ event }) => event.type === 'LeaderElected' && event.topic === 'orders')?.event).toMatchObject({ strategy: 'unclean' });
+  expect(told(run.ask(LOST))[0]).toBe('Broker 2 was in the ISR, but had lost its copy of offset 0.');
+});

@@ -94,7 +94,9 @@ function lossSteps(inquiry: Inquiry, { brokerId, acknowledged, offset, end, ende
   const leaderHost = hostOfBroker(inquiry, leader);
   const key = keyOf(elected.event);
   const { client, acks } = acknowledged.event;
-  const as = strategy === 'unclean' ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
+  // What a leader wrote in the reign that it still has, it wrote as a member of the ISR, however it was elected.
+  const isOwn = brokerId === leader && acknowledged.id.atUs > elected.id.atUs;
+  const as = strategy === 'unclean' && !isOwn ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
   const loss = lastTold(
     inquiry.told,
     'PoweredOff',
