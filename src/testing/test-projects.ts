@@ -4,7 +4,7 @@ import type { TestProjectConfiguration } from 'vitest/config';
 /** Those that put stand-ins in place of modules, of the DOM or of IndexedDB. */
 const ISOLATED = [
   'src/host/{codecs,storage,workers}/**/*.test.ts',
-  'src/playground/workers/{lesson-worker,serve-history-worker,serve-run,travel}.test.ts',
+  'src/playground/workers/{lesson-worker,open-run,serve-history-worker,serve-run,travel}.test.ts',
   'src/ui/{app,palette,shortcuts,panels/files}/*.test.ts',
   'src/**/*.test.tsx',
 ];

@@ -91,6 +91,8 @@ export class Conductor {
   private usesZstd = false;
   private busy: Promise<unknown> = Promise.resolve();
   private broken = false;
+  /** The machines are to be booted again before any other work gets its turn. */
+  private mustReseat = false;
   /** Set once the history has failed, also between two questions. */
   private historyFailure: string | null = null;
 
@@ -129,24 +131,23 @@ export class Conductor {
       } finally {
         this.leadUntilUs = null;
       }
+      if (!this.broken) await this.markIfDue();
       return replayed;
     });
   }
 
   /**
    * Boots every machine again from the history, at the moment up to which all of them were right, and goes on; the storage that
-   * `storageOf` names by then is taken. The way on after real storage has failed.
+   * `storageOf` names by then is taken. The way on after real storage has failed: work that waits already is done after it, not refused.
    */
   reseat(): Promise<void> {
-    const result = this.busy.then(async () => {
-      this.seats.forEach((seat) => seat.terminate());
-      this.broken = false;
-      const world = await this.ask({ type: 'checkpoint', request: this.nextRequest++ });
-      assert(world.type === 'opened', 'an answer to checkpoint');
-      await this.seatAll(world);
-    });
-    this.busy = result.catch((error: unknown) => this.failWith(error));
-    return result;
+    this.mustReseat = true;
+    return this.settled();
+  }
+
+  /** Resolves when all that has been asked for is done. */
+  settled(): Promise<void> {
+    return this.exclusively(() => Promise.resolve());
   }
 
   /**
@@ -191,7 +192,7 @@ export class Conductor {
       while (this.nowUs < untilUs && !this.broken) {
         await this.window(untilUs);
         this.advanceHistory(this.seatsUs);
-        if (this.nowUs - this.lastMarkUs >= this.options.markEveryUs) await this.mark();
+        await this.markIfDue();
       }
     });
   }
@@ -239,9 +240,18 @@ export class Conductor {
 
   private exclusively<T>(work: () => Promise<T>): Promise<T> {
     this.workCount += 1;
-    const result = this.busy.then(work).finally(() => (this.workCount -= 1));
+    const result = this.busy.then(() => (this.mustReseat ? this.seatAnew().then(work) : work())).finally(() => (this.workCount -= 1));
     this.busy = result.catch((error: unknown) => this.failWith(error));
     return result;
+  }
+
+  private async seatAnew(): Promise<void> {
+    this.mustReseat = false;
+    this.seats.forEach((seat) => seat.terminate());
+    this.broken = false;
+    const world = await this.ask({ type: 'checkpoint', request: this.nextRequest++ });
+    assert(world.type === 'opened', 'an answer to checkpoint');
+    await this.seatAll(world);
   }
 
   private failWith(error: unknown): void {
@@ -349,7 +359,8 @@ export class Conductor {
     }
   }
 
-  private async mark(): Promise<void> {
+  private async markIfDue(): Promise<void> {
+    if (this.nowUs - this.lastMarkUs < this.options.markEveryUs) return;
     this.lastMarkUs = this.nowUs;
     this.options.history.post({ type: 'mark', lanes: await Promise.all(this.seats.map((seat) => seat.lanes())) });
     const flushSequences: Record<string, number> = {};

@@ -101,7 +101,7 @@ async function live(seed: number, hindrances?: Hindrances): Promise<Live> {
 }
 
 /** A run that is replayed, and whose machines boot when `letBoot` is called. */
-async function booting(seed: number, hindrances?: Hindrances): Promise<Live & { letBoot(): Promise<unknown> }> {
+async function whileBooting(seed: number, hindrances?: Hindrances): Promise<Live & { letBoot(): Promise<unknown> }> {
   let release = (): void => undefined;
   const run = unopened({ ...hindrances, booting: new Promise((resolve) => (release = resolve)) });
   const opened = run.conductor.open({ scenario, seed, commands: [], atUs: OPENING_US }, async () => undefined);
@@ -279,7 +279,7 @@ describe('live host', () => {
 
 describe('while machines are booted', () => {
   test('[R10] the history plays by itself, and they catch up and go on as one thread would', async () => {
-    const run = await booting(3);
+    const run = await whileBooting(3);
     const atOpening = run.hash();
     await run.conductor.advanceTo(21_500_000);
     await vi.waitUntil(() => run.hash() !== atOpening);
@@ -292,7 +292,7 @@ describe('while machines are booted', () => {
   });
 
   test('[R10] it does not go far without them', async () => {
-    const run = await booting(3);
+    const run = await whileBooting(3);
     const far = run.conductor.advanceTo(30_000_000);
     expect(run.conductor.nowUs).toBe(OPENING_US);
     await Promise.all([run.letBoot(), far]);
@@ -300,7 +300,7 @@ describe('while machines are booted', () => {
   });
 
   test('[R10] a command waits for them, and time with it', async () => {
-    const run = await booting(3);
+    const run = await whileBooting(3);
     await run.conductor.advanceTo(20_500_000);
     const given = [run.conductor.command({ type: 'killProcess', machine: 'b1' }), run.conductor.advanceTo(21_000_000)];
     await Promise.all([run.letBoot(), ...given]);
@@ -308,7 +308,7 @@ describe('while machines are booted', () => {
   });
 
   test('[R10] one that then differs is found at the first mark', async () => {
-    const run = await booting(1, { corrupt: 'b2' });
+    const run = await whileBooting(1, { corrupt: 'b2' });
     await run.conductor.advanceTo(21_500_000);
     await run.letBoot();
     await run.conductor.advanceTo(21_500_001);

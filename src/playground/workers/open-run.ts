@@ -90,9 +90,14 @@ interface BootWaits {
 /** Resolves once the run is replayed and written down. When only storage fails, then or while the machines boot, it goes on in memory. */
 function bootRun({ conductor, keeping }: Live, plan: Plan, waits: BootWaits): Promise<{ readonly replayed: OpenedRun; readonly seated: Promise<void> }> {
   const { given, commands, atUs, open } = plan;
+  const writeDown = async (replayed: OpenedRun): Promise<void> => {
+    await keeping.journal.appendCommands(replayed.commands.slice(plan.journalled));
+    // A run that is reloaded, or left for a branch, before any machine has its disk has come this far all the same.
+    if (plan.runId === null) await keeping.journal.mark({ atUs, flushSequences: {} });
+  };
   return new Promise((resolve, reject) => {
     const prepare = async (replayed: OpenedRun): Promise<void> => {
-      await Promise.all([waits.replayed(), keeping.journal.appendCommands(replayed.commands.slice(plan.journalled))]);
+      await Promise.all([waits.replayed(), writeDown(replayed)]);
       resolve({ replayed, seated });
     };
     const boot = async (): Promise<void> => {
@@ -101,8 +106,6 @@ function bootRun({ conductor, keeping }: Live, plan: Plan, waits: BootWaits): Pr
       } catch (error) {
         if (waits.movingToMemory() === null) throw error;
       }
-      // A run that is left for a branch before it was ever played has come this far all the same.
-      if (plan.runId === null) await keeping.journal.mark({ atUs, flushSequences: {} });
       await waits.movingToMemory();
     };
     const seated = boot();

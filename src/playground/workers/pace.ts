@@ -20,6 +20,8 @@ export interface PaceOptions {
   readonly changed: () => void;
   /** The run did not go on. True when it has stopped for good. */
   readonly hasStopped: () => boolean;
+  /** Its machines are being started: that time waits for them says nothing of the speed it will reach. */
+  readonly isStarting?: () => boolean;
 }
 
 /** Turns wall time into virtual time: here and nowhere else. */
@@ -129,7 +131,7 @@ export class Pace {
     const nowUs = this.options.nowUs();
     const { since } = this;
     // A tab that was hidden had no frames: that says nothing of the computer.
-    if (since === null || frameMs >= MEASURED_MS) this.since = { wallMs, nowUs };
+    if (since === null || frameMs >= MEASURED_MS || this.options.isStarting?.() === true) this.since = { wallMs, nowUs };
     else if (wallMs - since.wallMs >= MEASURED_MS) {
       const speed = (nowUs - since.nowUs) / 1000 / (wallMs - since.wallMs);
       const reached = speed < SHORT_OF * this.speed ? Number(speed.toPrecision(1)) : null;

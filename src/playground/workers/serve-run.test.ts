@@ -13,7 +13,7 @@ vi.mock('../sharing/link.ts', { spy: true });
 vi.mock('./open-run.ts', () => ({
   openRun: async () => {
     const { branches, script, atUs } = await planOf({ kind: 'given', ...given }, null);
-    const conductor = { nowUs: atUs, goTo: () => Promise.resolve({ ok: true }) };
+    const conductor = { nowUs: atUs, settled: () => Promise.resolve(), goTo: () => Promise.resolve({ ok: true }) };
     const keeping = { storage: 'memory', reason: null, arrived: () => Promise.reject(new Error('no such branch is kept')) };
     return {
       live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null },

@@ -43,6 +43,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     advance: async (toUs) => (live === null ? undefined : advance(live, toUs)),
     changed: tell,
     hasStopped: () => failureTold,
+    isStarting: () => host !== 'workers',
   });
   const failed = (run: Live, failure: RunFailure): void => {
     pace.play(false);
@@ -57,13 +58,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
-    const {
-      live: run,
-      hash,
-      resumed,
-      passedOver,
-      seated,
-    } = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
+    const opened = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
+    const { live: run, hash, resumed, passedOver, seated } = opened;
     live = run;
     pace.begin(earlyPlay ?? playsAtOnce(message.choice));
     port.post({ type: 'opened', status: statusOf(run), traceHash: hash, resumed, passedOver });
@@ -171,7 +167,8 @@ interface Travel {
 async function travel(port: Port<FromRunWorker, ToRunWorker>, { run, pace }: Driven, { playOn, go }: Travel): Promise<void> {
   let arrived = false;
   try {
-    arrived = (await pace.travel(go)).ok;
+    // A command that still waits for the machines came first: it is the one to undo.
+    arrived = (await pace.travel(() => run.conductor.settled().then(go))).ok;
     if (arrived) pace.play(playOn);
   } finally {
     port.post({ type: 'branches', status: run.branches.status() });
@@ -230,8 +227,9 @@ async function advance(run: Live, targetUs: InstantUs): Promise<void> {
     const next = pending[0];
     if (next === undefined || next.atUs > targetUs) return run.conductor.advanceTo(targetUs);
     await run.conductor.advanceTo(next.atUs);
-    pending.shift();
+    // It may wait for the machines; a link that is made meanwhile finds it among those to come.
     await giveCommand(run, next.command);
+    pending.shift();
   }
 }
 

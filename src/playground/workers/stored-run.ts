@@ -32,9 +32,12 @@ export async function findLeftBehind(store: RunsStore, engineVersion: number): P
     stored.run.scenario,
     branch.commands.map((issued) => issued.command),
   )) {
+    const marked = branch.mark?.flushSequences[host];
     // A mark is made after what it names was durable.
-    const left = await leftPosition(machineDatabaseName(newest.id, host, stored.open.disks), branch.mark?.flushSequences[host] ?? 0);
+    const left = await leftPosition(machineDatabaseName(newest.id, host, stored.open.disks), marked ?? 0);
     if (left === null) return null;
+    // Its Worker had not written the disk yet. Unnamed, the machine keeps what it has in the replay; flush 0 would be an empty disk.
+    if (marked === undefined && left.flushSequence === 0 && left.atUs === 0) continue;
     if (left.evicted) evicted.push(host);
     flushSequences[host] = left.flushSequence;
     atUs = Math.max(atUs, left.atUs);
