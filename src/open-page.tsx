@@ -127,10 +127,10 @@ async function openPlayground(page: HTMLElement, { query, preferences, takeWorke
       if (text !== undefined) showNotice({ kind: 'done', text });
     };
     const forget = playground.store.subscribe(({ phase, status }) => {
+      if (status?.storage === 'indexeddb') rememberRun();
       // Not before the machines run: starting them takes every core.
       if (phase === 'loading' || phase === 'failed' || status?.host === 'in-process') return;
       forget();
-      if (status?.storage === 'indexeddb') rememberRun();
       // Without a network a part is fetched when it is shown.
       void loadParts(idle)
         .catch(() => undefined)
