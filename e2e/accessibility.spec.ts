@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test, type Page } from '@playwright/test';
 import type axe from 'axe-core';
-import { byPalette, choose, openFilledPanel, openMoment, openPanel } from './reader.ts';
+import { byPalette, choose, DIALOGS_OF_THINGS, openFilledPanel, openMoment, openPanel } from './reader.ts';
 
 /** axe looks at every view for what bars somebody from it. The views are prepared pictures, or moments of a run that stand still. */
 
@@ -113,6 +113,9 @@ test('nothing serious in what only a run fills: Why?, a message, the flow, the p
   await page.keyboard.press('Control+k');
   await expectNothingSerious(page, { part: 'dialog', filled: '[role=option]' });
   await page.keyboard.press('Escape');
+  await byPalette(page, 'Reset its offsets');
+  await expectNothingSerious(page, { part: 'dialog.modal', filled: 'footer' });
+  await page.keyboard.press('Escape');
   await choose(page, 'Menu of Broker 2', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ }).first()).toBeVisible();
   await page.locator('.transport').getByRole('button', { name: 'Pause' }).click();
@@ -139,6 +142,21 @@ test('nothing serious in the glossary, the sheet of keys, Save and Open, on a pr
   }
   for (const [query, filled] of Object.entries({ 'failover&projector': '[data-host=b2]', loading: '.skeleton', failed: '[role=alert]' })) {
     await page.goto(`/?lang=en&fixture=${query}`);
+    await expectNothingSerious(page, { part: 'html', filled });
+  }
+});
+
+test('nothing serious in the dialogs of a partition, a topic and the clients, in the handout and in the gallery', async ({ page }) => {
+  await openFixture(page, 'dark');
+  for (const wanted of DIALOGS_OF_THINGS) {
+    await byPalette(page, wanted);
+    await expectNothingSerious(page, { part: 'dialog.modal', filled: 'header' });
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  }
+  // The gallery's own frame is the same around each exhibit, and the exhibits are parts of the page.
+  for (const [query, filled] of Object.entries({ 'handout&lang=en': 'tbody th', 'gallery=lens': '[data-exhibit=lens-light-ko] dl' })) {
+    await page.goto(`/?${query}`);
     await expectNothingSerious(page, { part: 'html', filled });
   }
 });

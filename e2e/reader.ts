@@ -69,6 +69,20 @@ export async function byPalette(page: Page, wanted: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+/** By what the palette finds the dialogs of a partition, a topic and the clients. */
+export const DIALOGS_OF_THINGS = [
+  'Move its replicas',
+  'Elect its leader',
+  'Delete records',
+  'More partitions',
+  'Topic settings',
+  'Delete the topic',
+  'Add a producer',
+  'Add a consumer',
+  'Send a record',
+  'Corrupt a page',
+] as const;
+
 /** What a panel has only once its script and its answer have come. */
 const FILLED = {
   Lens: 'dl',

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { openPage } from './reader.ts';
 
-test('while the run is paused the page asks for no frame and tells its Workers nothing', async ({ page }) => {
+test('while the run plays no animation repeats; while it is paused the page asks for no frame and tells its Workers nothing', async ({ page }) => {
   await openPage(page);
   const callsInASecond = (): Promise<number> =>
     page.evaluate(async () => {
@@ -20,6 +20,8 @@ test('while the run is paused the page asks for no frame and tells its Workers n
       return count;
     });
   expect(await callsInASecond()).toBeGreaterThan(0);
+  const repeating = await page.evaluate(() => document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().iterations !== 1).length);
+  expect(repeating).toBe(0);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect.poll(callsInASecond).toBe(0);
 });

@@ -6,6 +6,7 @@ import { showPanel } from '../../playground/store/panels.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
+import { useKeptFocus } from '../interactions/use-kept-focus.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
@@ -59,10 +60,19 @@ export function Told({ sentence }: { readonly sentence: Sentence }) {
 function PassedOver({ count }: { readonly count: number }) {
   const { store } = usePage().playground;
   const words = useWords().narrator;
+  const keptFocus = useKeptFocus();
   const text = words.passedOver(count);
   const name = `${text.replace('\n', ' ')} ${words.passedOverHint}`;
   return (
-    <button type="button" className="btn ghost passed-over" title={name} aria-label={name} onClick={() => showPanel(store, 'events')}>
+    <button
+      key={text.length}
+      ref={keptFocus}
+      type="button"
+      className="btn ghost passed-over"
+      title={name}
+      aria-label={name}
+      onClick={() => showPanel(store, 'events')}
+    >
       {text}
     </button>
   );
@@ -101,7 +111,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
           {greeting === null ? more : null}
         </Fragment>
       </p>
-      {passedOver === 0 || greeting !== null ? null : <PassedOver key={words.narrator.passedOver(passedOver).length} count={passedOver} />}
+      {passedOver === 0 || greeting !== null ? null : <PassedOver count={passedOver} />}
       {greeting === null ? <StandingNow /> : <GreetingButtons {...greeting} />}
       <button type="button" className="btn why-button" disabled={question === null} onClick={() => playground.askWhy(question)}>
         <Icon name="search" size={13} />

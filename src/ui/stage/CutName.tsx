@@ -1,19 +1,15 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { View } from '../../projection/view.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { fitNameAmong } from '../layout/name-among.ts';
 import type { TextStyle } from '../layout/text-measure.ts';
 
 /** Within a `text`: a name that has no room, cut so that it looks like no other. It is whole under the pointer, and while the keyboard is on what it names. */
 export function CutName({ name, room, size, bold }: Required<Omit<TextStyle, 'mono'>> & { readonly name: string; readonly room: number }) {
-  const { store } = usePage().playground;
-  const count = usePlayground(({ view }) => view.partitions.length + view.producers.length + view.consumers.length);
-  const shown = useMemo(
-    () => fitNameAmong(name, count === 0 ? [] : namesLike(name, store.getState().view), { size, bold }, { width: room, measure }),
-    [name, room, size, bold, count, store],
-  );
+  const kinds = usePlayground(({ view }) => namesByKind(view));
+  const shown = useMemo(() => fitNameAmong(name, namesLike(name, kinds), { size, bold }, { width: room, measure }), [name, room, size, bold, kinds]);
   const title = useRef<HTMLTitleElement>(null);
   const [place, setPlace] = useState<DOMRect | null>(null);
   useEffect(() => {
@@ -47,14 +43,25 @@ export function CutName({ name, room, size, bold }: Required<Omit<TextStyle, 'mo
 
 const FOCUS_EVENTS = ['focus', 'blur'];
 
+const NAMES = new WeakMap<View, string>();
+
+/** A list of names for each kind, in JSON. As one text it stays the same until a name changes, while the rows change in every frame. */
+function namesByKind(view: View): string {
+  const { partitions, producers, consumers } = view;
+  const names =
+    NAMES.get(view) ??
+    JSON.stringify([
+      partitions.map((row) => row.key),
+      partitions.map((row) => row.topic),
+      producers.map((row) => row.name),
+      consumers.map((row) => row.name),
+      consumers.flatMap((row) => row.group ?? []),
+    ]);
+  NAMES.set(view, names);
+  return names;
+}
+
 /** The names of all that are of its kind. */
-function namesLike(name: string, { partitions, producers, consumers }: View): readonly string[] {
-  const kinds = [
-    partitions.map((row) => row.key),
-    partitions.map((row) => row.topic),
-    producers.map((row) => row.name),
-    consumers.map((row) => row.name),
-    consumers.flatMap((row) => row.group ?? []),
-  ];
-  return [...new Set(kinds.filter((names) => names.includes(name)).flat())];
+function namesLike(name: string, kinds: string): readonly string[] {
+  return [...new Set((JSON.parse(kinds) as readonly string[][]).filter((names) => names.includes(name)).flat())];
 }

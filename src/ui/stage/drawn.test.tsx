@@ -5,7 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { startPlayground } from '../../playground/playground.ts';
 import { fixtureSession } from '../../playground/session/fixture-session.ts';
 import type { GroupView } from '../../projection/groups/groups-view.ts';
-import type { View } from '../../projection/view.ts';
+import type { BrokerView, View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
 import { fetchWords } from '../i18n/dictionary.ts';
@@ -353,4 +353,28 @@ test('the place of a replica that a broker does not have has no number below it,
   );
   expect(all('text').filter((text) => /^\d+$/.test(text.textContent))).toEqual([]);
   expect(all('rect > title').map((title) => title.textContent)).toContain('No replica of orders-0 here');
+});
+
+test('[R1] running, dead, paused, cut off, zombie and recovering differ by shape and by word, without any colour', () => {
+  const cut = ['b1', 'b3'].map((a) => ({ a, b: 'b2', cut: 'both', slow: false }) as const);
+  const with2 = ({ brokers }: View, change: Partial<BrokerView>) => ({ brokers: brokers.map((one) => (one.host === 'b2' ? { ...one, ...change } : one)) });
+  const states: readonly (readonly [word: RegExp, change: (view: View) => Partial<View>])[] = [
+    [/killed/, (view) => with2(view, { process: 'killed' })],
+    [/paused/, (view) => with2(view, { process: 'paused' })],
+    [/cut off/, () => ({ links: cut })],
+    [/zombie/, ({ truth }) => ({ truth: { ...truth, liveBrokers: [3] } })],
+    [/recover/, (view) => with2(view, { process: 'starting', recovering: true })],
+  ];
+  const cardOf2 = (layout: StageLayout): ReactNode =>
+    layout.cards.map((placed) =>
+      placed.host === 'b2' ? <BrokerCard key="b2" placed={placed} card={layout.card} scale={1} focus="orders-0" form="wide" isInCrowd={false} /> : null,
+    );
+  const seen = [() => ({}), ...states.map(([, change]) => change)].map((change) => {
+    const { all } = draw(DESK, cardOf2, change);
+    const frame = all('[data-host] > g:first-child *').map((part) => ['d', 'x', 'stroke-dasharray'].map((name) => part.getAttribute(name)));
+    const head = all('[data-host] > g:nth-child(2) text').map((text) => text.textContent);
+    return { frame: JSON.stringify(frame), words: states.map(([word]) => word).filter((word) => word.test(head.join(' '))) };
+  });
+  expect(new Set(seen.map(({ frame }) => frame)).size).toBe(seen.length);
+  expect(seen.map(({ words }) => words)).toEqual([[], ...states.map(([word]) => [word])]);
 });

@@ -30,7 +30,7 @@ function contrast(a: string, b: string): number {
   return (light + 0.05) / (dark + 0.05);
 }
 
-/** What is left of the colours without the cones for red (protanopia) or green (deuteranopia): Machado, Oliveira and Fernandes, 2009. */
+/** What is left of the colours without the cones for red (protanopia), green (deuteranopia) or blue (tritanopia): Machado, Oliveira and Fernandes, 2009. */
 const BLINDNESS = {
   protanopia: [
     [0.152286, 1.052583, -0.204868],
@@ -41,6 +41,11 @@ const BLINDNESS = {
     [0.367322, 0.860646, -0.227968],
     [0.280085, 0.672501, 0.047413],
     [-0.01182, 0.04294, 0.968881],
+  ],
+  tritanopia: [
+    [1.255528, -0.076749, -0.178779],
+    [-0.078411, 0.930809, 0.147602],
+    [0.004733, 0.691367, 0.3039],
   ],
 } as const satisfies Readonly<Record<string, readonly [Rgb, Rgb, Rgb]>>;
 
@@ -99,7 +104,7 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
     expect(weak(MARKS, 3)).toEqual([]);
   });
 
-  test.each(['protanopia', 'deuteranopia'] as const)('[R5] what stands side by side stays apart with %s', (blindness) => {
+  test.each(['protanopia', 'deuteranopia', 'tritanopia'] as const)('[R5] what stands side by side stays apart with %s', (blindness) => {
     const close = APART.flatMap(([a, b]) => {
       const [first, second] = [a, b].map((name) => lab(tokens.get(name) ?? '#000000', BLINDNESS[blindness]));
       const distance = Math.hypot(...(first ?? []).map((value, i) => value - (second?.[i] ?? 0)));

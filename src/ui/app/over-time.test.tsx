@@ -1,0 +1,117 @@
+// @vitest-environment happy-dom
+import { act, type ReactNode } from 'react';
+import { createRoot, type Root } from 'react-dom/client';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { startPlayground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import type { View } from '../../projection/view.ts';
+import { fetchWords } from '../i18n/dictionary.ts';
+import { NarratorLine } from '../narrator/Narrator.tsx';
+import { newsOf, heardIn } from '../narrator/news.ts';
+import { CutName } from '../stage/CutName.tsx';
+import { StageInWords } from '../stage/StageInWords.tsx';
+import { createFrameLoop } from './frame-loop.ts';
+import { InWords, nothingPainted, PageContext } from './playground-context.tsx';
+
+/** Parts of the page while the view changes under them, by a clock that the test moves. */
+
+let root: Root | null = null;
+
+beforeEach(async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  await fetchWords('en');
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+});
+
+afterEach(() => {
+  act(() => root?.unmount());
+  document.body.innerHTML = '';
+  vi.useRealTimers();
+});
+
+function show(part: ReactNode) {
+  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+  root = createRoot(document.body.appendChild(document.createElement('div')));
+  act(() =>
+    root?.render(
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
+        <InWords>{part}</InWords>
+      </PageContext>,
+    ),
+  );
+  const change = (how: (view: View) => Partial<View>): void => act(() => playground.store.setState(({ view }) => ({ view: { ...view, ...how(view) } })));
+  return { playground, change };
+}
+
+function wait(ms: number): void {
+  act(() => void vi.advanceTimersByTime(ms));
+}
+
+test('the stage in words is rewritten no faster than one listens, and ends on what is true', () => {
+  const { change } = show(<StageInWords />);
+  const lines = [...document.querySelectorAll('[role=status] p')].map((line) => ({ line, text: line.textContent, timesMs: [] as number[] }));
+  for (let step = 1; step <= 450; step++) {
+    change(({ partitions, brokers, nowUs }) => ({
+      nowUs: nowUs + 100_000,
+      partitions: partitions.map((row) => ({ ...row, leaderEpoch: 4 + step })),
+      brokers: brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, leaderEpoch: 4 + step, logEndOffset: 20 + step })) })),
+    }));
+    wait(100);
+    for (const one of lines) {
+      if (one.line.textContent !== one.text) one.timesMs.push(performance.now());
+      one.text = one.line.textContent;
+    }
+  }
+  const [whoMs, waterMs] = lines.map(({ timesMs }) => Math.min(...timesMs.slice(1).map((atMs, i) => atMs - (timesMs[i] ?? 0))));
+  // Each is seen up to a step late.
+  expect(Math.abs((whoMs ?? 0) - 2000)).toBeLessThanOrEqual(100);
+  expect(Math.abs((waterMs ?? 0) - 20_000)).toBeLessThanOrEqual(100);
+  wait(2000);
+  expect(lines[0]?.line.textContent).toContain('epoch 454');
+});
+
+test('the count of what was passed over keeps the focus when it grows wider, and takes none when it comes back', () => {
+  const { playground, change } = show(<NarratorLine greeting={null} />);
+  act(() => playground.session.play());
+  const news = newsOf(heardIn(playground.store.getState()));
+  if (news === null) throw new Error('expected news in the picture');
+  const happen = (count: number): HTMLElement | null => {
+    change(({ events, nowUs }) => ({
+      nowUs: nowUs + count * 5e6,
+      events: [...events, ...Array.from({ length: count }, (_, i) => ({ ...news, id: (events.at(-1)?.id ?? 0) + i + 1, atUs: nowUs + (i + 1) * 5e6 }))],
+    }));
+    wait(30_000);
+    return document.querySelector('.passed-over');
+  };
+  happen(1);
+  happen(3)?.focus();
+  expect(document.activeElement?.textContent).toMatch(/^2 more/);
+  const wider = happen(13);
+  expect(wider?.textContent).toMatch(/^12 more/);
+  expect(document.activeElement).toBe(wider);
+  expect(happen(1)).toBeNull();
+  expect(happen(3)).not.toBeNull();
+  expect(document.activeElement).toBe(document.body);
+});
+
+test('[R30] a name is cut anew when a rival takes the place of another name', () => {
+  const name = 'payments-europe-settlement-writer';
+  const { change } = show(
+    <svg>
+      <text>
+        <CutName name={name} room={130} size={12} bold={false} />
+      </text>
+    </svg>,
+  );
+  const beside = (other: string): string | null | undefined => {
+    change(({ producers, consumers }) => ({
+      consumers: consumers.slice(0, 1),
+      producers: producers.slice(0, 1).flatMap((row) => [name, other].map((one) => ({ ...row, name: one }))),
+    }));
+    return document.querySelector('text')?.firstChild?.textContent;
+  };
+  const alone = beside('audit');
+  expect(beside('payments-europe-statistics-writer')).not.toBe(alone);
+  expect(beside('audit')).toBe(alone);
+});
