@@ -113,9 +113,6 @@ test('nothing serious in what only a run fills: Why?, a message, the flow, the p
   await page.keyboard.press('Control+k');
   await expectNothingSerious(page, { part: 'dialog', filled: '[role=option]' });
   await page.keyboard.press('Escape');
-  await byPalette(page, 'Reset its offsets');
-  await expectNothingSerious(page, { part: 'dialog.modal', filled: 'footer' });
-  await page.keyboard.press('Escape');
   await choose(page, 'Menu of Broker 2', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ }).first()).toBeVisible();
   await page.locator('.transport').getByRole('button', { name: 'Pause' }).click();
@@ -147,8 +144,9 @@ test('nothing serious in the glossary, the sheet of keys, Save and Open, on a pr
 });
 
 test('nothing serious in the dialogs of a partition, a topic and the clients, in the handout and in the gallery', async ({ page }) => {
-  await openFixture(page, 'dark');
-  for (const wanted of DIALOGS_OF_THINGS) {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openMoment(page, 'rebalance?t=50s');
+  for (const wanted of [...DIALOGS_OF_THINGS, 'Reset its offsets']) {
     await byPalette(page, wanted);
     await expectNothingSerious(page, { part: 'dialog.modal', filled: 'header' });
     await page.keyboard.press('Escape');

@@ -7,7 +7,7 @@ import { fixtureSession } from '../../playground/session/fixture-session.ts';
 import type { View } from '../../projection/view.ts';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { NarratorLine } from '../narrator/Narrator.tsx';
-import { newsOf, heardIn } from '../narrator/news.ts';
+import { heardIn, newsOf } from '../narrator/news.ts';
 import { CutName } from '../stage/CutName.tsx';
 import { StageInWords } from '../stage/StageInWords.tsx';
 import { createFrameLoop } from './frame-loop.ts';
@@ -29,7 +29,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function show(part: ReactNode) {
+async function show(part: ReactNode) {
   const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
   const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
   root = createRoot(document.body.appendChild(document.createElement('div')));
@@ -40,6 +40,7 @@ function show(part: ReactNode) {
       </PageContext>,
     ),
   );
+  await act(() => fetchWords('en'));
   const change = (how: (view: View) => Partial<View>): void => act(() => playground.store.setState(({ view }) => ({ view: { ...view, ...how(view) } })));
   return { playground, change };
 }
@@ -48,8 +49,8 @@ function wait(ms: number): void {
   act(() => void vi.advanceTimersByTime(ms));
 }
 
-test('the stage in words is rewritten no faster than one listens, and ends on what is true', () => {
-  const { change } = show(<StageInWords />);
+test('the stage in words is rewritten no faster than one listens, and ends on what is true', async () => {
+  const { change } = await show(<StageInWords />);
   const lines = [...document.querySelectorAll('[role=status] p')].map((line) => ({ line, text: line.textContent, timesMs: [] as number[] }));
   for (let step = 1; step <= 450; step++) {
     change(({ partitions, brokers, nowUs }) => ({
@@ -71,8 +72,8 @@ test('the stage in words is rewritten no faster than one listens, and ends on wh
   expect(lines[0]?.line.textContent).toContain('epoch 454');
 });
 
-test('the count of what was passed over keeps the focus when it grows wider, and takes none when it comes back', () => {
-  const { playground, change } = show(<NarratorLine greeting={null} />);
+test('the count of what was passed over keeps the focus when it grows wider, and takes none when it comes back', async () => {
+  const { playground, change } = await show(<NarratorLine greeting={null} />);
   act(() => playground.session.play());
   const news = newsOf(heardIn(playground.store.getState()));
   if (news === null) throw new Error('expected news in the picture');
@@ -95,9 +96,9 @@ test('the count of what was passed over keeps the focus when it grows wider, and
   expect(document.activeElement).toBe(document.body);
 });
 
-test('[R30] a name is cut anew when a rival takes the place of another name', () => {
+test('[R30] a name is cut anew when a rival takes the place of another name', async () => {
   const name = 'payments-europe-settlement-writer';
-  const { change } = show(
+  const { change } = await show(
     <svg>
       <text>
         <CutName name={name} room={130} size={12} bold={false} />
