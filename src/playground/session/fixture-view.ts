@@ -1,3 +1,4 @@
+import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import { NO_HOLES } from '../../projection/log-holes.ts';
 import { EMPTY_VIEW, type BrokerView, type EpochSpan, type InvariantView, type PartitionView, type ReplicaView, type View } from '../../projection/view.ts';
 import { consumers, producers } from './fixture-clients.ts';
@@ -78,19 +79,6 @@ const OTHERS: Readonly<Record<string, Row>> = {
   'audit-0': { leader: 3, leaderEpoch: 1, isr: [3], replicas: [3, 1], epochs: [{ epoch: 1, startOffset: 0 }], ends: { 1: [5, 5, 5], 3: [5, 5, 5] } },
 };
 
-const INVARIANT_IDS = [
-  'one-leader-an-epoch',
-  'epochs-never-go-back',
-  'isr-within-replicas',
-  'committed-prefix',
-  'log-matching',
-  'acknowledged-records',
-  'consumers-below-high-watermark',
-  'groups-outlive-coordinators',
-  'one-owner-a-generation',
-  'delivery-as-configured',
-  'zookeeper-agreement',
-];
 const INVARIANTS: readonly InvariantView[] = INVARIANT_IDS.map((id) => ({ id, holds: true, detail: '', brokenAtUs: null }));
 
 /** A prepared picture: broker 1 led orders-0 until it was killed, or cut off; broker 2 leads now and broker 3 does not know yet. */

@@ -26,17 +26,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   let earlyPlay: boolean | null = null;
   const picture = awaitedPicture();
   const history = historyPort();
-  const statusOf = ({ keeping }: Live): RunStatus => ({
-    playing: pace.playing,
-    needsFrames: pace.needsFrames,
-    speed: pace.speed,
-    reachedSpeed: pace.reachedSpeed,
-    host,
-    storage: keeping.storage,
-    storageReason: keeping.reason,
-  });
   const tell = (): void => {
-    if (live !== null) port.post({ type: 'status', status: statusOf(live) });
+    if (live !== null) port.post({ type: 'status', status: statusOf({ run: live, pace }, host) });
   };
   const pace = new Pace({
     nowUs: () => live?.conductor.nowUs ?? 0,
@@ -62,7 +53,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     const { live: run, hash, resumed, passedOver, seated } = opened;
     live = run;
     pace.begin(earlyPlay ?? playsAtOnce(message.choice));
-    port.post({ type: 'opened', status: statusOf(run), traceHash: hash, resumed, passedOver });
+    port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, resumed, passedOver });
     port.post({ type: 'branches', status: run.branches.status() });
     // Asked for at once, so that no time passes between them and nobody overtakes them.
     await Promise.all([seated, ...early.splice(0).map((command) => answerCommand(port, { run, pace }, command))]);
@@ -110,6 +101,11 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
         }
     }
   });
+}
+
+function statusOf({ run: { keeping }, pace }: Driven, host: RunStatus['host']): RunStatus {
+  const { playing, needsFrames, speed, reachedSpeed } = pace;
+  return { playing, needsFrames, speed, reachedSpeed, host, storage: keeping.storage, storageReason: keeping.reason };
 }
 
 /** A link to an exact moment is shown at that moment, before anything moves, and so is the opening of a lesson. */
