@@ -212,3 +212,10 @@ test.describe('on a phone', () => {
     expect(await cutBy(page.locator('.flow-legend'))).toEqual([]);
   });
 });
+
+test('a sentence of the narrator that is longer than its line takes a second one', async ({ page }) => {
+  await openMoment(page, 'zombie-controller?t=47s');
+  const line = page.locator('.narrator-line');
+  await expect(line).toContainText('STALE_CONTROLLER_EPOCH');
+  expect(await line.evaluate((one) => [one.scrollWidth - one.clientWidth, one.scrollHeight - one.clientHeight])).toEqual([0, 0]);
+});

@@ -106,7 +106,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
       )}
       <p className="narrator-line" role="status" aria-live="polite" aria-label={words.narrator.label} title={greets ?? whole}>
         {/* Another event is another text, not the same words a little further on. */}
-        <Fragment key={told?.id}>
+        <Fragment key={`${told?.id} ${alike}`}>
           {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
           {greeting === null ? more : null}
         </Fragment>
