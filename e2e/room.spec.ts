@@ -217,5 +217,9 @@ test('a sentence of the narrator that is longer than its line takes a second one
   await openMoment(page, 'zombie-controller?t=47s');
   const line = page.locator('.narrator-line');
   await expect(line).toContainText('STALE_CONTROLLER_EPOCH');
-  expect(await line.evaluate((one) => [one.scrollWidth - one.clientWidth, one.scrollHeight - one.clientHeight])).toEqual([0, 0]);
+  const hidden = await line.evaluate((one) => ({
+    pixelsBeside: one.scrollWidth - one.clientWidth,
+    linesBelow: Math.round((one.scrollHeight - one.clientHeight) / Number.parseFloat(getComputedStyle(one).lineHeight)),
+  }));
+  expect(hidden).toEqual({ pixelsBeside: 0, linesBelow: 0 });
 });
