@@ -32,7 +32,7 @@ export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
   return phase === 'playing' || phase === 'replaying';
 }
 
-/** Beside a crowd that plays at 1× or faster, the clock shows whole seconds. */
+/** Beside a crowd that plays at 1× or faster, the clock shows whole seconds and the lens what is so at each. */
 export function goesBySeconds(state: Pick<PlaygroundState, 'phase' | 'look' | 'status'>): boolean {
   return state.look.isCrowd && playsOn(state) && (state.status?.speed ?? 1) >= 1;
 }

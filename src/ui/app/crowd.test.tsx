@@ -9,6 +9,7 @@ import { applyView, changeLook } from '../../playground/store/playground-store.t
 import type { MessagesWatch } from '../../projection/view.ts';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { DetailsPanel } from '../panels/DetailsPanel.tsx';
+import { LensPanel } from '../panels/LensPanel.tsx';
 import { TrafficWave } from '../timeline/TrafficWave.tsx';
 import { InWords, PageContext, type PageTools } from './playground-context.tsx';
 import { useSampled } from './use-sampled.ts';
@@ -88,3 +89,30 @@ test.each([
     expect(Number(container.textContent)).toBe(1.5 * secondUs);
   },
 );
+
+test('beside a crowd the lens shows records at each second, and at once when the run is slowed or the partition has news', async () => {
+  const { store, container } = await shown(<LensPanel />);
+  const grow = (nowUs: number): void =>
+    act(() =>
+      store.setState(({ view }) => {
+        const brokers = view.brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, logEndOffset: one.logEndOffset + 1 })) }));
+        return { view: { ...view, nowUs, brokers } };
+      }),
+    );
+  const play = (speed: 1 | 0.25): void => act(() => store.setState(({ status }) => ({ phase: 'playing', status: status && { ...status, speed } })));
+  const end = (): number => Number(/LEO (\d+)/.exec(container.querySelector('.lens svg')?.getAttribute('aria-label') ?? '')?.[1]);
+  grow(0);
+  act(() => changeLook(store, { isCrowd: true }));
+  play(1);
+  const first = end();
+  grow(500_000);
+  expect(end()).toBe(first);
+  grow(1_000_000);
+  expect(end()).toBe(first + 2);
+  grow(1_100_000);
+  act(() => store.setState(({ view }) => ({ view: { ...view, partitions: view.partitions.map((row) => ({ ...row, leaderEpoch: row.leaderEpoch + 1 })) } })));
+  expect(end()).toBe(first + 3);
+  play(0.25);
+  grow(1_110_000);
+  expect(end()).toBe(first + 4);
+});

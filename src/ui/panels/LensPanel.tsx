@@ -3,7 +3,7 @@ import { isDown, leadingReplica, standInOf, type ReplicaRow } from '../../projec
 import { remember } from '../../projection/remember.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
-import { brokerOutlines, focusPartition } from '../../playground/store/selectors.ts';
+import { brokerOutlines, focusPartition, goesBySeconds } from '../../playground/store/selectors.ts';
 import { showFiles } from '../../playground/store/panels.ts';
 import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
@@ -75,8 +75,10 @@ function rowsIn(state: PlaygroundState, { key }: PartitionView): readonly Replic
   return rowsOf(run, brokerOutlines(state), replicasOf(run, brokers, key));
 }
 
+/** Records may wait for the next second; another leader, ISR or a broker's death does not. */
 function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
-  return usePlayground((state) => rowsIn(state, partition));
+  const pace = usePlayground(goesBySeconds) ? 'sampled' : 'exact';
+  return useSampled((state) => rowsIn(state, partition), pace, [partition, usePlayground(brokerOutlines)]);
 }
 
 function Facts({ partition }: { readonly partition: PartitionView }) {
