@@ -11,8 +11,8 @@ import { launchBare } from './bare-browser.ts';
 import { crowdScenario } from './bench-scenario.ts';
 import { median, quantile, shown, type Line } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
+import { measureMemory } from './page-memory.ts';
 import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
-import { workerHeaps } from './worker-heaps.ts';
 
 const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code; they are told with the start. */
@@ -26,7 +26,31 @@ const BRANCHES = 7;
 const CROWD_STANDS_US = 50_000_000;
 
 /** The built page in Chromium, its default scene playing on the live engine: how long until a picture, how much script a frame. */
-export async function measurePage(say: (text: string) => void): Promise<Line[]> {
+export function measurePage(say: (text: string) => void): Promise<Line[]> {
+  return withBuiltPage(async (executablePath, url) => {
+    const rounds: Round[] = [];
+    for (let i = 0; i < ROUNDS; i++) rounds.push(await takeRound(executablePath, url, say));
+    return inBrowser(executablePath, async (browser) => [
+      ...linesOfStart(rounds),
+      ...linesOfFrames('page', [await watchFrames(browser, url)], { script: 6 }),
+      ...linesOfFrames(
+        'page, 12 brokers of 200 replicas',
+        rounds.map(({ crowd }) => crowd),
+        { all: 4 },
+      ),
+      await measureInput(browser, url, say),
+      ...(await measureMemory(browser, { url, speed: '10×' }, say)),
+      await measureBranch(browser, url, say),
+    ]);
+  });
+}
+
+/** The page's memory over half an hour by the clock on the wall, with every frame of it. */
+export function soakPage(say: (text: string) => void): Promise<Line[]> {
+  return withBuiltPage((executablePath, url) => inBrowser(executablePath, (browser) => measureMemory(browser, { url, speed: '1×' }, say)));
+}
+
+async function withBuiltPage(measure: (executablePath: string, url: string) => Promise<Line[]>): Promise<Line[]> {
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure the page in');
   const outDir = mkdtempSync(join(tmpdir(), 'highwater-bench-'));
@@ -36,20 +60,7 @@ export async function measurePage(say: (text: string) => void): Promise<Line[]> 
     server = await preview({ logLevel: 'error', build: { outDir }, preview: { host: 'localhost', port: 0 } });
     const url = server.resolvedUrls?.local[0];
     if (url === undefined) throw new Error('the built page is not served');
-    const rounds: Round[] = [];
-    for (let i = 0; i < ROUNDS; i++) rounds.push(await takeRound(executablePath, url, say));
-    return await inBrowser(executablePath, async (browser) => [
-      ...linesOfStart(rounds),
-      ...linesOfFrames('page', [await watchFrames(browser, url)], { script: 6 }),
-      ...linesOfFrames(
-        'page, 12 brokers of 200 replicas',
-        rounds.map(({ crowd }) => crowd),
-        { all: 4 },
-      ),
-      await measureInput(browser, url, say),
-      ...(await measureMemory(browser, url, say)),
-      await measureBranch(browser, url, say),
-    ]);
+    return await measure(executablePath, url);
   } finally {
     await server?.close();
     rmSync(outDir, { recursive: true, force: true });
@@ -256,46 +267,6 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
 const PRESS_ROUNDS = 8;
 /** The water of a tank reaches far below what is seen of it. */
 const UPPER_END = { x: 10, y: 40 };
-
-/** What is held after 10 and after 30 virtual minutes, garbage collected. The logs and the run's history grow with every record; the page must not. */
-async function measureMemory(browser: Browser, url: string, say: (text: string) => void): Promise<Line[]> {
-  const page = await (await browser.newContext()).newPage();
-  await openPage(page, url);
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '10×' });
-  const devtools = await page.context().newCDPSession(page);
-  const held: Held[] = [];
-  for (const minutes of [10, 20, 30]) {
-    await page.waitForFunction((atLeast) => Number(document.querySelector('.playhead span')?.textContent?.split(':')[0]) >= atLeast, minutes, {
-      timeout: 600_000,
-    });
-    await devtools.send('HeapProfiler.collectGarbage');
-    const { usedSize, backingStorageSize } = await devtools.send('Runtime.getHeapUsage');
-    held.push(heldOf(usedSize + backingStorageSize, await workerHeaps(browser)));
-  }
-  await page.context().close();
-  const mebibytes = (part: keyof Held): number[] => held.map((one) => one[part] / 2 ** 20);
-  for (const part of ['page', 'brokers', 'history', 'others'] as const)
-    say(`page: memory of the ${part}, ${mebibytes(part).map(shown).join(', ')} MiB after 10, 20 and 30 virtual minutes`);
-  const last = (part: keyof Held): number => mebibytes(part).at(-1) ?? Number.NaN;
-  const grown = (part: keyof Held): number => (100 * last(part)) / (mebibytes(part)[0] ?? Number.NaN);
-  return [
-    { name: 'page: memory after 30 virtual minutes', value: last('page'), unit: 'MiB' },
-    { name: 'page: of what it had after 10', value: grown('page'), unit: '%', limit: { below: 110 } },
-    { name: 'page: the same of the Workers of the run, of ZooKeeper and of the clients', value: grown('others'), unit: '%', limit: { below: 110 } },
-    { name: 'page: the brokers after 30 virtual minutes, with their logs', value: last('brokers'), unit: 'MiB' },
-    { name: 'page: the history after 30 virtual minutes', value: last('history'), unit: 'MiB' },
-  ];
-}
-
-/** Bytes. */
-type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others', number>>;
-
-function heldOf(page: number, workers: ReadonlyMap<string, number>): Held {
-  const sum = (names: RegExp): number => [...workers].reduce((bytes, [name, heap]) => bytes + (names.test(name) ? heap : 0), 0);
-  const [brokers, history] = [sum(/^machine b\d/), sum(/^history/)];
-  if (brokers === 0 || history === 0) throw new Error(`expected brokers and a history among the Workers: ${[...workers.keys()].join(', ')}`);
-  return { page, brokers, history, others: sum(/./) - brokers - history };
-}
 
 function below(limit: number | undefined): Pick<Line, 'limit'> {
   return limit === undefined ? {} : { limit: { below: limit } };

@@ -1,21 +1,22 @@
 import { buildForNode, IN_NODE, measureInNode } from './built.ts';
 import { measureLiveHost } from './live-host.ts';
 import { meets, tableOf, type Line } from './measure.ts';
-import { measurePage } from './page.ts';
+import { measurePage, soakPage } from './page.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
 
-const USAGE = `npm run bench [-- --check] [-- --engine | --page | --log]
+const USAGE = `npm run bench [-- --check] [-- --engine | --page | --log | --soak]
   --check    exit status 1 when a limit is missed
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
-  --log      only the log and the disk that keeps it`;
+  --log      only the log and the disk that keeps it
+  --soak     the page's memory over half an hour of real time; done only when asked for`;
 
 function say(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
 async function main(options: readonly string[]): Promise<number> {
-  const unknown = options.filter((option) => !['--check', '--engine', '--page', '--log'].includes(option));
+  const unknown = options.filter((option) => !['--check', '--engine', '--page', '--log', '--soak'].includes(option));
   if (unknown.length > 0) {
     say(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
     return 2;
@@ -32,6 +33,7 @@ async function main(options: readonly string[]): Promise<number> {
     for (const name of ['batches', 'crc']) lines.push(...measureInNode(name, say));
   }
   if (isAsked('--log')) lines.push(...(await measureStorageInBrowser(say)));
+  if (options.includes('--soak')) lines.push(...(await soakPage(say)));
   say(`\n${tableOf(lines)}\n`);
   const missed = lines.filter((line) => meets(line) === false);
   const promised = lines.filter((line) => meets(line) !== null);

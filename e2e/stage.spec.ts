@@ -114,7 +114,7 @@ test('the wheel brings a broker’s tanks out of its bars, the map shows where o
 });
 
 test('bars that were touched up one by one are those of a stage that is painted whole', async ({ page }) => {
-  const topics = [{ topic: 'orders', partitionCount: 90, replicationFactor: 3 }];
+  const topics = [{ topic: 'orders', partitionCount: 102, replicationFactor: 3 }];
   const scenario = { ...firstLook, name: 'bars', claims: [], cluster: { ...firstLook.cluster, topics } };
   const encoded = encodeLink({
     scenario,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { TraceRecord } from '../engine/machine/contract.ts';
 import { playSeed, type SeedReport } from './play-seed.ts';
 import { PAYER } from './producers.ts';
 import { STORIES } from './stories.ts';
@@ -9,9 +10,13 @@ export function demandSeeds(from: number, to: number): void {
   test.each(Array.from({ length: to - from + 1 }, (_, i) => from + i))(
     '[R1] seed %i: trouble heals, and nothing that was promised is lost without a named fault',
     (seed) => {
-      const report = playSeed(seed);
+      const lastOfKind = new Map<string, TraceRecord>();
+      const report = playSeed(seed, { onTrace: (record) => lastOfKind.set(record.event.type, record) });
       reports.push(report);
       expect(complaintOf(report)).toBe('');
+      // The history packs records as JSON, and a trace is saved so.
+      const records = [...lastOfKind.values()];
+      expect(JSON.parse(JSON.stringify(records))).toEqual(records);
     },
   );
 

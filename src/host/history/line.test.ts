@@ -4,7 +4,7 @@ import { checkpointWorld, issueCommand, newWorld, traceHash } from '../../engine
 import { firstLook } from '../../playground/scenarios/first-look.ts';
 import { codecs } from '../codecs/loaded-codecs.ts';
 import { Line } from './line.ts';
-import { newMoments } from './moments.ts';
+import { KEEPING_LIMITS, newMoments } from './moments.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -36,7 +36,7 @@ describe('a line of commands', () => {
 
   test('[R1] [R3] the past is as it was also where its moments were let go, with commands in the gaps', () => {
     const made = newWorld(firstLook, 7, { codecs });
-    const thinned = new Line(made, newMoments(made, { everySteps: 100, everyUs: SECOND_US, bytes: 1_000_000 }));
+    const thinned = new Line(made, newMoments(made, { ...KEEPING_LIMITS, everySteps: 100, everyUs: SECOND_US, bytes: 1_000_000 }));
     for (const { atUs, command } of line.world.commands) {
       thinned.run(atUs, {});
       issueCommand(thinned.world, command);
@@ -51,7 +51,11 @@ describe('a line of commands', () => {
   });
 
   test('[R5] a past that comes out otherwise than the run was is told as a bug', () => {
-    const spoilt = new Line(newWorld(firstLook, 7, { codecs }), { kept: [], closeFromUs: 0, limits: { everySteps: 100, everyUs: 1_000_000, bytes: Infinity } });
+    const spoilt = new Line(newWorld(firstLook, 7, { codecs }), {
+      kept: [],
+      closeFromUs: 0,
+      limits: { ...KEEPING_LIMITS, everySteps: 100, everyUs: 1_000_000, bytes: Infinity },
+    });
     spoilt.moments.kept.push(checkpointWorld(spoilt.world));
     spoilt.run(12 * SECOND_US, {});
     spoilt.worldAt(5 * SECOND_US);
@@ -66,7 +70,7 @@ describe('a line of commands', () => {
     const far = new Line(newWorld(firstLook, 7, { codecs }), {
       kept: [],
       closeFromUs: 0,
-      limits: { everySteps: Infinity, everyUs: Infinity, bytes: Infinity },
+      limits: { ...KEEPING_LIMITS, everySteps: Infinity, everyUs: Infinity, bytes: Infinity },
     });
     far.moments.kept.push(checkpointWorld(far.world));
     far.run(40 * SECOND_US, {});

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { newWorld } from '../../engine/world/world.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { firstLook } from '../../playground/scenarios/first-look.ts';
-import { bytesOf, keepIfDue, momentBefore, newMoments } from './moments.ts';
+import { KEEPING_LIMITS, bytesOf, keepIfDue, momentBefore, newMoments } from './moments.ts';
 
 describe('kept moments', () => {
   test('[R3] stay below their limit; the old ones are further apart, the first and the latest are there', () => {
     const made = newWorld(firstLook);
     const world: World = { ...made, runners: made.runners.slice(0, 1) };
-    const moments = newMoments(world, { everySteps: 200, everyUs: 10_000_000, bytes: 600_000 });
+    const moments = newMoments(world, { ...KEEPING_LIMITS, count: Infinity, everySteps: 200, everyUs: 10_000_000, bytes: 600_000 });
     for (let s = 1; s <= 3600; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 100 });
       keepIfDue(moments, world);
@@ -24,9 +24,23 @@ describe('kept moments', () => {
     expect(momentBefore(moments, 1_234_567_890)).toBe(kept.findLast((one) => one.atUs <= 1_234_567_890));
   });
 
+  test('[R3] a quiet run has as many after half an hour as after ten minutes; later their gaps stay short, and so there are more', () => {
+    const world = newWorld(firstLook);
+    const moments = newMoments(world);
+    const counts: number[] = [];
+    for (let s = 1; s <= 7200; s++) {
+      Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 64 });
+      keepIfDue(moments, world);
+      if (s === 600 || s === 1800) counts.push(moments.kept.length);
+    }
+    expect(counts).toEqual([KEEPING_LIMITS.count, KEEPING_LIMITS.count]);
+    const gaps = moments.kept.slice(1).map((one, i) => one.stepCount - (moments.kept[i]?.stepCount ?? 0));
+    expect(Math.max(...gaps)).toBeLessThanOrEqual(KEEPING_LIMITS.gapSteps);
+  });
+
   test('[R3] on the way to ten minutes they are as far apart as their steps allow, and close in the last minute', () => {
     const world = newWorld(firstLook);
-    const moments = newMoments(world, { everySteps: 2000, everyUs: 10_000_000, bytes: Infinity }, 600_000_000);
+    const moments = newMoments(world, { ...KEEPING_LIMITS, everySteps: 2000, everyUs: 10_000_000, bytes: Infinity }, 600_000_000);
     for (let s = 1; s <= 600; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 10 });
       keepIfDue(moments, world);

@@ -17,11 +17,15 @@ export interface KeepingLimits {
   /** A moment is kept each time so many steps or so much virtual time has passed. */
   readonly everySteps: number;
   readonly everyUs: number;
+  /** When there are more, one goes for each that comes, as long as that leaves no gap of more than `gapSteps`. */
+  readonly count: number;
+  readonly gapSteps: number;
   /** When all of them take more, some go, rather old ones than new ones. */
   readonly bytes: number;
 }
 
-export const KEEPING_LIMITS: KeepingLimits = { everySteps: 2000, everyUs: 10_000_000, bytes: 120_000_000 };
+/** The default scene has its count after eight minutes, and needs no more for half an hour. A gap is computed again in some 50 ms. */
+export const KEEPING_LIMITS: KeepingLimits = { everySteps: 2000, everyUs: 10_000_000, count: 48, gapSteps: 4800, bytes: 120_000_000 };
 
 /** What a kept moment holds on to alone, for each machine and each replica. As measured where moments are many steps apart; closer ones take less. */
 const BYTES_A_MACHINE = 11_000;
@@ -42,13 +46,15 @@ export function keepIfDue(moments: Moments, world: World): void {
   const everyUs = world.nowUs < closeFromUs ? Infinity : limits.everyUs;
   if (last !== undefined && world.stepCount - last.stepCount < limits.everySteps && world.nowUs - last.atUs < everyUs) return;
   kept.push(checkpointWorld(world));
+  const spare = kept.length > limits.count ? leastMissed(kept, limits.gapSteps) : null;
+  if (spare !== null) kept.splice(spare, 1);
   thin(moments, limits.bytes);
 }
 
 /** Lets moments go until the rest takes no more than so many bytes. */
 export function thin(moments: Moments, bytes: number): void {
   const { kept } = moments;
-  while (kept.length > 2 && bytesOf(moments) > bytes) kept.splice(leastMissed(kept), 1);
+  while (kept.length > 2 && bytesOf(moments) > bytes) kept.splice(leastMissed(kept, Infinity) ?? 1, 1);
 }
 
 /** The latest kept moment at or before `atUs`. */
@@ -79,15 +85,15 @@ export function longestGapUs({ kept }: Moments): number {
   return longest;
 }
 
-/** Which of them to do without: where the gap is small for its age. */
-function leastMissed(kept: readonly WorldCheckpoint[]): number {
+/** Which of them to do without: where the gap is small for its age. Null when each would leave a gap of more than `gapSteps`. */
+function leastMissed(kept: readonly WorldCheckpoint[], gapSteps: number): number | null {
   const edge = kept[kept.length - 1]?.stepCount ?? 0;
-  let least = 1;
+  let least: number | null = null;
   let leastCost = Infinity;
   for (let i = 1; i < kept.length - 1; i++) {
     const gap = (kept[i + 1]?.stepCount ?? 0) - (kept[i - 1]?.stepCount ?? 0);
     const cost = gap / (edge - (kept[i]?.stepCount ?? 0) + 1);
-    if (cost >= leastCost) continue;
+    if (gap > gapSteps || cost >= leastCost) continue;
     least = i;
     leastCost = cost;
   }

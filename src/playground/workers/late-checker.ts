@@ -3,6 +3,7 @@ import type { Breach, Forfeit, Loss } from '../../engine/invariants/invariant.ts
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { runWithCommands, type Line } from '../../host/history/line.ts';
+import type { PackedList } from '../../projection/packed-list.ts';
 
 /** So much virtual time is played again at once, when records of the beginning are no longer kept. */
 const REPLAYED_US = 250_000;
@@ -13,7 +14,7 @@ const MOST_PUT_OFF = 100_000;
 /** The past of a line that a new one takes over. */
 export interface CheckedPast {
   /** All records, in order, from `fromUs` on. */
-  readonly records: readonly TraceRecord[];
+  readonly records: PackedList<TraceRecord>;
   readonly fromUs: InstantUs;
   readonly breaches: readonly Breach[];
   readonly losses: readonly Loss[];
@@ -26,9 +27,10 @@ export interface CheckedPast {
  */
 export class LateChecker {
   private readonly checker;
-  private readonly waiting: TraceRecord[];
+  private readonly waiting: TraceRecord[] = [];
   private next = 0;
-  private forgotten: Generator<TraceRecord[]> | null;
+  /** The past that it has yet to read. */
+  private unread: Generator<TraceRecord[]> | null;
   private readonly before: readonly Breach[];
   private readonly lossesBefore: readonly Loss[];
   private readonly forfeitsBefore: readonly Forfeit[];
@@ -41,11 +43,10 @@ export class LateChecker {
     const past = from === 'later' ? null : from;
     this.putOff = from === 'later' ? [] : null;
     this.checker = newChecker(line.world.scenario.cluster.features);
-    this.waiting = past === null ? [] : past.records.slice();
     this.before = past?.breaches ?? [];
     this.lossesBefore = past?.losses ?? [];
     this.forfeitsBefore = past?.forfeits ?? [];
-    this.forgotten = past === null || past.fromUs === 0 ? null : recordsAgain(line, past.fromUs);
+    this.unread = past === null || (past.fromUs === 0 && past.records.length === 0) ? null : recordsOf(past, line);
   }
 
   take(record: TraceRecord): void {
@@ -58,10 +59,10 @@ export class LateChecker {
   /** Reads on in the past. True when there is something new to say. */
   catchUp(): boolean {
     if (this.isCurrent()) return false;
-    const again = this.forgotten?.next();
+    const again = this.unread?.next();
     if (again?.done === false) for (const record of again.value) observe(this.checker, record);
     else {
-      this.forgotten = null;
+      this.unread = null;
       const end = Math.min(this.waiting.length, this.next + CHECKED_AT_ONCE);
       for (; this.next < end; this.next++) observe(this.checker, this.waiting[this.next] as TraceRecord);
       if (this.next === this.waiting.length) this.waiting.length = this.next = 0;
@@ -82,7 +83,7 @@ export class LateChecker {
   }
 
   isCurrent(): boolean {
-    return this.forgotten === null && this.waiting.length === 0;
+    return this.unread === null && this.waiting.length === 0;
   }
 
   isPutOff(): boolean {
@@ -94,6 +95,12 @@ export class LateChecker {
     this.putOff = null;
     return this.checker;
   }
+}
+
+/** A few at a time; what is no longer kept is played again. */
+function* recordsOf({ records, fromUs }: CheckedPast, line: Line): Generator<TraceRecord[]> {
+  if (fromUs > 0) yield* recordsAgain(line, fromUs);
+  for (let at = 0; at < records.length; at += CHECKED_AT_ONCE) yield records.slice(at, at + CHECKED_AT_ONCE);
 }
 
 function* recordsAgain(line: Line, untilUs: InstantUs): Generator<TraceRecord[]> {

@@ -43,7 +43,7 @@ function playedFor(seconds: number, openedAtSeconds: number) {
 
 /** Sums that began at another time are rounded otherwise. */
 function rounded({ first, timesUs, series }: MetricsHistory): unknown {
-  return { first, timesUs, series: new Map(Array.from(series, ([name, values]) => [name, values.map((value) => value.toFixed(6))])) };
+  return { first, timesUs, series: new Map(Array.from(series, ([name, values]) => [name, values.slice().map((value) => value?.toFixed(6))])) };
 }
 
 test('[R13] a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
@@ -69,4 +69,23 @@ test('[R13] what clients did is whole whenever it is asked for', () => {
   runTo(35);
   expect(recorded.before(28 * SECOND_US).clients()).not.toEqual(clients);
   expect(recorded.atEdge().clients()).toEqual(clients);
+});
+
+test('[R19] what was packed tells the same: records, metrics, what clients did, and the invariants of a branch', () => {
+  const [loose, packed] = [playedFor(260, 0), playedFor(260, 0)];
+  for (let i = 0; i < 50; i++) packed.recorded.pack();
+  expect(Array.from(packed.recorded.atEdge().metrics.whole().series.values(), (values) => values.looseCount).filter((count) => count >= 480)).toEqual([]);
+  const [told, toldOfPacked] = [loose, packed].map(({ line, recorded }) => {
+    const branch = recording(line.fork(100 * SECOND_US), recorded);
+    branch.runTo(105);
+    while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
+    return [recorded, branch.recorded].map((one) => ({
+      records: one.recordsBetween(20 * SECOND_US, 250 * SECOND_US),
+      metrics: rounded(one.atEdge().metrics.whole()),
+      clients: one.before(90 * SECOND_US).clients(),
+      breaches: one.atEdge().breaches,
+    }));
+  });
+  expect(toldOfPacked).toEqual(told);
+  expect(toldOfPacked?.[1]?.breaches).toEqual([]);
 });

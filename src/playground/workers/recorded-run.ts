@@ -8,6 +8,7 @@ import { newClientsMemory, rememberBatch, rememberTrace, sentBatches, type Clien
 import { LateRecorder } from '../../projection/metrics/late-recorder.ts';
 import { withTold } from '../../projection/narration/told-events.ts';
 import { newToldOnce } from '../../projection/narration/told-once.ts';
+import { countBelow, PackedList } from '../../projection/packed-list.ts';
 import { SentCounts } from '../../projection/sent-counts.ts';
 import type { EventView } from '../../projection/view.ts';
 import { LateChecker } from './late-checker.ts';
@@ -35,12 +36,12 @@ export class RecordedRun {
   private readonly metrics: LateRecorder;
   /** As far as anybody has asked. */
   private edge = nothingRemembered();
-  private readonly records: TraceRecord[] = [];
+  private readonly records = new PackedList<TraceRecord>(BLOCK_ITEMS);
   /** Since when `records` has all. */
   private wholeFromUs: InstantUs = 0;
   /** Those that are told to whoever watches, since the beginning. */
   private readonly toldRecords: TraceRecord[] = [];
-  private readonly batches: SentBatch[] = [];
+  private readonly batches = new PackedList<SentBatch>(BLOCK_ITEMS);
   private past: PastMemory | null = null;
 
   /** `from` wrote down the past that this line shares with another one. A line that begins at virtual zero is first shown at `shownUs`. */
@@ -53,19 +54,13 @@ export class RecordedRun {
       return;
     }
     this.events = from.before(nowUs).events;
-    this.records = from.records.slice(
-      0,
-      countBefore(from.records, (one) => one.id.atUs, nowUs),
-    );
-    this.batches = from.batches.slice(
-      0,
-      countBefore(from.batches, (one) => one.sentUs, nowUs),
-    );
+    this.records = from.records.prefix(from.records.countBelow(timeOfRecord, nowUs));
+    this.batches = from.batches.prefix(from.batches.countBelow(timeOfBatch, nowUs));
     this.toldRecords = from.toldBefore(nowUs).slice();
-    this.wholeFromUs = from.wholeFromUs;
+    this.wholeFromUs = Math.min(from.wholeFromUs, nowUs);
     for (const { event } of this.toldRecords) this.told.isNews(event);
     this.checker = new LateChecker(line, {
-      records: this.records,
+      records: this.records.prefix(this.records.length),
       fromUs: this.wholeFromUs,
       breaches: from.before(nowUs).breaches,
       losses: from.losses(),
@@ -96,7 +91,7 @@ export class RecordedRun {
   traced(record: TraceRecord, world: World): void {
     this.checker.take(record);
     this.records.push(record);
-    if (this.forgetOldest(this.records, MOST_RECORDS)) this.wholeFromUs = this.records[0]?.id.atUs ?? 0;
+    if (this.forgetOldest(this.records, MOST_RECORDS)) this.wholeFromUs = this.records.at(0)?.id.atUs ?? 0;
     this.metrics.traced(record);
     if (!isTold(record)) return;
     this.toldRecords.push(record);
@@ -114,6 +109,11 @@ export class RecordedRun {
     this.metrics.sample(world);
   }
 
+  /** Packs a little of what is older; to be called often, when nobody waits. */
+  pack(): void {
+    if (!this.records.pack() && !this.batches.pack()) this.metrics.pack();
+  }
+
   atEdge(): Recorded {
     return {
       events: this.events,
@@ -129,7 +129,7 @@ export class RecordedRun {
     return {
       events: this.events.slice(
         0,
-        countBefore(this.events, (event) => event.atUs, atUs),
+        countBelow(this.events, (event) => event.atUs, atUs),
       ),
       breaches: this.checker.breaches().filter((breach) => breach.at.atUs < atUs),
       metrics: this.metrics,
@@ -139,10 +139,10 @@ export class RecordedRun {
   }
 
   /** Many at a time. */
-  private forgetOldest(items: unknown[], most: number): boolean {
+  private forgetOldest(items: PackedList<unknown>, most: number): boolean {
     if (items.length < most * 1.25) return false;
     const { memory } = this.rememberUntil(this.edge, Infinity);
-    items.splice(0, items.length - most);
+    items.drop(items.length - most);
     this.edge = { atUs: Infinity, memory, record: this.records.length, batch: this.batches.length };
     this.past = null;
     return true;
@@ -158,16 +158,12 @@ export class RecordedRun {
 
   /** All that machines said in a stretch, its end not included, as far back as it is kept. */
   recordsBetween(fromUs: InstantUs, untilUs: InstantUs): readonly TraceRecord[] {
-    const timeOf = (one: TraceRecord): InstantUs => one.id.atUs;
-    return this.records.slice(countBefore(this.records, timeOf, fromUs), countBefore(this.records, timeOf, untilUs));
+    return this.records.slice(this.records.countBelow(timeOfRecord, fromUs), this.records.countBelow(timeOfRecord, untilUs));
   }
 
   /** What was told before a moment, in order. */
   toldBefore(atUs: InstantUs): readonly TraceRecord[] {
-    return this.toldRecords.slice(
-      0,
-      countBefore(this.toldRecords, (one) => one.id.atUs, atUs),
-    );
+    return this.toldRecords.slice(0, countBelow(this.toldRecords, timeOfRecord, atUs));
   }
 
   private clientsBefore(atUs: InstantUs): ClientsMemory {
@@ -177,10 +173,10 @@ export class RecordedRun {
   }
 
   private rememberUntil(from: PastMemory, atUs: InstantUs): PastMemory {
-    const record = countBefore(this.records, (one) => one.id.atUs, atUs);
-    const batch = countBefore(this.batches, (one) => one.sentUs, atUs);
-    for (let i = from.record; i < record; i++) rememberTrace(from.memory, this.records[i] as TraceRecord);
-    for (let i = from.batch; i < batch; i++) rememberBatch(from.memory, this.batches[i] as SentBatch);
+    const record = this.records.countBelow(timeOfRecord, atUs);
+    const batch = this.batches.countBelow(timeOfBatch, atUs);
+    for (const one of this.records.slice(from.record, record)) rememberTrace(from.memory, one);
+    for (const one of this.batches.slice(from.batch, batch)) rememberBatch(from.memory, one);
     return { atUs, memory: from.memory, record, batch };
   }
 }
@@ -203,15 +199,8 @@ const LONG_PAST_US = 60_000_000;
 /** More than an hour of the default scene; of a busier one, what clients did is remembered for less long. */
 const MOST_RECORDS = 200_000;
 const MOST_BATCHES = 40_000;
+/** Packing so many takes a few milliseconds. */
+const BLOCK_ITEMS = 1000;
 
-/** How many of a list in order of time come before `atUs`. */
-function countBefore<T>(items: readonly T[], timeOf: (item: T) => InstantUs, atUs: InstantUs): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (timeOf(items[middle] as T) < atUs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const timeOfRecord = (record: TraceRecord): InstantUs => record.id.atUs;
+const timeOfBatch = (batch: SentBatch): InstantUs => batch.sentUs;

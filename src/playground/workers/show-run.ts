@@ -100,7 +100,8 @@ export class RunShow implements HistoryObserver {
           this.panels.show(shown.world());
         }
         this.askForTime();
-        return this.showNews();
+        this.showNews();
+        return shown?.recorded.pack();
       case 'look':
         return shown === null ? undefined : this.look(shown, message.at);
       case 'watchMessages':

@@ -2,7 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { RunAgain } from '../flow/recording.ts';
-import { historyUntil, newHistory, prependHistory, sampleCount, type MetricsHistory } from './history.ts';
+import { historyUntil, newHistory, packHistory, prependHistory, sampleCount, type MetricsHistory } from './history.ts';
 import { newMetricsRecorder, SAMPLE_US, WINDOW_US, type MetricsRecorder } from './recorder.ts';
 
 /** Counting begins so long before the first sample: its window, and the longest that a request may wait for its answer. */
@@ -76,6 +76,11 @@ export class LateRecorder {
     if (this.recorder.history.first === this.missing) prependHistory(this.recorder.history, counted.value);
     [this.missing, this.filling] = [0, null];
     return true;
+  }
+
+  /** Packs some of the older samples. */
+  pack(): void {
+    packHistory(this.recorder.history);
   }
 
   hasCaughtUp(): boolean {

@@ -1,5 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { MetricsHistory } from './history.ts';
+import { valuesOf, type MetricsHistory } from './history.ts';
 
 /** Series that a page looks at, over the samples that are kept. NaN: no value then. */
 export interface MetricsView {
@@ -27,12 +27,7 @@ export function metricsSince(history: MetricsHistory, names: readonly string[], 
   const first = Math.max(history.first, history.first + end - SHOWN_SAMPLES);
   const from = Math.max(known, first);
   const at = from - history.first;
-  const series: Record<string, readonly number[]> = {};
-  for (const name of names) {
-    const values = history.series.get(name)?.slice(at, end) ?? [];
-    while (values.length < end - at) values.push(Number.NaN);
-    series[name] = values;
-  }
+  const series = Object.fromEntries(names.map((name) => [name, valuesOf(history, name, { from: at, to: end })]));
   return { first, from, timesUs: history.timesUs.slice(at, end), series };
 }
 

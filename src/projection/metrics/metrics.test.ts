@@ -4,7 +4,7 @@ import { newPlayer, playUntil, type Player } from '../../host/in-process/player.
 import { firstLook } from '../../playground/scenarios/first-look.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { countTrace } from './count-traces.ts';
-import { KEPT_SAMPLES, addSample, newHistory } from './history.ts';
+import { KEPT_SAMPLES, addSample, newHistory, packHistory } from './history.ts';
 import { METRICS, offsetSeries, partitionMetrics, positionSeries, seriesOf } from './jmx.ts';
 import { applyMetrics, metricsSince, type MetricsView } from './metrics-view.ts';
 import { newMetricsRecorder, SAMPLE_US, type MetricsRecorder } from './recorder.ts';
@@ -37,7 +37,7 @@ function measured(): Measured {
         sampleMs += SAMPLE_US / 1000;
       }
     },
-    at: (atMs, series) => recorder.history.series.get(series)?.[atMs / (SAMPLE_US / 1000) - 1],
+    at: (atMs, series) => recorder.history.series.get(series)?.at(atMs / (SAMPLE_US / 1000) - 1) ?? undefined,
   };
 }
 
@@ -133,6 +133,7 @@ describe('metrics', () => {
     };
     for (let i = 0; i < KEPT_SAMPLES * 2; i++) {
       addSample(history, i, (write) => (i < 100 || i % 7 === 0 ? write('a', i) : undefined));
+      packHistory(history);
       if (i % 13 === 0) look();
     }
     look();

@@ -20,7 +20,7 @@ export interface PageTools {
   readonly packets: PaintedPackets;
 }
 
-/** What canvases show of the stage, for who draws a picture of it: with another pen, in the colours that hold at an element. */
+/** What the animation loop draws of the stage, for who draws a picture of it: with another pen, in the colours that hold at an element. */
 export interface PaintedPackets {
   /** Replicas that are too many for tanks. */
   paintFields(pen: Pen, element: Element): void;

@@ -1,7 +1,9 @@
+import { greatest, range } from 'd3-array';
+import { bandsOf, inCells, type Grid } from './bands.ts';
 import { denseCard, layoutCard } from './broker-card.ts';
 import { clamp, type Rect } from './geometry.ts';
 import { layoutCells, layoutLine } from './side-column.ts';
-import { LEGEND, topicLoads, ZOOM_BUTTONS, type PlacedCard, type StageInput, type StageLayout } from './stage-types.ts';
+import { LEGEND, topicLoads, ZOOM_BUTTONS, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, STRIP_HEIGHT } from './strip-layout.ts';
 
 /** From so many brokers on, messages become a table. */
@@ -44,7 +46,7 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
   const below = Math.max(size, 2 * PHONE.box + PHONE.boxGap);
   const matrix = { x: PHONE.margin, y: input.height - below - 6, width: size, height: size };
   const clients = { x: matrix.x + size + 14, width: input.width - PHONE.margin - matrix.x - size - 14, height: PHONE.box };
-  const gridAbove = (y: number): Grid =>
+  const gridAbove = (y: number): Cards =>
     grid(input, { x: PHONE.margin, width, y: PHONE.top, height: y - 8 - PHONE.top }, { width: 110, height: 150, cardOf: denseCard });
   const withMatrix = gridAbove(matrix.y - MATRIX_CAPTION);
   const hasMatrix = input.brokers.length < CROWD || (matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID && hasClearMarks(withMatrix));
@@ -66,7 +68,7 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
   };
 }
 
-function hasClearMarks({ card: { field } }: Grid): boolean {
+function hasClearMarks({ card: { field } }: Cards): boolean {
   return field?.form !== 'cells' || field.mark.width >= LEAST_CELL;
 }
 
@@ -84,34 +86,26 @@ export function matrixSize(brokerCount: number): number {
   return MATRIX_HEAD + brokerCount * clamp(Math.floor(112 / brokerCount), 9, 18);
 }
 
-type Grid = Omit<StageLayout, 'form' | 'strip' | 'servers' | 'truth' | 'matrix' | 'left' | 'right' | 'legend'>;
+type Cards = Omit<StageLayout, 'form' | 'strip' | 'servers' | 'truth' | 'matrix' | 'left' | 'right' | 'legend'>;
 
 /** As many columns as bring the cards nearest to a good size. */
-function grid(input: StageInput, room: Rect, good: { readonly width: number; readonly height: number; readonly cardOf: typeof layoutCard }): Grid {
+function grid(input: StageInput, room: Rect, good: { readonly width: number; readonly height: number; readonly cardOf: typeof layoutCard }): Cards {
   const count = input.brokers.length;
-  const sizeFor = (columns: number): { readonly width: number; readonly height: number } => {
-    const rowCount = Math.ceil(count / columns);
-    return { width: Math.floor((room.width - GAP * (columns - 1)) / columns), height: Math.floor((room.height - GAP * (rowCount - 1)) / rowCount) };
-  };
-  const worth = (columns: number): number => {
-    const size = sizeFor(columns);
-    return Math.min(size.width / good.width, size.height / good.height);
-  };
-  let columns = 1;
-  for (let candidate = 2; candidate <= count; candidate++) if (worth(candidate) > worth(columns)) columns = candidate;
-  const size = sizeFor(columns);
+  const gridOf = (columnCount: number): Grid => ({
+    columnCount,
+    columns: bandsOf(columnCount, { from: room.x, length: room.width, gap: GAP, align: 0 }),
+    rows: bandsOf(Math.ceil(count / columnCount), { from: room.y, length: room.height, gap: GAP, align: 0 }),
+  });
+  const best = greatest(range(1, count + 1).map(gridOf), ({ columns, rows }) => Math.min(columns.size / good.width, rows.size / good.height)) ?? gridOf(1);
+  const size = { width: best.columns.size, height: best.rows.size };
   return {
     cardForm: 'wide',
     traffic: 'matrix',
     width: input.width,
     height: input.height,
-    cards: input.brokers.map((broker, i): PlacedCard => {
-      const row = Math.floor(i / columns);
-      const column = i % columns;
-      return { ...broker, row, column, x: room.x + column * (size.width + GAP), y: room.y + row * (size.height + GAP), ...size };
-    }),
+    cards: inCells(input.brokers, best),
     card: good.cardOf({ ...size, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus }),
-    rowCount: Math.ceil(count / columns),
+    rowCount: Math.ceil(count / best.columnCount),
     gap: GAP,
     admins: [],
     ensembleLaneY: 0,

@@ -1,3 +1,4 @@
+import { bandsOf, type Bands } from './bands.ts';
 import { layoutCard, LEAST_HEIGHT_FOR_TANKS, type CardLayout } from './broker-card.ts';
 import { bottomOf, clamp, type Rect } from './geometry.ts';
 import { layoutCellsWithAdd } from './side-column.ts';
@@ -22,24 +23,22 @@ export const ROOMY_PHONE_CARD = 104;
 const LEAST_PHONE_WIDTH = 80;
 const SPACINGS = { roomy: { margin: 12, gap: 9 }, tight: { margin: 8, gap: 5 } } as const;
 
-function cardWidth({ width, brokers }: StageInput, { margin, gap }: { readonly margin: number; readonly gap: number }): number {
-  const columns = Math.max(1, brokers.length);
-  return Math.min(180, Math.floor((width - 2 * margin - gap * (columns - 1)) / columns));
+function columnsOf({ width, brokers }: StageInput, { margin, gap }: { readonly margin: number; readonly gap: number }): Bands {
+  return bandsOf(brokers.length, { from: margin, length: width - 2 * margin, gap, greatest: 180 });
 }
 
 export function hasRoomSideBySide(input: StageInput): boolean {
-  return cardWidth(input, SPACINGS.tight) >= LEAST_PHONE_WIDTH;
+  return columnsOf(input, SPACINGS.tight).size >= LEAST_PHONE_WIDTH;
 }
 
 /** Brokers side by side, the truth in one line above, clients in one line below: less room shows fewer things. */
 export function layoutPhone(input: StageInput): StageLayout {
-  const { margin, gap } = cardWidth(input, SPACINGS.roomy) >= ROOMY_PHONE_CARD ? SPACINGS.roomy : SPACINGS.tight;
+  const { margin, gap } = columnsOf(input, SPACINGS.roomy).size >= ROOMY_PHONE_CARD ? SPACINGS.roomy : SPACINGS.tight;
   const heights = input.height < LEAST_ROOMY_HEIGHT ? HEIGHTS.low : HEIGHTS.roomy;
   const { top } = heights;
-  const columns = Math.max(1, input.brokers.length);
-  const width = cardWidth(input, { margin, gap });
+  const columns = columnsOf(input, { margin, gap });
+  const width = columns.size;
   const height = Math.floor(input.height - top - heights.below);
-  const start = Math.round((input.width - columns * width - (columns - 1) * gap) / 2);
   const strip = { x: margin, width: input.width - 2 * margin, ...heights.strip };
   const lane = [top + height + heights.lane];
   return {
@@ -52,7 +51,7 @@ export function layoutPhone(input: StageInput): StageLayout {
     strip,
     servers: [],
     truth: strip,
-    cards: input.brokers.map((broker, column) => ({ ...broker, row: 0, column, x: start + column * (width + gap), y: top, width, height })),
+    cards: input.brokers.map((broker, column) => ({ ...broker, row: 0, column, x: columns.at(column), y: top, width, height })),
     card: phoneCard({ ...input, width, height }),
     rowCount: 1,
     gap,

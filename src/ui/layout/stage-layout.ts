@@ -1,6 +1,8 @@
+import { range } from 'd3-array';
+import { bandsFrom, bandsOf, inCells, type Grid } from './bands.ts';
 import { layoutCard } from './broker-card.ts';
 import { CROWD, layoutCrowd, layoutPhoneCrowd } from './crowd-layout.ts';
-import { clamp } from './geometry.ts';
+import { clamp, type Rect } from './geometry.ts';
 import { hasRoomSideBySide, layoutPhone, LEAST_PHONE_HEIGHT } from './phone-layout.ts';
 import { layoutColumn } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type RowLanes, type StageInput, type StageLayout } from './stage-types.ts';
@@ -35,46 +37,31 @@ export function layoutStage(input: StageInput): StageLayout {
   return input.brokers.length >= CROWD ? layoutCrowd(input) : layoutWide(input);
 }
 
-/** Where the columns, rows and cards of a wide stage are. */
-interface Grid {
-  readonly columns: number;
+/** How the cards of a wide stage share its width. */
+interface Columns extends Omit<Grid, 'rows'> {
   readonly rowCount: number;
   readonly gap: number;
-  readonly cardWidth: number;
-  readonly x: number;
 }
 
 function layoutWide(input: StageInput): StageLayout {
   const { margin, sideWidth, gutter } = input.width >= 1000 ? SIDES.roomy : input.brokers.length <= 3 ? SIDES.close : SIDES.narrow;
   const middle = { x: margin + sideWidth + gutter, width: input.width - 2 * (margin + sideWidth + gutter) };
   const legendHeight = input.height >= LEAST_FOR_LEGEND ? LEGEND : 0;
-  const grid = layoutGrid(input.brokers.length, middle);
+  const grid = layoutColumns(input.brokers.length, middle);
   const top = STRIP_TOP + STRIP_HEIGHT + TOP_LANES;
   const laneCount = lanesNeeded(input, grid);
   const laneHeight = 14 + laneCount.total * LANE;
-  const cardHeight = Math.floor((input.height - top - legendHeight - grid.rowCount * laneHeight) / grid.rowCount);
-  const card = layoutCard({ width: grid.cardWidth, height: cardHeight, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus });
-  const cards = input.brokers.map((broker, i) => {
-    const row = Math.floor(i / grid.columns);
-    const column = i % grid.columns;
-    return {
-      ...broker,
-      row,
-      column,
-      x: grid.x + column * (grid.cardWidth + grid.gap),
-      y: top + row * (cardHeight + laneHeight),
-      width: grid.cardWidth,
-      height: cardHeight,
-    };
-  });
-  const span = grid.columns * grid.cardWidth + (grid.columns - 1) * grid.gap;
+  const rows = bandsOf(grid.rowCount, { from: top, length: input.height - top - legendHeight - laneHeight, gap: laneHeight, align: 0 });
+  const { from: x, to, size } = grid.columns;
+  const card = layoutCard({ width: size, height: rows.size, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus });
   // Sessions of a second row go up beside the first card, and still end at the strip.
   const beside = grid.rowCount > 1 ? SESSION_CHANNEL : 0;
-  const strip = layoutStrip({ x: grid.x - beside, width: span + 2 * beside, servers: input.servers, greatest: input.width - 2 * MARGIN });
+  const strip = layoutStrip({ x: x - beside, width: to - x + 2 * beside, servers: input.servers, greatest: input.width - 2 * MARGIN });
   // Ways run between the cards and these columns, so beside them there is room down to the legend.
   const sideRoom = { y: top + 36, height: input.height - LEGEND - 2 - top - 36 };
   const adminRoom = input.admins.length * (ADMIN_HEIGHT + 10);
   const left = layoutColumn(input.producers, { x: margin, width: sideWidth, y: sideRoom.y, height: sideRoom.height - adminRoom });
+  const admins = bandsFrom(input.admins.length, { from: left.add.y + left.add.height + 16, size: ADMIN_HEIGHT, gap: 10 });
   return {
     form: 'wide',
     cardForm: 'wide',
@@ -83,39 +70,31 @@ function layoutWide(input: StageInput): StageLayout {
     width: input.width,
     height: input.height,
     ...strip,
-    cards,
+    cards: inCells(input.brokers, { ...grid, rows }),
     card,
     rowCount: grid.rowCount,
     gap: grid.gap,
     left,
     right: layoutColumn(input.consumers, { x: input.width - margin - sideWidth, width: sideWidth, ...sideRoom }, sideRoom.y - STRIP_TOP - STRIP_HEIGHT - 6),
-    admins: input.admins.map((host, i) => ({
-      host,
-      x: margin,
-      width: sideWidth,
-      height: ADMIN_HEIGHT,
-      y: left.add.y + left.add.height + 16 + i * (ADMIN_HEIGHT + 10),
-    })),
+    admins: input.admins.map((host, i) => ({ host, x: margin, y: admins.at(i), width: sideWidth, height: admins.size })),
     ensembleLaneY: STRIP_TOP - 13,
     controlLaneY: top - 15,
     sessionTextY: STRIP_TOP + STRIP_HEIGHT + 17,
-    lanes: rowsOfLanes({ count: laneCount, rowCount: grid.rowCount, top, cardHeight, laneHeight }),
-    legend: legendHeight === 0 ? null : { x: grid.x, y: input.height - LEGEND, width: input.width - grid.x - MARGIN - ZOOM_BUTTONS, height: LEGEND },
+    lanes: range(grid.rowCount).map((row) => lanesBelow(rows.at(row) + rows.size, laneCount)),
+    legend: legendHeight === 0 ? null : { x, y: input.height - LEGEND, width: input.width - x - MARGIN - ZOOM_BUTTONS, height: LEGEND },
   };
 }
 
-function layoutGrid(count: number, middle: { readonly x: number; readonly width: number }): Grid {
-  const brokers = Math.max(1, count);
-  const oneRow = gridOf(brokers, 1, middle);
-  const grid = oneRow.cardWidth >= LEAST_CARD || brokers < 4 ? oneRow : gridOf(Math.ceil(brokers / 2), 2, middle);
-  const span = grid.columns * grid.cardWidth + (grid.columns - 1) * grid.gap;
-  return { ...grid, x: Math.round(middle.x + Math.max(0, (middle.width - span) / 2)) };
+type Middle = Pick<Rect, 'x' | 'width'>;
+
+function layoutColumns(count: number, middle: Middle): Columns {
+  const oneRow = columnsOf(Math.max(1, count), 1, middle);
+  return oneRow.columns.size >= LEAST_CARD || count < 4 ? oneRow : columnsOf(Math.ceil(count / 2), 2, middle);
 }
 
-function gridOf(columns: number, rowCount: number, middle: { readonly x: number; readonly width: number }): Grid {
-  const gap = columns <= 3 ? clamp(Math.floor(middle.width / 13), 34, 78) : 18;
-  const cardWidth = Math.min(GREATEST_CARD, Math.floor((middle.width - gap * (columns - 1)) / columns));
-  return { columns, rowCount, gap: columns > 1 ? gap : 0, cardWidth, x: middle.x };
+function columnsOf(columnCount: number, rowCount: number, middle: Middle): Columns {
+  const gap = columnCount === 1 ? 0 : columnCount <= 3 ? clamp(Math.floor(middle.width / 13), 34, 78) : 18;
+  return { columnCount, rowCount, gap, columns: bandsOf(columnCount, { from: middle.x, length: middle.width, gap, greatest: GREATEST_CARD }) };
 }
 
 interface LaneCount {
@@ -125,25 +104,20 @@ interface LaneCount {
   readonly total: number;
 }
 
-function lanesNeeded(input: StageInput, grid: Grid): LaneCount {
+function lanesNeeded(input: StageInput, grid: Columns): LaneCount {
   const lanesEach = grid.rowCount > 1 ? 1 : 2;
   const consumers = Math.min(lanesEach, Math.max(1, input.consumers.length));
   const producers = Math.min(lanesEach, Math.max(1, input.producers.length));
-  const brokers = grid.rowCount > 1 ? 1 : grid.columns > 3 ? 2 : grid.columns > 2 ? 1 : 0;
+  const brokers = grid.rowCount > 1 ? 1 : grid.columnCount > 3 ? 2 : grid.columnCount > 2 ? 1 : 0;
   return { consumers, producers, brokers, total: consumers + producers + brokers };
 }
 
-function rowsOfLanes(input: { count: LaneCount; rowCount: number; top: number; cardHeight: number; laneHeight: number }): RowLanes[] {
-  const { count } = input;
-  const rows: RowLanes[] = [];
-  for (let row = 0; row < input.rowCount; row++) {
-    const first = input.top + row * (input.cardHeight + input.laneHeight) + input.cardHeight + 16;
-    const lanes = (from: number, many: number): number[] => Array.from({ length: many }, (_, i) => first + (from + i) * LANE);
-    rows.push({
-      brokers: lanes(0, count.brokers),
-      consumers: lanes(count.brokers, count.consumers),
-      producers: lanes(count.brokers + count.consumers, count.producers),
-    });
-  }
-  return rows;
+/** Below a row of cards that ends at `bottom`. */
+function lanesBelow(bottom: number, count: LaneCount): RowLanes {
+  const lanes = range(count.total).map(bandsFrom(count.total, { from: bottom + 16, size: LANE, gap: 0 }).at);
+  return {
+    brokers: lanes.slice(0, count.brokers),
+    consumers: lanes.slice(count.brokers, count.brokers + count.consumers),
+    producers: lanes.slice(count.brokers + count.consumers),
+  };
 }

@@ -1,3 +1,4 @@
+import { bandsFrom } from './bands.ts';
 import type { StageLayout } from './stage-types.ts';
 
 export const STRIP_TOP = 26;
@@ -22,7 +23,8 @@ export function layoutStrip(input: {
   const x = Math.round(input.x - (width - input.width) / 2);
   const top = input.top ?? STRIP_TOP;
   const strip = { x, y: top, width, height: STRIP_HEIGHT };
-  const servers = input.servers.map((host, i) => ({ host, x: x + STRIP_LABEL + i * (serverWidth + 6), y: top + 10, width: serverWidth, height: 34 }));
-  const truthX = x + STRIP_LABEL + input.servers.length * (serverWidth + 6) + 14;
+  const places = bandsFrom(input.servers.length, { from: x + STRIP_LABEL, size: serverWidth, gap: 6 });
+  const servers = input.servers.map((host, i) => ({ host, x: places.at(i), y: top + 10, width: serverWidth, height: 34 }));
+  const truthX = places.to + 20;
   return { strip, servers, truth: { x: truthX, y: top, width: x + width - 12 - truthX, height: STRIP_HEIGHT } };
 }

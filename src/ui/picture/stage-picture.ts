@@ -2,7 +2,7 @@ import type { PlaygroundState } from '../../playground/store/playground-store.ts
 import type { PaintedPackets } from '../app/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainLook } from './plain-style.ts';
-import { escaped, newSvgPen } from './svg-pen.ts';
+import { escaped, svgTextOf } from './svg-text.ts';
 
 export interface Picture {
   readonly svg: string;
@@ -44,11 +44,11 @@ export function stagePicture({ theme, caption, packets }: PictureChoice): Pictur
     const font = escaped(style.fontFamily);
     const width = Math.max(...parts.map((part) => part.width));
     const height = parts.reduce((sum, part) => sum + part.height, 0);
-    const pen = newSvgPen();
-    if (first.drawing.matches('.stage')) {
-      packets.paintFields(pen.pen, holder.inner);
-      packets.paint(pen.pen, holder.inner);
-    }
+    const moving = svgTextOf((pen) => {
+      if (!first.drawing.matches('.stage')) return;
+      packets.paintFields(pen, holder.inner);
+      packets.paint(pen, holder.inner);
+    });
     let y = 0;
     const content = parts.map((part) => {
       const { left, top } = part;
@@ -66,7 +66,7 @@ export function stagePicture({ theme, caption, packets }: PictureChoice): Pictur
         `<rect width="${width}" height="${whole}" fill="${ground}"/>`,
         copy(marks),
         ...content,
-        pen.text(),
+        moving,
         labels === null ? '' : copy(labels),
         `<text x="16" y="${height + 20}" fill="${ink}" font-family="${font}" font-size="13">${escaped(caption)}</text>`,
         '</svg>\n',

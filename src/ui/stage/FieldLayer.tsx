@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { useEffect, useMemo, useRef } from 'react';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
@@ -9,9 +10,9 @@ import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { shownPartitions } from './cast.ts';
 import { changedMarks, fieldMarks, markOf, marksAround, marksSince, type FieldMark } from './field-marks.ts';
 import { FIELD_TOKENS, onStage, paintField, paintRing, RING_PIXELS, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
-import { pixelRatio, readTokens } from './layer-canvas.ts';
+import { LayerCanvas, pixelRatio, readTokens } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
-import { SpritePool, type Sprite } from './sprites.ts';
+import { MOST_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
 import type { StageZoom } from './use-zoom.ts';
 
 /** Of thousands of replicas that changed at once, one frame paints about so many; the cards that are left come first in the next. */
@@ -21,6 +22,7 @@ interface Painted {
   readonly scene: Scene;
   /** Of the screen that it was painted for. */
   readonly ratio: number;
+  readonly isSvg: boolean;
   /** What stands on the canvas for each card, those that have waited longest first. */
   readonly pictures: Map<PlacedCard, CardPicture>;
 }
@@ -47,14 +49,14 @@ interface FieldLayerProps extends Omit<Shown, 'k'> {
   readonly zoom: StageZoom;
 }
 
-/** Replicas that are too many for tanks. There are thousands, so they are painted, and only when one of them changed. */
+/** Replicas that are too many for tanks. Up to some hundred they are SVG; thousands are painted. Only what changed is drawn again. */
 export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   const { k } = zoom.settled;
   const shown = useMemo(() => ({ layout, focus, card, k }), [layout, focus, card, k]);
   const { playground, frames, packets: drawn } = usePage();
   const theme = usePlayground((state) => state.preferences.theme);
   const layer = useRef<HTMLDivElement>(null);
-  const pool = useRef<SpritePool | null>(null);
+  const surfaces = useRef<{ readonly svg: SpritePool; readonly canvas: LayerCanvas } | null>(null);
   const colors = useRef<FieldColors | null>(null);
   const painted = useRef<Painted | null>(null);
   const seen = useRef<{ readonly view: View | null; readonly wasBusy: boolean }>({ view: null, wasBusy: false });
@@ -66,7 +68,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   useFrame(() => {
     const target = layer.current;
     if (target === null) return;
-    pool.current ??= new SpritePool(target);
+    const { svg, canvas } = (surfaces.current ??= { svg: new SpritePool(target), canvas: new LayerCanvas(target) });
     colors.current ??= readTokens(target, FIELD_TOKENS);
     const { view } = playground.store.getState();
     const before = painted.current;
@@ -76,17 +78,21 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
       before.scene.shown === shown &&
       before.scene.zoom === zoom.live.current &&
       before.scene.colors === colors.current;
-    if (isSamePlace) {
+    if (isSamePlace && before.isSvg && !hasChanged(before.scene.view, view)) return;
+    if (isSamePlace && !before.isSvg) {
       // A frame that brings a new view has all else to render and draw, so it is left out, though not twice in a row.
       const isBusy = seen.current.view !== view && !seen.current.wasBusy;
       seen.current = { view, wasBusy: isBusy };
-      if (isBusy || !catchUp(pool.current, { ...before.scene, view }, before.pictures)) frames.wake();
+      if (isBusy || !catchUp(canvas, { ...before.scene, view }, before.pictures)) frames.wake();
       return;
     }
     const scene = { view, shown, zoom: zoom.live.current, colors: colors.current };
     const pictures = picturesOf(scene);
-    painted.current = { scene, pictures, ratio: pixelRatio() };
-    pool.current.show([{ ...canvasOf(scene), look: null, paint: (pen) => pictures.forEach((picture) => paintCard(pen, picture, scene)) }]);
+    const isSvg = sum(pictures.values(), ({ marks }) => marks.length) <= MOST_SVG_MARKS;
+    painted.current = { scene, pictures, isSvg, ratio: pixelRatio() };
+    svg.show(isSvg ? Array.from(pictures, ([placed, picture]) => spriteOf(placed, picture, scene)) : []);
+    if (isSvg) canvas.remove();
+    else canvas.paint(layout, (pen) => pictures.forEach((picture) => paintCard(pen, picture, scene)));
     drawn.paintFields = (pen, element) => {
       const now = { view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) };
       for (const picture of picturesOf(now).values()) paintCard(pen, picture, now);
@@ -114,15 +120,21 @@ function picturesOf(scene: Scene): Map<PlacedCard, CardPicture> {
   return pictures;
 }
 
-/** One for all cards: each canvas more is a layer more, which the browser goes through in every frame. */
-function canvasOf({ shown: { layout } }: Scene): Pick<Sprite, 'id' | 'box'> {
-  return { id: 0, box: { x: 0, y: 0, width: Math.ceil(layout.width), height: Math.ceil(layout.height) } };
+function hasChanged(before: View, view: View): boolean {
+  return before.brokers !== view.brokers || before.partitions !== view.partitions;
+}
+
+function spriteOf(placed: PlacedCard, picture: CardPicture, scene: Scene): Sprite {
+  return { id: placed.brokerId, box: inSight(placed, scene.zoom), look: null, paint: (pen) => paintCard(pen, picture, scene) };
+}
+
+function inSight(placed: PlacedCard, { x, y, k }: Zoom): Rect {
+  return onStage(placed, { x, y, scale: k });
 }
 
 /** Paints what has changed, as far as one frame goes. True when nothing is left. */
-function catchUp(pool: SpritePool, scene: Scene, pictures: Painted['pictures']): boolean {
-  const { brokers, partitions } = scene.view;
-  const due = Array.from(pictures).filter(([, { view }]) => view.brokers !== brokers || view.partitions !== partitions);
+function catchUp(canvas: LayerCanvas, scene: Scene, pictures: Painted['pictures']): boolean {
+  const due = Array.from(pictures).filter(([, { view }]) => hasChanged(view, scene.view));
   let paintedCount = 0;
   for (const [placed, before] of due) {
     if (paintedCount >= MARKS_A_FRAME) return false;
@@ -130,7 +142,7 @@ function catchUp(pool: SpritePool, scene: Scene, pictures: Painted['pictures']):
     pictures.delete(placed);
     if (picture === null) continue;
     pictures.set(placed, picture);
-    paintedCount += repaint(pool, { placed, before, picture }, scene);
+    paintedCount += repaint(canvas, { placed, before, picture }, scene);
   }
   return true;
 }
@@ -145,16 +157,15 @@ interface CardChange {
 }
 
 /** Paints what changed of a card since it was last painted, and answers with how many marks that is. */
-function repaint(pool: SpritePool, { placed, before, picture }: CardChange, scene: Scene): number {
+function repaint(canvas: LayerCanvas, { placed, before, picture }: CardChange, scene: Scene): number {
   const { marks, frame } = picture;
   const changed = changedMarks(before.marks, marks);
   if (changed === null || changed.length > marks.length * MOST_TOUCHED_UP) {
-    const { x, y, k } = scene.zoom;
-    pool.touchUp(canvasOf(scene), [onStage(placed, { x, y, scale: k })], (pen) => paintCard(pen, picture, scene));
+    canvas.touchUp([inSight(placed, scene.zoom)], (pen) => paintCard(pen, picture, scene));
     return marks.length;
   }
   const parts = changed.map((mark) => onStage(withCap(mark), frame));
-  pool.touchUp(canvasOf(scene), parts, (pen, at) => paintCard(pen, around(picture, changed[at]), scene));
+  canvas.touchUp(parts, (pen, at) => paintCard(pen, around(picture, changed[at]), scene));
   return changed.length;
 }
 

@@ -12,8 +12,7 @@ import type { Zoom } from '../layout/zoom.ts';
 import type { TagPlace } from '../layout/tag-placement.ts';
 import { readTokens } from './layer-canvas.ts';
 import { messagesInFocus, packetUnder, packetsAt, routeCache, tagsFor, type PacketColors, type RouteCache } from './packet-painter.ts';
-import { paintFrame, spritesOf } from './packet-sprites.ts';
-import { SpritePool } from './sprites.ts';
+import { PacketSurface, paintFrame } from './packet-sprites.ts';
 
 /** The message that is drawn at a point of the stage, if there is one. */
 export type PacketHitTest = (at: Point) => MessageView | null;
@@ -30,7 +29,7 @@ interface PacketLayerProps {
   readonly zoom: RefObject<Zoom>;
 }
 
-/** Messages under way. They are many and move each frame, so they are painted; the list of them for all readers is in Details. */
+/** Messages under way. They move each frame, so the animation loop draws them; the list of them for all readers is in Details. */
 export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   const { playground, packets: drawn } = usePage();
   const words = useWords();
@@ -38,7 +37,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   const count = usePlayground((state) => state.view.messages.length);
   const packetsAre = useRef<HTMLDivElement>(null);
   const tagsAre = useRef<HTMLDivElement>(null);
-  const pools = useRef<{ readonly packets: SpritePool; readonly tags: SpritePool } | null>(null);
+  const surface = useRef<PacketSurface | null>(null);
   const ways = useRef<Ways | null>(null);
   const colors = useRef<PacketColors | null>(null);
   const places = useRef(new Map<number, TagPlace>());
@@ -51,7 +50,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   useFrame((nowUs) => {
     const [packetLayer, tagLayer] = [packetsAre.current, tagsAre.current];
     if (packetLayer === null || tagLayer === null) return;
-    pools.current ??= { packets: new SpritePool(packetLayer), tags: new SpritePool(tagLayer) };
+    surface.current ??= new PacketSurface({ packets: packetLayer, tags: tagLayer });
     // Not for each frame: the browser works out the styles of the whole page for it.
     colors.current ??= readColors(packetLayer);
     const shown = zoom.current;
@@ -64,9 +63,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
       leaders,
       texts: cutLabelsInSight(layout, state.view.links, shown),
     });
-    const sprites = spritesOf({ packets, tags, colors: colors.current, still }, layout);
-    pools.current.packets.show(sprites.packets);
-    pools.current.tags.show(sprites.tags);
+    surface.current.show({ packets, tags, colors: colors.current, still }, layout);
     places.current = new Map(tags.map((tag) => [tag.id, tag.place]));
     drawn.paint = (pen, element) => paintFrame(pen, { packets, tags, colors: readColors(element), still });
     hitTest.current = (at) => packetUnder(packets, tags, at);

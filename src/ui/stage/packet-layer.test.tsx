@@ -11,6 +11,7 @@ import { layoutStage } from '../layout/stage-layout.ts';
 import { OtherFuture } from '../timeline/OtherFuture.tsx';
 import { castKeeper } from './cast.ts';
 import { PacketLayer, type PacketHitTest } from './PacketLayer.tsx';
+import { Stage } from './Stage.tsx';
 
 const SIZE = { width: 1120, height: 712 };
 
@@ -25,8 +26,8 @@ beforeEach(async () => {
 });
 
 /** A page on which messages are on their way. */
-function page() {
-  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
+  const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
   const queue: (() => void)[] = [];
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
@@ -35,7 +36,8 @@ function page() {
     cancel: () => undefined,
   });
   const packets = nothingPainted();
-  const root = createRoot(document.createElement('div'));
+  const place = document.createElement('div');
+  const root = createRoot(place);
   /** Shows a part of it, and draws one frame. */
   const show = (part: ReactNode): void => {
     act(() =>
@@ -47,7 +49,7 @@ function page() {
     );
     queue.splice(0).forEach((frame) => frame());
   };
-  return { playground, packets, root, show };
+  return { playground, packets, place, root, show };
 }
 
 test('[R6] a packet is found where it is painted, and nowhere once none are painted any more', () => {
@@ -65,14 +67,24 @@ test('[R6] a packet is found where it is painted, and nowhere once none are pain
 });
 
 test('a saved picture is of the open future, also while another one stands beside it', () => {
-  const { playground, packets, root, show } = page();
+  const { playground, packets, place, root, show } = page();
   const { paint } = packets;
   const { view, time } = playground.store.getState();
   playground.store.setState({ compared: { view, differences: [], hosts: new Set() }, time: { ...time, comparedWith: 1 } });
-  const getContext = vi.mocked(HTMLCanvasElement.prototype.getContext);
-  getContext.mockClear();
   show(<OtherFuture />);
-  expect(getContext).toHaveBeenCalled();
+  expect(place.querySelector('.sprites path')).not.toBeNull();
   expect(packets.paint).toBe(paint);
+  act(() => root.unmount());
+});
+
+test.each([
+  [25, 'svg'],
+  [26, 'canvas'],
+])('[R7] twelve brokers of %d replicas have their bars in %s', (replicas, surface) => {
+  const { place, root, show } = page(`cluster:brokers=12,replicas=${replicas}`);
+  show(<Stage />);
+  const drawn = place.querySelectorAll('.sprites[aria-hidden] > *');
+  expect(Array.from(drawn, ({ localName }) => localName)).toEqual(surface === 'svg' ? Array.from({ length: 12 }, () => 'svg') : ['canvas']);
+  expect(place.querySelector('.sprites[aria-hidden] path') !== null).toBe(surface === 'svg');
   act(() => root.unmount());
 });

@@ -2,8 +2,9 @@ import { canvasFont } from '../interactions/measure.ts';
 import type { Size } from '../interactions/use-size.ts';
 import type { PlacedTag } from '../layout/tag-placement.ts';
 import { pointAlong } from '../layout/track.ts';
+import { LayerCanvas } from './layer-canvas.ts';
 import { paintPacket, paintTag, TAG_TEXT, TAIL_PIXELS, tailAmong, type DrawnPacket, type PacketColors, type Pen } from './packet-painter.ts';
-import type { Sprite } from './sprites.ts';
+import { MOST_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
 
 /** The messages of one frame. */
 export interface Frame {
@@ -14,18 +15,34 @@ export interface Frame {
   readonly still: boolean;
 }
 
-/** More layers than these cost more than one canvas over the whole stage. */
+/** More layers than these cost more than one drawing over the whole stage. */
 const MOST_SPRITES = 32;
 /** Room for the width of lines. */
 const RIM = 2;
-/** Nearly every tag fits into a canvas of this width, which then keeps its size. */
+/** Nearly every tag fits into a drawing of this width, which then keeps its size. */
 const TAG_ROOM = 200;
 const TAG_FONT = canvasFont(TAG_TEXT);
 
-/** Each packet and each tag by itself; very many of them as one. */
-export function spritesOf(frame: Frame, { width, height }: Size): { readonly packets: readonly Sprite[]; readonly tags: readonly Sprite[] } {
-  if (frame.packets.length <= MOST_SPRITES) return { packets: packetSprites(frame), tags: tagSprites(frame) };
-  return { packets: [{ id: -1, box: { x: 0, y: 0, width, height }, look: null, paint: (pen) => paintFrame(pen, frame) }], tags: [] };
+/** Where packets are drawn, and above them their tags: each by itself while they are few, then as one SVG, and very many on a canvas. */
+export class PacketSurface {
+  private readonly packets: SpritePool;
+  private readonly tags: SpritePool;
+  private readonly canvas: LayerCanvas;
+
+  constructor(layers: Readonly<Record<'packets' | 'tags', HTMLElement>>) {
+    this.packets = new SpritePool(layers.packets);
+    this.tags = new SpritePool(layers.tags);
+    this.canvas = new LayerCanvas(layers.packets);
+  }
+
+  show(frame: Frame, { width, height }: Size): void {
+    const count = frame.packets.length;
+    const whole: Sprite = { id: -1, box: { x: 0, y: 0, width, height }, look: null, paint: (pen) => paintFrame(pen, frame) };
+    this.packets.show(count <= MOST_SPRITES ? packetSprites(frame) : count <= MOST_SVG_MARKS ? [whole] : []);
+    this.tags.show(count <= MOST_SPRITES ? tagSprites(frame) : []);
+    if (count <= MOST_SVG_MARKS) this.canvas.remove();
+    else this.canvas.paint(whole.box, (pen) => whole.paint(pen));
+  }
 }
 
 export function paintFrame(pen: Pen, frame: Frame): void {

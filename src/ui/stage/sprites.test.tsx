@@ -4,8 +4,7 @@ import { fixtureMessages } from '../../playground/session/fixture-messages.ts';
 import { FIXTURE_NOW_US } from '../../playground/session/fixture-view.ts';
 import { pointAlong, trackThrough } from '../layout/track.ts';
 import type { DrawnPacket } from './packet-painter.ts';
-import { spritesOf } from './packet-sprites.ts';
-import { SpritePool } from './sprites.ts';
+import { PacketSurface } from './packet-sprites.ts';
 
 const STAGE = { x: 0, y: 0, width: 800, height: 600 };
 const DARK = { produce: 'orange', fetch: 'cyan', control: 'violet', dead: 'grey', ground: 'black', tag: 'navy' };
@@ -16,7 +15,7 @@ const TRACK = trackThrough([
   { x: 300, y: 500 },
 ]);
 
-/** Each packet that is painted is filled once. */
+/** Each packet that is painted on a canvas is filled once. */
 const fill = vi.fn<() => void>();
 
 beforeEach(() => {
@@ -30,30 +29,50 @@ function packet(id: number, along: number): DrawnPacket {
   return { message: { ...message, id }, route: { track: TRACK, tag: 'none', tagRoom: STAGE }, text: '', along, at: pointAlong(TRACK, along) };
 }
 
-/** Shows a frame, and says how many packets were painted for it and where the canvases stand. */
+/** Shows a frame, and says where the drawings stand that show something, what they show, and how many packets were painted on a canvas. */
 function newLayer() {
   const layer = document.createElement('div');
-  const pool = new SpritePool(layer);
+  const surface = new PacketSurface({ packets: layer, tags: document.createElement('div') });
   return (packets: readonly DrawnPacket[], colors = DARK) => {
     fill.mockClear();
-    pool.show(spritesOf({ packets, tags: [], colors, still: false }, STAGE).packets);
-    return { painted: fill.mock.calls.length, places: Array.from(layer.querySelectorAll('canvas'), ({ style }) => style.transform) };
+    surface.show({ packets, tags: [], colors, still: false }, STAGE);
+    const shown = Array.from(layer.querySelectorAll('svg')).filter((svg) => svg.querySelector('path') !== null);
+    return {
+      places: shown.map(({ style }) => style.transform),
+      drawn: shown.map((svg) =>
+        Array.from(svg.querySelectorAll('path'), ({ attributes }) => Object.fromEntries(Array.from(attributes, (one) => [one.name, one.value]))),
+      ),
+      inSvg: layer.querySelectorAll('path:not([fill=none])').length,
+      onCanvas: fill.mock.calls.length,
+      elements: Array.from(layer.children, ({ localName }) => localName),
+    };
   };
 }
 
-test('[R11] on a straight way a packet is only moved; around a corner, or in another theme, it is painted again', () => {
+test('[R11] on a straight way a packet is only moved; around a corner, or in another theme, it is drawn again', () => {
   const show = newLayer();
-  expect(show([packet(1, 100)])).toEqual({ painted: 1, places: ['translate(52px, 52px)'] });
-  expect(show([packet(1, 130.2)])).toEqual({ painted: 0, places: ['translate(82px, 52px)'] });
-  expect(show([packet(1, 310)]).painted).toBe(1);
-  expect(show([packet(1, 310)], { ...DARK, ground: 'white' }).painted).toBe(1);
+  const first = show([packet(1, 100)]);
+  expect(first.places).toEqual(['translate(52px, 52px)']);
+  expect(show([packet(1, 130.2)])).toEqual({ ...first, places: ['translate(82px, 52px)'] });
+  const turned = show([packet(1, 310)]);
+  expect(turned.drawn).not.toEqual(first.drawn);
+  expect(turned).toEqual(newLayer()([packet(1, 310)]));
+  expect(show([packet(1, 310)], { ...DARK, ground: 'white' }).drawn).not.toEqual(turned.drawn);
 });
 
-test('[R11] a packet that has arrived is out of sight and leaves its canvas to the next; very many share one', () => {
+test('[R11] a packet that has arrived is gone, and leaves nothing of itself to the next in its drawing', () => {
   const show = newLayer();
   show([packet(1, 100), packet(2, 200)]);
-  expect(show([packet(2, 200)]).places).toEqual(['translate(-100%, -100%)', 'translate(152px, 52px)']);
-  expect(show([packet(2, 200), packet(3, 48)]).places).toEqual(['translate(0px, 52px)', 'translate(152px, 52px)']);
-  const many = Array.from({ length: 300 }, (_, i) => packet(i, i));
-  expect(show(many)).toEqual({ painted: 300, places: ['translate(0px, 0px)', 'translate(-100%, -100%)'] });
+  expect(show([packet(2, 200)]).places).toEqual(['translate(152px, 52px)']);
+  expect(show([packet(2, 200), packet(3, 48)])).toMatchObject({ places: ['translate(0px, 52px)', 'translate(152px, 52px)'], elements: ['svg', 'svg'] });
+  const held = { ...packet(4, 90), message: { ...packet(4, 90).message, held: true } };
+  expect(show([held]).drawn).toEqual(newLayer()([held]).drawn);
+});
+
+test('[R11] up to 300 packets are SVG, more are painted on a canvas, and fewer are SVG again', () => {
+  const show = newLayer();
+  const many = (length: number): DrawnPacket[] => Array.from({ length }, (_, i) => packet(i, i));
+  expect(show(many(300))).toMatchObject({ inSvg: 300, onCanvas: 0, elements: ['svg'] });
+  expect(show(many(301))).toMatchObject({ inSvg: 0, onCanvas: 301, elements: ['svg', 'canvas'] });
+  expect(show(many(2))).toMatchObject({ inSvg: 2, onCanvas: 0, elements: ['svg', 'svg'] });
 });

@@ -1,8 +1,12 @@
-import { bottomOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
-import { fitCanvas, pixelRatio } from './layer-canvas.ts';
+import type { Rect } from '../layout/geometry.ts';
+import { pixelRatio } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
+import { svgMarksOf, type SvgMark } from './svg-marks.ts';
 
-/** Something that is painted on a canvas of its own. */
+/** So many packets, or bars and cells, are SVG; more are painted on a canvas. */
+export const MOST_SVG_MARKS = 300;
+
+/** Something that is drawn in a small SVG of its own. */
 export interface Sprite {
   readonly id: number;
   /** Its place on the stage; nothing of it lies outside. */
@@ -14,18 +18,16 @@ export interface Sprite {
 }
 
 interface Slot {
-  readonly canvas: HTMLCanvasElement;
+  readonly svg: SVGSVGElement;
+  readonly group: SVGGElement;
   id: number | null;
   look: string | null;
+  marks: readonly SvgMark[];
 }
 
-/** Out of sight. To hide a canvas in any other way makes the browser work out the layers of the page anew. */
-const PARKED = 'translate(-100%, -100%)';
+const SVG = 'http://www.w3.org/2000/svg';
 
-/**
- * Canvases that the compositor moves, each painted only when it looks otherwise than before. What moves gets a small one of its own, as a large one would be
- * painted and copied whole in each frame; what stands shares one, and is touched up.
- */
+/** Drawings that the compositor moves, each drawn only when it looks otherwise than before. To move a part of the stage's own SVG would have all of that drawn anew. */
 export class SpritePool {
   private readonly parent: HTMLElement;
   private readonly slots: Slot[] = [];
@@ -36,61 +38,49 @@ export class SpritePool {
 
   /** These, and no others. */
   show(sprites: readonly Sprite[]): void {
-    for (const slot of this.slots) {
-      if (slot.id === null || sprites.some(({ id }) => id === slot.id)) continue;
-      slot.id = null;
-      slot.canvas.style.transform = PARKED;
-    }
+    for (const slot of this.slots) if (!sprites.some(({ id }) => id === slot.id)) slot.id = null;
     for (const sprite of sprites) place(this.slotFor(sprite), sprite);
-  }
-
-  /** Paints parts of one that is there anew, and leaves the rest of it. `paint` is told the number of each part, and cannot paint outside it, grown to whole pixels. */
-  touchUp({ id, box }: Pick<Sprite, 'id' | 'box'>, parts: readonly Rect[], paint: (pen: Pen, at: number) => void): void {
-    if (parts.length === 0) return;
-    const context = this.slots.find((slot) => slot.id === id)?.canvas.getContext('2d') ?? null;
-    if (context === null) return;
-    const ratio = pixelRatio();
-    for (const [at, part] of parts.map((one) => onWholePixels(one, box, ratio)).entries()) {
-      context.save();
-      context.beginPath();
-      context.rect(part.x, part.y, part.width, part.height);
-      context.clip();
-      context.clearRect(part.x, part.y, part.width, part.height);
-      paint(context, at);
-      context.restore();
-    }
+    for (const slot of this.slots.filter(({ id, marks }) => id === null && marks.length > 0)) draw(slot, { look: null, marks: [] });
   }
 
   private slotFor({ id }: Sprite): Slot {
     const known = this.slots.find((slot) => slot.id === id) ?? this.slots.find((slot) => slot.id === null);
     if (known !== undefined) return known;
-    const slot = { canvas: this.parent.appendChild(document.createElement('canvas')), id, look: null };
+    const svg = this.parent.appendChild(document.createElementNS(SVG, 'svg'));
+    const slot = { svg, group: svg.appendChild(document.createElementNS(SVG, 'g')), id, look: null, marks: [] };
     this.slots.push(slot);
     return slot;
   }
 }
 
-/** Of the canvas whose corner is at `corner`. */
-function onWholePixels(rect: Rect, corner: Point, ratio: number): Rect {
-  const snap = (at: number, from: number, round: (pixels: number) => number): number => from + round((at - from) * ratio) / ratio;
-  const [x, y] = [snap(rect.x, corner.x, Math.floor), snap(rect.y, corner.y, Math.floor)];
-  return { x, y, width: snap(rightOf(rect), corner.x, Math.ceil) - x, height: snap(bottomOf(rect), corner.y, Math.ceil) - y };
-}
-
 function place(slot: Slot, sprite: Sprite): void {
-  const { canvas } = slot;
   const { x, y, width, height } = sprite.box;
   const ratio = pixelRatio();
   // Between two pixels it would be blurred.
   const whole = (pixels: number): string => `${Math.round(pixels * ratio) / ratio}px`;
   slot.id = sprite.id;
-  canvas.style.transform = `translate(${whole(x)}, ${whole(y)})`;
-  const look = sprite.look === null ? null : `${ratio} ${sprite.look}`;
-  const context = look !== null && look === slot.look ? null : canvas.getContext('2d');
-  if (context === null) return;
-  slot.look = look;
-  fitCanvas(canvas, context, sprite.box);
-  Object.assign(canvas.style, { width: whole(width), height: whole(height) });
-  context.translate(-x, -y);
-  sprite.paint(context);
+  slot.svg.style.transform = `translate(${whole(x)}, ${whole(y)})`;
+  if (sprite.look !== null && sprite.look === slot.look) return;
+  Object.assign(slot.svg.style, { width: whole(width), height: whole(height) });
+  slot.group.setAttribute('transform', `translate(${-x} ${-y})`);
+  draw(slot, { look: sprite.look, marks: svgMarksOf((pen) => sprite.paint(pen)) });
+}
+
+/** Changes only what differs from the marks that are there. */
+function draw(slot: Slot, { look, marks }: Pick<Slot, 'look' | 'marks'>): void {
+  const { group } = slot;
+  const elements = Array.from(group.children);
+  for (const [i, { tag, attributes, text }] of marks.entries()) {
+    const [before, old] = [slot.marks[i], elements[i]];
+    const isKept = old !== undefined && before?.tag === tag;
+    const element = isKept ? old : document.createElementNS(SVG, tag);
+    const had = isKept ? before.attributes : {};
+    for (const name of Object.keys(had)) if (!(name in attributes)) element.removeAttribute(name);
+    for (const [name, value] of Object.entries(attributes)) if (had[name] !== value) element.setAttribute(name, String(value));
+    if (tag === 'text' && element.textContent !== text) element.textContent = text;
+    if (old === undefined) group.append(element);
+    else if (!isKept) old.replaceWith(element);
+  }
+  for (const element of elements.slice(marks.length)) element.remove();
+  Object.assign(slot, { look, marks });
 }

@@ -1,6 +1,8 @@
 import type { CompressionView, ConsumerView, ProducerView } from '../../../projection/clients/machines-view.ts';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
+import { valuesOf } from '../../../projection/metrics/history.ts';
 import { committedSeries, offsetSeries, seriesOf } from '../../../projection/metrics/jmx.ts';
+import { countBelow } from '../../../projection/packed-list.ts';
 import { configRows } from '../../configs/config-rows.ts';
 import type { Evidence } from './evidence.ts';
 import type { ReadingFunction } from './functions.ts';
@@ -58,8 +60,8 @@ export const CLIENT_FUNCTIONS = {
     read: ({ metrics: recorded, view }, [host, id]) => {
       const metrics = recorded();
       const sample = metrics.timesUs.findLastIndex((atUs) => atUs <= view.nowUs);
-      const value = metrics.series.get(seriesOf(String(host), String(id)))?.[sample];
-      return value === undefined || Number.isNaN(value) ? null : value;
+      const value = metrics.series.get(seriesOf(String(host), String(id)))?.at(sample);
+      return value ?? null;
     },
   },
 } satisfies Readonly<Record<string, ReadingFunction>>;
@@ -67,13 +69,15 @@ export const CLIENT_FUNCTIONS = {
 /** Over the samples since the lesson opened, and this moment. A partition without a commit has no lag, as in `lag`. */
 function peakLagOf({ metrics: recorded, openedUs, view }: Evidence, { groupId, offsets, lag }: GroupView): number {
   const metrics = recorded();
-  const lags = metrics.timesUs.map((atUs, sample) => {
-    if (atUs < openedUs || atUs > view.nowUs) return 0;
-    const sampled = (series: string): number => metrics.series.get(series)?.[sample] ?? Number.NaN;
-    return offsets
-      .map(({ key }) => sampled(offsetSeries(key, 'logEnd')) - sampled(committedSeries(key, groupId)))
-      .reduce((sum, one) => (Number.isNaN(one) ? sum : sum + one), 0);
-  });
+  const [from, to] = [countBelow(metrics.timesUs, Number, openedUs), countBelow(metrics.timesUs, Number, view.nowUs + 1)];
+  const lags: number[] = [];
+  for (const { key } of offsets) {
+    const committed = valuesOf(metrics, committedSeries(key, groupId), { from, to });
+    for (const [i, logEnd] of valuesOf(metrics, offsetSeries(key, 'logEnd'), { from, to }).entries()) {
+      const behind = logEnd - (committed[i] ?? Number.NaN);
+      lags[i] = (lags[i] ?? 0) + (Number.isNaN(behind) ? 0 : behind);
+    }
+  }
   return Math.max(lag, ...lags);
 }
 

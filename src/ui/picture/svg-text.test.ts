@@ -1,22 +1,23 @@
 import { expect, test } from 'vitest';
 import { plainPaint } from './plain-style.ts';
-import { newSvgPen } from './svg-pen.ts';
+import { svgTextOf } from './svg-text.ts';
 
 test('[R16] what is painted on a canvas can be written as SVG: paths, circles in two halves, text that is only text', () => {
-  const { pen, text } = newSvgPen();
-  pen.beginPath();
-  pen.arc(10, 10, 5, 0, Math.PI * 2);
-  pen.fillStyle = '#123456';
-  pen.fill();
-  pen.beginPath();
-  pen.moveTo(0, 0);
-  pen.lineTo(1.234, 5);
-  pen.strokeStyle = '#ffffff';
-  pen.globalAlpha = 0.5;
-  pen.stroke();
-  pen.font = '600 11px Inter, "Noto Sans"';
-  pen.fillText('<script>&', 1, 2);
-  expect(text()).toBe(
+  const text = svgTextOf((pen) => {
+    pen.beginPath();
+    pen.arc(10, 10, 5, 0, Math.PI * 2);
+    pen.fillStyle = '#123456';
+    pen.fill();
+    pen.beginPath();
+    pen.moveTo(0, 0);
+    pen.lineTo(1.234, 5);
+    pen.strokeStyle = '#ffffff';
+    pen.globalAlpha = 0.5;
+    pen.stroke();
+    pen.font = '600 11px Inter, "Noto Sans"';
+    pen.fillText('<script>&', 1, 2);
+  });
+  expect(text).toBe(
     '<path d="M15 10A5 5 0 0 1 5 10A5 5 0 0 1 15 10" fill="#123456"/>' +
       '<path d="M0 0L1.23 5" fill="none" stroke="#ffffff" stroke-width="1" stroke-linecap="butt" opacity="0.5"/>' +
       '<text x="1" y="2" fill="#123456" font-weight="600" font-size="11" font-family="Inter, &quot;Noto Sans&quot;" opacity="0.5">&lt;script&gt;&amp;</text>',

@@ -1,0 +1,78 @@
+import type { Browser, CDPSession, Page } from '@playwright/test';
+import { byPalette, hasMachines, openPanel } from '../e2e/reader.ts';
+import { shown, type Line } from './measure.ts';
+import { workerHeaps } from './worker-heaps.ts';
+
+/** Until the first, code is compiled and what is kept of the past fills up. */
+const MINUTES = { first: 10, last: 30 } as const;
+const PANELS = ['Events', 'Clients', 'Znodes', 'Metrics', 'Controller', 'States', 'Configs', 'Details', 'Lens'] as const;
+
+/** Bytes, but for the last two. */
+type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others' | 'nodes' | 'listeners', number>>;
+
+/**
+ * Half an hour of the default scene, in which a reader goes through the panels, and kills a broker and starts it again, every five minutes.
+ * What is held after 10 and after 30 minutes, garbage collected. At 1× they are minutes by the clock on the wall too.
+ */
+export async function measureMemory(
+  browser: Browser,
+  { url, speed }: { readonly url: string; readonly speed: '1×' | '10×' },
+  say: (text: string) => void,
+): Promise<Line[]> {
+  const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
+  await page.goto(url);
+  await hasMachines(page);
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: speed });
+  const devtools = await page.context().newCDPSession(page);
+  const held: Held[] = [];
+  for (let minute = 0; minute < MINUTES.last; minute += 5) {
+    await play(page, minute);
+    if (minute + 5 >= MINUTES.first) held.push(await heldBy(browser, devtools));
+  }
+  await page.context().close();
+  for (const part of ['page', 'brokers', 'history', 'others'] as const)
+    say(`memory at ${speed}: ${part}, ${held.map((one) => shown(one[part] / 2 ** 20)).join(', ')} MiB, each five minutes from the tenth`);
+  const [first, last] = [held[0], held.at(-1)];
+  if (first === undefined || last === undefined) throw new Error('nothing was measured');
+  const flat = (name: string, part: keyof Held): Line => ({ name, value: (100 * last[part]) / first[part], unit: '%', limit: { below: 110 } });
+  const grown = (name: string, part: keyof Held): Line => ({ name, value: (last[part] - first[part]) / 2 ** 20, unit: 'MiB', limit: { below: 10 } });
+  return [
+    { name: 'page: memory after 30 minutes', value: last.page / 2 ** 20, unit: 'MiB' },
+    flat('page: of what it had after 10', 'page'),
+    flat('page: the same of its nodes', 'nodes'),
+    flat('page: the same of its listeners', 'listeners'),
+    flat('page: the same of the Workers of the run, of ZooKeeper and of the clients', 'others'),
+    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers'),
+    grown('page: what the history takes more for them', 'history'),
+  ];
+}
+
+/** Five minutes from `minute` on. */
+async function play(page: Page, minute: number): Promise<void> {
+  const until = (wanted: number): Promise<unknown> =>
+    page.waitForFunction((least) => Number(document.querySelector('.playhead span')?.textContent.split(':')[0]) >= least, wanted, {
+      timeout: 600_000,
+      polling: 500,
+    });
+  await until(minute + 1);
+  await byPalette(page, 'kill broker 2');
+  await page.getByRole('button', { name: /^Broker 2, (?!running)/ }).waitFor();
+  for (const name of PANELS) {
+    await openPanel(page, name);
+    await page.waitForTimeout(500);
+  }
+  await byPalette(page, 'start broker 2');
+  await page.getByRole('button', { name: /^Broker 2, running/ }).waitFor();
+  await until(minute + 5);
+}
+
+async function heldBy(browser: Browser, devtools: CDPSession): Promise<Held> {
+  await devtools.send('HeapProfiler.collectGarbage');
+  const { usedSize, backingStorageSize } = await devtools.send('Runtime.getHeapUsage');
+  const { nodes, jsEventListeners } = await devtools.send('Memory.getDOMCounters');
+  const workers = await workerHeaps(browser);
+  const sum = (names: RegExp): number => [...workers].reduce((bytes, [name, heap]) => bytes + (names.test(name) ? heap : 0), 0);
+  const [brokers, history] = [sum(/^machine b\d/), sum(/^history/)];
+  if (brokers === 0 || history === 0) throw new Error(`expected brokers and a history among the Workers: ${[...workers.keys()].join(', ')}`);
+  return { page: usedSize + backingStorageSize, brokers, history, others: sum(/./) - brokers - history, nodes, listeners: jsEventListeners };
+}

@@ -1,0 +1,72 @@
+import type { Pen } from './packet-painter.ts';
+
+/** An element of SVG, as data. */
+export interface SvgMark {
+  readonly tag: 'path' | 'text';
+  readonly attributes: Record<string, string | number>;
+  readonly text: string;
+}
+
+/** What `paint` would paint on a canvas, as SVG: so one function draws a thing on either. */
+export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
+  const marks: SvgMark[] = [];
+  let path = '';
+  /** Rectangles of one colour that follow one another are one path. */
+  let rectangles: SvgMark | null = null;
+  const add = (tag: SvgMark['tag'], attributes: SvgMark['attributes'], text = ''): SvgMark => {
+    const mark = { tag, attributes: pen.globalAlpha === 1 ? attributes : { ...attributes, opacity: rounded(pen.globalAlpha) }, text };
+    marks.push(mark);
+    return mark;
+  };
+  const pen: Pen = {
+    fillStyle: '#000000',
+    strokeStyle: '#000000',
+    lineWidth: 1,
+    lineCap: 'butt',
+    globalAlpha: 1,
+    font: '10px sans-serif',
+    textBaseline: 'alphabetic',
+    beginPath: () => (path = ''),
+    closePath: () => (path += 'Z'),
+    moveTo: (x, y) => (path += `M${rounded(x)} ${rounded(y)}`),
+    lineTo: (x, y) => (path += `L${rounded(x)} ${rounded(y)}`),
+    bezierCurveTo: (...points) => (path += `C${points.map(rounded).join(' ')}`),
+    arc: (x, y, radius, from, to) => {
+      // Two halves, as an arc of SVG cannot end where it begins.
+      const at = (angle: number): string => `${rounded(x + radius * Math.cos(angle))} ${rounded(y + radius * Math.sin(angle))}`;
+      const r = rounded(radius);
+      path += `${path === '' ? 'M' : 'L'}${at(from)}A${r} ${r} 0 0 1 ${at((from + to) / 2)}A${r} ${r} 0 0 1 ${at(to)}`;
+    },
+    roundRect: (x, y, width, height, radii) => {
+      const r = typeof radii === 'number' ? radii : 0;
+      const corner = `a${r} ${r} 0 0 1`;
+      path += `M${rounded(x + r)} ${rounded(y)}h${rounded(width - 2 * r)}${corner} ${r} ${r}v${rounded(height - 2 * r)}${corner} ${-r} ${r}h${rounded(2 * r - width)}${corner} ${-r} ${-r}v${rounded(2 * r - height)}${corner} ${r} ${-r}Z`;
+    },
+    fillRect: (x, y, width, height) => {
+      const fill = colorOf(pen.fillStyle);
+      if (rectangles === null || rectangles !== marks.at(-1) || rectangles.attributes['fill'] !== fill) rectangles = add('path', { d: '', fill });
+      rectangles.attributes['d'] += `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
+    },
+    fill: () => add('path', { d: path, fill: colorOf(pen.fillStyle) }),
+    stroke: () =>
+      add('path', { d: path, fill: 'none', stroke: colorOf(pen.strokeStyle), 'stroke-width': rounded(pen.lineWidth), 'stroke-linecap': pen.lineCap }),
+    fillText: (text, x, y) => add('text', { x: rounded(x), y: rounded(y), fill: colorOf(pen.fillStyle), ...fontOf(pen.font) }, text),
+  };
+  paint(pen);
+  return marks;
+}
+
+/** Marks have plain colours; gradients and patterns of a canvas have no name in SVG. */
+function colorOf(style: Pen['fillStyle']): string {
+  return typeof style === 'string' ? style : 'none';
+}
+
+/** `600 11px Inter, sans-serif` */
+function fontOf(font: string): SvgMark['attributes'] {
+  const [, weight = '400', size = '11', family = 'sans-serif'] = /^(?:(\w+) )?([\d.]+)px (.+)$/.exec(font) ?? [];
+  return { 'font-weight': weight, 'font-size': size, 'font-family': family };
+}
+
+function rounded(value: number): number {
+  return Math.round(value * 100) / 100;
+}
