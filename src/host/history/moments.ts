@@ -24,8 +24,8 @@ export interface KeepingLimits {
   readonly bytes: number;
 }
 
-/** The default scene has its count after eight minutes, and needs no more for half an hour. A gap is computed again in some 50 ms. */
-export const KEEPING_LIMITS: KeepingLimits = { everySteps: 2000, everyUs: 10_000_000, count: 48, gapSteps: 4800, bytes: 120_000_000 };
+/** The default scene has its count after nine minutes, and needs no more for half an hour. A gap is computed again in less than 50 ms. */
+export const KEEPING_LIMITS: KeepingLimits = { everySteps: 2000, everyUs: 10_000_000, count: 56, gapSteps: 3400, bytes: 120_000_000 };
 
 /** What a kept moment holds on to alone, for each machine and each replica. As measured where moments are many steps apart; closer ones take less. */
 const BYTES_A_MACHINE = 11_000;

@@ -4,7 +4,7 @@ import { projectClients, type ClientsImage } from '../../projection/clients/proj
 import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
 import { projectControllers, type ControllersImage } from '../../projection/controller/project-controllers.ts';
 import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
-import { metricsSince } from '../../projection/metrics/metrics-view.ts';
+import { metricsSince } from '../../projection/metrics/metrics-since.ts';
 import { projectZnodes, type ZnodesImage } from '../../projection/znodes/project-znodes.ts';
 import { flowPanel, type Past } from './flow-panel.ts';
 import type { FromViewPort, ToViewPort } from './messages.ts';

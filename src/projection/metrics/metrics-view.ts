@@ -1,5 +1,4 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { valuesOf, type MetricsHistory } from './history.ts';
 
 /** Series that a page looks at, over the samples that are kept. NaN: no value then. */
 export interface MetricsView {
@@ -15,20 +14,6 @@ export interface MetricsDelta {
   readonly from: number;
   readonly timesUs: readonly InstantUs[];
   readonly series: Readonly<Record<string, readonly number[]>>;
-}
-
-/** Charts show ten virtual minutes at most. */
-const SHOWN_SAMPLES = 1200;
-
-/** Samples of these series from number `known` on, up to a moment; null when there is none. */
-export function metricsSince(history: MetricsHistory, names: readonly string[], known: number, untilUs: InstantUs = Infinity): MetricsDelta | null {
-  const end = untilUs === Infinity ? history.timesUs.length : history.timesUs.findLastIndex((atUs) => atUs <= untilUs) + 1;
-  if (end === 0 || history.first + end <= known) return null;
-  const first = Math.max(history.first, history.first + end - SHOWN_SAMPLES);
-  const from = Math.max(known, first);
-  const at = from - history.first;
-  const series = Object.fromEntries(names.map((name) => [name, valuesOf(history, name, { from: at, to: end })]));
-  return { first, from, timesUs: history.timesUs.slice(at, end), series };
 }
 
 export function applyMetrics(view: MetricsView | null, delta: MetricsDelta): MetricsView {

@@ -6,7 +6,8 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { countTrace } from './count-traces.ts';
 import { KEPT_SAMPLES, addSample, newHistory, packHistory } from './history.ts';
 import { METRICS, offsetSeries, partitionMetrics, positionSeries, seriesOf } from './jmx.ts';
-import { applyMetrics, metricsSince, type MetricsView } from './metrics-view.ts';
+import { metricsSince } from './metrics-since.ts';
+import { applyMetrics, type MetricsView } from './metrics-view.ts';
 import { newMetricsRecorder, SAMPLE_US, type MetricsRecorder } from './recorder.ts';
 import type { Tally } from './tally.ts';
 
