@@ -109,6 +109,19 @@ for (const [story, size, speed, looks] of WATCHED)
       await expect.poll(() => overlapping(page)).toEqual([]);
     });
 
+test('below the stage, what stands under the tree of files does not jump when files come', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 2400 });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openMoment(page, 'first-look?t=16s&file=b1:meta.properties');
+  const files = page.locator('.file-tree li');
+  await expect(page.locator('.disk-actions')).toBeInViewport();
+  const count = await files.count();
+  await page.locator('.speed select').press('End');
+  await playUntil(page, 24);
+  expect(await files.count()).toBeGreaterThan(count);
+  expect(await shifts(page)).toEqual([]);
+});
+
 test('a line of the log that the reader has scrolled to stays where it is while new ones come', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 640 });
   await openMoment(page, 'kill-the-leader?t=25s&panel=events');

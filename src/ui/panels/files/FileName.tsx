@@ -1,10 +1,14 @@
-/** The twenty digits of a segment's name are mostly zeros: these give way where there is no room for all. */
+/** The twenty digits of a segment's name are mostly zeros, which are faint. Where a line is too short for it, it goes on behind a folder or a number. */
 export function FileName({ name }: { readonly name: string }) {
-  const [, before = '', rest = name] = /^((?:.*\/)?0{6,})(\d.*)$/.exec(name) ?? [];
+  const [, folder, zeros, number, rest = name] = /^(.*\/)?(0{6,})(\d+)(.*)$/.exec(name) ?? [];
   return (
     <span className="file-name">
-      {before === '' ? null : <span className="zeros">{before}</span>}
-      <span>{rest}</span>
+      {folder}
+      <wbr />
+      {zeros === undefined ? null : <span className="zeros">{zeros}</span>}
+      {number}
+      <wbr />
+      {rest}
     </span>
   );
 }

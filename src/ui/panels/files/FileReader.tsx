@@ -29,7 +29,7 @@ interface FileReaderProps {
 type ReadPart = Pick<FilePart, 'from' | 'bytes' | 'previous' | 'next'>;
 
 /** In less, sixteen bytes a line would leave their meaning no room. */
-const LEAST_WIDTH_FOR_SIXTEEN = 850;
+const LEAST_WIDTH_FOR_SIXTEEN = 1000;
 
 /** One file: its bytes on the left, what they mean on the right. */
 export function FileReader({ look, status, part, isPhone }: FileReaderProps) {

@@ -1,11 +1,13 @@
 import { useEffect, useRef } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
+import { dockOf } from '../../../playground/store/panels.ts';
 import { changeLook, type FilesLook } from '../../../playground/store/playground-store.ts';
 import { focusKey } from '../../../playground/store/selectors.ts';
 import { brokerIdOf, byteSize } from '../../../projection/narration/words.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
+import { Stack } from '../../components/Stack.tsx';
 import { firstFile, unwrittenBytes } from './file-tree.ts';
 import { FileTree } from './FileTree.tsx';
 import { FileReader } from './FileReader.tsx';
@@ -26,6 +28,8 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
   const files = usePlayground((state) => state.files);
   const focus = usePlayground(focusKey);
   const faults = usePlayground((state) => state.view.brokers.find((row) => row.host === look.host)?.disk.faults ?? null);
+  // Below the stage the tree is as long as it has files, and what follows it gives way.
+  const Side = usePlayground((state) => dockOf(state.look, 'files') === 'below') && !isPhone ? Stack : 'div';
   const isThere = files?.host === look.host;
   const all: readonly FileStatus[] = isThere ? files.files : [];
   const status = all.find((file) => file.path === look.path) ?? null;
@@ -56,9 +60,9 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
       }}
     >
       <PanelHead look={look} files={all} onClose={isPhone ? close : null} />
-      <div className={status === null && look.dropped === null ? 'files-body none-chosen' : 'files-body'}>
+      <div className="files-body">
         {look.dropped === null ? (
-          <div key={all.length === 0 ? 'empty' : 'filled'} className="files-side">
+          <Side key={all.length === 0 ? 'empty' : 'filled'} className="files-side">
             {isThere || files === null ? (
               <>
                 <DiskNote faults={faults} />
@@ -75,7 +79,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
             )}
             <DiskActions host={look.host} />
             <DiskEvents host={look.host} />
-          </div>
+          </Side>
         ) : null}
         {look.dropped !== null ? (
           <FileReader key={look.dropped.name} look={look} status={null} part={null} isPhone={isPhone} />
