@@ -83,13 +83,16 @@ export function layoutCells({ left, right }: Readonly<Record<'left' | 'right', H
   };
 }
 
-/** With its word, or as a sign alone. */
-const CELL_ADDS = [LINE_ADD.plain, 44] as const;
+/** With its word, while that leaves the clients room for their names, or as a sign alone. */
+const CELL_ADDS = [
+  { width: LINE_ADD.plain, leastCell: 104 },
+  { width: 44, leastCell: CELL.least },
+] as const;
 
 /** The same, and at its end the button that adds a consumer, as long as that takes nobody's place. */
 export function layoutCellsWithAdd(hosts: Readonly<Record<'left' | 'right', Hosts>>, room: Rect): Record<'left' | 'right', ColumnLayout> {
-  const taken = (hosts.left.length + hosts.right.length) * (CELL.least + CELL.gap);
-  const width = CELL_ADDS.find((one) => taken + one <= room.width);
+  const count = hosts.left.length + hosts.right.length;
+  const width = CELL_ADDS.find((one) => count * (one.leastCell + CELL.gap) + one.width <= room.width)?.width;
   if (width === undefined) return layoutCells(hosts, room);
   const { left, right } = layoutCells(hosts, { ...room, width: room.width - width - CELL.gap });
   return { left, right: { ...right, add: { ...room, x: room.x + room.width - width, width } } };

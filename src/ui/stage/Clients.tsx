@@ -21,7 +21,7 @@ import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
 import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
-import { LEAST_NAMED_WIDTH, lineY, nameY, ROW } from './client-sizes.ts';
+import { LEAST_NAMED_WIDTH, LEAST_ROOMY_WIDTH, lineY, nameY, producerInset, ROW } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { SvgText } from './SvgText.tsx';
 
@@ -48,7 +48,7 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
         const consumer = consumers.findIndex((row) => row.host === box.host);
         const row = consumers[consumer];
         return row === undefined ? null : (
-          <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} short={`C${consumer + 1}`} port={port} form={layout.form} />
+          <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} number={consumer + 1} port={port} form={layout.form} />
         );
       })}
       {left.add === null ? null : <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />}
@@ -119,6 +119,7 @@ const ClientFrame = memo(function ClientFrame({ box, isSelected, look, name, str
   const isDown = look === 'dead';
   const isLeft = stripe === 'left';
   const inset = isLeft ? 14 : 12;
+  const size = fitsName(name, room, 12) || !fitsName(name, room, 11) ? 12 : 11;
   return (
     <>
       <BoxFrame box={box} isSelected={isSelected} look={look} />
@@ -128,10 +129,23 @@ const ClientFrame = memo(function ClientFrame({ box, isSelected, look, name, str
         strokeWidth={3}
         strokeLinecap="round"
       />
-      <SvgText x={box.x + inset} y={nameY(box)} text={name} isName size={12} bold room={room} color={isDown ? 'var(--ink-2)' : 'var(--ink)'} />
+      <SvgText
+        x={box.x + (isLeft ? producerInset(box) : inset)}
+        y={nameY(box)}
+        text={name}
+        isName
+        size={size}
+        bold
+        room={room}
+        color={isDown ? 'var(--ink-2)' : 'var(--ink)'}
+      />
     </>
   );
 });
+
+function fitsName(name: string, room: number, size: number): boolean {
+  return measure(name, { size, bold: true }) <= room;
+}
 
 const ProducerBox = memo(function ProducerBox({
   producer,
@@ -161,6 +175,7 @@ const ProducerBox = memo(function ProducerBox({
   // Where the name leaves no room for the size, that takes the place of acks.
   const belowName = besideName === '' && word === '' && refusal === null ? fitting([size, percent], box.width - 16) : '';
   const acks = `acks=${acksText(producer)}`;
+  const inset = producerInset(box);
   const lastY = box.y + 41 + rows.length * ROW - 5;
   return (
     <g>
@@ -171,7 +186,7 @@ const ProducerBox = memo(function ProducerBox({
         aria-haspopup="menu"
         className="pressable"
       >
-        <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 18} />
+        <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - inset - 4} />
         {besideName === '' ? null : <SvgText x={box.x + box.width - 11} y={nameY(box)} text={besideName} size={11} color="var(--produce)" anchor="end" />}
         {refusal === null ? null : (
           <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
@@ -181,10 +196,10 @@ const ProducerBox = memo(function ProducerBox({
         {box.form !== 'line' ? (
           <FactRows rows={rows} box={box} top={41} inset={14} />
         ) : belowName !== '' ? (
-          <SvgText x={box.x + 14} y={lineY(box)} text={belowName} size={11} color="var(--produce)" />
+          <SvgText x={box.x + inset} y={lineY(box)} text={belowName} size={11} color="var(--produce)" />
         ) : (
           <SvgText
-            x={box.x + 14}
+            x={box.x + inset}
             y={lineY(box)}
             text={word !== '' ? word : refusal === null ? acks : fitting([`${acks}, ${words.stage.refused}`], box.width - 18) || words.stage.refused}
             room={box.width - 18}
@@ -301,7 +316,8 @@ interface ConsumerBoxProps {
   readonly pace: Pace;
   readonly consumer: ConsumerView;
   readonly box: ColumnBox;
-  readonly short: string;
+  /** As its drop at a tank has it. */
+  readonly number: number;
   readonly port: PortSide;
   readonly form: StageLayout['form'];
 }
@@ -313,7 +329,9 @@ function positionRow({ positions }: ConsumerView, key: string): FactRow {
   return { name: key, value: String(positions.find((row) => row.key === key)?.position ?? '–'), color: 'var(--fetch)' };
 }
 
-const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port: side, form }: ConsumerBoxProps) {
+const SHORT = { size: 11, bold: true };
+
+const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, port: side, form }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
@@ -324,18 +342,21 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port
   const partitions = useMemo(() => partitionTexts(assignment), [assignment]);
   const rows = shown.map(({ key }) => positionRow(consumer, key));
   const word = stateWord(words, look, consumer.process);
-  const isNarrow = box.form === 'line' && box.width < LEAST_NAMED_WIDTH;
+  const differ = usePlayground(({ view }) => view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
+  const isNarrow = box.form === 'line' && box.width < (differ ? LEAST_ROOMY_WIDTH : LEAST_NAMED_WIDTH);
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
-  const shortWidth = measure(short, { size: 11, bold: true });
+  // A name that says the same as the short one is not cut for it.
+  const isSaidTwice = !isNarrow && consumer.name === `consumer-${number}`;
+  const short = isSaidTwice && !fitsName(consumer.name, box.width - 36 - measure(`C${number}`, SHORT), 12) ? '' : `C${number}`;
+  const shortWidth = measure(short, SHORT);
   const dropX = box.x + (isNarrow ? 7 : box.width - 22 - shortWidth);
   const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
   // Beside the short name, or else beside what is unread, which has room for two digits so that nothing changes as it comes and goes.
   const taken = isNarrow ? 14 + shortWidth : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
   // A phone has no frame that says how the group stands, and a narrow box no name that tells it from the next.
   const isRebalancing = usePlayground(({ view }) => form === 'phone' && rebalances(view, consumer.group)) && word === '' && rows.length > 0;
-  const isToldApart = usePlayground(({ view }) => isNarrow && view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
   const assigned = box.form === 'line' && word === '' && (isNarrow || !isRebalancing) ? fitting(partitions, box.width - 24 - taken) : '';
-  const reading = isToldApart ? words.stage.reads[consumer.isolation] : `${words.stage.unread} ${unread}`;
+  const reading = isNarrow && differ ? words.stage.reads[consumer.isolation] : `${words.stage.unread} ${unread}`;
   const rebalancing = isNarrow ? words.stage.memberShort.rebalancing : words.stage.groupStates.rebalancing;
   const line = isRebalancing ? rebalancing : rows.length === 0 && consumer.member !== null ? nothing : reading;
   const inset = isNarrow ? 8 : 12;

@@ -13,6 +13,8 @@ export function consumerHeight(positionCount: number): number {
 
 /** A narrower box goes by the short name alone, as the consumer's drop at a tank does. */
 export const LEAST_NAMED_WIDTH = 96;
+/** A narrower one has little room for a name; what a consumer reads tells it better from the next. */
+export const LEAST_ROOMY_WIDTH = 104;
 
 /** The baseline of a client's name. In a box of two lines both stand around its middle. */
 export function nameY({ y, height }: Rect): number {
@@ -21,4 +23,9 @@ export function nameY({ y, height }: Rect): number {
 
 export function lineY(box: Rect): number {
   return nameY(box) + 15;
+}
+
+/** Where a producer's texts begin: in a narrow box close to its edge, which leaves the name whole. */
+export function producerInset({ width }: Rect): number {
+  return width < LEAST_NAMED_WIDTH ? 8 : 14;
 }
