@@ -14,6 +14,7 @@ import {
   type RefObject,
 } from 'react';
 import { usePlayground } from '../app/playground-context.tsx';
+import { Unbroken } from '../components/Unbroken.tsx';
 import { markTerms, type MarkedPart } from './mark-terms.ts';
 import { TERM_IDS, type TermId } from './terms.ts';
 
@@ -34,7 +35,13 @@ export function Prose({ text, within = 'paragraph' }: ProseProps) {
 }
 
 export function Marked({ parts, within }: { readonly parts: readonly MarkedPart[]; readonly within: 'paragraph' | 'control' }) {
-  return <>{parts.map((part, i) => (part.term === null ? part.text : <Term key={i} id={part.term} text={part.text} isStop={within === 'paragraph'} />))}</>;
+  return (
+    <>
+      {parts.map((part, i) =>
+        part.term === null ? <Unbroken key={i} text={part.text} /> : <Term key={i} id={part.term} text={part.text} isStop={within === 'paragraph'} />,
+      )}
+    </>
+  );
 }
 
 const OPENS_AFTER_MS = 250;

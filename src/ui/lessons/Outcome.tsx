@@ -5,6 +5,7 @@ import { textsOf } from '../../playground/lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';
+import { Unbroken } from '../components/Unbroken.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
@@ -42,13 +43,19 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
       <div>
         <b>{isRight ? words.right : words.wrong}</b>
         {isRight ? (
-          <p>{answer(came)}</p>
+          <p>
+            <Unbroken text={answer(came)} />
+          </p>
         ) : (
           <dl>
             <dt>{words.predicted}</dt>
-            <dd>{answer(open.chosen)}</dd>
+            <dd>
+              <Unbroken text={answer(open.chosen)} />
+            </dd>
             <dt>{words.happened}</dt>
-            <dd>{answer(came)}</dd>
+            <dd>
+              <Unbroken text={answer(came)} />
+            </dd>
           </dl>
         )}
       </div>
@@ -77,7 +84,9 @@ function Rest({ open }: { readonly open: OpenLesson }) {
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
           <summary>{words.simplified}</summary>
-          <p>{inLanguage(lesson.simplified)}</p>
+          <p>
+            <Unbroken text={inLanguage(lesson.simplified)} />
+          </p>
         </details>
       )}
       <details className="lesson-more">

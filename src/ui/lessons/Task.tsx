@@ -3,6 +3,7 @@ import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
 import { textsOf, type LessonText } from '../../playground/lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
+import { Unbroken } from '../components/Unbroken.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useSaid } from './use-lesson.ts';
 
@@ -36,7 +37,9 @@ export function Task({ open }: { readonly open: OpenLesson }) {
         {open.reached.map((reached, i) => (
           <li key={i} className={reached === null ? '' : 'goal-reached'}>
             <Icon name={reached === null ? 'clock' : 'check'} size={13} />
-            <span>{sayAt(`task.goals[${i}]`)}</span>
+            <span>
+              <Unbroken text={sayAt(`task.goals[${i}]`)} />
+            </span>
             <span className="sr-only">{reached === null ? words.notReached : words.reached}</span>
           </li>
         ))}

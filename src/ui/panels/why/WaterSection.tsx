@@ -8,6 +8,7 @@ import { usePage, usePlayground, useWords } from '../../app/playground-context.t
 import { useReaderClock } from '../../app/use-sampled.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Stack } from '../../components/Stack.tsx';
+import { Unbroken } from '../../components/Unbroken.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { Told } from '../../narrator/Narrator.tsx';
@@ -48,7 +49,9 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
     <Stack as="section" className="sec">
       <h3 className="water-title">
         <Icon name="search" size={14} />
-        {title}
+        <span key={title}>
+          <Unbroken text={title} />
+        </span>
       </h3>
       <ol ref={list} className="why">
         {/* By place: a fact that comes or goes moves no other. */}

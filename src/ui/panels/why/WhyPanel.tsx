@@ -3,6 +3,7 @@ import { tellFact, tellSubject } from '../../../projection/why/tell-why.ts';
 import type { WhyAnswer, WhyStep } from '../../../projection/why/why-view.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { Unbroken } from '../../components/Unbroken.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { Told } from '../../narrator/Narrator.tsx';
 import { showEvent, showMessage } from './show-step.ts';
@@ -109,7 +110,10 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
           onClick={() => showMessage(playground, message)}
         >
           <Icon name="next" size={10} />
-          {message.kind === 'zk' ? message.label : message.api} <span>{`${message.from} → ${message.to}`}</span>
+          {message.kind === 'zk' ? message.label : message.api}{' '}
+          <span>
+            <Unbroken text={`${message.from} → ${message.to}`} />
+          </span>
         </button>
       )}
     </li>
