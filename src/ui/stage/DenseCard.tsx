@@ -1,4 +1,5 @@
 import { memo, useMemo } from 'react';
+import { partitionsByKey } from '../../projection/look-up.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { brokerByHost } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
@@ -15,6 +16,7 @@ import { CardButton } from './CardButton.tsx';
 import { CardFrame, ControllerMark, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import { countReplicas, type ReplicaCounts } from './field-marks.ts';
 import { FieldParts } from './FieldParts.tsx';
+import { LostMark } from './LostMark.tsx';
 import { SvgText } from './SvgText.tsx';
 
 interface DenseCardProps {
@@ -36,6 +38,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const differs = usePlayground((state) => state.compared?.hosts.has(host) === true);
   const partitions = usePlayground((state) => state.view.partitions);
   const counts = useMemo(() => countReplicas(brokerId, partitions), [brokerId, partitions]);
+  const losses = usePlayground((state) => state.view.losses);
   const { playground } = usePage();
   const words = useWords();
   if (look === null) return null;
@@ -47,7 +50,9 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const behind = card.width < LEAST_FOR_PHRASE ? words.stage.crowd.lags : words.stage.crowd.catchingUp;
   const word = isCatchingUp ? behind : look === 'live' ? calm : stateWord(words, look, process);
   const head = placeHead({ name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width }, measure);
-  const spoken = words.stage.brokerAria({ id: brokerId, process: words.stage.processes[process], belief: words.stage.crowd.counts(counts) });
+  const own = losses.filter(({ key }) => partitionsByKey(partitions).get(key)?.leader === brokerId);
+  const belief = [words.stage.crowd.counts(counts), ...own.map(({ key, recordCount }) => `${key}: ${words.stage.lost(recordCount)}`)].join(' ');
+  const spoken = words.stage.brokerAria({ id: brokerId, process: words.stage.processes[process], belief });
   return (
     <>
       <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
@@ -62,7 +67,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
         {head.word === null ? null : (
           <SvgText x={head.word.x} y={21} text={head.word.text} size={NOTE.size} color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]} />
         )}
-        <Counts counts={counts} width={card.width - (hasButton ? 26 : 0)} isDead={isDead} />
+        <Counts counts={counts} lostCount={own.reduce((sum, loss) => sum + loss.recordCount, 0)} width={card.width - (hasButton ? 26 : 0)} isDead={isDead} />
       </g>
       {hasButton ? <CardButton broker={placed} isDead={isDead} x={card.width - 32.5} y={26.5} openMenu={openMenu} /> : null}
       {card.field === null ? null : <FieldParts brokerId={brokerId} field={card.field} focus={focus} />}
@@ -75,25 +80,34 @@ const HEAD_HEIGHT = 42;
 const LEAST_FOR_RACK = 110;
 /** Beside its name, a narrower card has room for one short word. */
 const LEAST_FOR_PHRASE = 165;
-/** A narrower card has one count: of those out of sync, or else of leaders. */
+/** A narrower card has one count: of lost records, of those out of sync, or else of leaders. */
 const LEAST_FOR_TWO = 84;
 
-/** Who leads, who is in sync, who is not. A narrow card leaves out those that are as they should be. */
-function Counts({ counts, width, isDead }: { readonly counts: ReplicaCounts; readonly width: number; readonly isDead: boolean }) {
+interface CountsProps {
+  readonly counts: ReplicaCounts;
+  /** Records, of the partitions that it leads. */
+  readonly lostCount: number;
+  readonly width: number;
+  readonly isDead: boolean;
+}
+
+/** Who leads, who is in sync, who is not, and what is lost. A narrow card, and one with a loss, leaves out those that are as they should be. */
+function Counts({ counts, lostCount, width, isDead }: CountsProps) {
   const entries: readonly { readonly icon: IconName; readonly count: number; readonly color: string; readonly bold: boolean }[] = [
     { icon: 'crown', count: counts.leaders, color: isDead ? 'var(--dead)' : 'var(--leader)', bold: true },
     { icon: 'check', count: counts.inSync, color: isDead ? 'var(--dead)' : 'var(--isr)', bold: false },
     { icon: 'slash', count: counts.out, color: counts.out > 0 ? 'var(--out)' : 'var(--ink-3)', bold: false },
+    { icon: 'cross', count: lostCount, color: 'var(--out)', bold: true },
   ];
-  const unusual = entries.filter((entry) => entry.icon === 'crown' || (entry.icon === 'slash' && entry.count > 0));
-  const shown = width >= 130 ? entries : unusual.slice(width < LEAST_FOR_TWO ? -1 : 0);
+  const unusual = entries.filter(({ icon, count }) => icon === 'crown' || (icon !== 'check' && count > 0));
+  const shown = width < 130 ? unusual.slice(width < LEAST_FOR_TWO ? -1 : -2) : lostCount > 0 ? unusual : entries.slice(0, 3);
   const step = (width - 20) / Math.max(2, shown.length);
   return (
     <g>
       {shown.map(({ icon, count, color, bold }, i) => (
         <g key={icon}>
-          <Glyph name={icon} x={10 + i * step} y={28} size={12} color={color} weight={2} />
-          <SvgText x={25 + i * step} y={38} text={String(count)} size={11} bold={bold} color={count > 0 && icon === 'slash' ? 'var(--out)' : 'var(--ink-2)'} />
+          {icon === 'cross' ? <LostMark x={8 + i * step} y={34} /> : <Glyph name={icon} x={10 + i * step} y={28} size={12} color={color} weight={2} />}
+          <SvgText x={25 + i * step} y={38} text={String(count)} size={11} bold={bold} color={color === 'var(--out)' ? color : 'var(--ink-2)'} />
         </g>
       ))}
     </g>

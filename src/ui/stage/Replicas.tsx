@@ -296,7 +296,7 @@ function FocusTags({ slot, replica, brokerId, isDead, card, window, form, loss, 
   const tagRoom = tagRoomOf({ slot, card, form });
   const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter((tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM);
   if (loss !== undefined) {
-    const short = tagRoom < LEAST_DROP_ROOM ? String(loss.recordCount) : words.stage.legend.lostShort;
+    const short = String(loss.recordCount);
     // Before the others that a low tank leaves out.
     tags.splice(isDead ? 3 : 2, 0, { id: 'lost', at: loss.fromOffset, text: words.stage.lost(loss.recordCount), short, color: 'var(--out)', loss });
   }

@@ -53,10 +53,12 @@ export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) 
         const { loss } = tag;
         if (drawn !== (loss === undefined ? 'levels' : 'loss')) return null;
         const textX = tie + 2 + (tag.icon === undefined && loss === undefined ? 0 : 11);
-        const font = { size, bold: true };
-        const text = measure(tag.text, font) > room - textX - (loss === undefined ? 0 : LOSS_PAD) ? tag.short : tag.text;
+        const fitsIn = (one: number): boolean => measure(tag.text, { size: one, bold: true }) <= room - textX - (loss === undefined ? 0 : LOSS_PAD);
+        // A loss grows smaller before it gives up its word.
+        const font = { size: loss !== undefined && !fitsIn(size) && fitsIn(10) ? 10 : size, bold: true };
+        const text = fitsIn(font.size) ? tag.text : tag.short;
         const said = (
-          <text x={textX} y={3.9} data-term={tag.term} style={{ fontSize: size, fontWeight: 700, fill: tag.color }}>
+          <text x={textX} y={3.9} data-term={tag.term} style={{ fontSize: font.size, fontWeight: 700, fill: tag.color }}>
             {text}
           </text>
         );

@@ -34,8 +34,8 @@ beforeEach(async () => {
 });
 
 /** A part of the stage of three brokers, of which the first is dead. */
-function draw(size: typeof DESK, part: (layout: StageLayout) => ReactNode, change: (view: View) => Partial<View> = () => ({})) {
-  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+function draw(size: typeof DESK, part: (layout: StageLayout) => ReactNode, change: (view: View) => Partial<View> = () => ({}), language: 'en' | 'ko' = 'en') {
+  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language, theme: 'dark' });
   playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
   const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
   const layout = layoutStage({ ...size, focus: 'orders-0', ...castKeeper()(playground.store.getState()), admins: ['admin'] });
@@ -192,6 +192,23 @@ test('[R3] on a phone a broker without a replica is not said to believe, and an 
 
 const clients = (layout: StageLayout): ReactNode => <Clients layout={layout} />;
 
+test.each([
+  [360, 1, 1],
+  [390, 1, 2],
+  [400, 4, 0],
+])('[R14] at %i pixels %i producers and %i consumers have their whole names', (width, producerCount, consumerCount) => {
+  const { all } = draw({ ...PHONE, width }, clients, ({ producers, consumers }) => ({
+    producers: numbered(producers, 'producer', producerCount),
+    consumers: numbered(consumers, 'consumer', consumerCount),
+  }));
+  expect(all('[data-host]').length).toBeGreaterThan(1);
+  for (const box of all('[data-host]')) expect(box.querySelector('text')?.textContent).toBe(box.getAttribute('data-host'));
+});
+
+function numbered<Row>(rows: readonly Row[], kind: string, count: number): Row[] {
+  return rows.slice(0, 1).flatMap((row) => Array.from({ length: count }, (_, i) => ({ ...row, host: `${kind}-${i + 1}`, name: `${kind}-${i + 1}` })));
+}
+
 test('[R14] a phone’s producer whose name leaves no room says the size below it', () => {
   const compression = { codec: 'snappy', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
   const { all } = draw(PHONE, clients, ({ producers }) => ({
@@ -267,11 +284,29 @@ const withLosses = (): Partial<View> => ({ losses: ['orders-0', 'orders-1'].map(
 test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width', (size) => {
   const marks = draw(size, cardsAndStrip, withLosses).all('[aria-label*="orders-0"] .lost-mark');
   expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
-  expect(marks[0]?.parentElement?.textContent).toMatch(/lost$/);
+  expect(marks[0]?.parentElement?.textContent).toBe('2 lost');
   expect(marks[0]?.closest('[role=button]')?.getAttribute('aria-label')).toBe('Why were records lost? orders-0, 2 lost');
   expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"]')?.getAttribute('aria-label')).toContain(
     '2 acknowledged records are lost',
   );
+});
+
+test.each(['en', 'ko'] as const)('[R17] a tag of lost records that is short of room keeps their count (%s)', async (language) => {
+  await fetchWords(language);
+  for (const width of [320, 360, 390, 430]) {
+    const { all } = draw({ ...PHONE, width }, cardsAndStrip, () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }), language);
+    expect(all('.lost-mark')[0]?.parentElement?.textContent).toMatch(/^18/);
+  }
+});
+
+test.each([50, 84, 160])('[R17] a card among many, %i wide, counts the lost records of what its broker leads', (width) => {
+  const { all } = draw(
+    DESK,
+    ({ cards, card }) => cards.map((placed) => <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />),
+    () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+  );
+  expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
+  expect(all('.lost-mark')[0]?.closest('[role=button]')?.getAttribute('aria-label')).toMatch(/^Broker 2.*orders-0: 18 lost/);
 });
 
 test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
