@@ -42,8 +42,10 @@ function RunTitle() {
   const language = usePlayground((state) => state.preferences.language);
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
   const facts = usePlayground((state) => state.view.run.facts);
+  // What the checks say takes room, and a long title then a second line: it is set anew, not moved.
+  const beside = usePlayground(({ view }) => `${view.invariants.filter((row) => row.holds).length} ${view.lostRecordCount > 0}`);
   return (
-    <div className="crumb" lang={language}>
+    <div key={title + beside} className="crumb" lang={language}>
       <b>{title}</b>
       <span className="crumb-facts">{facts}</span>
     </div>
@@ -54,6 +56,7 @@ export function InvariantsPill() {
   const { playground } = usePage();
   const words = useWords();
   const invariants = usePlayground((state) => state.view.invariants);
+  const hasLoss = usePlayground((state) => state.view.lostRecordCount > 0);
   const keptFocus = useKeptFocus();
   const holding = invariants.filter((row) => row.holds).length;
   const all = invariants.length;
@@ -61,15 +64,17 @@ export function InvariantsPill() {
   if (all === 0) return null;
   const ok = holding === all;
   const text = words.header.invariantsHold(holding, all);
-  const short = words.header.invariantsShort(holding, all);
+  // Beside lost records, that all checks pass would read as a contradiction.
+  const isAllowed = ok && hasLoss;
+  const short = isAllowed ? words.header.lossAllowed : words.header.invariantsShort(holding, all);
   // Whoever speaks to the page says what they see, which may be either.
   const name = `${text}, ${short}`;
   return (
     <button
-      key={holding}
+      key={short}
       ref={keptFocus}
       type="button"
-      className={ok ? 'pill' : 'pill bad'}
+      className={isAllowed ? 'pill with-loss' : ok ? 'pill' : 'pill bad'}
       onClick={() => showPanel(playground.store, 'configs')}
       aria-label={name}
       title={`${text}\n${words.header.invariantsHint}`}

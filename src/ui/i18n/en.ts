@@ -35,6 +35,7 @@ export const en = {
     invariantsHold: (holding: number, all: number) => `${holding} of ${all} invariants hold`,
     invariantsShort: (holding: number, all: number) =>
       holding === all ? `${all} checks pass` : all - holding === 1 ? '1 check fails' : `${all - holding} checks fail`,
+    lossAllowed: 'Kafka allows this loss',
     invariantsHint: 'What must always be true of the cluster, checked as it runs.',
     more: 'More',
     source: 'Apache Kafka 3.9 with ZooKeeper',

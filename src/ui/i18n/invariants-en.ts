@@ -19,3 +19,7 @@ export const invariantsEn: Readonly<Record<InvariantId, string>> = {
   'produced-in-order': 'An idempotent producer’s records keep their order.',
   'read-committed': 'A transaction is all or nothing; read_committed shows none that is open or aborted.',
 };
+
+/** Why records can be lost while every invariant holds. */
+export const allowedLossEn =
+  'Records are lost, yet no check fails: Kafka did not promise to keep them. It may lose records with acks=1, after an unclean election, by some older rules, or when a power cut comes before they reach the disk. A reload of this page cuts the power of every machine.';

@@ -19,3 +19,7 @@ export const invariantsKo: typeof invariantsEn = {
   'produced-in-order': '멱등 프로듀서의 레코드는 순서가 지켜집니다.',
   'read-committed': '트랜잭션은 전부 반영되거나 전혀 반영되지 않고, read_committed에는 열려 있거나 중단된 것이 보이지 않습니다.',
 };
+
+/** 불변식이 모두 성립하는데도 레코드를 잃을 수 있는 이유. */
+export const allowedLossKo =
+  '레코드를 잃었지만 실패한 검사는 없습니다. 카프카가 보장하지 않는 경우이기 때문입니다. acks=1로 보냈거나, 언클린 선출이 있었거나, 일부 옛 규칙을 따랐거나, 디스크에 기록되기 전에 전원이 나가면 잃을 수 있습니다. 이 페이지를 새로 고치면 모든 머신의 전원이 나갑니다.';

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { configMeaningsEn } from './config-meanings-en.ts';
 import { configMeaningsKo } from './config-meanings-ko.ts';
 import { en } from './en.ts';
-import { invariantsEn } from './invariants-en.ts';
-import { invariantsKo } from './invariants-ko.ts';
+import { allowedLossEn, invariantsEn } from './invariants-en.ts';
+import { allowedLossKo, invariantsKo } from './invariants-ko.ts';
 import { ko } from './ko.ts';
 
 type Leaf = readonly [path: string, text: string];
@@ -27,8 +27,8 @@ function sources(folder: string): readonly string[] {
 }
 
 const SRC = new URL('../..', import.meta.url).pathname;
-const ENGLISH = leaves({ ...en, MEANINGS: configMeaningsEn, INVARIANTS: invariantsEn });
-const KOREAN = new Map(leaves({ ...ko, MEANINGS: configMeaningsKo, INVARIANTS: invariantsKo }));
+const ENGLISH = leaves({ ...en, MEANINGS: configMeaningsEn, INVARIANTS: { ...invariantsEn, loss: allowedLossEn } });
+const KOREAN = new Map(leaves({ ...ko, MEANINGS: configMeaningsKo, INVARIANTS: { ...invariantsKo, loss: allowedLossKo } }));
 
 /** What a reader sees of a template: neither its parameters nor what is put in. */
 function visible(text: string): string {

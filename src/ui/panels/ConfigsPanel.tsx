@@ -3,8 +3,8 @@ import { configRows, configSubjects, type ConfigRow, type ConfigSubject } from '
 import { isChecked } from '../../playground/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
-import { invariantsEn } from '../i18n/invariants-en.ts';
-import { invariantsKo } from '../i18n/invariants-ko.ts';
+import { allowedLossEn, invariantsEn } from '../i18n/invariants-en.ts';
+import { allowedLossKo, invariantsKo } from '../i18n/invariants-ko.ts';
 import { ConfigItem } from './configs/ConfigItem.tsx';
 import { meaningOf } from './configs/meaning.ts';
 import { OldRules } from './OldRules.tsx';
@@ -108,21 +108,26 @@ function nameOf(subject: ConfigSubject, { subjects }: Dictionary['configs']): st
 }
 
 const CLAIMS = { en: invariantsEn, ko: invariantsKo };
+const ALLOWED_LOSS = { en: allowedLossEn, ko: allowedLossKo };
 
 function Invariants() {
   const words = useWords();
   const invariants = usePlayground((state) => state.view.invariants);
   const claims = usePlayground((state) => CLAIMS[state.preferences.language]);
   const holding = invariants.filter((row) => row.holds).length;
+  const isSound = holding === invariants.length;
+  const allowedLoss = usePlayground((state) => (isSound && state.view.lostRecordCount > 0 ? ALLOWED_LOSS[state.preferences.language] : null));
+  // A loss that comes later does not open it: that would push the configs down.
+  const [cameWithLoss] = useState(allowedLoss !== null);
   return (
-    <details className="sec invariants" open={holding < invariants.length}>
+    <details className="sec invariants" open={!isSound || cameWithLoss}>
       <summary>
         <h3>
           {words.panel.invariants}
           <small>{words.header.invariantsShort(holding, invariants.length)}</small>
         </h3>
       </summary>
-      <p className="note">{words.header.invariantsHint}</p>
+      <p className="note">{allowedLoss ?? words.header.invariantsHint}</p>
       <ul className="plain-list lights">
         {invariants.map((row) => (
           <li key={row.id} className={row.holds ? 'holds' : 'broken'}>
