@@ -168,6 +168,18 @@ for (const [language, said] of [
     }
   });
 
+test('beside lost records the header says that Kafka allows that, has room for it, and leads to the reason', async ({ page }) => {
+  await bringOwnFonts(page);
+  await openMoment(page, 'acks1-loses-data?t=64100ms');
+  for (const width of [1600, 900, 1440]) {
+    await page.setViewportSize({ width, height: 900 });
+    await expect(page.locator('.top .pill')).toHaveText('Kafka allows this loss', { useInnerText: true });
+    await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
+  }
+  await page.locator('.top .pill').click();
+  await expect(page.getByText('Records are lost, yet no check fails')).toBeInViewport();
+});
+
 test('long names that differ in their middle look different, and are whole for pointer and keyboard', async ({ page }) => {
   const made = ['eu', 'us'].map((region) => `do=16s:createTopic(topic=payments-of-${region}-settled-daily;partitionCount=1;replicationFactor=3)`).join('&');
   for (const region of ['eu', 'us']) {
@@ -222,4 +234,42 @@ test('a sentence of the narrator that is longer than its line takes a second one
     linesBelow: Math.round((one.scrollHeight - one.clientHeight) / Number.parseFloat(getComputedStyle(one).lineHeight)),
   }));
   expect(hidden).toEqual({ pixelsBeside: 0, linesBelow: 0 });
+});
+
+test('a low window has the narrator beside the files', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 450 });
+  await page.goto('/?paused#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log');
+  await expect(page.locator('.file-tree li').first()).toBeVisible();
+  for (const part of ['.narrator-line', '.standing', '.why-button']) await expect(page.locator(part)).toBeInViewport({ ratio: 1, timeout: 3000 });
+});
+
+test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, however narrow they are', async ({ page }) => {
+  const expectWholeNames = async (part: string): Promise<void> => {
+    await expect(page.locator(part).first()).toContainText(/[a-z]-\d/);
+    const broken = await page.locator(part).evaluateAll((parts: HTMLElement[]) =>
+      parts.flatMap((one) => {
+        // So narrow that a line ends wherever it may.
+        one.style.cssText += 'display: block; flex: none; width: 1px; overflow-wrap: normal';
+        const texts = document.createTreeWalker(one, NodeFilter.SHOW_TEXT);
+        const names: string[] = [];
+        for (let text = texts.nextNode(); text !== null; text = texts.nextNode())
+          for (const { 0: name, index } of (text.textContent ?? '').matchAll(/[a-z]+-\d+/g)) {
+            const range = new Range();
+            range.setStart(text, index);
+            range.setEnd(text, index + name.length);
+            if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) names.push(name);
+          }
+        return names;
+      }),
+    );
+    expect.soft(broken, part).toEqual([]);
+  };
+  await openMoment(page, 'first-look?t=24s&panel=events');
+  for (const part of ['.narrator-line', '.events']) await expectWholeNames(part);
+  await page.locator('.narrator .why-button').click();
+  await expectWholeNames('.why-panel');
+  await page.goto('about:blank');
+  await page.goto('/?paused&lang=en#/1/lesson/what-a-broker-remembers');
+  await toPrediction(page);
+  await expectWholeNames('.lesson-body');
 });

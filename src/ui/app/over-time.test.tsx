@@ -10,6 +10,8 @@ import { NarratorLine } from '../narrator/Narrator.tsx';
 import { heardIn, newsOf } from '../narrator/news.ts';
 import { CutName } from '../stage/CutName.tsx';
 import { StageInWords } from '../stage/StageInWords.tsx';
+import { ConfigsPanel } from '../panels/ConfigsPanel.tsx';
+import { InvariantsPill } from './Header.tsx';
 import { createFrameLoop } from './frame-loop.ts';
 import { InWords, nothingPainted, PageContext } from './playground-context.tsx';
 
@@ -72,7 +74,7 @@ test('the stage in words is rewritten no faster than one listens, and ends on wh
   expect(lines[0]?.line.textContent).toContain('epoch 454');
 });
 
-test('the count of what was passed over keeps the focus when it grows wider, and takes none when it comes back', async () => {
+test('the count of what was passed over keeps the focus when it grows wider, hands it to Why? when it goes, and takes none when it comes back', async () => {
   const { playground, change } = await show(<NarratorLine greeting={null} />);
   act(() => playground.session.play());
   const news = newsOf(heardIn(playground.store.getState()));
@@ -92,8 +94,26 @@ test('the count of what was passed over keeps the focus when it grows wider, and
   expect(wider?.textContent).toMatch(/^12 more/);
   expect(document.activeElement).toBe(wider);
   expect(happen(1)).toBeNull();
+  expect(document.activeElement?.textContent).toBe('Why?');
   expect(happen(3)).not.toBeNull();
-  expect(document.activeElement).toBe(document.body);
+  expect(document.activeElement?.textContent).toBe('Why?');
+});
+
+test('once records are lost and no check fails, the header says that Kafka allows it, and the checks say when', async () => {
+  const { change } = await show(
+    <>
+      <InvariantsPill />
+      <ConfigsPanel />
+    </>,
+  );
+  expect(document.querySelector('.pill-short')?.textContent).toMatch(/checks pass$/);
+  expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
+  change(() => ({ lostRecordCount: 18 }));
+  expect(document.querySelector('.pill-short')?.textContent).toBe('Kafka allows this loss');
+  expect(document.querySelector('.invariants')?.textContent).toMatch(/acks=1.*unclean election.*power cut.*reload/);
+  change(({ invariants }) => ({ invariants: invariants.map((row, i) => ({ ...row, holds: i > 0 })) }));
+  expect(document.querySelector('.pill-short')?.textContent).toBe('1 check fails');
+  expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
 });
 
 test('[R30] a name is cut anew when a rival takes the place of another name', async () => {

@@ -1,4 +1,4 @@
-import { Fragment, useMemo } from 'react';
+import { Fragment, useLayoutEffect, useMemo } from 'react';
 import { narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
@@ -61,6 +61,8 @@ function PassedOver({ count }: { readonly count: number }) {
   const { store } = usePage().playground;
   const words = useWords().narrator;
   const keptFocus = useKeptFocus();
+  // When it goes, the focus goes on to Why?, which stays.
+  useLayoutEffect(() => () => document.querySelector<HTMLElement>('.passed-over:focus ~ .why-button')?.focus({ preventScroll: true }), []);
   const text = words.passedOver(count);
   const name = `${text.replace('\n', ' ')} ${words.passedOverHint}`;
   return (
