@@ -29,6 +29,12 @@ export function briefText(data: string): string {
     .join(', ');
 }
 
+/** A brief text, and ever shorter ones that end behind a whole word. */
+export function briefsOf(text: string): readonly string[] {
+  const ends = [...text.matchAll(/, /g)].map(({ index }) => index + 2).toReversed();
+  return [text, ...[...ends, text.indexOf(' ') + 1, 0].map((end) => `${text.slice(0, end)}…`)];
+}
+
 function brief(value: unknown): string {
   if (typeof value === 'string') return value;
   return JSON.stringify(value).replaceAll('"', '');

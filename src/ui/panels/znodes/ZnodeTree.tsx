@@ -1,10 +1,12 @@
 import { memo, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { briefText } from '../../../projection/znodes/znode-text.ts';
+import { briefsOf, briefText } from '../../../projection/znodes/znode-text.ts';
 import { parentPath, rowAt, treeLines, type TreeLine, type ZnodesView } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow } from '../../../projection/znodes/znodes-view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { measure } from '../../interactions/measure.ts';
 import { useMedia } from '../../interactions/use-media.ts';
+import { useSize } from '../../interactions/use-size.ts';
 import { revealRow, useVirtual } from '../../interactions/use-virtual.ts';
 
 interface ZnodeTreeProps {
@@ -136,9 +138,7 @@ const Line = memo(
         </span>
         <span className="znode-name">{line.name}</span>
         {isEphemeral ? <Icon name="clock" size={11} /> : null}
-        <span key={String(isEphemeral)} className="znode-brief">
-          {line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)}
-        </span>
+        <Brief key={String(isEphemeral)} text={line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)} />
         {isStale ? <span className="znode-differs">≠</span> : null}
         {row.watchers.length === 0 ? null : (
           <span className="znode-eye">
@@ -161,3 +161,16 @@ const Line = memo(
     before.line.isOpen === after.line.isOpen &&
     before.line.childCount === after.line.childCount,
 );
+
+const BRIEF = { size: 11, mono: true };
+
+/** As many whole fields as the line has room for; all of them stand below the tree once it is chosen. */
+function Brief({ text }: { readonly text: string }) {
+  const box = useRef<HTMLSpanElement>(null);
+  const width = useSize(box)?.width ?? 0;
+  return (
+    <span ref={box} className="znode-brief">
+      {briefsOf(text).find((one) => measure(one, BRIEF) < width)}
+    </span>
+  );
+}

@@ -3,7 +3,7 @@ import { mapKeys } from '../../../engine/kernel/persistent-map.ts';
 import { newPlayer, playUntil } from '../../../host/in-process/player.ts';
 import { firstLook } from '../../../playground/scenarios/first-look.ts';
 import { committedTree } from '../../../projection/truth.ts';
-import { briefText, formattedText } from '../../../projection/znodes/znode-text.ts';
+import { briefsOf, briefText, formattedText } from '../../../projection/znodes/znode-text.ts';
 import { PARTITION_CHART, REPLICA_CHART } from '../../../projection/controller/controller-view.ts';
 import { layoutChart } from '../../layout/chart-layout.ts';
 import { en } from '../../i18n/en.ts';
@@ -34,6 +34,7 @@ describe('a znode', () => {
     expect(formattedText('12')).toBe('12');
     expect(formattedText('{"torn":')).toBe('{"torn":');
     expect(briefText('{"controller_epoch":3,"isr":[1,2],"version":1,"leader":2}')).toBe('leader 2, isr [1,2], controller_epoch 3');
+    expect(briefsOf('leader 2, isr [1,2]')).toEqual(['leader 2, isr [1,2]', 'leader 2, …', 'leader …', '…']);
   });
 });
 
