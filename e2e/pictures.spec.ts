@@ -46,9 +46,9 @@ async function resize(page: Page, { filled = 'main' }: Moment, size: keyof typeo
 
 /** A wrong digit is fewer pixels than pictures may differ by. Where a text is cut depends on the machine, so it is read whole, from its title. */
 async function readsLike(page: Page, file: string): Promise<void> {
-  // Which lines of the flow are named depends on the width of letters, so only its columns are read.
+  // Which packets and which lines of the flow are named depends on the width of letters, so these are not read.
   const texts = await page
-    .locator('.stage-layers text, svg[data-picture=heads] text')
+    .locator('.stage-layers > svg text, svg[data-picture=heads] text')
     .evaluateAll((all) => all.map((text) => (text.querySelector('title') ?? text).textContent));
   expect(texts).not.toEqual([]);
   expect.soft(`${texts.join('\n')}\n`).toMatchSnapshot(file);

@@ -1,3 +1,4 @@
+import { bandsOf } from './bands.ts';
 import type { Rect } from './geometry.ts';
 
 /** A client's box, or the box of what there was no room for. */
@@ -52,12 +53,12 @@ export function layoutLine(
   const addWidth = isAllShown ? LINE_ADD.plain : LINE_ADD.counting;
   const left = room.width - addWidth - LINE_GAP;
   const shown = boxes.slice(0, fitting(left));
-  const width = Math.min(GREATEST_LINE_WIDTH, Math.floor((left - (shown.length - 1) * LINE_GAP) / Math.max(1, shown.length)));
+  const { size: width, at } = bandsOf(shown.length, { from: 0, length: left, gap: LINE_GAP, greatest: GREATEST_LINE_WIDTH, align: 0 });
   const placeAt = (offset: number, itsWidth: number): number => (end.from === 'left' ? room.x + offset : room.x + room.width - itsWidth - offset);
   const placed = shown.map(({ host }, i): ColumnBox => ({
     host,
     form: 'line',
-    x: placeAt(i * (width + LINE_GAP), width),
+    x: placeAt(at(i), width),
     y: room.y,
     width,
     height: room.height,
@@ -75,11 +76,13 @@ export function layoutCells({ left, right }: Readonly<Record<'left' | 'right', H
   const count = Math.max(2, Math.floor((room.width + CELL.gap) / (CELL.least + CELL.gap)));
   const leftCount = Math.min(left.length, Math.max(Math.floor(count / 2), count - right.length));
   const rightCount = Math.min(right.length, count - leftCount);
-  const step = Math.min(GREATEST_LINE_WIDTH + CELL.gap, Math.floor((room.width + CELL.gap) / Math.max(1, leftCount + rightCount)));
-  const cellsFrom = (x: number, length: number): Rect[] => Array.from({ length }, (_, i) => ({ ...room, x: x + i * step, width: step - CELL.gap }));
+  const cellsAt = (align: 0 | 1): Rect[] => {
+    const { size, at } = bandsOf(leftCount + rightCount, { from: room.x, length: room.width, gap: CELL.gap, greatest: GREATEST_LINE_WIDTH, align });
+    return Array.from({ length: leftCount + rightCount }, (_, i) => ({ ...room, x: at(i), width: size }));
+  };
   return {
-    left: fillCells(left, cellsFrom(room.x, leftCount)),
-    right: fillCells(right, cellsFrom(room.x + room.width + CELL.gap - rightCount * step, rightCount)),
+    left: fillCells(left, cellsAt(0).slice(0, leftCount)),
+    right: fillCells(right, cellsAt(1).slice(leftCount)),
   };
 }
 

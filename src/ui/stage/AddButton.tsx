@@ -22,7 +22,9 @@ export const AddButton = memo(function AddButton({
 }) {
   const { playground } = usePage();
   const words = useWords();
-  const label = more > 0 ? `${text} · ${words.stage.more(more)}` : text;
+  const counted = words.stage.more(more);
+  // The count is news; whose button it is, the column above it says.
+  const label = more === 0 ? text : ([`${text} · ${counted}`, counted].find((one) => measure(one, { size: 12 }) <= box.width - 26) ?? counted);
   const hasWord = box.width >= LEAST_NAMED_WIDTH;
   const textWidth = hasWord ? measure(label, { size: 12 }) + 18 : 12;
   const middle = box.y + box.height / 2;
