@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { useWords } from '../app/playground-context.tsx';
+import { usePanelWords } from '../app/use-panel-words.ts';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { useTimeWindow } from '../timeline/use-time-window.ts';
@@ -35,7 +35,7 @@ const SAMPLE_STEP: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRigh
 
 /** Lines over the stretch of virtual time that the timeline shows. Point at a moment, or walk to it by the arrow keys, and read all values there. */
 export function LineChart({ label, timesUs, lines, height, fromZero = true, format = shortNumber, right = 62 }: LineChartProps) {
-  const words = useWords();
+  const words = usePanelWords();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const [readAtUs, setReadAtUs] = useState<number | null>(null);

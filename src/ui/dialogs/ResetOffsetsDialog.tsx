@@ -2,7 +2,8 @@ import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground } from '../app/playground-context.tsx';
+import { usePanelWords } from '../app/use-panel-words.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useSend } from '../menus/use-send.ts';
 import { Field, Modal } from './Modal.tsx';
@@ -14,7 +15,7 @@ type Target = 'earliest' | 'latest' | 'offset';
 /** Where the group that is looked at shall read on. Kafka's tool does one partition after the other, and only while nobody is a member. */
 export function ResetOffsetsDialog() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const send = useSend();
   const group = usePlayground(({ look, view }) => {
     const { shown } = look.clients;

@@ -184,8 +184,6 @@ export const clientsEn = {
   delivery: { processed: 'processed', repeated: 'repeated', skipped: 'skipped' },
   followOffset: (key: string) => `Record of ${key} at offset`,
   follow: 'Follow it',
-  inside: 'Look inside',
-  insideHint: { producer: 'accumulator, configs', consumer: 'its group, its lag' },
   lagOverTime: 'Lag by partition',
   unreadOverTime: 'Unread by partition',
   lagNote: 'As kafka-consumer-groups counts it: what was read and not committed is lag, too.',

@@ -1,8 +1,8 @@
 import { withParticle } from '../../projection/narration/particles.ts';
-import type { Dictionary } from './en.ts';
+import type { PanelWords } from './panel-words-en.ts';
 
 /** The same in Korean. */
-export const clientsKo: Dictionary['clients'] = {
+export const clientsKo: PanelWords['clients'] = {
   pick: '프로듀서, 그룹 또는 컨슈머',
   nobody: '아직 프로듀서도 컨슈머도 없습니다.',
   notRunning: '프로세스가 돌지 않아 어큐뮬레이터도 함께 사라졌습니다.',
@@ -167,8 +167,6 @@ export const clientsKo: Dictionary['clients'] = {
   delivery: { processed: '처리한 레코드', repeated: '중복 처리', skipped: '건너뜀' },
   followOffset: (key) => `${key}의 레코드, 오프셋`,
   follow: '따라가기',
-  inside: '내부 보기',
-  insideHint: { producer: '어큐뮬레이터와 설정', consumer: '그룹과 컨슈머 랙' },
   lagOverTime: '파티션별 컨슈머 랙',
   unreadOverTime: '파티션별 안 읽은 레코드',
   lagNote: 'kafka-consumer-groups와 같은 방식입니다. 읽었어도 커밋하지 않은 레코드는 컨슈머 랙에 들어갑니다.',

@@ -19,6 +19,11 @@ export function wordsOf(language: Language): Dictionary | null {
   return fetched.get(language) ?? Array.from(fetched.values())[0] ?? null;
 }
 
+/** The language that fetched words are in. */
+export function languageOf(words: Dictionary): Language {
+  return words === fetched.get('ko') ? 'ko' : 'en';
+}
+
 const SECOND_US = 1_000_000;
 const MINUTE_S = 60;
 

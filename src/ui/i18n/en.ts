@@ -4,13 +4,8 @@ import { menuEn } from './menu-en.ts';
 import { chartsEn, panelEn, panelsEn, detailsEn } from './inspector-en.ts';
 import { dialogsEn } from './dialogs-en.ts';
 import { runStatesEn } from './run-states-en.ts';
-import { controllerEn } from './controller-en.ts';
-import { fieldsEn } from './fields-en.ts';
 import { codecsEn, filesEn } from './files-en.ts';
-import { clientsEn } from './clients-en.ts';
 import { lessonsEn } from './lessons-en.ts';
-import { metricsEn } from './metrics-en.ts';
-import { configsEn } from './configs-en.ts';
 import { oldRulesEn } from './old-rules-en.ts';
 import { operatorEn } from './operator-en.ts';
 import { flowEn } from './flow-en.ts';
@@ -19,9 +14,8 @@ import { paletteEn, shortcutsEn } from './palette-en.ts';
 import { sharingEn } from './sharing-en.ts';
 import { whyEn } from './why-en.ts';
 import { timeEn } from './time-en.ts';
-import { znodesEn } from './znodes-en.ts';
 
-/** Every word of the page in English; the shape that each other language must have. */
+/** The words of the page in English, but for those in `panel-words-en.ts`; the shape that each other language must have. */
 export const en = {
   appName: 'highwater',
   language: { other: '한국어', switch: '한국어: switch to Korean' },
@@ -48,16 +42,10 @@ export const en = {
   details: detailsEn,
   why: whyEn,
   flow: flowEn,
-  clients: clientsEn,
-  metrics: metricsEn,
   lessons: lessonsEn,
   oldRules: oldRulesEn,
-  configs: configsEn,
   files: filesEn,
-  znodes: znodesEn,
-  controller: controllerEn,
   operator: operatorEn,
-  fields: fieldsEn,
   codecs: codecsEn,
   glossary: glossaryWordsEn,
   palette: paletteEn,
@@ -88,7 +76,7 @@ export const en = {
   ago: { seconds: (seconds: string) => `${seconds} s`, minutes: (minutes: string) => `${minutes} min` },
 };
 
-type Widened<T> = T extends string
+export type Widened<T> = T extends string
   ? string
   : T extends (...args: infer Args) => string
     ? (...args: Args) => string

@@ -4,13 +4,8 @@ import { menuKo } from './menu-ko.ts';
 import { chartsKo, panelKo, panelsKo, detailsKo } from './inspector-ko.ts';
 import { dialogsKo } from './dialogs-ko.ts';
 import { runStatesKo } from './run-states-ko.ts';
-import { controllerKo } from './controller-ko.ts';
-import { fieldsKo } from './fields-ko.ts';
 import { codecsKo, filesKo } from './files-ko.ts';
-import { clientsKo } from './clients-ko.ts';
 import { lessonsKo } from './lessons-ko.ts';
-import { metricsKo } from './metrics-ko.ts';
-import { configsKo } from './configs-ko.ts';
 import { oldRulesKo } from './old-rules-ko.ts';
 import { operatorKo } from './operator-ko.ts';
 import { flowKo } from './flow-ko.ts';
@@ -19,7 +14,6 @@ import { paletteKo, shortcutsKo } from './palette-ko.ts';
 import { sharingKo } from './sharing-ko.ts';
 import { whyKo } from './why-ko.ts';
 import { timeKo } from './time-ko.ts';
-import { znodesKo } from './znodes-ko.ts';
 import type { Dictionary } from './en.ts';
 
 export const ko: Dictionary = {
@@ -47,16 +41,10 @@ export const ko: Dictionary = {
   details: detailsKo,
   why: whyKo,
   flow: flowKo,
-  clients: clientsKo,
-  metrics: metricsKo,
   lessons: lessonsKo,
   oldRules: oldRulesKo,
-  configs: configsKo,
   files: filesKo,
-  znodes: znodesKo,
-  controller: controllerKo,
   operator: operatorKo,
-  fields: fieldsKo,
   codecs: codecsKo,
   glossary: glossaryWordsKo,
   palette: paletteKo,

@@ -50,6 +50,8 @@ export const menuEn = {
   speedCables: 'All cables at full speed',
   corrupt: 'Corrupt a page…',
   corruptHint: 'a bit of a log flips on the device',
+  inside: 'Look inside',
+  insideHint: { producer: 'accumulator, configs', consumer: 'its group, its lag' },
   send: 'Send a record…',
   details: 'Show details',
 };

@@ -52,6 +52,8 @@ export const menuKo: Dictionary['menu'] = {
   speedCables: '모든 선 제 속도로',
   corrupt: '페이지 손상시키기…',
   corruptHint: '장치에서 로그의 비트 하나 뒤집기',
+  inside: '내부 보기',
+  insideHint: { producer: '어큐뮬레이터와 설정', consumer: '그룹과 컨슈머 랙' },
   send: '레코드 보내기…',
   details: '자세히 보기',
 };

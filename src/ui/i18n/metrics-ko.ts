@@ -1,7 +1,7 @@
-import type { Dictionary } from './en.ts';
+import type { PanelWords } from './panel-words-en.ts';
 
 /** The same in Korean. */
-export const metricsKo: Dictionary['metrics'] = {
+export const metricsKo: PanelWords['metrics'] = {
   offsetsOf: (key) => `${key}: 각자의 위치`,
   offsets: '오프셋',
   committed: '커밋',

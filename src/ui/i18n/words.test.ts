@@ -7,6 +7,8 @@ import { en } from './en.ts';
 import { invariantsEn } from './invariants-en.ts';
 import { invariantsKo } from './invariants-ko.ts';
 import { ko } from './ko.ts';
+import { panelWordsEn } from './panel-words-en.ts';
+import { panelWordsKo } from './panel-words-ko.ts';
 
 type Leaf = readonly [path: string, text: string];
 
@@ -27,8 +29,8 @@ function sources(folder: string): readonly string[] {
 }
 
 const SRC = new URL('../..', import.meta.url).pathname;
-const ENGLISH = leaves({ ...en, MEANINGS: configMeaningsEn, INVARIANTS: invariantsEn });
-const KOREAN = new Map(leaves({ ...ko, MEANINGS: configMeaningsKo, INVARIANTS: invariantsKo }));
+const ENGLISH = leaves({ ...en, ...panelWordsEn, MEANINGS: configMeaningsEn, INVARIANTS: invariantsEn });
+const KOREAN = new Map(leaves({ ...ko, ...panelWordsKo, MEANINGS: configMeaningsKo, INVARIANTS: invariantsKo }));
 
 /** What a reader sees of a template: neither its parameters nor what is put in. */
 function visible(text: string): string {

@@ -44,7 +44,7 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
   return [
     { id: 'why', icon: 'search', text: words.why.ask, hint: words.why.machineHint, press: () => playground.askWhy({ kind: 'machine', host }) },
     ...only(isProducer, { id: 'send', icon: 'antenna', text: words.menu.send, hint: '', press: () => produceBy(playground, host) }),
-    ...only(isClient, { id: 'inside', icon: 'eye', text: words.clients.inside, hint: words.clients.insideHint[whose], press: () => showClient(store, host) }),
+    ...only(isClient, { id: 'inside', icon: 'eye', text: words.menu.inside, hint: words.menu.insideHint[whose], press: () => showClient(store, host) }),
     ...machineActions(view, host).map((action) => ({
       id: action.id + (action.dir ?? ''),
       icon: ACTION_ICONS[action.id],

@@ -1,8 +1,9 @@
 import { useId, useMemo, useState } from 'react';
 import { configRows, configSubjects, type ConfigRow, type ConfigSubject } from '../../playground/configs/config-rows.ts';
 import { isChecked } from '../../playground/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
-import type { Dictionary } from '../i18n/en.ts';
+import { usePlayground } from '../app/playground-context.tsx';
+import { usePanelWords } from '../app/use-panel-words.ts';
+import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { invariantsEn } from '../i18n/invariants-en.ts';
 import { invariantsKo } from '../i18n/invariants-ko.ts';
 import { ConfigItem } from './configs/ConfigItem.tsx';
@@ -11,7 +12,7 @@ import { OldRules } from './OldRules.tsx';
 
 /** What everybody goes by: the value in force, where it comes from, Kafka's own beside it, and what it does. Above, the invariants that are checked. */
 export function ConfigsPanel() {
-  const words = useWords().configs;
+  const words = usePanelWords().configs;
   const configs = usePlayground((state) => state.view.configs);
   const topics = usePlayground((state) => state.view.topics);
   const language = usePlayground((state) => state.preferences.language);
@@ -94,7 +95,7 @@ function keyOf(subject: ConfigSubject): string {
   }
 }
 
-function nameOf(subject: ConfigSubject, { subjects }: Dictionary['configs']): string {
+function nameOf(subject: ConfigSubject, { subjects }: PanelDictionary['configs']): string {
   switch (subject.kind) {
     case 'cluster':
       return subjects.cluster;
@@ -110,7 +111,7 @@ function nameOf(subject: ConfigSubject, { subjects }: Dictionary['configs']): st
 const CLAIMS = { en: invariantsEn, ko: invariantsKo };
 
 function Invariants() {
-  const words = useWords();
+  const words = usePanelWords();
   const invariants = usePlayground((state) => state.view.invariants);
   const claims = usePlayground((state) => CLAIMS[state.preferences.language]);
   const holding = invariants.filter((row) => row.holds).length;

@@ -1,7 +1,8 @@
 import { useRef, type CSSProperties } from 'react';
 import type { AccumulatorView, BatchView, ProducerInsideView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { useFrame, useWords } from '../../app/playground-context.tsx';
+import { useFrame } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
@@ -11,7 +12,7 @@ const GREATEST_SHOWN = 3;
 
 /** Records come in at the left and leave at the right: a row for each partition, a box for each batch, filled as far as it is full. */
 export function Accumulator({ inside }: { readonly inside: ProducerInsideView }) {
-  const words = useWords();
+  const words = usePanelWords();
   const { clients } = words;
   if (inside.partitions.length === 0) return <p className="dim">{clients.emptyAccumulator}</p>;
   return (
@@ -42,7 +43,7 @@ interface QueueProps {
 }
 
 function Queue({ partition, underWay, lingerMs }: QueueProps) {
-  const words = useWords();
+  const words = usePanelWords();
   const { key, leader, batches } = partition;
   const records = (list: readonly BatchView[]): number => list.reduce((sum, batch) => sum + batch.recordCount, 0);
   const waiting = batches.slice(0, GREATEST_SHOWN);
@@ -77,7 +78,7 @@ function placed(place: number): CSSProperties {
 
 /** The number is how many records it has; the line below it runs out with `linger.ms`. */
 function Batch({ batch, place, lingerMs }: { readonly batch: BatchView; readonly place: number; readonly lingerMs: number }) {
-  const words = useWords();
+  const words = usePanelWords();
   const linger = useRef<HTMLElement>(null);
   const { recordCount, sizeBytes, bufferBytes, createdUs, attempts } = batch;
   useFrame((nowUs) => {

@@ -1,12 +1,13 @@
 import { useMemo } from 'react';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
 import { compareAssignors } from '../../../playground/groups/compare-assignors.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { useAlterGroup } from './use-alter-group.ts';
 
 /** The four assignors on this very group: how evenly, and what moves when somebody comes or goes. Pressing one gives it to every member. */
 export function AssignorTable({ group }: { readonly group: GroupView }) {
-  const words = useWords();
+  const words = usePanelWords();
   const alter = useAlterGroup(group.groupId);
   const topics = usePlayground((state) => state.view.topics);
   const { members, offsets } = group;

@@ -2,7 +2,8 @@ import { useEffect, useMemo } from 'react';
 import type { ShownClient } from '../../../playground/store/playground-store.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
 import { hasNoPicture } from '../../../playground/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { ConsumerSection } from './ConsumerSection.tsx';
@@ -19,7 +20,7 @@ export function ClientsPanel() {
 
 function Clients() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const names = usePlayground(clientNames);
   const shownName = usePlayground(shownClient);
   const record = usePlayground((state) => state.look.clients.record);

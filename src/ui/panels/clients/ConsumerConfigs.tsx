@@ -2,7 +2,8 @@ import { inForce } from '../../../playground/configs/in-force.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { remember } from '../../../projection/remember.ts';
 import type { View } from '../../../projection/view.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
@@ -17,7 +18,7 @@ const SLIDERS = [
 
 /** How the KafkaConsumers of a group fetch and poll; each change is a command to all of them. */
 export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
-  const { clients } = useWords();
+  const { clients } = usePanelWords();
   const alter = useAlterGroup(groupId);
   const first = usePlayground(({ view }) => view.consumers.find((row) => row.group === groupId)?.host);
   const texts = usePlayground(({ view }) => view.configs.clients.find((row) => row.name === first)?.configs);

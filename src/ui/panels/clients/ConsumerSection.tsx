@@ -1,6 +1,7 @@
 import { leadingReplicaOf, unreadOf } from '../../../projection/leading-replica.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
@@ -8,7 +9,7 @@ import { WhyButton } from '../why/WhyButton.tsx';
 /** A consumer that assigns partitions to itself. */
 export function ConsumerSection({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host));
   const brokers = usePlayground((state) => state.view.brokers);
   const partitions = usePlayground((state) => state.view.partitions);

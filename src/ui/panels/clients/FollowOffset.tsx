@@ -1,12 +1,13 @@
 import { useState, type FormEvent } from 'react';
 import { changeLook } from '../../../playground/store/playground-store.ts';
 import { focusKey } from '../../../playground/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 
 /** Any record of the partition in focus can be followed, too, by its offset. */
 export function FollowOffset() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const focus = usePlayground(focusKey);
   const shown = usePlayground((state) => state.look.clients.shown);
   const [offset, setOffset] = useState('');

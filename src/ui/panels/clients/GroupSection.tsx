@@ -1,6 +1,7 @@
 import { CONSUMER_GROUP_CHART, GROUP_CHART, type ConsumerGroupState, type GroupState, type GroupView } from '../../../projection/groups/groups-view.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { StateChart } from '../controller/StateChart.tsx';
@@ -15,7 +16,7 @@ import { RebalanceSection } from './RebalanceSection.tsx';
 /** One consumer group: who has what, who has nothing, how far behind, and how it last came to agree. */
 export function GroupSection({ groupId }: { readonly groupId: string }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const group = usePlayground((state) => state.view.groups.find((row) => row.groupId === groupId) ?? null);
   const rebalance = usePlayground((state) => state.clients?.rebalance ?? null);
   const { clients } = words;
@@ -51,7 +52,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
 }
 
 function GroupFacts({ group }: { readonly group: GroupView }) {
-  const words = useWords();
+  const words = usePanelWords();
   const { clients, details } = words;
   return (
     <>
@@ -82,7 +83,7 @@ const NO_STATES: Readonly<Record<GroupState, number>> = { Empty: 0, PreparingReb
 const NO_MODERN_STATES: Readonly<Record<ConsumerGroupState, number>> = { Empty: 0, Assigning: 0, Reconciling: 0, Stable: 0 };
 
 function GroupChart({ group: { protocol, state } }: { readonly group: GroupView }) {
-  const words = useWords();
+  const words = usePanelWords();
   return (
     <section className="sec">
       <h3>{words.clients.groupStates}</h3>

@@ -2,10 +2,11 @@ import { useEffect, useRef } from 'react';
 import type { JourneyStep, JourneyView, RecordWatch } from '../../../projection/clients/panel-view.ts';
 import { brokerIdOf } from '../../../projection/narration/words.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { IconName } from '../../components/icons.ts';
-import type { Dictionary } from '../../i18n/en.ts';
+import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 
 const US_PER_MS = 1000;
@@ -25,7 +26,7 @@ const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
 /** The way of one record, step by step, each with the time that it took. */
 export function JourneySection({ record }: { readonly record: RecordWatch }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const journey = usePlayground((state) => state.clients?.journey ?? null);
   const shown = usePlayground((state) => state.look.clients.shown);
   const { clients } = words;
@@ -53,7 +54,7 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
   );
 }
 
-function titleOf({ clients }: Dictionary, record: RecordWatch, journey: JourneyView | null): string {
+function titleOf({ clients }: PanelDictionary, record: RecordWatch, journey: JourneyView | null): string {
   const value = record.kind === 'sent' ? `“${record.value}”` : clients.oneRecord;
   return journey?.key === null || journey === null
     ? value
@@ -62,7 +63,7 @@ function titleOf({ clients }: Dictionary, record: RecordWatch, journey: JourneyV
       : `${value} → ${journey.key} @ ${journey.offset}`;
 }
 
-function Steps({ journey, words }: { readonly journey: JourneyView; readonly words: Dictionary }) {
+function Steps({ journey, words }: { readonly journey: JourneyView; readonly words: PanelDictionary }) {
   const { steps, isForgotten, transaction } = journey;
   const { clients } = words;
   const startUs = steps[0]?.atUs ?? 0;
@@ -99,7 +100,7 @@ function sinceText(us: number): string {
   return ms < GREATEST_IN_MS ? `+${ms} ms` : `+${(ms / 1000).toFixed(1)} s`;
 }
 
-function stepText({ clients, stage }: Dictionary, step: JourneyStep): string {
+function stepText({ clients, stage }: PanelDictionary, step: JourneyStep): string {
   const broker = (host: string): string => stage.broker(brokerIdOf(host) ?? -1);
   switch (step.type) {
     case 'handedOver':

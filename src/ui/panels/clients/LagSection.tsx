@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { committedSeries, lagSeries, offsetSeries } from '../../../projection/metrics/jmx.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
@@ -21,7 +21,7 @@ const NAME_WIDTH = 52;
  * `records-lag`.
  */
 export function LagSection({ reader }: { readonly reader: LagReader }) {
-  const words = useWords();
+  const words = usePanelWords();
   const { clients } = words;
   const shown = reader.partitions.slice(0, GREATEST_LINES);
   const key = shown.join(' ');

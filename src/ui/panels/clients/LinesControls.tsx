@@ -3,7 +3,7 @@ import type { Workload } from '../../../engine/client/producer/producer-state.ts
 import type { GivenFile } from '../../../playground/files/dropped-file.ts';
 import { LINE_LIMITS, readLines, readTextFile, type LinesRefusal } from '../../../playground/files/read-lines.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { FileButton } from '../../components/FileButton.tsx';
 
 interface LinesControlsProps {
@@ -13,7 +13,7 @@ interface LinesControlsProps {
 
 /** Text of one's own, pasted or from a file: the producer sends its lines instead of records that it makes. */
 export function LinesControls({ workload, onChange }: LinesControlsProps) {
-  const { clients } = useWords();
+  const { clients } = usePanelWords();
   const [text, setText] = useState('');
   const [refusedFile, setRefusedFile] = useState<LinesRefusal | null>(null);
   const read = readLines(text);

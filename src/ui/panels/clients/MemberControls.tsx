@@ -1,4 +1,5 @@
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
@@ -10,7 +11,7 @@ const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as cons
 
 /** What the application of every member does with a record, how often that fails, and when it commits. */
 export function MemberControls({ groupId }: { readonly groupId: string }) {
-  const words = useWords();
+  const words = usePanelWords();
   const alter = useAlterGroup(groupId);
   const consumers = usePlayground((state) => state.view.consumers);
   const delivery = usePlayground((state) => state.clients?.delivery ?? null);

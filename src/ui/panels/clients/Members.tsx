@@ -1,15 +1,16 @@
 import type { GroupMemberView, GroupView } from '../../../projection/groups/groups-view.ts';
 import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import type { Dictionary } from '../../i18n/en.ts';
+import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { useSend } from '../../menus/use-send.ts';
 
 /** Every consumer of the group, and what it owns as its coordinator has it. One with nothing says so. */
 export function Members({ groupId, group }: { readonly groupId: string; readonly group: GroupView | null }) {
-  const words = useWords();
+  const words = usePanelWords();
   const consumers = usePlayground((state) => state.view.consumers);
   const own = consumers.filter((row) => row.group === groupId);
   if (own.length === 0) return <p className="note">{words.clients.noMembers}</p>;
@@ -29,14 +30,14 @@ function isHandingOver({ offsets }: GroupView): boolean {
 }
 
 /** Why a member has no partition. */
-function whyNothing({ waits, handedOver, idle }: Dictionary['clients'], { waitsFor }: GroupMemberView, group: GroupView | null): string {
+function whyNothing({ waits, handedOver, idle }: PanelDictionary['clients'], { waitsFor }: GroupMemberView, group: GroupView | null): string {
   if (waitsFor !== null) return waits[waitsFor];
   if (group?.state !== 'Stable') return waits.assignment;
   return isHandingOver(group) ? handedOver : idle;
 }
 
 function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly group: GroupView | null }) {
-  const words = useWords();
+  const words = usePanelWords();
   const send = useSend();
   const { clients, menu, stage } = words;
   const { host, process, application } = consumer;

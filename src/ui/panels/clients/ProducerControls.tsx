@@ -1,6 +1,7 @@
 import type { Workload } from '../../../engine/client/producer/producer-state.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import type { Sent } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { sendWatched } from '../../menus/use-send.ts';
@@ -32,7 +33,7 @@ export function ProducerControls({ host }: { readonly host: string }) {
 }
 
 function WorkloadControls({ host, workload }: { readonly host: string; readonly workload: Workload }) {
-  const { clients } = useWords();
+  const { clients } = usePanelWords();
   const { playground } = usePage();
   const make = (change: Partial<Workload>): Sent => sendWatched(playground, [{ type: 'alterProducer', client: host, workload: change }]);
   return (
@@ -77,7 +78,7 @@ function WorkloadControls({ host, workload }: { readonly host: string; readonly 
 }
 
 function ConfigControls({ host }: { readonly host: string }) {
-  const { clients } = useWords();
+  const { clients } = usePanelWords();
   const { playground } = usePage();
   const texts = usePlayground((state) => state.view.configs.clients.find((row) => row.name === host)?.configs);
   const value = (name: string): string => inForce('producer', texts ?? {}, name);

@@ -1,7 +1,8 @@
 import { METRICS, seriesOf, type Metric } from '../../../projection/metrics/jmx.ts';
 import type { ProducerInsideView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { useSeries } from '../../charts/use-series.ts';
 import { MetricChart } from '../metrics/MetricsPanel.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
@@ -23,7 +24,7 @@ const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.producer.filter(
 
 /** One producer: its accumulator as a picture, what its configs do, and a record by hand. */
 export function ProducerSection({ host }: { readonly host: string }) {
-  const words = useWords();
+  const words = usePanelWords();
   const inside = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.producer : null));
   const process = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.process ?? 'off');
   const { timesUs, series } = useSeries(CHARTS.map((metric) => seriesOf(host, metric.id)));
@@ -52,7 +53,7 @@ export function ProducerSection({ host }: { readonly host: string }) {
   );
 }
 
-function identityOf(words: ReturnType<typeof useWords>['clients'], { producerId }: ProducerInsideView): string {
+function identityOf(words: ReturnType<typeof usePanelWords>['clients'], { producerId }: ProducerInsideView): string {
   if (producerId === null) return words.notIdempotent;
   return producerId.producerId < 0 ? words.noProducerId : words.producerId(producerId.producerId, producerId.producerEpoch);
 }

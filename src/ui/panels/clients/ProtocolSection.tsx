@@ -1,12 +1,13 @@
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { sameChoice } from '../../app/timing-choice.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 /** Who assigns: a member, or the coordinator (KIP-848). The other way is played in a run of its own, as it is a rule of the brokers. */
 export function ProtocolSection({ protocol }: Pick<GroupView, 'protocol'>) {
   const { playground } = usePage();
-  const { clients } = useWords();
+  const { clients } = usePanelWords();
   const isOurs = usePlayground((state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true);
   const playOther = (): void => {
     const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());

@@ -1,7 +1,8 @@
 import { scaleLinear } from 'd3-scale';
 import { useRef } from 'react';
 import type { RebalanceMember, RebalanceView } from '../../../projection/clients/panel-view.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { useSize } from '../../interactions/use-size.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
@@ -14,7 +15,7 @@ const US_PER_MS = 1000;
 
 /** The latest rebalance as a sequence: who joins when, who waits for whom, and what everybody has before and after. */
 export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceView }) {
-  const words = useWords();
+  const words = usePanelWords();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const nowUs = usePlayground((state) => (rebalance.assignedUs === null ? state.view.nowUs : 0));
@@ -94,7 +95,7 @@ function MemberRow({ member, y, xOf, endUs }: MemberRowProps) {
   );
 }
 
-function movedText(clients: ReturnType<typeof useWords>['clients'], { before, after, isGone }: RebalanceMember): string {
+function movedText(clients: ReturnType<typeof usePanelWords>['clients'], { before, after, isGone }: RebalanceMember): string {
   if (isGone) return clients.gone(before.join(' '));
   if (after === null) return clients.waitsForAssignment;
   const came = after.filter((key) => !before.includes(key));

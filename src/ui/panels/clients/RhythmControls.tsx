@@ -1,5 +1,5 @@
 import type { Arrivals, Workload } from '../../../engine/client/producer/producer-state.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import type { Sent } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
@@ -16,7 +16,7 @@ interface RhythmControlsProps {
 
 /** When the application's records come. */
 export function RhythmControls({ workload, onChange }: RhythmControlsProps) {
-  const { clients } = useWords();
+  const { clients } = usePanelWords();
   const arrivals: Arrivals = workload.arrivals ?? { type: 'constant' };
   return (
     <>

@@ -1,13 +1,14 @@
 import { useState, type FormEvent } from 'react';
 import { changeLook } from '../../../playground/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { showNotice } from '../../components/notices.ts';
 
 /** A record by hand, with key, headers and partition; its way is followed at once. */
 export function SendRecord({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const { clients, dialog } = words;
   const topic = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.topic ?? '');
   const partitions = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0);

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { useSend } from '../../menus/use-send.ts';
 
 type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;
@@ -19,7 +20,7 @@ function offsetsOf(consumers: readonly ConsumerView[], client: string, group: st
 
 /** Read, process, write: how far a group has read becomes part of the transaction that holds what was made of it. */
 export function TransactionOffsets({ host, isOpen }: { readonly host: string; readonly isOpen: boolean }) {
-  const { clients } = useWords();
+  const { clients } = usePanelWords();
   const send = useSend();
   const consumers = usePlayground((state) => state.view.consumers);
   const [chosen, setChosen] = useState<string | null>(null);

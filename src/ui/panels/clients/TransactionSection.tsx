@@ -1,5 +1,5 @@
 import type { TransactionView } from '../../../projection/producer/producer-view.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Pairs, type Pair } from '../../components/Pairs.tsx';
 import { Stack } from '../../components/Stack.tsx';
 import { useSend } from '../../menus/use-send.ts';
@@ -8,7 +8,7 @@ import { TransactionOffsets } from './TransactionOffsets.tsx';
 
 /** The transaction of a producer that has a transactional id: its state, what belongs to it, and how it ends. */
 export function TransactionSection({ host, transaction }: { readonly host: string; readonly transaction: TransactionView }) {
-  const words = useWords();
+  const words = usePanelWords();
   const send = useSend();
   const { clients, stage } = words;
   const { state, partitions, pendingPartitions, coordinator, lastError, request, transactionalId } = transaction;

@@ -1,6 +1,6 @@
 import { useState, type FormEvent } from 'react';
 import { alterationOf, choicesOf, isSetHere, type ConfigRow, type ConfigSubject } from '../../../playground/configs/config-rows.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Progress } from '../../dialogs/Progress.tsx';
 import { useCommand } from '../../dialogs/use-command.ts';
 
@@ -12,7 +12,7 @@ interface ConfigFormProps {
 
 /** Another value for one config. Kafka judges it, and its refusal stays here. */
 export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
-  const words = useWords();
+  const words = usePanelWords();
   const [value, setValue] = useState(row.value ?? '');
   const { progress, give } = useCommand('byKafka', () => {
     onClose();

@@ -1,14 +1,15 @@
 import { Fragment, useState, type ReactNode } from 'react';
 import type { ConfigRow, ConfigSubject } from '../../../playground/configs/config-rows.ts';
 import { readableAmount } from '../../../playground/configs/readable-amount.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Prose } from '../../glossary/Prose.tsx';
 import { ConfigForm } from './ConfigForm.tsx';
 import { meaningOf } from './meaning.ts';
 
 /** One config: what is in force, what it does, who says so, and Kafka's default; changed in place where a running cluster takes it. */
 export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly subject: ConfigSubject }) {
-  const words = useWords().configs;
+  const words = usePanelWords().configs;
   const language = usePlayground((state) => state.preferences.language);
   const [isOpen, setOpen] = useState(false);
   const { name, value, kafkaDefault, source, from } = row;
@@ -43,7 +44,7 @@ export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly
 
 /** The same in days or megabytes. */
 function Amount({ row }: { readonly row: ConfigRow }) {
-  const { amounts } = useWords().configs;
+  const { amounts } = usePanelWords().configs;
   const amount = row.value === null ? null : readableAmount(row.name, row.value);
   return amount === null ? null : <small>{amounts[amount.unit](amount.count)}</small>;
 }

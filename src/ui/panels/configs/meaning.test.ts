@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { ConfigOwner } from '../../../engine/configs/config-tables.ts';
 import { obeyedConfigs, topicConfigOf } from '../../../engine/configs/obeyed-configs.ts';
 import type { ConfigRow } from '../../../playground/configs/config-rows.ts';
-import { en } from '../../i18n/en.ts';
-import { ko } from '../../i18n/ko.ts';
+import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';
+import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
 import { meaningOf, MEANINGS } from './meaning.ts';
 
 const OWNERS: readonly ConfigOwner[] = ['topic', 'broker', 'producer', 'consumer'];

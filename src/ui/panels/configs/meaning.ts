@@ -2,9 +2,9 @@ import type { ConfigRow } from '../../../playground/configs/config-rows.ts';
 import type { Language } from '../../../projection/narration/sentence.ts';
 import { configMeaningsEn } from '../../i18n/config-meanings-en.ts';
 import { configMeaningsKo } from '../../i18n/config-meanings-ko.ts';
-import type { Dictionary } from '../../i18n/en.ts';
+import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 
-type Words = Dictionary['configs'];
+type Words = PanelDictionary['configs'];
 
 /** In both languages here, as only the Configs panel needs them: the page’s first words are enough as they are. */
 export const MEANINGS = { en: configMeaningsEn, ko: configMeaningsKo };

@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import { PARTITION_CHART, REPLICA_CHART, type ChannelView, type ControllerView } from '../../../projection/controller/controller-view.ts';
 import { focusKey } from '../../../playground/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Stack } from '../../components/Stack.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
@@ -11,7 +12,7 @@ import { StateChart } from './StateChart.tsx';
 /** What the controller does and what waits for it, as its engine state has it. Only while this is on the page does anybody look. */
 export function ControllerPanel() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const focus = usePlayground(focusKey);
   const controllers = usePlayground((state) => state.controllers);
   const [picked, setPicked] = useState<string | null>(null);
@@ -67,7 +68,7 @@ function ringedReplicas({ focus }: ControllerView): Readonly<Record<string, stri
 }
 
 function Now({ controller: { current } }: { readonly controller: ControllerView }) {
-  const words = useWords();
+  const words = usePanelWords();
   const section = useRef<HTMLElement>(null);
   useTallest(section);
   return (
@@ -111,7 +112,7 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
 }
 
 function Queue({ controller: { queue, queuedCount } }: { readonly controller: ControllerView }) {
-  const words = useWords();
+  const words = usePanelWords();
   const section = useRef<HTMLElement>(null);
   useTallest(section);
   return (
@@ -138,7 +139,7 @@ function Queue({ controller: { queue, queuedCount } }: { readonly controller: Co
 }
 
 function Channels({ channels }: { readonly channels: readonly ChannelView[] }) {
-  const words = useWords();
+  const words = usePanelWords();
   return (
     <section className="sec">
       <h3>{words.controller.channels}</h3>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Chart } from '../../../projection/controller/controller-view.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { layoutChart, type PlacedEdge, type PlacedState } from '../../layout/chart-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 
@@ -19,7 +19,7 @@ const WIDTH = 292;
 
 /** A chart of the engine as it is, lit where something stands in it now. */
 export function StateChart<State extends string>({ chart, counts, ringed, isOfOne = false, last = null }: StateChartProps<State>) {
-  const words = useWords();
+  const words = usePanelWords();
   const layout = useMemo(() => layoutChart(chart, WIDTH), [chart]);
   const isLast = (edge: PlacedEdge): boolean => edge.from === last?.from && edge.to === last.to;
   // Ways share lanes, so the lit one lies on top.
@@ -61,7 +61,7 @@ interface StateProps {
 }
 
 function State({ state, count, isOfOne, brokers }: StateProps) {
-  const words = useWords();
+  const words = usePanelWords();
   const isLit = count > 0;
   return (
     <g>

@@ -7,7 +7,8 @@ import { cutPart, type FilePart } from '../../../projection/disk/files-view.ts';
 import { decodeFile, fileKindOf } from '../../../projection/files/decode-file.ts';
 import type { FileProblem, FileSpan } from '../../../projection/files/span.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePage, useWords } from '../../app/playground-context.tsx';
+import { usePage } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { useSize } from '../../interactions/use-size.ts';
@@ -35,7 +36,7 @@ const LEAST_WIDTH_FOR_SIXTEEN = 850;
 export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const reader = useRef<HTMLDivElement>(null);
   const isNarrow = (useSize(reader)?.width ?? 0) < LEAST_WIDTH_FOR_SIXTEEN;
-  const words = useWords();
+  const words = usePanelWords();
   const codecs = useCodecs();
   const { dropped } = look;
   const shown: ReadPart | null = useMemo(() => (dropped === null ? part : cutPart(dropped.name, dropped.bytes, look.from)), [dropped, part, look.from]);
@@ -122,7 +123,7 @@ function useCodecs(): Codecs {
 
 /** What is wrong with the file: Kafka's name for it, the reason, and the line that Kafka would log. */
 function ProblemNote({ problem }: { readonly problem: FileProblem }) {
-  const words = useWords();
+  const words = usePanelWords();
   return (
     <div className="file-problem" role="alert">
       <Icon name="warning" size={14} />
@@ -136,7 +137,7 @@ function ProblemNote({ problem }: { readonly problem: FileProblem }) {
 
 /** What is lit, in full, and what it is for. */
 function ReadingLine({ lit }: { readonly lit: FileSpan | null }) {
-  const words = useWords();
+  const words = usePanelWords();
   return (
     <div className="byte-read" id="byte-read" aria-live="polite">
       {lit === null ? (
@@ -157,7 +158,7 @@ function ReadingLine({ lit }: { readonly lit: FileSpan | null }) {
 /** Which part of a long file is shown, and the way to the others. */
 function PartBar({ look, part, totalBytes }: { readonly look: FilesLook; readonly part: ReadPart; readonly totalBytes: number }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   if (part.previous === null && part.next === null) return null;
   const go = (from: number): void => changeLook(playground.store, { files: { ...look, from } });
   return (

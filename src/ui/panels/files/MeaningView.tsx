@@ -1,5 +1,5 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react';
-import { useWords } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { revealRow, useVirtual } from '../../interactions/use-virtual.ts';
 import type { Lit } from './HexView.tsx';
 import type { SpanRow } from './span-rows.ts';
@@ -23,7 +23,7 @@ interface MeaningViewProps {
 
 /** What the bytes mean, as a tree: batch, fields, records, their parts. Only the rows in sight are there. */
 export function MeaningView({ rows, lit, litKey, current, withSizes = false, onHover, onPick, onToggle }: MeaningViewProps) {
-  const words = useWords();
+  const words = usePanelWords();
   const box = useRef<HTMLDivElement>(null);
   const view = useVirtual(box, rows.length, ROW_PX);
   const at = rows.findIndex((row) => row.key === current);

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { codecs } from '../../../host/codecs/loaded-codecs.ts';
 import { decodeFile } from '../../../projection/files/decode-file.ts';
 import type { FileSpan } from '../../../projection/files/span.ts';
-import { en } from '../../i18n/en.ts';
-import { ko } from '../../i18n/ko.ts';
+import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';
+import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
 import { nameOf, reasonText, valueOf } from './span-text.ts';
 
 const SEGMENTS = fileURLToPath(new URL('../../../testing/goldens/segments/', import.meta.url));

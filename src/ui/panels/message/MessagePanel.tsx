@@ -6,7 +6,8 @@ import { tellFact } from '../../../projection/why/tell-why.ts';
 import type { WhyStep } from '../../../projection/why/why-view.ts';
 import { selectMessage, showInFlow } from '../../../playground/show-message.ts';
 import { showView } from '../../../playground/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { useMedia } from '../../interactions/use-media.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
@@ -22,7 +23,7 @@ import { WhyButton } from '../why/WhyButton.tsx';
 
 /** One message, opened: who sent it when, every field, and every byte. */
 export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
-  const words = useWords();
+  const words = usePanelWords();
   const first = useMemo(() => partsOf(opened.spans), [opened.spans]);
   const reading = useLitSpans(opened.spans, first);
   const columns = useMedia('(min-width: 1800px)') ? 16 : 8;
@@ -88,7 +89,7 @@ function partsOf(spans: readonly FileSpan[]): ReadonlySet<string> {
 
 function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const view = usePlayground((state) => state.look.view);
   const { message, requestId, answerId } = opened;
   const { message: text } = words.flow;

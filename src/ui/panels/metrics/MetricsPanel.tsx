@@ -1,11 +1,12 @@
 import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
 import { focusKey, hasNoPicture } from '../../../playground/store/selectors.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { Icon } from '../../components/Icon.tsx';
-import type { Dictionary } from '../../i18n/en.ts';
+import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { consumerName, lookOf, shortName } from './line-looks.ts';
 import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
 
@@ -37,7 +38,7 @@ export function MetricsPanel() {
 }
 
 function Metrics() {
-  const words = useWords();
+  const words = usePanelWords();
   const focus = usePlayground(focusKey);
   const [owner, setOwner] = useState<MetricOwner>('broker');
   const [closed, setClosed] = useState<readonly string[]>([]);
@@ -106,7 +107,7 @@ function useHosts(owner: MetricOwner): readonly string[] {
 interface MetricChartProps {
   readonly metric: Metric;
   readonly hosts: readonly string[];
-  readonly words: Dictionary;
+  readonly words: PanelDictionary;
   readonly timesUs: readonly number[];
   readonly series: Readonly<Record<string, readonly number[]>>;
 }

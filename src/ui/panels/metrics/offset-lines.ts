@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { committedSeries, offsetSeries, positionSeries } from '../../../projection/metrics/jmx.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import type { NamedLine } from '../../charts/LineChart.tsx';
-import type { Dictionary } from '../../i18n/en.ts';
+import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { consumerName, lookOf } from './line-looks.ts';
 
 /** Who reads a partition: consumers, and groups that have committed something of it. */
@@ -39,7 +39,7 @@ export function offsetSeriesNames(key: string | null, readers: Readers): readonl
 
 /** Where everybody stands in one partition. The last stable offset has a line only where it differs from the high watermark. */
 export function offsetLines(
-  words: Dictionary,
+  words: PanelDictionary,
   series: Readonly<Record<string, readonly number[]>>,
   { key, readers }: { readonly key: string | null; readonly readers: Readers },
 ): readonly NamedLine[] {

@@ -2,7 +2,8 @@ import { useEffect, useRef, useState } from 'react';
 import { formattedText } from '../../../projection/znodes/znode-text.ts';
 import type { SessionRow, TransactionRow, TransactionStep, ZnodeRow, ZnodesHead } from '../../../projection/znodes/znodes-view.ts';
 import { playsOn } from '../../../playground/store/selectors.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Pairs } from '../../components/Pairs.tsx';
 import { Stack } from '../../components/Stack.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
@@ -20,7 +21,7 @@ interface ZnodeAboutProps {
 
 /** The chosen znode: what it is for, what it says, who made it, who watches it; and what this server applied last. */
 export function ZnodeAbout({ head, path, row, onChoose }: ZnodeAboutProps) {
-  const words = useWords();
+  const words = usePanelWords();
   const purpose = words.znodes.purposes[purposeOf(path)];
   return (
     <div className="znode-about">
@@ -50,7 +51,7 @@ export function ZnodeAbout({ head, path, row, onChoose }: ZnodeAboutProps) {
 }
 
 function Content({ row }: { readonly row: ZnodeRow }) {
-  const words = useWords();
+  const words = usePanelWords();
   const [isRaw, setRaw] = useState(false);
   const { presence } = row;
   const leaderHas = useLasts(row.leaderHas !== null) ? row.leaderHas : null;
@@ -104,7 +105,7 @@ function useLasts(differs: boolean): boolean {
 }
 
 function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHead }) {
-  const words = useWords();
+  const words = usePanelWords();
   const { fields } = words.znodes;
   const { stat } = row;
   if (stat === null) return null;
@@ -129,14 +130,14 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
 
 /** How long an ephemeral has still to live if its owner is silent from now on. */
 function SessionEnd({ session }: { readonly session: SessionRow }) {
-  const words = useWords();
+  const words = usePanelWords();
   const { expiresUs } = session;
   const seconds = usePlayground((state) => (expiresUs === null ? null : Math.max(0, Math.ceil((expiresUs - state.view.nowUs) / 1_000_000))));
   return <p className="note">{seconds === null ? words.znodes.sessionStays : words.znodes.sessionEnds(clientName(words, session.client), seconds)}</p>;
 }
 
 function Watchers({ row }: { readonly row: ZnodeRow | null }) {
-  const words = useWords();
+  const words = usePanelWords();
   const watchers = row?.watchers ?? [];
   const section = useRef<HTMLElement>(null);
   useTallest(section);
@@ -161,7 +162,7 @@ function Watchers({ row }: { readonly row: ZnodeRow | null }) {
 }
 
 function Transaction({ transaction, onChoose }: { readonly transaction: TransactionRow; readonly onChoose: (path: string) => void }) {
-  const words = useWords();
+  const words = usePanelWords();
   // That the controller's epoch is still its own is checked by each of its writes.
   const steps = transaction.steps.filter((step) => step.type !== 'check');
   return (
@@ -178,7 +179,7 @@ function Transaction({ transaction, onChoose }: { readonly transaction: Transact
 }
 
 function Step({ step, onChoose }: { readonly step: TransactionStep; readonly onChoose: (path: string) => void }) {
-  const { steps } = useWords().znodes;
+  const { steps } = usePanelWords().znodes;
   const text =
     step.type === 'setData'
       ? steps.setData(step.version)

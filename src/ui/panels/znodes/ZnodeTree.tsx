@@ -2,7 +2,8 @@ import { memo, useEffect, useMemo, useRef, useState, type KeyboardEvent } from '
 import { briefText } from '../../../projection/znodes/znode-text.ts';
 import { parentPath, rowAt, treeLines, type TreeLine, type ZnodesView } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow } from '../../../projection/znodes/znodes-view.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
 import { revealRow, useVirtual } from '../../interactions/use-virtual.ts';
@@ -20,7 +21,7 @@ const OPEN_AT_FIRST: ReadonlySet<string> = new Set(['/brokers', '/brokers/ids', 
 
 /** Only lines in sight are rendered, and they are reckoned anew only when znodes come or go. */
 export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
-  const words = useWords();
+  const words = usePanelWords();
   const box = useRef<HTMLDivElement>(null);
   const rowHeight = useMedia('(max-width: 899px)') ? PHONE_ROW : ROW;
   const [open, setOpen] = useState(() => withAncestors(OPEN_AT_FIRST, chosen));
@@ -105,7 +106,7 @@ interface LineProps {
 
 const Line = memo(
   function Line({ line, row, isChosen, top, height, onPress }: LineProps) {
-    const words = useWords();
+    const words = usePanelWords();
     const changedAtUs = row?.changedAtUs ?? null;
     const isFresh = usePlayground((state) => changedAtUs !== null && state.view.nowUs - changedAtUs < FRESH_US);
     if (row === null) return null;

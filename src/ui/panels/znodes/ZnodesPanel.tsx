@@ -3,8 +3,9 @@ import { rowAt } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodesHead } from '../../../projection/znodes/znodes-view.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
 import { focusPartition } from '../../../playground/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
-import type { Dictionary } from '../../i18n/en.ts';
+import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePanelWords } from '../../app/use-panel-words.ts';
+import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { zxidText } from './znode-words.ts';
 import { ZnodeAbout } from './ZnodeAbout.tsx';
 import { ZnodeTree } from './ZnodeTree.tsx';
@@ -12,7 +13,7 @@ import { ZnodeTree } from './ZnodeTree.tsx';
 /** ZooKeeper's tree as one of its servers has it. Only while this is on the page does anybody look at it. */
 export function ZnodesPanel() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const host = usePlayground((state) => state.look.znodes.host ?? firstToAsk(state.view.ensemble.servers));
   const chosen = usePlayground((state) => state.look.znodes.path);
   const partition = usePlayground(focusPartition);
@@ -50,7 +51,7 @@ function firstToAsk(servers: readonly { readonly host: string; readonly process:
 
 function ServerPicks({ host }: { readonly host: string | null }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = usePanelWords();
   const servers = usePlayground((state) => state.view.ensemble.servers);
   return (
     <div className="seg znode-servers" role="radiogroup" aria-label={words.znodes.servers}>
@@ -73,7 +74,7 @@ function ServerPicks({ host }: { readonly host: string | null }) {
 
 /** How far this server is, beside the one that leads. */
 function Level({ head }: { readonly head: ZnodesHead }) {
-  const words = useWords();
+  const words = usePanelWords();
   const { text, isStale } = levelOf(words, head);
   return (
     <p className={isStale ? 'znode-level stale' : 'znode-level'}>
@@ -85,7 +86,7 @@ function Level({ head }: { readonly head: ZnodesHead }) {
   );
 }
 
-function levelOf({ znodes }: Dictionary, { host, leader, isServing, lastZxid }: ZnodesHead): { readonly text: string; readonly isStale: boolean } {
+function levelOf({ znodes }: PanelDictionary, { host, leader, isServing, lastZxid }: ZnodesHead): { readonly text: string; readonly isStale: boolean } {
   if (!isServing) return { text: znodes.notServing, isStale: true };
   if (leader === null) return { text: znodes.noLeader, isStale: true };
   if (leader.host === host) return { text: znodes.leads, isStale: false };

@@ -6,8 +6,8 @@ import { committedTree } from '../../../projection/truth.ts';
 import { briefText, formattedText } from '../../../projection/znodes/znode-text.ts';
 import { PARTITION_CHART, REPLICA_CHART } from '../../../projection/controller/controller-view.ts';
 import { layoutChart } from '../../layout/chart-layout.ts';
-import { en } from '../../i18n/en.ts';
-import { ko } from '../../i18n/ko.ts';
+import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';
+import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
 import { purposeOf } from './znode-purpose.ts';
 
 describe('a znode', () => {

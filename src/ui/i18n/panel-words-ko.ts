@@ -1,0 +1,17 @@
+import { clientsKo } from './clients-ko.ts';
+import { configsKo } from './configs-ko.ts';
+import { controllerKo } from './controller-ko.ts';
+import { fieldsKo } from './fields-ko.ts';
+import { metricsKo } from './metrics-ko.ts';
+import { znodesKo } from './znodes-ko.ts';
+import type { PanelWords } from './panel-words-en.ts';
+
+/** The same in Korean. */
+export const panelWordsKo: PanelWords = {
+  clients: clientsKo,
+  configs: configsKo,
+  controller: controllerKo,
+  fields: fieldsKo,
+  metrics: metricsKo,
+  znodes: znodesKo,
+};
