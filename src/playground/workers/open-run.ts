@@ -65,10 +65,48 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, h
   });
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
   const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
-  const { replayed, seated } = await bootRun(live, plan, { movingToMemory: () => moving, replayed: () => events.drawn() });
+  // The run is open halfway through its boot: once it is replayed, drawn and written down, and before the machines start.
+  const halfway = awaited<OpenedRun>();
+  const prepare = async (replayed: OpenedRun): Promise<void> => {
+    await Promise.all([events.drawn(), writeDown(keeping, plan, replayed)]);
+    halfway.resolve(replayed);
+  };
+  const seated = bootRun(conductor, plan, { prepare, movingToMemory: () => moving });
+  seated.catch(halfway.reject);
+  const replayed = await halfway.promise;
   branches.open.commands.splice(0, Infinity, ...replayed.commands);
   live.openingUs = null;
   return { live, hash: replayed.hash, resumed: plan.runId !== null, passedOver: withoutIssued(plan.commands, replayed.commands), seated };
+}
+
+interface Boot {
+  /** Comes between the replay and the start of the machines. */
+  readonly prepare: (replayed: OpenedRun) => Promise<void>;
+  readonly movingToMemory: () => Promise<void> | null;
+}
+
+/** Resolves when every machine runs. When only storage fails on the way, they run in memory. */
+async function bootRun(conductor: Conductor, { given, commands, atUs, open }: Plan, { prepare, movingToMemory }: Boot): Promise<void> {
+  try {
+    await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, prepare);
+  } catch (error) {
+    if (movingToMemory() === null) throw error;
+  }
+  await movingToMemory();
+}
+
+async function writeDown({ journal }: Keeping, plan: Plan, replayed: OpenedRun): Promise<void> {
+  await journal.appendCommands(replayed.commands.slice(plan.journalled));
+  // A run that is reloaded, or left for a branch, before any machine has its disk has come this far all the same.
+  if (plan.runId === null) await journal.mark({ atUs: plan.atUs, flushSequences: {} });
+}
+
+/** `Promise.withResolvers`, which Node 20 has not. */
+function awaited<T>(): { readonly promise: Promise<T>; readonly resolve: (value: T) => void; readonly reject: (error: unknown) => void } {
+  let resolve: (value: T) => void = () => undefined;
+  let reject: (error: unknown) => void = () => undefined;
+  const promise = new Promise<T>((...settle) => ([resolve, reject] = settle));
+  return { promise, resolve, reject };
 }
 
 /** Those that were given and not issued; the replay keeps their order. */
@@ -79,37 +117,6 @@ function withoutIssued(given: readonly SharedCommand[], issued: readonly SharedC
     if (other?.atUs !== atUs || JSON.stringify(other.command) !== JSON.stringify(command)) return true;
     next++;
     return false;
-  });
-}
-
-interface BootWaits {
-  readonly movingToMemory: () => Promise<void> | null;
-  readonly replayed: OpenEvents['drawn'];
-}
-
-/** Resolves once the run is replayed and written down. When only storage fails, then or while the machines boot, it goes on in memory. */
-function bootRun({ conductor, keeping }: Live, plan: Plan, waits: BootWaits): Promise<{ readonly replayed: OpenedRun; readonly seated: Promise<void> }> {
-  const { given, commands, atUs, open } = plan;
-  const writeDown = async (replayed: OpenedRun): Promise<void> => {
-    await keeping.journal.appendCommands(replayed.commands.slice(plan.journalled));
-    // A run that is reloaded, or left for a branch, before any machine has its disk has come this far all the same.
-    if (plan.runId === null) await keeping.journal.mark({ atUs, flushSequences: {} });
-  };
-  return new Promise((resolve, reject) => {
-    const prepare = async (replayed: OpenedRun): Promise<void> => {
-      await Promise.all([waits.replayed(), writeDown(replayed)]);
-      resolve({ replayed, seated });
-    };
-    const boot = async (): Promise<void> => {
-      try {
-        await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, prepare);
-      } catch (error) {
-        if (waits.movingToMemory() === null) throw error;
-      }
-      await waits.movingToMemory();
-    };
-    const seated = boot();
-    seated.catch(reject);
   });
 }
 
