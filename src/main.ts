@@ -1,3 +1,4 @@
+import { FIRST_SCENARIO } from './playground/scenarios/first-scenario.ts';
 import { pageWorkers } from './playground/workers/page-workers.ts';
 import { mayHaveRun } from './ui/app/kept-run.ts';
 import { readPreferences, showPreferences } from './ui/app/preferences.ts';
@@ -6,7 +7,7 @@ import { readPreferences, showPreferences } from './ui/app/preferences.ts';
 const STILL = ['handout', 'gallery', 'fixture'];
 
 /** The run that a first visit begins with. */
-const FIRST_VISIT = '#/1/first-look';
+const FIRST_VISIT = `#/1/${FIRST_SCENARIO}`;
 
 const { search, hash } = window.location;
 const preferences = readPreferences(search);
