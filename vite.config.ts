@@ -9,7 +9,11 @@ import { testProjects } from './src/testing/test-projects.ts';
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
 
 /** What `main.ts` shares with the page, and needs before that is there. */
-const EARLY = { name: 'early', test: /src\/ui\/app\/(preferences|kept-run)\.ts$|scenarios\/first-scenario\.ts$|vite\/preload-helper/, priority: 2 };
+const EARLY = {
+  name: 'early',
+  test: /src\/ui\/app\/(preferences|kept-run)\.ts$|\/(first-scenario|worker-port|not-started)\.ts$|vite\/preload-helper/,
+  priority: 2,
+};
 
 /** What the first picture needs comes in one file: a browser fetches six at a time, and they would be sixty. The words of each language need `bytes.ts`. */
 const FIRST = { name: 'first', test: /src\/(open-page\.tsx|engine\/kernel\/bytes\.ts)$/, includeDependenciesRecursively: true, priority: 1 };
