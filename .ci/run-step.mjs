@@ -9,17 +9,24 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '..');
  * Runs a program of the project with its output shown, and gives its exit status (1 when it could not be started).
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ env?: Record<string, string>, shell?: boolean }} [options]
+ * @param {{ env?: Record<string, string>, shell?: boolean, output?: Buffer[] }} [options] `output` collects what it prints, in place of showing it.
  * @returns {Promise<number>}
  */
 export function run(command, args, options = {}) {
   return new Promise((resolve) => {
-    const child = spawn(command, args, { cwd: root, stdio: 'inherit', env: { ...process.env, ...options.env }, shell: options.shell ?? false });
+    const { output, env, shell = false } = options;
+    const child = spawn(command, args, {
+      cwd: root,
+      stdio: output === undefined ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+      env: { ...process.env, ...env },
+      shell,
+    });
+    for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output?.push(chunk));
     child.on('error', (error) => {
       console.error(`${command}: ${error.message}`);
       resolve(1);
     });
-    child.on('exit', (code) => resolve(code ?? 1));
+    child.on(output === undefined ? 'exit' : 'close', (code) => resolve(code ?? 1));
   });
 }
 
@@ -27,7 +34,7 @@ export function run(command, args, options = {}) {
  * Runs a JavaScript file of an installed package with this Node, which needs no shell on any system.
  * @param {string} file Path inside node_modules.
  * @param {readonly string[]} args
- * @param {{ env?: Record<string, string> }} [options]
+ * @param {{ env?: Record<string, string>, output?: Buffer[] }} [options]
  */
 export function runPackage(file, args, options = {}) {
   return run(process.execPath, [join(root, 'node_modules', file), ...args], options);

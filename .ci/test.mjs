@@ -17,11 +17,13 @@ const startedMs = Date.now();
 
 const prepared = (await step('packages', setup)) && (await step('generated code', generate));
 if (prepared) {
-  await step('types', () => runPackage(programs.tsc, ['-p', 'tsconfig.json']));
-  await step('types of the engine alone', () => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json']));
-  await step('lint', () => runPackage(programs.oxlint, ['--type-aware', '--deny-warnings']));
-  await step('format', () => runPackage(programs.prettier, ['--check', '--log-level', 'warn', '.']));
-  await step('imports', () => run(process.execPath, [join(root, '.ci/check-imports.mjs')]));
+  await twoAtATime([
+    ['types', (output) => runPackage(programs.tsc, ['-p', 'tsconfig.json'], { output })],
+    ['format', (output) => runPackage(programs.prettier, ['--check', '--log-level', 'warn', '.'], { output })],
+    ['lint', (output) => runPackage(programs.oxlint, ['--type-aware', '--deny-warnings'], { output })],
+    ['imports', (output) => run(process.execPath, [join(root, '.ci/check-imports.mjs')], { output })],
+    ['types of the engine alone', (output) => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json'], { output })],
+  ]);
   await tests('unit tests', unitTests);
   if (await step('build', () => runPackage(programs.vite, ['build']))) {
     await step('size of the first scripts', () => run(process.execPath, [join(root, '.ci/check-size.mjs')]));
@@ -44,6 +46,26 @@ async function step(name, work) {
   const passed = (await work()) === 0;
   count(name, { passed: passed ? 1 : 0, failed: passed ? 0 : 1, skipped: 0 });
   return passed;
+}
+
+/**
+ * Steps that only read, and mostly keep one core busy; the longest first. What each printed is shown in one piece when it has ended.
+ * @param {[name: string, work: (output: Buffer[]) => Promise<number>][]} waiting
+ */
+async function twoAtATime(waiting) {
+  const takeTurns = async () => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const [name, work] = next;
+      /** @type {Buffer[]} */
+      const output = [];
+      const status = await work(output);
+      await step(name, () => {
+        process.stdout.write(Buffer.concat(output));
+        return Promise.resolve(status);
+      });
+    }
+  };
+  await Promise.all([takeTurns(), takeTurns()]);
 }
 
 /**
