@@ -10,8 +10,8 @@ const ISOLATED = [
 ];
 
 /** Those that play hours of virtual time, and the modules through which they do. */
-const LONG = ['src/testing/seeds-*.test.ts', 'src/playground/lessons/course/*/*.test.ts'];
-const PLAYERS = /\/(play-seed|check-lesson)\.ts$/;
+const LONG = ['src/testing/{seeds-*,host-runs}.test.ts', 'src/playground/lessons/course/*/*.test.ts'];
+const PLAYERS = /\/(play-seed|check-lesson|host-runs)\.ts$/;
 
 /** The unit tests, by how they are run. Loading the engine takes longer than most of them do, so they share it where they can. A project does not inherit `--mode`. */
 export function testProjects(mode: string): TestProjectConfiguration[] {

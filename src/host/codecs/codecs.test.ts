@@ -69,7 +69,8 @@ describe.each(NAMES)('%s', (name) => {
 test('[R5] [R8] lz4 gives back what it was given at every level', () => {
   fc.assert(
     fc.property(contents, fc.integer({ min: 1, max: 17 }), (bytes, level) => {
-      expect(codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MOST)).toEqual(bytes);
+      const opened = codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MOST);
+      return opened !== null && bytesEqual(opened, bytes);
     }),
     { numRuns: 300 },
   );
