@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { startPageServer } from './page-server.ts';
-import { openMoment, runs } from './reader.ts';
+import { openMoment, runs, setSpeed } from './reader.ts';
 
 /** What a browser can do to the page: no storage, storage that fills up, another tab; and a mistake of our own in a Worker. */
 
@@ -84,6 +84,8 @@ test('storage that fills up in mid-run: said, and the run goes on in memory wher
     await saysMemory(page, 'the browser has no room left');
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
     expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
+    // Nothing is committed until the dead broker has left the ISR.
+    await setSpeed(page, 10);
     await goesOn(page);
   });
 });
@@ -95,6 +97,7 @@ test('a list of runs that is full: a command is kept all the same, in memory', a
     await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
     await page.getByRole('menuitem', { name: /^Kill/ }).click();
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    await setSpeed(page, 10);
     await goesOn(page);
   });
 });

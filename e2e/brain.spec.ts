@@ -1,11 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { choose, lens, openPage, openPanel } from './reader.ts';
+import { choose, lens, openPage, openPanel, setSpeed } from './reader.ts';
 
 /** ZooKeeper, the controller and what an operator asks of them, by the page alone. */
-
-async function speed(page: Page, label: string): Promise<void> {
-  await page.getByRole('combobox').first().selectOption({ label });
-}
 
 async function ask(page: Page, action: RegExp): Promise<void> {
   await page.getByRole('button', { name: 'Menu of orders-0' }).click();
@@ -21,7 +17,7 @@ test('the Znodes panel shows a broker’s ephemeral vanish with its session, and
   const panel = page.getByRole('tabpanel');
   await expect(panel.getByText(/Broker 1, session 0x[0-9a-f]{16}/)).toBeVisible();
   await choose(page, 'Menu of Broker 1', /^Kill/);
-  await speed(page, '5×');
+  await setSpeed(page, 5);
   await expect(registration).toBeHidden({ timeout: 60_000 });
   await expect(panel.getByText('/brokers/ids/1 does not exist.')).toBeVisible();
   await expect(panel.getByText(/session expired/).first()).toBeVisible();
@@ -32,6 +28,7 @@ test('the Znodes panel shows a broker’s ephemeral vanish with its session, and
 test('replicas are moved from the menu of a partition: the lens tells the epochs it takes, and another leads', async ({ page }) => {
   test.setTimeout(120_000);
   await openPage(page);
+  await setSpeed(page, 5);
   await ask(page, /^Move its replicas/);
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('checkbox', { name: /Broker 1/ }).click();
@@ -45,7 +42,7 @@ test('replicas are moved from the menu of a partition: the lens tells the epochs
 test('a topic with replicas on a dead broker waits to be deleted, says for whom, and is gone when that one is back', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
-  await speed(page, '5×');
+  await setSpeed(page, 5);
   await choose(page, 'Menu of Broker 3', /^Kill/);
   await expect.poll(async () => (await lens(page)).isr, { timeout: 60_000 }).toBe('1 2');
   await ask(page, /^Delete the topic/);
@@ -60,6 +57,7 @@ test('a topic with replicas on a dead broker waits to be deleted, says for whom,
 test('a move that waits for a frozen broker is taken back: the replicas are those that they were', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
+  await setSpeed(page, 5);
   await page.getByRole('button', { name: 'Add a broker' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
@@ -69,6 +67,7 @@ test('a move that waits for a frozen broker is taken back: the replicas are thos
   await page.keyboard.press('Escape');
   // No time passes from here until the move is asked for, so ZooKeeper does not miss the broker yet.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await setSpeed(page, 2);
   await choose(page, 'Menu of Broker 4', /^Pause/);
   await ask(page, /^Move its replicas/);
   await pick(3).click();

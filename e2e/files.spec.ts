@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Download, type Page, type TestInfo } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { choose, openMoment, openPage } from './reader.ts';
+import { choose, openMoment, openPage, setSpeed } from './reader.ts';
 
 /** A person opens a broker's log directory: bytes and meaning, what is not on the device yet, files in and out, and what time and faults do to them. */
 
@@ -16,7 +16,6 @@ async function openFiles(page: Page, moment = 'first-look?t=24s'): Promise<void>
   await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
 }
 
-const speed = async (page: Page, label: string): Promise<void> => void (await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label }));
 const meaning = (page: Page): ReturnType<Page['locator']> => page.getByRole('tree', { name: 'Meaning' });
 const field = (page: Page, label: string): ReturnType<Page['locator']> => meaning(page).getByRole('treeitem', { name: label }).first();
 
@@ -119,9 +118,9 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await page.waitForFunction(() => document.querySelector('.file-pages .page-strip.flushing') !== null, null, { polling: 'raf', timeout: 90_000 });
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(lately.getByText(/what it wrote stays in the page cache/)).toBeVisible();
-  await speed(page, '5×');
+  await setSpeed(page, 5);
   await expect(pages.getByText(/neither a kill nor a power cut/)).toBeVisible({ timeout: 60_000 });
-  await speed(page, '1×');
+  await setSpeed(page, 1);
   await page.getByRole('button', { name: 'Power off', exact: true }).click();
   await expect(lately.getByText(/lost power/)).toBeVisible();
   await page.locator('.hex-cells [data-at="70"]').click();
@@ -217,7 +216,7 @@ test('by a topic’s settings segments are rolled, age out and are cleaned: seen
     await dialog.getByRole('button', { name: 'Apply' }).click();
     await expect(dialog).toBeHidden({ timeout: 60_000 });
   };
-  await speed(page, '10×');
+  await setSpeed(page, 10);
   await apply({ 'segment.bytes': '400', 'retention.ms': '8000' });
   await choose(page, 'Menu of Broker 1', /^Files/);
   const lately = page.locator('.disk-events');
@@ -231,7 +230,7 @@ test('by a topic’s settings segments are rolled, age out and are cleaned: seen
 
 test('a full disk is on its broker’s card with what it means, and its files are marked, not gone', async ({ page }) => {
   await openPage(page);
-  await speed(page, '5×');
+  await setSpeed(page, 5);
   await choose(page, 'Menu of Broker 1', /^Disk/, /^Fill the disk/);
   const stage = page.getByRole('group', { name: 'Cluster' });
   await expect(stage.getByText('disk full')).toBeVisible();

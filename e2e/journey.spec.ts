@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { choose, expectAllInvariantsHold, lens, openPage, playhead, sharedLink } from './reader.ts';
+import { choose, expectAllInvariantsHold, lens, openPage, playhead, setSpeed, sharedLink } from './reader.ts';
 
 /** A person's first minutes: water rises, the leader is killed, another leads, the tab is reloaded, the link is shared. */
 
@@ -51,7 +51,7 @@ test('the leader is killed: its session expires, the next in sync leads with a h
 }) => {
   test.setTimeout(240_000);
   await openPage(page);
-  await page.getByRole('combobox').selectOption({ label: '2×' });
+  await setSpeed(page, 5);
   await choose(page, 'Menu of Broker 1', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
   await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
@@ -79,7 +79,7 @@ test('the leader is killed: its session expires, the next in sync leads with a h
   await page.getByRole('button', { name: 'Play' }).click();
   await page.reload();
   await expect(page.getByRole('button', { name: /^Broker 1, (starting|running)/ })).toBeVisible({ timeout: 60_000 });
-  await page.getByRole('combobox').selectOption({ label: '10×' });
+  await setSpeed(page, 10);
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
   await expect.poll(async () => (await lens(page)).isr.split(' ').length, { timeout: 90_000 }).toBe(3);
   const recovered = await lens(page);
@@ -89,6 +89,7 @@ test('the leader is killed: its session expires, the next in sync leads with a h
 test('while the run is paused, what is done to the cluster is seen at once, and a dialog plays on to its answer', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Pause' }).click();
+  await setSpeed(page, 10);
   await choose(page, 'Menu of Broker 1', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
   await expect(page.getByRole('status', { name: 'Narrator' })).toHaveText(/Broker 1 was killed/);

@@ -4,7 +4,7 @@ import { whatABrokerRemembers } from '../src/playground/lessons/course/crashes/w
 import { twoReplicas } from '../src/playground/lessons/course/replicas/two-replicas.ts';
 import { packJson } from '../src/playground/sharing/packed-link.ts';
 import { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
-import { choose, toPrediction } from './reader.ts';
+import { choose, setSpeed, toPrediction } from './reader.ts';
 
 /** Lessons, played as a person plays them. */
 
@@ -39,6 +39,7 @@ test('a lesson from the map: predict, cut a cable, see what came of it; what was
   await run.click();
   await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
+  await setSpeed(page, 5);
   await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
   await expect(panel(page).getByRole('definition')).toHaveText([/^Nothing until broker 3/, /^Nothing at first, then everything/]);
   // It stands still at the moment of which the texts speak.
@@ -63,6 +64,7 @@ test('a class gets a link with a seed of its own; a broker is killed and started
   await choose(page, '브로커 1 메뉴', /강제 종료|kill/i);
   await expect(lesson.locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
   await page.getByRole('button', { name: '브로커 1 시작' }).click();
+  await setSpeed(page, 5);
   await expect(lesson.getByText('예측한 대로입니다')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('ArrowRight');
   await lesson.getByRole('button', { name: twoReplicas.title.ko }).click();
@@ -87,6 +89,7 @@ test('hints in three grades, the last of which does it; a reload forgets nothing
   await page.reload();
   await expect(panel(page).getByRole('button', { name: 'Back to the start' })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
+  await setSpeed(page, 5);
   // The reload was no power cut for it: the lesson ends as it would have.
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/tab was reloaded/i)).toHaveCount(0);
@@ -113,6 +116,7 @@ test('a teacher opens a lesson of their own by its link, gets through it by keys
   await page.keyboard.press('ArrowRight');
   await expect(panel(page).getByText('Your turn')).toBeVisible();
   await page.keyboard.press('ArrowRight');
+  await setSpeed(page, 5);
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
   await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/b1 is started/, /start/]);

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { byPalette, choose, expectAllInvariantsHold, lens, openMoment, openPage } from './reader.ts';
+import { byPalette, choose, expectAllInvariantsHold, lens, openMoment, openPage, setSpeed } from './reader.ts';
 
 /** What an operator does to the cluster, by the page alone: it grows while it runs, loses ZooKeeper's majority, loses cables. */
 
@@ -7,13 +7,10 @@ async function isrSize(page: Page): Promise<number> {
   return (await lens(page)).isr.split(' ').filter((id) => id !== '').length;
 }
 
-async function speed(page: Page, label: string): Promise<void> {
-  await page.getByRole('combobox').first().selectOption({ label });
-}
-
 test('the cluster grows while it runs: a broker, a topic on it, a producer and a consumer of that topic', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
+  await setSpeed(page, 5);
   // However a dialog is left, the focus is on its opener again.
   const opener = page.getByRole('button', { name: 'Add a broker' });
   const button = (name: string) => () => page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
@@ -46,7 +43,6 @@ test('the cluster grows while it runs: a broker, a topic on it, a producer and a
   await dialog.getByRole('combobox', { name: 'Topic' }).selectOption('payments');
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
   await expect(page.getByRole('button', { name: 'consumer consumer-2' })).toBeVisible();
-  await speed(page, '2×');
   await page
     .getByRole('button', { name: /^payments-0: .*Press to look at it/ })
     .first()
@@ -58,13 +54,14 @@ test('the cluster grows while it runs: a broker, a topic on it, a producer and a
 test('without a majority of ZooKeeper no leader can be elected; with it again, one is', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
-  await speed(page, '5×');
+  await setSpeed(page, 5);
   for (const server of ['zk1', 'zk2']) {
     await page.getByRole('button', { name: new RegExp(`^${server},`) }).click();
     await page.getByRole('menuitem', { name: /^Kill/ }).click();
     await expect(page.getByRole('button', { name: new RegExp(`^${server}, killed`) })).toBeVisible();
   }
   await choose(page, 'Menu of Broker 1', /^Kill/);
+  await setSpeed(page, 10);
   await expect(
     page
       .locator('svg text')
@@ -84,7 +81,7 @@ test('without a majority of ZooKeeper no leader can be elected; with it again, o
 test('a follower whose cables are cut falls out of the ISR, and comes back when they are healed', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
-  await speed(page, '5×');
+  await setSpeed(page, 5);
   const cable = page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ });
   await cable.press('Enter');
   await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');

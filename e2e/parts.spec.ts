@@ -21,13 +21,23 @@ function shifts(page: Page): Promise<string[]> {
   );
 }
 
-for (const language of ['en', 'ko'])
-  test(`from the first picture on nothing moves that nobody touched (${language})`, async ({ page }) => {
-    await page.goto(`/?lang=${language}`);
-    await hasMachines(page);
-    await page.waitForTimeout(6000);
-    expect(await shifts(page)).toEqual([]);
-  });
+/** Two readers, each with a browser of their own, where a test mostly waits for the clock on the wall. */
+const sideBySide = test.extend<{ pages: readonly [Page, Page] }>({
+  pages: async ({ page, browser }, run) => {
+    const elsewhere = await browser.newContext();
+    await run([page, await elsewhere.newPage()]);
+    await elsewhere.close();
+  },
+});
+
+sideBySide('from the first picture on nothing moves that nobody touched, in either language', async ({ pages: [english, korean] }) => {
+  await english.goto('/?lang=en');
+  await hasMachines(english);
+  await korean.goto('/?lang=ko');
+  await hasMachines(korean);
+  await korean.waitForTimeout(6000);
+  expect(await Promise.all([shifts(english), shifts(korean)])).toEqual([[], []]);
+});
 
 for (const panel of ['lens', 'clients', 'metrics', 'flow'])
   test(`nothing jumps while a link to the panel ${panel} opens and plays`, async ({ page }) => {
@@ -52,21 +62,18 @@ const STORIES = {
   'transactions begin and end': { link: 'transactions?t=22s', untilS: 62 },
 } as const;
 
-const WATCHED: readonly (readonly [story: keyof typeof STORIES, size: keyof typeof SIZES, speed: 1 | 10, looks: readonly string[]])[] = [
+const WATCHED: readonly (readonly [story: keyof typeof STORIES, size: keyof typeof SIZES, looks: readonly string[]])[] = [
   [
     'the leader dies and returns',
     'desk',
-    10,
     ['view=flow', 'panel=events', 'panel=znodes', 'panel=clients', 'panel=metrics', 'panel=details&select=b1', 'file=b1:orders-0/00000000000000000000.log'],
   ],
-  ['the leader dies and returns', 'phone', 10, ['focus=orders-0', 'panel=lens', 'panel=events', 'panel=controller', 'view=flow']],
-  ['the cluster starts', 'desk', 10, ['panel=znodes']],
-  ['the controller is killed', 'desk', 1, ['panel=events']],
-  ['the controller is killed', 'phone', 1, ['panel=znodes']],
-  ['a controller becomes a zombie', 'desk', 10, ['panel=controller', 'panel=states']],
-  ['a replica moves', 'desk', 10, ['panel=lens']],
-  ['consumers come and go', 'desk', 10, ['panel=clients&client=group:billing']],
-  ['transactions begin and end', 'desk', 10, ['panel=clients']],
+  ['the leader dies and returns', 'phone', ['focus=orders-0', 'panel=lens', 'panel=events', 'panel=controller', 'view=flow']],
+  ['the cluster starts', 'desk', ['panel=znodes']],
+  ['a controller becomes a zombie', 'desk', ['panel=controller', 'panel=states']],
+  ['a replica moves', 'desk', ['panel=lens']],
+  ['consumers come and go', 'desk', ['panel=clients&client=group:billing']],
+  ['transactions begin and end', 'desk', ['panel=clients']],
 ];
 
 /** So long after a press, also of a key, a browser excuses what moves: at 10× five seconds of the story. */
@@ -94,20 +101,35 @@ function overlapping(page: Page): Promise<(string | null)[]> {
     );
 }
 
-for (const [story, size, speed, looks] of WATCHED)
+async function openStory(page: Page, story: keyof typeof STORIES, size: keyof typeof SIZES, look: string): Promise<void> {
+  await page.setViewportSize(SIZES[size]);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openMoment(page, `${STORIES[story].link}&${look}`);
+}
+
+async function playsWithoutJumps(page: Page, story: keyof typeof STORIES, speed: 1 | 10): Promise<void> {
+  const speeds = page.locator('.speed select');
+  if (speed === 10) await speeds.press('End');
+  await expect(speeds).toHaveValue(String(speed));
+  await playUntil(page, STORIES[story].untilS);
+  expect(await shifts(page)).toEqual([]);
+  await page.locator('.transport .play').click();
+  await expect.poll(() => overlapping(page)).toEqual([]);
+}
+
+for (const [story, size, looks] of WATCHED)
   for (const look of looks)
-    test(`nothing jumps while ${story} (${size}, ${speed}×, ${look})`, async ({ page }) => {
-      await page.setViewportSize(SIZES[size]);
-      await page.emulateMedia({ reducedMotion: 'no-preference' });
-      await openMoment(page, `${STORIES[story].link}&${look}`);
-      const speeds = page.locator('.speed select');
-      if (speed === 10) await speeds.press('End');
-      await expect(speeds).toHaveValue(String(speed));
-      await playUntil(page, STORIES[story].untilS);
-      expect(await shifts(page)).toEqual([]);
-      await page.locator('.transport .play').click();
-      await expect.poll(() => overlapping(page)).toEqual([]);
+    test(`nothing jumps while ${story} (${size}, 10×, ${look})`, async ({ page }) => {
+      await openStory(page, story, size, look);
+      await playsWithoutJumps(page, story, 10);
     });
+
+sideBySide('nothing jumps while the controller is killed (1×; desk, panel=events; phone, panel=znodes)', async ({ pages: [desk, phone] }) => {
+  const story = 'the controller is killed';
+  await openStory(desk, story, 'desk', 'panel=events');
+  await openStory(phone, story, 'phone', 'panel=znodes');
+  await Promise.all([playsWithoutJumps(desk, story, 1), playsWithoutJumps(phone, story, 1)]);
+});
 
 test('a line of the log that the reader has scrolled to stays where it is while new ones come', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 640 });

@@ -25,7 +25,8 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
 
 /** Every machine runs in its Worker. The cluster is seen, and plays, before that, and a command waits. */
 export async function hasMachines(page: Page): Promise<void> {
-  await expect(page.locator('.transport[data-host=workers] .play')).toBeEnabled({ timeout: 60_000 });
+  // A locator would look only twice a second, and nearly every test waits here.
+  await page.waitForFunction(() => document.querySelector('.transport[data-host=workers] .play:enabled') !== null, null, { polling: 25, timeout: 60_000 });
 }
 
 export async function runs(page: Page): Promise<void> {
@@ -59,6 +60,11 @@ export async function isChecked(page: Page): Promise<void> {
 /** Says the moment that is shown: `00:24.000`. */
 export function playhead(page: Page): Locator {
   return page.locator('.playhead');
+}
+
+/** For a test that waits for virtual seconds to pass, and for what stays true after them. */
+export async function setSpeed(page: Page, speed: 1 | 2 | 5 | 10): Promise<void> {
+  await page.locator('.speed select').selectOption(String(speed));
 }
 
 /** Does the first action that the palette finds for some words. */

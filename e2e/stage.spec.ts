@@ -1,7 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { firstLook } from '../src/playground/scenarios/first-look.ts';
 import { encodeLink } from '../src/playground/sharing/link.ts';
-import { lens, openMoment } from './reader.ts';
+import { lens, openMoment, setSpeed } from './reader.ts';
 
 /** The stage by hand: dragging, zooming, the small map; and that nothing on it overlaps, as the browser draws it. */
 
@@ -87,6 +87,7 @@ test('a partition that is dragged to a new broker is reassigned by Kafka', async
   await hold(page, replica, broker(page, 4));
   await expect(page.getByText('Move orders-0 from Broker 3 to Broker 4')).toBeVisible();
   await page.mouse.up();
+  await setSpeed(page, 10);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(async () => (await lens(page)).isr, { timeout: 90_000 }).toBe('1 2 4');
 });

@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { playhead, runs } from './reader.ts';
+import { playhead, runs, setSpeed } from './reader.ts';
 import type * as StoragePage from './storage-page.ts';
 
 /** Storage in a real browser: the rules of the port, a page that goes away in the middle of writing, and two tabs. */
@@ -107,5 +107,6 @@ test('a disk that the browser deleted between two visits is written anew, and th
   expect(deleted).toBe(1);
   await page.goto('/');
   await expect(page.getByText('The browser had deleted disks of this run.')).toBeVisible({ timeout: 60_000 });
+  await setSpeed(page, 10);
   await page.getByRole('button', { name: /^Broker 1, running/ }).waitFor({ timeout: 60_000 });
 });
