@@ -70,7 +70,7 @@ test('[R5] [R8] lz4 gives back what it was given at every level', () => {
   fc.assert(
     fc.property(contents, fc.integer({ min: 1, max: 17 }), (bytes, level) => {
       const opened = codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MOST);
-      return opened !== null && bytesEqual(opened, bytes);
+      expect(opened !== null && bytesEqual(opened, bytes)).toBe(true);
     }),
     { numRuns: 300 },
   );
