@@ -12,7 +12,10 @@ const LIMIT_KB = 250;
 const assets = join(resolve(process.argv[2] ?? join(root, 'dist')), 'assets');
 const names = readdirSync(assets).filter((name) => name.endsWith('.js'));
 const sizes = ['en', 'ko'].map((language) => sizeOf([named('index'), named('open-page'), named(language)], language));
-process.exitCode = sizes.every((sizeKB) => sizeKB <= LIMIT_KB) ? 0 : 1;
+// `main.ts` starts the Workers while the page's own script is still being read.
+const waits = new RegExp(`(?:from|import)\\s*["'\`]\\./${named('first')}`).test(readFileSync(join(assets, named('index')), 'utf8'));
+if (waits) console.error('main.ts waits for the script of the page: what they share belongs in EARLY of vite.config.ts');
+process.exitCode = !waits && sizes.every((sizeKB) => sizeKB <= LIMIT_KB) ? 0 : 1;
 
 /** @param {string} part */
 function named(part) {
