@@ -9,21 +9,14 @@ import { byPalette, choose, DIALOGS_OF_THINGS, openFilledPanel, openMoment, open
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const PANELS = ['Lens', 'Events', 'Clients', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States', 'Files'] as const;
 
-/**
- * What is serious or worse in a part of the page, each with the elements that have it. A machine on the stage and a line of a tree are named in one sentence instead
- * of by all the figures drawn in them, so those need not hold each text that stands there.
- */
+/** What is serious or worse in a part of the page, each with the elements that have it. */
 async function findings(page: Page, part: string): Promise<readonly string[]> {
   return page.evaluate(async (selector) => {
     const { axe: tool } = window as unknown as { axe: typeof axe };
     const found = await tool.run(selector, { resultTypes: ['violations'] });
     return found.violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-      .flatMap(({ id, nodes }) =>
-        nodes
-          .filter(({ html }) => id !== 'label-content-name-mismatch' || !/^<g |role="treeitem"/.test(html))
-          .map((node) => `${id}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ''}`),
-      );
+      .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ''}`));
   }, part);
 }
 
@@ -143,7 +136,7 @@ test('nothing serious in the glossary, the sheet of keys, Save and Open, on a pr
   }
 });
 
-test('nothing serious in the dialogs of a partition, a topic and the clients, in the handout and in the gallery', async ({ page }) => {
+test('nothing serious in the dialogs of a partition, a topic and the clients, and in the handout', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openMoment(page, 'rebalance?t=50s');
   for (const wanted of [...DIALOGS_OF_THINGS, 'Reset its offsets']) {
@@ -152,11 +145,20 @@ test('nothing serious in the dialogs of a partition, a topic and the clients, in
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   }
-  // The gallery's own frame is the same around each exhibit, and the exhibits are parts of the page.
-  for (const [query, filled] of Object.entries({ 'handout&lang=en': 'tbody th', 'gallery=lens': '[data-exhibit=lens-light-ko] dl' })) {
-    await page.goto(`/?${query}`);
-    await expectNothingSerious(page, { part: 'html', filled });
-  }
+  await page.goto('/?handout&lang=en');
+  await expectNothingSerious(page, { part: 'html', filled: 'tbody th' });
+});
+
+test('nothing serious in any exhibit of the gallery', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/?gallery');
+  await expect(page.locator('[data-exhibit=palette-light-ko] [role=option]').first()).toBeAttached({ timeout: 60_000 });
+  await expect(page.locator('[data-exhibit=files-segment-light-ko] .hex-line').first()).toBeAttached();
+  // Of its four frames each exhibit keeps one, the looks in turn: axe takes its time by the element.
+  await page.locator('.gallery-row').evaluateAll((rows) => {
+    for (const [i, row] of rows.entries()) for (const frame of [...row.children].toSpliced(i % 4, 1)) frame.remove();
+  });
+  await expectNothingSerious(page, { part: 'html', filled: '[data-exhibit]' });
 });
 
 test('nothing serious in Korean, in a lesson, on the map of lessons, and embedded', async ({ page }) => {

@@ -16,7 +16,7 @@ test('the Znodes panel shows a broker’s ephemeral vanish with its session, and
   test.setTimeout(120_000);
   await openPage(page);
   await openPanel(page, 'Znodes');
-  const registration = page.getByRole('treeitem', { name: /^1, ephemeral/ });
+  const registration = page.getByRole('treeitem', { name: /^1 ephemeral/ });
   await registration.click();
   const panel = page.getByRole('tabpanel');
   await expect(panel.getByText(/Broker 1, session 0x[0-9a-f]{16}/)).toBeVisible();

@@ -99,7 +99,7 @@ test('a follower whose cables are cut falls out of the ISR, and comes back when 
 
 test('a cable, or all of a machine, are slowed and given their speed back', async ({ page }) => {
   await openMoment(page, 'first-look?t=24s');
-  const slow = page.getByRole('button', { name: /^Broker \d, / }).filter({ hasText: 'slow link' });
+  const slow = page.locator('.stage [data-host^=b]').filter({ hasText: 'slow link' });
   await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Slow the cable/ }).click();
   await expect(slow).toHaveCount(2);

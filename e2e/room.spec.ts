@@ -174,14 +174,14 @@ test('long names that differ in their middle look different, and are whole for p
     const key = `payments-of-${region}-settled-daily-0`;
     await openMoment(page, `first-look?${made}&t=26s&focus=${key}`);
     const tank = page.locator(`.stage [data-partition="${key}"]`).first();
-    await expect(tank).toHaveAccessibleName(new RegExp(key));
+    await expect(tank.getByRole('button')).toHaveAccessibleName(new RegExp(key));
     const name = tank.locator('text:has(> title)').first();
     await expect(name.locator('title')).toHaveText(key);
     expect(await name.evaluate((text) => text.firstChild?.textContent)).toMatch(new RegExp(`^p.*…${region}…-0$`));
     await page.keyboard.press('Tab');
-    await tank.focus();
+    await tank.getByRole('button').focus();
     await expect(page.locator('.whole-name')).toHaveText(key);
-    await tank.blur();
+    await tank.getByRole('button').blur();
     await expect(page.locator('.whole-name')).toHaveCount(0);
   }
 });

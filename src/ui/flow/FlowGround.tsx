@@ -136,8 +136,9 @@ export const FlowFold = memo(function FlowFold({
   const text = foldText(words, stretch.toUs - stretch.fromUs, stretch.folded);
   const y = (top + bottom) / 2;
   return (
-    <g className="flow-fold" aria-label={`${text}. ${words.flow.unfold}`} {...pressable(() => onOpen((stretch.fromUs + stretch.toUs) / 2))}>
+    <g className="flow-fold" aria-description={words.flow.unfold} {...pressable(() => onOpen((stretch.fromUs + stretch.toUs) / 2))}>
       <rect className="hit" x={AXIS_PIXELS} y={top + 3} width={width - AXIS_PIXELS} height={bottom - top - 6} fill="var(--bg-2)" />
+      <title>{text}</title>
       <path d={zigzag(width, top + 5)} stroke="var(--line-2)" fill="none" />
       <path d={zigzag(width, bottom - 1)} stroke="var(--line-2)" fill="none" />
       <text x={(AXIS_PIXELS + width - PLUS_PIXELS) / 2} y={y + 5} textAnchor="middle">

@@ -3,9 +3,9 @@ import { changeLook, type DialogName } from '../../playground/store/playground-s
 import { usePage, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
-import { pressable } from '../interactions/press.ts';
 import { outlineOf, type Rect } from '../layout/geometry.ts';
 import { LEAST_NAMED_WIDTH } from './client-sizes.ts';
+import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
 /** A dashed button below a column; it also says how many clients found no room. */
@@ -28,10 +28,14 @@ export const AddButton = memo(function AddButton({
   const middle = box.y + box.height / 2;
   const x = box.x + Math.max(6, box.width / 2 - textWidth / 2);
   return (
-    <g data-button {...pressable(() => changeLook(playground.store, { dialog }))} aria-label={words.stage.add(text)} className="pressable">
-      <rect className="hit" {...outlineOf(box)} rx={10} fill="transparent" stroke="var(--line-2)" strokeDasharray="4 4" />
+    <Pressable
+      data-button
+      press={() => changeLook(playground.store, { dialog })}
+      label={more > 0 ? `${words.stage.add(text)}, ${words.stage.more(more)}` : words.stage.add(text)}
+      hit={<rect className="hit" {...outlineOf(box)} rx={10} fill="transparent" stroke="var(--line-2)" strokeDasharray="4 4" />}
+    >
       <Glyph name="plus" x={x} y={middle - 6} size={12} color="var(--ink-2)" weight={1.8} />
       {hasWord ? <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" room={box.width - 26} /> : null}
-    </g>
+    </Pressable>
   );
 });

@@ -5,7 +5,6 @@ import { brokerByHost } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
-import { pressable } from '../interactions/press.ts';
 import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
 import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
@@ -18,6 +17,7 @@ import { Chips } from './Chips.tsx';
 import { DenseCard } from './DenseCard.tsx';
 import { DiskBar, troubleColor } from './DiskBar.tsx';
 import { diskTrouble } from './disk-trouble.ts';
+import { Pressable } from './Pressable.tsx';
 import { Replicas } from './Replicas.tsx';
 import { SvgText } from './SvgText.tsx';
 
@@ -110,8 +110,12 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const rackBeside = rack !== null && measure(title.text, { size: title.size, bold: true }) + measure(rack, { size: 11 }) + 10 <= nameRoom;
   return (
     <g>
-      <g {...pressable(openMenu)} aria-label={label} aria-haspopup="menu" className="pressable">
-        <rect className="hit" x={3} y={3} width={card.width - (hasButton ? 42 : 6)} height={compact ? 34 : CHIPS_BOTTOM} rx={11} fill="transparent" />
+      <Pressable
+        press={openMenu}
+        label={label}
+        hasMenu
+        hit={<rect className="hit" x={3} y={3} width={card.width - (hasButton ? 42 : 6)} height={compact ? 34 : CHIPS_BOTTOM} rx={11} fill="transparent" />}
+      >
         <StateGlyph look={look} />
         <SvgText x={30} y={rack === null || rackBeside ? 25 : 21} text={title.text} size={title.size} bold color={isDead ? 'var(--ink-2)' : 'var(--ink)'} />
         {rack === null ? null : (
@@ -130,7 +134,7 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
           <Chips chips={chips} x={CARD_PAD} y={36} room={card.width - 2 * CARD_PAD} />
         )}
         {form === 'phone' && look === 'zombie' && broker.process === 'paused' ? <PausedNote card={card} /> : null}
-      </g>
+      </Pressable>
       {hasButton ? <CardButton broker={broker} isDead={isDead} x={card.width - 33.5} y={9.5} openMenu={openMenu} /> : null}
     </g>
   );

@@ -10,7 +10,6 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { useSampled, type Pace } from '../app/use-sampled.ts';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
-import { pressable } from '../interactions/press.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { clientPort } from '../layout/routes.ts';
 import type { ColumnBox, ColumnLayout } from '../layout/side-column.ts';
@@ -23,6 +22,7 @@ import { FrameShape, STATE_INKS } from './CardFrame.tsx';
 import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
 import { LEAST_NAMED_WIDTH, lineY, nameY, ROW } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
+import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
 /** Producers at the left, consumers at the right, and the buttons that add more. */
@@ -107,21 +107,20 @@ function BoxFrame({ box, isSelected, look }: BoxFrameProps) {
   );
 }
 
-interface ClientFrameProps extends BoxFrameProps {
+interface ClientFrameProps extends Omit<BoxFrameProps, 'isSelected'> {
   readonly name: string;
   /** The edge that is coloured. */
   readonly stripe: 'left' | 'right';
   readonly room: number;
 }
 
-/** What a producer's and a consumer's box have in common: the frame, the coloured edge, the name. */
-const ClientFrame = memo(function ClientFrame({ box, isSelected, look, name, stripe, room }: ClientFrameProps) {
+/** What a producer's and a consumer's box have in common within their frames: the coloured edge, the name. */
+const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, room }: ClientFrameProps) {
   const isDown = look === 'dead';
   const isLeft = stripe === 'left';
   const inset = isLeft ? 14 : 12;
   return (
     <>
-      <BoxFrame box={box} isSelected={isSelected} look={look} />
       <path
         d={`M${isLeft ? box.x + 1.2 : box.x + box.width - 1.2} ${box.y + inset}V${box.y + box.height - inset}`}
         stroke={isDown ? 'var(--dead)' : isLeft ? 'var(--produce)' : 'var(--fetch)'}
@@ -164,14 +163,14 @@ const ProducerBox = memo(function ProducerBox({
   const lastY = box.y + 41 + rows.length * ROW - 5;
   return (
     <g>
-      <g
-        {...pressable(openMenu)}
+      <Pressable
+        press={openMenu}
         data-host={producer.host}
-        aria-label={spoken(`${words.stage.producer} ${producer.name}`, [trouble, compression?.codec ?? '', size])}
-        aria-haspopup="menu"
-        className="pressable"
+        label={spoken(`${words.stage.producer} ${producer.name}`, [trouble, compression?.codec ?? '', size])}
+        hasMenu
+        hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
-        <ClientFrame box={box} isSelected={isSelected} look={look} name={producer.name} stripe="left" room={box.width - 18} />
+        <ClientFrame box={box} look={look} name={producer.name} stripe="left" room={box.width - 18} />
         {besideName === '' ? null : <SvgText x={box.x + box.width - 11} y={nameY(box)} text={besideName} size={11} color="var(--produce)" anchor="end" />}
         {refusal === null ? null : (
           <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
@@ -197,7 +196,7 @@ const ProducerBox = memo(function ProducerBox({
         ) : (
           <SvgText x={box.x + 14} y={lastY + 6} text={trouble} size={11} bold color="var(--out)" room={box.width - 20} />
         )}
-      </g>
+      </Pressable>
       <ClientPort box={box} side={side === 'side' ? 'right' : side} color="var(--produce)" />
     </g>
   );
@@ -347,14 +346,14 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port
   );
   return (
     <g>
-      <g
-        {...pressable(openMenu)}
+      <Pressable
+        press={openMenu}
         data-host={consumer.host}
-        aria-label={spoken(`${words.stage.consumer} ${consumer.name}`, partitions.slice(0, 1).map(words.stage.assigned))}
-        aria-haspopup="menu"
-        className="pressable"
+        label={spoken(`${words.stage.consumer} ${consumer.name}`, partitions.slice(0, 1).map(words.stage.assigned))}
+        hasMenu
+        hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
-        <ClientFrame box={box} isSelected={isSelected} look={look} name={isNarrow ? '' : consumer.name} stripe="right" room={box.width - 36 - shortWidth} />
+        <ClientFrame box={box} look={look} name={isNarrow ? '' : consumer.name} stripe="right" room={box.width - 36 - shortWidth} />
         <Glyph name="drop" x={dropX} y={nameY(box) - 9} size={10} color="var(--fetch)" />
         <SvgText x={dropX + 11 + shortWidth} y={nameY(box)} text={short} size={11} bold color="var(--fetch)" anchor="end" />
         {assigned === '' ? null : (
@@ -372,7 +371,7 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, short, pace, port
         ) : (
           <FactRows rows={rows} box={box} top={41} inset={12} />
         )}
-      </g>
+      </Pressable>
       <ClientPort box={box} side={side === 'side' ? 'left' : side} color="var(--fetch)" />
     </g>
   );
@@ -382,11 +381,10 @@ function AdminBox({ host, box }: { readonly host: string; readonly box: Rect }) 
   const words = useWords();
   const { isSelected, openMenu } = useSelect(host);
   return (
-    <g {...pressable(openMenu)} aria-label={words.stage.admin} className="pressable">
-      <BoxFrame box={box} isSelected={isSelected} look="live" />
+    <Pressable press={openMenu} label={words.stage.admin} hit={<BoxFrame box={box} isSelected={isSelected} look="live" />}>
       <Glyph name="gear" x={box.x + 11} y={box.y + 13} size={14} color="var(--ink-2)" />
       <SvgText x={box.x + 32} y={box.y + 25} text={words.stage.admin} size={12} color="var(--ink-2)" room={box.width - 40} />
-    </g>
+    </Pressable>
   );
 }
 
@@ -405,9 +403,8 @@ const MoreButton = memo(function MoreButton({ line: { more: box, hiddenCount }, 
   if (box === undefined || next === undefined) return null;
   const more = words.stage.more(hiddenCount);
   return (
-    <g {...pressable(() => showClient(playground.store, next))} aria-label={`${text} ${more}`} className="pressable">
-      <BoxFrame box={box} isSelected={false} look="live" />
+    <Pressable press={() => showClient(playground.store, next)} label={`${text} ${more}`} hit={<BoxFrame box={box} isSelected={false} look="live" />}>
       <SvgText x={box.x + box.width / 2} y={box.y + box.height / 2 + 4} text={more} size={11} bold color={color} anchor="middle" room={box.width - 8} />
-    </g>
+    </Pressable>
   );
 });

@@ -15,7 +15,7 @@ export function CutName({ name, room, size, bold }: Required<Omit<TextStyle, 'mo
   useEffect(() => {
     const text = title.current?.parentElement;
     const owner = text?.closest('.pressable');
-    const look = (): void => setPlace(owner?.matches(':focus-visible') === true ? (text?.getBoundingClientRect() ?? null) : null);
+    const look = (): void => setPlace(owner?.firstElementChild?.matches(':focus-visible') === true ? (text?.getBoundingClientRect() ?? null) : null);
     for (const type of FOCUS_EVENTS) owner?.addEventListener(type, look);
     return () => {
       for (const type of FOCUS_EVENTS) owner?.removeEventListener(type, look);
@@ -41,7 +41,7 @@ export function CutName({ name, room, size, bold }: Required<Omit<TextStyle, 'mo
   );
 }
 
-const FOCUS_EVENTS = ['focus', 'blur'];
+const FOCUS_EVENTS = ['focusin', 'focusout'];
 
 const NAMES = new WeakMap<View, string>();
 

@@ -5,7 +5,6 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { measure } from '../interactions/measure.ts';
-import { pressable } from '../interactions/press.ts';
 import type { CardLayout } from '../layout/broker-card.ts';
 import { HEAD_TITLE, NOTE, placeHead } from '../layout/card-labels.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
@@ -15,6 +14,7 @@ import { CardButton } from './CardButton.tsx';
 import { CardFrame, ControllerMark, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import { countReplicas, type ReplicaCounts } from './field-marks.ts';
 import { FieldParts } from './FieldParts.tsx';
+import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
 interface DenseCardProps {
@@ -52,8 +52,12 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
     <>
       <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
       {differs ? <OtherwiseMark width={card.width} height={card.height} /> : null}
-      <g {...pressable(openMenu)} aria-label={spoken} aria-haspopup="menu" className="pressable">
-        <rect className="hit" x={4} y={4} width={card.width - (hasButton ? 40 : 8)} height={HEAD_HEIGHT} rx={10} fill="transparent" />
+      <Pressable
+        press={openMenu}
+        label={spoken}
+        hasMenu
+        hit={<rect className="hit" x={4} y={4} width={card.width - (hasButton ? 40 : 8)} height={HEAD_HEIGHT} rx={10} fill="transparent" />}
+      >
         <g transform="translate(-3 -4)">
           <StateGlyph look={look} />
         </g>
@@ -63,7 +67,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
           <SvgText x={head.word.x} y={21} text={head.word.text} size={NOTE.size} color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]} />
         )}
         <Counts counts={counts} width={card.width - (hasButton ? 26 : 0)} isDead={isDead} />
-      </g>
+      </Pressable>
       {hasButton ? <CardButton broker={placed} isDead={isDead} x={card.width - 32.5} y={26.5} openMenu={openMenu} /> : null}
       {card.field === null ? null : <FieldParts brokerId={brokerId} field={card.field} focus={focus} />}
     </>

@@ -8,11 +8,11 @@ import { focusKey, focusPartition } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
-import { pressable } from '../interactions/press.ts';
 import { outlineOf, type Rect } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { machineLook, silentLeader } from './appearance.ts';
 import { FrameShape } from './CardFrame.tsx';
+import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
 /** The ensemble, and the truth that it holds: the one place where the truth stands. */
@@ -65,22 +65,29 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     changeLook(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at }, selected: { kind: 'machine', host: server.host } });
   return (
-    <g {...pressable(openMenu)} data-host={server.host} aria-label={`${server.host}, ${word}`} aria-haspopup="menu" className="pressable">
-      <rect
-        className="hit"
-        {...outlineOf(box)}
-        rx={8}
-        fill={leads ? 'var(--control-soft)' : alive ? 'var(--raised)' : 'var(--bg-2)'}
-        stroke={isSelected ? 'var(--focus)' : leads ? 'var(--control)' : alive ? 'var(--line)' : 'var(--dead)'}
-        strokeWidth={isSelected ? 2 : 1}
-        strokeDasharray={look === 'dead' ? '4 3' : undefined}
-      />
+    <Pressable
+      press={openMenu}
+      data-host={server.host}
+      label={`${server.host}, ${word}`}
+      hasMenu
+      hit={
+        <rect
+          className="hit"
+          {...outlineOf(box)}
+          rx={8}
+          fill={leads ? 'var(--control-soft)' : alive ? 'var(--raised)' : 'var(--bg-2)'}
+          stroke={isSelected ? 'var(--focus)' : leads ? 'var(--control)' : alive ? 'var(--line)' : 'var(--dead)'}
+          strokeWidth={isSelected ? 2 : 1}
+          strokeDasharray={look === 'dead' ? '4 3' : undefined}
+        />
+      }
+    >
       <g transform={`translate(${box.x} ${box.y})`}>
         <FrameShape look={look} width={box.width} height={box.height} />
       </g>
       <SvgText x={box.x + box.width / 2} y={box.y + 15} text={server.host} size={12} bold anchor="middle" color={alive ? 'var(--ink)' : 'var(--ink-2)'} />
       <SvgText x={box.x + box.width / 2} y={box.y + 28} text={word} size={11} anchor="middle" color={ink} room={box.width - 6} />
-    </g>
+    </Pressable>
   );
 }
 
@@ -125,8 +132,12 @@ function Truth({ room }: { readonly room: Rect }) {
         const at = x;
         x += width;
         return (
-          <g key={i} {...pressable(() => showZnode(playground.store, fact.znode))} aria-label={`${fact.znode}: ${fact.text}`} className="pressable">
-            <rect className="hit" x={at - 6} y={room.y + 7} width={width - 2} height={room.height - 14} rx={7} fill="transparent" />
+          <Pressable
+            key={i}
+            press={() => showZnode(playground.store, fact.znode)}
+            label={`${fact.znode}: ${fact.text}`}
+            hit={<rect className="hit" x={at - 6} y={room.y + 7} width={width - 2} height={room.height - 14} rx={7} fill="transparent" />}
+          >
             <SvgText
               x={at}
               y={room.y + 22}
@@ -137,7 +148,7 @@ function Truth({ room }: { readonly room: Rect }) {
                 : { text: fact.path, mono: true, color: 'var(--ink-3)' })}
             />
             <SvgText x={at} y={room.y + 40} text={fact.text} size={13} bold color={fact.color} room={width - 8} />
-          </g>
+          </Pressable>
         );
       })}
     </g>
@@ -201,8 +212,12 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;
   const used = name + measure(quorum, { size: 12 });
   return (
-    <g {...pressable(openMenu)} aria-label={`ZooKeeper ${spoken}. ${text}`} aria-haspopup="menu" className="pressable">
-      <rect className="hit" {...outlineOf(strip)} rx={10} fill="var(--card)" stroke="var(--line)" />
+    <Pressable
+      press={openMenu}
+      label={`ZooKeeper ${spoken}. ${text}`}
+      hasMenu
+      hit={<rect className="hit" {...outlineOf(strip)} rx={10} fill="var(--card)" stroke="var(--line)" />}
+    >
       <SvgText x={strip.x + 12} y={strip.y + strip.height / 2 + 5} text="ZooKeeper" size={13} bold />
       <SvgText x={strip.x + name} y={strip.y + strip.height / 2 + 5} text={quorum} size={12} color={color} />
       <SvgText
@@ -218,6 +233,6 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
       {unnoticed === null ? null : (
         <SvgText x={strip.x + strip.width - 12} y={strip.y + strip.height / 2 - 3} text={unnoticed} size={11} anchor="end" color="var(--out)" />
       )}
-    </g>
+    </Pressable>
   );
 }

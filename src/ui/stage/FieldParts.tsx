@@ -45,16 +45,20 @@ export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: F
   };
   const label = words.stage.crowd.replicas(words.stage.broker(brokerId), places.length, chosen?.key ?? null);
   return (
-    <g role="button" tabIndex={0} data-field aria-label={label} aria-haspopup="menu" className="pressable" onClick={onClick} onKeyDown={onKeyDown}>
-      <rect className="hit" x={field.x} y={field.y} width={field.width} height={field.height} rx={5} fill="transparent" />
-      {field.blocks.map((block) => {
-        const count = places.filter((place) => place.block === block).length;
-        const own = chosen?.block === block ? chosen : null;
-        return block.nameY === null ? null : (
-          <BlockName key={block.topics[0]} name={block.topics[0] ?? ''} count={count} x={block.x} y={block.nameY} width={block.width} chosen={own} />
-        );
-      })}
-      {field.form === 'tanks' ? <Numbers field={field} places={places} chosen={chosen} /> : null}
+    <g data-field className="pressable" onClick={onClick}>
+      <g role="button" tabIndex={0} aria-label={label} aria-haspopup="menu" onKeyDown={onKeyDown}>
+        <rect className="hit" x={field.x} y={field.y} width={field.width} height={field.height} rx={5} fill="transparent" />
+      </g>
+      <g className="figures" aria-hidden="true">
+        {field.blocks.map((block) => {
+          const count = places.filter((place) => place.block === block).length;
+          const own = chosen?.block === block ? chosen : null;
+          return block.nameY === null ? null : (
+            <BlockName key={block.topics[0]} name={block.topics[0] ?? ''} count={count} x={block.x} y={block.nameY} width={block.width} chosen={own} />
+          );
+        })}
+        {field.form === 'tanks' ? <Numbers field={field} places={places} chosen={chosen} /> : null}
+      </g>{' '}
     </g>
   );
 });

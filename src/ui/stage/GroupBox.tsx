@@ -1,8 +1,8 @@
 import { memo } from 'react';
 import { showClient } from '../../playground/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { pressable } from '../interactions/press.ts';
 import { GROUP_HEAD, type GroupFrame } from '../layout/side-column.ts';
+import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
 /** Around the members of a consumer group: its name, its state and its generation, as its coordinator has them. The head leads to the group's panel. */
@@ -30,11 +30,14 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
         stroke={look === 'rebalancing' ? INKS[look] : 'var(--line-2)'}
         strokeDasharray="2 3"
       />
-      <g {...pressable(open)} aria-label={`${groupWord} ${group}: ${said}`} className="pressable">
-        <rect className="hit" x={x + 3} y={y + 3} width={width - 6} height={GROUP_HEAD - 5} rx={11} fill="transparent" />
+      <Pressable
+        press={open}
+        label={`${groupWord} ${group}: ${said}`}
+        hit={<rect className="hit" x={x + 3} y={y + 3} width={width - 6} height={GROUP_HEAD - 5} rx={11} fill="transparent" />}
+      >
         <SvgText x={x + 12} y={y + 16} text={group} isName bold room={width - 20} />
         <SvgText x={x + 12} y={y + 30} text={said} size={11} color={INKS[look]} room={width - 16} term={look === 'rebalancing' ? 'rebalance' : 'generation'} />
-      </g>
+      </Pressable>
     </g>
   );
 });

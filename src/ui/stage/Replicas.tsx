@@ -5,13 +5,14 @@ import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
-import { pressable } from '../interactions/press.ts';
+import type { PressPlace } from '../interactions/press.ts';
 import type { CardLayout, TankSlot } from '../layout/broker-card.ts';
 import { spreadOver } from '../layout/spread.ts';
 import { ownWindow, windowBase, windowFrom, type TankWindow } from '../layout/tank-window.ts';
 import { dropsOf, replicaLook, type BrokerLook, type ReplicaLook } from './appearance.ts';
 import { FieldParts } from './FieldParts.tsx';
 import { LostButton } from './LostMark.tsx';
+import { Pressable } from './Pressable.tsx';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
 import { SvgText } from './SvgText.tsx';
 import { Tank } from './Tank.tsx';
@@ -118,15 +119,9 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
     isFocus,
   });
   // The first press looks at a partition, the next one asks what can be done with it.
-  const press = pressable((at) => changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key }));
-  const tank = (
-    <g
-      {...press}
-      data-partition={slot.key}
-      aria-label={loss === undefined ? label : `${label} ${words.narrator.standing.lost(loss.recordCount)}`}
-      aria-haspopup={isFocus ? 'menu' : undefined}
-      className="pressable"
-    >
+  const press = (at: PressPlace): void => changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key });
+  const hit = (
+    <>
       {isFocus && form === 'wide' ? (
         <rect
           className="hit"
@@ -146,6 +141,16 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
         // A thumb wants more than the tank: all of the card between its head and its belief.
         <rect className="hit" x={4} y={card.tankTop - 26} width={card.width - 8} height={card.tankHeight + 48} rx={8} fill="transparent" />
       ) : null}
+    </>
+  );
+  const tank = (
+    <Pressable
+      press={press}
+      data-partition={slot.key}
+      label={loss === undefined ? label : `${label} ${words.narrator.standing.lost(loss.recordCount)}`}
+      hasMenu={isFocus}
+      hit={hit}
+    >
       {slot.form === 'bar' ? (
         <BarCap look={look} isDead={isDead} x={slot.x} y={slot.top - 20} width={slot.width} />
       ) : (
@@ -157,7 +162,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
       ) : slot.form === 'narrow' ? (
         <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition} nameRoom={nameRoomOf(card, slot)} />
       ) : null}
-    </g>
+    </Pressable>
   );
   return (
     <>

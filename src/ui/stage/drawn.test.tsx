@@ -126,9 +126,9 @@ test('[R14] small boxes say what a consumer is assigned, and what compression le
     }),
   );
   const [producer, consumer] = all('[data-host]');
-  expect(producer?.getAttribute('aria-label')).toBe('producer gzip: gzip, size 23%');
+  expect(producer?.firstElementChild?.getAttribute('aria-label')).toBe('producer gzip: gzip, size 23%');
   expect(producer?.textContent).toContain('size 23%');
-  expect(consumer?.getAttribute('aria-label')).toBe('consumer consumer-1: assigned orders-0,1');
+  expect(consumer?.firstElementChild?.getAttribute('aria-label')).toBe('consumer consumer-1: assigned orders-0,1');
   expect(consumer?.textContent).toContain('P0,1');
 });
 
@@ -269,7 +269,7 @@ test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at
   expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
   expect(marks[0]?.parentElement?.textContent).toMatch(/lost$/);
   expect(marks[0]?.closest('[role=button]')?.getAttribute('aria-label')).toBe('Why were records lost? orders-0, 2 lost');
-  expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"]')?.getAttribute('aria-label')).toContain(
+  expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"] > [role=button]')?.getAttribute('aria-label')).toContain(
     '2 acknowledged records are lost',
   );
 });

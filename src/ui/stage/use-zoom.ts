@@ -70,5 +70,5 @@ function isOurs(event: MouseEvent): boolean {
 /** Where a drag by mouse carries something instead of moving the stage: on machines; once they fill it, only on what of them can be pressed. */
 export function isGrip(target: Element): boolean {
   if (target.closest('[data-host]') === null) return false;
-  return target.closest('.zoomed') === null || target.closest('[role="button"]') !== null;
+  return target.closest('.zoomed') === null || target.closest('.pressable') !== null;
 }

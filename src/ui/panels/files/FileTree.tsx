@@ -58,7 +58,13 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
           aria-level={row.level}
           aria-expanded={row.kind === 'folder' ? row.isOpen : undefined}
           aria-selected={row.path === chosen}
-          aria-label={`${row.name}, ${byteSize(row.dataBytes)}${row.unwrittenBytes > 0 ? `, ${words.files.onlyInCache(byteSize(row.unwrittenBytes))}` : ''}${fails(row) ? `, ${words.files.deviceFails}` : ''}`}
+          aria-description={[
+            row.unwrittenBytes > 0 ? words.files.onlyInCache(byteSize(row.unwrittenBytes)) : [],
+            fails(row) ? words.files.deviceFails : [],
+            row.kind === 'file' ? hintOf(words, row.name) : [],
+          ]
+            .flat()
+            .join(', ')}
           tabIndex={row.path === current ? 0 : -1}
           className={fails(row) ? `${row.kind} failing` : row.kind}
           title={row.kind === 'file' ? hintOf(words, row.name) : undefined}

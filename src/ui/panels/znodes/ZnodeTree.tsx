@@ -125,7 +125,6 @@ const Line = memo(
         aria-level={line.level}
         aria-expanded={line.childCount > 0 ? line.isOpen : undefined}
         aria-selected={isChosen}
-        aria-label={[line.name, ...marks].join(', ')}
         title={[line.name, ...marks].join(', ')}
         className={`znode-line ${presence}${isFresh ? ' fresh' : ''}${isStale ? ' stale' : ''}`}
         style={{ height, paddingLeft: 6 + (line.level - 1) * 13, transform: `translateY(${top}px)` }}
@@ -135,11 +134,16 @@ const Line = memo(
           {line.childCount === 0 ? '' : line.isOpen ? '▾' : '▸'}
         </span>
         <span className="znode-name">{line.name}</span>
+        <span className="sr-only">{marks.join(', ')}</span>
         {isEphemeral ? <Icon name="clock" size={11} /> : null}
         <span key={String(isEphemeral)} className="znode-brief">
           {line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)}
         </span>
-        {isStale ? <span className="znode-differs">≠</span> : null}
+        {isStale ? (
+          <span className="znode-differs" aria-hidden="true">
+            ≠
+          </span>
+        ) : null}
         {row.watchers.length === 0 ? null : (
           <span className="znode-eye">
             <Icon name="eye" size={12} />
