@@ -285,7 +285,7 @@ describe('the page', () => {
     await act(async () => changeLook(playground.store, { tab: 'znodes', znodes: { host: 'zk2', path: null } }));
     expect(watched.at(-1)).toBe('zk2');
     expect(document.querySelector('.znode-about')?.textContent).toContain('The leader has version 7 already');
-    expect(labelled(/^state, stale/)).toBeTruthy();
+    expect(document.querySelector('[role=treeitem].stale')?.textContent).toMatch(/^state\s*stale/);
     await act(async () => changeLook(playground.store, { tab: 'controller' }));
     expect(watched.slice(-2)).toEqual([null, 'controller']);
     expect(document.querySelector('.controller-now')?.textContent).toContain('getChildren /brokers/ids');

@@ -160,7 +160,7 @@ test('[R3] a phone’s card has the epoch as a word, never as “e4”', () => {
 
 test('[R3] on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
   const { all } = draw(PHONE, cardsAndStrip, ({ brokers }) => ({ brokers: brokers.map((row) => ({ ...row, isController: row.brokerId > 1 })) }));
-  const marks = ['b2', 'b3'].map((host) => all(`[data-host=${host}] [aria-haspopup]`)[0]?.innerHTML.match(/--control|--stale/)?.[0]);
+  const marks = ['b2', 'b3'].map((host) => all(`[data-host=${host}] .pressable`)[0]?.innerHTML.match(/--control|--stale/)?.[0]);
   expect(marks).toEqual(['--control', '--stale']);
 });
 
