@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { Glyph } from '../components/Icon.tsx';
 import type { ReplicaLook } from './appearance.ts';
 
@@ -86,20 +87,18 @@ export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
   }
 }
 
-/** The same on a bar too narrow for a cap: a gold line leads, a red one is out. */
+/** The same on a bar too narrow for a cap: a thick line leads, two thin ones only in their own belief, one is out, and a dot moves. */
 export function BarCap({ look, isDead = false, x, y, width }: CapProps) {
   if (look === 'isr') return null;
   const isLeader = look === 'leader' || look === 'ghost';
   const isMoving = look === 'coming' || look === 'going';
+  const line = (above: number, height: number, inset = -0.2): ReactNode => (
+    <rect x={x + inset} y={y + CAP_HEIGHT - above} width={width - 2 * inset} height={height} rx={1} />
+  );
   return (
-    <rect
-      x={x - 0.2}
-      y={y + CAP_HEIGHT - (isLeader ? 5 : 3)}
-      width={width + 0.4}
-      height={isLeader ? 4 : 2}
-      rx={1}
-      fill={isLeader ? (isDead ? 'var(--dead)' : 'var(--leader-rim)') : isMoving ? 'var(--accent)' : 'var(--out)'}
-      opacity={look === 'ghost' ? 0.5 : 1}
-    />
+    <g fill={isLeader ? (isDead ? 'var(--dead)' : 'var(--leader-rim)') : isMoving ? 'var(--accent)' : 'var(--out)'}>
+      {look === 'leader' ? line(5, 4) : isMoving ? line(4, 3, width / 4) : line(3, 2)}
+      {look === 'ghost' ? line(6, 2) : null}
+    </g>
   );
 }

@@ -90,7 +90,7 @@ function addCap(layers: Layers, { x, y, width, look, isDead }: FieldMark): void 
   else if (look === 'coming' || look === 'going') layers.accent.push({ x, y: y - 4, width, height: 2 });
 }
 
-/** Full and gold leads, full and blue is in sync, hollow is out, small is down. */
+/** Full and gold leads, full and blue is in sync, hollow is out, half full leads in its own belief, a dash moves, small is down. */
 function addCell(layers: Layers, mark: FieldMark): void {
   const { x, y, width, height } = mark;
   if (mark.isDead) {
@@ -106,8 +106,15 @@ function addCell(layers: Layers, mark: FieldMark): void {
     case 'isr':
       layers.water.push({ x, y, width, height });
       return;
+    case 'out':
+      frame(layers.out, mark);
+      return;
+    case 'ghost':
+      frame(layers.stale, mark);
+      layers.stale.push({ x, y, width, height: height / 2 });
+      return;
     default:
-      frame(mark.look === 'out' ? layers.out : mark.look === 'ghost' ? layers.stale : layers.accent, mark);
+      layers.accent.push({ x, y: y + height / 3, width, height: height / 3 });
   }
 }
 

@@ -104,6 +104,10 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
     expect(weak(MARKS, 3)).toEqual([]);
   });
 
+  test('[R5] in greyscale the cell of a leader is plainly lighter or darker than that of a follower', () => {
+    expect(contrast(tokens.get('leader-rim') ?? '#000000', tokens.get('water-1') ?? '#000000')).toBeGreaterThan(1.8);
+  });
+
   test.each(['protanopia', 'deuteranopia', 'tritanopia'] as const)('[R5] what stands side by side stays apart with %s', (blindness) => {
     const close = APART.flatMap(([a, b]) => {
       const [first, second] = [a, b].map((name) => lab(tokens.get(name) ?? '#000000', BLINDNESS[blindness]));

@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import type { ReplicaField } from '../layout/replica-field.ts';
+import type { BrokerLook, ReplicaLook } from './appearance.ts';
+import { CardFrame, STATE_INKS, StateGlyph } from './CardFrame.tsx';
+import type { FieldMark } from './field-marks.ts';
+import { paintField, type FieldColors } from './field-painter.ts';
+import type { Pen } from './packet-painter.ts';
+import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
+
+/** Every meaning has a shape or a pattern besides its colour. */
+
+/** Those looks that are drawn like another one, once all inks are the same and nothing is fainter than the rest. */
+function alike<Look extends string>(looks: readonly Look[], draw: (look: Look) => ReactNode): readonly Look[] {
+  const shapes = looks.map((look) =>
+    renderToStaticMarkup(<svg>{draw(look)}</svg>)
+      .replaceAll(/var\(--[\w-]+\)/g, 'ink')
+      .replaceAll(/#hatch-\w+/g, '#hatch')
+      .replaceAll(/ [\w-]*(?:opacity|stroke-width)="[^"]*"/g, ''),
+  );
+  return looks.filter((_, i) => shapes.some((shape, other) => other !== i && shape === shapes[i]));
+}
+
+const BROKERS = Object.keys(STATE_INKS) as BrokerLook[];
+const REPLICAS = Object.keys({ leader: 0, ghost: 0, isr: 0, out: 0, coming: 0, going: 0 } satisfies Record<ReplicaLook, 0>) as ReplicaLook[];
+
+test('[R1] without colour each state of a broker has a frame of its own, and a sign', () => {
+  expect(alike(BROKERS, (look) => <CardFrame look={look} width={200} height={300} isSelected={false} />)).toEqual([]);
+  expect(alike(BROKERS, (look) => <StateGlyph look={look} />)).toEqual([]);
+});
+
+/** Where there is little room, a replica that comes looks like one that goes, in colour too. */
+const SMALL = REPLICAS.filter((look) => look !== 'going');
+
+test('[R2] without colour each part of a replica has a cap of its own, on a tank and on a bar', () => {
+  expect(alike(REPLICAS, (look) => <ReplicaCap look={look} x={0} y={0} width={20} />)).toEqual([]);
+  expect(alike(SMALL, (look) => <BarCap look={look} x={0} y={0} width={6} />)).toEqual([]);
+});
+
+test.each([
+  ['bars', []],
+  // Those two are told apart by their lightness: see the test of contrasts.
+  ['cells', ['leader', 'isr']],
+] as const)('[R2] without colour replicas that are painted as %s differ in their shapes', (form, full) => {
+  const painted = (look: ReplicaLook | 'dead'): string => {
+    const rects = new Set<string>();
+    const pen = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as Pen;
+    const mark = { key: 'orders-0', x: 0, y: 0, width: 6, height: 30, wet: 0.5, full: 0.6, look: look === 'dead' ? 'isr' : look, isDead: look === 'dead' };
+    paintField(pen, { form } as ReplicaField, { marks: [mark as FieldMark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as FieldColors });
+    return [...rects].join(' ');
+  };
+  expect(alike([...SMALL, 'dead'], painted)).toEqual(full);
+});
