@@ -27,8 +27,8 @@ interface Carry {
 const CARRY_KEY = 'm';
 
 /**
- * Dragging from one machine to another, by D3; or M on a machine or partition, then Tab to another machine and Enter. Touch has the same in the menus, as a
- * finger moves the stage.
+ * Dragging from one machine to another, by D3; or M on a machine or partition, then Tab to another machine and Enter. A finger carries too while all of
+ * the stage is in sight; once it is not, a finger moves the stage.
  */
 export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target: Element, at: Point | null) => Load | null): Carry {
   const { playground } = usePage();
@@ -50,6 +50,13 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
     (d3, element) => {
       let start: Point = { x: 0, y: 0 };
       let held: Carrying | null = null;
+      const hold = (event: MouseEvent, load: Load): Carrying => {
+        const over = hostOf(document.elementFromPoint(event.clientX, event.clientY), load);
+        const now = { load, over, at: pointerWithin(element, event), by: 'pointer' } as const;
+        setCarrying(now);
+        return now;
+      };
+      const leaveFinger = d3.followFinger(element, hold, current);
       const drag = d3
         .drag<HTMLElement, unknown, Load | null>()
         .clickDistance(CLICK_PIXELS)
@@ -61,14 +68,13 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
         })
         .on('drag', ({ sourceEvent, subject }: { readonly sourceEvent: MouseEvent; readonly subject: Load }) => {
           const at = placeOf(sourceEvent);
-          if (held === null && Math.hypot(at.x - start.x, at.y - start.y) <= CLICK_PIXELS) return;
-          held = { load: subject, over: hostOf(document.elementFromPoint(at.x, at.y), subject), at: pointerWithin(element, sourceEvent), by: 'pointer' };
-          setCarrying(held);
+          if (held !== null || Math.hypot(at.x - start.x, at.y - start.y) > CLICK_PIXELS) held = hold(sourceEvent, subject);
         })
         .on('end', () => current.current.letGo(held));
       const selection = d3.select(element).call(drag);
       return () => {
         selection.on('.drag', null);
+        leaveFinger();
       };
     },
     null,

@@ -1,0 +1,39 @@
+import type { Load } from './carry.ts';
+
+/** A finger that moves less than this taps. */
+const TAP_PIXELS = 12;
+
+interface Hands<Held> {
+  readonly subjectOf: (event: MouseEvent) => Load | null;
+  /** Null: nothing is dropped. */
+  readonly letGo: (held: Held | null) => void;
+}
+
+/**
+ * Carries by one finger on a stage that is whole, and gives what ends that. It goes by pointer events, as D3's zoom keeps the touches for itself; a second finger
+ * makes it a pinch.
+ */
+export function followFinger<Held>(element: HTMLElement, hold: (event: MouseEvent, load: Load) => Held, hands: { readonly current: Hands<Held> }): () => void {
+  const over = new AbortController();
+  let grip: { readonly load: Load; readonly from: PointerEvent; held: Held | null } | null = null;
+  const on = (type: `pointer${'down' | 'move' | 'up' | 'cancel'}`, listener: (event: PointerEvent) => void): void =>
+    element.addEventListener(type, (event) => (event.pointerType === 'touch' ? listener(event) : undefined), { signal: over.signal });
+  const end = (held: Held | null): void => {
+    if (grip !== null) hands.current.letGo(held);
+    grip = null;
+  };
+  on('pointerdown', (event) => {
+    end(null);
+    const isWhole = event.target instanceof Element && event.target.closest('.zoomed') === null;
+    const load = event.isPrimary && isWhole ? hands.current.subjectOf(event) : null;
+    if (load !== null) grip = { load, from: event, held: null };
+  });
+  on('pointermove', (event) => {
+    if (grip === null) return;
+    const far = Math.hypot(event.clientX - grip.from.clientX, event.clientY - grip.from.clientY);
+    if (grip.held !== null || far > TAP_PIXELS) grip.held = hold(event, grip.load);
+  });
+  on('pointerup', () => end(grip?.held ?? null));
+  on('pointercancel', () => end(null));
+  return () => over.abort();
+}
