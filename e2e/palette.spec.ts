@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { byPalette, openPage } from './reader.ts';
+import { byPalette, openMoment, openPage } from './reader.ts';
 
 /** What a person does with the keyboard: actions by their names, Kafka's tools by their command lines, meanings of words. */
 
@@ -64,6 +64,21 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog')).toBeHidden();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toContainText('키보드 단축키');
+});
+
+test('an action that needs a value opens its panel with the control in sight and in focus; files are downloaded', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s&why=replica:orders-0:1');
+  const linger = page.getByRole('slider', { name: 'linger.ms' });
+  await byPalette(page, 'producer-1 linger');
+  await expect(linger).toBeFocused();
+  await expect(page.getByRole('slider', { name: 'Different keys' })).toBeAttached();
+  await expect(linger).toBeInViewport({ ratio: 1 });
+  await byPalette(page, 'change config orders');
+  await page.getByRole('searchbox').and(page.locator(':focus')).fill('retention.ms');
+  await expect(page.getByRole('tabpanel').getByRole('combobox')).toHaveValue('topic orders');
+  const download = page.waitForEvent('download');
+  await byPalette(page, 'download broker 2');
+  expect((await download).suggestedFilename()).toMatch(/b2.*\.zip$/);
 });
 
 test('with text at 200 %, on a small phone and on one held sideways, the brokers are seen and nothing of the page’s frame is cut off or covered', async ({

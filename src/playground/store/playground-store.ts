@@ -106,6 +106,8 @@ export interface Look {
   readonly files: FilesLook | null;
   readonly znodes: ZnodesLook;
   readonly clients: ClientsLook;
+  /** Whose configs the Configs panel lists: `cluster`, `broker 1`, `topic orders`, `client producer-1`. */
+  readonly configsOf: string;
   /** The id of the lesson that is played beside the stage. */
   readonly lesson: string | null;
   /** Numbers on the stage, of the sentences that speak of a thing. */
@@ -254,6 +256,7 @@ const NOTHING_CHOSEN: Look = {
   files: null,
   znodes: { host: null, path: null },
   clients: { shown: null, record: null },
+  configsOf: 'cluster',
   lesson: null,
   marks: [],
 };

@@ -56,7 +56,7 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
     if (resting.current === null) setMoved(null);
   }, [value]);
   return (
-    <div className="step-slider" title={hint}>
+    <div className="step-slider" data-control={label} title={hint}>
       <label htmlFor={id}>{label}</label>
       <output htmlFor={id}>{format(shown)}</output>
       <input

@@ -20,6 +20,9 @@ export const paletteEn = {
   timing: (name: string) => `Begin anew in ${name} timing`,
   focus: 'Look at it',
   resetOffsets: 'Reset its offsets…',
+  changeConfig: 'Change a config…',
+  show: 'show',
+  hide: 'hide',
   group: (id: string) => `Group ${id}`,
 };
 

@@ -22,6 +22,9 @@ export const paletteKo: Dictionary['palette'] = {
   timing: (name) => `${name} 시간 설정으로 새로 시작`,
   focus: '이 파티션 보기',
   resetOffsets: '오프셋 재설정…',
+  changeConfig: '설정 바꾸기…',
+  show: '보이기',
+  hide: '숨기기',
   group: (id) => `그룹 ${id}`,
 };
 

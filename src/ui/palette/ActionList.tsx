@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { isMac, keyText } from '../shortcuts/shortcuts.ts';
-import type { PaletteAction } from './actions.ts';
+import type { PaletteAction } from './action.ts';
 
 interface ActionListProps {
   readonly id: string;

@@ -1,38 +1,20 @@
 import type { Playground } from '../../playground/playground.ts';
 import { ENSEMBLE_SIZES, SPEEDS } from '../../playground/session/contract.ts';
 import { openPanels, showPanel, showView } from '../../playground/store/panels.ts';
-import { changeLook, changePreferences, PANEL_TABS, type DialogName } from '../../playground/store/playground-store.ts';
+import { changeLook, changePreferences, PANEL_TABS, type DialogName, type PanelTab } from '../../playground/store/playground-store.ts';
 import { playsOn } from '../../playground/store/selectors.ts';
 import { LINE_TOOLS } from '../../playground/tools/complete-line.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { peersOf } from '../menus/machine-actions.ts';
-import { cableItems, machineItems, partitionItems, topicItems, type MenuItem } from '../menus/menu-items.ts';
+import { cableItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 import { sameChoice, timingChoice } from '../app/timing-choice.ts';
-
-/** One line of the palette. */
-export interface PaletteAction extends MenuItem {
-  /** What it is about: `Broker 1`, `orders-0`, `Panels`. */
-  readonly about: string;
-  readonly keys: readonly string[];
-  /** Absent: it is done by a press. Else the command line that is begun by it. */
-  readonly line?: string;
-}
-
-type Made = Omit<MenuItem, 'hint'> & { readonly hint?: string; readonly shortcut?: ShortcutId; readonly line?: string };
-
-function about(subject: string, made: readonly Made[]): readonly PaletteAction[] {
-  return made.map((item) => ({
-    ...item,
-    id: `${subject} ${item.id}`,
-    about: subject,
-    hint: item.hint ?? '',
-    keys: SHORTCUTS.find((one) => one.id === item.shortcut)?.keys.slice(0, 1) ?? [],
-  }));
-}
+import { about, type Made, type PaletteAction } from './action.ts';
+import { clientActions } from './client-actions.ts';
+import { actionsInPanels } from './panel-actions.ts';
 
 /** Everything that can be done on the page now, what is wanted most often first. */
 export function paletteActions(playground: Playground, words: Dictionary): readonly PaletteAction[] {
@@ -58,6 +40,8 @@ export function paletteActions(playground: Playground, words: Dictionary): reado
     ...view.groups.flatMap(({ groupId }) => about(words.palette.group(groupId), [groupAction(playground, words, groupId)])),
     ...about(words.header.scenarios, scenarioActions(playground, words)),
     ...cableActions(playground, words, view),
+    ...clientActions(playground, words),
+    ...actionsInPanels(playground, words),
   ];
 }
 
@@ -130,13 +114,19 @@ function pageActions(playground: Playground, words: Dictionary): readonly Made[]
     dialogAction(playground, 'open', 'open', words.sharing.openOwn),
     dialogAction(playground, 'branches', 'branch', words.time.branches),
     dialogAction(playground, 'compareCodecs', 'layers', words.codecs.title),
+    dialogAction(playground, 'writeLesson', 'pencil', words.lessons.own),
   ];
 }
 
-function panelActions({ store }: Playground, words: Dictionary): readonly Made[] {
+function panelActions(playground: Playground, words: Dictionary): readonly Made[] {
+  const { store } = playground;
+  const show = (tab: PanelTab): void => {
+    playground.askWhy(null);
+    showPanel(store, tab);
+  };
   const isFlow = openPanels(store.getState().look).lower === 'flow';
   return [
-    ...PANEL_TABS.map((tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => showPanel(store, tab) }) as const),
+    ...PANEL_TABS.map((tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => show(tab) }) as const),
     ...(isFlow ? [{ id: 'stage', icon: 'layers', text: words.phone.stage, press: () => showView(store, 'stage'), shortcut: 'flow' } as const] : []),
   ];
 }

@@ -1,4 +1,4 @@
-import type { PaletteAction } from './actions.ts';
+import type { PaletteAction } from './action.ts';
 
 const MOST = 60;
 
@@ -9,13 +9,14 @@ const MOST = 60;
 export function findActions(actions: readonly PaletteAction[], others: readonly PaletteAction[], wanted: string): readonly PaletteAction[] {
   const words = wanted
     .toLowerCase()
-    .split(/\s+/)
+    .split(/[\s…]+/)
     .filter((word) => word !== '');
   if (words.length === 0) return actions.slice(0, MOST);
   const ranked = actions.flatMap((action, i) => {
     const text = [action, others[i]]
       .map((one) => (one === undefined ? '' : `${one.about} ${one.text} ${one.hint}`))
       .join(' ')
+      .replaceAll('…', ' ')
       .toLowerCase();
     const ranks = words.map((word) => rankOf(text, word));
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];

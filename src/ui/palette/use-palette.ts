@@ -4,7 +4,8 @@ import { changeLook } from '../../playground/store/playground-store.ts';
 import { completeLine, isCommandLine, withWord } from '../../playground/tools/complete-line.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { wordsOf } from '../i18n/dictionary.ts';
-import { paletteActions, type PaletteAction } from './actions.ts';
+import type { PaletteAction } from './action.ts';
+import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
 import { enterLine, terminal } from './terminal.ts';
 

@@ -1,12 +1,13 @@
 import { useId, useMemo, useState } from 'react';
-import { configRows, configSubjects, type ConfigRow, type ConfigSubject } from '../../playground/configs/config-rows.ts';
+import { configRows, configSubjects, type ConfigRow } from '../../playground/configs/config-rows.ts';
+import { changeLook } from '../../playground/store/playground-store.ts';
 import { isChecked } from '../../playground/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
-import type { Dictionary } from '../i18n/en.ts';
+import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { invariantsEn } from '../i18n/invariants-en.ts';
 import { invariantsKo } from '../i18n/invariants-ko.ts';
 import { ConfigItem } from './configs/ConfigItem.tsx';
 import { meaningOf } from './configs/meaning.ts';
+import { keyOf, nameOf } from './configs/subject-names.ts';
 import { OldRules } from './OldRules.tsx';
 
 /** What everybody goes by: the value in force, where it comes from, Kafka's own beside it, and what it does. Above, the invariants that are checked. */
@@ -15,7 +16,8 @@ export function ConfigsPanel() {
   const configs = usePlayground((state) => state.view.configs);
   const topics = usePlayground((state) => state.view.topics);
   const language = usePlayground((state) => state.preferences.language);
-  const [chosen, setChosen] = useState('cluster');
+  const { store } = usePage().playground;
+  const chosen = usePlayground((state) => state.look.configsOf);
   const [search, setSearch] = useState('');
   const [showsIdle, setShowsIdle] = useState(false);
   const id = useId();
@@ -35,14 +37,18 @@ export function ConfigsPanel() {
       <section className="sec configs" aria-label={words.whose}>
         <div className="config-tools">
           <label htmlFor={`${id}-whose`}>{words.whose}</label>
-          <select id={`${id}-whose`} value={subject === undefined ? '' : keyOf(subject)} onChange={(event) => setChosen(event.currentTarget.value)}>
+          <select
+            id={`${id}-whose`}
+            value={subject === undefined ? '' : keyOf(subject)}
+            onChange={(event) => changeLook(store, { configsOf: event.currentTarget.value })}
+          >
             {subjects.map((one) => (
               <option key={keyOf(one)} value={keyOf(one)}>
                 {nameOf(one, words)}
               </option>
             ))}
           </select>
-          <div>
+          <div data-control={words.search}>
             <input
               type="search"
               aria-label={words.search}
@@ -79,32 +85,6 @@ function byInterest(a: ConfigRow, b: ConfigRow): number {
 function matches(row: ConfigRow, search: string, meaning: (row: ConfigRow) => string): boolean {
   const wanted = search.trim().toLowerCase();
   return wanted === '' || row.name.includes(wanted) || (row.obeyed && meaning(row).toLowerCase().includes(wanted));
-}
-
-function keyOf(subject: ConfigSubject): string {
-  switch (subject.kind) {
-    case 'cluster':
-      return 'cluster';
-    case 'broker':
-      return `broker ${subject.brokerId}`;
-    case 'topic':
-      return `topic ${subject.topic}`;
-    case 'client':
-      return `client ${subject.name}`;
-  }
-}
-
-function nameOf(subject: ConfigSubject, { subjects }: Dictionary['configs']): string {
-  switch (subject.kind) {
-    case 'cluster':
-      return subjects.cluster;
-    case 'broker':
-      return subjects.broker(subject.brokerId);
-    case 'topic':
-      return subjects.topic(subject.topic);
-    case 'client':
-      return subject.name;
-  }
 }
 
 const CLAIMS = { en: invariantsEn, ko: invariantsKo };

@@ -1,3 +1,4 @@
+import type { Playground } from '../../playground/playground.ts';
 import type { FeatureSwitches } from '../../engine/protocol/features.ts';
 import { showPanel } from '../../playground/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
@@ -13,11 +14,6 @@ export function OldRules() {
   const features = usePlayground((state) => state.view.run.features);
   const rules = rulesOf(words.oldRules, features);
   if (rules.length === 0) return null;
-  const playToday = (): void => {
-    // Brokers with ZooKeeper refuse the next protocol of groups, so it is one of the rules that are listed here.
-    const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());
-    playground.openScenario({ ...same, byTodaysRules: true });
-  };
   return (
     <section className="sec">
       <h3>{words.oldRules.title}</h3>
@@ -30,7 +26,7 @@ export function OldRules() {
         ))}
       </ul>
       {isOurs ? (
-        <button type="button" className="btn" onClick={playToday}>
+        <button type="button" className="btn" onClick={() => playToday(playground)}>
           <Icon name="play" size={13} />
           {words.oldRules.playToday}
         </button>
@@ -59,8 +55,15 @@ export function OldRulesPill() {
   );
 }
 
-function rulesOf(words: OldRulesWords, features: FeatureSwitches): readonly Rule[] {
+export function rulesOf(words: OldRulesWords, features: FeatureSwitches): readonly Rule[] {
   const { truncation, ...others } = features;
   const cut = truncation === undefined || truncation === 'fetch' ? [] : [words.truncation[truncation]];
   return [...cut, ...(Object.keys(others) as (keyof typeof others)[]).map((name) => words[name])];
+}
+
+/** Begins the same run anew, by today's rules. */
+export function playToday(playground: Playground): void {
+  // Brokers with ZooKeeper refuse the next protocol of groups, so it is one of the rules that are listed here.
+  const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());
+  playground.openScenario({ ...same, byTodaysRules: true });
 }

@@ -16,7 +16,7 @@ export function AssignorTable({ group }: { readonly group: GroupView }) {
   return (
     <section className="sec">
       <h3>{clients.assignors}</h3>
-      <table key={rows[0]?.spread.length} className="grid assignors">
+      <table key={rows[0]?.spread.length} className="grid assignors" data-control={clients.assignor}>
         <thead>
           <tr>
             <th scope="col">{clients.assignor}</th>

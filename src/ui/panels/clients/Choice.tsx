@@ -9,7 +9,7 @@ interface ChoiceProps<Option extends string> {
 /** One of a few values, all in sight. */
 export function Choice<Option extends string>({ label, value, options, textOf, onPick }: ChoiceProps<Option>) {
   return (
-    <div className="choice">
+    <div className="choice" data-control={label}>
       <span>{label}</span>
       <div className="seg" role="radiogroup" aria-label={label}>
         {options.map((option) => (

@@ -17,7 +17,7 @@ export function FollowOffset() {
   };
   return (
     <section className="sec">
-      <form className="follow-offset" onSubmit={submit}>
+      <form className="follow-offset" data-control={words.clients.follow} onSubmit={submit}>
         <label>
           <span>{words.clients.followOffset(focus)}</span>
           <input type="number" min={0} required value={offset} onChange={(event) => setOffset(event.currentTarget.value)} />

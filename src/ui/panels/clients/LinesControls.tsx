@@ -41,7 +41,7 @@ export function LinesControls({ workload, onChange }: LinesControlsProps) {
     if (read.ok) onChange({ lines: read.lines, ...(workload.recordsPerSecond > 0 ? {} : { recordsPerSecond: 1 }) });
   };
   return (
-    <form className="own-lines" onSubmit={submit}>
+    <form className="own-lines" data-control={clients.lines} onSubmit={submit}>
       <label className="field">
         <span>{clients.lines}</span>
         <textarea

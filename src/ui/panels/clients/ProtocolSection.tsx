@@ -1,6 +1,6 @@
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
+import { otherProtocolChoice } from '../../app/other-choices.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
-import { sameChoice } from '../../app/timing-choice.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 /** Who assigns: a member, or the coordinator (KIP-848). The other way is played in a run of its own, as it is a rule of the brokers. */
@@ -8,10 +8,7 @@ export function ProtocolSection({ protocol }: Pick<GroupView, 'protocol'>) {
   const { playground } = usePage();
   const { clients } = useWords();
   const isOurs = usePlayground((state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true);
-  const playOther = (): void => {
-    const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());
-    playground.openScenario(protocol === 'classic' ? { ...same, groupProtocol: 'consumer' } : same);
-  };
+  const playOther = (): void => playground.openScenario(otherProtocolChoice(playground.store.getState(), protocol));
   return (
     <section className="sec">
       <h3>{clients.whoAssigns}</h3>

@@ -38,7 +38,7 @@ export function SendRecord({ host }: { readonly host: string }) {
   return (
     <section className="sec">
       <h3>{clients.byHand}</h3>
-      <form className="by-hand" onSubmit={submit}>
+      <form className="by-hand" data-control={clients.byHand} onSubmit={submit}>
         <label className="field">
           <span>{dialog.key}</span>
           <input value={key} placeholder={dialog.optional} spellCheck={false} autoComplete="off" onChange={(event) => setKey(event.currentTarget.value)} />

@@ -29,7 +29,7 @@ export function TransactionOffsets({ host, isOpen }: { readonly host: string; re
   const commands = offsetsOf(consumers, host, group);
   const committing = consumers.filter((row) => row.group === group && row.application.commit !== 'never');
   return (
-    <div className="txn-offsets">
+    <div className="txn-offsets" data-control={clients.sendOffsets}>
       <label>
         <span>{clients.txnOffsets}</span>
         <select value={group} onChange={(event) => setChosen(event.currentTarget.value)}>

@@ -1,12 +1,21 @@
 import { fileDownload, folderDownload, type Download } from '../../../playground/files/download.ts';
+import type { Playground } from '../../../playground/playground.ts';
 import { usePage, useWords } from '../../app/playground-context.tsx';
 import { showNotice } from '../../components/notices.ts';
+import type { Dictionary } from '../../i18n/en.ts';
 import { saveFile } from '../../interactions/save-file.ts';
 
+interface Downloads {
+  readonly file: (host: string, path: string) => void;
+  readonly folder: (host: string, folder: string) => void;
+}
+
+export function useDownload(): Downloads {
+  return downloads(usePage().playground, useWords());
+}
+
 /** Saves files of a machine to the reader's own disk. */
-export function useDownload(): { readonly file: (host: string, path: string) => void; readonly folder: (host: string, folder: string) => void } {
-  const { playground } = usePage();
-  const words = useWords();
+export function downloads(playground: Playground, words: Dictionary): Downloads {
   const save = async (reading: Promise<Download | null>, what: string): Promise<void> => {
     const download = await reading;
     if (download === null) {

@@ -1,0 +1,10 @@
+import type { ScenarioChoice } from '../../playground/session/contract.ts';
+import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { GroupView } from '../../projection/groups/groups-view.ts';
+import { sameChoice } from './timing-choice.ts';
+
+/** The run that is open, with groups that speak the other protocol than this one. */
+export function otherProtocolChoice(state: PlaygroundState, protocol: GroupView['protocol']): ScenarioChoice {
+  const { groupProtocol: _, ...same } = sameChoice(state);
+  return protocol === 'classic' ? { ...same, groupProtocol: 'consumer' } : same;
+}

@@ -1,0 +1,106 @@
+import type { Playground } from '../../playground/playground.ts';
+import { showClient, showPanel } from '../../playground/store/panels.ts';
+import { changeLook } from '../../playground/store/playground-store.ts';
+import { focusKey } from '../../playground/store/selectors.ts';
+import type { ConsumerView } from '../../projection/clients/machines-view.ts';
+import { otherProtocolChoice } from '../app/other-choices.ts';
+import type { Dictionary } from '../i18n/en.ts';
+import { sendCommands } from '../menus/use-send.ts';
+import { about, type Made, type PaletteAction } from './action.ts';
+import { reachControl } from './reach-control.ts';
+
+const PRODUCER_CONFIGS = ['linger.ms', 'batch.size', 'max.in.flight.requests.per.connection', 'compression.type', 'acks', 'enable.idempotence'];
+const CONSUMER_CONFIGS = ['max.poll.records', 'max.poll.interval.ms', 'fetch.min.bytes', 'fetch.max.wait.ms', 'isolation.level'];
+
+/** What the Clients panel can do. What needs no value is done at once; for the rest the panel opens, with the focus on the control. */
+export function clientActions(playground: Playground, words: Dictionary): readonly PaletteAction[] {
+  const { producers, consumers } = playground.store.getState().view;
+  const groups = new Map(consumers.flatMap(({ group, host }) => (group === null ? [] : [[group, host] as const])));
+  return [
+    ...producers.flatMap(({ host }) => about(host, [...producerActions(playground, words, host), ...transactionActions(playground, words, host)])),
+    ...consumers.flatMap((row) => about(row.host, pauseActions(playground, words, row))),
+    ...[...groups].flatMap(([group, member]) => about(words.palette.group(group), groupActions(playground, words, { group, member }))),
+    ...about(words.panel.tabs.clients, followActions(playground, words)),
+  ];
+}
+
+/** Makes actions that lead to a client's controls, by their labels. A control that is not always there names another, which brings it. */
+function controlsOf(playground: Playground, host: string): (hint: string, label: string, otherwise?: string) => Made {
+  return (hint, label, otherwise = label) => ({
+    id: `control ${label}`,
+    icon: 'gear',
+    text: `${label}…`,
+    hint,
+    press: () => {
+      playground.askWhy(null);
+      showClient(playground.store, host);
+      reachControl([label, otherwise]);
+    },
+  });
+}
+
+function producerActions(playground: Playground, { clients }: Dictionary, host: string): readonly Made[] {
+  const control = controlsOf(playground, host);
+  return [
+    ...[clients.rate, clients.rhythm, clients.keys, clients.skew, clients.lines].map((label) => control(clients.workload, label)),
+    ...[clients.burst, clients.rampTo, clients.rampOver].map((label) => control(clients.rhythm, label, clients.rhythm)),
+    control(clients.workload, clients.valueSize, clients.lines),
+    ...PRODUCER_CONFIGS.map((name) => control(clients.configs, name)),
+    control(clients.sendAndFollow, clients.byHand),
+  ];
+}
+
+/** The panel opens too: it says what became of the transaction. */
+function transactionActions(playground: Playground, { clients }: Dictionary, host: string): readonly Made[] {
+  const { configs, consumers } = playground.store.getState().view;
+  if (configs.clients.find((row) => row.name === host)?.configs['transactional.id'] === undefined) return [];
+  const calls = (['begin', 'commit', 'abort'] as const).map((call): Made => {
+    const press = (): void => {
+      playground.askWhy(null);
+      showClient(playground.store, host);
+      sendCommands(playground, [{ type: `${call}Transaction`, client: host }]);
+    };
+    return { id: call, icon: 'layers', text: clients[call], hint: clients.transaction, press };
+  });
+  return consumers.some((row) => row.group !== null) ? [...calls, controlsOf(playground, host)(clients.transaction, clients.sendOffsets)] : calls;
+}
+
+function pauseActions(playground: Playground, { clients }: Dictionary, { host, process, application: { isPaused } }: ConsumerView): readonly Made[] {
+  if (process !== 'running') return [];
+  const press = (): void => sendCommands(playground, [{ type: isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }]);
+  return [
+    isPaused
+      ? { id: 'resumeConsumer', icon: 'play', text: clients.resume, hint: clients.resumeHint, press }
+      : { id: 'pauseConsumer', icon: 'pause', text: clients.pause, hint: clients.pauseHint, press },
+  ];
+}
+
+function groupActions(playground: Playground, { clients, dialog }: Dictionary, of: { readonly group: string; readonly member: string }): readonly Made[] {
+  const control = controlsOf(playground, of.member);
+  const { view, status } = playground.store.getState();
+  const protocol = view.groups.find((row) => row.groupId === of.group)?.protocol;
+  const made = [
+    ...[dialog.processing, clients.failures, dialog.commits].map((label) => control(clients.memberControls, label)),
+    ...CONSUMER_CONFIGS.map((name) => control(clients.consumerConfigs, name)),
+    ...(protocol === 'classic' ? [control('partition.assignment.strategy', clients.assignor)] : []),
+  ];
+  if (protocol === undefined || status?.scenarios.some((one) => one.name === view.run.scenario) !== true) return made;
+  const press = (): void => playground.openScenario(otherProtocolChoice(playground.store.getState(), protocol));
+  return [...made, { id: 'protocol', icon: 'play', text: clients.playOtherProtocol[protocol], hint: 'KIP-848', press }];
+}
+
+function followActions(playground: Playground, { clients }: Dictionary): readonly Made[] {
+  const { store } = playground;
+  const key = focusKey(store.getState());
+  const { shown, record } = store.getState().look.clients;
+  const follow = (): void => {
+    playground.askWhy(null);
+    showPanel(store, 'clients');
+    reachControl([clients.follow]);
+  };
+  const stop = (): void => changeLook(store, { clients: { shown, record: null } });
+  return [
+    ...(key === null ? [] : [{ id: 'follow', icon: 'eye', text: `${clients.followOffset(key)}…`, hint: clients.follow, press: follow } as const]),
+    ...(record === null ? [] : [{ id: 'unfollow', icon: 'cross', text: clients.stopFollowing, hint: clients.oneRecord, press: stop } as const]),
+  ];
+}

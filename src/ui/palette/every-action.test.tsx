@@ -1,0 +1,134 @@
+// @vitest-environment happy-dom
+import { readdirSync, readFileSync } from 'node:fs';
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import { slowed } from '../../playground/configs/cable-speed.ts';
+import { startPlayground, type Playground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { showClient } from '../../playground/store/panels.ts';
+import type { Look } from '../../playground/store/playground-store.ts';
+import type { View } from '../../projection/view.ts';
+import { createFrameLoop } from '../app/frame-loop.ts';
+import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { fetchWords } from '../i18n/dictionary.ts';
+import { en } from '../i18n/en.ts';
+import { ClientsPanel } from '../panels/clients/ClientsPanel.tsx';
+import { paletteActions } from './actions.ts';
+import { findActions } from './find-actions.ts';
+
+/** Whatever the page can do to the cluster, the palette can, or leads to where it is done. */
+
+/** The prepared cluster, with something of everything to be mended, and a producer of transactions. */
+function troubled(view: View): View {
+  const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
+  const members = view.consumers.map(({ host }) => ({ name: host, kind: 'consumer', configs: {} }) as const);
+  return {
+    ...view,
+    brokers: view.brokers.map((row) => (row.host === 'b3' ? { ...row, process: 'paused', disk: { ...row.disk, faults } } : row)),
+    links: [{ a: 'b2', b: 'b3', cut: 'both', slow: false }],
+    consumers: view.consumers.map((row, i) => ({ ...row, group: 'billing', application: { ...row.application, isPaused: i === 0 } })),
+    configs: { ...view.configs, clients: [{ name: 'producer-1', kind: 'producer', configs: { 'transactional.id': 't' } }, ...members] },
+  };
+}
+
+function opened(sent: Command[] = []): Playground {
+  const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const send = (command: Command): Promise<never> => (sent.push(command), new Promise(() => undefined));
+  const playground = startPlayground({ ...inner, send }, { language: 'en', theme: 'dark' });
+  playground.store.setState(({ view }) => ({ view: troubled(view) }));
+  return playground;
+}
+
+/** The types of commands that some source of the page writes; those that only put commands into words are left out. */
+function typesOfThePage(): readonly string[] {
+  const types = [...readFileSync('src/engine/world/command.ts', 'utf8').matchAll(/readonly type: '(\w+)'/g)].map(([, type = '']) => type);
+  const sources = ['src/ui', 'src/playground/configs'].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|gallery|palette)/.test(file))
+      .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
+  );
+  return types.filter((type) => sources.some((source) => source.includes(`'${type}'`)));
+}
+
+/** Commands that need a value: the words that find their action, and where that leads. */
+const ASKED: { readonly [Type in Command['type']]?: readonly [wanted: string, look: Partial<Look>] } = {
+  addBroker: ['add a broker', { dialog: 'addBroker' }],
+  addProducer: ['add a producer', { dialog: 'addProducer' }],
+  addConsumer: ['add a consumer', { dialog: 'addConsumer' }],
+  createTopic: ['add a topic', { dialog: 'createTopic' }],
+  createPartitions: ['more partitions', { dialog: 'addPartitions' }],
+  deleteTopic: ['delete the topic', { dialog: 'deleteTopic' }],
+  deleteRecords: ['delete records', { dialog: 'deleteRecords' }],
+  alterPartitionReassignments: ['move its replicas', { dialog: 'reassign' }],
+  electLeaders: ['elect its leader', { dialog: 'electLeader' }],
+  resetOffsets: ['reset its offsets', { dialog: 'resetOffsets' }],
+  produce: ['send a record', { dialog: 'produce' }],
+  corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
+  alterConfig: ['change a config orders', { tab: 'configs', configsOf: 'topic orders' }],
+  alterProducer: ['producer-1 linger', { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } }],
+  sendOffsetsToTransaction: ['send offsets', { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } }],
+  alterConsumer: ['billing failures', { tab: 'clients', clients: { shown: { kind: 'group', group: 'billing' }, record: null } }],
+};
+
+/** As a reader does who goes on to something else. */
+function pressAKey(): void {
+  window.dispatchEvent(new KeyboardEvent('keydown'));
+}
+
+test('[R24] every command that the page can give has a way in the palette', () => {
+  const sent: Command[] = [];
+  const playground = opened(sent);
+  const { view } = playground.store.getState();
+  for (const action of paletteActions(playground, en).filter(({ text }) => text !== en.files.download)) {
+    playground.store.setState({ view });
+    action.press();
+  }
+  pressAKey();
+  const types = typesOfThePage();
+  expect(types).toEqual(expect.arrayContaining(['killProcess', 'alterConfig', slowed({ from: 'b1', to: 'b2' }).type]));
+  expect(types.filter((type) => !(type in ASKED) && !sent.some((command) => command.type === type))).toEqual([]);
+});
+
+test.each(Object.entries(ASKED))('[R24] the palette leads to where %s is given its values', (_, [wanted, look]) => {
+  const playground = opened();
+  playground.store.setState(({ view }) => ({ view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] } }));
+  findActions(paletteActions(playground, en), [], wanted)[0]?.press();
+  pressAKey();
+  expect(playground.store.getState().look).toMatchObject(look);
+});
+
+test.each(['producer-1', 'consumer-1'])('[R24] the palette puts the focus on each slider, choice and form that the Clients panel has for %s', async (host) => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  await fetchWords('en');
+  const playground = opened();
+  showClient(playground.store, host);
+  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+  const root = createRoot(document.body.appendChild(document.createElement('div')));
+  await act(async () =>
+    root.render(
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
+        <InWords>
+          <ClientsPanel />
+        </InWords>
+      </PageContext>,
+    ),
+  );
+  const unreached = new Set(document.querySelectorAll('input[type=range], .choice, form'));
+  expect(unreached.size).toBeGreaterThan(8);
+  const subjects = [host.startsWith('producer') ? host : 'Group billing', 'Clients'];
+  for (const action of paletteActions(playground, en).filter(({ about, text }) => subjects.includes(about) && text.endsWith('…'))) {
+    // The palette leaves the page as its action is done.
+    const palette = document.body.appendChild(document.createElement('div'));
+    await act(async () => {
+      action.press();
+      palette.remove();
+      await new Promise((resolve) => setTimeout(resolve));
+    });
+    for (const control of unreached) if (control.contains(document.activeElement)) unreached.delete(control);
+    pressAKey();
+  }
+  expect([...unreached].map((control) => control.parentElement?.textContent)).toEqual([]);
+  act(() => root.unmount());
+});

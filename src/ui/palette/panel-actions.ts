@@ -1,0 +1,142 @@
+import type { EventsOf } from '../../engine/world/markers.ts';
+import { configSubjects } from '../../playground/configs/config-rows.ts';
+import type { Playground } from '../../playground/playground.ts';
+import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../playground/store/panels.ts';
+import { changeLook, DOCKS, type FlowLook } from '../../playground/store/playground-store.ts';
+import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
+import { brokerIdOf } from '../../projection/narration/words.ts';
+import type { Dictionary } from '../i18n/en.ts';
+import { keyOf, nameOf } from '../panels/configs/subject-names.ts';
+import { downloads } from '../panels/files/use-download.ts';
+import { panelText } from '../panels/frame/panel-text.ts';
+import { playToday, rulesOf } from '../panels/OldRules.tsx';
+import { about, type Made, type PaletteAction } from './action.ts';
+import { reachControl } from './reach-control.ts';
+
+/** What the panels can do, but for that of the clients. */
+export function actionsInPanels(playground: Playground, words: Dictionary): readonly PaletteAction[] {
+  return [
+    ...configActions(playground, words),
+    ...about(words.files.title, openFileActions(playground, words)),
+    ...diskActions(playground, words),
+    ...questionActions(playground, words),
+    ...stepActions(playground, words),
+    ...about(words.flow.label, flowActions(playground, words)),
+    ...dockActions(playground, words),
+    ...about(words.palette.time, runActions(playground, words)),
+  ];
+}
+
+function machineName(words: Dictionary, host: string): string {
+  const brokerId = brokerIdOf(host);
+  return brokerId === null ? host : words.stage.broker(brokerId);
+}
+
+function configActions(playground: Playground, words: Dictionary): readonly PaletteAction[] {
+  const { store } = playground;
+  return configSubjects(store.getState().view).flatMap((subject) => {
+    const press = (): void => {
+      playground.askWhy(null);
+      showPanel(store, 'configs');
+      changeLook(store, { configsOf: keyOf(subject) });
+      reachControl([words.configs.search]);
+    };
+    return about(nameOf(subject, words.configs), [{ id: 'config', icon: 'gear', text: words.palette.changeConfig, press }]);
+  });
+}
+
+/** Of the file that is read, and of its folder. */
+function openFileActions(playground: Playground, words: Dictionary): readonly Made[] {
+  const { host = '', path = null } = playground.store.getState().look.files ?? {};
+  if (path === null) return [];
+  const save = downloads(playground, words);
+  const folder = path.slice(0, Math.max(0, path.lastIndexOf('/')));
+  const { download, downloadFolder } = words.files;
+  return [
+    { id: 'file', icon: 'disk', text: download, hint: path, press: () => save.file(host, path) },
+    ...(folder === '' ? [] : [{ id: 'folder', icon: 'disk', text: download, hint: downloadFolder(folder), press: () => save.folder(host, folder) } as const]),
+  ];
+}
+
+function diskActions(playground: Playground, words: Dictionary): readonly PaletteAction[] {
+  const { brokers, ensemble } = playground.store.getState().view;
+  const { download: text, downloadAll: hint } = words.files;
+  return [...brokers, ...ensemble.servers].flatMap(({ host }) =>
+    about(machineName(words, host), [{ id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, words).folder(host, '') }]),
+  );
+}
+
+function questionActions(playground: Playground, words: Dictionary): readonly PaletteAction[] {
+  return [
+    ...about(words.palette.cluster, [{ id: 'controller', icon: 'search', text: words.why.controller, press: () => playground.askWhy({ kind: 'controller' }) }]),
+    ...playground.store.getState().view.partitions.flatMap(({ key, replicas }) =>
+      about(
+        key,
+        replicas.map((brokerId) => ({
+          id: `why ${brokerId}`,
+          icon: 'search',
+          text: `${words.why.ask} ${words.stage.broker(brokerId)}`,
+          hint: 'ISR',
+          press: () => playground.askWhy({ kind: 'replica', key, brokerId }),
+        })),
+      ),
+    ),
+  ];
+}
+
+/** From event to event of one machine or partition. */
+function stepActions({ store, session }: Playground, words: Dictionary): readonly PaletteAction[] {
+  if (!session.can.seek) return [];
+  const { brokers, ensemble, producers, consumers, partitions } = store.getState().view;
+  const steps = (of: EventsOf, name: string): readonly Made[] => [
+    { id: `before ${name}`, icon: 'previous', text: words.time.previousOf(name), press: () => session.stepToPreviousEvent(of) },
+    { id: `after ${name}`, icon: 'next', text: words.time.nextOf(name), press: () => session.stepToNextEvent(of) },
+  ];
+  return about(words.palette.time, [
+    ...[...brokers, ...ensemble.servers, ...producers, ...consumers].flatMap(({ host }) => steps({ kind: 'machine', host }, machineName(words, host))),
+    ...partitions.flatMap(({ key }) => steps({ kind: 'partition', key }, key)),
+  ]);
+}
+
+function flowActions({ store }: Playground, { flow: words, palette }: Dictionary): readonly Made[] {
+  const { look } = store.getState();
+  const { without, serversApart, unfolded } = look.flow;
+  const changing = (change: Partial<FlowLook>) => (): void => {
+    if (look.view !== 'flow') showPanel(store, 'flow');
+    changeLook(store, { flow: { ...look.flow, ...change } });
+  };
+  return [
+    ...FLOW_GROUPS.map((group): Made => {
+      const isHidden = without.includes(group);
+      const press = changing({ without: isHidden ? without.filter((one) => one !== group) : [...without, group] });
+      return { id: group, icon: 'eye', text: words.groups[group], hint: isHidden ? palette.show : palette.hide, press };
+    }),
+    { id: 'apart', icon: 'eye', text: words.serversApart, hint: serversApart ? palette.hide : palette.show, press: changing({ serversApart: !serversApart }) },
+    ...(unfolded.length === 0 ? [] : [{ id: 'fold', icon: 'minus', text: words.foldAgain, press: changing({ unfolded: [] }) } as const]),
+  ];
+}
+
+/** Other places for the panels that are open. */
+function dockActions({ store }: Playground, words: Dictionary): readonly PaletteAction[] {
+  const { look } = store.getState();
+  const { beside, lower } = openPanels(look);
+  const close = (name: string): Made => ({ id: 'close', icon: 'cross', text: words.panels.close(name), press: () => closeLower(store) });
+  return [...new Set([beside, lower ?? beside])].flatMap((panel) => {
+    const name = panelText(words, panel);
+    const moves = DOCKS.filter((dock) => dock !== dockOf(look, panel)).map((dock): Made => ({
+      id: dock,
+      icon: 'panel',
+      text: words.panels.docks[dock],
+      press: () => dockPanel(store, panel, dock),
+    }));
+    return about(words.panels.dock(name), panel === lower ? [...moves, close(name)] : moves);
+  });
+}
+
+function runActions(playground: Playground, words: Dictionary): readonly Made[] {
+  const { compared, view, status } = playground.store.getState();
+  const isOld = rulesOf(words.oldRules, view.run.features).length > 0 && status?.scenarios.some((one) => one.name === view.run.scenario) === true;
+  const stop: Made = { id: 'uncompare', icon: 'cross', text: words.time.stopComparing, press: () => playground.session.compareWith(null) };
+  const today: Made = { id: 'today', icon: 'play', text: words.oldRules.playToday, press: () => playToday(playground) };
+  return [...(compared === null ? [] : [stop]), ...(isOld ? [today] : [])];
+}

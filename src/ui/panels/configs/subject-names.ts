@@ -1,0 +1,29 @@
+import type { ConfigSubject } from '../../../playground/configs/config-rows.ts';
+import type { Dictionary } from '../../i18n/en.ts';
+
+/** As the look keeps it. */
+export function keyOf(subject: ConfigSubject): string {
+  switch (subject.kind) {
+    case 'cluster':
+      return 'cluster';
+    case 'broker':
+      return `broker ${subject.brokerId}`;
+    case 'topic':
+      return `topic ${subject.topic}`;
+    case 'client':
+      return `client ${subject.name}`;
+  }
+}
+
+export function nameOf(subject: ConfigSubject, { subjects }: Dictionary['configs']): string {
+  switch (subject.kind) {
+    case 'cluster':
+      return subjects.cluster;
+    case 'broker':
+      return subjects.broker(subject.brokerId);
+    case 'topic':
+      return subjects.topic(subject.topic);
+    case 'client':
+      return subject.name;
+  }
+}
