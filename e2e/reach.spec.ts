@@ -1,18 +1,23 @@
 import { expect, test, type Locator } from '@playwright/test';
-import { byPalette, DIALOGS_OF_THINGS } from './reader.ts';
+import type { DialogName, PanelName } from '../src/playground/store/playground-store.ts';
+import { en } from '../src/ui/i18n/en.ts';
+import { ko } from '../src/ui/i18n/ko.ts';
+import { panelText } from '../src/ui/panels/frame/panel-text.ts';
+import { byPalette, hasMachines, isChecked } from './reader.ts';
 
 /** All is within reach of who has only fingers, or needs large text. */
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('two fingers zoom the stage, one drags it, and a tap opens a broker’s menu and acts', async ({ page, context }) => {
+  test('two fingers zoom the stage, one drags it or cuts a cable, and a tap opens a broker’s menu and acts', async ({ page, context }) => {
     await page.goto('/?fixture=failover&lang=en');
     const broker = page.getByRole('button', { name: /^Broker 2, running/ });
     const card = page.locator('[data-host=b2] rect').first();
     const box = (): Promise<DOMRect> => card.evaluate((rect) => rect.getBoundingClientRect().toJSON() as DOMRect);
     const whole = await box();
-    const [x, y] = [whole.x + whole.width / 2, whole.y + whole.height / 2];
+    const x = whole.x + whole.width / 2;
+    let y = whole.y + whole.height / 2;
     const screen = await context.newCDPSession(page);
     /** Each finger goes sideways, from and to so far beside the broker's middle. */
     const slide = async (...fingers: readonly (readonly [from: number, to: number])[]): Promise<void> => {
@@ -35,6 +40,14 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('menu')).toBeHidden();
     await slide([-100, -30], [100, 30]);
     await expect(map).toBeHidden();
+
+    // Nothing was dropped by any of that. On the whole stage a finger carries, here from one broker's head to the next.
+    const cable = page.getByRole('button', { name: /^Cable Broker 2 – Broker 3/ });
+    await expect(cable).not.toHaveAccessibleName(/cut/);
+    y = whole.y + 20;
+    await slide([0, whole.width]);
+    await expect(cable).toHaveAccessibleName(/cut/);
+    await expect(page.getByRole('menu')).toBeHidden();
 
     await broker.tap();
     await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
@@ -61,6 +74,11 @@ function losses(part: Locator): Promise<readonly string[]> {
       if (!control.contains(hit) && !control.matches(':disabled')) lost.push(`${name} is out of reach`);
       if (control.matches('.btn') && control.scrollWidth > control.clientWidth + 1) lost.push(`${name} is cut off`);
     }
+    for (const text of whole.querySelectorAll<HTMLElement>('p, li, dd, dt, th, td, h2, h3, h4, label, legend')) {
+      const { overflowX, textOverflow } = getComputedStyle(text);
+      const isClipped = overflowX === 'hidden' && textOverflow === 'clip' && text.scrollWidth > text.clientWidth + 1;
+      if (text.clientWidth > 1 && isClipped) lost.push(`${text.textContent.slice(0, 60)} is cut off`);
+    }
     // A script can scroll what hides its overflow; a person cannot.
     for (const one of [whole, ...whole.querySelectorAll('*')])
       if (one.scrollTop > 0 && getComputedStyle(one).overflowY === 'hidden') lost.push(`${one.className} does not scroll`);
@@ -68,35 +86,92 @@ function losses(part: Locator): Promise<readonly string[]> {
   });
 }
 
+/** Every panel, with what it has once it is filled. */
+const FILLED: Readonly<Record<PanelName, string>> = {
+  lens: 'dl',
+  events: '.event-moment',
+  flow: '.flow-bar',
+  clients: '.assignors',
+  znodes: '[role=treeitem]',
+  metrics: '.chart',
+  details: '.event-steps',
+  configs: '.config',
+  controller: '.why-ask',
+  states: 'svg text',
+  files: '.file-tree',
+};
+
+/** What else stands where a panel does, by the words that find it in the palette. */
+const IN_PANELS = { 'Lines to replay': '.own-lines', 'Why this controller': '.why-panel li' };
+
+/** Every other dialog, by the words that find it in the palette. */
+const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette'>, string>> = {
+  createTopic: 'Add a topic',
+  addProducer: 'Add a producer',
+  addConsumer: 'Add a consumer',
+  addBroker: 'Add a broker',
+  produce: 'Send a record',
+  scenarios: 'Scenarios',
+  lessons: 'Lessons',
+  writeLesson: en.lessons.own,
+  topicSettings: 'Topic settings',
+  deleteRecords: 'Delete records',
+  compareCodecs: en.codecs.title,
+  reassign: 'Move its replicas',
+  electLeader: 'Elect its leader',
+  addPartitions: 'More partitions',
+  deleteTopic: 'Delete the topic',
+  resetOffsets: 'Reset its offsets',
+  branches: en.time.branches,
+  glossary: 'Glossary',
+  shortcuts: 'Keyboard',
+  share: 'Share',
+  save: 'Save as a file',
+  open: 'Open a file',
+  corruptPage: 'Corrupt a page',
+};
+
 test.describe('with text at 200 %', () => {
   // A window of 1440 by 900 has room for half as many pixels then.
   test.use({ viewport: { width: 720, height: 450 }, contextOptions: { reducedMotion: 'reduce' } });
 
-  test('nothing of a panel or a dialog is cut off or out of reach', async ({ page }) => {
-    await page.goto('/?fixture=failover&lang=en');
-    const nav = page.getByRole('navigation', { name: 'Parts of the page' });
-    const inRow = { Lens: 'dl', Events: '.event-moment', Flow: '.flow-bar' };
-    const underMore = {
-      Clients: 'h3',
-      Znodes: '[role=treeitem]',
-      Metrics: '.chart',
-      Configs: 'text=/\\.ms/',
-      Controller: '.why-ask',
-      States: 'svg text',
-      Files: 'text=Meaning',
-    };
-    for (const [name, filled] of Object.entries({ ...inRow, ...underMore })) {
-      await nav.getByRole('button', { name: name in inRow ? name : 'More' }).click();
-      if (name in underMore) await nav.getByRole('menuitemradio', { name }).click();
-      await expect(page.locator('.main').locator(filled).first()).toBeAttached();
-      expect.soft(await losses(page.locator('.main, .phone-panel').last()), name).toEqual([]);
-    }
-    await nav.getByRole('button', { name: 'Stage' }).click();
-    for (const wanted of [...DIALOGS_OF_THINGS, 'Add a topic', 'Add a broker', 'Scenarios', 'Lessons', 'Glossary', 'Keyboard', 'Share', 'Open a file']) {
-      await byPalette(page, wanted);
-      expect.soft(await losses(page.locator('dialog.modal')), wanted).toEqual([]);
+  for (const [language, words] of Object.entries({ en, ko }))
+    test(`nothing of a panel or a dialog is cut off or out of reach (${language})`, async ({ page }) => {
+      await page.goto(`/?paused&lang=${language}#/1/rebalance?t=50s&select=b1`);
+      await hasMachines(page);
+      await isChecked(page);
+      await page.keyboard.press('Control+k');
+      await expect(page.getByRole('dialog').getByRole('option').first()).toBeInViewport({ ratio: 1 });
+      expect.soft(await losses(page.locator('.palette-box')), 'palette').toEqual([]);
       await page.keyboard.press('Escape');
-      await expect(page.getByRole('dialog')).toBeHidden();
-    }
-  });
+      const titles = new Set<string>();
+      for (const wanted of Object.values(DIALOGS)) {
+        await byPalette(page, wanted);
+        expect.soft(await losses(page.locator('dialog.modal')), wanted).toEqual([]);
+        titles.add(await page.locator('dialog.modal h2').first().innerText());
+        await page.keyboard.press('Escape');
+        await expect(page.getByRole('dialog')).toBeHidden();
+      }
+      expect([...titles]).toHaveLength(Object.keys(DIALOGS).length);
+
+      const nav = page.getByRole('navigation', { name: words.phone.nav });
+      const expectWhole = async (name: string, filled: string): Promise<void> => {
+        await expect(page.locator('.main').locator(filled).first()).toBeAttached();
+        expect.soft(await losses(page.locator('.main, .phone-panel, .why-panel').last()), name).toEqual([]);
+      };
+      for (const [panel, filled] of Object.entries(FILLED)) {
+        const name = panelText(words, panel as PanelName);
+        const isInRow = await nav.getByRole('button', { name }).isVisible();
+        await nav.getByRole('button', { name: isInRow ? name : words.panels.more }).click();
+        if (!isInRow) await nav.getByRole('menuitemradio', { name }).click();
+        await expectWhole(panel, filled);
+      }
+      for (const [wanted, filled] of Object.entries(IN_PANELS)) {
+        await byPalette(page, wanted);
+        await expectWhole(wanted, filled);
+      }
+      await page.locator('.why-message').first().click();
+      await byPalette(page, 'Panels Details');
+      await expectWhole('a message', '[role=treeitem]');
+    });
 });

@@ -1,10 +1,15 @@
 import { expect, test } from '@playwright/test';
-import { openPage } from './reader.ts';
+import { openFilledPanel, openPage, openPanel } from './reader.ts';
 
-test('while the run plays no animation repeats; while it is paused the page asks for no frame and tells its Workers nothing', async ({ page }) => {
+/** Long enough for several frames, and for what is sampled a few times a second. */
+const WATCHED_MS = 400;
+
+test('while the run plays no animation repeats; while it is paused the page asks for no frame and tells its Workers nothing, whichever panel is open', async ({
+  page,
+}) => {
   await openPage(page);
-  const callsInASecond = (): Promise<number> =>
-    page.evaluate(async () => {
+  const callsInAWhile = (): Promise<number> =>
+    page.evaluate(async (watchedMs) => {
       let count = 0;
       for (const [owner, name] of [
         [window, 'requestAnimationFrame'],
@@ -16,12 +21,24 @@ test('while the run plays no animation repeats; while it is paused the page asks
         });
         Reflect.set(owner, name, counted);
       }
-      await new Promise((resolve) => setTimeout(resolve, 1000));
-      return count;
-    });
-  expect(await callsInASecond()).toBeGreaterThan(0);
+      const changes = new MutationObserver(() => count++);
+      changes.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+      await new Promise((resolve) => setTimeout(resolve, watchedMs));
+      changes.disconnect();
+      return count + document.getAnimations().filter(({ playState }) => playState === 'running').length;
+    }, WATCHED_MS);
+  expect(await callsInAWhile()).toBeGreaterThan(0);
   const repeating = await page.evaluate(() => document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().iterations !== 1).length);
   expect(repeating).toBe(0);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect.poll(callsInASecond).toBe(0);
+  await expect.poll(callsInAWhile).toBe(0);
+  // Two are open at a time: one beside the stage, and the flow or the files below it.
+  await openPanel(page, 'Flow');
+  await expect(page.locator('.flow-drawing')).toBeVisible();
+  await page.getByRole('button', { name: /^Broker 2, running/ }).click();
+  await page.getByRole('menuitem', { name: /^Show details/ }).click();
+  for (const name of ['Details', 'Events', 'Clients', 'Znodes', 'Metrics', 'Configs', 'Controller', 'States', 'Files'] as const) {
+    await openFilledPanel(page, name);
+    await expect.poll(callsInAWhile, { message: name, intervals: [0] }).toBe(0);
+  }
 });

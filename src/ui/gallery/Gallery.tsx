@@ -73,6 +73,7 @@ function Frame({ exhibit, preferences }: { readonly exhibit: Exhibit; readonly p
   return (
     <div
       className="gallery-frame"
+      tabIndex={0}
       data-theme={theme}
       lang={language}
       data-exhibit={`${exhibit.name}-${theme}-${language}`}

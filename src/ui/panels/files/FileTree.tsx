@@ -58,13 +58,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
           aria-level={row.level}
           aria-expanded={row.kind === 'folder' ? row.isOpen : undefined}
           aria-selected={row.path === chosen}
-          aria-description={[
-            row.unwrittenBytes > 0 ? words.files.onlyInCache(byteSize(row.unwrittenBytes)) : [],
-            fails(row) ? words.files.deviceFails : [],
-            row.kind === 'file' ? hintOf(words, row.name) : [],
-          ]
-            .flat()
-            .join(', ')}
+          aria-label={`${row.name}, ${fails(row) ? 'EIO, ' : ''}${byteSize(row.dataBytes)}${row.unwrittenBytes > 0 ? `, ${words.files.onlyInCache(byteSize(row.unwrittenBytes))}` : ''}${fails(row) ? `, ${words.files.deviceFails}` : ''}`}
           tabIndex={row.path === current ? 0 : -1}
           className={fails(row) ? `${row.kind} failing` : row.kind}
           title={row.kind === 'file' ? hintOf(words, row.name) : undefined}
@@ -73,8 +67,8 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
           <span className="twist" aria-hidden="true">
             {row.kind === 'folder' ? (row.isOpen ? '▾' : '▸') : ''}
           </span>
-          <FileName name={row.name} />
-          {fails(row) ? <span className="eio">EIO</span> : <CacheBar bytes={row.dataBytes} unwrittenBytes={row.unwrittenBytes} isFlushing={row.flushing} />}
+          <FileName name={row.name} />{' '}
+          {fails(row) ? <span className="eio">EIO</span> : <CacheBar bytes={row.dataBytes} unwrittenBytes={row.unwrittenBytes} isFlushing={row.flushing} />}{' '}
           <span key={byteSize(row.dataBytes)} className="file-size">
             {byteSize(row.dataBytes)}
           </span>
