@@ -46,7 +46,17 @@ test.each([
   const painted = (look: ReplicaLook | 'dead'): string => {
     const rects = new Set<string>();
     const pen = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as Pen;
-    const mark: FieldMark = { key: 'orders-0', x: 0, y: 0, width: 6, height: 30, wet: 0.5, full: 0.6, look: look === 'dead' ? 'isr' : look, isDead: look === 'dead' };
+    const mark: FieldMark = {
+      key: 'orders-0',
+      x: 0,
+      y: 0,
+      width: 6,
+      height: 30,
+      wet: 0.5,
+      full: 0.6,
+      look: look === 'dead' ? 'isr' : look,
+      isDead: look === 'dead',
+    };
     paintField(pen, { form } as ReplicaField, { marks: [mark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as FieldColors });
     return [...rects].join(' ');
   };
