@@ -254,8 +254,8 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
 }
 
 const PRESS_ROUNDS = 8;
-/** No term stands here, which would take the pointer. */
-const UPPER_END = { x: 10, y: 10 };
+/** Here neither a term nor the wide tank beside a narrow one takes the pointer. */
+const UPPER_END = { x: 5, y: 10 };
 
 /** What is held after 10 and after 30 virtual minutes, garbage collected. The logs and the run's history grow with every record; the page must not. */
 async function measureMemory(browser: Browser, url: string, say: (text: string) => void): Promise<Line[]> {
