@@ -265,8 +265,8 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
 }
 
 const PRESS_ROUNDS = 8;
-/** The water of a tank reaches far below what is seen of it. */
-const UPPER_END = { x: 10, y: 40 };
+/** Here neither a term nor the wide tank beside a narrow one takes the pointer. */
+const UPPER_END = { x: 5, y: 10 };
 
 function below(limit: number | undefined): Pick<Line, 'limit'> {
   return limit === undefined ? {} : { limit: { below: limit } };

@@ -1,7 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { firstLook } from '../src/playground/scenarios/first-look.ts';
 import { encodeLink } from '../src/playground/sharing/link.ts';
-import { lens, openMoment, setSpeed } from './reader.ts';
+import { byPalette, lens, openMoment, setSpeed } from './reader.ts';
 
 /** The stage by hand: dragging, zooming, the small map; and that nothing on it overlaps, as the browser draws it. */
 
@@ -60,6 +60,8 @@ test('the label of a cut cable lies above the packets, and stays on its cable wh
   await page.keyboard.press('Escape');
   await page.getByRole('group', { name: 'Cluster' }).press('+');
   await expect(page.locator('.cable-labels .world')).toHaveAttribute('transform', /scale\(1\.5\)/);
+  await byPalette(page, 'zoom in');
+  await expect(page.locator('.cable-labels .world')).toHaveAttribute('transform', /scale\(2\.25\)/);
 });
 
 test('without a mouse: M picks up the cable, Tab finds the other machine, Enter cuts; Escape lets go', async ({ page }) => {

@@ -84,11 +84,21 @@ for (const size of ['desk', 'phone'] as const)
       expect([...found].map(([text, where]) => `${where}, ${text}`)).toEqual([]);
     });
 
-test('a long title is whole in the header', async ({ page }) => {
-  await bringOwnFonts(page);
-  await openMoment(page, 'rebalance?t=1s');
-  expect(await cutTexts(page)).toEqual([]);
-});
+for (const link of ['duplicates-and-idempotence?t=1s', 'before-leader-epochs?t=45s'])
+  test(`the title of ${link} is whole in the header, beside whatever else stands there`, async ({ page }) => {
+    await bringOwnFonts(page);
+    await openMoment(page, link);
+    for (const width of [1440, 1381, 1280, 1181, 1081, 1024, 900, 390]) {
+      await page.setViewportSize({ width, height: 800 });
+      await expect(page.locator(width < 900 ? '.phone-title' : '.crumb')).toBeVisible();
+      expect
+        .soft(
+          (await cutTexts(page)).filter((text) => /^(crumb|phone-title)/.test(text)),
+          `at ${width}`,
+        )
+        .toEqual([]);
+    }
+  });
 
 test('the names of files are whole in a narrow window too', async ({ page }) => {
   await bringOwnFonts(page);

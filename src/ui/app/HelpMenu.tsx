@@ -1,13 +1,20 @@
-import { changeLook, changePreferences } from '../../playground/store/playground-store.ts';
+import { changeLook, changePreferences, type DialogName } from '../../playground/store/playground-store.ts';
 import { Icon } from '../components/Icon.tsx';
 import { MenuButton } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useWords } from './playground-context.tsx';
+import { timingChoice } from './timing-choice.ts';
 
 /** Ways to find things out, and to show them to a whole room. */
 export function HelpMenu() {
   const { playground } = usePage();
   const words = useWords();
   const projector = usePlayground((state) => state.preferences.projector === true);
+  const otherTiming = usePlayground((state) => (state.view.run.timing === 'kafka' ? 'classroom' : 'kafka'));
+  const choose = (id: 'projector' | 'timing' | DialogName): void => {
+    if (id === 'projector') changePreferences(playground.store, { projector: !projector });
+    else if (id === 'timing') playground.openScenario(timingChoice(playground.store.getState(), otherTiming));
+    else changeLook(playground.store, { dialog: id });
+  };
   return (
     <MenuButton
       className="btn icon help-menu"
@@ -17,8 +24,9 @@ export function HelpMenu() {
         { id: 'glossary', icon: 'book', text: words.glossary.title },
         { id: 'shortcuts', icon: 'info', text: words.shortcuts.title },
         { id: 'projector', icon: projector ? 'check' : 'eye', text: projector ? words.theme.withoutProjector : words.theme.toProjector },
+        ...(playground.session.can.changeTiming ? [{ id: 'timing', icon: 'clock', text: words.palette.timing(words.timing[otherTiming]) } as const] : []),
       ]}
-      onChoose={(id) => (id === 'projector' ? changePreferences(playground.store, { projector: !projector }) : changeLook(playground.store, { dialog: id }))}
+      onChoose={choose}
     >
       <Icon name="dots" size={17} />
     </MenuButton>

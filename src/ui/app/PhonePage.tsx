@@ -78,11 +78,12 @@ interface HeaderProps {
 function PhoneHeader({ onLegendPlace }: HeaderProps) {
   // A lesson has its title right below, where there is room for all of it.
   const title = usePlayground((state) => (state.look.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater'));
+  const hasOtherRules = usePlayground((state) => Object.keys(state.view.run.features).length > 0);
   return (
     <header className="top">
       <div className="logo">
         <Logo />
-        <span className="phone-title">{title}</span>
+        <span className={title.length > 30 || hasOtherRules ? 'phone-title long' : 'phone-title'}>{title}</span>
       </div>
       <span className="spacer" />
       <InvariantsPill />

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { languageOf } from '../i18n/dictionary.ts';
+import type { Dictionary } from '../i18n/en.ts';
 import { panelWordsEn, type PanelDictionary } from '../i18n/panel-words-en.ts';
 import { panelWordsKo } from '../i18n/panel-words-ko.ts';
 import { useWords } from './playground-context.tsx';
@@ -12,5 +13,10 @@ const PANEL_WORDS = { en: panelWordsEn, ko: panelWordsKo };
  */
 export function usePanelWords(): PanelDictionary {
   const words = useWords();
-  return useMemo(() => ({ ...words, ...PANEL_WORDS[languageOf(words)] }), [words]);
+  return useMemo(() => withPanelWords(words), [words]);
+}
+
+/** The same, outside a component. */
+export function withPanelWords(words: Dictionary): PanelDictionary {
+  return { ...words, ...PANEL_WORDS[languageOf(words)] };
 }

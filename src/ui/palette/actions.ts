@@ -1,42 +1,27 @@
 import type { Playground } from '../../playground/playground.ts';
 import { ENSEMBLE_SIZES, SPEEDS } from '../../playground/session/contract.ts';
 import { openPanels, showPanel, showView } from '../../playground/store/panels.ts';
-import { changeLook, changePreferences, PANEL_TABS, type DialogName } from '../../playground/store/playground-store.ts';
+import { changeLook, changePreferences, PANEL_TABS, type DialogName, type PanelTab } from '../../playground/store/playground-store.ts';
 import { playsOn } from '../../playground/store/selectors.ts';
 import { LINE_TOOLS } from '../../playground/tools/complete-line.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
+import { withPanelWords } from '../app/use-panel-words.ts';
 import type { Dictionary } from '../i18n/en.ts';
+import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { peersOf } from '../menus/machine-actions.ts';
-import { cableItems, machineItems, partitionItems, topicItems, type MenuItem } from '../menus/menu-items.ts';
+import { cableItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 import { sameChoice, timingChoice } from '../app/timing-choice.ts';
-
-/** One line of the palette. */
-export interface PaletteAction extends MenuItem {
-  /** What it is about: `Broker 1`, `orders-0`, `Panels`. */
-  readonly about: string;
-  readonly keys: readonly string[];
-  /** Absent: it is done by a press. Else the command line that is begun by it. */
-  readonly line?: string;
-}
-
-type Made = Omit<MenuItem, 'hint'> & { readonly hint?: string; readonly shortcut?: ShortcutId; readonly line?: string };
-
-function about(subject: string, made: readonly Made[]): readonly PaletteAction[] {
-  return made.map((item) => ({
-    ...item,
-    id: `${subject} ${item.id}`,
-    about: subject,
-    hint: item.hint ?? '',
-    keys: SHORTCUTS.find((one) => one.id === item.shortcut)?.keys.slice(0, 1) ?? [],
-  }));
-}
+import { about, type Made, type PaletteAction } from './action.ts';
+import { clientActions } from './client-actions.ts';
+import { actionsInPanels } from './panel-actions.ts';
 
 /** Everything that can be done on the page now, what is wanted most often first. */
-export function paletteActions(playground: Playground, words: Dictionary): readonly PaletteAction[] {
-  const { view } = playground.store.getState();
+export function paletteActions(playground: Playground, pageWords: Dictionary): readonly PaletteAction[] {
+  const words = withPanelWords(pageWords);
+  const { view, look } = playground.store.getState();
   return [
     ...about(words.palette.time, timeActions(playground, words)),
     ...about(words.palette.cluster, clusterActions(playground, words)),
@@ -58,6 +43,9 @@ export function paletteActions(playground: Playground, words: Dictionary): reado
     ...view.groups.flatMap(({ groupId }) => about(words.palette.group(groupId), [groupAction(playground, words, groupId)])),
     ...about(words.header.scenarios, scenarioActions(playground, words)),
     ...cableActions(playground, words, view),
+    ...clientActions(playground, words),
+    ...actionsInPanels(playground, words),
+    ...(openPanels(look).lower === 'flow' ? [] : about(words.stage.zoom.label, zoomActions(words))),
   ];
 }
 
@@ -65,7 +53,7 @@ function dialogAction({ store }: Playground, dialog: DialogName, icon: Made['ico
   return { id: dialog, icon, text, press: () => changeLook(store, { dialog, given: '' }), ...(shortcut === undefined ? {} : { shortcut }) };
 }
 
-function timeActions(playground: Playground, words: Dictionary): readonly Made[] {
+function timeActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { store, session } = playground;
   const { time, phase } = store.getState();
   const isPlaying = playsOn(store.getState());
@@ -87,11 +75,11 @@ function timeActions(playground: Playground, words: Dictionary): readonly Made[]
   ];
 }
 
-function speedActions({ session }: Playground, words: Dictionary): readonly Made[] {
+function speedActions({ session }: Playground, words: PanelDictionary): readonly Made[] {
   return SPEEDS.map((speed) => ({ id: `speed${speed}`, icon: 'clock', text: words.palette.speed(String(speed)), press: () => session.setSpeed(speed) }));
 }
 
-function clusterActions(playground: Playground, words: Dictionary): readonly Made[] {
+function clusterActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { stage } = words;
   return [
     dialogAction(playground, 'createTopic', 'plus', stage.add(stage.topic)),
@@ -103,7 +91,7 @@ function clusterActions(playground: Playground, words: Dictionary): readonly Mad
   ];
 }
 
-function pageActions(playground: Playground, words: Dictionary): readonly Made[] {
+function pageActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { store } = playground;
   const { theme, language, projector } = store.getState().preferences;
   const toLight = theme === 'dark';
@@ -130,18 +118,35 @@ function pageActions(playground: Playground, words: Dictionary): readonly Made[]
     dialogAction(playground, 'open', 'open', words.sharing.openOwn),
     dialogAction(playground, 'branches', 'branch', words.time.branches),
     dialogAction(playground, 'compareCodecs', 'layers', words.codecs.title),
+    dialogAction(playground, 'writeLesson', 'pencil', words.lessons.own),
   ];
 }
 
-function panelActions({ store }: Playground, words: Dictionary): readonly Made[] {
+function panelActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+  const { store } = playground;
+  const show = (tab: PanelTab): void => {
+    playground.askWhy(null);
+    showPanel(store, tab);
+  };
   const isFlow = openPanels(store.getState().look).lower === 'flow';
   return [
-    ...PANEL_TABS.map((tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => showPanel(store, tab) }) as const),
+    ...PANEL_TABS.map((tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => show(tab) }) as const),
     ...(isFlow ? [{ id: 'stage', icon: 'layers', text: words.phone.stage, press: () => showView(store, 'stage'), shortcut: 'flow' } as const] : []),
   ];
 }
 
-function machineActionsOf(playground: Playground, words: Dictionary, view: View): readonly PaletteAction[] {
+/** How far it is zoomed only the stage knows, so its keys are pressed. */
+function zoomActions({ stage: { zoom } }: PanelDictionary): readonly Made[] {
+  const action = (key: string, icon: Made['icon'], text: string): Made => ({
+    id: key,
+    icon,
+    text,
+    press: () => document.querySelector('svg.stage')?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })),
+  });
+  return [action('+', 'plus', zoom.in), action('-', 'minus', zoom.out), action('0', 'whole', zoom.whole)];
+}
+
+function machineActionsOf(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
   const hosts = [...view.brokers, ...view.ensemble.servers, ...view.producers, ...view.consumers].map((row) => row.host);
   return hosts.flatMap((host) => {
     const brokerId = brokerIdOf(host);
@@ -149,7 +154,7 @@ function machineActionsOf(playground: Playground, words: Dictionary, view: View)
   });
 }
 
-function groupAction({ store }: Playground, words: Dictionary, group: string): Made {
+function groupAction({ store }: Playground, words: PanelDictionary, group: string): Made {
   return {
     id: 'reset',
     icon: 'undo',
@@ -159,7 +164,7 @@ function groupAction({ store }: Playground, words: Dictionary, group: string): M
 }
 
 /** Each scenario, also with another number of ZooKeeper servers, and this one in the other timing. */
-function scenarioActions(playground: Playground, words: Dictionary): readonly Made[] {
+function scenarioActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { status, preferences, view } = playground.store.getState();
   const other = view.run.timing === 'kafka' ? 'classroom' : 'kafka';
   const anew: Made = {
@@ -187,7 +192,7 @@ function scenarioActions(playground: Playground, words: Dictionary): readonly Ma
 }
 
 /** For each pair of machines that speak with each other. */
-function cableActions(playground: Playground, words: Dictionary, view: View): readonly PaletteAction[] {
+function cableActions(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
   return view.brokers.flatMap(({ host }) =>
     peersOf(view, host)
       .filter((peer) => brokerIdOf(peer) === null || host < peer)

@@ -70,7 +70,9 @@ const SessionLine = memo(function SessionLine({ layout, card }: { readonly layou
   const end = pointAlong(track, track.length);
   const middle = pointAlong(track, track.length / 2);
   const straight = card.row === 0;
-  const word = look.word === null ? '' : layout.form === 'phone' ? words.stage.sessionShort[look.word] : words.stage.session[look.word];
+  const room = card.width - (layout.form === 'phone' ? 50 : 40);
+  const [long, short] = look.word === null ? ['', ''] : [words.stage.session[look.word], words.stage.sessionShort[look.word]];
+  const word = layout.form !== 'phone' && measure(long, { size: 11 }) <= room ? long : short;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     changeLook(playground.store, { menu: { kind: 'machine', host: card.host, peer: null, at }, selected: { kind: 'machine', host: card.host } });
   return (
@@ -92,16 +94,7 @@ const SessionLine = memo(function SessionLine({ layout, card }: { readonly layou
         />
       </g>
       {look.whole || isConnecting ? null : <BrokenMark x={middle.x} y={straight ? layout.sessionTextY - 4 : middle.y} />}
-      {look.whole || !straight ? null : (
-        <SvgText
-          x={middle.x + 14}
-          y={layout.sessionTextY}
-          text={word}
-          size={11}
-          color={color}
-          room={layout.form === 'phone' ? card.width - 50 : card.width - 40}
-        />
-      )}
+      {look.whole || !straight ? null : <SvgText x={middle.x + 14} y={layout.sessionTextY} text={word} size={11} color={color} room={room} />}
       <Port x={start.x} y={start.y} color={color} />
       <Port x={end.x} y={end.y} color={color} />
     </g>

@@ -18,7 +18,7 @@ const ICON_ROOM = 16;
 const PAD = 14;
 const LEAST_WIDTH = 34;
 
-/** Chips in one line; the last that fits is cut with an ellipsis, and what is beyond is left out. */
+/** Chips in one line; the last that fits is its sign alone or, having none, is cut with an ellipsis; what is beyond is left out. */
 export const Chips = memo(function Chips({
   chips,
   x,
@@ -40,6 +40,7 @@ export const Chips = memo(function Chips({
 });
 
 interface PlacedChip extends Chip {
+  readonly whole: string;
   readonly x: number;
   readonly width: number;
 }
@@ -51,9 +52,10 @@ function layoutChips(chips: readonly Chip[], room: number): PlacedChip[] {
     const rest = PAD + (chip.icon === undefined ? 0 : ICON_ROOM);
     const style = { size: 11, bold: chip.bold === true };
     if (room - x < LEAST_WIDTH) break;
-    const text = fitText(chip.text, style, { width: room - x - rest, measure });
-    const width = measure(text, style) + rest;
-    placed.push({ ...chip, text, x, width });
+    const fitted = fitText(chip.text, style, { width: room - x - rest, measure });
+    const text = fitted === chip.text || chip.icon === undefined ? fitted : '';
+    const width = text === '' ? PAD + 12 : measure(text, style) + rest;
+    placed.push({ ...chip, whole: chip.text, text, x, width });
     x += width + GAP;
   }
   return placed;
@@ -62,13 +64,14 @@ function layoutChips(chips: readonly Chip[], room: number): PlacedChip[] {
 function ChipShape({ chip, x, y }: { readonly chip: PlacedChip; readonly x: number; readonly y: number }) {
   return (
     <g>
+      {chip.text === chip.whole ? null : <title>{chip.whole}</title>}
       <rect
         x={x + 0.5}
         y={y + 0.5}
         width={chip.width - 1}
         height={HEIGHT - 1}
         rx={HEIGHT / 2}
-        fill={chip.ground ?? 'none'}
+        fill={chip.ground ?? 'transparent'}
         stroke={chip.color}
         strokeOpacity={0.8}
       />

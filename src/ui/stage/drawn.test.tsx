@@ -126,9 +126,9 @@ test('[R14] small boxes say what a consumer is assigned, and what compression le
     }),
   );
   const [producer, consumer] = all('[data-host]');
-  expect(producer?.getAttribute('aria-label')).toBe('producer gzip: gzip, size 23%');
+  expect(producer?.firstElementChild?.getAttribute('aria-label')).toBe('producer gzip: gzip, size 23%');
   expect(producer?.textContent).toContain('size 23%');
-  expect(consumer?.getAttribute('aria-label')).toBe('consumer consumer-1: assigned orders-0,1');
+  expect(consumer?.firstElementChild?.getAttribute('aria-label')).toBe('consumer consumer-1: assigned orders-0,1');
   expect(consumer?.textContent).toContain('P0,1');
 });
 
@@ -160,7 +160,7 @@ test('[R3] a phone’s card has the epoch as a word, never as “e4”', () => {
 
 test('[R3] on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
   const { all } = draw(PHONE, cardsAndStrip, ({ brokers }) => ({ brokers: brokers.map((row) => ({ ...row, isController: row.brokerId > 1 })) }));
-  const marks = ['b2', 'b3'].map((host) => all(`[data-host=${host}] [aria-haspopup]`)[0]?.innerHTML.match(/--control|--stale/)?.[0]);
+  const marks = ['b2', 'b3'].map((host) => all(`[data-host=${host}] .pressable`)[0]?.innerHTML.match(/--control|--stale/)?.[0]);
   expect(marks).toEqual(['--control', '--stale']);
 });
 
@@ -286,7 +286,7 @@ test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at
   expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
   expect(marks[0]?.parentElement?.textContent).toBe('2 lost');
   expect(marks[0]?.closest('[role=button]')?.getAttribute('aria-label')).toBe('Why were records lost? orders-0, 2 lost');
-  expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"]')?.getAttribute('aria-label')).toContain(
+  expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"] > [role=button]')?.getAttribute('aria-label')).toContain(
     '2 acknowledged records are lost',
   );
 });
