@@ -88,7 +88,7 @@ for (const link of ['duplicates-and-idempotence?t=1s', 'before-leader-epochs?t=4
   test(`the title of ${link} is whole in the header, beside whatever else stands there`, async ({ page }) => {
     await bringOwnFonts(page);
     await openMoment(page, link);
-    for (const width of [1440, 1381, 1280, 1181, 1081, 1024, 900, 390]) {
+    for (const width of [1440, 1431, 1280, 1181, 1081, 1024, 900, 390]) {
       await page.setViewportSize({ width, height: 800 });
       await expect(page.locator(width < 900 ? '.phone-title' : '.crumb')).toBeVisible();
       expect
