@@ -85,12 +85,13 @@ for (const size of ['desk', 'phone'] as const)
     });
 
 for (const link of ['duplicates-and-idempotence?t=1s', 'before-leader-epochs?t=45s'])
-  test(`the title of ${link} is whole in the header, beside whatever else stands there`, async ({ page }) => {
+  test(`the title of ${link} is whole in the header, and so are the brokers’ sentences`, async ({ page }) => {
     await bringOwnFonts(page);
     await openMoment(page, link);
     for (const width of [1440, 1431, 1280, 1181, 1081, 1024, 900, 390]) {
       await page.setViewportSize({ width, height: 800 });
       await expect(page.locator(width < 900 ? '.phone-title' : '.crumb')).toBeVisible();
+      await expect.soft(page.locator('svg.stage text', { hasText: / .*…/ }), `at ${width}`).toHaveCount(0);
       expect
         .soft(
           (await cutTexts(page)).filter((text) => /^(crumb|phone-title)/.test(text)),

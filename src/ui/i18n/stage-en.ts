@@ -80,6 +80,9 @@ export const stageEn = {
     short: {
       believed: (what: string) => `believes ${what}`,
       leaderSilent: 'but silent',
+      diverged: (offset: number) => `differs from ${offset} on`,
+      keeps: (offset: number) => `up to offset ${offset}`,
+      cachedOnly: (offsets: string) => `${offsets} not flushed`,
       cluster: (leader: number, epoch: number) => `cluster: ${leader < 0 ? 'none' : leader}, epoch ${epoch}`,
       dirOffline: 'offline',
     },

@@ -83,6 +83,9 @@ export const stageKo: Dictionary['stage'] = {
     short: {
       believed: (what) => `믿음: ${what}`,
       leaderSilent: '리더 무응답',
+      diverged: (offset) => `${offset}부터 어긋남`,
+      keeps: (offset) => `오프셋 ${offset}까지`,
+      cachedOnly: (offsets) => `${offsets}: 캐시에만`,
       cluster: (leader, epoch) => `클러스터: ${leader < 0 ? '없음' : leader}, 에포크 ${epoch}`,
       dirOffline: '오프라인',
     },

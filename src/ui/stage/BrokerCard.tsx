@@ -145,7 +145,7 @@ function PausedNote({ card }: { readonly card: CardLayout }) {
   const { paused } = useWords().stage.chips;
   const y = card.tankTop - 21;
   if (card.width < ROOMY_PHONE_CARD) return <Glyph name="pause" x={46} y={y} size={12} color="var(--ink-2)" />;
-  return <SvgText x={60} y={y + 10} text={paused} size={11} bold color="var(--ink-2)" room={card.width - 64} />;
+  return <SvgText x={60} y={y + 10} text={paused} size={11} bold color="var(--ink-2)" room={card.width - 62} />;
 }
 
 const LEAST_TITLE = 12;

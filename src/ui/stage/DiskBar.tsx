@@ -55,7 +55,7 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
 /** Between the two amounts. */
 const LEAST_SPACE = 6;
 
-/** What is on the device, and what is not yet; a narrow card leaves out the word before the first. */
+/** What is on the device, and what is not yet; a narrow card leaves out the word before the first, a narrower one the first. */
 function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
   const { flushedBytes, dirtyBytes } = broker.disk;
   const { stage } = words;
@@ -63,7 +63,7 @@ function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
   const right = dirtyBytes === 0 ? stage.allFlushed : isDead ? stage.inPageCache(byteSize(dirtyBytes)) : stage.notFlushed(byteSize(dirtyBytes));
   const full = isDead ? stage.diskKeeps(byteSize(flushedBytes)) : stage.disk(byteSize(flushedBytes));
   const widthOf = (text: string): number => measure(text, { size: 11 });
-  const left = widthOf(full) + widthOf(right) + LEAST_SPACE <= room ? full : byteSize(flushedBytes);
+  const left = [full, byteSize(flushedBytes)].find((text) => widthOf(text) + widthOf(right) + LEAST_SPACE <= room) ?? '';
   return (
     <>
       <SvgText x={CARD_PAD} y={top} text={left} size={11} color="var(--ink-2)" />

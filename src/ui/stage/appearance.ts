@@ -125,14 +125,16 @@ export function beliefOf(
 function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
   const belief = words.stage.belief;
   const lastEpoch = replica.epochs[replica.epochs.length - 1]?.epoch ?? replica.leaderEpoch;
-  const detail = keptDetail(words, replica);
+  const [detail, shortDetail] = [keptDetail(belief, replica), keptDetail({ ...belief.short, empty: belief.least.empty }, replica)];
   if (lastEpoch < 0) return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.empty };
   const title = replica.role === 'leader' ? belief.diskLeads(replica.leaderEpoch) : belief.diskKept(lastEpoch);
   const least = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch);
-  return { kind: 'disk', title, detail, short: `${belief.least.disk} ${least}`, least };
+  return { kind: 'disk', title, detail, shortDetail, short: `${belief.least.disk} ${least}`, least };
 }
 
-function keptDetail({ stage: { belief } }: Dictionary, { divergedFrom, logStartOffset, flushedOffset, logEndOffset }: ReplicaView): string {
+type KeptWords = Pick<Dictionary['stage']['belief'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
+
+function keptDetail(belief: KeptWords, { divergedFrom, logStartOffset, flushedOffset, logEndOffset }: ReplicaView): string {
   if (divergedFrom !== null) return belief.diverged(divergedFrom);
   if (logEndOffset <= logStartOffset) return belief.empty;
   const [first, last] = [Math.max(logStartOffset, flushedOffset), logEndOffset - 1];

@@ -306,7 +306,7 @@ test.each([50, 84, 160])('[R17] a card among many, %i wide, counts the lost reco
     () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
   );
   expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
-  expect(all('.lost-mark')[0]?.closest('[role=button]')?.getAttribute('aria-label')).toMatch(/^Broker 2.*orders-0: 18 lost/);
+  expect(all('.lost-mark')[0]?.closest('.pressable')?.querySelector('[role=button]')?.getAttribute('aria-label')).toMatch(/^Broker 2.*orders-0: 18 lost/);
 });
 
 test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
