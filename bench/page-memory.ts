@@ -35,15 +35,16 @@ export async function measureMemory(
   const [first, last] = [held[0], held.at(-1)];
   if (first === undefined || last === undefined) throw new Error('nothing was measured');
   const flat = (name: string, part: keyof Held): Line => ({ name, value: (100 * last[part]) / first[part], unit: '%', limit: { below: 110 } });
-  const grown = (name: string, part: keyof Held): Line => ({ name, value: (last[part] - first[part]) / 2 ** 20, unit: 'MiB' });
+  // Records cost something for good; these limits only notice when they come to cost more.
+  const grown = (name: string, part: keyof Held, below: number): Line => ({ name, value: (last[part] - first[part]) / 2 ** 20, unit: 'MiB', limit: { below } });
   return [
     { name: 'page: memory after 30 minutes', value: last.page / 2 ** 20, unit: 'MiB' },
     flat('page: of what it had after 10', 'page'),
     flat('page: the same of its nodes', 'nodes'),
     flat('page: the same of its listeners', 'listeners'),
     flat('page: the same of the Workers of the run, of ZooKeeper and of the clients', 'others'),
-    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers'),
-    grown('page: what the history takes more for them, and for the logs that each start reads anew', 'history'),
+    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers', 8),
+    grown('page: what the history takes more for them, and for the logs that each start reads anew', 'history', 20),
   ];
 }
 

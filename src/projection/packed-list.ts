@@ -5,7 +5,6 @@ interface Block<T> {
   /** Its first item, by which it is found without being unpacked. */
   readonly head: T;
   readonly bytes: Uint8Array;
-  /** What somebody has read stays until memory is next collected. */
   unpacked: WeakRef<readonly T[]> | null;
 }
 
@@ -21,6 +20,8 @@ export class PackedList<T> {
   /** In all blocks, without those. */
   private packedCount = 0;
   private tail: T[];
+  /** Null: what was unpacked stays until memory is next collected. */
+  private held: Set<readonly T[]> | null = null;
 
   /** `blockCount`: how many items are packed together. */
   constructor(blockCount: number, items: T[] = []) {
@@ -51,6 +52,15 @@ export class PackedList<T> {
     return true;
   }
 
+  /** For who will read the same again and again: what is unpacked from now on stays so until `letGo`. */
+  holdUnpacked(): void {
+    this.held ??= new Set();
+  }
+
+  letGo(): void {
+    this.held = null;
+  }
+
   at(index: number): T | undefined {
     return index < 0 ? undefined : this.slice(index, index + 1)[0];
   }
@@ -61,7 +71,7 @@ export class PackedList<T> {
     if (from < this.packedCount) {
       let start = -this.skipped;
       for (const block of this.blocks) {
-        if (start < to && start + this.blockCount > from) items.push(...itemsOf(block).slice(Math.max(0, from - start), to - start));
+        if (start < to && start + this.blockCount > from) items.push(...this.read(block).slice(Math.max(0, from - start), to - start));
         start += this.blockCount;
       }
     }
@@ -75,7 +85,7 @@ export class PackedList<T> {
     const begun = countBelow(this.blocks, ({ head }) => keyOf(head), key);
     const last = this.blocks[begun - 1];
     if (last === undefined) return 0;
-    return Math.max(0, (begun - 1) * this.blockCount + countBelow(itemsOf(last), keyOf, key) - this.skipped);
+    return Math.max(0, (begun - 1) * this.blockCount + countBelow(this.read(last), keyOf, key) - this.skipped);
   }
 
   /** Another list of the first `count` items; what is added to either is unknown to the other. */
@@ -96,6 +106,12 @@ export class PackedList<T> {
     this.packedCount -= packed;
     this.blocks.splice(0, Math.floor((this.skipped + packed) / this.blockCount));
     this.skipped = (this.skipped + packed) % this.blockCount;
+  }
+
+  private read(block: Block<T>): readonly T[] {
+    const items = itemsOf(block);
+    this.held?.add(items);
+    return items;
   }
 }
 

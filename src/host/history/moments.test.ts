@@ -36,6 +36,7 @@ describe('kept moments', () => {
     expect(counts).toEqual([KEEPING_LIMITS.count, KEEPING_LIMITS.count]);
     const gaps = moments.kept.slice(1).map((one, i) => one.stepCount - (moments.kept[i]?.stepCount ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(KEEPING_LIMITS.gapSteps);
+    expect(moments.kept.slice(-7).map(({ atUs }) => atUs / 1_000_000)).toEqual([7140, 7150, 7160, 7170, 7180, 7190, 7200]);
   });
 
   test('[R3] on the way to ten minutes they are as far apart as their steps allow, and close in the last minute', () => {

@@ -34,6 +34,9 @@ const BYTES_A_REPLICA = 18_000;
 /** As far back from where a line is first shown as its timeline reaches there. */
 const NEAR_PAST_US = 60_000_000;
 
+/** Those of the last minute, where people step back. */
+const NEAR_MOMENTS = 7;
+
 /** `shownUs`: where the line is run to before anybody looks. */
 export function newMoments(start: World, limits: KeepingLimits = KEEPING_LIMITS, shownUs: InstantUs = 0): Moments {
   return { kept: [checkpointWorld(start)], limits, closeFromUs: shownUs - NEAR_PAST_US };
@@ -46,7 +49,7 @@ export function keepIfDue(moments: Moments, world: World): void {
   const everyUs = world.nowUs < closeFromUs ? Infinity : limits.everyUs;
   if (last !== undefined && world.stepCount - last.stepCount < limits.everySteps && world.nowUs - last.atUs < everyUs) return;
   kept.push(checkpointWorld(world));
-  const spare = kept.length > limits.count ? leastMissed(kept, limits.gapSteps) : null;
+  const spare = kept.length > limits.count ? leastMissed(kept, limits.gapSteps, NEAR_MOMENTS) : null;
   if (spare !== null) kept.splice(spare, 1);
   thin(moments, limits.bytes);
 }
@@ -54,7 +57,7 @@ export function keepIfDue(moments: Moments, world: World): void {
 /** Lets moments go until the rest takes no more than so many bytes. */
 export function thin(moments: Moments, bytes: number): void {
   const { kept } = moments;
-  while (kept.length > 2 && bytesOf(moments) > bytes) kept.splice(leastMissed(kept, Infinity) ?? 1, 1);
+  while (kept.length > 2 && bytesOf(moments) > bytes) kept.splice(leastMissed(kept, Infinity, 1) ?? 1, 1);
 }
 
 /** The latest kept moment at or before `atUs`. */
@@ -85,12 +88,12 @@ export function longestGapUs({ kept }: Moments): number {
   return longest;
 }
 
-/** Which of them to do without: where the gap is small for its age. Null when each would leave a gap of more than `gapSteps`. */
-function leastMissed(kept: readonly WorldCheckpoint[], gapSteps: number): number | null {
+/** Which of them to do without: where the gap is small for its age. The last `spared` stay; null when each other one would leave a gap of more than `gapSteps`. */
+function leastMissed(kept: readonly WorldCheckpoint[], gapSteps: number, spared: number): number | null {
   const edge = kept[kept.length - 1]?.stepCount ?? 0;
   let least: number | null = null;
   let leastCost = Infinity;
-  for (let i = 1; i < kept.length - 1; i++) {
+  for (let i = 1; i < kept.length - spared; i++) {
     const gap = (kept[i + 1]?.stepCount ?? 0) - (kept[i - 1]?.stepCount ?? 0);
     const cost = gap / (edge - (kept[i]?.stepCount ?? 0) + 1);
     if (gap > gapSteps || cost >= leastCost) continue;

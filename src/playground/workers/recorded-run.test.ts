@@ -11,9 +11,9 @@ import { RecordedRun } from './recorded-run.ts';
 const SECOND_US = 1_000_000;
 
 /** A line with what is written down of it, and beside that a memory of its clients that is fed as it goes. */
-function recording(line: Line, from: RecordedRun | null, shownUs = 0) {
+function recording(line: Line, from: RecordedRun | null, shownUs = 0, mostRecords?: number) {
   const { world } = line;
-  const recorded = new RecordedRun(line, from, shownUs);
+  const recorded = new RecordedRun(line, from, shownUs, mostRecords);
   const clients = newClientsMemory();
   const sink = {
     trace: (record: TraceRecord): void => {
@@ -71,7 +71,7 @@ test('[R13] what clients did is whole whenever it is asked for', () => {
   expect(recorded.atEdge().clients()).toEqual(clients);
 });
 
-test('[R19] what was packed tells the same: records, metrics, what clients did, and the invariants of a branch', () => {
+test('[R19] what was packed tells the same: records, metrics, and what clients did, also in a branch', () => {
   const [loose, packed] = [playedFor(260, 0), playedFor(260, 0)];
   for (let i = 0; i < 50; i++) packed.recorded.pack();
   expect(Array.from(packed.recorded.atEdge().metrics.whole().series.values(), (values) => values.looseCount).filter((count) => count >= 480)).toEqual([]);
@@ -83,9 +83,32 @@ test('[R19] what was packed tells the same: records, metrics, what clients did, 
       records: one.recordsBetween(20 * SECOND_US, 250 * SECOND_US),
       metrics: rounded(one.atEdge().metrics.whole()),
       clients: one.before(90 * SECOND_US).clients(),
-      breaches: one.atEdge().breaches,
+      clientsNow: one.atEdge().clients(),
     }));
   });
   expect(toldOfPacked).toEqual(told);
-  expect(toldOfPacked?.[1]?.breaches).toEqual([]);
+});
+
+test.each([60, 190])('[R19] where the oldest records are let go and the rest is packed, a branch from %d s checks its whole past, once', (forkSeconds) => {
+  const [whole, thinned] = [undefined, 1200].map((mostRecords) => {
+    const run = recording(new Line(newWorld(firstLook)), null, 0, mostRecords);
+    for (let seconds = 10; seconds <= 200; seconds += 10) {
+      run.runTo(seconds);
+      run.recorded.pack();
+    }
+    const branch = recording(run.line.fork(forkSeconds * SECOND_US), run.recorded);
+    // Only who has read what was acknowledged before the fork can miss it.
+    for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'powerOff', machine });
+    branch.runTo(forkSeconds + 1);
+    for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'start', machine });
+    branch.runTo(forkSeconds + 60);
+    while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
+    return {
+      hasBeginning: run.recorded.recordsBetween(0, 70 * SECOND_US).length > 0,
+      losses: branch.recorded.losses(),
+      breaches: branch.recorded.atEdge().breaches,
+    };
+  });
+  expect(whole?.losses).not.toEqual([]);
+  expect(thinned).toEqual({ ...whole, hasBeginning: false });
 });

@@ -34,9 +34,10 @@ export class RecordedRun {
   private readonly checker: LateChecker;
   private readonly told = newToldOnce();
   private readonly metrics: LateRecorder;
-  /** As far as anybody has asked. */
+  /** As far as anybody has asked, or as is packed. */
   private edge = nothingRemembered();
   private readonly records = new PackedList<TraceRecord>(BLOCK_ITEMS);
+  private readonly mostRecords: number;
   /** Since when `records` has all. */
   private wholeFromUs: InstantUs = 0;
   /** Those that are told to whoever watches, since the beginning. */
@@ -45,7 +46,8 @@ export class RecordedRun {
   private past: PastMemory | null = null;
 
   /** `from` wrote down the past that this line shares with another one. A line that begins at virtual zero is first shown at `shownUs`. */
-  constructor(line: Line, from: RecordedRun | null, shownUs: InstantUs = 0) {
+  constructor(line: Line, from: RecordedRun | null, shownUs: InstantUs = 0, mostRecords = MOST_RECORDS) {
+    this.mostRecords = from?.mostRecords ?? mostRecords;
     const { nowUs } = line.world;
     this.sentCounts = from?.sentCounts.fork(nowUs) ?? new SentCounts();
     if (from === null) {
@@ -91,7 +93,7 @@ export class RecordedRun {
   traced(record: TraceRecord, world: World): void {
     this.checker.take(record);
     this.records.push(record);
-    if (this.forgetOldest(this.records, MOST_RECORDS)) this.wholeFromUs = this.records.at(0)?.id.atUs ?? 0;
+    if (this.forgetOldest(this.records, this.mostRecords)) this.wholeFromUs = this.records.at(0)?.id.atUs ?? 0;
     this.metrics.traced(record);
     if (!isTold(record)) return;
     this.toldRecords.push(record);
@@ -111,7 +113,18 @@ export class RecordedRun {
 
   /** Packs a little of what is older; to be called often, when nobody waits. */
   pack(): void {
+    // What clients did is read off before it is packed.
+    const next = this.records.at(this.edge.record + BLOCK_ITEMS);
+    if (next !== undefined || this.records.looseCount >= BLOCK_ITEMS)
+      this.edge = this.rememberUntil(this.edge, next === undefined ? Infinity : next.id.atUs + 1);
     if (!this.records.pack() && !this.batches.pack()) this.metrics.pack();
+  }
+
+  /** Nobody looks around any more. */
+  forgetPast(): void {
+    this.past = null;
+    this.records.letGo();
+    this.batches.letGo();
   }
 
   atEdge(): Recorded {
@@ -166,15 +179,18 @@ export class RecordedRun {
     return this.toldRecords.slice(0, countBelow(this.toldRecords, timeOfRecord, atUs));
   }
 
+  /** Each step back reads from the beginning, so what is unpacked for it stays until the edge is shown again. */
   private clientsBefore(atUs: InstantUs): ClientsMemory {
     const { past } = this;
+    this.records.holdUnpacked();
+    this.batches.holdUnpacked();
     this.past = this.rememberUntil(past !== null && past.atUs <= atUs ? past : nothingRemembered(), atUs);
     return this.past.memory;
   }
 
   private rememberUntil(from: PastMemory, atUs: InstantUs): PastMemory {
     const record = this.records.countBelow(timeOfRecord, atUs);
-    const batch = this.batches.countBelow(timeOfBatch, atUs);
+    const batch = Math.max(from.batch, this.batches.countBelow(timeOfBatch, atUs));
     for (const one of this.records.slice(from.record, record)) rememberTrace(from.memory, one);
     for (const one of this.batches.slice(from.batch, batch)) rememberBatch(from.memory, one);
     return { atUs, memory: from.memory, record, batch };

@@ -26,7 +26,9 @@ export class ShownLine {
 
   lookAt(atUs: InstantUs): void {
     this.lookedUs = atUs >= this.line.world.nowUs ? null : Math.max(0, Math.floor(atUs));
-    if (this.lookedUs === null) this.line.forgetNear();
+    if (this.lookedUs !== null) return;
+    this.line.forgetNear();
+    this.recorded.forgetPast();
   }
 
   world(): World {

@@ -10,5 +10,5 @@ export function newRing<T>(kept: number): Ring<T> {
 
 export function remember<T>({ kept, items }: Ring<T>, item: T): void {
   items.push(item);
-  if (items.length >= kept * 2) items.splice(0, items.length - kept);
+  if (items.length >= kept * 1.25) items.splice(0, items.length - kept);
 }

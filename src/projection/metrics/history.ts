@@ -1,3 +1,4 @@
+import { assert } from '../../engine/kernel/assert.ts';
 import { PackedList } from '../packed-list.ts';
 
 /** How many samples are kept: a virtual hour and some. */
@@ -40,7 +41,8 @@ export function addSample(history: MetricsHistory, atUs: number, fill: (write: (
       history.series.set(name, values);
     }
     while (values.length < at) values.push(null);
-    values.push(value);
+    assert(values.length === at, 'one value of a series in a sample');
+    values.push(Number.isFinite(value) ? value : null);
   });
   if (history.timesUs.length >= KEPT_SAMPLES + DROPPED_AT_ONCE) dropOldest(history);
 }

@@ -41,6 +41,9 @@ async function give({ store, session }: Playground, commands: readonly Command[]
 const TOLD: { readonly [Type in Command['type']]?: 'answer' | 'refusal' } = {
   alterPartitionReassignments: 'answer',
   resetOffsets: 'refusal',
+  beginTransaction: 'refusal',
+  commitTransaction: 'refusal',
+  abortTransaction: 'refusal',
 };
 
 /** Shows what Kafka answers, once it does; another run forgets it. */

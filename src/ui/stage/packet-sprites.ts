@@ -15,15 +15,15 @@ export interface Frame {
   readonly still: boolean;
 }
 
-/** More layers than these cost more than one drawing over the whole stage. */
-const MOST_SPRITES = 32;
+/** Its shape, five steps of its tail, and its tag. */
+const MARKS_A_PACKET = 9;
 /** Room for the width of lines. */
 const RIM = 2;
 /** Nearly every tag fits into a drawing of this width, which then keeps its size. */
 const TAG_ROOM = 200;
 const TAG_FONT = canvasFont(TAG_TEXT);
 
-/** Where packets are drawn, and above them their tags: each by itself while they are few, then as one SVG, and very many on a canvas. */
+/** Where packets are drawn, and above them their tags: each in an SVG of its own, or, when that would be too many marks, all on a canvas. */
 export class PacketSurface {
   private readonly packets: SpritePool;
   private readonly tags: SpritePool;
@@ -35,13 +35,12 @@ export class PacketSurface {
     this.canvas = new LayerCanvas(layers.packets);
   }
 
-  show(frame: Frame, { width, height }: Size): void {
-    const count = frame.packets.length;
-    const whole: Sprite = { id: -1, box: { x: 0, y: 0, width, height }, look: null, paint: (pen) => paintFrame(pen, frame) };
-    this.packets.show(count <= MOST_SPRITES ? packetSprites(frame) : count <= MOST_SVG_MARKS ? [whole] : []);
-    this.tags.show(count <= MOST_SPRITES ? tagSprites(frame) : []);
-    if (count <= MOST_SVG_MARKS) this.canvas.remove();
-    else this.canvas.paint(whole.box, (pen) => whole.paint(pen));
+  show(frame: Frame, stage: Size): void {
+    const isSvg = frame.packets.length * MARKS_A_PACKET <= MOST_SVG_MARKS;
+    this.packets.show(isSvg ? packetSprites(frame) : []);
+    this.tags.show(isSvg ? tagSprites(frame) : []);
+    if (isSvg) this.canvas.remove();
+    else this.canvas.paint(stage, (pen) => paintFrame(pen, frame));
   }
 }
 

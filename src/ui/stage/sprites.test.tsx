@@ -69,10 +69,15 @@ test('[R11] a packet that has arrived is gone, and leaves nothing of itself to t
   expect(show([held]).drawn).toEqual(newLayer()([held]).drawn);
 });
 
-test('[R11] up to 300 packets are SVG, more are painted on a canvas, and fewer are SVG again', () => {
+test('[R11] packets of up to 300 marks are SVG, more are painted on a canvas, and fewer are SVG again', () => {
   const show = newLayer();
   const many = (length: number): DrawnPacket[] => Array.from({ length }, (_, i) => packet(i, i));
-  expect(show(many(300))).toMatchObject({ inSvg: 300, onCanvas: 0, elements: ['svg'] });
-  expect(show(many(301))).toMatchObject({ inSvg: 0, onCanvas: 301, elements: ['svg', 'canvas'] });
-  expect(show(many(2))).toMatchObject({ inSvg: 2, onCanvas: 0, elements: ['svg', 'svg'] });
+  const most = show(many(33));
+  expect(most).toMatchObject({ inSvg: 33, onCanvas: 0 });
+  expect(most.drawn.flat().length).toBeLessThanOrEqual(300);
+  expect(show(many(34))).toMatchObject({ inSvg: 0, onCanvas: 34 });
+  expect(show(many(300))).toMatchObject({ inSvg: 0, onCanvas: 300 });
+  const few = show(many(2));
+  expect(few).toMatchObject({ inSvg: 2, onCanvas: 0 });
+  expect(few.elements).not.toContain('canvas');
 });

@@ -3,7 +3,7 @@ import { pixelRatio } from './layer-canvas.ts';
 import type { Pen } from './packet-painter.ts';
 import { svgMarksOf, type SvgMark } from './svg-marks.ts';
 
-/** So many packets, or bars and cells, are SVG; more are painted on a canvas. */
+/** So many bars, cells or parts of packets are SVG; more are painted on a canvas. */
 export const MOST_SVG_MARKS = 300;
 
 /** Something that is drawn in a small SVG of its own. */
