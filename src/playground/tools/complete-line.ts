@@ -40,7 +40,7 @@ function wordsFor(before: string, part: string, view: Known): readonly string[] 
   const last = /--([\w-]+)\s+$/.exec(before)?.[1] ?? '';
   const options = optionsOf(known);
   const value = Object.hasOwn(options, last) ? options[last] : undefined;
-  if (value !== undefined && value !== 'nothing') return valuesOf(value, words, view);
+  if (value !== undefined && value !== 'nothing' && value !== 'optionalText') return valuesOf(value, words, view);
   return optionsLeft(known, words);
 }
 
@@ -72,6 +72,7 @@ function valuesOf(value: OptionValue, words: readonly string[], view: Known): re
         .filter((row) => !row.topic.startsWith('__'))
         .map(({ topic, partition, replicas }) => `'${JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] })}'`);
     case 'nothing':
+    case 'optionalText':
     case 'number':
     case 'text':
       return [];

@@ -6,6 +6,8 @@ import { UsageError, type ToolOptions } from './tool-options.ts';
 import { ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 
 const PORT = 9092;
+const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
+const STATES = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Dead', 'Empty', 'Assigning', 'Reconciling'];
 const NO_EXECUTE =
   'WARN: No action will be performed as the --execute option is missing. In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.';
 const NO_TOPIC =
@@ -15,7 +17,8 @@ const NO_TOPIC =
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
   const action = options.action(['list', 'describe', 'reset-offsets'], '--list, --describe, --delete, --reset-offsets, --delete-offsets');
   options.forbid('group', ['all-groups']);
-  if (action === 'list') return options.has('state') ? withStates(site.view.groups) : site.view.groups.map((group) => group.groupId);
+  if (action === 'list')
+    return options.has('state') ? withStates(inStates(site.view.groups, options.one('state') ?? '')) : site.view.groups.map((group) => group.groupId);
   if (action === 'reset-offsets' && options.has('execute') && options.has('dry-run'))
     throw new UsageError('Option [reset-offsets] only accepts one of [execute] and [dry-run]');
   if (!options.has('group') && !options.has('all-groups')) throw new UsageError(`Option [${action}] takes one of these options: [group], [all-groups]`);
@@ -24,6 +27,15 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [NO_EXECUTE];
   for (const id of ids) lines.push(...(yield* reset(id, options, site)));
   return lines;
+}
+
+/** ConsumerGroupCommand.stateValues: those in a state of a list such as `Stable,empty`; all without a list. */
+function inStates(groups: readonly GroupView[], list: string): readonly GroupView[] {
+  if (list === '') return groups;
+  const names = list.replace(/,+$/, '').split(',');
+  const wanted = names.map((name) => STATES.find((state) => state.toLowerCase() === name.trim().toLowerCase()));
+  if (wanted.includes(undefined)) throw new UsageError(`Invalid state list '${list}'. Valid states are: ${STATES.join(', ')}`);
+  return groups.filter(({ state }) => wanted.includes(state));
 }
 
 function withStates(groups: readonly GroupView[]): readonly string[] {
@@ -35,6 +47,7 @@ function describe(id: string, options: ToolOptions, { view }: ToolSite): readonl
   const reports: readonly GroupReport[] = ['members', 'offsets', 'state'];
   const [report = 'offsets', another] = reports.filter((name) => options.has(name));
   if (another !== undefined) throw new UsageError('Option [describe] takes at most one of these options: [members], [offsets], [state]');
+  if (options.one('state') !== null) throw new UsageError('Option [describe] does not take a value for [state]');
   const group = view.groups.find((each) => each.groupId === id) ?? null;
   if (group?.coordinator === null)
     return [
@@ -67,21 +80,24 @@ function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<readon
   if (options.all('topic').some((topic) => !topic.includes(':') && !places.some((place) => place.topic === topic)) && !options.has('all-topics'))
     return ['', NO_TOPIC];
   const planned = inPrintedOrder(places).map(({ topic, partition }) => ({ topic, partition, ...targetFor({ topic, partition }) }));
+  const warnings = planned.flatMap(({ warning }) => (warning === undefined ? [] : [`[${site.time}] WARN ${warning} (${LOGGER})`]));
   const rows: string[][] = [];
   for (const { topic, partition, offset, to } of planned) {
     if (options.has('execute') && to !== null) {
       const answer = yield { type: 'resetOffsets', group: id, topic, partition, to };
-      if (!answer.ok) return ['', `Error: ${answer.message}`, ...table(rows)];
+      if (!answer.ok) return [...warnings, '', `Error: ${answer.message}`, ...table(rows)];
     }
     rows.push([id, topic, String(partition), String(offset)]);
   }
-  return table(rows);
+  return [...warnings, ...table(rows)];
 }
 
 /** Where a group shall read on. `to`: as the cluster is asked for it; null: there it stands, wherever the log begins. */
 interface Target {
   readonly offset: number;
   readonly to: number | 'earliest' | 'latest' | null;
+  /** Why it is not the offset that was asked for. */
+  readonly warning?: string;
 }
 
 /** ConsumerGroupCommand.prepareOffsetsToReset: an offset that is named, or reached by a shift, is kept within the log. */
@@ -103,7 +119,9 @@ function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
     if (spec === 'to-latest' || spec === 'to-current') return { offset: end, to: 'latest' };
     const wanted = spec === 'to-offset' ? (options.number('to-offset') ?? start) : (committed ?? end) + (options.number('shift-by') ?? 0);
     const offset = Math.min(Math.max(wanted, start), end);
-    return { offset, to: offset };
+    if (offset === wanted) return { offset, to: offset };
+    const beyond = wanted > end ? 'higher than latest' : 'lower than earliest';
+    return { offset, to: offset, warning: `New offset (${wanted}) is ${beyond} offset for topic partition ${name}. Value will be set to ${offset}` };
   };
 }
 

@@ -100,6 +100,15 @@ describe("Kafka's tools", () => {
     ['kafka-reassign-partitions --generate --broker-list 1', 'Missing required argument "[topics-to-move-json-file]"'],
     ['kafka-reassign-partitions --list --throttle 5', 'Option "[throttle]" can\'t be used with action "[list]"'],
     ['kafka-reassign-partitions --timeout 5', "Kafka's tool has --timeout, but Highwater's has not; --help lists what it has."],
+    ['kafka-topics --version', "Kafka's tool has --version, but Highwater's has not; --help lists what it has."],
+    ['kafka-topics --list --command-config x', "Kafka's tool has --command-config, but Highwater's has not; --help lists what it has."],
+    ['kafka-leader-election --admin.config x', "Kafka's tool has --admin.config, but Highwater's has not; --help lists what it has."],
+    ['kafka-console-producer --command-config x', 'command-config is not a recognized option'],
+    ['kafka-consumer-groups --describe --group a --state Stable', 'Option [describe] does not take a value for [state]'],
+    [
+      'kafka-consumer-groups --list --state Stable,Busy',
+      "Invalid state list 'Stable,Busy'. Valid states are: PreparingRebalance, CompletingRebalance, Stable, Dead, Empty, Assigning, Reconciling",
+    ],
     ['kafka-topics --delete --topic a --topic b', 'Found multiple arguments for option topic, but you asked for only one'],
     ['kafka-topics --delete --topic a --partitions 1', 'Option "[partitions]" can\'t be used with option "[delete]"'],
     ['kafka-topics --alter --topic a --partitions 4 --replication-factor 2', 'Option "[replication-factor]" can\'t be used with option "[alter]"'],
@@ -217,6 +226,26 @@ describe("Kafka's tools", () => {
         .printed;
     expect(elect('--all-topic-partitions', 'ElectionNotNeededException')).toEqual([]);
     expect(elect('--topic orders --partition 0', 'PreferredLeaderNotAvailableException').at(-1)).toBe('1 replica(s) could not be elected');
+  });
+
+  test.each([
+    ['--list --state Stable', ['busy']],
+    ['--list --state=empty', ['readers']],
+    ['--list --state Empty,Stable', ['readers', 'busy']],
+    ['--state --list', ['readers', 'busy']],
+  ])('[R1] kafka-consumer-groups %s lists the groups in those states', (words, ids) => {
+    const view: ToolSite['view'] = { ...EMPTY_VIEW, groups: [READERS, { ...READERS, groupId: 'busy', state: 'Stable' }] };
+    expect(typed(`kafka-consumer-groups ${words}`, {}, view).printed.map((line) => line.split(' ')[0])).toEqual(['GROUP', ...ids]);
+  });
+
+  test.each([
+    ['to-offset 99', ['New offset (99) is higher than latest offset for topic partition orders-0. Value will be set to 16']],
+    ['shift-by -9', ['New offset (-5) is lower than earliest offset for topic partition orders-0. Value will be set to 0']],
+    ['to-offset 16', []],
+  ])('[R4] a reset --%s warns if it has to be kept within the log', (target, warnings) => {
+    const view = { ...fixtureView('failover', 0), groups: [READERS] };
+    const { printed } = typed(`kafka-consumer-groups --reset-offsets --${target} --topic orders:0 --group readers --dry-run`, {}, view);
+    expect(printed.slice(0, -3)).toEqual(warnings.map((text) => `[now] WARN ${text} (org.apache.kafka.tools.consumer.group.ConsumerGroupCommand)`));
   });
 
   test('[R1] groups are listed with their states; a reset of a topic that is not there fails', () => {

@@ -49,6 +49,7 @@ function start(options: ToolOptions, site: ToolSite, words: readonly string[], i
 function usage(tool: ToolName): readonly string[] {
   return Object.entries(optionsOf(tool)).map(([name, value]) => {
     const taken = typeof value === 'string' ? value.replace('topicConfig', 'name=value') : value.join('|');
+    if (value === 'optionalText') return `--${name} [text]`;
     return value === 'nothing' ? `--${name}` : `--${name} <${taken}>`;
   });
 }

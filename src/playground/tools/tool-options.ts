@@ -1,8 +1,20 @@
 import { wordsOf } from './words-of.ts';
 
-/** What an option takes: nothing, a number, a text of some kind (which tells how to complete it), or one of a few words. */
+/** What an option takes: nothing, a text or nothing, a number, a text of some kind (which tells how to complete it), or one of a few words. */
 export type OptionValue =
-  'nothing' | 'number' | 'text' | 'topic' | 'group' | 'broker' | 'topicConfig' | 'plan' | 'topicsJson' | 'brokers' | 'server' | readonly string[];
+  | 'nothing'
+  | 'optionalText'
+  | 'number'
+  | 'text'
+  | 'topic'
+  | 'group'
+  | 'broker'
+  | 'topicConfig'
+  | 'plan'
+  | 'topicsJson'
+  | 'brokers'
+  | 'server'
+  | readonly string[];
 
 const EVERYWHERE = { 'bootstrap-server': 'server', help: 'nothing' } as const;
 
@@ -37,7 +49,7 @@ export const TOOL_OPTIONS = {
     members: 'nothing',
     verbose: 'nothing',
     offsets: 'nothing',
-    state: 'nothing',
+    state: 'optionalText',
     topic: 'topic',
     'all-topics': 'nothing',
     'to-earliest': 'nothing',
@@ -93,14 +105,17 @@ export type ToolName = keyof typeof TOOL_OPTIONS;
 
 /** Options of Kafka's tools that operators reach for and that do nothing here: to call them unknown would not be true. */
 const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
-  'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config'],
-  'kafka-consumer-groups': ['delete', 'delete-offsets', 'to-datetime', 'by-duration', 'from-file', 'export', 'type', 'timeout'],
-  'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger'],
-  'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout'],
-  'kafka-leader-election': ['path-to-json-file'],
-  'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'broker-list'],
+  'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config', 'command-config'],
+  'kafka-consumer-groups': ['delete', 'delete-offsets', 'to-datetime', 'by-duration', 'from-file', 'export', 'type', 'timeout', 'command-config'],
+  'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger', 'command-config'],
+  'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout', 'command-config'],
+  'kafka-leader-election': ['path-to-json-file', 'admin.config'],
+  'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'broker-list', 'command-config'],
   'kafka-console-producer': ['producer-property', 'producer.config', 'request-required-acks', 'compression-codec', 'sync', 'broker-list'],
 };
+
+/** Every tool has these (CommandDefaultOptions). */
+const LEFT_OUT_EVERYWHERE = ['version'];
 
 export const TOOL_NAMES = Object.keys(TOOL_OPTIONS) as readonly ToolName[];
 
@@ -130,11 +145,13 @@ export class ToolOptions {
       const [, name = '', given] = /^--([^=]*)(?:=(.*))?$/s.exec(words[i] ?? '') ?? [];
       if (name === '') continue;
       const value = Object.hasOwn(known, name) ? known[name] : undefined;
-      if (LEFT_OUT[tool].includes(name)) throw new UsageError(`Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`);
+      if ([...LEFT_OUT[tool], ...LEFT_OUT_EVERYWHERE].includes(name))
+        throw new UsageError(`Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`);
       if (value === undefined) throw new UsageError(`${name} is not a recognized option`);
       const list = this.values.get(name) ?? [];
       this.values.set(name, list);
       if (value === 'nothing') continue;
+      if (value === 'optionalText' && given === undefined && (words[i + 1] ?? '-').startsWith('-')) continue;
       const text = given ?? words[++i];
       if (text === undefined || (given === undefined && text.startsWith('--'))) throw new UsageError(`Option ${name} requires an argument`);
       if (value === 'number' && !isNumberFor(name, text)) throw new UsageError(`Cannot parse argument '${text}' of option ${name}`);
