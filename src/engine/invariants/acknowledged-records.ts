@@ -1,14 +1,14 @@
 import { cleanedBelow } from './cleaned-below.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { partitionKey, type Ghosts, type Invariant, type Loss } from './invariant.ts';
-import { isRewritten, lostToPower } from './lost-tails.ts';
+import { lostTo } from './lost-tails.ts';
 import { lostToOlderRule } from './older-rules.ts';
 import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
  * P6, P9: a record acknowledged with acks=all is in every later leader's log, unless faults voided the promise. The checker
- * establishes that from the run: an unclean election, or power cuts that took the record from the new leader's log. Then it is a loss of
- * that kind, and the partition's promise starts anew without the record.
+ * establishes that from the run: an unclean election, or a power cut or a corrupt page that took the record from the new leader's log. Then it is a
+ * loss of that kind, and the partition's promise starts anew without the record.
  */
 export function acknowledgedRecords(): Invariant {
   return {
@@ -101,7 +101,9 @@ function dropMissing(
 function explain(ghosts: Ghosts, leader: Replica, batch: ShadowBatch): Loss['kind'] | null {
   const key = partitionKey(leader);
   if (lostToOlderRule(ghosts, key, leader.brokerId, batch)) return 'truncation by an older rule';
-  if (!lostToPower(ghosts.lostTails, key, leader.brokerId, batch) && !isRewritten(ghosts.lostTails, key, batch)) return null;
+  const cause = lostTo(ghosts.lostTails, key, leader.brokerId, batch);
+  if (cause === null) return null;
+  if (cause === 'corruption') return 'corruption on disk';
   const others = (ghosts.isr.get(key)?.isr ?? []).filter((id) => id !== leader.brokerId);
   const held = others.some((id) => batchAt(shadowLog(ghosts.logs, id, leader.topic, leader.partition), batch.baseOffset)?.crc === batch.crc);
   return held ? 'power cut of a replica counted in sync' : 'power cut of every in-sync copy';

@@ -107,7 +107,8 @@ export interface Breach {
   readonly detail: string;
 }
 
-export type LossKind = 'unclean election' | 'power cut of every in-sync copy' | 'power cut of a replica counted in sync' | 'truncation by an older rule';
+export type LossKind =
+  'unclean election' | 'power cut of every in-sync copy' | 'power cut of a replica counted in sync' | 'corruption on disk' | 'truncation by an older rule';
 
 /** A loss that faults explain: told to the reader as such, and no breach. */
 export interface Loss {
@@ -116,7 +117,8 @@ export interface Loss {
    * `unclean election`: a replica outside the ISR was made leader. `power cut of every in-sync copy`: no member of the ISR held the
    * record any more. `power cut of a replica counted in sync`: others of the ISR still held it, but a member that had lost its tail
    * and was back before anybody missed it leads (known of Kafka before KIP-966). `truncation by an older rule`: the run goes by rules
-   * under which Kafka itself cut committed records or let logs differ.
+   * under which Kafka itself cut committed records or let logs differ. `corruption on disk`: recovery cut the log of the one that
+   * leads at a corrupt page.
    */
   readonly kind: LossKind;
   readonly partition: string;

@@ -151,3 +151,23 @@ test('[R1] [R8] a leader that was elected uncleanly, and later loses what it wro
   expect(run.log.findLast(({ event }) => event.type === 'LeaderElected' && event.topic === 'orders')?.event).toMatchObject({ strategy: 'unclean' });
   expect(told(run.ask(LOST))[0]).toBe('Broker 2 was in the ISR, but had lost its copy of offset 0.');
 });
+
+test.each([
+  ['a power cut', powerOff('b1')],
+  ['a kill', kill('b1')],
+])('[R8] what was on the disk and is corrupt after %s is lost to the flipped bit, and no check fails', (_, end) => {
+  const rot: Command = { type: 'corruptPage', machine: 'b1', path: 'orders-0/00000000000000000000.log', page: 0, byte: 100 };
+  const run = played(
+    70,
+    [
+      [20, end],
+      [21, rot],
+      [45, start('b1')],
+    ],
+    { ...ONLY_COPY, brokerConfigs: { 'log.flush.interval.messages': '1' }, producers: producerWith({}) },
+  );
+  expect(run.view().invariants.filter(({ holds }) => !holds)).toEqual([]);
+  const answer = run.ask(LOST);
+  expect(told(answer).slice(0, 4)).toContain('A bit of orders-0/00000000000000000000.log flipped on broker 1.');
+  linked(run, answer);
+});

@@ -1,3 +1,4 @@
+import { stoppedIn } from '../../engine/invariants/lost-tails.ts';
 import type { BrokerId, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf } from '../../engine/world/causes.ts';
@@ -58,7 +59,7 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
     return { subject: plain, steps: [parted, factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }), ...storyOf(inquiry, elected)] };
   return {
     subject: { type: 'recordLost', key, offset: lost.offset, end: lost.end },
-    steps: [eventStep(cut), parted, eventStep(elected), ...lossSteps(inquiry, lost, elected)],
+    steps: [eventStep(cut), parted, eventStep(elected), ...lossSteps(inquiry, lost, elected, cut.id.atUs)],
   };
 }
 
@@ -83,13 +84,22 @@ function explainStretch(inquiry: Inquiry, key: PartitionKey, { offset, end, foun
     // A word that arrives when its broker leads again is of what it had cut off for the one in between.
     const isBack = lost.brokerId === latest.event.leader && lost.acknowledged.id.atUs > latest.id.atUs;
     const elected = (isBack ? reigns.find(({ id, event }) => id.atUs > reign.id.atUs && event.leader !== lost.brokerId) : undefined) ?? latest;
-    return { subject: { ...subject, end: lost.end }, steps: [...(reign === elected ? [] : [eventStep(elected)]), ...lossSteps(inquiry, lost, elected)] };
+    return {
+      subject: { ...subject, end: lost.end },
+      steps: [...(reign === elected ? [] : [eventStep(elected)]), ...lossSteps(inquiry, lost, elected, foundUs)],
+    };
   }
-  return { subject, steps: storyOf(inquiry, latest) };
+  const corruption = corruptionSteps(inquiry, latest, { end, sinceUs: 0, untilUs: foundUs });
+  return { subject, steps: corruption.length > 0 ? [eventStep(latest), ...corruption] : storyOf(inquiry, latest) };
 }
 
 /** Why the leader lacked the records, and who had promised them. */
-function lossSteps(inquiry: Inquiry, { brokerId, acknowledged, offset, end, ended }: Promised, elected: RecordOf<'LeaderElected'>): readonly WhyStep[] {
+function lossSteps(
+  inquiry: Inquiry,
+  { brokerId, acknowledged, offset, end, ended }: Promised,
+  elected: RecordOf<'LeaderElected'>,
+  untilUs: InstantUs,
+): readonly WhyStep[] {
   const { leader, strategy } = elected.event;
   const leaderHost = hostOfBroker(inquiry, leader);
   const key = keyOf(elected.event);
@@ -111,11 +121,39 @@ function lossSteps(inquiry: Inquiry, { brokerId, acknowledged, offset, end, ende
       : silenceStory(inquiry, leaderHost ?? '', acknowledged.id.atUs, [hostOfBroker(inquiry, brokerId)]);
   return [
     factStep(inquiry, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
+    ...(as === 'loser' ? corruptionSteps(inquiry, elected, { end, sinceUs: acknowledged.id.atUs, untilUs }) : []),
     ...(ended === null ? [] : [eventStep(ended)]),
     factStep(inquiry, { type: 'acknowledged', client, brokerId, offset, end, acks }, { host: acknowledged.host, key, by: acknowledged }),
     // One that ran on, beside a successor that could reach it, was deposed for a reason of its own.
     ...(ended === null && lacked.length === 0 ? storyOf(inquiry, elected).slice(1).slice(-1) : lacked),
   ];
+}
+
+/** The recovery that left the leader's log short of `end`, and the flipped bit that it stopped at; nothing if it stopped at none. */
+function corruptionSteps(
+  { told }: Inquiry,
+  elected: RecordOf<'LeaderElected'>,
+  { end, sinceUs, untilUs }: { readonly end: Offset; readonly sinceUs: InstantUs; readonly untilUs: InstantUs },
+): readonly WhyStep[] {
+  const isOfLog = (event: RecordOf<'LogRecovered'>['event']): boolean => event.brokerId === elected.event.leader && keyOf(event) === keyOf(elected.event);
+  const recovered = lastTold(
+    told,
+    'LogRecovered',
+    (event, { id }) => isOfLog(event) && event.cutReason !== 'none' && event.logEndOffset < end && id.atUs > sinceUs,
+    untilUs + 1,
+  );
+  if (recovered === null) return [];
+  const { host, id, event: recovery } = recovered;
+  const flipped = lastTold(told, 'PageCorrupted', ({ path }, record) => record.host === host && stoppedIn(recovery, path), id.atUs);
+  if (flipped === null) return [];
+  // A bit that an earlier recovery has cut off is there no more.
+  const earlier = lastTold(
+    told,
+    'LogRecovered',
+    (event, record) => isOfLog(event) && record.id.atUs > flipped.id.atUs && stoppedIn(event, flipped.event.path),
+    id.atUs,
+  );
+  return earlier === null ? [eventStep(recovered), eventStep(flipped)] : [];
 }
 
 /** The first of the offsets that were cut whose record the leader lacks. A follower that goes by its high watermark also cuts what the leader has. */

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import type { TraceRecord } from '../machine/contract.ts';
+import { breachesOf, lossesOf, newChecker, observe } from './checker.ts';
+
+type Told = readonly [host: string, event: TraceRecord['event']];
+
+const SEGMENT = 'orders-0/00000000000000000000.log';
+const PART = { topic: 'orders', partition: 0 };
+const REPLICA = { brokerId: 1, ...PART };
+const POWERED_OFF: Told = ['b1', { type: 'PoweredOff', lostBytes: 0, lostFiles: [], lostFileBytes: [], tornFiles: [] }];
+
+const corrupted = (path = SEGMENT, host = 'b1'): Told => [host, { type: 'PageCorrupted', path, page: 0, position: 65 }];
+const recovered = (logEndOffset: number, cutReason: 'crc' | 'none'): Told => [
+  'b1',
+  { type: 'LogRecovered', ...REPLICA, logEndOffset, discardedBytes: cutReason === 'none' ? 0 : 70, segments: [0], cutReason, indexProblems: [] },
+];
+const leads = (leaderEpoch: number): Told => [
+  'b1',
+  { type: 'BecameLeader', ...REPLICA, topicId: 'first', leaderEpoch, isr: [1], logEndOffset: 0, highWatermark: 0 },
+];
+const CUT_AT_BAD_BATCH = recovered(0, 'crc');
+
+/** Broker 1 has the only copy of an acknowledged record, meets these faults, and leads again. */
+function verdictAfter(faults: readonly Told[]): { readonly breaches: string[]; readonly losses: string[] } {
+  const batch = { baseOffset: 0, sentCrc: 100 };
+  const lines: readonly Told[] = [
+    ...[1, 2].map((brokerId): Told => [`b${brokerId}`, { type: 'BrokerStarting', brokerId, cleanShutdownFound: true, logCount: 1 }]),
+    leads(0),
+    ['b1', { type: 'RecordsAppended', ...REPLICA, ...batch, role: 'leader', leaderEpoch: 0, logEndOffset: 1, sizeBytes: 70, batchCrc: 100, producer: null }],
+    ['b1', { type: 'HighWatermarkAdvanced', ...REPLICA, role: 'leader', leaderEpoch: 0, highWatermark: 1, previous: 0 }],
+    ['p', { type: 'RecordsAcknowledged', client: 'p', ...PART, ...batch, acks: -1, recordCount: 1, values: ['v'], nodeId: 1 }],
+    ...faults,
+    leads(1),
+  ];
+  const checker = newChecker();
+  lines.forEach(([host, event], i) => observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }));
+  return { breaches: breachesOf(checker).map((one) => one.invariant), losses: lossesOf(checker).map((one) => one.kind) };
+}
+
+test.each<[string, readonly Told[]]>([
+  ['a kill', [corrupted()]],
+  ['a power cut', [POWERED_OFF, corrupted()]],
+  ['a kill, in a second log dir', [corrupted(`data-2/${SEGMENT}`)]],
+])('[R5] what recovery cuts off at a corrupt page after %s is lost to corruption', (_, faults) => {
+  expect(verdictAfter([...faults, CUT_AT_BAD_BATCH])).toEqual({ breaches: [], losses: ['corruption on disk'] });
+});
+
+test.each<[string, readonly Told[]]>([
+  ['of another broker', [corrupted(SEGMENT, 'b2'), CUT_AT_BAD_BATCH]],
+  ['of another partition', [corrupted(`my-${SEGMENT}`), CUT_AT_BAD_BATCH]],
+  ['of an index', [corrupted('orders-0/00000000000000000000.index'), CUT_AT_BAD_BATCH]],
+  ['of another segment', [corrupted('orders-0/00000000000000000007.log'), CUT_AT_BAD_BATCH]],
+  ['that recovery did not stop at', [corrupted(), recovered(0, 'none')]],
+  ['that an earlier recovery has read', [corrupted(), recovered(1, 'none'), CUT_AT_BAD_BATCH]],
+])('[R5] a corrupt page %s excuses nothing', (_, faults) => {
+  expect(verdictAfter(faults)).toEqual({ breaches: ['acknowledged-records'], losses: [] });
+});
