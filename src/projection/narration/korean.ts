@@ -147,9 +147,9 @@ export const korean: Templates = {
   LogCleaned: (event) =>
     malhae`브로커 ${event.brokerId}의 로그 클리너가 ${partitionName(event)}의 레코드 ${event.records}개 중 키마다 가장 새로운 ${event.kept}개${event.tombstones === 0 ? '' : `(툼스톤 ${event.tombstones}개 포함)`}만 남겼습니다. 세그먼트 ${event.segments.length}개 ${byteSize(event.bytesBefore)}에서 ${event.cleanedSegments.length}개 ${byteSize(event.bytesAfter)}로 줄었습니다.`,
   LogUncleanable: (event) =>
-    malhae`브로커 ${event.brokerId}의 클리너가 ${partitionName(event)}에서 ${span('out', '읽을 수 없는')} 배치를 만나, 브로커가 다시 시작할 때까지 이 로그를 청소하지 않습니다.`,
+    malhae`브로커 ${event.brokerId}의 클리너가 ${partitionName(event)}에서 ${span('out', '읽을 수 없는')} 배치를 만나, 브로커가 다시 시작할 때까지 이 로그를 컴팩션하지 않습니다.`,
   LogCleaningAborted: (event) =>
-    malhae`브로커 ${event.brokerId}의 로그 클리너가 ${partitionName(event)} 정리를 그만둡니다. 아래에서 로그가 바뀌었기 때문입니다.`,
+    malhae`브로커 ${event.brokerId}의 로그 클리너가 ${partitionName(event)} 정리를 그만둡니다. 컴팩션 도중 로그가 바뀌었기 때문입니다.`,
   SegmentRolled: (event) => malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 새 세그먼트를 ${event.baseOffset}부터 엽니다.`,
   HighWatermarkAdvanced: (event) =>
     event.role === 'leader'
@@ -184,7 +184,8 @@ export const korean: Templates = {
   ControllerElected: (event) =>
     malhae`${span('control', `브로커 ${event.brokerId}`)}(이)가 컨트롤러가 되었습니다(${span('control', `컨트롤러 에포크 ${event.controllerEpoch}`)}).`,
   ControllerResigned: (event) => malhae`브로커 ${event.brokerId}(은)는 이제 컨트롤러가 아닙니다(에포크 ${event.controllerEpoch}).`,
-  BrokerFailureHandled: (event) => malhae`컨트롤러가 ZooKeeper에서 ${span('out', '사라진')} ${brokers(event.brokerIds)}의 파티션을 정리합니다.`,
+  BrokerFailureHandled: (event) =>
+    malhae`컨트롤러가 ${brokers(event.brokerIds)}의 ZooKeeper 등록이 ${span('out', '사라진')} 것을 감지하고 장애 처리를 시작합니다.`,
   BrokerStartupHandled: (event) => malhae`컨트롤러가 ${brokers(event.brokerIds)}(을)를 발견하고 맡을 복제본을 알려 줍니다.`,
   LogDirFailureHandled: (event) =>
     malhae`컨트롤러가 ${brokers(event.brokerIds)}의 로그 디렉터리가 고장 났다는 소식을 듣고 어느 복제본이 ${span('out', '오프라인')}인지 묻습니다.`,
@@ -203,7 +204,7 @@ export const korean: Templates = {
   },
   TopicCreated: (event) => malhae`토픽 ${span('strong', event.topic)}(이)가 파티션 ${event.partitionCount}개로 만들어졌습니다.`,
   LeaderEpochRaised: (event) =>
-    malhae`${partitionName(event)}(은)는 이제 ${epoch(event.leaderEpoch)}입니다. 리더는 그대로 ${event.leader < 0 ? '없고' : leader(event.leader)}, 모든 복제본에게 새 할당을 알립니다: ${idList(event.replicas, '없음')}.`,
+    malhae`${partitionName(event)}(은)는 이제 ${epoch(event.leaderEpoch)}입니다. 리더는 그대로 ${event.leader < 0 ? '없고' : leader(event.leader)}${event.leader < 0 ? '' : '이고'}, 모든 복제본에게 새 할당을 알립니다: ${idList(event.replicas, '없음')}.`,
   PartitionsAdded: (event) => malhae`토픽 ${span('strong', event.topic)}에 파티션이 ${event.partitionCount}개 늘었습니다.`,
   TopicDeletionQueued: (event) =>
     malhae`토픽 ${span('strong', event.topic)}(을)를 ${span('out', '삭제')}하기로 했습니다. 모든 복제본에 닿을 수 있을 때 컨트롤러가 시작합니다.`,
@@ -212,7 +213,7 @@ export const korean: Templates = {
       ? malhae`토픽 ${span('strong', event.topic)}의 삭제는 재할당이 끝날 때까지 ${span('out', '기다립니다')}.`
       : malhae`토픽 ${span('strong', event.topic)}의 삭제는 ${brokers(event.waitsFor)}(을)를 ${span('out', '기다립니다')}.`,
   TopicDeleted: (event) =>
-    malhae`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}. 모든 복제본이 로그를 지웠고 ZooKeeper도 잊었습니다.`,
+    malhae`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}. 모든 복제본이 로그를 지웠고 ZooKeeper에서도 삭제되었습니다.`,
   ReassignmentStarted: (event) =>
     event.adding.length + event.removing.length === 0
       ? malhae`컨트롤러가 ${partitionName(event)}의 이동을 취소합니다. 복제본은 전처럼 ${span('strong', idList(event.replicas, '없음'))}입니다.`

@@ -113,7 +113,7 @@ function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
     case 'SegmentsDeleted':
       return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'old records go', ko: '오래된 레코드 삭제' } };
     case 'LogCleaned':
-      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'log cleaned', ko: '로그 청소' } };
+      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'log cleaned', ko: '로그 컴팩션' } };
     case 'TopicCreated':
       return { shape: 'plus', tone: 'plain', weight: 6, words: { en: `topic ${event.topic}`, ko: `토픽 ${event.topic}` } };
     case 'PartitionsAdded':

@@ -12,7 +12,7 @@ const TRANSACTION_STATES = {
   PrepareAbort: '중단이 결정됐습니다. 이제 파티션마다 마커를 보냅니다',
   CompleteCommit: '모든 파티션에 마커가 기록돼 커밋이 끝났습니다',
   CompleteAbort: '모든 파티션에 마커가 기록돼 중단이 끝났습니다',
-  Dead: '오래 쓰이지 않아 잊습니다',
+  Dead: '오래 쓰이지 않아 트랜잭션 ID가 만료됐습니다',
   PrepareEpochFence: '새 에포크로 기존 프로듀서를 펜싱합니다',
 } as const;
 
