@@ -83,7 +83,7 @@ for (const theme of ['dark', 'light'] as const) {
 test('the stage is told in words: who leads, who is in sync, what is committed', async ({ page }) => {
   await openFixture(page, 'dark');
   await expect(page.getByRole('status', { name: 'The partition in words' })).toHaveText(
-    /orders-0: broker 2 leads in epoch 4\. In sync: 2, 3\. Down: 1\.\s*16 of 20 records are committed\./,
+    /orders-0: broker 2 leads in epoch 4\. In sync: 2, 3\. Down: 1\.\s*Records below offset 16 are committed; the log ends at 20\./,
   );
 });
 

@@ -23,6 +23,7 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     events: grown(view.events, delta.events),
     invariants: section(view.invariants, delta.invariants),
     lostRecordCount: delta.lostRecordCount ?? view.lostRecordCount,
+    hasLostToOldBug: delta.hasLostToOldBug ?? view.hasLostToOldBug,
     losses: section(view.losses, delta.losses),
     configs: section(view.configs, delta.configs),
   };

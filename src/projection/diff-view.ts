@@ -14,6 +14,7 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...changed('unseenMessageCount', previous, next),
     ...changed('invariants', previous, next),
     ...changed('lostRecordCount', previous, next),
+    ...changed('hasLostToOldBug', previous, next),
     ...changed('losses', previous, next),
     ...changed('configs', previous, next),
     ...rows('partitions', previous.partitions, next.partitions, ROW_KEYS.partitions),

@@ -68,6 +68,7 @@ export function projectView(input: ProjectionInput): View {
     events: input.events,
     invariants: invariantsOf(input.ghosts),
     lostRecordCount: lost.reduce((sum, loss) => sum + loss.recordCount, 0),
+    hasLostToOldBug: input.ghosts.losses.some(({ kind, recordCount }) => kind === 'truncation by an older rule' && recordCount > 0),
     losses: lossesOf(lost, input.events),
     configs,
   };

@@ -3,9 +3,11 @@ import { newPlayer, playUntil } from '../host/in-process/player.ts';
 import { acks1LosesData } from '../playground/scenarios/acks1-loses-data.ts';
 import { beforeLeaderEpochs } from '../playground/scenarios/before-leader-epochs.ts';
 import { fixtureView } from '../playground/session/fixture-view.ts';
+import { applyDelta } from './apply-delta.ts';
+import { diffViews } from './diff-view.ts';
 import { projectView } from './project.ts';
 import { standingOf } from './standing.ts';
-import type { PartitionView, ProcessView, View } from './view.ts';
+import { EMPTY_VIEW, type PartitionView, type ProcessView, type View } from './view.ts';
 
 const VIEW = fixtureView('failover', 0);
 const ORDERS = VIEW.partitions[0] as PartitionView;
@@ -45,6 +47,16 @@ describe('how the cluster stands', () => {
       return projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }).lostRecordCount;
     });
     expect(counts).toEqual([0, 1, 1]);
+  });
+
+  test('[R11] what an older rule cut is lost to a bug, and what acks=1 lost is not', () => {
+    const toBug = [beforeLeaderEpochs, acks1LosesData].map((scenario) => {
+      const player = newPlayer(scenario);
+      playUntil(player, scenario.untilMs);
+      const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+      return applyDelta(EMPTY_VIEW, diffViews(EMPTY_VIEW, view)).hasLostToOldBug;
+    });
+    expect(toBug).toEqual([true, false]);
   });
 
   test('[R15] a lost record has its partition and its offset, until the topic is deleted', () => {

@@ -40,6 +40,8 @@ export interface View {
   readonly invariants: readonly InvariantView[];
   /** Records that were acknowledged and are gone: with acks=all as faults voided the promise, with acks=1 as it promises no more. */
   readonly lostRecordCount: number;
+  /** Some of them were cut by a rule that Kafka has since mended: that was a bug, and nothing that it allows. */
+  readonly hasLostToOldBug: boolean;
   /** Where they were: one row for each partition that has lost any. */
   readonly losses: readonly LossView[];
   readonly configs: ConfigsView;
@@ -357,6 +359,7 @@ export interface ViewDelta {
   readonly events?: Grown<EventView>;
   readonly invariants?: readonly InvariantView[];
   readonly lostRecordCount?: number;
+  readonly hasLostToOldBug?: boolean;
   readonly losses?: readonly LossView[];
   readonly configs?: ConfigsView;
 }
@@ -391,6 +394,7 @@ export const EMPTY_VIEW: View = {
   events: [],
   invariants: [],
   lostRecordCount: 0,
+  hasLostToOldBug: false,
   losses: [],
   configs: { brokers: [], clients: [], timing: { broker: {}, producer: {}, consumer: {} } },
 };

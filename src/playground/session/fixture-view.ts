@@ -133,6 +133,7 @@ export function fixtureView(scene: FixtureScene, elapsedUs: number): View {
     events,
     invariants: INVARIANTS,
     lostRecordCount: 0,
+    hasLostToOldBug: false,
     losses: [],
     configs: {
       brokers: [1, 2, 3].map((brokerId) => ({

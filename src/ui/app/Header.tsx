@@ -43,7 +43,7 @@ function RunTitle() {
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
   const facts = usePlayground((state) => state.view.run.facts);
   // What the checks say takes room, and a long title then a second line: it is set anew, not moved.
-  const beside = usePlayground(({ view }) => `${view.invariants.filter((row) => row.holds).length} ${view.lostRecordCount > 0}`);
+  const beside = usePlayground(({ view }) => `${view.invariants.filter((row) => row.holds).length} ${view.lostRecordCount > 0} ${view.hasLostToOldBug}`);
   return (
     <div key={title + beside} className="crumb" lang={language}>
       <b>{title}</b>
@@ -57,6 +57,7 @@ export function InvariantsPill() {
   const words = useWords();
   const invariants = usePlayground((state) => state.view.invariants);
   const hasLoss = usePlayground((state) => state.view.lostRecordCount > 0);
+  const isOldBug = usePlayground((state) => state.view.hasLostToOldBug);
   const keptFocus = useKeptFocus();
   const holding = invariants.filter((row) => row.holds).length;
   const all = invariants.length;
@@ -65,8 +66,9 @@ export function InvariantsPill() {
   const ok = holding === all;
   const text = words.header.invariantsHold(holding, all);
   // Beside lost records, that all checks pass would read as a contradiction.
-  const isAllowed = ok && hasLoss;
-  const short = isAllowed ? words.header.lossAllowed : words.header.invariantsShort(holding, all);
+  const tellsLoss = ok && hasLoss;
+  const loss = isOldBug ? words.header.lossByOldBug : words.header.lossAllowed;
+  const short = tellsLoss ? loss : words.header.invariantsShort(holding, all);
   // Whoever speaks to the page says what they see, which may be either.
   const name = `${text}, ${short}`;
   return (
@@ -74,7 +76,7 @@ export function InvariantsPill() {
       key={short}
       ref={keptFocus}
       type="button"
-      className={isAllowed ? 'pill with-loss' : ok ? 'pill' : 'pill bad'}
+      className={tellsLoss ? 'pill with-loss' : ok ? 'pill' : 'pill bad'}
       onClick={() => showPanel(playground.store, 'configs')}
       aria-label={name}
       title={`${text}\n${words.header.invariantsHint}`}

@@ -110,10 +110,45 @@ test('once records are lost and no check fails, the header says that Kafka allow
   expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
   change(() => ({ lostRecordCount: 18 }));
   expect(document.querySelector('.pill-short')?.textContent).toBe('Kafka allows this loss');
-  expect(document.querySelector('.invariants')?.textContent).toMatch(/acks=1.*unclean election.*power cut.*reload/);
+  expect(document.querySelector('.invariants')?.textContent).toMatch(/acks=1.*unclean election.*power cut.*disk corrupts.*reload/);
+  expect(document.querySelector('.invariants')?.textContent).not.toContain('older');
   change(({ invariants }) => ({ invariants: invariants.map((row, i) => ({ ...row, holds: i > 0 })) }));
   expect(document.querySelector('.pill-short')?.textContent).toBe('1 check fails');
   expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
+});
+
+test('what a bug of older Kafka lost is not said to be allowed', async () => {
+  const { change } = await show(
+    <>
+      <InvariantsPill />
+      <ConfigsPanel />
+    </>,
+  );
+  change(() => ({ lostRecordCount: 1, hasLostToOldBug: true }));
+  expect(document.querySelector('.pill-short')?.textContent).toBe('A bug of older Kafka');
+  expect(document.querySelector('.invariants .note')?.textContent).toMatch(/had promised.*bug.*KIP-101/);
+});
+
+test('the stage in words names no leader of an offline partition', async () => {
+  const { change } = await show(<StageInWords />);
+  change(({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, leader: -1 })) }));
+  wait(2000);
+  expect(document.querySelector('[role=status] p')?.textContent).toMatch(/^orders-0 has no leader\./);
+});
+
+test('the stage in words tells offsets, for a log may hold fewer records than its end says', async () => {
+  const { change } = await show(<StageInWords />);
+  const water = (): string | null | undefined => document.querySelector('[role=status] p + p')?.textContent;
+  wait(20_000);
+  expect(water()).toBe('Records below offset 16 are committed; the log ends at 20.');
+  const ends = { logStartOffset: 100, highWatermark: 148, logEndOffset: 148 };
+  change(({ brokers, nowUs }) => ({
+    nowUs: nowUs + 1_000_000,
+    brokers: brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, ...ends })) })),
+  }));
+  wait(20_000);
+  wait(20_000);
+  expect(water()).toBe('The log is committed to its end, offset 148.');
 });
 
 test('[R30] a name is cut anew when a rival takes the place of another name', async () => {

@@ -30,6 +30,7 @@ export const en = {
     invariantsShort: (holding: number, all: number) =>
       holding === all ? `${all} checks pass` : all - holding === 1 ? '1 check fails' : `${all - holding} checks fail`,
     lossAllowed: 'Kafka allows this loss',
+    lossByOldBug: 'A bug of older Kafka',
     invariantsHint: 'What must always be true of the cluster, checked as it runs.',
     more: 'More',
     source: 'Apache Kafka 3.9 with ZooKeeper',

@@ -66,7 +66,7 @@ export const glossaryEn: Explanations = {
   },
   minIsr: {
     name: 'min.insync.replicas',
-    text: 'How many replicas must be in sync for a write with acks=all to be taken. With fewer, the producer gets NOT_ENOUGH_REPLICAS and no record is at risk.',
+    text: 'How many replicas must be in sync for a write with acks=all to be taken. With fewer, it gets NOT_ENOUGH_REPLICAS; records with acks=0 or 1 are still written, but not committed until enough are back.',
   },
   pageCache: {
     name: 'Page cache',
@@ -112,11 +112,11 @@ export const glossaryEn: Explanations = {
   },
   zombie: {
     name: 'Zombie',
-    text: 'A process that was replaced and does not know it, for example after a long pause. Epochs make sure that nobody obeys it.',
+    text: 'A process that was replaced and does not know it, for example after a long pause. Epochs fence it, but a write names no leader epoch: a zombie leader still takes records with acks=0 or 1, which are then lost.',
   },
   fencing: {
     name: 'Fencing',
-    text: 'Refusing whoever comes with an old epoch. It keeps a replaced leader, controller or producer from writing beside its successor.',
+    text: 'Refusing whoever comes with an old epoch. It keeps a replaced controller or producer from writing, and a replaced leader from committing.',
   },
   producer: { name: 'Producer', text: 'A client that writes records. It gathers them in batches and sends each batch to the leader of its partition.' },
   consumer: { name: 'Consumer', text: 'A client that reads records in the order of their offsets. It asks for them, the broker never pushes.' },

@@ -22,4 +22,8 @@ export const invariantsEn: Readonly<Record<InvariantId, string>> = {
 
 /** Why records can be lost while every invariant holds. */
 export const allowedLossEn =
-  'Records are lost, yet no check fails: Kafka did not promise to keep them. It may lose records with acks=1, after an unclean election, by some older rules, or when a power cut comes before they reach the disk. A reload of this page cuts the power of every machine.';
+  'Records are lost, yet no check fails: Kafka did not promise to keep them. It may lose records with acks=1, after an unclean election, when a power cut comes before they reach the disk, or when the disk corrupts the copy that then leads. A reload of this page cuts the power of every machine.';
+
+/** The same, where a rule of an older Kafka cut them. */
+export const oldBugLossEn =
+  'Records are lost that Kafka had promised to keep. This run plays an older Kafka, whose replicas could cut committed records from their logs: a bug, mended by KIP-101, KIP-279 and KIP-320. No check fails, because the checks expect it under those rules.';

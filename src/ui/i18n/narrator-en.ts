@@ -55,6 +55,7 @@ export const narratorEn = {
   leads: (key: string, broker: number, epoch: number) => `${key}: broker ${broker} leads in epoch ${epoch}.`,
   nobodyLeads: (key: string) => `${key} has no leader.`,
   inSync: (brokers: string) => `In sync: ${brokers}.`,
-  committed: (committed: number, end: number) => (committed === end ? `All ${end} records are committed.` : `${committed} of ${end} records are committed.`),
+  committed: (highWatermark: number, end: number) =>
+    highWatermark === end ? `The log is committed to its end, offset ${end}.` : `Records below offset ${highWatermark} are committed; the log ends at ${end}.`,
   brokersDown: (brokers: string) => `Down: ${brokers}.`,
 };

@@ -56,6 +56,7 @@ export const narratorKo: Dictionary['narrator'] = {
   leads: (key, broker, epoch) => `${key}의 리더는 브로커 ${broker}, 리더에포크는 ${epoch}입니다.`,
   nobodyLeads: (key) => `${withParticle(key, '(은)는')} 리더가 없습니다.`,
   inSync: (brokers) => `동기화된 복제본: ${brokers}.`,
-  committed: (committed, end) => (committed === end ? `레코드 ${end}개가 모두 커밋되었습니다.` : `레코드 ${end}개 중 ${committed}개가 커밋되었습니다.`),
+  committed: (highWatermark, end) =>
+    `${highWatermark === end ? '로그 끝까지' : `오프셋 ${highWatermark} 앞까지`} 커밋되었습니다. 로그 끝 오프셋은 ${end}입니다.`,
   brokersDown: (brokers) => `멈춘 브로커: ${brokers}.`,
 };

@@ -4,8 +4,10 @@ import { describe, expect, test } from 'vitest';
 import { configMeaningsEn } from './config-meanings-en.ts';
 import { configMeaningsKo } from './config-meanings-ko.ts';
 import { en } from './en.ts';
-import { allowedLossEn, invariantsEn } from './invariants-en.ts';
-import { allowedLossKo, invariantsKo } from './invariants-ko.ts';
+import { glossaryEn } from './glossary-en.ts';
+import { glossaryKo } from './glossary-ko.ts';
+import { allowedLossEn, invariantsEn, oldBugLossEn } from './invariants-en.ts';
+import { allowedLossKo, invariantsKo, oldBugLossKo } from './invariants-ko.ts';
 import { ko } from './ko.ts';
 import { panelWordsEn } from './panel-words-en.ts';
 import { panelWordsKo } from './panel-words-ko.ts';
@@ -29,8 +31,15 @@ function sources(folder: string): readonly string[] {
 }
 
 const SRC = new URL('../..', import.meta.url).pathname;
-const ENGLISH = leaves({ ...en, ...panelWordsEn, MEANINGS: configMeaningsEn, INVARIANTS: { ...invariantsEn, loss: allowedLossEn } });
-const KOREAN = new Map(leaves({ ...ko, ...panelWordsKo, MEANINGS: configMeaningsKo, INVARIANTS: { ...invariantsKo, loss: allowedLossKo } }));
+const ENGLISH = leaves({
+  ...en,
+  ...panelWordsEn,
+  MEANINGS: configMeaningsEn,
+  INVARIANTS: { ...invariantsEn, loss: allowedLossEn, lossByOldBug: oldBugLossEn },
+});
+const KOREAN = new Map(
+  leaves({ ...ko, ...panelWordsKo, MEANINGS: configMeaningsKo, INVARIANTS: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo } }),
+);
 
 /** What a reader sees of a template: neither its parameters nor what is put in. */
 function visible(text: string): string {
@@ -87,7 +96,22 @@ function found(pattern: RegExp): readonly string[] {
   return KOREAN_TEXTS.filter(({ line }) => pattern.test(line)).map(({ place, line }) => `${place} ${pattern.exec(line)?.[0] ?? ''}`);
 }
 
+describe('the glossary', () => {
+  test.each([
+    ['zombie', /acks=0.*1/],
+    ['fencing', /leader from committing|리더가 커밋/],
+    ['minIsr', /NOT_ENOUGH_REPLICAS.*acks=0.*1/],
+  ])('%s does not promise that no write is taken', (term, says) => {
+    const texts = [glossaryEn, glossaryKo].map((words) => leaves(words).find(([path]) => path.endsWith(`${term}.text`))?.[1]);
+    expect(texts).toEqual([expect.stringMatching(says), expect.stringMatching(says)]);
+  });
+});
+
 describe('Korean', () => {
+  test('[R5] nothing is said word for word as in English', () => {
+    expect(found(/파티션을 정리합니다|아래에서 로그가|로그를? 청소|ZooKeeper도 잊|쓰이지 않아 잊|확인된 레코드/)).toEqual([]);
+  });
+
   test.each([
     ['카프카', /카프까|캎카/],
     ['리더', /리이더|지도자/],

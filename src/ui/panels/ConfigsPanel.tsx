@@ -4,8 +4,8 @@ import { changeLook } from '../../playground/store/playground-store.ts';
 import { isChecked } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { usePanelWords } from '../app/use-panel-words.ts';
-import { allowedLossEn, invariantsEn } from '../i18n/invariants-en.ts';
-import { allowedLossKo, invariantsKo } from '../i18n/invariants-ko.ts';
+import { allowedLossEn, invariantsEn, oldBugLossEn } from '../i18n/invariants-en.ts';
+import { allowedLossKo, invariantsKo, oldBugLossKo } from '../i18n/invariants-ko.ts';
 import { ConfigItem } from './configs/ConfigItem.tsx';
 import { meaningOf } from './configs/meaning.ts';
 import { keyOf, nameOf } from './configs/subject-names.ts';
@@ -90,6 +90,7 @@ function matches(row: ConfigRow, search: string, meaning: (row: ConfigRow) => st
 
 const CLAIMS = { en: invariantsEn, ko: invariantsKo };
 const ALLOWED_LOSS = { en: allowedLossEn, ko: allowedLossKo };
+const OLD_BUG_LOSS = { en: oldBugLossEn, ko: oldBugLossKo };
 
 function Invariants() {
   const words = usePanelWords();
@@ -97,9 +98,11 @@ function Invariants() {
   const claims = usePlayground((state) => CLAIMS[state.preferences.language]);
   const holding = invariants.filter((row) => row.holds).length;
   const isSound = holding === invariants.length;
-  const allowedLoss = usePlayground((state) => (isSound && state.view.lostRecordCount > 0 ? ALLOWED_LOSS[state.preferences.language] : null));
+  const lossNote = usePlayground(({ view, preferences }) =>
+    isSound && view.lostRecordCount > 0 ? (view.hasLostToOldBug ? OLD_BUG_LOSS : ALLOWED_LOSS)[preferences.language] : null,
+  );
   // A loss that comes later does not open it: that would push the configs down.
-  const [cameWithLoss] = useState(allowedLoss !== null);
+  const [cameWithLoss] = useState(lossNote !== null);
   return (
     <details className="sec invariants" open={!isSound || cameWithLoss}>
       <summary>
@@ -108,7 +111,7 @@ function Invariants() {
           <small>{words.header.invariantsShort(holding, invariants.length)}</small>
         </h3>
       </summary>
-      <p className="note">{allowedLoss ?? words.header.invariantsHint}</p>
+      <p className="note">{lossNote ?? words.header.invariantsHint}</p>
       <ul className="plain-list lights">
         {invariants.map((row) => (
           <li key={row.id} className={row.holds ? 'holds' : 'broken'}>

@@ -42,7 +42,7 @@ function whoInWords(partition: PartitionView, brokers: readonly BrokerView[], { 
   const { key, leader, leaderEpoch, isr } = partition;
   const down = brokers.filter((broker) => !isAtWork(broker.process)).map((broker) => broker.brokerId);
   return [
-    leader === null ? narrator.nobodyLeads(key) : narrator.leads(key, leader, leaderEpoch),
+    leader === null || leader < 0 ? narrator.nobodyLeads(key) : narrator.leads(key, leader, leaderEpoch),
     narrator.inSync(idList(isr, '–')),
     ...(down.length === 0 ? [] : [narrator.brokersDown(idList(down, ''))]),
   ].join(' ');
