@@ -99,7 +99,12 @@ export type SafetyClaim =
   /** Faults voided the promise of acks=all, in this way. */
   | (OnPartition & {
       readonly type: 'promiseVoided';
-      readonly kind: 'unclean election' | 'power cut of every in-sync copy' | 'power cut of a replica counted in sync' | 'truncation by an older rule';
+      readonly kind:
+        | 'unclean election'
+        | 'power cut of every in-sync copy'
+        | 'power cut of a replica counted in sync'
+        | 'corruption on disk'
+        | 'truncation by an older rule';
     })
   /** No invariant was broken so far. */
   | { readonly type: 'invariantsHold'; readonly atMs: number };

@@ -8,6 +8,7 @@ const KINDS = {
   'unclean election': '비정상 선출(unclean election)',
   'power cut of every in-sync copy': '동기화된 모든 복제본의 전원 차단',
   'power cut of a replica counted in sync': 'ISR에 들어 있던 복제본의 전원 차단',
+  'corruption on disk': '디스크 데이터 손상',
   'truncation by an older rule': '옛 규칙에 따른 로그 절단',
 } as const;
 const PROCESSES = {

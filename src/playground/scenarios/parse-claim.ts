@@ -95,7 +95,13 @@ const CLAIM_PARSERS = {
   promiseVoided: object({
     type: oneOf('promiseVoided'),
     ...onPartition,
-    kind: oneOf('unclean election', 'power cut of every in-sync copy', 'power cut of a replica counted in sync', 'truncation by an older rule'),
+    kind: oneOf(
+      'unclean election',
+      'power cut of every in-sync copy',
+      'power cut of a replica counted in sync',
+      'corruption on disk',
+      'truncation by an older rule',
+    ),
   }),
   invariantsHold: object({ type: oneOf('invariantsHold'), atMs }),
 } satisfies { readonly [Type in Claim['type']]: Parser<ClaimOf<Type>> };
