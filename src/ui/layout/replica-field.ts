@@ -34,6 +34,8 @@ const BLOCK_GAP_X = 10;
 const BLOCK_GAP_Y = 5;
 /** Above a bar: who leads, who is out. */
 export const FIELD_CAP = 7;
+/** Between a name and the cells below it, for the ring around the one in focus. */
+const ABOVE_CELLS = 2;
 /** Below a tank: its number. */
 export const FIELD_NUMBER = 13;
 const LEAST_NAMED_BLOCK = 34;
@@ -69,8 +71,8 @@ export function layoutField(room: Rect, topics: readonly TopicLoad[]): ReplicaFi
   for (const pitch of CELLS) {
     if (room.width < LEAST_WIDE_FIELD && pitch < LEAST_NAMED_PITCH) break;
     const lines = flow(topics, { width: room.width, pitch });
-    if (lineHeight(lines, room.height) < pitch) continue;
-    return cells(room, pitch, placed(lines, room, pitch, 0));
+    if (lineHeight(lines, room.height - ABOVE_CELLS) < pitch) continue;
+    return cells(room, pitch, placed(lines, room, pitch, ABOVE_CELLS));
   }
   return namelessCells(room, topics);
 }
@@ -188,10 +190,18 @@ export function fieldPlaces(field: ReplicaField, input: { readonly brokerId: num
   return places;
 }
 
+const OUTLINE_PAD = 4;
+
+/** What is pressed of a field, and shows the focus: clear of the names and marks at its edges. Above it is the card's head. */
+export function fieldOutline({ x, y, width, height }: Rect): Rect {
+  return { x: x - OUTLINE_PAD, y, width: width + 2 * OUTLINE_PAD, height: height + OUTLINE_PAD / 2 };
+}
+
 /** A point of the window in the field's own pixels, whose outline is drawn at `box`. */
 export function pointIn(field: ReplicaField, box: { readonly left: number; readonly top: number; readonly width: number }, at: Point): Point {
-  const scale = field.width / box.width;
-  return { x: field.x + (at.x - box.left) * scale, y: field.y + (at.y - box.top) * scale };
+  const { x, y, width } = fieldOutline(field);
+  const scale = width / box.width;
+  return { x: x + (at.x - box.left) * scale, y: y + (at.y - box.top) * scale };
 }
 
 /** The place under a point or, a little off, the nearest; for a press. */

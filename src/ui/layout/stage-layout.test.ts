@@ -243,3 +243,22 @@ test.each([
 ])('[R17] on a phone’s stage of %i by %i, 12 brokers of up to 200 replicas have cells of %d px or more', (width, height, least) => {
   expect(layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width).toBeGreaterThanOrEqual(least);
 });
+
+test.each([
+  [960, 280, 1, 1],
+  [1024, 305, 1, 1],
+  [960, 280, 2, 0],
+  [960, 230, 1, 0],
+])('[R20] a low stage of %i by %i shows its %i producers, and %i admin clients in the room that they leave', (width, height, producers, admins) => {
+  const layout = layoutStage(inputOf({ width, height, brokers: 3, producers }));
+  expect(layout.left.boxes).toHaveLength(producers);
+  expect(layout.admins).toHaveLength(admins);
+  const boxes = boxesOf(layout);
+  expect(boxes.filter((box) => bottomOf(box) > height || boxes.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
+});
+
+test('[R11] between a topic’s name and its cells there is room for the ring around one', () => {
+  const { field } = layoutStage(inputOf({ width: 960, height: 280, brokers: 3 })).card;
+  expect(field?.form).toBe('cells');
+  expect(field?.blocks.map(({ markY, nameY }) => markY - (nameY ?? NaN))).toEqual([6]);
+});

@@ -59,9 +59,7 @@ function layoutWide(input: StageInput): StageLayout {
   const strip = layoutStrip({ x: x - beside, width: to - x + 2 * beside, servers: input.servers, greatest: input.width - 2 * MARGIN });
   // Ways run between the cards and these columns, so beside them there is room down to the legend.
   const sideRoom = { y: top + 36, height: input.height - LEGEND - 2 - top - 36 };
-  const adminRoom = input.admins.length * (ADMIN_HEIGHT + 10);
-  const left = layoutColumn(input.producers, { x: margin, width: sideWidth, y: sideRoom.y, height: sideRoom.height - adminRoom });
-  const admins = bandsFrom(input.admins.length, { from: left.add.y + left.add.height + 16, size: ADMIN_HEIGHT, gap: 10 });
+  const above = sideRoom.y - STRIP_TOP - STRIP_HEIGHT - 6;
   return {
     form: 'wide',
     cardForm: 'wide',
@@ -74,15 +72,23 @@ function layoutWide(input: StageInput): StageLayout {
     card,
     rowCount: grid.rowCount,
     gap: grid.gap,
-    left,
-    right: layoutColumn(input.consumers, { x: input.width - margin - sideWidth, width: sideWidth, ...sideRoom }, sideRoom.y - STRIP_TOP - STRIP_HEIGHT - 6),
-    admins: input.admins.map((host, i) => ({ host, x: margin, y: admins.at(i), width: sideWidth, height: admins.size })),
+    ...layoutLeft(input, { x: margin, width: sideWidth, ...sideRoom }, above),
+    right: layoutColumn(input.consumers, { x: input.width - margin - sideWidth, width: sideWidth, ...sideRoom }, above),
     ensembleLaneY: STRIP_TOP - 13,
     controlLaneY: top - 15,
     sessionTextY: STRIP_TOP + STRIP_HEIGHT + 17,
     lanes: range(grid.rowCount).map((row) => lanesBelow(rows.at(row) + rows.size, laneCount)),
     legend: legendHeight === 0 ? null : { x, y: input.height - LEGEND, width: input.width - x - MARGIN - ZOOM_BUTTONS, height: LEGEND },
   };
+}
+
+/** Producers, and below them the admin clients, unless those would take a producer's place. */
+function layoutLeft({ producers, admins }: StageInput, room: Rect, above: number): Pick<StageLayout, 'left' | 'admins'> {
+  const alone = layoutColumn(producers, room, above);
+  const left = layoutColumn(producers, { ...room, height: room.height - admins.length * (ADMIN_HEIGHT + 10) }, above);
+  if (alone.hiddenCount < left.hiddenCount) return { left: alone, admins: [] };
+  const { at, size } = bandsFrom(admins.length, { from: left.add.y + left.add.height + 16, size: ADMIN_HEIGHT, gap: 10 });
+  return { left, admins: admins.map((host, i) => ({ ...room, host, y: at(i), height: size })) };
 }
 
 type Middle = Pick<Rect, 'x' | 'width'>;

@@ -1,10 +1,12 @@
-import { memo, useMemo, type KeyboardEvent, type MouseEvent } from 'react';
+import { memo, useMemo, useRef, type KeyboardEvent } from 'react';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
+import type { PressPlace } from '../interactions/press.ts';
 import { NOTE, placeBlockHead, TAG } from '../layout/card-labels.ts';
-import { fieldPlaces, placeAt, pointIn, type FieldPlace, type ReplicaField } from '../layout/replica-field.ts';
+import { fieldOutline, fieldPlaces, placeAt, pointIn, type FieldPlace, type ReplicaField } from '../layout/replica-field.ts';
 import { shownPartitions } from './cast.ts';
+import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
 interface FieldPartsProps {
@@ -19,21 +21,21 @@ export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: F
   const words = useWords();
   const partitions = usePlayground((state) => state.view.partitions);
   const places = useMemo(() => fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }), [field, brokerId, partitions, focus]);
+  const outline = useRef<SVGRectElement>(null);
   const chosen = places.find((place) => place.key === focus) ?? null;
   const choose = (place: FieldPlace | undefined): void => {
     if (place !== undefined) changeLook(playground.store, { chosenPartition: place.key });
   };
-  const openMenu = (at: { readonly x: number; readonly y: number }): void => changeLook(playground.store, { menu: { kind: 'partition', at } });
-  const onClick = (event: MouseEvent<SVGGElement>): void => {
-    event.stopPropagation();
-    const box = event.currentTarget.querySelector('.hit')?.getBoundingClientRect();
+  const openMenu = (at: PressPlace): void => changeLook(playground.store, { menu: { kind: 'partition', at } });
+  const press = (at: PressPlace): void => {
+    const box = outline.current?.getBoundingClientRect();
     if (box === undefined) return;
-    const place = placeAt(field, places, pointIn(field, box, { x: event.clientX, y: event.clientY }));
+    const place = placeAt(field, places, pointIn(field, box, at));
     // The first press looks at a partition, the next one asks what can be done with it.
-    if (place !== null && place.key === focus) openMenu({ x: event.clientX, y: event.clientY });
+    if (place !== null && place.key === focus) openMenu(at);
     else choose(place ?? undefined);
   };
-  const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const step = STEPS[event.key];
     if (step !== undefined) choose(places[Math.max(0, Math.min(places.length - 1, (chosen === null ? -1 : places.indexOf(chosen)) + step))]);
     else if ((event.key === 'Enter' || event.key === ' ') && chosen !== null) {
@@ -45,21 +47,23 @@ export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: F
   };
   const label = words.stage.crowd.replicas(words.stage.broker(brokerId), places.length, chosen?.key ?? null);
   return (
-    <g data-field className="pressable" onClick={onClick}>
-      <g role="button" tabIndex={0} aria-label={label} aria-haspopup="menu" onKeyDown={onKeyDown}>
-        <rect className="hit" x={field.x} y={field.y} width={field.width} height={field.height} rx={5} fill="transparent" />
-      </g>
-      <g className="figures" aria-hidden="true">
-        {field.blocks.map((block) => {
-          const count = places.filter((place) => place.block === block).length;
-          const own = chosen?.block === block ? chosen : null;
-          return block.nameY === null ? null : (
-            <BlockName key={block.topics[0]} name={block.topics[0] ?? ''} count={count} x={block.x} y={block.nameY} width={block.width} chosen={own} />
-          );
-        })}
-        {field.form === 'tanks' ? <Numbers field={field} places={places} chosen={chosen} /> : null}
-      </g>{' '}
-    </g>
+    <Pressable
+      data-field
+      press={press}
+      onKeyDown={onKeyDown}
+      label={label}
+      hasMenu
+      hit={<rect ref={outline} className="hit" {...fieldOutline(field)} rx={5} fill="transparent" />}
+    >
+      {field.blocks.map((block) => {
+        const count = places.filter((place) => place.block === block).length;
+        const own = chosen?.block === block ? chosen : null;
+        return block.nameY === null ? null : (
+          <BlockName key={block.topics[0]} name={block.topics[0] ?? ''} count={count} x={block.x} y={block.nameY} width={block.width} chosen={own} />
+        );
+      })}
+      {field.form === 'tanks' ? <Numbers field={field} places={places} chosen={chosen} /> : null}
+    </Pressable>
   );
 });
 
