@@ -71,6 +71,10 @@ export function revealing(zoom: Zoom, part: Rect, stage: { readonly width: numbe
   );
 }
 
+export function centredOn(at: Point, k: number, stage: { readonly width: number; readonly height: number }): Zoom {
+  return { k, x: stage.width / 2 - at.x * k, y: stage.height / 2 - at.y * k };
+}
+
 export function movedBy(zoom: Zoom, by: Point, stage: { readonly width: number; readonly height: number }): Zoom {
   return within({ k: zoom.k, x: zoom.x + by.x, y: zoom.y + by.y }, stage);
 }

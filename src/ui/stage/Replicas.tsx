@@ -89,7 +89,7 @@ interface ReplicaTankProps {
 }
 
 /** Of all replicas of a partition: their tanks share a window. */
-function greatestOf(brokers: readonly BrokerView[], key: string, mark: 'logEndOffset' | 'highWatermark'): number {
+export function greatestOf(brokers: readonly BrokerView[], key: string, mark: 'logEndOffset' | 'highWatermark'): number {
   return brokers.reduce((end, broker) => Math.max(end, broker.replicas.find((row) => row.key === key)?.[mark] ?? 0), 0);
 }
 

@@ -8,7 +8,7 @@ import { useSize, type Size } from '../interactions/use-size.ts';
 import type { Point, Rect } from '../layout/geometry.ts';
 import { fitStage, layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
-import { cardFormAt, movedBy, revealing, shownCard, toStage, WHOLE, zoomedBy, type ShownCard } from '../layout/zoom.ts';
+import { cardFormAt, movedBy, revealing, shownCard, toStage, WHOLE, type ShownCard } from '../layout/zoom.ts';
 import { BrokerCard } from './BrokerCard.tsx';
 import { CableLabels, Cables } from './Cables.tsx';
 import { CarryHint } from './CarryHint.tsx';
@@ -25,6 +25,7 @@ import { StageSkeleton } from './StageSkeleton.tsx';
 import { CaptionedMatrix } from './TrafficMatrix.tsx';
 import { useCarry } from './use-carry.ts';
 import { useZoom, type StageZoom } from './use-zoom.ts';
+import { steppedZoom } from './zoom-aim.ts';
 import { ZoomTools } from './ZoomTools.tsx';
 import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
 
@@ -61,6 +62,8 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
     return () => changeLook(playground.store, { isCrowd: false });
   }, [playground, isCrowd]);
   const carry = useCarry(layers, (target, at) => loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus }));
+  const step = (way: 'in' | 'out'): void =>
+    zoom.to(steppedZoom(zoom.live.current, way === 'in' ? ZOOM_STEP : 1 / ZOOM_STEP, { view: playground.store.getState().view, layout, input }));
   const hitTest = useRef<PacketHitTest>(() => null);
   /** Packets are painted over everything but the labels of cables, so they are asked first. */
   const onClickCapture = (event: MouseEvent<HTMLDivElement>): void => {
@@ -87,7 +90,7 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
           className={k > 1 ? 'stage-layers zoomed' : 'stage-layers'}
           onClickCapture={onClickCapture}
           onKeyDownCapture={carry.onKeyDownCapture}
-          onKeyDown={(event) => onZoomKey(event, zoom, layout)}
+          onKeyDown={(event) => onZoomKey(event, zoom, layout, step)}
           onFocusCapture={onFocusCapture}
         >
           <svg className="stage" width={layout.width} height={layout.height} role="group" aria-label={words.stage.label} {...REACHABLE} data-form={layout.form}>
@@ -107,23 +110,23 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
         {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}
       </div>
       <DrawnTerms drawing={layers} />
-      <ZoomTools layout={layout} zoom={zoom} />
+      <ZoomTools layout={layout} zoom={zoom} step={step} />
     </>
   );
 });
 
 /** As everything that scrolls, the stage can have the focus, so that keys move it. */
 const REACHABLE = { tabIndex: 0 } as const;
-const KEY_STEP = 1.5;
+const ZOOM_STEP = 1.5;
 const KEY_PIXELS = 80;
 
 /** + - 0 and the arrow keys, unless what has the focus uses them itself. */
-function onZoomKey(event: KeyboardEvent, zoom: StageZoom, layout: StageLayout): void {
+function onZoomKey(event: KeyboardEvent, zoom: StageZoom, layout: StageLayout, step: (way: 'in' | 'out') => void): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const now = zoom.live.current;
   const arrow = ARROWS[event.key];
-  if (event.key === '+' || event.key === '=') zoom.to(zoomedBy(now, KEY_STEP, layout));
-  else if (event.key === '-') zoom.to(zoomedBy(now, 1 / KEY_STEP, layout));
+  if (event.key === '+' || event.key === '=') step('in');
+  else if (event.key === '-') step('out');
   else if (event.key === '0') zoom.to(WHOLE);
   else if (arrow !== undefined && now.k > 1) zoom.to(movedBy(now, { x: arrow.x * KEY_PIXELS, y: arrow.y * KEY_PIXELS }, layout));
   else return;

@@ -7,22 +7,25 @@ import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 import type { ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
-import { sightOf, WHOLE, zoomedBy, type Zoom } from '../layout/zoom.ts';
+import { centredOn, sightOf, WHOLE } from '../layout/zoom.ts';
 import { lookOf, type BrokerLook } from './appearance.ts';
 import { Legend, LegendList, LegendPlace } from './Legend.tsx';
 import type { StageZoom } from './use-zoom.ts';
 
-const STEP = 1.5;
+interface ZoomToolsProps {
+  readonly layout: StageLayout;
+  readonly zoom: StageZoom;
+  readonly step: (way: 'in' | 'out') => void;
+}
 
 /** Buttons for who has neither wheel nor two fingers, and, while not all is in sight, where one is. */
-export function ZoomTools({ layout, zoom }: { readonly layout: StageLayout; readonly zoom: StageZoom }) {
+export function ZoomTools({ layout, zoom, step }: ZoomToolsProps) {
   const words = useWords();
   const isWhole = zoom.settled.k === 1;
   const place = use(LegendPlace);
   const inMenu = place === null ? null : createPortal(<LegendList field={fieldForm(layout)} />, place);
   // A phone has no room to spare, and whoever holds it has two fingers.
   if (layout.form === 'phone' && isWhole) return inMenu;
-  const by = (factor: number) => (): void => zoom.to(zoomedBy(zoom.live.current, factor, layout));
   return (
     <div className="stage-tools">
       {inMenu}
@@ -30,8 +33,8 @@ export function ZoomTools({ layout, zoom }: { readonly layout: StageLayout; read
       <div className="stage-buttons">
         {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} /> : null}
         <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
-          <IconButton icon="minus" size="small" keys="-" label={words.stage.zoom.out} onPress={by(1 / STEP)} isOff={isWhole} />
-          <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={by(STEP)} />
+          <IconButton icon="minus" size="small" keys="-" label={words.stage.zoom.out} onPress={() => step('out')} isOff={isWhole} />
+          <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={() => step('in')} />
           <IconButton icon="whole" size="small" keys="0" label={words.stage.zoom.whole} onPress={() => zoom.to(WHOLE)} isOff={isWhole} />
         </div>
       </div>
@@ -81,7 +84,7 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
     if (event.buttons === 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const { x, y } = pointerWithin(event.currentTarget, event);
-    zoom.to(centredOn({ x: x / scale, y: y / scale }, zoom.live.current, layout));
+    zoom.to(centredOn({ x: x / scale, y: y / scale }, zoom.live.current.k, layout));
   };
   return (
     <svg
@@ -104,10 +107,6 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
       <rect ref={sight} fill="var(--focus)" fillOpacity={0.16} stroke="var(--focus)" strokeWidth={2 / scale} rx={4} />
     </svg>
   );
-}
-
-function centredOn(at: { readonly x: number; readonly y: number }, { k }: Zoom, stage: StageLayout): Zoom {
-  return { k, x: stage.width / 2 - at.x * k, y: stage.height / 2 - at.y * k };
 }
 
 const MAP_INKS: Readonly<Record<BrokerLook, string>> = {

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { startPlayground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { layoutStage } from '../layout/stage-layout.ts';
+import { movedBy, sightOf, WHOLE, zoomedBy } from '../layout/zoom.ts';
+import { castKeeper } from './cast.ts';
+import { steppedZoom } from './zoom-aim.ts';
+
+const state = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), {
+  language: 'en',
+  theme: 'dark',
+}).store.getState();
+const input = { width: 1120, height: 712, focus: 'orders-0', ...castKeeper()(state) };
+const layout = layoutStage(input);
+
+/** Broker 3 leads, and its water stands at the floor of the tank. */
+const view = {
+  brokers: state.view.brokers.map((row) => ({
+    ...row,
+    replicas: row.replicas.map((one) => ({ ...one, logStartOffset: 0, highWatermark: 0, logEndOffset: 1 })),
+  })),
+  partitions: state.view.partitions.map((row) => ({ ...row, leader: 3 })),
+};
+
+test('[R10] steps from the whole stage keep the waterline of the leader’s wide tank in sight', () => {
+  const [card, slot] = [layout.cards[2], layout.card.slots[0]];
+  if (card === undefined || slot === undefined) throw new Error('expected a third broker with a tank');
+  let zoom = WHOLE;
+  for (let step = 0; step < 5; step++) {
+    zoom = steppedZoom(zoom, 1.5, { view, layout, input });
+    const sight = sightOf(zoom, layout);
+    expect(Math.abs(sight.x + sight.width / 2 - card.x - slot.x)).toBeLessThan(sight.width / 2);
+    expect(Math.abs(sight.y + sight.height / 2 - card.y - slot.top - slot.height)).toBeLessThan(sight.height / 2);
+  }
+  expect(zoom.k).toBeCloseTo(1.5 ** 5);
+});
+
+test('[R10] whoever has moved the stage elsewhere, or has no partition in focus, zooms into the middle', () => {
+  const moved = movedBy(steppedZoom(WHOLE, 2, { view, layout, input }), { x: 80, y: 0 }, layout);
+  expect(steppedZoom(moved, 1.5, { view, layout, input })).toEqual(zoomedBy(moved, 1.5, layout));
+  expect(steppedZoom(WHOLE, 1.5, { view, layout, input: { ...input, focus: null } })).toEqual(zoomedBy(WHOLE, 1.5, layout));
+});

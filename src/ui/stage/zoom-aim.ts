@@ -1,0 +1,41 @@
+import type { View } from '../../projection/view.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { StageInput, StageLayout } from '../layout/stage-types.ts';
+import { levelOf, ownWindow, tankWindow } from '../layout/tank-window.ts';
+import { centredOn, shownCard, within, zoomedBy, type Zoom } from '../layout/zoom.ts';
+import { greatestOf } from './Replicas.tsx';
+
+interface Scene {
+  readonly view: Pick<View, 'brokers' | 'partitions'>;
+  readonly layout: StageLayout;
+  readonly input: StageInput;
+}
+
+/** Buttons and keys have no pointer that says where to: they aim at the leader's waterline, until the stage has been moved away from that. */
+export function steppedZoom(now: Zoom, factor: number, scene: Scene): Zoom {
+  const { layout } = scene;
+  const aimedAt = (k: number): Zoom | null => {
+    const at = waterline(scene, k);
+    return at === null ? null : within(centredOn(at, k, layout), layout);
+  };
+  const before = aimedAt(now.k);
+  const plain = zoomedBy(now, factor, layout);
+  // The water may have risen since the last step.
+  const isOnAim = before !== null && Math.abs(before.x - now.x) < 1 && Math.abs(before.y - now.y) < layout.height / 4;
+  return (isOnAim ? aimedAt(plain.k) : null) ?? plain;
+}
+
+/** At the right wall of the leader's wide tank, on a card as it is laid out for `k`; the card's middle where it has none. Null while nobody leads. */
+function waterline({ view, layout, input }: Scene, k: number): Point | null {
+  const leader = view.partitions.find(({ key }) => key === input.focus)?.leader;
+  const placed = layout.cards.find(({ brokerId }) => brokerId === leader);
+  if (placed === undefined) return null;
+  const { card, scale } = shownCard(layout, input, k);
+  const slot = card.slots.find(({ key }) => key === input.focus);
+  const replica = view.brokers.find(({ brokerId }) => brokerId === leader)?.replicas.find(({ key }) => key === input.focus);
+  if (slot === undefined || replica === undefined) return { x: placed.x + placed.width / 2, y: placed.y + placed.height / 2 };
+  const shared = tankWindow(greatestOf(view.brokers, slot.key, 'logEndOffset'), card.rows, greatestOf(view.brokers, slot.key, 'highWatermark'));
+  const window = ownWindow(shared, replica);
+  const wet = Math.max(0, levelOf(window, replica.highWatermark) - window.base) / window.rows;
+  return { x: placed.x + ((slot.x + slot.width) * scale) / k, y: placed.y + ((slot.top + slot.height * (1 - wet)) * scale) / k };
+}
