@@ -20,7 +20,7 @@ export interface CardHead {
   readonly title: PlacedLabel;
   /** Of the controller's mark; null without one. */
   readonly markX: number | null;
-  /** Null where it does not fit: the sign before the name says the same. */
+  /** Null where it does not fit. */
   readonly word: PlacedLabel | null;
 }
 

@@ -22,7 +22,8 @@ export const AddButton = memo(function AddButton({
 }) {
   const { playground } = usePage();
   const words = useWords();
-  const counted = words.stage.more(more);
+  // The button has a plus of its own.
+  const counted = words.stage.more(more).replace('+ ', '');
   // The count is news; whose button it is, the column above it says.
   const label = more === 0 ? text : ([`${text} · ${counted}`, counted].find((one) => measure(one, { size: 12 }) <= box.width - 26) ?? counted);
   const hasWord = box.width >= LEAST_NAMED_WIDTH;

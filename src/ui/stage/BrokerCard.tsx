@@ -114,7 +114,7 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
         press={openMenu}
         label={label}
         hasMenu
-        hit={<rect className="hit" x={3} y={3} width={card.width - (hasButton ? 42 : 6)} height={compact ? 34 : CHIPS_BOTTOM} rx={11} fill="transparent" />}
+        hit={<rect className="hit" x={3} y={3} width={card.width - (hasButton ? 42 : 6)} height={compact ? 34 : CHIPS_BOTTOM - 3} rx={11} fill="transparent" />}
       >
         <StateGlyph look={look} />
         <SvgText x={30} y={rack === null || rackBeside ? 25 : 21} text={title.text} size={title.size} bold color={isDead ? 'var(--ink-2)' : 'var(--ink)'} />

@@ -20,7 +20,7 @@ import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
 import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
-import { LEAST_NAMED_WIDTH, LEAST_ROOMY_WIDTH, lineY, nameY, producerInset, ROW } from './client-sizes.ts';
+import { consumerHead, LEAST_NAMED_WIDTH, LEAST_ROOMY_WIDTH, lineY, nameStyle, nameY, producerInset, ROW } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -111,15 +111,17 @@ interface ClientFrameProps extends Omit<BoxFrameProps, 'isSelected'> {
   readonly name: string;
   /** The edge that is coloured. */
   readonly stripe: 'left' | 'right';
+  /** From the left edge to the name. */
+  readonly nameX: number;
   readonly room: number;
 }
 
 /** What a producer's and a consumer's box have in common within their frames: the coloured edge, the name. */
-const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, room }: ClientFrameProps) {
+const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, nameX, room }: ClientFrameProps) {
   const isDown = look === 'dead';
   const isLeft = stripe === 'left';
   const inset = isLeft ? 14 : 12;
-  const size = fitsName(name, room, 12) || !fitsName(name, room, 11) ? 12 : 11;
+  const { size = 12, bold = true } = nameStyle(name, room) ?? {};
   return (
     <>
       <path
@@ -128,23 +130,10 @@ const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, room }:
         strokeWidth={3}
         strokeLinecap="round"
       />
-      <SvgText
-        x={box.x + (isLeft ? producerInset(box) : inset)}
-        y={nameY(box)}
-        text={name}
-        isName
-        size={size}
-        bold
-        room={room}
-        color={isDown ? 'var(--ink-2)' : 'var(--ink)'}
-      />
+      <SvgText x={box.x + nameX} y={nameY(box)} text={name} isName size={size} bold={bold} room={room} color={isDown ? 'var(--ink-2)' : 'var(--ink)'} />
     </>
   );
 });
-
-function fitsName(name: string, room: number, size: number): boolean {
-  return measure(name, { size, bold: true }) <= room;
-}
 
 const ProducerBox = memo(function ProducerBox({
   producer,
@@ -185,7 +174,7 @@ const ProducerBox = memo(function ProducerBox({
         hasMenu
         hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
-        <ClientFrame box={box} look={look} name={producer.name} stripe="left" room={box.width - inset - 4} />
+        <ClientFrame box={box} look={look} name={producer.name} stripe="left" nameX={inset} room={box.width - inset - 4} />
         {besideName === '' ? null : <SvgText x={box.x + box.width - 11} y={nameY(box)} text={besideName} size={11} color="var(--produce)" anchor="end" />}
         {refusal === null ? null : (
           <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
@@ -328,8 +317,6 @@ function positionRow({ positions }: ConsumerView, key: string): FactRow {
   return { name: key, value: String(positions.find((row) => row.key === key)?.position ?? '–'), color: 'var(--fetch)' };
 }
 
-const SHORT = { size: 11, bold: true };
-
 const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, port: side, form }: ConsumerBoxProps) {
   const words = useWords();
   const focus = usePlayground(focusKey);
@@ -344,18 +331,19 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const differ = usePlayground(({ view }) => view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
   const isNarrow = box.form === 'line' && box.width < (differ ? LEAST_ROOMY_WIDTH : LEAST_NAMED_WIDTH);
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
-  // A name that says the same as the short one is not cut for it.
-  const isSaidTwice = !isNarrow && consumer.name === `consumer-${number}`;
-  const short = isSaidTwice && !fitsName(consumer.name, box.width - 36 - measure(`C${number}`, SHORT), 12) ? '' : `C${number}`;
-  const shortWidth = measure(short, SHORT);
-  const dropX = box.x + (isNarrow ? 7 : box.width - 22 - shortWidth);
+  const head = consumerHead({ name: consumer.name, number, width: box.width, isNarrow });
+  const isNameless = head.name === '';
   const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
   // Beside the short name, or else beside what is unread, which has room for two digits so that nothing changes as it comes and goes.
-  const taken = isNarrow ? 14 + shortWidth : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
+  const taken = isNameless ? head.shortEnd - 4 : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
   // A phone has no frame that says how the group stands, and a narrow box no name that tells it from the next.
   const isRebalancing = usePlayground(({ view }) => form === 'phone' && rebalances(view, consumer.group)) && word === '' && rows.length > 0;
-  const assigned = box.form === 'line' && word === '' && (isNarrow || !isRebalancing) ? fitting(partitions, box.width - 24 - taken) : '';
-  const reading = isNarrow && differ ? words.stage.reads[consumer.isolation] : `${words.stage.unread} ${unread}`;
+  const hasSpace = isNameless || !(isRebalancing || (isNarrow && differ));
+  const assigned = box.form === 'line' && word === '' && hasSpace ? fitting(partitions, box.width - 24 - taken) : '';
+  // Where its name leaves room for one fact, that of a group's member is its share.
+  const share = isNarrow && !isNameless && assigned === '' && consumer.member !== null ? fitting(partitions, box.width - 14) : '';
+  const reads = words.stage.reads[consumer.isolation];
+  const reading = isNarrow && differ && reads !== head.name ? reads : share || `${words.stage.unread} ${unread}`;
   const rebalancing = isNarrow ? words.stage.memberShort.rebalancing : words.stage.groupStates.rebalancing;
   const line = isRebalancing ? rebalancing : rows.length === 0 && consumer.member !== null ? nothing : reading;
   const inset = isNarrow ? 8 : 12;
@@ -374,11 +362,11 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
         hasMenu
         hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
-        <ClientFrame box={box} look={look} name={isNarrow ? '' : consumer.name} stripe="right" room={box.width - 36 - shortWidth} />
-        <Glyph name="drop" x={dropX} y={nameY(box) - 9} size={10} color="var(--fetch)" />
-        <SvgText x={dropX + 11 + shortWidth} y={nameY(box)} text={short} size={11} bold color="var(--fetch)" anchor="end" />
+        <ClientFrame box={box} look={look} name={head.name} stripe="right" nameX={inset} room={head.nameRoom} />
+        {head.dropX === null ? null : <Glyph name="drop" x={box.x + head.dropX} y={nameY(box) - 9} size={10} color="var(--fetch)" />}
+        <SvgText x={box.x + head.shortEnd} y={nameY(box)} text={head.short} size={11} bold color="var(--fetch)" anchor="end" />
         {assigned === '' ? null : (
-          <SvgText x={box.x + box.width - 8} y={isNarrow ? nameY(box) : lineY(box)} text={assigned} size={11} color="var(--fetch)" anchor="end" />
+          <SvgText x={box.x + box.width - 8} y={isNameless ? nameY(box) : lineY(box)} text={assigned} size={11} color="var(--fetch)" anchor="end" />
         )}
         {box.form === 'line' ? (
           <SvgText

@@ -50,6 +50,8 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const behind = card.width < LEAST_FOR_PHRASE ? words.stage.crowd.lags : words.stage.crowd.catchingUp;
   const word = isCatchingUp ? behind : look === 'live' ? calm : stateWord(words, look, process);
   const head = placeHead({ name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width }, measure);
+  // Of the second line, which the word of a broker that is not well takes where the first has no room for it.
+  const lineWidth = card.width - (hasButton ? 26 : 0);
   const own = losses.filter(({ key }) => partitionsByKey(partitions).get(key)?.leader === brokerId);
   const belief = [words.stage.crowd.counts(counts), ...own.map(({ key, recordCount }) => `${key}: ${words.stage.lost(recordCount)}`)].join(' ');
   const spoken = words.stage.brokerAria({ id: brokerId, process: words.stage.processes[process], belief });
@@ -71,7 +73,11 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
         {head.word === null ? null : (
           <SvgText x={head.word.x} y={21} text={head.word.text} size={NOTE.size} color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]} />
         )}
-        <Counts counts={counts} lostCount={own.reduce((sum, loss) => sum + loss.recordCount, 0)} width={card.width - (hasButton ? 26 : 0)} isDead={isDead} />
+        {look !== 'live' && head.word === null ? (
+          <SvgText x={9} y={38} text={word} size={NOTE.size} color={STATE_INKS[look]} room={lineWidth - 12} />
+        ) : (
+          <Counts counts={counts} lostCount={own.reduce((sum, loss) => sum + loss.recordCount, 0)} width={lineWidth} isDead={isDead} />
+        )}
       </Pressable>
       {hasButton ? <CardButton broker={placed} isDead={isDead} x={card.width - 32.5} y={26.5} openMenu={openMenu} /> : null}
       {card.field === null ? null : <FieldParts brokerId={brokerId} field={card.field} focus={focus} />}

@@ -115,7 +115,9 @@ function fieldEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaFie
       text: crowd.grey,
       short: crowd.greyShort,
       markWidth,
-      mark: isCell ? block({ top: -2, height: 4, fill: 'var(--dead)' }) : block({ top: -6, height: 12, fill: 'var(--dead)' }),
+      mark: isCell
+        ? block({ top: -2, height: 4, fill: 'var(--dead)' })
+        : (y) => <path d={`M3.5 ${y + 6}v-12`} stroke="var(--dead)" strokeWidth={5} strokeDasharray="2.4 1.6" />,
     },
   ];
 }

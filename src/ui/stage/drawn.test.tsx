@@ -176,7 +176,8 @@ test('[R7] a phone’s card among many says that its broker lags', () => {
 test('[R7] the narrowest card has one count: of those out of sync, where there are any', () => {
   const { all } = draw(
     DESK,
-    ({ cards: [placed], card }) => placed && <DenseCard placed={placed} card={{ ...card, width: 50 }} focus={null} hasButton={false} />,
+    ({ cards: [, , placed], card }) => placed && <DenseCard placed={placed} card={{ ...card, width: 50 }} focus={null} hasButton={false} />,
+    ({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, leader: 2, isr: [2] })) }),
   );
   expect(all('text[y="38"]').map((text) => text.getAttribute('style'))).toEqual([expect.stringContaining('--out')]);
 });

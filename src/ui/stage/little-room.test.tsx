@@ -1,0 +1,113 @@
+// @vitest-environment happy-dom
+import { act, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { startPlayground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import type { View } from '../../projection/view.ts';
+import { createFrameLoop } from '../app/frame-loop.ts';
+import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { fetchWords } from '../i18n/dictionary.ts';
+import { layoutStage } from '../layout/stage-layout.ts';
+import type { StageLayout } from '../layout/stage-types.ts';
+import { AddButton } from './AddButton.tsx';
+import { BrokerCard } from './BrokerCard.tsx';
+import { castKeeper } from './cast.ts';
+import { Clients } from './Clients.tsx';
+import { LegendList } from './Legend.tsx';
+
+/** What the stage still says where it has little room. */
+
+const PHONE = { width: 390, height: 503 };
+const STATES = 'cluster:brokers=8,replicas=30,states=1';
+
+beforeEach(async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  await fetchWords('en');
+});
+
+/** A part of a fixture's stage, which can be pressed until the test ends. */
+async function mount(
+  fixture: Parameters<typeof fixtureSession>[0],
+  part: (layout: StageLayout) => ReactNode,
+  { size = PHONE, change = (_view: View): Partial<View> => ({}) } = {},
+) {
+  const playground = startPlayground(fixtureSession(fixture, { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+  playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
+  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+  const layout = layoutStage({ ...size, focus: 'orders-0', ...castKeeper()(playground.store.getState()) });
+  const holder = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(holder);
+  await act(async () =>
+    root.render(
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
+        <InWords>
+          <svg>{part(layout)}</svg>
+        </InWords>
+      </PageContext>,
+    ),
+  );
+  onTestFinished(() => {
+    act(() => root.unmount());
+    holder.remove();
+  });
+  const all = (selector: string): Element[] => [...holder.querySelectorAll(selector)];
+  return { store: playground.store, all, shown: (selector: string) => all(`${selector} text`).map((text) => text.firstChild?.textContent) };
+}
+
+const cards = ({ cards: all, card }: StageLayout): ReactNode =>
+  all.map((placed) => <BrokerCard key={placed.host} placed={placed} card={card} scale={1} focus="orders-0" form="wide" isInCrowd />);
+
+const numberOf = (element: Element | undefined, name: string): number => Number(element?.getAttribute(name) ?? NaN);
+
+test('a button that counts hidden clients has one plus', async () => {
+  const { shown } = await mount('failover', () => <AddButton box={{ x: 0, y: 0, width: 124, height: 34 }} dialog="addProducer" text="producer" more={1} />);
+  expect(shown('svg')).toEqual(['1 more']);
+});
+
+test('[R1] on a phone each of eight brokers that is not well says so in a word, once', async () => {
+  const { shown } = await mount(STATES, cards);
+  const said = [2, 3, 4, 5, 6, 8].map((id) => shown(`[data-host=b${id}] > .pressable:not([data-field])`).filter((text) => /[a-z]/.test(text ?? '')));
+  expect(said).toEqual([['killed'], ['paused'], ['cut off'], ['zombie'], ['recovering'], ['killed']]);
+});
+
+test('[R7] the outline of a field stays clear of the names of its topics', async () => {
+  const { all } = await mount(STATES, cards);
+  expect(numberOf(all('[data-field] text')[0], 'x') - numberOf(all('[data-field] .hit')[0], 'x')).toBeGreaterThanOrEqual(3);
+});
+
+test('[R19] a click gives a field the focus, so that the arrow keys go on from there', async () => {
+  const { all, store } = await mount(STATES, cards);
+  act(() => void all('[data-field] .hit')[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+  expect(document.activeElement).toBe(all('[data-field] [role=button]')[0]);
+  act(() => void document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'End', bubbles: true })));
+  expect(store.getState().look.chosenPartition).toMatch(/^clicks-/);
+});
+
+test('[R15] the ring around a broker’s head ends above the names of its topics', async () => {
+  const { all } = await mount('failover', cards, { size: { width: 1120, height: 712 } });
+  const [head] = all('.hit');
+  const name = all('text').find((text) => text.textContent === 'orders');
+  expect(numberOf(name, 'y') - 11).toBeGreaterThan(numberOf(head, 'y') + numberOf(head, 'height'));
+});
+
+test('[R7] the legend’s dead bar has gaps, as dead bars have', async () => {
+  const { all } = await mount('failover', () => <LegendList field="bars" />);
+  expect(all('li:last-child [stroke-dasharray]')).toHaveLength(1);
+});
+
+test('[R14] in a phone’s full line of clients, names that fit are whole', async () => {
+  const { shown } = await mount('failover', (layout) => <Clients layout={layout} />, {
+    change: ({ producers, consumers }) => ({
+      producers: producers.slice(0, 1).map((row) => ({ ...row, host: 'p', name: 'producer1' })),
+      consumers: consumers
+        .slice(0, 1)
+        .flatMap((row) => ['coop-1', 'warehouse', 'a-very-long-name', 'consumer-4'].map((name) => ({ ...row, host: name, name }))),
+    }),
+  });
+  expect(shown('[data-host=p]')).toContain('producer1');
+  expect(shown('[data-host=coop-1]')).toEqual(expect.arrayContaining(['coop-1', 'C1']));
+  expect(shown('[data-host=warehouse]')).toContain('warehouse');
+  expect(shown('[data-host=a-very-long-name]')).toContain('C3');
+  expect(shown('[data-host=consumer-4]')).toContain('C4');
+});
