@@ -197,7 +197,8 @@ test('on a laptop of 1280 by 720 no name of the first scene is cut, and groups s
   await expect(cut).toHaveCount(0);
   await page.getByRole('button', { name: 'English' }).click();
   await openMoment(page, 'rebalance?t=50s');
-  await page.getByRole('button', { name: 'group cooperative: rebalancing, gen 1' }).click();
+  // On its name: in its middle lies a term of the glossary, which takes the pointer.
+  await page.getByRole('button', { name: 'group cooperative: rebalancing, gen 1' }).click({ position: { x: 20, y: 8 } });
   await expect(page.getByRole('tabpanel', { name: 'Clients' })).toContainText('coop-3');
   await expect(page.getByRole('button', { name: /^consumer (eager|coop)-/ })).toHaveCount(6);
   expect(await page.evaluate(textFaults)).toEqual([]);
