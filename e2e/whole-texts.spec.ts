@@ -4,7 +4,7 @@ import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
 import { cutTexts } from './cut-texts.ts';
 import { bringOwnFonts } from './fonts.ts';
-import { openMoment } from './reader.ts';
+import { isChecked, openMoment } from './reader.ts';
 
 /** No text of any panel is cut off, wherever the panel stands. */
 
@@ -114,5 +114,37 @@ test('the names of files are whole in a narrow window too', async ({ page }) => 
         `at ${width}`,
       )
       .toEqual([]);
+  }
+});
+
+test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear of its rules, and a number stays with its word', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await bringOwnFonts(page);
+  await page.goto('/?paused&projector&lang=en#/1/zombie-controller?t=47s');
+  await isChecked(page);
+  const line = page.locator('.narrator-line');
+  for (const word of ['epoch', '에포크']) {
+    if (word !== 'epoch') await page.locator('.top .language').click();
+    await expect(line).toContainText(new RegExp(`STALE_CONTROLLER_EPOCH.*${word}`));
+    expect.soft((await cutTexts(page)).filter((text) => /^(narrator|term|unbroken|numeral|standing)/.test(text))).toEqual([]);
+    expect.soft(await line.evaluate((one) => (one.parentElement?.clientHeight ?? 0) - one.clientHeight)).toBeGreaterThanOrEqual(4);
+    const lines = await line.evaluate((one) => {
+      // So narrow that a line ends wherever it may.
+      one.style.cssText = 'display: block; flex: none; width: 1px; overflow-wrap: normal';
+      const texts = document.createTreeWalker(one, NodeFilter.SHOW_TEXT);
+      const range = new Range();
+      let [read, lineBottom] = ['', -Infinity];
+      for (let text = texts.nextNode(); text !== null; text = texts.nextNode())
+        for (const { 0: letter, index } of (text.textContent ?? '').matchAll(/\S/g)) {
+          range.setStart(text, index);
+          range.setEnd(text, index + 1);
+          const { bottom } = range.getBoundingClientRect();
+          read += bottom > lineBottom + 8 ? `\n${letter}` : letter;
+          lineBottom = bottom;
+        }
+      one.style.cssText = '';
+      return read;
+    });
+    expect.soft(lines).not.toMatch(/(broker|epoch|브로커|에포크)\n\d/i);
   }
 });
