@@ -236,6 +236,16 @@ test('a sentence of the narrator that is longer than its line takes a second one
   expect(hidden).toEqual({ pixelsBeside: 0, linesBelow: 0 });
 });
 
+test('a link to a byte of a file shows it lit, and a low window has room for five lines of bytes', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await bringOwnFonts(page);
+  await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
+  await expect(page.locator('.hex-line').first()).toBeAttached();
+  for (const lit of ['.hex-cells .lit[data-at="61"]', '.meaning-row.lit']) await expect.soft(page.locator(lit)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
+  const [bytes, foot] = [await page.locator('.hex').boundingBox(), await page.locator('.foot').boundingBox()];
+  expect((foot?.y ?? 0) - (bytes?.y ?? 0)).toBeGreaterThanOrEqual(5 * 20);
+});
+
 test('a low window has the narrator beside the files', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto('/?paused#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log');

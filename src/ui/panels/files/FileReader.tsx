@@ -45,6 +45,13 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const origin = shown?.from ?? 0;
   const decoded = useMemo(() => (bytes === null ? null : decodeFile(name, bytes, codecs, origin)), [name, bytes, codecs, origin]);
   const reading = useLitSpans(decoded?.spans ?? []);
+  // A link may name any byte, while a part begins with a whole batch.
+  const linked = bytes !== null && look.from > origin && look.from < origin + bytes.length ? look.from : null;
+  const [followed, setFollowed] = useState<number | null>(null);
+  if (linked !== null && linked !== followed) {
+    setFollowed(linked);
+    reading.pickByte(linked);
+  }
   const [side, setSide] = useState<'bytes' | 'meaning'>('meaning');
   const totalBytes = dropped?.bytes.length ?? status?.dataEnd ?? 0;
   return (
