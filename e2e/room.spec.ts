@@ -30,6 +30,21 @@ test('the palette shows whole columns, and a notice lies below the stage and wha
   expect(notice?.y).toBeGreaterThan(time?.y ?? Infinity);
 });
 
+test('the palette says how many actions lie beyond its edge', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto(`${FAILOVER}&paused`);
+  await expect(page.locator('svg.stage')).toBeVisible();
+  await page.keyboard.press('Control+k');
+  const palette = page.getByRole('dialog');
+  await palette.getByRole('combobox').fill('broker 1');
+  const options = palette.getByRole('option');
+  await expect(options.first()).toContainText('Broker 1');
+  const count = await options.count();
+  await expect(palette).toContainText(new RegExp(`${count - 6}\\+? more`), { timeout: 3000 });
+  await options.last().scrollIntoViewIfNeeded();
+  await expect(palette).not.toContainText(/\d\+? more/);
+});
+
 test('a text of the stage is as wide as a canvas measures it, digits and all', async ({ page }) => {
   await bringOwnFonts(page);
   await page.goto(`${FAILOVER}&paused`);

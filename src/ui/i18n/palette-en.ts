@@ -3,6 +3,7 @@ export const paletteEn = {
   title: 'Commands',
   find: 'Find an action, or type a Kafka command line',
   nothingFound: 'Nothing is called that.',
+  more: (count: string) => `${count} more →`,
   completions: 'Ways to go on',
   printed: 'What was printed',
   record: 'The record to send',

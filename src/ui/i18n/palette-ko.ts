@@ -5,6 +5,7 @@ export const paletteKo: Dictionary['palette'] = {
   title: '명령',
   find: '할 일을 찾거나 카프카 명령을 입력하세요',
   nothingFound: '그런 이름의 명령이 없습니다.',
+  more: (count) => `${count}개 더 →`,
   completions: '이어서 쓸 수 있는 말',
   printed: '출력',
   record: '보낼 레코드',

@@ -1,8 +1,9 @@
-import { useEffect } from 'react';
+import { useEffect, useRef, useState, type RefObject } from 'react';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { isMac, keyText } from '../shortcuts/shortcuts.ts';
 import type { PaletteAction } from './action.ts';
+import { MOST_FOUND } from './find-actions.ts';
 
 interface ActionListProps {
   readonly id: string;
@@ -19,23 +20,56 @@ export function optionId(id: string, at: number): string {
 export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
   const words = useWords();
   const onMac = isMac();
+  const list = useRef<HTMLDivElement>(null);
+  const beyond = useCountBeyond(list, actions.length);
   useEffect(() => {
     document.getElementById(optionId(id, chosen))?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [id, chosen]);
   if (actions.length === 0) return <p className="empty">{words.palette.nothingFound}</p>;
   return (
-    <div id={id} className="palette-list" role="listbox" aria-label={words.palette.title} onWheel={(event) => event.currentTarget.scrollBy(event.deltaY, 0)}>
-      {actions.map((action, i) => (
-        <div key={action.id} id={optionId(id, i)} role="option" aria-selected={i === chosen} tabIndex={-1} onClick={() => onPress(action)}>
-          <Icon name={action.icon} size={15} />
-          <span className="palette-about">{action.about}</span>
-          <span>{action.text}</span>
-          <small>{action.hint}</small>
-          {action.keys.map((key) => (
-            <kbd key={key}>{keyText(key, onMac)}</kbd>
-          ))}
-        </div>
-      ))}
-    </div>
+    <>
+      <div
+        ref={list}
+        id={id}
+        className="palette-list"
+        role="listbox"
+        aria-label={words.palette.title}
+        onWheel={(event) => event.currentTarget.scrollBy(event.deltaY, 0)}
+      >
+        {actions.map((action, i) => (
+          <div key={action.id} id={optionId(id, i)} role="option" aria-selected={i === chosen} tabIndex={-1} onClick={() => onPress(action)}>
+            <Icon name={action.icon} size={15} />
+            <span className="palette-about">{action.about}</span>
+            <span>{action.text}</span>
+            <small>{action.hint}</small>
+            {action.keys.map((key) => (
+              <kbd key={key}>{keyText(key, onMac)}</kbd>
+            ))}
+          </div>
+        ))}
+      </div>
+      <p className="palette-more">{beyond === 0 ? null : words.palette.more(actions.length < MOST_FOUND ? String(beyond) : `${beyond}+`)}</p>
+    </>
   );
+}
+
+/** How many of a list's rows stand in columns beyond its right edge: whole columns fill it, so it looks complete. */
+function useCountBeyond(list: RefObject<HTMLElement | null>, rowCount: number): number {
+  const [beyond, setBeyond] = useState(0);
+  useEffect(() => {
+    const element = list.current;
+    if (element === null || rowCount === 0) return;
+    const count = (): void => {
+      const { right } = element.getBoundingClientRect();
+      setBeyond([...element.children].filter((row) => row.getBoundingClientRect().right > right + 1).length);
+    };
+    const observer = new ResizeObserver(count);
+    observer.observe(element);
+    element.addEventListener('scroll', count, { passive: true });
+    return () => {
+      observer.disconnect();
+      element.removeEventListener('scroll', count);
+    };
+  }, [list, rowCount]);
+  return beyond;
 }

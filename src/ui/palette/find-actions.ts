@@ -1,6 +1,7 @@
 import type { PaletteAction } from './action.ts';
 
-const MOST = 60;
+/** More are not listed. */
+export const MOST_FOUND = 60;
 
 /**
  * Actions that have every word of what is wanted, in any order; those where the words begin words come first, and else their order stays. `others` are the same actions
@@ -11,7 +12,7 @@ export function findActions(actions: readonly PaletteAction[], others: readonly 
     .toLowerCase()
     .split(/[\s…]+/)
     .filter((word) => word !== '');
-  if (words.length === 0) return actions.slice(0, MOST);
+  if (words.length === 0) return actions.slice(0, MOST_FOUND);
   const ranked = actions.flatMap((action, i) => {
     const text = [action, others[i]]
       .map((one) => (one === undefined ? '' : `${one.about} ${one.text} ${one.hint}`))
@@ -23,7 +24,7 @@ export function findActions(actions: readonly PaletteAction[], others: readonly 
   });
   return ranked
     .toSorted((a, b) => a.rank - b.rank)
-    .slice(0, MOST)
+    .slice(0, MOST_FOUND)
     .map(({ action }) => action);
 }
 
