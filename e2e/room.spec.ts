@@ -216,6 +216,16 @@ test('long names that differ in their middle look different, and are whole for p
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, storageState: { cookies: [], origins: [] } });
 
+  test('the header’s sign beside lost records has another shape and colour than in a sound run', async ({ page }) => {
+    const signAt = async (time: string): Promise<{ shape: string; color: string }> => {
+      await openMoment(page, `acks1-loses-data?t=${time}`);
+      return page.locator('.top .pill svg').evaluate((sign) => ({ shape: sign.innerHTML, color: getComputedStyle(sign).color }));
+    };
+    const [sound, lost] = [await signAt('20s'), await signAt('64100ms')];
+    expect.soft(lost.shape).not.toBe(sound.shape);
+    expect(lost.color).not.toBe(sound.color);
+  });
+
   test('small buttons take a thumb, the menu has the legend of the stage, and the legend of the flow is whole', async ({ page }) => {
     await page.goto(FAILOVER);
     await expect(page.locator('.greeting-skip')).toBeVisible();

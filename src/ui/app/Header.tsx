@@ -79,7 +79,7 @@ export function InvariantsPill() {
       aria-label={name}
       title={`${text}\n${words.header.invariantsHint}`}
     >
-      <Icon name={ok ? 'shield' : 'shieldBroken'} size={14} />
+      <Icon name={ok ? (hasLoss ? 'warning' : 'shield') : 'shieldBroken'} size={14} />
       <span className="pill-long">{text}</span>
       <span className="pill-short">{short}</span>
     </button>
