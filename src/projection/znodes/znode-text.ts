@@ -15,7 +15,7 @@ function layOut(value: unknown, indent: string): string {
 }
 
 /** What says most of a znode, in this order; Kafka writes fields in that of a hash map. */
-const TELLING = ['leader', 'leader_epoch', 'isr', 'brokerid', 'host', 'port', 'rack', 'partitions', 'adding_replicas', 'removing_replicas', 'config', 'id'];
+const TELLING = ['leader', 'isr', 'leader_epoch', 'brokerid', 'host', 'port', 'rack', 'partitions', 'adding_replicas', 'removing_replicas', 'config', 'id'];
 
 /** What a line of the tree has room for: names with their values, the telling ones first, without the version of the format. */
 export function briefText(data: string): string {
@@ -29,9 +29,12 @@ export function briefText(data: string): string {
     .join(', ');
 }
 
-/** A brief text, and ever shorter ones that end behind a whole word. */
+/** No line has room for more, and a topic may have hundreds of partitions. */
+const MOST_LETTERS = 300;
+
+/** A brief text, and ever shorter ones that end behind a whole word or a whole list. */
 export function briefsOf(text: string): readonly string[] {
-  const ends = [...text.matchAll(/, /g)].map(({ index }) => index + 2).toReversed();
+  const ends = [...text.slice(0, MOST_LETTERS).matchAll(/, |\],(?! )/g)].map(({ index }) => index + 2).toReversed();
   return [text, ...[...ends, text.indexOf(' ') + 1, 0].map((end) => `${text.slice(0, end)}…`)];
 }
 

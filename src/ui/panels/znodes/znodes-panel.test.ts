@@ -36,6 +36,11 @@ describe('a znode', () => {
     expect(briefText('{"controller_epoch":3,"isr":[1,2],"version":1,"leader":2}')).toBe('leader 2, isr [1,2], controller_epoch 3');
     expect(briefsOf('leader 2, isr [1,2]')).toEqual(['leader 2, isr [1,2]', 'leader 2, …', 'leader …', '…']);
   });
+
+  test('a short line keeps the ISR of a partition, and the first replicas of a topic', () => {
+    expect(briefsOf(briefText('{"leader":1,"leader_epoch":0,"isr":[1,2,3]}'))).toContain('leader 1, isr [1,2,3], …');
+    expect(briefsOf(briefText('{"partitions":{"0":[1,2],"1":[2,3]}}'))).toContain('partitions {0:[1,2],…');
+  });
 });
 
 test('[R11] every state and transition of the engine’s charts has a place, and no two states share one', () => {
