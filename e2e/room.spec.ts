@@ -30,6 +30,21 @@ test('the palette shows whole columns, and a notice lies below the stage and wha
   expect(notice?.y).toBeGreaterThan(time?.y ?? Infinity);
 });
 
+test('the palette says how many actions lie beyond its edge', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto(`${FAILOVER}&paused`);
+  await expect(page.locator('svg.stage')).toBeVisible();
+  await page.keyboard.press('Control+k');
+  const palette = page.getByRole('dialog');
+  await palette.getByRole('combobox').fill('broker 1');
+  const options = palette.getByRole('option');
+  await expect(options.first()).toContainText('Broker 1');
+  const count = await options.count();
+  await expect(palette).toContainText(new RegExp(`${count - 6}\\+? more`), { timeout: 3000 });
+  await options.last().scrollIntoViewIfNeeded();
+  await expect(palette).not.toContainText(/\d\+? more/);
+});
+
 test('a text of the stage is as wide as a canvas measures it, digits and all', async ({ page }) => {
   await bringOwnFonts(page);
   await page.goto(`${FAILOVER}&paused`);
@@ -201,6 +216,16 @@ test('long names that differ in their middle look different, and are whole for p
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, storageState: { cookies: [], origins: [] } });
 
+  test('the header’s sign beside lost records has another shape and colour than in a sound run', async ({ page }) => {
+    const signAt = async (time: string): Promise<{ shape: string; color: string }> => {
+      await openMoment(page, `acks1-loses-data?t=${time}`);
+      return page.locator('.top .pill svg').evaluate((sign) => ({ shape: sign.innerHTML, color: getComputedStyle(sign).color }));
+    };
+    const [sound, lost] = [await signAt('20s'), await signAt('64100ms')];
+    expect.soft(lost.shape).not.toBe(sound.shape);
+    expect(lost.color).not.toBe(sound.color);
+  });
+
   test('small buttons take a thumb, the menu has the legend of the stage, and the legend of the flow is whole', async ({ page }) => {
     await page.goto(FAILOVER);
     await expect(page.locator('.greeting-skip')).toBeVisible();
@@ -234,6 +259,16 @@ test('a sentence of the narrator that is longer than its line takes a second one
     linesBelow: Math.round((one.scrollHeight - one.clientHeight) / Number.parseFloat(getComputedStyle(one).lineHeight)),
   }));
   expect(hidden).toEqual({ pixelsBeside: 0, linesBelow: 0 });
+});
+
+test('a link to a byte of a file shows it lit, and a low window has room for five lines of bytes', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await bringOwnFonts(page);
+  await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
+  await expect(page.locator('.hex-line').first()).toBeAttached();
+  for (const lit of ['.hex-cells .lit[data-at="61"]', '.meaning-row.lit']) await expect.soft(page.locator(lit)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
+  const [bytes, foot] = [await page.locator('.hex').boundingBox(), await page.locator('.foot').boundingBox()];
+  expect((foot?.y ?? 0) - (bytes?.y ?? 0)).toBeGreaterThanOrEqual(5 * 20);
 });
 
 test('a low window has the narrator beside the files', async ({ page }) => {
