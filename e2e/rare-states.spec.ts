@@ -39,7 +39,7 @@ test('without a topic the page says so, and offers one; with too many clients it
   await expect(page.getByRole('tabpanel')).toHaveText('There is no topic yet. Create one.');
   await expect(page.getByRole('button', { name: 'Add a topic' })).toBeEnabled();
   await page.goto('/?lang=en&fixture=cluster:consumers=40');
-  const rest = /\+ (\d+) more/.exec((await page.getByRole('button', { name: 'Add a consumer' }).textContent()) ?? '');
+  const rest = /(\d+) more$/.exec((await page.getByRole('button', { name: 'Add a consumer' }).locator('..').textContent()) ?? '');
   await expect(page.getByRole('button', { name: /^consumer / })).toHaveCount(40 - Number(rest?.[1]));
 });
 
