@@ -12,6 +12,7 @@ import { decodeEpochCheckpoint, readOffsetCheckpoint, readText } from '../engine
 import { LEADER_EPOCH_CHECKPOINT, LOG_SUFFIX, logDirName, offsetOfFileName, parseLogDirName, REPLICATION_OFFSET_CHECKPOINT } from '../engine/log/file-names.ts';
 import { lastStableOffset, segmentList, type LogState } from '../engine/log/log-state.ts';
 import { scanBatches } from '../engine/log/scan.ts';
+import { sharedWithFile } from '../engine/log/shared-batches.ts';
 import { emptyIndex } from '../engine/log/segment-index.ts';
 import { findPartition } from '../engine/broker/metadata/metadata-cache.ts';
 import type { DiskState } from '../engine/machine/contract.ts';
@@ -233,7 +234,8 @@ function readLog(files: FileTree, path: string): LogPart {
   if (image === undefined) return NO_FILE;
   const known = READ_FILES.get(image);
   if (known !== undefined) return known;
-  const read = scanBatches(readFile(files, path) ?? EMPTY_BYTES, { from: 0, below: Infinity }, emptyIndex());
+  const { batches, damaged } = scanBatches(readFile(files, path) ?? EMPTY_BYTES, { from: 0, below: Infinity }, emptyIndex());
+  const read = { batches: sharedWithFile(batches, image), damaged };
   READ_FILES.set(image, read);
   return read;
 }

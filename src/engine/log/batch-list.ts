@@ -155,7 +155,20 @@ function column(values: Float64Array | Int32Array, at: number): number {
   return unboxed(values[at] ?? 0);
 }
 
+/** By the bytes of their first batch. A follower in the same thread, and a start that reads its log again, come to the very same batches. */
+const SEALED = new WeakMap<Uint8Array, SealedChunk>();
+
 function sealChunk(entries: readonly BatchEntry[]): SealedChunk {
+  const first = required(entries[0], 'a batch to seal').bytes;
+  const known = SEALED.get(first);
+  // The other columns are what the bytes say.
+  if (known !== undefined && entries.every((entry, at) => entry.bytes === known.bytes[at] && entry.position === known.positions[at])) return known;
+  const chunk = newChunk(entries);
+  SEALED.set(first, chunk);
+  return chunk;
+}
+
+function newChunk(entries: readonly BatchEntry[]): SealedChunk {
   const chunk = {
     baseOffsets: new Float64Array(CHUNK_BATCHES),
     lastOffsets: new Float64Array(CHUNK_BATCHES),

@@ -28,6 +28,7 @@ import {
 import { NO_DAMAGE } from './damage.ts';
 import { recoverSegment, type CutReason } from './recovery.ts';
 import { scanSegment } from './scan.ts';
+import { sharedWithFile } from './shared-batches.ts';
 import { readEnd, readWhole } from './start-reads.ts';
 import { retireSegments, retireSegmentSnapshots } from './retire.ts';
 import { copySegment, createSegment, emptySegment, nextOffset, preallocateIndexes, type Segment } from './segment.ts';
@@ -213,7 +214,7 @@ function openSegment(
   const timeIndex = decodeTimeIndex(timeIndexBytes ?? EMPTY_BYTES, baseOffset);
   const last = lastTimeEntry(timeIndex, baseOffset);
   const opened: Segment = changed(copySegment(segment), {
-    batches,
+    batches: sharedWithFile(batches, mapGet(files, paths.log)),
     damaged,
     sizeBytes,
     offsetIndex,
@@ -253,7 +254,8 @@ function recoverOne(
   const file = seenBefore ? whole.subarray(0, segment.sizeBytes) : whole;
   if (file.length > 0) scope.effects.push({ type: 'read', path: segment.paths.log, position: 0, sizeBytes: file.length, by: 'read' });
   const outcome = recoverSegment(segment, { file, nextBaseOffset: at.nextBaseOffset, leaderEpochs: loading.leaderEpochs, producers, config }, scope);
-  const { segment: sound, leaderEpochs, truncatedBytes, cut } = outcome;
+  const { leaderEpochs, truncatedBytes, cut } = outcome;
+  const sound: Segment = changed(copySegment(outcome.segment), { batches: sharedWithFile(outcome.segment.batches, mapGet(files, segment.paths.log)) });
   const { snapshots } = takeSnapshot(outcome.producers, dir, scope).store;
   return {
     ...loading,

@@ -1,0 +1,55 @@
+import { describe, expect, test } from 'vitest';
+import { appendToFile, deleteFile } from '../kernel/files.ts';
+import { arrayToList } from '../kernel/persistent-array.ts';
+import { batchAt, CHUNK_BATCHES } from './batch-list.ts';
+import { closeLog } from './close.ts';
+import type { LogState } from './log-state.ts';
+import { batchBytes } from './segment.ts';
+import { appended, copied, fileBytes, newTestDisk, newTestLog, perform, reload, testBatch, type TestDisk } from './test-support.ts';
+
+const SEGMENT = 'orders-0/00000000000000000000.log';
+const SIZE = testBatch().length;
+
+function logOf(disk: TestDisk, count: number): LogState {
+  let log = newTestLog(disk);
+  for (let i = 0; i < count; i++) log = appended(log, {}, disk).log;
+  perform(disk);
+  return log;
+}
+
+function bytesOf({ active }: LogState): Uint8Array[] {
+  return batchBytes(active, 0, active.batches.length);
+}
+
+describe('what a start reads', () => {
+  test.each([true, false])('[R22] takes no memory twice (clean stop: %s)', (cleanShutdown) => {
+    const disk = newTestDisk();
+    const before = logOf(disk, CHUNK_BATCHES + 3);
+    if (cleanShutdown) closeLog(before, disk.scope);
+    perform(disk);
+    const { log } = reload(disk, { cleanShutdown });
+    const written = bytesOf(before);
+    expect(bytesOf(log).map((bytes) => written.indexOf(bytes))).toEqual(written.map((_, i) => i));
+    expect(arrayToList(log.active.batches.sealed)[0]).toBe(arrayToList(before.active.batches.sealed)[0]);
+  });
+
+  test('[R22] is the same however the file is cut into extents; a batch across two holds on to no more than itself', () => {
+    const disk = newTestDisk();
+    const before = logOf(disk, 5);
+    const whole = fileBytes(disk, SEGMENT) ?? new Uint8Array(0);
+    const extents = [whole.slice(0, 2 * SIZE + 5), whole.slice(2 * SIZE + 5, 2 * SIZE + 9), whole.slice(2 * SIZE + 9)];
+    disk.files = extents.reduce((files, extent) => appendToFile(files, SEGMENT, extent), deleteFile(disk.files, SEGMENT));
+    const read = bytesOf(reload(disk, { cleanShutdown: false }).log);
+    expect(read).toEqual(bytesOf(before));
+    expect(read.map((bytes) => extents.findIndex(({ buffer }) => buffer === bytes.buffer))).toEqual([0, 0, -1, 2, 2]);
+    expect(read[2]?.buffer.byteLength).toBe(SIZE);
+  });
+
+  test('[R2] logs that begin a chunk with the same batch and go on differently each keep their own', () => {
+    const disk = newTestDisk();
+    const leader = logOf(disk, CHUNK_BATCHES);
+    const other = testBatch({ baseOffset: CHUNK_BATCHES - 1, count: 3 });
+    const follower = copied(newTestLog(disk), [...bytesOf(leader).slice(0, -1), other], disk);
+    expect([leader, follower].map((log) => batchAt(log.active.batches, CHUNK_BATCHES - 1).lastOffset)).toEqual([CHUNK_BATCHES - 1, CHUNK_BATCHES + 1]);
+  });
+});
