@@ -1,7 +1,7 @@
 import type { Browser, CDPSession, Page } from '@playwright/test';
 import { byPalette, hasMachines, openPanel } from '../e2e/reader.ts';
 import { shown, type Line } from './measure.ts';
-import { workerHeaps } from './worker-heaps.ts';
+import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
 /** Until the first, code is compiled and what is kept of the past fills up. */
 const MINUTES = { first: 10, last: 30 } as const;
@@ -69,11 +69,11 @@ async function play(page: Page, minute: number): Promise<void> {
 
 async function heldBy(browser: Browser, devtools: CDPSession): Promise<Held> {
   await devtools.send('HeapProfiler.collectGarbage');
-  const { usedSize, backingStorageSize } = await devtools.send('Runtime.getHeapUsage');
+  const page = bytesOf(await devtools.send('Runtime.getHeapUsage'));
   const { nodes, jsEventListeners } = await devtools.send('Memory.getDOMCounters');
   const workers = await workerHeaps(browser);
   const sum = (names: RegExp): number => [...workers].reduce((bytes, [name, heap]) => bytes + (names.test(name) ? heap : 0), 0);
   const [brokers, history] = [sum(/^machine b\d/), sum(/^history/)];
   if (brokers === 0 || history === 0) throw new Error(`expected brokers and a history among the Workers: ${[...workers.keys()].join(', ')}`);
-  return { page: usedSize + backingStorageSize, brokers, history, others: sum(/./) - brokers - history, nodes, listeners: jsEventListeners };
+  return { page, brokers, history, others: sum(/./) - brokers - history, nodes, listeners: jsEventListeners };
 }

@@ -1,6 +1,17 @@
 import type { Browser, CDPSession } from '@playwright/test';
 
-/** Bytes that each Worker of the browser holds, buffers included, its garbage collected; by its name. */
+interface HeapUsage {
+  readonly usedSize: number;
+  readonly backingStorageSize: number;
+  readonly embedderHeapUsedSize: number;
+}
+
+/** Objects, buffers, and what the browser keeps on their behalf: nodes, styles, shaped text. */
+export function bytesOf({ usedSize, backingStorageSize, embedderHeapUsedSize }: HeapUsage): number {
+  return usedSize + backingStorageSize + embedderHeapUsedSize;
+}
+
+/** Bytes that each Worker of the browser holds, its garbage collected; by its name. */
 export async function workerHeaps(browser: Browser): Promise<ReadonlyMap<string, number>> {
   const devtools = await browser.newBrowserCDPSession();
   const { targetInfos } = await devtools.send('Target.getTargets');
@@ -8,8 +19,7 @@ export async function workerHeaps(browser: Browser): Promise<ReadonlyMap<string,
   for (const { targetId, title } of targetInfos.filter(({ type }) => type === 'worker')) {
     const { sessionId } = await devtools.send('Target.attachToTarget', { targetId, flatten: false });
     await ask(devtools, sessionId, 'HeapProfiler.collectGarbage');
-    const usage = await ask<{ usedSize: number; backingStorageSize: number }>(devtools, sessionId, 'Runtime.getHeapUsage');
-    heaps.set(title, usage.usedSize + usage.backingStorageSize);
+    heaps.set(title, bytesOf(await ask<HeapUsage>(devtools, sessionId, 'Runtime.getHeapUsage')));
   }
   await devtools.detach();
   return heaps;

@@ -1,4 +1,4 @@
-import { canvasMeasure, type Measure } from '../layout/text-measure.ts';
+import { canvasMeasure, roughMeasure, type Measure } from '../layout/text-measure.ts';
 
 const FONT = 'Inter, "Noto Sans CJK KR", "Noto Sans KR", "Apple SD Gothic Neo", "Malgun Gothic", "Segoe UI", system-ui, sans-serif';
 const MONO = '"JetBrains Mono", "Noto Sans Mono CJK KR", "SF Mono", "Cascadia Mono", ui-monospace, monospace';
@@ -8,5 +8,11 @@ export function canvasFont(style: { readonly size: number; readonly bold?: boole
   return `${style.bold === true ? 700 : 400} ${style.size}px ${style.mono === true ? MONO : FONT}`;
 }
 
-/** Text widths as the page draws them. */
-export const measure: Measure = canvasMeasure(canvasFont);
+function newContext(): CanvasRenderingContext2D | null {
+  return typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
+}
+
+const first = newContext();
+
+/** Text widths as the page draws them; by the rule of thumb where there is no canvas. */
+export const measure: Measure = first === null ? roughMeasure : canvasMeasure(canvasFont, () => newContext() ?? first);

@@ -22,21 +22,41 @@ export function roughMeasure(text: string, style: TextStyle): number {
   return ems * style.size * (style.bold === true ? 1.05 : 1);
 }
 
-/** Measures with a canvas and remembers; falls back to the rule of thumb where there is none. */
-export function canvasMeasure(fontOf: (style: TextStyle) => string): Measure {
-  const context = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
-  if (context === null) return roughMeasure;
+/** What of a canvas measures. */
+export type Ruler = Pick<CanvasRenderingContext2D, 'font'> & { measureText(text: string): { readonly width: number } };
+
+/** Several times what a crowded page shows. */
+export const MOST_MEASURED = 3000;
+
+/**
+ * Measures with a canvas and remembers. A canvas that never draws keeps 2 kB of each text that it was
+ * asked for, so the canvas goes when the answers do, and numbers that count up ask nothing new: a text is measured with zeros, and corrected for each
+ * other figure (which leaves out the kerning between figures).
+ */
+export function canvasMeasure(fontOf: (style: TextStyle) => string, newRuler: () => Ruler): Measure {
+  let ruler = newRuler();
   const known = new Map<string, number>();
-  return (text, style) => {
-    const font = fontOf(style);
+  const widthOf = (text: string, font: string): number => {
     const key = `${font}|${text}`;
     const before = known.get(key);
     if (before !== undefined) return before;
-    context.font = font;
-    const width = context.measureText(text).width;
-    if (known.size > 5000) known.clear();
+    if (known.size >= MOST_MEASURED) {
+      known.clear();
+      ruler = newRuler();
+    }
+    ruler.font = font;
+    const { width } = ruler.measureText(text);
     known.set(key, width);
     return width;
+  };
+  return (text, style) => {
+    const font = fontOf(style);
+    let beyondZeros = 0;
+    const withZeros = text.replace(/[1-9]/g, (figure) => {
+      beyondZeros += widthOf(figure, font) - widthOf('0', font);
+      return '0';
+    });
+    return widthOf(withZeros, font) + beyondZeros;
   };
 }
 

@@ -1,0 +1,43 @@
+import { describe, expect, test } from 'vitest';
+import { canvasMeasure, MOST_MEASURED, type Measure } from './text-measure.ts';
+
+const STYLE = { size: 10 };
+
+/** A letter is as wide as the font's size, a 1 half of that. `asked` has the texts of each canvas. */
+function countedMeasure(): { readonly measure: Measure; readonly asked: string[][] } {
+  const asked: string[][] = [];
+  const measure = canvasMeasure(
+    ({ size }) => String(size),
+    () => {
+      const texts: string[] = [];
+      asked.push(texts);
+      return {
+        font: '',
+        measureText(text) {
+          texts.push(text);
+          return { width: Number(this.font) * (text.length - text.replace(/[^1]/g, '').length / 2) };
+        },
+      };
+    },
+  );
+  return { measure, asked };
+}
+
+describe('a canvas that measures', () => {
+  test('[R12] gives each figure its own width, in each font', () => {
+    const { measure } = countedMeasure();
+    expect([measure('HW 20', STYLE), measure('HW 11', STYLE), measure('HW 11', { size: 20 })]).toEqual([50, 40, 80]);
+  });
+
+  test('[R21] is asked nothing new while a number counts up', () => {
+    const { measure, asked } = countedMeasure();
+    for (let offset = 1000; offset < 10_000; offset++) measure(`HW ${offset}`, STYLE);
+    expect(asked.flat().filter((text) => text.length > 1)).toEqual(['HW 0000']);
+  });
+
+  test('[R21] gives way to a new one before it holds too many texts', () => {
+    const { measure, asked } = countedMeasure();
+    for (let length = 1; length <= MOST_MEASURED + 2; length++) expect(measure('a'.repeat(length), STYLE)).toBe(10 * length);
+    expect(asked.map((texts) => texts.length)).toEqual([MOST_MEASURED, 2]);
+  });
+});
