@@ -45,9 +45,11 @@ describe('tags of packets', () => {
     expect(placeTags([wish(1, 30, { before: 'left' })])[0]?.place).toBe('right');
   });
 
-  test('[R9] in a gutter it stands above, shifted to stay within; too wide for it, it is left out', () => {
+  test('[R9] in a gutter it stands above, shifted to stay off the cards; a wider one stands in the middle, and one too wide is left out', () => {
     const gutter = { x: 100, y: 70, width: 64, height: 18 };
-    expect(placeTags([wish(1, 102, { tag: 'above', room: gutter })])[0]?.rect.x).toBe(100);
+    const leftOf = (x: number, width: number): number | undefined => placeTags([wish(1, x, { tag: 'above', room: gutter, width })])[0]?.rect.x;
+    expect([leftOf(108, 30), leftOf(132, 30), leftOf(156, 30)]).toEqual([107, 117, 127]);
+    expect([leftOf(108, 60), leftOf(156, 60)]).toEqual([102, 102]);
     expect(placeTags([wish(1, 120, { tag: 'above', room: gutter, width: 80 })])).toEqual([]);
   });
 

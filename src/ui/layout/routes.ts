@@ -1,6 +1,7 @@
 import type { MessageKind } from '../../projection/view.ts';
 import { bottomOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { PlacedCard, StageLayout } from './stage-types.ts';
+import { CARD_EDGE, TAG_HEIGHT } from './tag-placement.ts';
 import { reversed, trackMoved, trackThrough, type Track } from './track.ts';
 import type { Zoom } from './zoom.ts';
 
@@ -13,10 +14,7 @@ export interface Route {
   readonly tagRoom: Rect | null;
 }
 
-const TAG_HEIGHT = 18;
 const LEAST_GUTTER_FOR_TAGS = 44;
-/** A card keeps its edge free of text, so a tag may reach a little over it. */
-const CARD_EDGE = 7;
 
 /** The way a message of that kind takes, or null when the stage does not show it. */
 export function routeOf(layout: StageLayout, from: string, to: string, kind: MessageKind): Route | null {

@@ -28,6 +28,8 @@ export interface TagLimits {
 }
 
 export const TAG_HEIGHT = 18;
+/** A card keeps its edge free of text, so the room of a tag in a gutter reaches so far over it. Only a tag that is wider than the gutter uses that. */
+export const CARD_EDGE = 7;
 const BESIDE = 11;
 /** More would find no place, and nobody could read them. */
 const MOST_TAGS = 40;
@@ -66,7 +68,10 @@ function placesFor(wish: TagWish): TagPlace[] {
 function rectOf(wish: TagWish, place: TagPlace): Rect | null {
   const { room, at, width } = wish;
   if (room === null || width > room.width) return null;
-  if (place === 'above') return { x: clamp(at.x - width / 2, room.x, room.x + room.width - width), y: room.y, width, height: TAG_HEIGHT };
+  if (place === 'above') {
+    const spared = Math.min(CARD_EDGE, (room.width - width) / 2);
+    return { x: clamp(at.x - width / 2, room.x + spared, room.x + room.width - spared - width), y: room.y, width, height: TAG_HEIGHT };
+  }
   if (Math.abs(at.y - (room.y + room.height / 2)) > 2) return null;
   const x = place === 'right' ? at.x + BESIDE : at.x - BESIDE - width;
   return x < room.x || x + width > room.x + room.width ? null : { x, y: at.y - TAG_HEIGHT / 2, width, height: TAG_HEIGHT };
