@@ -43,8 +43,8 @@ export async function measureMemory(
     flat('page: the same of its nodes', 'nodes'),
     flat('page: the same of its listeners', 'listeners'),
     flat('page: the same of the Workers of the run, of ZooKeeper and of the clients', 'others'),
-    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers', 8),
-    grown('page: what the history takes more for them, and for the logs that each start reads anew', 'history', 20),
+    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers', 7),
+    grown('page: what the history takes more for them', 'history', 12),
   ];
 }
 
