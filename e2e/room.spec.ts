@@ -245,6 +245,12 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('list', { name: 'Legend' })).toContainText('committed: under water');
     await page.locator('.more > summary').click();
     await expect(page.locator('.legend-list')).toHaveCount(0);
+    await page.locator('.more > summary').click();
+    await page.getByRole('button', { name: 'Commands' }).click();
+    await page.getByRole('dialog').getByRole('combobox').fill('legend');
+    await page.getByRole('option', { name: 'Legend' }).click();
+    await expect(page.getByRole('list', { name: 'Legend' })).toBeInViewport({ ratio: 1 });
+    await page.locator('.more > summary').click();
     await page.getByRole('navigation').getByRole('button', { name: 'Flow' }).click();
     expect(await cutBy(page.locator('.flow-legend'))).toEqual([]);
   });

@@ -1,6 +1,7 @@
 import { showPanel } from '../../playground/store/panels.ts';
 import { changeLook, changePreferences } from '../../playground/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePort } from './ports.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import { ViewSwitch } from '../flow/ViewSwitch.tsx';
 import { useKeptFocus } from '../interactions/use-kept-focus.ts';
@@ -190,14 +191,10 @@ function PanelButton() {
   const { playground } = usePage();
   const words = useWords();
   const isOpen = useIsPanelOpen();
+  const turn = (): void => changeLook(playground.store, { panelOpen: !isOpen });
+  usePort('panel', { isOn: isOpen, turn });
   return (
-    <button
-      type="button"
-      className="btn icon panel-toggle"
-      aria-label={words.panel.label}
-      aria-expanded={isOpen}
-      onClick={() => changeLook(playground.store, { panelOpen: !isOpen })}
-    >
+    <button type="button" className="btn icon panel-toggle" aria-label={words.panel.label} aria-expanded={isOpen} onClick={turn}>
       <Icon name="panel" size={16} />
     </button>
   );

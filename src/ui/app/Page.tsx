@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { openPanels } from '../../playground/store/panels.ts';
 import { Notices } from '../components/Notices.tsx';
 import { useMedia } from '../interactions/use-media.ts';
@@ -18,6 +18,7 @@ import { LessonPanel } from '../lessons/parts.ts';
 import { Dialogs, StageMenu } from './parts.ts';
 import { PhonePage } from './PhonePage.tsx';
 import { usePage, usePlayground } from './playground-context.tsx';
+import { PortsContext, type Ports } from './ports.ts';
 import { showPreferences } from './preferences.ts';
 import { Failed, LinkRefused, Loading, MemoryBanner, MomentBanner } from './RunStates.tsx';
 
@@ -35,8 +36,9 @@ export function Page() {
   const linkRefusal = usePlayground((state) => state.linkRefusal);
   const hasDialog = usePlayground((state) => state.look.dialog !== null);
   const hasMenu = usePlayground((state) => state.look.menu !== null);
+  const [ports] = useState<Ports>({});
   return (
-    <>
+    <PortsContext value={ports}>
       <StageDefs />
       {isPhone ? <PhonePage /> : <WidePage />}
       {isLoading && linkRefusal === null ? <Loading /> : null}
@@ -45,7 +47,7 @@ export function Page() {
       {hasMenu ? <StageMenu /> : null}
       {hasDialog ? <Dialogs /> : null}
       <Notices />
-    </>
+    </PortsContext>
   );
 }
 

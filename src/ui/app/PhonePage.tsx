@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { showView } from '../../playground/store/panels.ts';
 import { changeLook, changePreferences, type PanelName, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
@@ -20,6 +20,7 @@ import { InvariantsPill, ShareButton } from './Header.tsx';
 import { LessonPanel } from '../lessons/parts.ts';
 import { WhyPanel } from './parts.ts';
 import { usePage, usePlayground, useWords } from './playground-context.tsx';
+import { usePort } from './ports.ts';
 import { MemoryBanner, MomentBanner } from './RunStates.tsx';
 
 type PhonePart = PlaygroundState['look']['phonePart'];
@@ -112,6 +113,12 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
   const isBusy = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
   const hasStage = usePlayground((state) => partShown(state) === 'stage');
   const [hasLegend, setHasLegend] = useState(false);
+  const menu = useRef<HTMLDetailsElement>(null);
+  const turn = (): void => {
+    menu.current?.toggleAttribute('open', !hasLegend);
+    setHasLegend(!hasLegend);
+  };
+  usePort('phone', { legend: hasStage ? { isOn: hasLegend, turn } : null });
   const { session } = playground;
   const ofTime: readonly MoreItem[] = [
     { icon: 'undo', text: words.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
@@ -145,7 +152,7 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
     { icon: 'info', text: words.language.other, press: () => changePreferences(playground.store, { language: preferences.language === 'en' ? 'ko' : 'en' }) },
   ];
   return (
-    <details className="more" onToggle={({ currentTarget }) => setHasLegend(hasLegend && currentTarget.open)}>
+    <details ref={menu} className="more" onToggle={({ currentTarget }) => setHasLegend(hasLegend && currentTarget.open)}>
       <summary className="btn icon" aria-label={words.header.more}>
         <Icon name="dots" size={17} />
       </summary>

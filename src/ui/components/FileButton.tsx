@@ -14,7 +14,7 @@ export function FileButton({ text, icon, accept, onFile }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button type="button" className="btn" onClick={() => input.current?.click()}>
+      <button type="button" className="btn" data-control={text} onClick={() => input.current?.click()}>
         {icon === undefined ? null : <Icon name={icon} size={14} />}
         {text}
       </button>

@@ -6,7 +6,7 @@ import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { useColumns } from './use-columns.ts';
 
-const ZOOMS = [0.25, 0.5, 1, 2, 4, 8] as const;
+export const FLOW_ZOOMS = [0.25, 0.5, 1, 2, 4, 8] as const;
 
 /** What is shown: kinds of messages, the partition in focus, columns, and how large time is drawn. */
 export function FlowBar() {
@@ -15,8 +15,8 @@ export function FlowBar() {
   const look = usePlayground((state) => state.look.flow);
   const change = (part: Partial<FlowLook>): void => changeLook(playground.store, { flow: { ...look, ...part } });
   const toggled = <T,>(list: readonly T[], item: T): readonly T[] => (list.includes(item) ? list.filter((one) => one !== item) : [...list, item]);
-  const zoomAt = ZOOMS.findIndex((zoom) => zoom === look.zoom);
-  const zoomBy = (by: number): void => change({ zoom: ZOOMS[zoomAt + by] ?? look.zoom });
+  const zoomAt = FLOW_ZOOMS.findIndex((zoom) => zoom === look.zoom);
+  const zoomBy = (by: number): void => change({ zoom: FLOW_ZOOMS[zoomAt + by] ?? look.zoom });
   return (
     <div className="flow-bar" role="group" aria-label={words.flow.filters}>
       <div className="flow-kinds" role="group" aria-label={words.flow.kinds}>
@@ -36,7 +36,7 @@ export function FlowBar() {
       <span className="spacer" />
       <div className="flow-zoom">
         <IconButton icon="minus" label={words.flow.zoomOut} isOff={zoomAt <= 0} onPress={() => zoomBy(-1)} size="small" />
-        <IconButton icon="plus" label={words.flow.zoomIn} isOff={zoomAt >= ZOOMS.length - 1} onPress={() => zoomBy(1)} size="small" />
+        <IconButton icon="plus" label={words.flow.zoomIn} isOff={zoomAt >= FLOW_ZOOMS.length - 1} onPress={() => zoomBy(1)} size="small" />
       </div>
     </div>
   );
@@ -69,6 +69,7 @@ function PartitionPick({ look, change }: BarPart) {
     <select
       className="pill flow-partition"
       aria-label={words.flow.partition}
+      data-control={words.flow.partition}
       value={look.allPartitions ? '' : focus}
       onChange={({ target: { value } }) => {
         change({ allPartitions: value === '' });
@@ -96,7 +97,7 @@ function ColumnPicks({ look, change }: BarPart) {
   const shown = columns.filter(({ id }) => !look.hidden.includes(id));
   return (
     <details className="flow-columns">
-      <summary className="pill">
+      <summary className="pill" data-control={words.flow.nodes}>
         {words.flow.nodes} {shown.length === columns.length ? '' : `${shown.length}/${columns.length}`}
         <Icon name="chevronDown" size={10} />
       </summary>

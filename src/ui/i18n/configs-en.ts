@@ -5,6 +5,7 @@ export const configsEn = {
   search: 'Search configs',
   searchHint: 'Name or meaning',
   shown: (shown: number, all: number) => `${shown} of ${all}`,
+  idleOnes: 'Configs that do nothing here',
   showIdle: (count: number) => `Show ${count} that do nothing here`,
   hideIdle: 'Hide what does nothing here',
   nothingFound: 'No config has such a name or meaning.',

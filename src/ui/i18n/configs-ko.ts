@@ -7,6 +7,7 @@ export const configsKo = {
   search: '설정 찾기',
   searchHint: '이름이나 뜻',
   shown: (shown: number, all: number) => `${all}개 중 ${shown}개`,
+  idleOnes: '효과가 없는 설정',
   showIdle: (count: number) => `효과가 없는 설정 ${count}개 더 보기`,
   hideIdle: '효과가 없는 설정 숨기기',
   nothingFound: '그런 이름이나 뜻의 설정이 없습니다.',

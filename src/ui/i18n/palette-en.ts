@@ -22,6 +22,8 @@ export const paletteEn = {
   focus: 'Look at it',
   resetOffsets: 'Reset its offsets…',
   changeConfig: 'Change a config…',
+  besideStage: 'Panel beside the stage',
+  filter: 'filter',
   show: 'show',
   hide: 'hide',
   group: (id: string) => `Group ${id}`,

@@ -27,6 +27,7 @@ export const znodesEn = {
   data: 'Data',
   noData: 'no data',
   formatted: 'formatted',
+  rawOrFormatted: 'Data raw or formatted',
   raw: 'raw',
   fields: {
     version: 'version (writes)',

@@ -29,6 +29,7 @@ export const znodesKo: ZnodesWords = {
   data: '데이터',
   noData: '데이터 없음',
   formatted: '정리해서',
+  rawOrFormatted: '데이터 표시 방식',
   raw: '그대로',
   fields: {
     version: 'version (쓰기)',

@@ -6,6 +6,7 @@ import { playsOn } from '../../playground/store/selectors.ts';
 import { LINE_TOOLS } from '../../playground/tools/complete-line.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
+import type { Ports } from '../app/ports.ts';
 import { withPanelWords } from '../app/use-panel-words.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
@@ -17,11 +18,12 @@ import { sameChoice, timingChoice } from '../app/timing-choice.ts';
 import { about, type Made, type PaletteAction } from './action.ts';
 import { clientActions } from './client-actions.ts';
 import { actionsInPanels } from './panel-actions.ts';
+import { viewActions } from './view-actions.ts';
 
 /** Everything that can be done on the page now, what is wanted most often first. */
-export function paletteActions(playground: Playground, pageWords: Dictionary): readonly PaletteAction[] {
+export function paletteActions(playground: Playground, pageWords: Dictionary, ports: Ports = {}): readonly PaletteAction[] {
   const words = withPanelWords(pageWords);
-  const { view, look } = playground.store.getState();
+  const { view } = playground.store.getState();
   return [
     ...about(words.palette.time, timeActions(playground, words)),
     ...about(words.palette.cluster, clusterActions(playground, words)),
@@ -45,7 +47,7 @@ export function paletteActions(playground: Playground, pageWords: Dictionary): r
     ...cableActions(playground, words, view),
     ...clientActions(playground, words),
     ...actionsInPanels(playground, words),
-    ...(openPanels(look).lower === 'flow' ? [] : about(words.stage.zoom.label, zoomActions(words))),
+    ...viewActions(playground, words, ports),
   ];
 }
 
@@ -133,17 +135,6 @@ function panelActions(playground: Playground, words: PanelDictionary): readonly 
     ...PANEL_TABS.map((tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => show(tab) }) as const),
     ...(isFlow ? [{ id: 'stage', icon: 'layers', text: words.phone.stage, press: () => showView(store, 'stage'), shortcut: 'flow' } as const] : []),
   ];
-}
-
-/** How far it is zoomed only the stage knows, so its keys are pressed. */
-function zoomActions({ stage: { zoom } }: PanelDictionary): readonly Made[] {
-  const action = (key: string, icon: Made['icon'], text: string): Made => ({
-    id: key,
-    icon,
-    text,
-    press: () => document.querySelector('svg.stage')?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })),
-  });
-  return [action('+', 'plus', zoom.in), action('-', 'minus', zoom.out), action('0', 'whole', zoom.whole)];
 }
 
 function machineActionsOf(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {

@@ -1,16 +1,19 @@
 // @vitest-environment happy-dom
+// @vitest-environment-options { "width": 1440, "height": 900 }
 import { readdirSync, readFileSync } from 'node:fs';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
-import { expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { slowed } from '../../playground/configs/cable-speed.ts';
 import { startPlayground, type Playground } from '../../playground/playground.ts';
 import { fixtureSession } from '../../playground/session/fixture-session.ts';
-import { showClient } from '../../playground/store/panels.ts';
-import type { Look } from '../../playground/store/playground-store.ts';
+import { showClient, showFiles, showView } from '../../playground/store/panels.ts';
+import { changeLook, type Look } from '../../playground/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
+import { mountPage } from '../app/mount.tsx';
+import { loadParts } from '../app/parts.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
@@ -131,4 +134,120 @@ test.each(['producer-1', 'consumer-1'])('[R24] the palette puts the focus on eac
   }
   expect([...unreached].map((control) => control.parentElement?.textContent)).toEqual([]);
   act(() => root.unmount());
+});
+
+await Promise.all([loadParts(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
+
+/** The whole page, and its palette as a reader uses it: `offered` reads the list for some words, `byPalette` does the first of it. */
+async function wholePage(stageHeight = 712) {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  localStorage.setItem('highwater.greeted', '1');
+  Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
+  Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => stageHeight });
+  const playground = opened();
+  const settle = (deed: () => void): Promise<void> => act(async () => (deed(), new Promise<void>((resolve) => setTimeout(resolve))));
+  const container = document.body.appendChild(document.createElement('div'));
+  await settle(() => {
+    const unmount = mountPage(container, playground);
+    onTestFinished(() => (pressAKey(), act(unmount), container.remove()));
+  });
+  const options = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.palette [role=option]')];
+  const offered = async (wanted: string): Promise<string[]> => {
+    pressAKey();
+    await settle(() => changeLook(playground.store, { dialog: null }));
+    await settle(() => changeLook(playground.store, { dialog: 'palette' }));
+    const field = document.querySelector('.palette input');
+    Reflect.set(HTMLInputElement.prototype, 'value', wanted, field);
+    await settle(() => field?.dispatchEvent(new Event('input', { bubbles: true })));
+    return options().map((option) => option.textContent);
+  };
+  const byPalette = async (wanted: string): Promise<void> => {
+    expect(await offered(wanted)).not.toEqual([]);
+    await settle(() => options()[0]?.click());
+  };
+  return { store: playground.store, settle, offered, byPalette };
+}
+
+describe('what is seen', () => {
+  test('[R24] the palette closes and opens the panel beside the stage, and says which it will do', async () => {
+    const { offered, byPalette } = await wholePage();
+    await byPalette('panel beside hide');
+    expect(document.querySelector('.side')).toBeNull();
+    expect(await offered('panel beside hide')).toEqual([]);
+    await byPalette('panel beside show');
+    expect(document.querySelector('.side')).not.toBeNull();
+  });
+
+  test('[R24] the palette shows and hides the legend of a low stage', async () => {
+    const { byPalette } = await wholePage(440);
+    await byPalette('legend show');
+    expect(document.querySelector('.stage-legend')).not.toBeNull();
+    await byPalette('legend hide');
+    expect(document.querySelector('.stage-legend')).toBeNull();
+  });
+
+  test('[R24] a legend that is always there is not offered', async () => {
+    expect(await (await wholePage()).offered('legend')).toEqual([]);
+  });
+
+  test('[R24] the palette zooms the stage without pressing its keys, and only while it is shown', async () => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    const onKey = vi.fn<() => void>();
+    document.querySelector('svg.stage')?.addEventListener('keydown', onKey);
+    const scale = (): string | undefined => /scale\((.*)\)/.exec(document.querySelector('.world')?.getAttribute('transform') ?? '')?.[1];
+    for (const [text, expected] of [
+      [en.stage.zoom.in, '1.5'],
+      [en.stage.zoom.in, '2.25'],
+      [en.stage.zoom.out, '1.5'],
+      [en.stage.zoom.whole, '1'],
+    ] as const) {
+      await byPalette(text);
+      expect(scale()).toBe(expected);
+    }
+    expect(onKey).not.toHaveBeenCalled();
+    await settle(() => showView(store, 'flow'));
+    expect(await offered(en.stage.zoom.whole)).toEqual([]);
+  });
+
+  test.each([
+    ['events', 'events filter', 4],
+    ['flow', 'flow filter', 2],
+    ['metrics', 'metrics filter', 1],
+  ] as const)('[R24] the palette puts the focus on each filter of the %s', async (panel, wanted, count) => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    const reached: (Element | null)[] = [];
+    for (const label of (await offered(wanted)).map((text) => /[A-Z][^A-Z]*…/.exec(text)?.[0])) {
+      await settle(() => changeLook(store, { tab: 'lens', lower: null }));
+      await byPalette(`${wanted} ${label}`);
+      reached.push(document.activeElement?.closest('[data-control]') ?? null);
+    }
+    const filters = [...document.querySelectorAll(`${panel === 'flow' ? '.flow-bar' : '.tab-panel'} :is(select, [type=search], summary, [role=radiogroup])`)];
+    const names = (all: (Element | null)[]) => new Set(all.map((one) => one?.getAttribute('data-control')));
+    expect(filters).toHaveLength(count);
+    expect(names(reached)).toEqual(names(filters));
+  });
+
+  test.each([
+    ['configs invariants', 'summary'],
+    ['configs that do nothing', '.configs [aria-expanded]'],
+    ['znodes raw', '.znode-data-head button'],
+    ['clients producer, group or consumer', '[role=radio]'],
+  ])('[R24] “%s” leads to its control', async (wanted, control) => {
+    await (await wholePage()).byPalette(wanted);
+    expect(document.activeElement?.matches(control)).toBe(true);
+  });
+
+  test.each<[string, object]>([
+    ['show less time', { timelineZoom: 0.5 }],
+    ['show more time', { timelineZoom: 2 }],
+    ['draw time larger', { lower: 'flow', flow: { zoom: 2 } }],
+    ['znodes zk3', { tab: 'znodes', znodes: { host: 'zk3' } }],
+    ['close the files', { files: null }],
+  ])('[R24] “%s” is done at once', (wanted, look) => {
+    const playground = opened();
+    changeLook(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });
+    showFiles(playground.store, 'b2');
+    findActions(paletteActions(playground, en), [], wanted)[0]?.press();
+    expect(playground.store.getState().look).toMatchObject(look);
+  });
 });

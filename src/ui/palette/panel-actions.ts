@@ -5,6 +5,7 @@ import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../play
 import { changeLook, DOCKS, type FlowLook } from '../../playground/store/playground-store.ts';
 import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
+import { FLOW_ZOOMS } from '../flow/FlowBar.tsx';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { keyOf, nameOf } from '../panels/configs/subject-names.ts';
 import { downloads } from '../panels/files/use-download.ts';
@@ -12,6 +13,7 @@ import { panelText } from '../panels/frame/panel-text.ts';
 import { playToday, rulesOf } from '../panels/OldRules.tsx';
 import { about, type Made, type PaletteAction } from './action.ts';
 import { reachControl } from './reach-control.ts';
+import { zoomSteps } from './view-actions.ts';
 
 /** What the panels can do, but for that of the clients. */
 export function actionsInPanels(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
@@ -112,6 +114,7 @@ function flowActions({ store }: Playground, { flow: words, palette }: PanelDicti
       return { id: group, icon: 'eye', text: words.groups[group], hint: isHidden ? palette.show : palette.hide, press };
     }),
     { id: 'apart', icon: 'eye', text: words.serversApart, hint: serversApart ? palette.hide : palette.show, press: changing({ serversApart: !serversApart }) },
+    ...zoomSteps(FLOW_ZOOMS, look.flow.zoom, { in: words.zoomIn, out: words.zoomOut }, (zoom) => changing({ zoom })()),
     ...(unfolded.length === 0 ? [] : [{ id: 'fold', icon: 'minus', text: words.foldAgain, press: changing({ unfolded: [] }) } as const]),
   ];
 }

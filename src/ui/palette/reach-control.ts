@@ -5,6 +5,7 @@ const SETTLING_MS = 1000;
 
 /** Of a choice the one that is chosen; else the first thing that can be used. */
 const FOCUSED = ['[aria-checked=true], [aria-pressed=true]', 'input, textarea, select, button:enabled'];
+const CONTROL = 'input, select, button, summary';
 
 /**
  * Puts the focus on a control as soon as its panel shows it: on the first of `names` that an element has as its `data-control`. It gives up when the reader does
@@ -38,5 +39,6 @@ export function reachControl(names: readonly string[]): void {
 function controlNamed(names: readonly string[]): HTMLElement | null {
   const all = [...document.querySelectorAll<HTMLElement>('[data-control]')];
   const [holder] = names.flatMap((name) => all.filter((one) => one.dataset['control'] === name));
+  if (holder?.matches(CONTROL) === true) return holder;
   return FOCUSED.flatMap((selector) => holder?.querySelector<HTMLElement>(selector) ?? [])[0] ?? null;
 }

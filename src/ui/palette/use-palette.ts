@@ -1,8 +1,9 @@
-import { useMemo, useState, type KeyboardEvent } from 'react';
+import { use, useMemo, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { completeLine, isCommandLine, withWord } from '../../playground/tools/complete-line.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { PortsContext } from '../app/ports.ts';
 import { wordsOf } from '../i18n/dictionary.ts';
 import type { PaletteAction } from './action.ts';
 import { paletteActions } from './actions.ts';
@@ -30,6 +31,7 @@ export interface PaletteState {
 export function usePalette(): PaletteState {
   const { playground } = usePage();
   const words = useWords();
+  const ports = use(PortsContext) ?? {};
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState(0);
   /** How many lines back in what was typed before. */
@@ -38,8 +40,8 @@ export function usePalette(): PaletteState {
   const [hasRun, setHasRun] = useState(false);
   const { reading, history } = useStore(terminal);
   // What can be done is looked up when the palette opens: the list stands still while one reads it.
-  const [actions] = useState(() => paletteActions(playground, words));
-  const [inEnglish] = useState(() => paletteActions(playground, wordsOf('en') ?? words));
+  const [actions] = useState(() => paletteActions(playground, words, ports));
+  const [inEnglish] = useState(() => paletteActions(playground, wordsOf('en') ?? words, ports));
   const isLine = reading !== null || (text === '' ? hasRun : isCommandLine(text));
   const found = useMemo(() => (isLine ? [] : findActions(actions, inEnglish, text)), [isLine, actions, inEnglish, text]);
   const view = usePlayground((state) => state.view);

@@ -68,7 +68,7 @@ export function ConfigsPanel() {
         </ul>
         {rows.length > 0 && found.length === 0 ? <p className="note">{words.nothingFound}</p> : null}
         {search !== '' || idle.length === 0 ? null : (
-          <button type="button" className="btn low" aria-expanded={showsIdle} onClick={() => setShowsIdle(!showsIdle)}>
+          <button type="button" className="btn low" data-control={words.idleOnes} aria-expanded={showsIdle} onClick={() => setShowsIdle(!showsIdle)}>
             {showsIdle ? words.hideIdle : words.showIdle(idle.length)}
           </button>
         )}
@@ -105,7 +105,7 @@ function Invariants() {
   const [cameWithLoss] = useState(lossNote !== null);
   return (
     <details className="sec invariants" open={!isSound || cameWithLoss}>
-      <summary>
+      <summary data-control={words.panel.invariants}>
         <h3>
           {words.panel.invariants}
           <small>{words.header.invariantsShort(holding, invariants.length)}</small>

@@ -93,10 +93,12 @@ function LogFilters({ events, filter, onChange }: LogFiltersProps) {
         value={filter.text}
         placeholder={words.narrator.logSearch}
         aria-label={words.narrator.logSearch}
+        data-control={words.narrator.logSearch}
         onChange={(event) => onChange({ text: event.currentTarget.value })}
       />
       <select
         aria-label={words.narrator.logSubject}
+        data-control={words.narrator.logSubject}
         value={filter.subject ?? ''}
         onChange={(event) => onChange({ subject: EVENT_SUBJECTS.find((one) => one === event.currentTarget.value) ?? null })}
       >
@@ -135,7 +137,12 @@ interface NamesProps {
 
 function Names({ label, any, names, chosen, onChoose }: NamesProps) {
   return (
-    <select aria-label={label} value={chosen ?? ''} onChange={(event) => onChoose(event.currentTarget.value === '' ? null : event.currentTarget.value)}>
+    <select
+      aria-label={label}
+      data-control={label}
+      value={chosen ?? ''}
+      onChange={(event) => onChoose(event.currentTarget.value === '' ? null : event.currentTarget.value)}
+    >
       <option value="">{any}</option>
       {names.map((name) => (
         <option key={name} value={name}>

@@ -2,6 +2,7 @@ import type { PointerEvent } from 'react';
 import { use, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useFrame, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePort } from '../app/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
@@ -21,6 +22,7 @@ interface ZoomToolsProps {
 /** Buttons for who has neither wheel nor two fingers, and, while not all is in sight, where one is. */
 export function ZoomTools({ layout, zoom, step }: ZoomToolsProps) {
   const words = useWords();
+  usePort('zoom', (way) => (way === 'whole' ? zoom.to(WHOLE) : step(way)));
   const isWhole = zoom.settled.k === 1;
   const place = use(LegendPlace);
   const inMenu = place === null ? null : createPortal(<LegendList field={fieldForm(layout)} />, place);
@@ -53,6 +55,8 @@ const BESIDE_LEGEND = 130;
 function LegendButton({ layout }: { readonly layout: StageLayout }) {
   const { label } = useWords().stage.legend;
   const [isOpen, setIsOpen] = useState(false);
+  const turn = (): void => setIsOpen(!isOpen);
+  usePort('legend', { isOn: isOpen, turn });
   const width = layout.width - BESIDE_LEGEND;
   return (
     <>
@@ -61,7 +65,7 @@ function LegendButton({ layout }: { readonly layout: StageLayout }) {
           <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={fieldForm(layout)} />
         </svg>
       ) : null}
-      <button type="button" className="btn icon small" aria-label={label} title={label} aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+      <button type="button" className="btn icon small" aria-label={label} title={label} aria-expanded={isOpen} onClick={turn}>
         <Icon name="info" size={14} />
       </button>
     </>

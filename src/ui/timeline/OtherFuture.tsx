@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundState } from '../../playground/store/playground-store.ts';
 import { nothingPainted, PageContext, usePage, usePlayground, useShownStore, useWords } from '../app/playground-context.tsx';
+import { PortsContext, usePort } from '../app/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { branchName, differenceText } from './branch-words.ts';
@@ -24,6 +25,8 @@ function Other() {
   const differences = usePlayground((state) => state.compared?.differences ?? null);
   /** Where only one has room, the reader switches. */
   const [seesOther, setSeesOther] = useState(false);
+  const turn = (): void => setSeesOther(!seesOther);
+  usePort('otherFuture', { isOn: seesOther, turn });
   /** The same page with the other view in it; only to be looked at. */
   const mirror = useMemo(() => createStore<PlaygroundState>(() => mirrored(store.getState())), [store]);
   useEffect(() => store.subscribe((state) => mirror.setState(mirrored(state))), [store, mirror]);
@@ -34,7 +37,7 @@ function Other() {
         <header>
           <b className="here">{open === null ? '' : words.time.hereIs(branchName(words, open))}</b>
           <b className="there">{branch === null ? '' : words.time.thereIs(branchName(words, branch))}</b>
-          <button type="button" className="btn switch" onClick={() => setSeesOther(!seesOther)}>
+          <button type="button" className="btn switch" onClick={turn}>
             {seesOther ? words.time.seeThis : words.time.seeOther}
           </button>
           <button
@@ -56,7 +59,9 @@ function Other() {
       </div>
       <div className="other-stage" inert>
         <PageContext value={context}>
-          <Stage />
+          <PortsContext value={null}>
+            <Stage />
+          </PortsContext>
         </PageContext>
       </div>
     </section>

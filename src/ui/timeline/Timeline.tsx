@@ -14,7 +14,7 @@ import { TrafficWave } from './TrafficWave.tsx';
 import { useTimeWindow } from './use-time-window.ts';
 
 /** From ten seconds to more than an hour. */
-const ZOOMS = [0.25, 0.5, 1, 2, 4, 8, 25, 100] as const;
+export const TIMELINE_ZOOMS = [0.25, 0.5, 1, 2, 4, 8, 25, 100] as const;
 
 /** Virtual time from left to right: what happened, where we are, and what lies ahead empty. */
 export function Timeline() {
@@ -35,15 +35,15 @@ function ZoomButtons() {
   const { playground } = usePage();
   const words = useWords();
   const zoom = usePlayground((state) => state.look.timelineZoom);
-  const at = ZOOMS.findIndex((value) => value === zoom);
+  const at = TIMELINE_ZOOMS.findIndex((value) => value === zoom);
   const turn = (by: number): void => {
-    const next = ZOOMS[at + by];
+    const next = TIMELINE_ZOOMS[at + by];
     if (next !== undefined) changeLook(playground.store, { timelineZoom: next });
   };
   return (
     <div className="timeline-zoom">
       <IconButton icon="plus" label={words.timeline.zoomIn} isOff={at <= 0} onPress={() => turn(-1)} size="small" />
-      <IconButton icon="minus" label={words.timeline.zoomOut} isOff={at >= ZOOMS.length - 1} onPress={() => turn(1)} size="small" />
+      <IconButton icon="minus" label={words.timeline.zoomOut} isOff={at >= TIMELINE_ZOOMS.length - 1} onPress={() => turn(1)} size="small" />
     </div>
   );
 }

@@ -36,7 +36,7 @@ function Clients() {
   return (
     <Stack className="clients">
       <div className="client-picks">
-        <div role="radiogroup" aria-label={words.clients.pick}>
+        <div role="radiogroup" aria-label={words.clients.pick} data-control={words.clients.pick}>
           {picks.map(({ name, client, text }) => (
             <button key={name} type="button" role="radio" aria-checked={name === shownName} className={`pill ${client.kind}`} onClick={() => pick(client)}>
               <Icon name={client.kind === 'producer' ? 'antenna' : client.kind === 'group' ? 'people' : 'drop'} size={12} />

@@ -24,7 +24,7 @@ export function ControllerPanel() {
     <Stack className="controller">
       {controllers.length < 2 ? null : (
         <section className="sec">
-          <div className="seg" role="radiogroup" aria-label={words.controller.pick}>
+          <div className="seg" role="radiogroup" aria-label={words.controller.pick} data-control={words.controller.pick}>
             {controllers.map((one) => (
               <button key={one.host} type="button" role="radio" aria-checked={one === shown} onClick={() => setPicked(one.host)}>
                 {words.stage.broker(one.brokerId)}

@@ -66,7 +66,7 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
         <>
           <PartBar look={look} part={shown} totalBytes={totalBytes} />
           {isPhone ? (
-            <div className="seg file-sides" role="radiogroup" aria-label={words.files.sides}>
+            <div className="seg file-sides" role="radiogroup" aria-label={words.files.sides} data-control={words.files.sides}>
               {(['meaning', 'bytes'] as const).map((one) => (
                 <button key={one} type="button" role="radio" aria-checked={side === one} onClick={() => setSide(one)}>
                   {words.files[one]}

@@ -63,7 +63,7 @@ function Metrics() {
         </section>
       )}
       <section className="sec">
-        <div className="seg wide" role="radiogroup" aria-label={words.metrics.whose}>
+        <div className="seg wide" role="radiogroup" aria-label={words.metrics.whose} data-control={words.metrics.whose}>
           {OWNERS.map((one) => (
             <button key={one} type="button" role="radio" aria-checked={one === owner} onClick={() => setOwner(one)}>
               {words.metrics.owners[one]}

@@ -66,7 +66,7 @@ function Content({ row }: { readonly row: ZnodeRow }) {
           <span className={presence === 'gone' ? 'znode-mark out' : 'znode-mark stale'}>{words.znodes.presence[presence]}</span>
         )}
         {isFormatted ? (
-          <button type="button" className="link" aria-pressed={isRaw} onClick={() => setRaw(!isRaw)}>
+          <button type="button" className="link" data-control={words.znodes.rawOrFormatted} aria-pressed={isRaw} onClick={() => setRaw(!isRaw)}>
             {isRaw ? words.znodes.formatted : words.znodes.raw}
           </button>
         ) : null}

@@ -1,0 +1,134 @@
+import type { Playground } from '../../playground/playground.ts';
+import { openPanels, showPanel } from '../../playground/store/panels.ts';
+import { changeLook, type PanelTab } from '../../playground/store/playground-store.ts';
+import type { Ports, Switch } from '../app/ports.ts';
+import type { PanelDictionary } from '../i18n/panel-words-en.ts';
+import { panelText } from '../panels/frame/panel-text.ts';
+import { TIMELINE_ZOOMS } from '../timeline/Timeline.tsx';
+import { about, type Made, type PaletteAction } from './action.ts';
+import { reachControl } from './reach-control.ts';
+
+/** What changes how much of the run is seen, and nothing of the run. */
+export function viewActions(playground: Playground, words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
+  return [
+    ...about(words.palette.page, switchActions(playground, words, ports)),
+    ...about(words.stage.zoom.label, zoomActions(words, ports)),
+    ...about(words.timeline.label, timelineActions(playground, words)),
+    ...filterActions(playground, words),
+    ...about(panelText(words, 'znodes'), serverActions(playground, words)),
+    ...about(words.files.title, fileActions(playground, words, ports)),
+  ];
+}
+
+/** The neighbours of `now` among `steps`, as far as there are any. */
+export function zoomSteps(
+  steps: readonly number[],
+  now: number,
+  texts: { readonly in: string; readonly out: string },
+  to: (zoom: number) => void,
+): readonly Made[] {
+  const step = (icon: 'plus' | 'minus', text: string, zoom: number | undefined): readonly Made[] =>
+    zoom === undefined ? [] : [{ id: icon, icon, text, press: () => to(zoom) }];
+  const at = steps.indexOf(now);
+  return [...step('plus', texts.in, steps[at + 1]), ...step('minus', texts.out, steps[at - 1])];
+}
+
+function switchActions(playground: Playground, words: PanelDictionary, { legend, panel, phone, otherFuture }: Ports): readonly Made[] {
+  const { label } = words.stage.legend;
+  const turning = (icon: Made['icon'], text: string, it: Switch | null = null): readonly Made[] =>
+    it === null ? [] : [{ id: text, icon, text, hint: it.isOn ? words.palette.hide : words.palette.show, press: () => it.turn() }];
+  const other = otherFuture?.isOn === true ? words.time.seeThis : words.time.seeOther;
+  const isAsked = playground.store.getState().why !== null;
+  return [
+    ...turning('info', label, legend ?? phone?.legend),
+    ...turning('panel', words.palette.besideStage, panel),
+    ...(phone === undefined || otherFuture === undefined ? [] : [{ id: 'other', icon: 'branch', text: other, press: () => otherFuture.turn() } as const]),
+    ...(isAsked ? [{ id: 'unask', icon: 'cross', text: words.why.close, press: () => playground.askWhy(null) } as const] : []),
+  ];
+}
+
+function zoomActions({ stage: { zoom: texts } }: PanelDictionary, ports: Ports): readonly Made[] {
+  if (ports.zoom === undefined) return [];
+  const icons = { in: 'plus', out: 'minus', whole: 'whole' } as const;
+  // The port is asked at the press: the stage may have been laid out anew since the palette opened.
+  return (['in', 'out', 'whole'] as const).map((way) => ({ id: way, icon: icons[way], text: texts[way], press: () => ports.zoom?.(way) }));
+}
+
+function timelineActions({ store }: Playground, { timeline }: PanelDictionary): readonly Made[] {
+  const texts = { in: timeline.zoomIn, out: timeline.zoomOut };
+  return zoomSteps(TIMELINE_ZOOMS.toReversed(), store.getState().look.timelineZoom, texts, (timelineZoom) => changeLook(store, { timelineZoom }));
+}
+
+/** What a panel keeps to itself: it opens, with the focus on the control of that name. */
+function filterActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
+  const { narrator, palette } = words;
+  const hasZombie = playground.store.getState().view.brokers.filter((row) => row.isController).length > 1;
+  const controls = (panel: PanelTab, labels: readonly string[], hint = ''): readonly PaletteAction[] =>
+    about(
+      panelText(words, panel),
+      labels.map((label) => ({
+        id: `control ${label}`,
+        icon: 'eye',
+        text: `${label}…`,
+        hint,
+        press: () => {
+          playground.askWhy(null);
+          showPanel(playground.store, panel);
+          reachControl([label]);
+        },
+      })),
+    );
+  return [
+    ...controls('events', [narrator.logSubject, narrator.logMachine, narrator.logPartition, narrator.logSearch], palette.filter),
+    ...controls('flow', [words.flow.partition, words.flow.nodes], palette.filter),
+    ...controls('metrics', [words.metrics.whose], palette.filter),
+    ...controls('clients', [words.clients.pick]),
+    ...controls('configs', [words.panel.invariants, words.configs.idleOnes]),
+    ...controls('znodes', [words.znodes.rawOrFormatted]),
+    ...controls('controller', hasZombie ? [words.controller.pick] : []),
+  ];
+}
+
+function serverActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+  const { store } = playground;
+  return store.getState().view.ensemble.servers.map(({ host }) => ({
+    id: host,
+    icon: 'tree',
+    text: host,
+    hint: words.znodes.servers,
+    press: () => {
+      playground.askWhy(null);
+      showPanel(store, 'znodes');
+      changeLook(store, { znodes: { ...store.getState().look.znodes, host } });
+    },
+  }));
+}
+
+/** Of the Files panel, while it is open. */
+function fileActions({ store }: Playground, { files: words }: PanelDictionary, { phone }: Ports): readonly Made[] {
+  const { look, files } = store.getState();
+  const open = look.files;
+  if (open === null) return [];
+  const control = (label: string): Made => ({
+    id: label,
+    icon: 'eye',
+    text: label.endsWith('…') ? label : `${label}…`,
+    press: () => {
+      changeLook(store, { phonePart: 'files' });
+      reachControl([label]);
+    },
+  });
+  const { previous = null, next = null } = (open.dropped === null ? files?.chosen : null) ?? {};
+  const part = (icon: Made['icon'], text: string, from: number | null): readonly Made[] =>
+    from === null ? [] : [{ id: text, icon, text, press: () => changeLook(store, { files: { ...open, from } }) }];
+  // Below the stage it is closed as every panel there.
+  const close: Made = { id: 'close', icon: 'cross', text: words.close, press: () => changeLook(store, { files: null }) };
+  return [
+    ...part('previous', words.earlier, previous),
+    ...part('next', words.later, next),
+    ...part('next', words.newest, next === null ? null : Number.MAX_SAFE_INTEGER),
+    ...(phone === undefined ? [] : [control(words.sides)]),
+    control(words.openFile),
+    ...(openPanels(look).lower === 'files' ? [] : [close]),
+  ];
+}
