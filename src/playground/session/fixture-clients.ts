@@ -2,7 +2,15 @@ import type { ConsumerView, PositionView, ProducerView } from '../../projection/
 
 /** Producers and consumers of the prepared picture. */
 export function producers(zombie: boolean, arrived: number): ProducerView[] {
-  const base = { process: 'running' as const, idempotent: true, maxInFlightPerConnection: 5, acknowledgedCount: 57 + arrived, failedCount: 0, lastError: null };
+  const base = {
+    process: 'running' as const,
+    idempotent: true,
+    maxInFlightPerConnection: 5,
+    acknowledgedCount: 57 + arrived,
+    failedCount: 0,
+    lastError: null,
+    transactionState: null,
+  };
   return [
     {
       ...base,

@@ -1,5 +1,6 @@
 import type { ConsumerSettings } from '../../engine/client/consumer/consumer-settings.ts';
 import type { MemberState } from '../../engine/client/consumer/group/group-member.ts';
+import type { TransactionManagerState } from '../../engine/client/producer/transaction-manager.ts';
 import type { BrokerId, HostName, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey, ProcessView } from '../view.ts';
 
@@ -22,6 +23,8 @@ export interface ProducerView {
   readonly failedCount: number;
   /** Kafka's name of the error that an idempotent or transactional producer is in: it aborts, or is done (fenced). */
   readonly lastError: string | null;
+  /** Null without a transactional id, and while its process does not run. */
+  readonly transactionState: TransactionManagerState | null;
 }
 
 export interface CompressionView {

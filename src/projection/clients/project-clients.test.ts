@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../../host/in-process/player.ts';
 import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { transactions } from '../../playground/scenarios/transactions.ts';
+import { askedRun } from '../../testing/asked-run.ts';
 import { newClientsMemory, rememberTrace } from './memory.ts';
 import { projectClients, type ClientsImage } from './project-clients.ts';
 
@@ -20,4 +22,18 @@ test('[R3] what did not change keeps its identity from one look to the next, wha
   expect(second.view.producer).not.toBe(first.view.producer);
   expect(second.view.rebalance).not.toBeNull();
   expect(second.view.rebalance).toBe(first.view.rebalance);
+});
+
+test('[R8] every page knows how the transaction of a producer stands, as its panel does', () => {
+  const run = askedRun(transactions);
+  const seen = new Set<string | null>();
+  for (let ms = 20_000; ms <= 46_000; ms += 1000) {
+    run.playTo(ms);
+    for (const { host, transactionState } of run.view().producers) {
+      const { producer } = projectClients(run.world, newClientsMemory(), { producer: host, group: null, record: null }, null).view;
+      expect(transactionState).toBe(producer?.transaction?.state ?? null);
+      seen.add(transactionState);
+    }
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(['READY', 'IN_TRANSACTION']));
 });

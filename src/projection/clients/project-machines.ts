@@ -17,6 +17,7 @@ export function producerOf(runner: Runner, process: ProcessView): ProducerView[]
   const { config } = program;
   const state = runner.state.process.state?.kind === 'producer' ? runner.state.process.state.state : null;
   const settings = state?.settings;
+  const manager = state?.transactionManager ?? null;
   const queued = state === null ? [] : mapValues(state.queues).flat();
   const leaders: BelievedLeader[] =
     state === null
@@ -31,7 +32,7 @@ export function producerOf(runner: Runner, process: ProcessView): ProducerView[]
       name: spec.host,
       process,
       acks,
-      idempotent: state !== null && state.transactionManager !== null,
+      idempotent: manager !== null,
       topic: config.workload.topic,
       inFlightCount: state?.requests.size ?? 0,
       maxInFlightPerConnection: settings?.maxInFlight ?? 5,
@@ -40,7 +41,8 @@ export function producerOf(runner: Runner, process: ProcessView): ProducerView[]
       leaders,
       acknowledgedCount: state?.acknowledged ?? 0,
       failedCount: state?.failed ?? 0,
-      lastError: state?.transactionManager?.lastError?.error ?? null,
+      lastError: manager?.lastError?.error ?? null,
+      transactionState: manager === null || manager.transactionalId === null ? null : manager.state,
     },
   ];
 }

@@ -2,10 +2,11 @@ import type { Playground } from '../../playground/playground.ts';
 import { showClient, showPanel } from '../../playground/store/panels.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
-import type { ConsumerView } from '../../projection/clients/machines-view.ts';
+import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
 import { otherProtocolChoice } from '../app/other-choices.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { sendCommands } from '../menus/use-send.ts';
+import { mayCall, TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { about, type Made, type PaletteAction } from './action.ts';
 import { reachControl } from './reach-control.ts';
 
@@ -17,7 +18,7 @@ export function clientActions(playground: Playground, words: PanelDictionary): r
   const { producers, consumers } = playground.store.getState().view;
   const groups = new Map(consumers.flatMap(({ group, host }) => (group === null ? [] : [[group, host] as const])));
   return [
-    ...producers.flatMap(({ host }) => about(host, [...producerActions(playground, words, host), ...transactionActions(playground, words, host)])),
+    ...producers.flatMap((row) => about(row.host, [...producerActions(playground, words, row.host), ...transactionActions(playground, words, row)])),
     ...consumers.flatMap((row) => about(row.host, pauseActions(playground, words, row))),
     ...[...groups].flatMap(([group, member]) => about(words.palette.group(group), groupActions(playground, words, { group, member }))),
     ...about(words.panel.tabs.clients, followActions(playground, words)),
@@ -50,11 +51,10 @@ function producerActions(playground: Playground, { clients }: PanelDictionary, h
   ];
 }
 
-/** The panel opens too: it says what became of the transaction. */
-function transactionActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly Made[] {
-  const { configs, consumers } = playground.store.getState().view;
-  if (configs.clients.find((row) => row.name === host)?.configs['transactional.id'] === undefined) return [];
-  const calls = (['begin', 'commit', 'abort'] as const).map((call): Made => {
+/** The calls that the producer takes now. The panel opens too: it says what became of the transaction. */
+function transactionActions(playground: Playground, { clients }: PanelDictionary, { host, transactionState: state }: ProducerView): readonly Made[] {
+  if (state === null) return [];
+  const calls = TRANSACTION_CALLS.filter((call) => mayCall(state, call)).map((call): Made => {
     const press = (): void => {
       playground.askWhy(null);
       showClient(playground.store, host);
@@ -62,7 +62,8 @@ function transactionActions(playground: Playground, { clients }: PanelDictionary
     };
     return { id: call, icon: 'layers', text: clients[call], hint: clients.transaction, press };
   });
-  return consumers.some((row) => row.group !== null) ? [...calls, controlsOf(playground, host)(clients.transaction, clients.sendOffsets)] : calls;
+  const hasOffsets = state === 'IN_TRANSACTION' && playground.store.getState().view.consumers.some((row) => row.group !== null);
+  return hasOffsets ? [...calls, controlsOf(playground, host)(clients.transaction, clients.sendOffsets)] : calls;
 }
 
 function pauseActions(playground: Playground, { clients }: PanelDictionary, { host, process, application: { isPaused } }: ConsumerView): readonly Made[] {

@@ -15,15 +15,17 @@ import { createFrameLoop } from '../app/frame-loop.ts';
 import { mountPage } from '../app/mount.tsx';
 import { loadParts } from '../app/parts.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { clientsEn } from '../i18n/clients-en.ts';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
 import { ClientsPanel } from '../panels/clients/ClientsPanel.tsx';
+import { TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
 
 /** Whatever the page can do to the cluster, the palette can, or leads to where it is done. */
 
-/** The prepared cluster, with something of everything to be mended, and a producer of transactions. */
+/** The prepared cluster, with something of everything to be mended, and producers of transactions. */
 function troubled(view: View): View {
   const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
   const members = view.consumers.map(({ host }) => ({ name: host, kind: 'consumer', configs: {} }) as const);
@@ -31,6 +33,7 @@ function troubled(view: View): View {
     ...view,
     brokers: view.brokers.map((row) => (row.host === 'b3' ? { ...row, process: 'paused', disk: { ...row.disk, faults } } : row)),
     links: [{ a: 'b2', b: 'b3', cut: 'both', slow: false }],
+    producers: view.producers.map((row, i) => ({ ...row, transactionState: i === 0 ? 'IN_TRANSACTION' : 'READY' })),
     consumers: view.consumers.map((row, i) => ({ ...row, group: 'billing', application: { ...row.application, isPaused: i === 0 } })),
     configs: { ...view.configs, clients: [{ name: 'producer-1', kind: 'producer', configs: { 'transactional.id': 't' } }, ...members] },
   };
@@ -46,13 +49,14 @@ function opened(sent: Command[] = []): Playground {
 
 /** The types of commands that some source of the page writes; those that only put commands into words are left out. */
 function typesOfThePage(): readonly string[] {
+  const calls = TRANSACTION_CALLS.map((call) => `${call}Transaction`);
   const types = [...readFileSync('src/engine/world/command.ts', 'utf8').matchAll(/readonly type: '(\w+)'/g)].map(([, type = '']) => type);
   const sources = ['src/ui', 'src/playground/configs'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|gallery|palette)/.test(file))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
   );
-  return types.filter((type) => sources.some((source) => source.includes(`'${type}'`)));
+  return types.filter((type) => calls.includes(type) || sources.some((source) => source.includes(`'${type}'`)));
 }
 
 /** Commands that need a value: the words that find their action, and where that leads. */
@@ -100,6 +104,20 @@ test.each(Object.entries(ASKED))('[R24] the palette leads to where %s is given i
   findActions(paletteActions(playground, en), [], wanted)[0]?.press();
   pressAKey();
   expect(playground.store.getState().look).toMatchObject(look);
+});
+
+test.each([
+  ['READY', [clientsEn.begin]],
+  ['IN_TRANSACTION', [clientsEn.commit, clientsEn.abort, `${clientsEn.sendOffsets}…`]],
+  ['ABORTABLE_ERROR', [clientsEn.abort]],
+  ['COMMITTING_TRANSACTION', []],
+  ['FATAL_ERROR', []],
+  [null, []],
+] as const)('[R24] of a transaction in state %s the palette offers what the producer takes', (transactionState, texts) => {
+  const playground = opened();
+  playground.store.setState(({ view }) => ({ view: { ...view, producers: view.producers.map((row) => ({ ...row, transactionState })) } }));
+  const offered = paletteActions(playground, en).filter(({ about, hint }) => about === 'producer-1' && hint === clientsEn.transaction);
+  expect(offered.map(({ text }) => text)).toEqual(texts);
 });
 
 test.each(['producer-1', 'consumer-1'])('[R24] the palette puts the focus on each slider, choice and form that the Clients panel has for %s', async (host) => {

@@ -3,6 +3,7 @@ import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Pairs, type Pair } from '../../components/Pairs.tsx';
 import { Stack } from '../../components/Stack.tsx';
 import { useSend } from '../../menus/use-send.ts';
+import { mayCall, TRANSACTION_CALLS } from './transaction-calls.ts';
 import { TransactionCharts } from './TransactionCharts.tsx';
 import { TransactionOffsets } from './TransactionOffsets.tsx';
 
@@ -27,20 +28,17 @@ export function TransactionSection({ host, transaction }: { readonly host: strin
       </h3>
       <Pairs rows={rows} />
       <div className="actions">
-        <button type="button" className="btn" disabled={state !== 'READY'} onClick={() => send([{ type: 'beginTransaction', client: host }])}>
-          {clients.begin}
-        </button>
-        <button type="button" className="btn" disabled={state !== 'IN_TRANSACTION'} onClick={() => send([{ type: 'commitTransaction', client: host }])}>
-          {clients.commit}
-        </button>
-        <button
-          type="button"
-          className="btn"
-          disabled={state !== 'IN_TRANSACTION' && state !== 'ABORTABLE_ERROR'}
-          onClick={() => send([{ type: 'abortTransaction', client: host }])}
-        >
-          {clients.abort}
-        </button>
+        {TRANSACTION_CALLS.map((call) => (
+          <button
+            key={call}
+            type="button"
+            className="btn"
+            disabled={!mayCall(state, call)}
+            onClick={() => send([{ type: `${call}Transaction`, client: host }])}
+          >
+            {clients[call]}
+          </button>
+        ))}
       </div>
       <TransactionCharts transaction={transaction} />
       <TransactionOffsets host={host} isOpen={state === 'IN_TRANSACTION'} />

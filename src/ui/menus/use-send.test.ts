@@ -1,0 +1,58 @@
+import { beforeEach, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import { startPlayground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import type { ToldEvent } from '../../projection/view.ts';
+import { notices } from '../components/notices.ts';
+import { sendWatched } from './use-send.ts';
+
+const ID = 7;
+const client = 'producer-1';
+const refused = { type: 'CommandRefused', client, commandId: ID, error: 'IllegalStateException', message: 'Not now' } as const;
+const done = { type: 'CommandDone', client, commandId: ID, text: 'It is done' } as const;
+const MOVE: Command = { type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: [2, 3] };
+const RESET: Command = { type: 'resetOffsets', group: 'billing', topic: 'orders', partition: 0, to: 'earliest' };
+const BEGIN: Command = { type: 'beginTransaction', client };
+
+beforeEach(() => notices.setState([], true));
+
+const shown = (): string[] => notices.getState().map(({ kind, text }) => `${kind}: ${text}`);
+
+/** Gives a command that the world takes; the answer lets the run tell something. */
+async function given(command: Command) {
+  const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const playground = startPlayground({ ...inner, send: () => Promise.resolve({ ok: true, commandId: ID }) }, { language: 'en', theme: 'dark' });
+  expect(await sendWatched(playground, [command]).isTaken).toBe(true);
+  const { setState } = playground.store;
+  return {
+    tell: (event: ToldEvent) =>
+      setState(({ view }) => ({ view: { ...view, events: [...view.events, { id: view.events.length, atUs: 0, host: client, event }] } })),
+    beginAnew: () => setState(({ view }) => ({ view: { ...view, events: [] } })),
+  };
+}
+
+test.each<Command>([BEGIN, { type: 'commitTransaction', client }, { type: 'abortTransaction', client }, RESET, MOVE])(
+  '[R4] that Kafka refuses $type is told with its error and words, once',
+  async (command) => {
+    const { tell } = await given(command);
+    tell({ ...refused, commandId: ID - 1 });
+    expect(shown()).toEqual([]);
+    tell(refused);
+    tell({ ...done, commandId: ID + 1 });
+    expect(shown()).toEqual(['refused: IllegalStateException. Not now']);
+  },
+);
+
+test('[R4] that it went well is told of a move, and not of a transaction', async () => {
+  (await given(BEGIN)).tell(done);
+  expect(shown()).toEqual([]);
+  (await given(MOVE)).tell(done);
+  expect(shown()).toEqual(['done: It is done']);
+});
+
+test('[R4] the refusal of a command with the same number in another run is not told', async () => {
+  const { tell, beginAnew } = await given(BEGIN);
+  beginAnew();
+  tell(refused);
+  expect(shown()).toEqual([]);
+});

@@ -1,0 +1,15 @@
+import type { TransactionManagerState } from '../../../engine/client/producer/transaction-manager.ts';
+
+export const TRANSACTION_CALLS = ['begin', 'commit', 'abort'] as const;
+export type TransactionCall = (typeof TRANSACTION_CALLS)[number];
+
+const TAKEN_IN: Readonly<Record<TransactionCall, readonly TransactionManagerState[]>> = {
+  begin: ['READY'],
+  commit: ['IN_TRANSACTION'],
+  abort: ['IN_TRANSACTION', 'ABORTABLE_ERROR'],
+};
+
+/** Whether a producer in that state takes the call. */
+export function mayCall(state: TransactionManagerState, call: TransactionCall): boolean {
+  return TAKEN_IN[call].includes(state);
+}
