@@ -286,8 +286,11 @@ export interface LinksHealed {
   readonly peers: readonly HostName[];
 }
 
+/** An election; `followsRemoval` where the epoch before it, in which the old leader was removed, was over before anybody could read of it. */
+export type Elected = Extract<TraceEvent, { readonly type: 'LeaderElected' }> & { readonly followsRemoval?: true };
+
 /** What a reader is told of: what machines trace, and what concerns several of them. */
-export type ToldEvent = TraceEvent | SiteReloaded | LinksCut | LinksHealed;
+export type ToldEvent = Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | Elected | SiteReloaded | LinksCut | LinksHealed;
 
 export interface EventView {
   /** Ascending in the one order of events; never used again within a run. */

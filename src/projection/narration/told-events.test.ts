@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
+import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { askedRun } from '../../testing/asked-run.ts';
 import type { EventView, TraceEvent } from '../view.ts';
 import { narrate } from './narrate.ts';
 import { plainText } from './sentence.ts';
@@ -53,5 +55,30 @@ describe('a reload of the tab', () => {
 
   test('[R7] a single power cut is told of its machine', () => {
     expect(tell(CUTS.slice(0, 3), []).map((told) => told.event.type)).toEqual(['PoweredOff', 'PoweredOn', 'ProcessStarting']);
+  });
+});
+
+describe('an election', () => {
+  test('[R9] after the death of a leader that was the controller says where epoch 1 went', () => {
+    const run = askedRun({ ...firstLook, commands: [{ atMs: 25_000, command: { type: 'killProcess', machine: 'b1' } }] });
+    run.playTo(38_000);
+    const last = run.view().events.findLast(({ event }) => event.type === 'LeaderElected') as EventView;
+    expect(plainText(narrate('en', last))).toBe(
+      'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. Removing the old leader took epoch 1.',
+    );
+    expect(plainText(narrate('ko', last))).toContain('선출했습니다(에포크 2). 이전 리더를 뺄 때 이미 에포크 1까지 올랐습니다.');
+  });
+
+  const facts = { type: 'LeaderElected', topic: 'orders', topicId: '', isr: [2], replicas: [1, 2], controllerEpoch: 2, strategy: 'offline' } as const;
+  test.each([
+    ['another leader had the epoch before', { atUs: 9_900_000, partition: 0, leader: 1 }],
+    ['another partition lost its leader', { atUs: 9_900_000, partition: 1, leader: -1 }],
+    ['the partition was without a leader for long', { atUs: 1_000_000, partition: 0, leader: -1 }],
+  ])('[R9] says no more when %s', (_, { atUs, ...before }) => {
+    const events = tell(
+      [record(atUs, 'b3', { ...facts, ...before, leaderEpoch: 1 }), record(10_000_000, 'b3', { ...facts, partition: 0, leader: 2, leaderEpoch: 2 })],
+      [],
+    );
+    expect(plainText(narrate('en', events[1] as EventView))).toMatch(/from the ISR\.$/);
   });
 });

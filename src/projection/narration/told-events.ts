@@ -1,6 +1,9 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import type { EventView } from '../view.ts';
+import type { Elected, EventView } from '../view.ts';
+
+/** Less than it takes to read that a partition has no leader. */
+const UNREAD_US = 5_000_000;
 
 /** The list with one record more. What one press does to many machines at its instant is melted into one event. */
 export function withTold(events: readonly EventView[], record: TraceRecord, commands: readonly IssuedCommand[]): readonly EventView[] {
@@ -10,12 +13,22 @@ export function withTold(events: readonly EventView[], record: TraceRecord, comm
     return events.some((told) => told.event.type === cables.event.type && told.atUs === atUs && told.host === cables.host)
       ? events
       : [...events, { id: events.length, atUs, ...cables }];
+  if (record.event.type === 'LeaderElected' && followsRemoval(events, record.event, atUs))
+    return [...events, { id: events.length, atUs, host: record.host, event: { ...record.event, followsRemoval: true } }];
   if (!isOfReload(record, commands)) return [...events, { id: events.length, atUs, host: record.host, event: record.event }];
   const lostBytes = record.event.type === 'PoweredOff' ? record.event.lostBytes : 0;
   const at = events.findLastIndex((told) => told.event.type === 'SiteReloaded' && told.atUs === atUs);
   const before = events[at]?.event;
   if (before?.type !== 'SiteReloaded') return [...events, { id: events.length, atUs, host: record.host, event: { type: 'SiteReloaded', lostBytes } }];
   return lostBytes === 0 ? events : events.map((told, i) => (i === at ? { ...told, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : told));
+}
+
+/** So it is under a new controller, which removes a leader that is gone before it elects (KafkaController.onControllerFailover). */
+function followsRemoval(events: readonly EventView[], { topic, partition, leaderEpoch }: Elected, atUs: number): boolean {
+  const found = events.findLast(
+    ({ atUs: thenUs, event }) => thenUs < atUs - UNREAD_US || (event.type === 'LeaderElected' && event.topic === topic && event.partition === partition),
+  );
+  return found?.event.type === 'LeaderElected' && found.atUs >= atUs - UNREAD_US && found.event.leader < 0 && found.event.leaderEpoch === leaderEpoch - 1;
 }
 
 function isOfReload(record: TraceRecord, commands: readonly IssuedCommand[]): boolean {

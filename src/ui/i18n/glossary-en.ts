@@ -44,7 +44,7 @@ export const glossaryEn: Explanations = {
   },
   leaderEpoch: {
     name: 'Leader epoch',
-    text: 'It grows with each new leader, and when the controller changes the ISR or the replicas. Every batch has it: so replicas find where their logs part.',
+    text: 'It grows with each new leader, and when the controller changes the ISR or the replicas; by two if a dead leader was the controller too, as the new controller first removes it and then elects. Every batch has it: so replicas find where their logs part.',
   },
   truncation: {
     name: 'Truncation',
