@@ -1,10 +1,10 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from '@playwright/test';
 import { en, type Dictionary } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
 import { cutTexts } from './cut-texts.ts';
 import { bringOwnFonts } from './fonts.ts';
-import { isChecked, openMoment } from './reader.ts';
+import { isChecked, openMoment, openPanel } from './reader.ts';
 
 /** No text of any panel is cut off, wherever the panel stands. */
 
@@ -117,6 +117,33 @@ test('the names of files are whole in a narrow window too', async ({ page }) => 
   }
 });
 
+const BROKEN = /(broker|epoch|브로커|에포크)\n\d|orders\n?-\n\d/i;
+
+/** The lines of some texts, without their spaces, where there is no room at all. */
+function narrowest(texts: Locator): Promise<string> {
+  return texts.evaluateAll((all) =>
+    all
+      .map((one: HTMLElement) => {
+        // So narrow that a line ends wherever it may.
+        one.style.cssText = 'display: block; flex: none; width: 1px; overflow-wrap: normal';
+        const nodes = document.createTreeWalker(one, NodeFilter.SHOW_TEXT);
+        const range = new Range();
+        let [read, lineBottom] = ['', -Infinity];
+        for (let text = nodes.nextNode(); text !== null; text = nodes.nextNode())
+          for (const { 0: letter, index } of (text.textContent ?? '').matchAll(/\S/g)) {
+            range.setStart(text, index);
+            range.setEnd(text, index + 1);
+            const { bottom } = range.getBoundingClientRect();
+            read += bottom > lineBottom + 8 ? `\n${letter}` : letter;
+            lineBottom = bottom;
+          }
+        one.style.cssText = '';
+        return read;
+      })
+      .join('\n'),
+  );
+}
+
 test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear of its rules, and a number stays with its word', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await bringOwnFonts(page);
@@ -126,25 +153,25 @@ test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear
   for (const word of ['epoch', '에포크']) {
     if (word !== 'epoch') await page.locator('.top .language').click();
     await expect(line).toContainText(new RegExp(`STALE_CONTROLLER_EPOCH.*${word}`));
-    expect.soft((await cutTexts(page)).filter((text) => /^(narrator|term|unbroken|numeral|standing)/.test(text))).toEqual([]);
+    expect.soft((await cutTexts(page)).filter((text) => /^(narrator|term|unbroken|standing)/.test(text))).toEqual([]);
     expect.soft(await line.evaluate((one) => (one.parentElement?.clientHeight ?? 0) - one.clientHeight)).toBeGreaterThanOrEqual(4);
-    const lines = await line.evaluate((one) => {
-      // So narrow that a line ends wherever it may.
-      one.style.cssText = 'display: block; flex: none; width: 1px; overflow-wrap: normal';
-      const texts = document.createTreeWalker(one, NodeFilter.SHOW_TEXT);
-      const range = new Range();
-      let [read, lineBottom] = ['', -Infinity];
-      for (let text = texts.nextNode(); text !== null; text = texts.nextNode())
-        for (const { 0: letter, index } of (text.textContent ?? '').matchAll(/\S/g)) {
-          range.setStart(text, index);
-          range.setEnd(text, index + 1);
-          const { bottom } = range.getBoundingClientRect();
-          read += bottom > lineBottom + 8 ? `\n${letter}` : letter;
-          lineBottom = bottom;
-        }
-      one.style.cssText = '';
-      return read;
-    });
-    expect.soft(lines).not.toMatch(/(broker|epoch|브로커|에포크)\n\d/i);
+    expect.soft(await narrowest(line)).not.toMatch(BROKEN);
+  }
+});
+
+test('in the Lens and in the log a name stays whole, and a number with its word', async ({ page }) => {
+  for (const link of ['kill-the-leader?t=40s', 'add-a-broker?t=45s']) {
+    await openMoment(page, link);
+    const panel = page.getByRole('tabpanel');
+    await expect(panel.locator('.why li').first()).toBeVisible();
+    const inLens = await narrowest(panel.locator('p, .why li, .event-steps > span'));
+    await openPanel(page, 'Events');
+    await expect(panel.locator('.event-told').first()).toBeVisible();
+    const inLog = await narrowest(panel.locator('.event-told'));
+    for (const lines of [inLens, inLog]) {
+      expect.soft(lines).toMatch(/orders-\d/);
+      expect.soft(lines).toMatch(/broker\d/i);
+      expect.soft(lines).not.toMatch(BROKEN);
+    }
   }
 });

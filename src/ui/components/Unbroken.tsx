@@ -1,5 +1,5 @@
 /** Words joined by hyphens, as in `orders-0`; or a number with the space before it, after the word that it counts or after a marked term. */
-const JOINED = /(\w[\w.]*(?:-\w+)+|(?<=^|[Bb]roker|epoch|브로커|에포크) \d+(?![\w-]))/;
+const JOINED = /(\w[\w.]*(?:-\w+)+|(?<=^|[Bb]roker|[Ee]poch|브로커|에포크) \d+(?![\w-]))/;
 /** A longer name may be wider than a narrow line. */
 const LONGEST = 28;
 
@@ -9,7 +9,7 @@ export function Unbroken({ text }: { readonly text: string }) {
     i % 2 === 0 || part.length > LONGEST ? (
       part
     ) : (
-      <span key={i} className={part.startsWith(' ') ? 'numeral' : 'unbroken'}>
+      <span key={i} className="unbroken">
         {part}
       </span>
     ),

@@ -11,6 +11,7 @@ import { useSampled } from '../app/use-sampled.ts';
 import { CacheBar } from '../components/CacheBar.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Stack } from '../components/Stack.tsx';
+import { Unbroken } from '../components/Unbroken.tsx';
 import { Term } from '../glossary/Prose.tsx';
 import { epochAt, levelOf, offsetInRow, ownWindow, spreadLabels, tankWindow, type TankWindow } from '../layout/tank-window.ts';
 import { replicaLook } from '../stage/appearance.ts';
@@ -427,7 +428,9 @@ function Lesson() {
         {words.panel.lesson}
       </h3>
       {paragraphs.map((paragraph, i) => (
-        <p key={i}>{paragraph}</p>
+        <p key={i}>
+          <Unbroken text={paragraph} />
+        </p>
       ))}
     </section>
   );

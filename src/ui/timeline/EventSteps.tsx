@@ -1,6 +1,7 @@
 import type { EventsOf } from '../../engine/world/markers.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
+import { Unbroken } from '../components/Unbroken.tsx';
 
 /** Back and forward from event to event of one thing. */
 export function EventSteps({ of, name }: { readonly of: EventsOf; readonly name: string }) {
@@ -11,7 +12,9 @@ export function EventSteps({ of, name }: { readonly of: EventsOf; readonly name:
   if (!session.can.seek) return null;
   return (
     <div className="event-steps" role="group" aria-label={time.eventsOf(name)}>
-      <span>{time.eventsOf(name)}</span>
+      <span>
+        <Unbroken text={time.eventsOf(name)} />
+      </span>
       <IconButton icon="previous" label={time.previousOf(name)} isOff={isOff} onPress={() => session.stepToPreviousEvent(of)} size="small" />
       <IconButton icon="next" label={time.nextOf(name)} isOff={isOff} onPress={() => session.stepToNextEvent(of)} size="small" />
     </div>

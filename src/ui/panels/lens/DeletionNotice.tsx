@@ -1,5 +1,6 @@
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { Unbroken } from '../../components/Unbroken.tsx';
 
 /** That the topic is going, and what it waits for. */
 export function DeletionNotice({ topic }: { readonly topic: string }) {
@@ -17,8 +18,12 @@ export function DeletionNotice({ topic }: { readonly topic: string }) {
     <section className="sec deletion" role="status">
       <Icon name="warning" size={15} />
       <div>
-        <b>{operator.beingDeleted(topic)}</b>
-        <p>{text}</p>
+        <b>
+          <Unbroken text={operator.beingDeleted(topic)} />
+        </b>
+        <p>
+          <Unbroken text={text} />
+        </p>
       </div>
     </section>
   );

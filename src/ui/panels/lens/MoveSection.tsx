@@ -4,6 +4,7 @@ import type { PartitionView } from '../../../projection/view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { Unbroken } from '../../components/Unbroken.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 
 /** How long a move that is done is still told of. */
@@ -28,7 +29,10 @@ export function MoveSection({ partition }: { readonly partition: PartitionView }
       <Stack as="ol" className="why">
         {move.epochs.map((one, i) => (
           <li key={one.leaderEpoch} className={move.isDone && i === move.epochs.length - 1 ? 'now' : undefined}>
-            <b>{words.stage.epoch(one.leaderEpoch)}</b>: {stepText(words, one)}
+            <b>
+              <Unbroken text={words.stage.epoch(one.leaderEpoch)} />
+            </b>
+            : <Unbroken text={stepText(words, one)} />
           </li>
         ))}
         {move.isDone || partition.adding.every((id) => partition.isr.includes(id)) ? null : (
@@ -64,7 +68,9 @@ function CatchingUp({ partition }: { readonly partition: PartitionView }) {
   return (
     <>
       {partition.adding.map((id) => (
-        <div key={id}>{words.operator.catchesUp(id, endOn(id), endOn(partition.leader))}</div>
+        <div key={id}>
+          <Unbroken text={words.operator.catchesUp(id, endOn(id), endOn(partition.leader))} />
+        </div>
       ))}
     </>
   );

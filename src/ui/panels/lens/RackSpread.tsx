@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { brokerOutlines } from '../../../playground/store/selectors.ts';
 import { rackSpread } from '../../../playground/topics/rack-spread.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { Unbroken } from '../../components/Unbroken.tsx';
 
 /** Most partitions that are shown one by one. */
 const SHOWN = 12;
@@ -46,7 +47,11 @@ export function RackSpread({ topic }: { readonly topic: string }) {
         </tbody>
       </table>
       {rows.length > SHOWN ? <p className="note">{words.stage.more(rows.length - SHOWN)}</p> : null}
-      {poor.length > 0 ? <p className="outlook bad">{words.operator.spreadPoor(poor.slice(0, SHOWN).join(', '))}</p> : null}
+      {poor.length > 0 ? (
+        <p className="outlook bad">
+          <Unbroken text={words.operator.spreadPoor(poor.slice(0, SHOWN).join(', '))} />
+        </p>
+      ) : null}
       {poor.length === 0 && spread.leastRacks > 1 ? <p className="note">{words.operator.spreadGood(spread.leastRacks)}</p> : null}
     </section>
   );
