@@ -3,7 +3,7 @@ import type { DialogName, PanelName } from '../src/playground/store/playground-s
 import { en } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
-import { byPalette, hasMachines, isChecked } from './reader.ts';
+import { byPalette, FILLED, hasMachines, isChecked } from './reader.ts';
 
 /** All is within reach of who has only fingers, or needs large text. */
 
@@ -86,21 +86,6 @@ function losses(part: Locator): Promise<readonly string[]> {
   });
 }
 
-/** Every panel, with what it has once it is filled. */
-const FILLED: Readonly<Record<PanelName, string>> = {
-  lens: 'dl',
-  events: '.event-moment',
-  flow: '.flow-bar',
-  clients: '.assignors',
-  znodes: '[role=treeitem]',
-  metrics: '.chart',
-  details: '.event-steps',
-  configs: '.config',
-  controller: '.why-ask',
-  states: 'svg text',
-  files: '.file-tree',
-};
-
 /** What else stands where a panel does, by the words that find it in the palette. */
 const IN_PANELS = { 'Lines to replay': '.own-lines', 'Why this controller': '.why-panel li' };
 
@@ -159,7 +144,8 @@ test.describe('with text at 200 %', () => {
         await expect(page.locator('.main').locator(filled).first()).toBeAttached();
         expect.soft(await losses(page.locator('.main, .phone-panel, .why-panel').last()), name).toEqual([]);
       };
-      for (const [panel, filled] of Object.entries(FILLED)) {
+      // The file that opens at this moment is empty.
+      for (const [panel, filled] of Object.entries({ ...FILLED, files: '.file-tree' })) {
         const name = panelText(words, panel as PanelName);
         const isInRow = await nav.getByRole('button', { name }).isVisible();
         await nav.getByRole('button', { name: isInRow ? name : words.panels.more }).click();

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import type { PanelName } from '../src/playground/store/playground-store.ts';
 
 /** How a test reads the page and presses what is on it, as a reader would. */
 
@@ -90,24 +91,25 @@ export const DIALOGS_OF_THINGS = [
 ] as const;
 
 /** What a panel has only once its script and its answer have come. */
-const FILLED = {
-  Lens: 'dl',
-  Events: '.event-moment',
-  Clients: 'h3',
-  Znodes: '[role=treeitem]',
-  Metrics: '.chart',
-  Details: 'h3',
-  Configs: 'text=/\\.ms/',
-  Controller: '.why-ask',
-  States: 'svg text',
-  Files: '.hex-line',
-} as const;
+export const FILLED: Readonly<Record<PanelName, string>> = {
+  lens: '.lens',
+  events: '.event-moment',
+  clients: '.follow-offset',
+  znodes: '[role=treeitem]',
+  metrics: '.chart',
+  details: 'h3',
+  configs: '.config',
+  controller: '.why-ask',
+  states: 'svg text',
+  files: '.meaning-row',
+  flow: '.flow [role=option]',
+};
 
 /** Opens a panel and waits until there is something in it. */
-export async function openFilledPanel(page: Page, name: keyof typeof FILLED): Promise<void> {
+export async function openFilledPanel(page: Page, name: Capitalize<Exclude<PanelName, 'flow'>>): Promise<void> {
   await openPanel(page, name);
   const panel = page.getByRole(name === 'Files' ? 'region' : 'tabpanel', { name });
-  await expect(panel.locator(FILLED[name]).first()).toBeVisible();
+  await expect(panel.locator(FILLED[name.toLowerCase() as PanelName]).first()).toBeVisible();
 }
 
 /** Opens a panel by its name, from the row or from under More. */

@@ -1,27 +1,13 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import type { PanelName } from '../src/playground/store/playground-store.ts';
 import { en, type Dictionary } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
 import { cutTexts } from './cut-texts.ts';
 import { bringOwnFonts } from './fonts.ts';
-import { isChecked, openMoment, openPanel } from './reader.ts';
+import { FILLED, isChecked, openMoment, openPanel } from './reader.ts';
 
 /** No text of any panel is cut off, wherever the panel stands. */
-
-/** What a panel has only once its script and its answer have come. */
-const PANELS = [
-  ['lens', '.lens'],
-  ['events', '.event-moment'],
-  ['clients', 'h3'],
-  ['znodes', '[role=treeitem]'],
-  ['metrics', '.chart'],
-  ['details', 'h3'],
-  ['configs', '.configs'],
-  ['controller', '.why-ask'],
-  ['states', 'svg text'],
-  ['files', '.meaning-row'],
-  ['flow', '.flow [role=option]'],
-] as const;
 
 const SIZES = { desk: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 const SCENES = { calm: 'first-look?t=24s', eventful: 'acks1-loses-data?t=64100ms&select=b1' };
@@ -76,8 +62,8 @@ for (const size of ['desk', 'phone'] as const)
       for (const words of [en, ko]) {
         await press(page, words === ko ? [['.top button', en.language.other]] : [], `[aria-label="${words.header.share}"]`);
         for (const [dock, holder] of PLACES[size])
-          for (const [panel, filled] of PANELS) {
-            await press(page, wayTo(words, panelText(words, panel), dock), `${holder} :is(${filled})`);
+          for (const [panel, filled] of Object.entries(FILLED)) {
+            await press(page, wayTo(words, panelText(words, panel as PanelName), dock), `${holder} :is(${filled})`);
             for (const text of await cutTexts(page)) found.set(text, found.get(text) ?? `${panel} in ${holder}`);
           }
       }
@@ -123,7 +109,7 @@ const BROKEN = /(broker|epoch|브로커|에포크)\n\d|orders\n?-\n\d/i;
 function narrowest(texts: Locator): Promise<string> {
   return texts.evaluateAll((all) =>
     all
-      .map((one: HTMLElement) => {
+      .map((one) => {
         // So narrow that a line ends wherever it may.
         one.style.cssText = 'display: block; flex: none; width: 1px; overflow-wrap: normal';
         const nodes = document.createTreeWalker(one, NodeFilter.SHOW_TEXT);

@@ -1,57 +1,32 @@
 // @vitest-environment happy-dom
-import { act, type ReactNode } from 'react';
-import { createRoot } from 'react-dom/client';
-import { beforeEach, expect, test } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import type { ReactNode } from 'react';
+import { expect, test } from 'vitest';
 import type { GroupView } from '../../projection/groups/groups-view.ts';
 import type { BrokerView, View } from '../../projection/view.ts';
-import { createFrameLoop } from '../app/frame-loop.ts';
-import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { measure } from '../interactions/measure.ts';
 import { layoutCard } from '../layout/broker-card.ts';
 import type { Point } from '../layout/geometry.ts';
 import { routeOf } from '../layout/routes.ts';
-import { layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { trackPath, trackThrough } from '../layout/track.ts';
 import { LensPanel } from '../panels/LensPanel.tsx';
 import { BrokerCard } from './BrokerCard.tsx';
 import { CableLabels, Cables } from './Cables.tsx';
-import { castKeeper } from './cast.ts';
 import { Clients } from './Clients.tsx';
 import { DenseCard } from './DenseCard.tsx';
 import { EnsembleStrip } from './EnsembleStrip.tsx';
 import { LegendList } from './Legend.tsx';
+import { mountPart } from './stage.test-support.tsx';
 
 const DESK = { width: 1120, height: 712 };
 const PHONE = { width: 390, height: 460 };
 
-beforeEach(async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  await fetchWords('en');
-});
-
 /** A part of the stage of three brokers, of which the first is dead. */
 function draw(size: typeof DESK, part: (layout: StageLayout) => ReactNode, change: (view: View) => Partial<View> = () => ({}), language: 'en' | 'ko' = 'en') {
-  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language, theme: 'dark' });
-  playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
-  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
-  const layout = layoutStage({ ...size, focus: 'orders-0', ...castKeeper()(playground.store.getState()), admins: ['admin'] });
-  const holder = document.createElement('div');
-  const root = createRoot(holder);
-  act(() =>
-    root.render(
-      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
-        <InWords>
-          <svg>{part(layout)}</svg>
-        </InWords>
-      </PageContext>,
-    ),
-  );
+  const { layout, holder, unmount } = mountPart('failover', part, { input: { ...size, admins: ['admin'] }, change, language });
   const drawn = holder.cloneNode(true) as HTMLElement;
-  act(() => root.unmount());
+  unmount();
   return { layout, all: (selector: string) => [...drawn.querySelectorAll(selector)] };
 }
 

@@ -1,58 +1,28 @@
 // @vitest-environment happy-dom
 import { act, type ReactNode } from 'react';
-import { createRoot } from 'react-dom/client';
-import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { expect, test } from 'vitest';
 import type { View } from '../../projection/view.ts';
-import { createFrameLoop } from '../app/frame-loop.ts';
-import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
-import { fetchWords } from '../i18n/dictionary.ts';
-import { layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { AddButton } from './AddButton.tsx';
 import { BrokerCard } from './BrokerCard.tsx';
-import { castKeeper } from './cast.ts';
 import { Clients } from './Clients.tsx';
 import { LegendList } from './Legend.tsx';
+import { mountPart } from './stage.test-support.tsx';
 
 /** What the stage still says where it has little room. */
 
 const PHONE = { width: 390, height: 503 };
 const STATES = 'cluster:brokers=8,replicas=30,states=1';
 
-beforeEach(async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  await fetchWords('en');
-});
-
-/** A part of a fixture's stage, which can be pressed until the test ends. */
 async function mount(
-  fixture: Parameters<typeof fixtureSession>[0],
+  fixture: Parameters<typeof mountPart>[0],
   part: (layout: StageLayout) => ReactNode,
   { size = PHONE, change = (_view: View): Partial<View> => ({}) } = {},
 ) {
-  const playground = startPlayground(fixtureSession(fixture, { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
-  playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
-  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
-  const layout = layoutStage({ ...size, focus: 'orders-0', ...castKeeper()(playground.store.getState()) });
-  const holder = document.body.appendChild(document.createElement('div'));
-  const root = createRoot(holder);
-  await act(async () =>
-    root.render(
-      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
-        <InWords>
-          <svg>{part(layout)}</svg>
-        </InWords>
-      </PageContext>,
-    ),
-  );
-  onTestFinished(() => {
-    act(() => root.unmount());
-    holder.remove();
-  });
-  const all = (selector: string): Element[] => [...holder.querySelectorAll(selector)];
-  return { store: playground.store, all, shown: (selector: string) => all(`${selector} text`).map((text) => text.firstChild?.textContent) };
+  const { store, all } = mountPart(fixture, part, { input: size, change, language: 'en' });
+  // The page hears that its words have come.
+  await act(() => Promise.resolve());
+  return { store, all, shown: (selector: string) => all(`${selector} text`).map((text) => text.firstChild?.textContent) };
 }
 
 const cards = ({ cards: all, card }: StageLayout): ReactNode =>

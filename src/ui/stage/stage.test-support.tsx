@@ -1,0 +1,48 @@
+import { act, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { onTestFinished } from 'vitest';
+import { startPlayground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import type { Language } from '../../projection/narration/sentence.ts';
+import type { View } from '../../projection/view.ts';
+import { createFrameLoop } from '../app/frame-loop.ts';
+import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { fetchWords } from '../i18n/dictionary.ts';
+import { layoutStage } from '../layout/stage-layout.ts';
+import type { StageInput, StageLayout } from '../layout/stage-types.ts';
+import { castKeeper } from './cast.ts';
+
+await fetchWords('en');
+
+interface Setting {
+  /** The size of the stage, and what else is laid out otherwise than the fixture has it. */
+  readonly input: Pick<StageInput, 'width' | 'height'> & Partial<StageInput>;
+  readonly change: (view: View) => Partial<View>;
+  readonly language: Language;
+}
+
+/** A part of a fixture's stage, which can be pressed until the test ends. */
+export function mountPart(fixture: Parameters<typeof fixtureSession>[0], part: (layout: StageLayout) => ReactNode, { input, change, language }: Setting) {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const playground = startPlayground(fixtureSession(fixture, { nowMs: () => 0, everyFrame: () => () => undefined }), { language, theme: 'dark' });
+  playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
+  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+  const layout = layoutStage({ focus: 'orders-0', ...castKeeper()(playground.store.getState()), ...input });
+  const holder = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(holder);
+  act(() =>
+    root.render(
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
+        <InWords>
+          <svg>{part(layout)}</svg>
+        </InWords>
+      </PageContext>,
+    ),
+  );
+  const unmount = (): void => {
+    act(() => root.unmount());
+    holder.remove();
+  };
+  onTestFinished(unmount);
+  return { store: playground.store, layout, holder, unmount, all: (selector: string): Element[] => [...holder.querySelectorAll(selector)] };
+}
