@@ -209,10 +209,13 @@ test('with reduced motion the water is at its new level at once, and no style mo
   const stepped = glides();
   await page.locator('.transport .play').click();
   expect(await stepped).toBe(false);
-  const moving = await page
-    .locator('body *')
-    .evaluateAll((all) => all.filter((one) => getComputedStyle(one).transitionDuration !== '0s' || one.getAnimations().length > 0).length);
-  expect(moving).toBe(0);
+  // Found and asked in one go: the run plays, and a mark that has left the page meanwhile has no style at all.
+  const moving = await page.evaluate(() =>
+    [...document.body.querySelectorAll('*')]
+      .filter((one) => getComputedStyle(one).transitionDuration !== '0s' || one.getAnimations().length > 0)
+      .map((one) => one.tagName),
+  );
+  expect(moving).toEqual([]);
 });
 
 test('wherever Tab leads on the page, the focus is seen', async ({ page }) => {
