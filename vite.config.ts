@@ -4,6 +4,7 @@ import type { Plugin } from 'vite';
 import { precache, SERVICE_WORKER } from './src/offline/precache.ts';
 import { notFoundTrue } from './src/testing/found-true.ts';
 import { testProjects } from './src/testing/test-projects.ts';
+import { inReaderUnits } from './src/ui/theme/reader-units.ts';
 
 /** Constants of modules stay constants, so that the browser's compiler may build their values in: the engine's tables above all. */
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
@@ -51,6 +52,11 @@ function servedAsItIs(): Plugin {
 
 const LOOPBACK = /^(::1$|(::ffff:)?127\.)/;
 
+/** Style sheets follow the size of the reader's text. */
+function readerUnits(): Plugin {
+  return { name: 'reader-units', enforce: 'pre', transform: { filter: { id: /\.css$/ }, handler: (css) => ({ code: inReaderUnits(css), map: null }) } };
+}
+
 /** A lesson that may say something false is not built. */
 function trueLessons(): Plugin {
   return {
@@ -65,7 +71,7 @@ function trueLessons(): Plugin {
 
 export default defineConfig(({ mode }) => ({
   base: './',
-  plugins: [react(), firstAtOnce(), servedAsItIs(), precache(), trueLessons()],
+  plugins: [react(), readerUnits(), firstAtOnce(), servedAsItIs(), precache(), trueLessons()],
   worker: { format: 'es', rolldownOptions: CONSTANTS_STAY },
   build: {
     target: 'es2022',

@@ -2,29 +2,32 @@ import type { Page } from '@playwright/test';
 
 /** The HTML texts of which an edge hides a part. What can be scrolled to is not cut, nor is what only a screen reader gets. */
 export function cutTexts(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
-    const isCutBy = (box: HTMLElement | null, lines: readonly DOMRect[], axes: readonly ('overflowX' | 'overflowY')[]): boolean => {
-      if (box === null || box === document.body) return false;
-      const style = getComputedStyle(box);
-      const { left, right, top, bottom } = box.getBoundingClientRect();
-      const isBeyond = {
-        overflowX: lines.some((line) => line.left < left - 0.5 || line.right > right + 0.5),
-        // The box of a line's letters is higher than they are.
-        overflowY: lines.some((line) => line.top + line.height / 4 < top || line.bottom - line.height / 4 > bottom),
-      };
-      if (axes.some((axis) => /hidden|clip/.test(style[axis]) && isBeyond[axis])) return right - left > 1 && bottom - top > 1;
-      const fixed = axes.filter((axis) => !/auto|scroll/.test(style[axis]));
-      return isCutBy(box.parentElement, lines, fixed);
+  return page.evaluate(findCutTexts);
+}
+
+/** The same, to be run in the page by whatever drives the browser. */
+export function findCutTexts(): string[] {
+  const isCutBy = (box: HTMLElement | null, lines: readonly DOMRect[], axes: readonly ('overflowX' | 'overflowY')[]): boolean => {
+    if (box === null || box === document.body) return false;
+    const style = getComputedStyle(box);
+    const { left, right, top, bottom } = box.getBoundingClientRect();
+    const isBeyond = {
+      overflowX: lines.some((line) => line.left < left - 0.5 || line.right > right + 0.5),
+      // The box of a line's letters is higher than they are.
+      overflowY: lines.some((line) => line.top + line.height / 4 < top || line.bottom - line.height / 4 > bottom),
     };
-    const cut = new Set<string>();
-    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    const range = document.createRange();
-    for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
-      const owner = text.parentElement;
-      if (!(owner instanceof HTMLElement) || text.textContent?.trim() === '' || !owner.checkVisibility({ visibilityProperty: true })) continue;
-      range.selectNodeContents(text);
-      if (isCutBy(owner, [...range.getClientRects()], ['overflowX', 'overflowY'])) cut.add(`${owner.closest('[class]')?.className}: ${text.textContent}`);
-    }
-    return [...cut];
-  });
+    if (axes.some((axis) => /hidden|clip/.test(style[axis]) && isBeyond[axis])) return Math.min(right - left, bottom - top) > box.currentCSSZoom + 0.1;
+    const fixed = axes.filter((axis) => !/auto|scroll/.test(style[axis]));
+    return isCutBy(box.parentElement, lines, fixed);
+  };
+  const cut = new Set<string>();
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
+    const owner = text.parentElement;
+    if (!(owner instanceof HTMLElement) || text.textContent?.trim() === '' || !owner.checkVisibility({ visibilityProperty: true })) continue;
+    range.selectNodeContents(text);
+    if (isCutBy(owner, [...range.getClientRects()], ['overflowX', 'overflowY'])) cut.add(`${owner.closest('[class]')?.className}: ${text.textContent}`);
+  }
+  return [...cut];
 }

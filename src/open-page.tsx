@@ -10,6 +10,7 @@ import { mayHaveRun, rememberRun } from './ui/app/kept-run.ts';
 import { keepForOffline } from './ui/app/offline.ts';
 import { pageFrames } from './ui/app/paced-frames.ts';
 import { loadParts } from './ui/app/parts.ts';
+import { followTextSize } from './ui/app/text-size.ts';
 import { showNotice } from './ui/components/notices.ts';
 import { fetchWords, wordsOf } from './ui/i18n/dictionary.ts';
 import { hasLeftLesson } from './ui/lessons/left-lesson.ts';
@@ -106,6 +107,7 @@ export async function openPage(opening: Opening): Promise<void> {
   const { query, preferences } = opening;
   const container = document.getElementById('page');
   if (container === null) throw new Error('expected an element #page in index.html');
+  followTextSize();
   if (query.has('handout')) await (await import('./ui/lessons/mount-handout.tsx')).mountHandout(container, preferences.language);
   else if (query.has('gallery')) await (await import('./ui/gallery/Gallery.tsx')).mountGallery(container, query.get('gallery'));
   else await openPlayground(container, opening);

@@ -1,7 +1,8 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import { createPortal } from 'react-dom';
 import type { View } from '../../projection/view.ts';
 import { usePlayground } from '../app/playground-context.tsx';
+import { enlargement } from '../app/text-size.ts';
 import { measure } from '../interactions/measure.ts';
 import { fitNameAmong } from '../layout/name-among.ts';
 import type { TextStyle } from '../layout/text-measure.ts';
@@ -28,17 +29,19 @@ export function CutName({ name, room, size, bold }: Required<Omit<TextStyle, 'mo
       {place === null
         ? null
         : createPortal(
-            <span
-              className="whole-name"
-              aria-hidden="true"
-              style={{ top: place.top, ...(place.left < window.innerWidth / 2 ? { left: place.left } : { right: window.innerWidth - place.right }) }}
-            >
+            <span className="whole-name" aria-hidden="true" style={over(place)}>
               {name}
             </span>,
             document.body,
           )}
     </>
   );
+}
+
+/** From a place in the window to one on the page, by the edge that is nearer. */
+function over({ top, left, right }: DOMRect): CSSProperties {
+  const zoom = enlargement();
+  return { top: top / zoom, ...(left < window.innerWidth / 2 ? { left: left / zoom } : { right: (window.innerWidth - right) / zoom }) };
 }
 
 const FOCUS_EVENTS = ['focusin', 'focusout'];

@@ -1,9 +1,10 @@
+import { enlargement } from '../app/text-size.ts';
 import { bottomOf, rightOf, type Rect } from '../layout/geometry.ts';
 import type { Pen } from './packet-painter.ts';
 
 /** Canvas pixels for one of the stage. A projector's stage is enlarged; to ask by how much would make the browser work out styles in each frame. */
 export function pixelRatio(): number {
-  return window.devicePixelRatio * (document.documentElement.dataset['projector'] === 'true' ? 2 : 1);
+  return window.devicePixelRatio * enlargement() * (document.documentElement.dataset['projector'] === 'true' ? 2 : 1);
 }
 
 /** One canvas over the whole stage, for marks that are too many for SVG. It is there from when it is first painted until it is taken away. */

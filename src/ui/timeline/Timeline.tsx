@@ -2,6 +2,7 @@ import { useMemo, useRef } from 'react';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { goesBySeconds, playsOn } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { enlargement } from '../app/text-size.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText, ticksOf } from '../layout/timeline-layout.ts';
@@ -94,7 +95,8 @@ function Played(span: Span) {
 
 /** On a whole pixel of the screen: there text is sharp, and most frames have nothing to move. */
 function pixelOf(span: Span, atUs: number): number {
-  return Math.round(placeOf(span, atUs) * window.devicePixelRatio) / window.devicePixelRatio;
+  const ratio = window.devicePixelRatio * enlargement();
+  return Math.round(placeOf(span, atUs) * ratio) / ratio;
 }
 
 /** A clock that runs is written anew no more often than this. */

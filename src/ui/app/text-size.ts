@@ -1,0 +1,77 @@
+import { USUAL_TEXT } from '../theme/reader-units.ts';
+
+/** Sizes of text are told apart to this part of a pixel, and below so many pixels. */
+const STEP = 1 / 64;
+const BEYOND = 256;
+
+/** The narrowest window that the page is made for, in its own pixels. */
+const NARROWEST = 320;
+
+let factor = 1;
+const listeners = new Set<() => void>();
+
+/** How much larger than usual the page is drawn for the sake of the reader's text. */
+export function enlargement(): number {
+  return factor;
+}
+
+/** Enlarges the page as page zoom would, by the reader's font size or zoom of text, now and whenever that changes. `theme/page.css` does the drawing. */
+export function followTextSize(): void {
+  // An older browser has no zoom, or would not say where a pointer is within it.
+  if (!('currentCSSZoom' in document.documentElement)) return;
+  let size = USUAL_TEXT;
+  const look = (): void => {
+    const before = size;
+    size = textSize();
+    if (size === USUAL_TEXT && before === USUAL_TEXT) return;
+    enlarge(size / USUAL_TEXT);
+    for (const listener of listeners) listener();
+  };
+  look();
+  window.addEventListener('resize', look);
+  // No event tells of another font size, and Chromium's media queries keep silent too.
+  const letter = document.body.appendChild(document.createElement('div'));
+  letter.style.cssText = 'position: fixed; top: 0; font-size: medium; width: 1em';
+  new ResizeObserver(() => requestAnimationFrame(look)).observe(letter);
+}
+
+/** Calls back when the reader's text may have another size. Returns what ends that. */
+export function onTextSize(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
+function enlarge(wanted: number): void {
+  const root = document.documentElement;
+  factor = Math.min(wanted, Math.max(1, window.innerWidth / NARROWEST));
+  const zoom = textZoom(root);
+  root.style.setProperty('--enlarged', String(factor));
+  root.style.setProperty('--text-zoom', String(zoom));
+  root.toggleAttribute('data-text-zoom', zoom !== 1);
+}
+
+/** The `em` of media queries, in pixels. They alone are asked, as an element's may be that of another language, and zoom and layout must agree. */
+function textSize(): number {
+  if (textIsAtMost(USUAL_TEXT) && !textIsAtMost(USUAL_TEXT - STEP)) return USUAL_TEXT;
+  let [below, size] = [0, BEYOND];
+  while (size - below > STEP) {
+    const middle = (below + size) / 2;
+    if (textIsAtMost(middle)) size = middle;
+    else below = middle;
+  }
+  // A hidden frame answers no query.
+  return size < BEYOND ? size : USUAL_TEXT;
+}
+
+/** Whatever the window's width: each has at least none, and none has a million times the excess. */
+function textIsAtMost(pixels: number): boolean {
+  return window.matchMedia(`(min-width: calc((1em - ${pixels}px) * 1000000))`).matches;
+}
+
+/** By how much the browser itself enlarges fonts and lines that are given in pixels: Firefox does, with "Zoom text only". */
+function textZoom(root: HTMLElement): number {
+  root.style.lineHeight = '100px';
+  const zoom = parseFloat(getComputedStyle(root).lineHeight) / 100;
+  root.style.lineHeight = '';
+  return zoom;
+}
