@@ -1,5 +1,6 @@
 import { launch, type Browser, type Page } from 'puppeteer-core';
 import { findFirefox } from '../.ci/firefox.mjs';
+import { wrongWithTextZoom, TEXT_ZOOM } from './firefox-text-zoom.ts';
 import { playReferences, wrongInThread, wrongLive } from './hosts-checks.ts';
 import type { HostReport } from '../src/testing/host-runs.ts';
 import type { LiveReport } from './hosts-page.ts';
@@ -7,7 +8,7 @@ import type * as HostsPage from './hosts-page.ts';
 import { startHostsServer } from './hosts-server.ts';
 
 /**
- * `npm run test:firefox`: the rules of the storage port, and the runs of all hosts, in Firefox. Each rule set and each run in
+ * `npm run test:firefox`: the rules of the storage port, the runs of all hosts, and the page under "Zoom text only", in Firefox. Each rule set and each run in
  * each host is one test; the last line is `N passed, N failed`, the exit status 0 only when none failed.
  */
 declare const highwaterHosts: typeof HostsPage;
@@ -16,14 +17,15 @@ const LONGEST_ANSWER_MS = 120_000;
 
 const executablePath = await findFirefox();
 if (executablePath === null) process.exitCode = 1;
-else process.exitCode = (await testIn(await startFirefox(executablePath))) === 0 ? 0 : 1;
+else process.exitCode = (await testIn(executablePath)) === 0 ? 0 : 1;
 
-function startFirefox(path: string): Promise<Browser> {
-  return launch({ browser: 'firefox', executablePath: path, headless: true, protocolTimeout: LONGEST_ANSWER_MS });
+function startFirefox(path: string, extraPrefsFirefox: Record<string, unknown> = {}): Promise<Browser> {
+  return launch({ browser: 'firefox', executablePath: path, headless: true, extraPrefsFirefox, protocolTimeout: LONGEST_ANSWER_MS });
 }
 
 /** Runs every test; the number of those that failed. */
-async function testIn(browser: Browser): Promise<number> {
+async function testIn(path: string): Promise<number> {
+  const browser = await startFirefox(path);
   const totals = { passed: 0, failed: 0 };
   const check = async (title: string, work: () => Promise<string | null>): Promise<void> => {
     const wrong = await work().catch((error: unknown) => (error instanceof Error ? error.message : String(error)));
@@ -53,6 +55,14 @@ async function testIn(browser: Browser): Promise<number> {
     server.close();
     await browser.close();
   }
+  await check('with text alone zoomed to 200 % all is twice as large and whole, and is hit where it is pressed', async () => {
+    const zoomed = await startFirefox(path, TEXT_ZOOM);
+    try {
+      return await wrongWithTextZoom(zoomed);
+    } finally {
+      await zoomed.close();
+    }
+  });
   say(`${totals.passed} passed, ${totals.failed} failed`);
   return totals.failed;
 }
