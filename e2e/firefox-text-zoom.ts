@@ -20,6 +20,7 @@ export async function wrongWithTextZoom(browser: Browser): Promise<null> {
       await read(page);
       await page.close();
     }
+    await readOnWall(await browser.newPage(), server.address);
   } finally {
     server.close();
   }
@@ -50,6 +51,15 @@ async function read(page: Page): Promise<void> {
   await page.waitForFunction(() => [...document.querySelectorAll('svg [aria-label]')].some((one) => /2 – \S+ 3.*(cut|끊)/.test(one.ariaLabel ?? '')), {
     polling: 100,
   });
+}
+
+/** Projector mode has zooms of its own. */
+async function readOnWall(page: Page, address: string): Promise<void> {
+  await page.setViewport({ width: 1920, height: 1200 });
+  await page.goto(`${address}?fixture=failover&projector`);
+  await page.waitForFunction(() => document.querySelector('.stage-frame') !== null, { polling: 100 });
+  const sizes = await page.$$eval('body, .app, .top, .time, .stage-frame', (parts) => parts.map((part) => parseFloat(getComputedStyle(part).fontSize)));
+  assert.deepEqual(new Set(sizes), new Set([13]));
 }
 
 function headOf(page: Page, host: string): Promise<[number, number]> {

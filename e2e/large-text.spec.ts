@@ -81,7 +81,9 @@ for (const { name, font, window, query, larger, stage = larger } of READERS)
 test.extend({ font: 32 })('[R6] the page has the form of half the window, keeps dialogs within it, and follows when the font is set back', async ({ page }) => {
   await open(page, 'lang=ko');
   await expect(page.locator('.app.phone')).toBeVisible();
-  expect((await boxOf(page.locator('.stage-frame'))).height).toBeGreaterThan(DESK.height * 0.8);
+  const stage = await boxOf(page.locator('.stage-frame'));
+  expect(stage.height).toBeGreaterThan(DESK.height * 0.8);
+  expect(stage.width).toBeGreaterThan(DESK.width * 0.55);
   for (const wanted of ['Lessons', 'Glossary']) {
     await byPalette(page, wanted);
     await expect(page.locator('dialog.modal')).toBeInViewport({ ratio: 1 });
