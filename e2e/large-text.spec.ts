@@ -97,3 +97,22 @@ test.extend({ font: 32 })('[R6] the page has the form of half the window, keeps 
     expect((await boxOf(page.locator('.top'))).height).toBe(48);
   }).toPass({ timeout: 20_000 });
 });
+
+/** The parts of the page, in its own pixels. */
+async function partsOf(page: Page, larger: number): Promise<number[]> {
+  const boxes = await Promise.all(['.top', '.stage-frame', '.narrator-line'].map((part) => boxOf(page.locator(part))));
+  return boxes.flatMap(({ y, width, height }) => [y, width, height].map((pixels) => pixels / larger));
+}
+
+for (const { name, font, window, larger } of [
+  { name: 'a large font on a phone', font: 32, window: { width: 400, height: 850 }, larger: 1.25 },
+  { name: 'a small font', font: 9, window: { width: 800, height: 900 }, larger: 1 },
+])
+  test.extend({ font })(`[R6] ${name} gives the page that the usual one has in as much room`, async ({ page, browser }) => {
+    const usual = await browser.newPage({ viewport: { width: window.width / larger, height: window.height / larger } });
+    await page.setViewportSize(window);
+    await Promise.all([open(page, 'lang=en'), open(usual, 'lang=en')]);
+    const wanted = await partsOf(usual, 1);
+    await usual.close();
+    expect((await partsOf(page, larger)).map((pixels, i) => Math.abs(pixels - (wanted[i] ?? 0)) < 2)).not.toContain(false);
+  });

@@ -286,8 +286,8 @@ export interface LinksHealed {
   readonly peers: readonly HostName[];
 }
 
-/** An election; `followsRemoval` where the epoch before it, in which the old leader was removed, was over before anybody could read of it. */
-export type Elected = Extract<TraceEvent, { readonly type: 'LeaderElected' }> & { readonly followsRemoval?: true };
+/** An election; `removalEpoch` is the one in which the old leader was removed, where that was over before anybody could read of it. */
+export type Elected = Extract<TraceEvent, { readonly type: 'LeaderElected' }> & { readonly removalEpoch?: number };
 
 /** What a reader is told of: what machines trace, and what concerns several of them. */
 export type ToldEvent = Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | Elected | SiteReloaded | LinksCut | LinksHealed;

@@ -192,7 +192,7 @@ export const korean: Templates = {
   LeaderElected: (event) =>
     event.leader < 0
       ? malhae`에포크 ${event.leaderEpoch}에서 ${span('out', `${partitionName(event)}에 리더가 없습니다`)}. ISR은 ${idList(event.isr, '비어 있음')}입니다. 에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.`
-      : malhae`컨트롤러가 ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]} ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 선출했습니다(${epoch(event.leaderEpoch)}).${event.followsRemoval === true ? ` 이전 리더를 뺄 때 이미 에포크 ${event.leaderEpoch - 1}까지 올랐습니다.` : ''}`,
+      : malhae`컨트롤러가 ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]} ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 선출했습니다(${epoch(event.leaderEpoch)}).${event.removalEpoch === undefined ? '' : ` 이전 리더는 에포크 ${event.removalEpoch}에서 먼저 빠졌습니다.`}`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);
     if (removed.length > 0 && added.length === 0)

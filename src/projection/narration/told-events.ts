@@ -13,8 +13,7 @@ export function withTold(events: readonly EventView[], record: TraceRecord, comm
     return events.some((told) => told.event.type === cables.event.type && told.atUs === atUs && told.host === cables.host)
       ? events
       : [...events, { id: events.length, atUs, ...cables }];
-  if (record.event.type === 'LeaderElected' && followsRemoval(events, record.event, atUs))
-    return [...events, { id: events.length, atUs, host: record.host, event: { ...record.event, followsRemoval: true } }];
+  if (record.event.type === 'LeaderElected') return [...events, { id: events.length, atUs, host: record.host, event: withRemoval(events, record.event, atUs) }];
   if (!isOfReload(record, commands)) return [...events, { id: events.length, atUs, host: record.host, event: record.event }];
   const lostBytes = record.event.type === 'PoweredOff' ? record.event.lostBytes : 0;
   const at = events.findLastIndex((told) => told.event.type === 'SiteReloaded' && told.atUs === atUs);
@@ -23,12 +22,14 @@ export function withTold(events: readonly EventView[], record: TraceRecord, comm
   return lostBytes === 0 ? events : events.map((told, i) => (i === at ? { ...told, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : told));
 }
 
-/** So it is under a new controller, which removes a leader that is gone before it elects (KafkaController.onControllerFailover). */
-function followsRemoval(events: readonly EventView[], { topic, partition, leaderEpoch }: Elected, atUs: number): boolean {
+/** Names the epoch that went by unread: a new controller removes a leader that is gone before it elects (KafkaController.onControllerFailover). */
+function withRemoval(events: readonly EventView[], elected: Elected, atUs: number): Elected {
+  const { topic, partition } = elected;
   const found = events.findLast(
     ({ atUs: thenUs, event }) => thenUs < atUs - UNREAD_US || (event.type === 'LeaderElected' && event.topic === topic && event.partition === partition),
   );
-  return found?.event.type === 'LeaderElected' && found.atUs >= atUs - UNREAD_US && found.event.leader < 0 && found.event.leaderEpoch === leaderEpoch - 1;
+  if (found?.event.type !== 'LeaderElected' || found.atUs < atUs - UNREAD_US || found.event.leader >= 0) return elected;
+  return { ...elected, removalEpoch: found.event.leaderEpoch };
 }
 
 function isOfReload(record: TraceRecord, commands: readonly IssuedCommand[]): boolean {

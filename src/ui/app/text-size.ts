@@ -1,4 +1,5 @@
-import { USUAL_TEXT } from '../theme/reader-units.ts';
+/** The size of text, in pixels, in a browser whose reader chose none. */
+const USUAL_TEXT = 16;
 
 /** Sizes of text are told apart to this part of a pixel, and below so many pixels. */
 const STEP = 1 / 64;
@@ -15,6 +16,11 @@ export function enlargement(): number {
   return factor;
 }
 
+/** A media query in the page's own pixels, as the browser must be asked it: its pixels are the window's, whatever the zoom. */
+export function inWindowPixels(query: string): string {
+  return factor === 1 ? query : query.replace(/([\d.]+)px/g, (_, pixels: string) => `${Number(pixels) * factor}px`);
+}
+
 /** Enlarges the page as page zoom would, by the reader's font size or zoom of text, now and whenever that changes. `theme/page.css` does the drawing. */
 export function followTextSize(): void {
   // An older browser has no zoom, or would not say where a pointer is within it.
@@ -29,6 +35,8 @@ export function followTextSize(): void {
   };
   look();
   window.addEventListener('resize', look);
+  // A part that comes later brings its style sheet.
+  document.head.addEventListener('load', () => factor === 1 || fitQueries(), { capture: true });
   // No event tells of another font size, and Chromium's media queries keep silent too.
   const letter = document.body.appendChild(document.createElement('div'));
   letter.style.cssText = 'position: fixed; top: 0; font-size: medium; width: 1em';
@@ -43,14 +51,29 @@ export function onTextSize(listener: () => void): () => void {
 
 function enlarge(wanted: number): void {
   const root = document.documentElement;
-  factor = Math.min(wanted, Math.max(1, window.innerWidth / NARROWEST));
+  // A small font shrinks nothing: the page's smallest texts are as small as can be read.
+  factor = Math.max(1, Math.min(wanted, window.innerWidth / NARROWEST));
   const zoom = textZoom(root);
   root.style.setProperty('--enlarged', String(factor));
   root.style.setProperty('--text-zoom', String(zoom));
   root.toggleAttribute('data-text-zoom', zoom !== 1);
+  fitQueries();
 }
 
-/** The `em` of media queries, in pixels. They alone are asked, as an element's may be that of another language, and zoom and layout must agree. */
+const WRITTEN = new WeakMap<MediaList, string>();
+
+function fitQueries(): void {
+  // The rules of a sheet from elsewhere, as an extension's, may not be read.
+  const own = [...document.styleSheets].filter(({ href }) => href === null || href.startsWith(`${window.location.origin}/`));
+  for (const rule of own.flatMap((sheet) => [...sheet.cssRules])) {
+    if (!(rule instanceof CSSMediaRule)) continue;
+    const written = WRITTEN.get(rule.media) ?? rule.media.mediaText;
+    WRITTEN.set(rule.media, written);
+    rule.media.mediaText = inWindowPixels(written);
+  }
+}
+
+/** The `em` of media queries, in pixels. They alone are asked, as an element's may be that of another language. */
 function textSize(): number {
   if (textIsAtMost(USUAL_TEXT) && !textIsAtMost(USUAL_TEXT - STEP)) return USUAL_TEXT;
   let [below, size] = [0, BEYOND];

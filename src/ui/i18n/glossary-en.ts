@@ -44,7 +44,7 @@ export const glossaryEn: Explanations = {
   },
   leaderEpoch: {
     name: 'Leader epoch',
-    text: 'It grows with each new leader, and when the controller changes the ISR or the replicas; by two if a dead leader was the controller too, as the new controller first removes it and then elects. Every batch has it: so replicas find where their logs part.',
+    text: 'It grows when the controller elects or removes a leader, or changes the ISR or the replicas; a new controller first removes the dead and then elects, so it can jump by two or more. Every batch has it: so replicas find where their logs part.',
   },
   truncation: {
     name: 'Truncation',
@@ -62,7 +62,7 @@ export const glossaryEn: Explanations = {
   },
   acks: {
     name: 'acks',
-    text: 'How much a producer waits for: 0 for nothing, 1 for the leader, all for every in-sync replica. Only with all does an answer mean that the record survives the leader.',
+    text: 'How much a producer waits for: 0 for nothing, 1 for the leader, all for every in-sync replica. Only with all does an answered record survive the leader, provided another replica was in sync, as min.insync.replicas=2 demands.',
   },
   minIsr: {
     name: 'min.insync.replicas',
@@ -142,7 +142,7 @@ export const glossaryEn: Explanations = {
   },
   lag: {
     name: 'Lag',
-    text: 'How many records a group has still to read: the log’s end less the committed offset. It grows when consumers are slower than producers.',
+    text: 'How many records a group has still to read: the high watermark (LOG-END-OFFSET in Kafka’s tool) less the committed offset. It grows when consumers are slower than producers.',
   },
   heartbeat: {
     name: 'Heartbeat',
@@ -158,7 +158,7 @@ export const glossaryEn: Explanations = {
   },
   sequence: {
     name: 'Sequence number',
-    text: 'Counts the records of a producer for each partition. A number that was seen is a duplicate, one that skips ahead is refused.',
+    text: 'Counts the records of a producer for each partition. A repeat of one of the last five batches is a duplicate; any other number out of turn is refused.',
   },
   transaction: {
     name: 'Transaction',

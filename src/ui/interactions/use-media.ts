@@ -1,19 +1,15 @@
 import { useSyncExternalStore } from 'react';
-import { onTextSize } from '../app/text-size.ts';
-import { inEms } from '../theme/reader-units.ts';
+import { inWindowPixels, onTextSize } from '../app/text-size.ts';
 
 /** Whether a media query holds now. Its pixels are those of the page, which grow with the reader's text. */
 export function useMedia(query: string): boolean {
+  const asked = useSyncExternalStore(onTextSize, () => inWindowPixels(query));
   return useSyncExternalStore(
     (changed) => {
-      const list = window.matchMedia(inEms(query));
+      const list = window.matchMedia(asked);
       list.addEventListener('change', changed);
-      const leave = onTextSize(changed);
-      return () => {
-        list.removeEventListener('change', changed);
-        leave();
-      };
+      return () => list.removeEventListener('change', changed);
     },
-    () => window.matchMedia(inEms(query)).matches,
+    () => window.matchMedia(asked).matches,
   );
 }
