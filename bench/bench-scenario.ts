@@ -26,7 +26,7 @@ export function benchScenario(timing: 'classroom' | 'kafka'): Scenario {
 
 const CROWD_TOPICS = ['orders', 'clicks', 'payments', 'audit'];
 
-/** The most that the stage is made for: 12 brokers of 200 replicas, each topic written and read, which keeps some 300 messages under way. */
+/** The most that the stage is made for: 12 brokers of 200 replicas, each topic written and read, which keeps over 300 messages under way. */
 export function crowdScenario(): Scenario {
   const small = benchScenario('classroom');
   return {
@@ -40,7 +40,7 @@ export function crowdScenario(): Scenario {
       topics: CROWD_TOPICS.map((topic) => ({ topic, partitionCount: 200, replicationFactor: 3 })),
       producers: [...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
         name: `producer-${i + 1}`,
-        config: { configs: { acks: 'all' }, topic, recordsPerSecond: 14, keyCount: 1000, valueBytes: 100 },
+        config: { configs: { acks: 'all' }, topic, recordsPerSecond: 16, keyCount: 1000, valueBytes: 100 },
       })),
       consumers: [...CROWD_TOPICS, ...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
         name: `consumer-${i + 1}`,

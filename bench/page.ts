@@ -5,8 +5,10 @@ import { chromium, type Browser, type Page } from '@playwright/test';
 import { build, preview, type PreviewServer } from 'vite';
 import { findBrowser } from '../.ci/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
+import { newPlayer, playUntil } from '../src/host/in-process/player.ts';
 import { encodeLink } from '../src/playground/sharing/link.ts';
 import type { SharedRun } from '../src/playground/sharing/shared-run.ts';
+import { messagesOf } from '../src/projection/messages.ts';
 import { launchBare } from './bare-browser.ts';
 import { crowdScenario } from './bench-scenario.ts';
 import { median, quantile, shown, type Line } from './measure.ts';
@@ -38,6 +40,7 @@ export function measurePage(say: (text: string) => void): Promise<Line[]> {
         rounds.map(({ crowd }) => crowd),
         { all: 4 },
       ),
+      crowdMessages(),
       await measureInput(browser, url, say),
       ...(await measureMemory(browser, { url, speed: '10×' }, say)),
       await measureBranch(browser, url, say),
@@ -104,6 +107,18 @@ function linkOf(run: SharedRun): string {
 
 function crowdLink(): string {
   return linkOf({ ...runOfManyCommands(), scenario: crowdScenario(), commands: [], momentUs: CROWD_STANDS_US });
+}
+
+/** A run is the same wherever it is played, so what is under way while its frames are watched is counted here. */
+function crowdMessages(): Line {
+  const player = newPlayer(crowdScenario(), {});
+  const fromMs = CROWD_STANDS_US / 1000 + SETTLE_MS;
+  const counts = Array.from({ length: WATCHED_MS / 250 }, (_, i) => {
+    playUntil(player, fromMs + i * 250);
+    const { messages, unseenMessageCount } = messagesOf(player.world);
+    return messages.length + unseenMessageCount;
+  });
+  return { name: 'page, 12 brokers of 200 replicas: messages in flight meanwhile', value: median(counts), unit: '', limit: { atLeast: 300 } };
 }
 
 /** Notes when the cluster is first seen and when it can be played, closer than the test driver looks. Text, since the page forbids code made of it. */

@@ -1,6 +1,6 @@
 import { expect, test, type Locator } from '@playwright/test';
 import { bringOwnFonts } from './fonts.ts';
-import { openMoment, toPrediction } from './reader.ts';
+import { byPalette, openMoment, toPrediction } from './reader.ts';
 
 /** Where room is short nothing is cut off, covered or too small for a thumb. */
 
@@ -313,4 +313,16 @@ test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, 
   await page.goto('/?paused&lang=en#/1/lesson/what-a-broker-remembers');
   await toPrediction(page);
   await expectWholeNames('.lesson-body');
+});
+
+test('in a low window the flow has the place of the stage; put below it, it leaves each broker a whole card', async ({ page }) => {
+  await page.setViewportSize({ width: 960, height: 600 });
+  await openMoment(page, 'first-look?t=24s');
+  await byPalette(page, 'Panels Flow');
+  await expect(page.locator('.flow-heads rect').first()).toBeInViewport();
+  await expect(page.locator('svg.stage')).toHaveCount(0);
+  await byPalette(page, 'Flow Below the stage');
+  const card = page.locator('svg.stage [data-host=b2]');
+  const [frame, counts] = await Promise.all([card.locator('rect').first().boundingBox(), card.getByText('2', { exact: true }).last().boundingBox()]);
+  expect((counts?.y ?? Infinity) + (counts?.height ?? 0)).toBeLessThan((frame?.y ?? 0) + (frame?.height ?? 0));
 });

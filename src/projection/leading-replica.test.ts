@@ -29,6 +29,7 @@ describe('the replica that stands for a partition', () => {
     expect(standInOf(rows, { leader: 1, isr: [1, 2] })).toBe('follower');
     expect(standInOf(rows, { leader: 1, isr: [1] })).toBe('checkpoint');
     expect(standInOf(rows, { leader: 2, isr: [2] })).toBeNull();
+    expect([[2], [1]].map((isr) => standInOf(rows, { leader: -1, isr }))).toEqual(['follower', null]);
   });
 
   test('[R8] unread is what its isolation lets a consumer read and it has not, also where the last fetch told less', () => {

@@ -22,9 +22,10 @@ export function leadingReplica(rows: readonly ReplicaRow[], partition: Pick<Part
   return highest ?? leader?.replica;
 }
 
-/** Whose numbers `leadingReplica` gives while the leader is down; null while it is not, or nobody is leader. */
+/** Whose numbers `leadingReplica` gives while the leader is down or has been removed; null while it is not, or there are none to give. */
 export function standInOf(rows: readonly ReplicaRow[], partition: Pick<PartitionView, 'leader' | 'isr'>): 'follower' | 'checkpoint' | null {
   const leader = rows.find((row) => row.broker.brokerId === partition.leader);
+  if (partition.leader !== null && partition.leader < 0) return leadingReplica(rows, partition) === undefined ? null : 'follower';
   if (leader === undefined || !isDown(leader.broker)) return null;
   return leadingReplica(rows, partition) === leader.replica ? 'checkpoint' : 'follower';
 }

@@ -1,10 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { closeLower, dockPanel, openPanels, showFiles, showPanel, showView } from './panels.ts';
-import { createPlaygroundStore, type PlaygroundStore } from './playground-store.ts';
+import { changeLook, createPlaygroundStore, type PlaygroundStore } from './playground-store.ts';
 
 const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().look);
 
 describe('panels', () => {
+  test('[R4] in a low window Files and the flow have the place of the stage, unless the reader put them below it', () => {
+    const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+    showPanel(store, 'flow');
+    changeLook(store, { isLow: true });
+    expect(open(store)).toMatchObject({ lower: 'flow', isFull: true });
+    showFiles(store, 'b1');
+    expect(open(store)).toMatchObject({ lower: 'files', isFull: true });
+    dockPanel(store, 'files', 'below');
+    expect(open(store)).toMatchObject({ lower: 'files', isFull: false });
+  });
+
   test('[R4] Files and the flow open below the stage, all others beside it; neither closes the other, nor covers the stage', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'znodes');

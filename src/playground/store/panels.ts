@@ -14,8 +14,8 @@ import {
 /** Panels that need the width of the stage. */
 const WIDE: ReadonlySet<PanelName> = new Set(['flow', 'files']);
 
-export function dockOf({ docking }: Pick<Look, 'docking'>, panel: PanelName): Dock {
-  return docking.places[panel] ?? (WIDE.has(panel) ? 'below' : 'right');
+export function dockOf({ docking, isLow = false }: Pick<Look, 'docking'> & Partial<Pick<Look, 'isLow'>>, panel: PanelName): Dock {
+  return docking.places[panel] ?? (WIDE.has(panel) ? (isLow ? 'full' : 'below') : 'right');
 }
 
 /** What stands beside the stage, and what stands below it or in its place. */
@@ -32,7 +32,7 @@ export function openPanels(look: Look): OpenPanels {
   if (filesDock === 'below' || filesDock === 'full') return { beside: tab, lower: 'files', isFull: filesDock === 'full' };
   const beside = filesDock === 'right' ? 'files' : tab;
   if (view === 'flow') return { beside, lower: 'flow', isFull: true };
-  return { beside, lower, isFull: lower !== null && lower !== 'flow' && dockOf(look, lower) === 'full' };
+  return { beside, lower, isFull: lower !== null && (lower !== 'flow' || look.isLow) && dockOf(look, lower) === 'full' };
 }
 
 /** Opens a panel where it stands. What else is open stays, but for the one in the same place. */

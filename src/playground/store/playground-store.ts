@@ -97,6 +97,8 @@ export interface Look {
   readonly panelOpen: boolean | null;
   /** Whether something accompanies the stage at its left. */
   readonly hasLeft: boolean;
+  /** Whether the window is too low for the stage and a panel below it. */
+  readonly isLow: boolean;
   /** Whether the stage has bars in place of tanks and a table in place of packets: then nothing on the page glides. */
   readonly isCrowd: boolean;
   /** The panel that stands below the stage, or in its place. Files stand there too, and first. */
@@ -250,6 +252,7 @@ const NOTHING_CHOSEN: Look = {
   timelineZoom: 1,
   panelOpen: null,
   hasLeft: false,
+  isLow: false,
   isCrowd: false,
   lower: null,
   docking: { places: {}, width: null, height: null },
@@ -316,8 +319,8 @@ export function forgetView(store: PlaygroundStore): void {
 }
 
 /** What is of the reader, not of the run. */
-function staying({ tab, lower, view, timelineZoom, panelOpen, hasLeft, isCrowd, docking }: Look): Partial<Look> {
-  return { tab, lower, view, timelineZoom, panelOpen, hasLeft, isCrowd, docking };
+function staying({ tab, lower, view, timelineZoom, panelOpen, hasLeft, isLow, isCrowd, docking }: Look): Partial<Look> {
+  return { tab, lower, view, timelineZoom, panelOpen, hasLeft, isLow, isCrowd, docking };
 }
 
 export function changeLook(store: PlaygroundStore, change: Partial<Look>): void {

@@ -3,6 +3,7 @@ import { lastCommitOn, lastWordOn, lastWordToZooKeeper, replicaOn } from './evid
 import { eventStep, factStep, hostOfBroker, lastTold, type Inquiry } from './inquiry.ts';
 import { downBy, silencedBy } from './silence.ts';
 import { absenceStory, sessionTimeoutMs, silenceStory, storyOf } from './story.ts';
+import { withoutLeader } from './water-facts.ts';
 import type { Explained, WhyFact, WhyStep } from './why-view.ts';
 
 /** Who leads and in which epoch: the election. Nobody: why none was possible, or has not come yet. */
@@ -55,10 +56,10 @@ export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly
     return [factStep(inquiry, { type: 'justCreated' }, { host: null, key, by: created }), ...story];
   }
   if (leader < 0) {
-    const silences = isr.flatMap((id) => absenceStory(inquiry, id));
-    const mayLead = (id: number): boolean => view.truth.liveBrokers.includes(id) && replicaOn(inquiry, id, key)?.role !== 'failed';
-    if (isr.some(mayLead)) return [factStep(inquiry, { type: 'electing' }, { host: null, key, by }), ...(by === null ? [] : storyOf(inquiry, by))];
-    return [factStep(inquiry, { type: 'noLeader', isr }, { host: null, key, by }), ...silences];
+    const fact = withoutLeader(view, partition);
+    const step = factStep(inquiry, fact, { host: null, key, by });
+    if (fact.type === 'electing') return [step, ...(by === null ? [] : storyOf(inquiry, by))];
+    return [step, ...isr.flatMap((id) => absenceStory(inquiry, id))];
   }
   const host = hostOfBroker(inquiry, leader);
   const silence = absenceStory(inquiry, leader);

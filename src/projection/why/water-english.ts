@@ -34,6 +34,7 @@ export const waterEnglish: WaterWords = {
     justCreated: () => say`It is just being created: the controller has yet to choose its first leader.`,
     hearsLater: (fact) => say`${Leader(fact.leader)} is to lead in epoch ${fact.leaderEpoch}, and has not been told yet.`,
     logOffline: (fact) => say`${Leader(fact.leader)} is to lead, but its log is in a directory that has failed.`,
+    electing: () => say`A member of the ISR is alive, and the controller has yet to elect it.`,
     noLeader: (fact) => say`Nobody in the ISR ${isr(fact.isr)} is alive, and only one of them may lead.`,
   },
 };

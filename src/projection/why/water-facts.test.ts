@@ -53,7 +53,8 @@ describe('what holds the water, told as it changes', () => {
   });
 
   test('[R6] nobody leads, the leader is gone, or has not been told', () => {
-    expect(waterFacts(VIEW, { ...PARTITION, leader: -1 })).toEqual([{ type: 'noLeader', isr: [2, 3] }]);
+    expect(waterFacts(VIEW, { ...PARTITION, leader: -1, isr: [1] })).toEqual([{ type: 'noLeader', isr: [1] }]);
+    expect(told(VIEW, { ...PARTITION, leader: -1 })).toEqual(['A member of the ISR is alive, and the controller has yet to elect it.']);
     expect(waterFacts(VIEW, { ...PARTITION, leader: 1 })).toEqual([{ type: 'leaderDown', leader: 1 }]);
     expect(waterFacts(VIEW, { ...PARTITION, leader: 3 })).toEqual([{ type: 'hearsLater', leader: 3, leaderEpoch: 4 }]);
   });

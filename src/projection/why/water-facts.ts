@@ -5,6 +5,7 @@ import type { WaterFact } from './why-view.ts';
 
 interface Cluster extends Pick<View, 'topics' | 'configs' | 'run'> {
   readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process' | 'replicas'>[];
+  readonly truth: Pick<View['truth'], 'liveBrokers'>;
 }
 
 /** Where the water stands. With nobody of the ISR at work, that is what the files of its last member say. */
@@ -20,7 +21,7 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
   const { brokers, run } = cluster;
   const { leader: leaderId, key, leaderEpoch } = partition;
   if (leaderId === null) return [{ type: 'justCreated' }];
-  if (leaderId < 0) return [{ type: 'noLeader', isr: partition.isr }];
+  if (leaderId < 0) return [withoutLeader(cluster, partition)];
   const leader = brokers.find((broker) => broker.brokerId === leaderId);
   const replica = leader?.replicas.find((row) => row.key === key);
   if (leader === undefined || replica === undefined || (leader.process !== 'running' && leader.process !== 'stopping'))
@@ -42,6 +43,12 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
     else if (known < logEndOffset) facts.push({ type: 'fetchedUpTo', brokerId, offset: known, logEndOffset });
   }
   return facts;
+}
+
+/** Why ZooKeeper names no leader: nobody may lead, or the controller, which has removed the old one, has yet to elect. */
+export function withoutLeader({ brokers, truth }: Cluster, { key, isr }: PartitionView): WaterFact {
+  const roleOn = (id: number): string | undefined => brokers.find(({ brokerId }) => brokerId === id)?.replicas.find((row) => row.key === key)?.role;
+  return isr.some((id) => truth.liveBrokers.includes(id) && roleOn(id) !== 'failed') ? { type: 'electing' } : { type: 'noLeader', isr };
 }
 
 /** `needed` is what decides; `minIsr` is what was configured, and may be more than there are replicas. */

@@ -32,6 +32,7 @@ export const waterKorean: WaterWords = {
     justCreated: () => malhae`막 만들어지는 중이라, 컨트롤러가 첫 리더를 아직 고르지 않았습니다.`,
     hearsLater: (fact) => malhae`${leader(fact.leader)}(이)가 에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 그 소식을 듣지 못했습니다.`,
     logOffline: (fact) => malhae`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
+    electing: () => malhae`ISR에 살아 있는 브로커가 있지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
     noLeader: (fact) => malhae`리더는 ISR ${isr(fact.isr)}에서만 나올 수 있는데 살아 있는 브로커가 없습니다.`,
   },
 };

@@ -24,6 +24,7 @@ function stepsOf(inquiry: Inquiry, partition: PartitionView, fact: WaterFact): r
   switch (fact.type) {
     case 'justCreated':
     case 'noLeader':
+    case 'electing':
     case 'leaderDown':
       return leaderless(inquiry, partition);
     case 'hearsLater':

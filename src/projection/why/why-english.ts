@@ -71,7 +71,6 @@ export const whyEnglish: WhyWords = {
   },
   facts: {
     ...waterEnglish.facts,
-    electing: () => say`A member of the ISR is alive, and the controller has yet to elect it.`,
     mayLag: (fact) =>
       fact.isOver
         ? say`It has been late since ${clock(fact.untilUs)} (replica.lag.time.max.ms, ${seconds(fact.maxLagMs)}), and its leader wants it out.`

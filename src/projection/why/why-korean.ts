@@ -61,7 +61,6 @@ export const whyKorean: WhyWords = {
   },
   facts: {
     ...waterKorean.facts,
-    electing: () => malhae`ISR에 살아 있는 브로커가 있지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
     mayLag: (fact) =>
       fact.isOver
         ? malhae`${clock(fact.untilUs)}에 허용 시간이 지나(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}) 리더가 ISR에서 빼려고 합니다.`

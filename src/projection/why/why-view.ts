@@ -61,6 +61,8 @@ export type WaterFact =
   /** The broker that is to lead runs, and the directory with this log has failed. */
   | { readonly type: 'logOffline'; readonly leader: BrokerId }
   | { readonly type: 'noLeader'; readonly isr: readonly BrokerId[] }
+  /** Nobody leads, though one who may is alive. */
+  | { readonly type: 'electing' }
   /** The controller has yet to choose its first leader. */
   | { readonly type: 'justCreated' }
   /** Elected, and not told yet. */
@@ -83,8 +85,6 @@ export type ClusterFact =
   | { readonly type: 'notPromised' }
   /** The rule before leader epochs: a follower keeps only what is below its own high watermark. */
   | { readonly type: 'cutsToWater' }
-  /** Nobody leads, though one who may is alive. */
-  | { readonly type: 'electing' }
   /** A new controller writes the state of a partition twice: without the leader that is gone, then with the one that it elects. */
   | { readonly type: 'removedFirst'; readonly leaderEpoch: LeaderEpoch }
   /** A produce request was in the purgatory until its time was over. */

@@ -4,6 +4,7 @@ import { Notices } from '../components/Notices.tsx';
 import { useMedia } from '../interactions/use-media.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { LowerPanel } from '../panels/frame/LowerPanel.tsx';
+import { useLowWindow } from '../panels/frame/use-docking.ts';
 import { Inspector } from '../panels/Inspector.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { Stage } from '../stage/Stage.tsx';
@@ -52,6 +53,7 @@ export function Page() {
 }
 
 function WidePage() {
+  useLowWindow();
   const hasStage = usePlayground((state) => !openPanels(state.look).isFull);
   const hasFlow = usePlayground((state) => openPanels(state.look).lower === 'flow');
   const hasLesson = usePlayground((state) => state.look.lesson !== null);

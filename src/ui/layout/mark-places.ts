@@ -33,7 +33,7 @@ interface MarkPlace {
 }
 
 function placesOf(layout: StageLayout, target: PointedAt): readonly MarkPlace[] {
-  const corner = ({ x, y }: Rect): MarkPlace => ({ x: x + 4, y, goesOn: 'right' });
+  const corner = ({ x, y }: Rect): MarkPlace => ({ x: Math.max(MARK_RADIUS, x + 4), y: Math.max(MARK_RADIUS, y), goesOn: 'right' });
   switch (target.kind) {
     case 'zookeeper':
       return [corner(layout.strip)];

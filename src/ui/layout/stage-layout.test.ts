@@ -222,7 +222,7 @@ test.each([
   [320, 229],
   [800, 200],
 ])('[R6] a phone’s stage of %i by %i fits its frame, with a tank on each broker, every way and every client', (width, height) => {
-  const size = fitStage({ width, height });
+  const size = fitStage(inputOf({ width, height, brokers: 3 }));
   expect(size.width * size.scale).toBeLessThanOrEqual(width);
   expect(size.height * size.scale).toBeCloseTo(height);
   expect(size.scale === 1).toBe(height >= 282);
@@ -261,4 +261,22 @@ test('[R11] between a topic’s name and its cells there is room for the ring ar
   const { field } = layoutStage(inputOf({ width: 960, height: 280, brokers: 3 })).card;
   expect(field?.form).toBe('cells');
   expect(field?.blocks.map(({ markY, nameY }) => markY - (nameY ?? NaN))).toEqual([6]);
+});
+
+test.each([
+  [960, 200, 3],
+  [1036, 245, 3],
+  [960, 290, 6],
+  [1109, 170, 12],
+])('[R5] a wide stage of %i by %i is too low for %i cards, and is drawn smaller until each has room for its head', (width, height, brokers) => {
+  const input = inputOf({ width, height, brokers, partitions: 6 });
+  const size = fitStage(input);
+  expect([layoutStage(input).card.height < 60, layoutStage({ ...input, ...size }).card.height >= 60]).toEqual([true, true]);
+  expect([size.width * size.scale <= width, size.height * size.scale <= height]).toEqual([true, true]);
+  expect(fitStage({ ...input, height: 420 }).scale).toBe(1);
+});
+
+test('[R1] the number that a lesson puts on ZooKeeper is whole on a low phone', () => {
+  const [mark] = placeLessonMarks(layoutStage(inputOf({ width: 320, height: 282, brokers: 3 })), [{ number: 1, target: { kind: 'zookeeper' } }]);
+  expect(Math.min(mark?.x ?? 0, mark?.y ?? 0)).toBeGreaterThanOrEqual(MARK_RADIUS);
 });

@@ -25,11 +25,29 @@ const SIDES = {
 /** On a lower stage the tanks get the legend's line. */
 const LEAST_FOR_LEGEND = 470;
 
-/** The size that a stage is laid out for. A phone's that is too low for its lanes and clients is laid out larger, and drawn by `scale` smaller. */
-export function fitStage(frame: Pick<StageInput, 'width' | 'height'>): Pick<StageInput, 'width' | 'height'> & { readonly scale: number } {
-  if (frame.width >= PHONE_WIDTH || frame.height >= LEAST_PHONE_HEIGHT) return { ...frame, scale: 1 };
-  const scale = frame.height / LEAST_PHONE_HEIGHT;
-  return { width: Math.min(PHONE_WIDTH - 1, Math.floor(frame.width / scale)), height: LEAST_PHONE_HEIGHT, scale };
+/** A broker's name, its counts, and one line of marks. */
+const LEAST_CARD_HEIGHT = 60;
+/** Below this nothing could be read. */
+const LEAST_SCALE = 0.5;
+const SCALES = [1, 0.95, 0.9, 0.85, 0.8, 0.7, 0.6];
+
+type Frame = Pick<StageInput, 'width' | 'height'>;
+
+/** The size that a stage is laid out for. One that is too low for its lanes, clients and cards is laid out larger, and drawn by `scale` smaller. */
+export function fitStage(input: StageInput): Frame & { readonly scale: number } {
+  const { width, height } = input;
+  if (width >= PHONE_WIDTH) return fitWide(input);
+  if (height >= LEAST_PHONE_HEIGHT) return { width, height, scale: 1 };
+  const scale = height / LEAST_PHONE_HEIGHT;
+  return { width: Math.min(PHONE_WIDTH - 1, Math.floor(width / scale)), height: LEAST_PHONE_HEIGHT, scale };
+}
+
+function fitWide(input: StageInput): Frame & { readonly scale: number } {
+  const at = (scale: number): Frame => ({ width: Math.floor(input.width / scale), height: Math.floor(input.height / scale) });
+  // Only the height of the cards is asked, which partitions have no say in.
+  const holds = (scale: number): boolean => layoutStage({ ...input, ...at(scale), partitions: [] }).card.height >= LEAST_CARD_HEIGHT;
+  const scale = SCALES.find(holds) ?? LEAST_SCALE;
+  return scale === 1 ? { width: input.width, height: input.height, scale } : { ...at(scale), scale };
 }
 
 export function layoutStage(input: StageInput): StageLayout {

@@ -43,12 +43,12 @@ export function Stage() {
 }
 
 const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size }) {
-  const size = useMemo(() => fitStage(frame), [frame]);
-  const { width, height, scale } = size;
   const { playground } = usePage();
   const words = useWords();
   const cast = usePlayground(useMemo(() => castKeeper(), []));
   const focus = usePlayground(focusKey);
+  const { width, height, scale } = useMemo(() => fitStage({ ...frame, focus: null, ...cast }), [frame, cast]);
+  const size = useMemo(() => ({ width, height }), [width, height]);
   const input = useMemo(() => ({ ...size, focus, ...cast }), [size, focus, cast]);
   const layout = useMemo(() => layoutStage(input), [input]);
   const layers = useRef<HTMLDivElement>(null);

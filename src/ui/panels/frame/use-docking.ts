@@ -1,5 +1,6 @@
+import { useLayoutEffect } from 'react';
 import { showFiles, showPanel } from '../../../playground/store/panels.ts';
-import type { PanelName, PlaygroundState } from '../../../playground/store/playground-store.ts';
+import { changeLook, type PanelName, type PlaygroundState } from '../../../playground/store/playground-store.ts';
 import { focusPartition } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
@@ -30,6 +31,21 @@ export function useIsPanelOpen(): boolean {
   const { alone, withLeft } = usePlayground((state) => (state.preferences.projector === true ? ROOMY_ENLARGED : ROOMY));
   const isRoomy = useMedia(`(min-width: ${hasLeft ? withLeft : alone}px)`);
   return usePlayground((state) => state.look.panelOpen) ?? isRoomy;
+}
+
+/** The least height of a window in which the stage and a panel below it can both be read. */
+const HIGH = { usual: 700, enlarged: 800 } as const;
+
+/** Tells the store whether the wide page is low, as long as it is shown. */
+export function useLowWindow(): void {
+  const { store } = usePage().playground;
+  const least = usePlayground((state) => (state.preferences.projector === true ? HIGH.enlarged : HIGH.usual));
+  const isLow = useMedia(`(max-height: ${least - 1}px)`);
+  useLayoutEffect(() => {
+    if (!isLow) return undefined;
+    changeLook(store, { isLow: true });
+    return () => changeLook(store, { isLow: false });
+  }, [store, isLow]);
 }
 
 /** Opens a panel where it stands. */

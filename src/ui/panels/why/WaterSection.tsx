@@ -21,9 +21,10 @@ export function WaterSection({ partition, rows }: { readonly partition: Partitio
   const topics = usePlayground((state) => state.view.topics);
   const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
+  const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
   const now = useMemo(
-    () => ({ facts: waterFacts({ brokers, topics, configs, run }, partition), offset: waterOf(rows, partition) }),
-    [brokers, topics, configs, run, partition, rows],
+    () => ({ facts: waterFacts({ brokers, topics, configs, run, truth: { liveBrokers } }, partition), offset: waterOf(rows, partition) }),
+    [brokers, topics, configs, run, liveBrokers, partition, rows],
   );
   const clock = useReaderClock();
   const held = useHeld(now, clock);
