@@ -1,13 +1,43 @@
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import { javaDateText } from '../../engine/log/java-date.ts';
 import type { ZnodeRow } from '../../projection/znodes/znodes-view.ts';
 import { rowAt, type ZnodesView } from '../../projection/znodes/znodes-state.ts';
 
 const COMMANDS = ['get', 'ls', 'stat'] as const;
+/** The other commands of ZooKeeper 3.8's shell: to call them not found would not be true. */
+const LEFT_OUT: readonly string[] = [
+  'create',
+  'set',
+  'delete',
+  'deleteall',
+  'sync',
+  'getEphemerals',
+  'getAllChildrenNumber',
+  'getAcl',
+  'setAcl',
+  'addauth',
+  'whoami',
+  'setquota',
+  'listquota',
+  'delquota',
+  'addWatch',
+  'removewatches',
+  'printwatches',
+  'config',
+  'reconfig',
+  'connect',
+  'close',
+  'history',
+  'redo',
+  'version',
+  'quit',
+];
 
 /** zookeeper-shell.sh with one command (ZooKeeperMain): `zk1:2181 get /controller`. `znodes` is the tree of the server that the words name. */
 export function zookeeperShell(words: readonly string[], znodes: ZnodesView): readonly string[] {
   const [server = '', typed = '', ...rest] = words;
   const head = [`Connecting to ${server}`, ''];
+  if (LEFT_OUT.includes(typed)) return [...head, `ZooKeeper's shell has ${typed}, but Highwater's has not; it has ${COMMANDS.join(', ')}.`];
   if (!znodes.head.isServing) return [...head, 'KeeperErrorCode = ConnectionLoss'];
   const command = COMMANDS.find((name) => name === typed);
   const path = rest.find((word) => word.startsWith('/'));
@@ -20,7 +50,7 @@ export function zookeeperShell(words: readonly string[], znodes: ZnodesView): re
     (mapGet(znodes.children, of) ?? []).filter((name) => rowAt(znodes, under(of, name))?.presence === 'here').toSorted();
   if (command === 'get') return [...head, row.data === '' ? 'null' : row.data, ...stat];
   if (command === 'stat') return [...head, ...stat];
-  if (rest.includes('-R')) return [...head, ...withAllBelow(path, children)];
+  if (rest.includes('-R')) return [...head, path, ...allBelow(path, children)];
   return [...head, `[${children(path).join(', ')}]`, ...stat];
 }
 
@@ -28,17 +58,19 @@ function under(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
 }
 
-function withAllBelow(path: string, children: (of: string) => readonly string[]): readonly string[] {
-  return [path, ...children(path).flatMap((name) => withAllBelow(under(path, name), children))];
+/** ZKUtil.visitSubTreeDFSHelper: all children of a znode, then what is below each. */
+function allBelow(path: string, children: (of: string) => readonly string[]): readonly string[] {
+  const paths = children(path).map((name) => under(path, name));
+  return [...paths, ...paths.flatMap((child) => allBelow(child, children))];
 }
 
 function statLines({ stat }: ZnodeRow): readonly string[] {
   if (stat === null) return [];
   return [
     `cZxid = 0x${stat.czxid.toString(16)}`,
-    `ctime = ${new Date(stat.ctimeMs).toUTCString()}`,
+    `ctime = ${javaDateText(stat.ctimeMs)}`,
     `mZxid = 0x${stat.mzxid.toString(16)}`,
-    `mtime = ${new Date(stat.mtimeMs).toUTCString()}`,
+    `mtime = ${javaDateText(stat.mtimeMs)}`,
     `pZxid = 0x${stat.pzxid.toString(16)}`,
     `cversion = ${stat.cversion}`,
     `dataVersion = ${stat.version}`,

@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest';
+import { applyZnodes } from '../../projection/znodes/znodes-state.ts';
+import type { ZnodeRow, ZnodesHead } from '../../projection/znodes/znodes-view.ts';
+import { zookeeperShell } from './zookeeper-shell.ts';
+
+const HEAD: ZnodesHead = { host: 'zk1', isUp: true, isServing: true, lastZxid: 2, leader: null, sessions: [], transactions: [] };
+const STAT = {
+  czxid: 1,
+  mzxid: 2,
+  pzxid: 1,
+  ctimeMs: Date.UTC(2024, 0, 5, 9, 3, 7),
+  mtimeMs: Date.UTC(2024, 1, 29, 23),
+  version: 1,
+  cversion: 0,
+  ephemeralOwner: null,
+  dataLength: 0,
+  numChildren: 0,
+};
+const PATHS = ['/', '/controller', '/brokers', '/brokers/topics', '/brokers/topics/a', '/brokers/ids', '/brokers/ids/2', '/brokers/ids/10'];
+
+/** What the shell prints once it is connected. */
+function printed(line: string): readonly string[] {
+  const rows = PATHS.map((path): ZnodeRow => ({ path, presence: 'here', data: '', stat: STAT, changedAtUs: 0, leaderHas: null, watchers: [] }));
+  const znodes = applyZnodes(null, { whole: true, head: HEAD, rows, removed: [] });
+  if (znodes === null) throw new Error('a whole delta makes a tree');
+  return zookeeperShell(['zk1:2181', ...line.split(' ')], znodes).slice(2);
+}
+
+describe('zookeeper-shell', () => {
+  test.each(['delete', 'deleteall', 'set', 'create', 'getAcl'])("[R9] %s is ZooKeeper's, and is said to be left out", (command) => {
+    expect(printed(`${command} /controller`)).toEqual([`ZooKeeper's shell has ${command}, but Highwater's has not; it has get, ls, stat.`]);
+  });
+
+  test('[R9] a command that ZooKeeper has not either is not found', () => {
+    expect(printed('rmr /controller')).toEqual(['Command not found: Command not found rmr']);
+  });
+
+  test('[R9] ls -R names all children of a znode before it descends', () => {
+    expect(printed('ls -R /')).toEqual([
+      '/',
+      '/brokers',
+      '/controller',
+      '/brokers/ids',
+      '/brokers/topics',
+      '/brokers/ids/10',
+      '/brokers/ids/2',
+      '/brokers/topics/a',
+    ]);
+  });
+
+  test('[R9] stat writes dates as Java does', () => {
+    expect(printed('stat /controller').filter((line) => line.includes('time'))).toEqual([
+      'ctime = Fri Jan 05 09:03:07 UTC 2024',
+      'mtime = Thu Feb 29 23:00:00 UTC 2024',
+    ]);
+  });
+});
