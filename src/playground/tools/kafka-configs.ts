@@ -35,10 +35,12 @@ function entityOf(options: ToolOptions): Entity | null {
     throw new UsageError('--entity-{type,name,default} should not be used in conjunction with specific entity flags');
   const name = options.one('entity-name') ?? options.one('topic') ?? options.one('broker');
   if (type === 'topics') return name === null ? null : { topic: name };
-  if (options.has('entity-default') || options.has('broker-defaults')) return { broker: 'default' };
-  if (name === null) return null;
-  if (!/^\d+$/.test(name)) throw new ToolError('IllegalArgumentException', `The entity name for brokers must be a valid integer broker id, but it is: ${name}`);
-  return { broker: Number(name) };
+  if (name !== null && !/^\d+$/.test(name))
+    throw new ToolError('IllegalArgumentException', `The entity name for brokers must be a valid integer broker id, but it is: ${name}`);
+  // Of a name and the default, the one that was typed first counts (entityNames.head).
+  const first = options.names().find((option) => option === 'entity-name' || option === 'entity-default');
+  if (first === 'entity-default' || options.has('broker-defaults')) return { broker: 'default' };
+  return name === null ? null : { broker: Number(name) };
 }
 
 function typeOf(options: ToolOptions): 'topics' | 'brokers' {
@@ -76,6 +78,7 @@ function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly st
     );
   if (!options.has('add-config') && !options.has('delete-config'))
     throw new UsageError('At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter');
+  if (options.has('entity-name') && options.has('entity-default')) throw new UsageError('An entity name must be specified for every entity type');
   const set = configsToAdd(options.one('add-config'));
   const remove = (options.one('delete-config') ?? '')
     .split(',')

@@ -3,7 +3,7 @@ import type { GroupView } from '../../projection/groups/groups-view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import type { Asking, ToolRun, ToolSite } from './tool.ts';
 
 const PORT = 9092;
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
@@ -16,17 +16,25 @@ const NO_TOPIC =
 /** kafka-consumer-groups.sh (ConsumerGroupCommand). */
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
   const action = options.action(['list', 'describe', 'reset-offsets'], '--list, --describe, --delete, --reset-offsets, --delete-offsets');
-  options.forbid('group', ['all-groups']);
-  if (action === 'list')
-    return options.has('state') ? withStates(inStates(site.view.groups, options.one('state') ?? '')) : site.view.groups.map((group) => group.groupId);
   if (action === 'reset-offsets' && options.has('execute') && options.has('dry-run'))
     throw new UsageError('Option [reset-offsets] only accepts one of [execute] and [dry-run]');
-  if (!options.has('group') && !options.has('all-groups')) throw new UsageError(`Option [${action}] takes one of these options: [group], [all-groups]`);
-  const ids = options.has('all-groups') ? site.view.groups.map((group) => group.groupId) : options.all('group');
-  if (action === 'describe') return [...new Set(ids)].sort().flatMap((id) => describe(id, options, site));
+  if (action !== 'list' && !options.has('group') && !options.has('all-groups'))
+    throw new UsageError(`Option [${action}] takes one of these options: [group], [all-groups]`);
+  options.forbid('group', ['all-groups', 'list']);
+  options.forbid('topic', ['list', 'describe']);
+  if (action === 'list')
+    return options.has('state') ? withStates(inStates(site.view.groups, options.one('state') ?? '')) : site.view.groups.map((group) => group.groupId);
+  const ids = options.has('all-groups') ? site.view.groups.map((group) => group.groupId) : [...new Set(options.all('group'))];
+  if (action === 'describe') return ids.toSorted().flatMap((id) => describe(id, options, site));
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [NO_EXECUTE];
-  for (const id of ids) lines.push(...(yield* reset(id, options, site)));
-  return lines;
+  const rows: Row[] = [];
+  for (const id of ids) {
+    const outcome = yield* reset(id, options, site);
+    if (outcome === 'unknownTopic') return [...lines, '', NO_TOPIC];
+    lines.push(...outcome.remarks);
+    rows.push(...outcome.rows);
+  }
+  return ids.length === 0 ? lines : [...lines, ...table(rows)];
 }
 
 /** ConsumerGroupCommand.stateValues: those in a state of a list such as `Stable,empty`; all without a list. */
@@ -70,26 +78,31 @@ interface Place {
   readonly partition: number;
 }
 
+type Row = readonly string[];
+
+/** What a group's reset has to say at once, and its part of the one table at the end. A topic that is not there ends the tool. */
+type ResetOutcome = { readonly remarks: readonly string[]; readonly rows: readonly Row[] } | 'unknownTopic';
+
 /** Plans for all partitions first, and with `--execute` does it, one after the other. */
-function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<readonly string[]> {
+function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<ResetOutcome> {
   const group = site.view.groups.find((each) => each.groupId === id) ?? null;
   const targetFor = targetOf(options, group, site);
   const places = placesOf(options, group, site);
   if (group !== null && group.state !== 'Empty' && group.state !== 'Dead')
-    return ['', `Error: Assignments can only be reset if the group '${id}' is inactive, but the current state is ${group.state}.`, ...table([])];
+    return { remarks: ['', `Error: Assignments can only be reset if the group '${id}' is inactive, but the current state is ${group.state}.`], rows: [] };
   if (options.all('topic').some((topic) => !topic.includes(':') && !places.some((place) => place.topic === topic)) && !options.has('all-topics'))
-    return ['', NO_TOPIC];
+    return 'unknownTopic';
   const planned = inPrintedOrder(places).map(({ topic, partition }) => ({ topic, partition, ...targetFor({ topic, partition }) }));
   const warnings = planned.flatMap(({ warning }) => (warning === undefined ? [] : [`[${site.time}] WARN ${warning} (${LOGGER})`]));
-  const rows: string[][] = [];
+  const rows: Row[] = [];
   for (const { topic, partition, offset, to } of planned) {
     if (options.has('execute') && to !== null) {
       const answer = yield { type: 'resetOffsets', group: id, topic, partition, to };
-      if (!answer.ok) return [...warnings, '', `Error: ${answer.message}`, ...table(rows)];
+      if (!answer.ok) return { remarks: [...warnings, '', `Error: ${answer.message}`], rows };
     }
     rows.push([id, topic, String(partition), String(offset)]);
   }
-  return [...warnings, ...table(rows)];
+  return { remarks: warnings, rows };
 }
 
 /** Where a group shall read on. `to`: as the cluster is asked for it; null: there it stands, wherever the log begins. */
@@ -110,8 +123,7 @@ function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
     const committed = group?.offsets.find((row) => row.topic === place.topic && row.partition === place.partition)?.committedOffset ?? null;
     if (spec === 'to-current' && committed !== null) return { offset: committed, to: null };
     const name = `${place.topic}-${place.partition}`;
-    if (spec === 'shift-by' && committed === null)
-      throw new ToolError('IllegalArgumentException', `Cannot shift offset for partition ${name} since there is no current committed offset`);
+    if (spec === 'shift-by' && committed === null) throw new UsageError(`Cannot shift offset for partition ${name} since there is no current committed offset`);
     const log = servedLog(view, name);
     if (log === null) throw new UsageError(`Error getting ${spec === 'to-earliest' ? 'starting' : 'ending'} offset of topic partition: ${name}`);
     const { logStartOffset: start, highWatermark: end } = log;
@@ -147,6 +159,6 @@ function placesOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
 
 const WIDTHS = [30, 30, 10, 15] as const;
 
-function table(rows: readonly (readonly string[])[]): readonly string[] {
+function table(rows: readonly Row[]): readonly string[] {
   return ['', ...[['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], ...rows].map((row) => row.map((cell, i) => cell.padEnd(WIDTHS[i] ?? 0)).join(' '))];
 }

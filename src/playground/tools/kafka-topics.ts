@@ -144,12 +144,17 @@ export function* topicsOf(options: ToolOptions): Asking<readonly string[]> {
   return names.filter((name) => pattern.test(name));
 }
 
-/** TopicFilter.IncludeList: a regular expression, or several with commas between. */
+/** TopicFilter.IncludeList: a regular expression, or several with commas between. Spaces, and quotes at either end, are dropped. */
 function patternOf(wanted: string): RegExp {
+  const regex = wanted
+    .trim()
+    .replaceAll(',', '|')
+    .replaceAll(' ', '')
+    .replace(/^["']+|["']+$/g, '');
   try {
-    return new RegExp(`^(${wanted.replaceAll(',', '|')})$`);
+    return new RegExp(`^(${regex})$`);
   } catch {
-    throw new ToolError('RuntimeException', `${wanted} is an invalid regex.`);
+    throw new ToolError('RuntimeException', `${regex} is an invalid regex.`);
   }
 }
 

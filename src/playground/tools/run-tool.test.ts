@@ -128,6 +128,12 @@ describe("Kafka's tools", () => {
     ['kafka-consumer-groups --group g', 'Command must include exactly one action: --list, --describe, --delete, --reset-offsets, --delete-offsets'],
     ['kafka-consumer-groups --reset-offsets --group g --execute --dry-run', 'Option [reset-offsets] only accepts one of [execute] and [dry-run]'],
     ['kafka-consumer-groups --reset-offsets --group g --to-latest --topic a:x --execute', "Invalid partition 'x' specified in topic arg 'a:x''"],
+    ['kafka-consumer-groups --describe --group a --topic orders', 'Option "[topic]" can\'t be used with option "[describe]"'],
+    ['kafka-consumer-groups --list --topic orders', 'Option "[topic]" can\'t be used with option "[list]"'],
+    ['kafka-consumer-groups --list --group a', 'Option "[group]" can\'t be used with option "[list]"'],
+    ['kafka-configs --alter --entity-type brokers --entity-name 1 --entity-default --add-config a=b', 'An entity name must be specified for every entity type'],
+    ['kafka-configs --alter --entity-type brokers --entity-default --entity-name 1 --add-config a=b', 'An entity name must be specified for every entity type'],
+    ['kafka-configs --alter --entity-type topics --entity-name a --entity-default --add-config a=b', 'An entity name must be specified for every entity type'],
     ['kafka-leader-election --topic a', 'Missing required option(s): election-type'],
     ['kafka-leader-election --election-type preferred --topic a', 'Missing required option(s): partition'],
     [
@@ -168,7 +174,7 @@ describe("Kafka's tools", () => {
     });
     expect(reset('shift-by -1', 'orders:0', { ...view, groups: [{ ...group, offsets: [] }] })).toEqual({
       asked: [],
-      printed: ['java.lang.IllegalArgumentException: Cannot shift offset for partition orders-0 since there is no current committed offset'],
+      printed: ['Cannot shift offset for partition orders-0 since there is no current committed offset'],
     });
     const gone = { ...view, brokers: view.brokers.map((broker) => ({ ...broker, process: 'killed' as const })) };
     expect(reset('to-latest', 'orders:0', gone)).toEqual({ asked: [], printed: ['Error getting ending offset of topic partition: orders-0'] });
@@ -257,6 +263,35 @@ describe("Kafka's tools", () => {
     expect(typed('kafka-consumer-groups --reset-offsets --to-latest --group readers --topic nope --execute', {}, view).printed.at(-1)).toMatch(
       /^Error: Executing consumer group command failed due to .*UnknownTopicOrPartitionException/,
     );
+  });
+
+  test.each([
+    ['--entity-name 1 --entity-default', 1],
+    ['--entity-default --entity-name 1', 'default'],
+  ])('[R1] kafka-configs --describe %s describes the one that was typed first', (words, broker) => {
+    expect(typed(`kafka-configs --describe --entity-type brokers ${words}`, {}).asked).toEqual([{ type: 'describeConfigs', broker }]);
+  });
+
+  test.each([`"a, orders"`, `" 'a , orders' "`])('[R1] spaces, and quotes at either end, are no part of the topics %s', (topics) => {
+    const { asked } = typed(`kafka-topics --delete --topic ${topics}`, { listTopics: { ok: true, text: 'a\nb\norders' } });
+    expect(asked.slice(1)).toEqual(['a', 'orders'].map((topic) => ({ type: 'deleteTopic', topic })));
+  });
+
+  test('[R1] a reset of several groups has one table, below what is said of single groups; of no group, none', () => {
+    const groups: readonly GroupView[] = [READERS, { ...READERS, groupId: 'busy', state: 'Stable' }, { ...READERS, groupId: 'idle' }];
+    const reset = (topic: string, of = groups): readonly string[] =>
+      typed(`kafka-consumer-groups --reset-offsets --all-groups --to-offset 3 --topic ${topic} --dry-run`, {}, { ...fixtureView('failover', 0), groups: of })
+        .printed;
+    expect(reset('orders:0').map((line) => line.trim().replace(/ +/g, ' '))).toEqual([
+      '',
+      "Error: Assignments can only be reset if the group 'busy' is inactive, but the current state is Stable.",
+      '',
+      'GROUP TOPIC PARTITION NEW-OFFSET',
+      'readers orders 0 3',
+      'idle orders 0 3',
+    ]);
+    expect(reset('nope')).toEqual(['', expect.stringContaining('UnknownTopicOrPartitionException')]);
+    expect(reset('orders:0', [])).toEqual([]);
   });
 
   test('[R1] a tool that is not known is not run', () => {
