@@ -13,7 +13,7 @@ export interface Moment {
   readonly reach?: (page: Page) => Promise<void>;
 }
 
-/** What the page says in twenty pictures. Each is a prefix of a run, so it is the same whenever it is opened. */
+/** What the page says in twenty pictures, and one on a wall. Each is a prefix of a run, so it is the same whenever it is opened. */
 export const MOMENTS: readonly Moment[] = [
   { name: 'first-look', hash: '#/1/first-look?t=24s' },
   { name: 'leader-killed', hash: '#/1/kill-the-leader?t=28s' },
@@ -40,6 +40,7 @@ export const MOMENTS: readonly Moment[] = [
   { name: 'states', hash: '#/1/kill-the-leader?t=51686710us&select=b1&panel=states', reach: stageSays('recovering') },
   { name: 'large-cluster', query: 'fixture=cluster:brokers=12,replicas=200' },
   { name: 'lesson', hash: '#/1/lesson/what-a-broker-remembers', reach: toOutcome },
+  { name: 'projector', query: 'projector', hash: '#/1/kill-the-leader?t=45500ms' },
 ];
 
 /** A moment that is there for one state of a broker fails when a change of the engine has moved that state elsewhere. */

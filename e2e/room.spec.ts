@@ -322,6 +322,7 @@ test('in a low window the flow has the place of the stage; put below it, it leav
   await expect(page.locator('.flow-heads rect').first()).toBeInViewport();
   await expect(page.locator('svg.stage')).toHaveCount(0);
   await byPalette(page, 'Flow Below the stage');
+  await expect(page.locator('.lower:not(.full) .flow-heads rect').first()).toBeInViewport();
   const card = page.locator('svg.stage [data-host=b2]');
   const [frame, counts] = await Promise.all([card.locator('rect').first().boundingBox(), card.getByText('2', { exact: true }).last().boundingBox()]);
   expect((counts?.y ?? Infinity) + (counts?.height ?? 0)).toBeLessThan((frame?.y ?? 0) + (frame?.height ?? 0));
