@@ -48,7 +48,7 @@ export function clusterView(base: View, shape: ClusterShape, elapsedUs: number):
   const gone = brokers.filter((broker) => broker.session !== 'connected').map((broker) => broker.brokerId);
   return {
     ...base,
-    truth: { known: true, controller: Math.min(2, shape.brokers), controllerEpoch: 5, liveBrokers: brokerIds(shape).filter((id) => !gone.includes(id)) },
+    truth: { known: true, controller: controllerOf(shape), controllerEpoch: 5, liveBrokers: brokerIds(shape).filter((id) => !gone.includes(id)) },
     ensemble: {
       inQuorumCount: shape.servers,
       servers: Array.from({ length: shape.servers }, (_, i) => ({
@@ -72,7 +72,7 @@ export function clusterView(base: View, shape: ClusterShape, elapsedUs: number):
 
 /** What led to the picture: who was killed, and a partition that another broker leads since. */
 function eventsOf(shape: ClusterShape, partitions: readonly PartitionView[]): EventView[] {
-  const controller = Math.min(2, shape.brokers);
+  const controller = controllerOf(shape);
   const host = `b${controller}`;
   const killed = brokerIds(shape).filter((id) => stateOf(id, shape) === 'killed');
   const events: Omit<EventView, 'id'>[] = [{ atUs: 1_200_000, host, event: { type: 'ControllerElected', brokerId: controller, controllerEpoch: 5 } }];
@@ -140,10 +140,15 @@ function stateOf(brokerId: number, shape: ClusterShape): State {
   return brokerId === 7 ? 'killed' : 'live';
 }
 
+/** One that runs. */
+function controllerOf(shape: ClusterShape): number {
+  return shape.states === 1 ? 1 : Math.min(2, shape.brokers);
+}
+
 /** Broker 4 of a large cluster still catches up. */
 function isOut(brokerId: number, partition: number, shape: ClusterShape): boolean {
   const state = stateOf(brokerId, shape);
-  return state === 'killed' || state === 'zombie' || state === 'isolated' || (brokerId === 4 && shape.brokers > 4 && partition % 3 === 0);
+  return (state !== 'live' && state !== 'paused') || (brokerId === 4 && shape.brokers > 4 && partition % 3 === 0);
 }
 
 function brokerOf(input: { brokerId: number; shape: ClusterShape; partitions: readonly PartitionView[]; beat: number }): BrokerView {
@@ -183,7 +188,7 @@ function brokerOf(input: { brokerId: number; shape: ClusterShape; partitions: re
     process,
     processSinceUs: KILLED_AT_US,
     recovering: state === 'recovering',
-    isController: brokerId === Math.min(2, shape.brokers),
+    isController: brokerId === controllerOf(shape),
     session: state === 'zombie' || state === 'isolated' ? 'expired' : state === 'killed' || state === 'recovering' ? 'none' : 'connected',
     disk: diskWith(2048, 512),
     logDirs: ['/tmp/kafka-logs'],

@@ -67,6 +67,8 @@ const LESSONS = Object.entries(LESSON_STATES).map(([state, open]): Exhibit => ({
     </form>
   ),
 }));
+/** One broker each: running, killed, paused, isolated, without its session, recovering. */
+const BROKER_STATES = { scene: 'cluster:brokers=6,replicas=3,states=1', content: <Stage /> } as const;
 const FLOW = { scene: 'failover', prepare: ({ store }: Playground) => store.setState({ flow: PREPARED_FLOW }), content: <Flow /> } as const;
 const FILES = { scene: 'failover', ...STAGE, content: <PanelContent panel="files" /> } as const;
 const SEGMENT = { host: 'b2', path: 'orders-0/00000000000000000000.log', from: 0, dropped: null } as const;
@@ -75,6 +77,8 @@ export const EXHIBITS: readonly Exhibit[] = [
   { name: 'stage-failover', scene: 'failover', ...STAGE, content: <Stage /> },
   { name: 'stage-zombie', scene: 'zombie', ...STAGE, content: <Stage /> },
   { name: 'stage-many', scene: 'many', ...STAGE, content: <Stage /> },
+  { name: 'stage-broker-states', ...BROKER_STATES, width: 1400, height: 700 },
+  { name: 'stage-broker-states-narrow', ...BROKER_STATES, width: 376, height: 560 },
   { name: 'stage-loading', scene: 'loading', ...STAGE, content: <Stage /> },
   { name: 'stage-narrow', scene: 'failover', width: 376, height: 460, content: <Stage /> },
   { name: 'lens', scene: 'failover', ...PANEL, content: <LensPanel /> },
