@@ -1,3 +1,5 @@
+import { zoomOf } from './pointer-within.ts';
+
 /** As the token `--ease`. */
 const GLIDE: KeyframeAnimationOptions = { duration: 200, easing: 'cubic-bezier(0.2, 0.7, 0.2, 1)' };
 
@@ -22,7 +24,7 @@ export function stackRows(stack: HTMLElement): () => void {
     places = placesOf(stack);
     const scrolled = isNew ? 0 : keepInSight(stack, { before, now: places });
     const glides = !isNew && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-    const foot = window.innerHeight - stack.getBoundingClientRect().top + stack.scrollTop;
+    const foot = (window.innerHeight - stack.getBoundingClientRect().top) / zoomOf(stack) + stack.scrollTop;
     for (const [row, { top }] of places) {
       const was = before.get(row);
       if (was?.top !== top) row.style.transform = `translateY(${top}px)`;
@@ -77,12 +79,14 @@ function keepInSight(stack: HTMLElement, { before, now }: Readonly<Record<'befor
   if (box === null) return 0;
   const edge = box.getBoundingClientRect().top;
   if (box !== stack && stack.getBoundingClientRect().top >= edge) return 0;
+  // Places and `scrollTop` are each in their element's own pixels, and the two elements may be zoomed differently.
+  const scale = zoomOf(stack) / zoomOf(box);
   for (const [row, { top }] of now) {
     const was = before.get(row);
     if (was === undefined || row.getBoundingClientRect().bottom <= edge) continue;
     const from = box.scrollTop;
-    box.scrollTop += top - was.top;
-    return box.scrollTop - from;
+    box.scrollTop += (top - was.top) * scale;
+    return (box.scrollTop - from) / scale;
   }
   return 0;
 }
