@@ -1,4 +1,6 @@
 import { expect, test, type Locator } from '@playwright/test';
+import { build } from 'vite';
+import type { Measure } from '../src/ui/layout/text-measure.ts';
 import { bringOwnFonts } from './fonts.ts';
 import { openMoment, toPrediction } from './reader.ts';
 
@@ -45,22 +47,33 @@ test('the palette says how many actions lie beyond its edge', async ({ page }) =
   await expect(palette).not.toContainText(/\d\+? more/);
 });
 
-test('a text of the stage is as wide as a canvas measures it, digits and all', async ({ page }) => {
+declare const highwaterMeasure: { readonly measure: Measure };
+
+/** The page's own measure as a script, which leaves it in `highwaterMeasure`. */
+async function measureScript(): Promise<string> {
+  const lib = { entry: 'src/ui/interactions/measure.ts', name: 'highwaterMeasure', formats: ['iife' as const] };
+  const [built] = [await build({ configFile: false, logLevel: 'error', build: { lib, write: false } })].flat();
+  if (built === undefined || !('output' in built)) throw new Error('expected a script');
+  return built.output[0].code;
+}
+
+test('a text of the stage is as wide as the page measures it, digits and all', async ({ page }) => {
   await bringOwnFonts(page);
-  await page.goto(`${FAILOVER}&paused`);
-  await expect(page.locator('svg.stage')).toContainText('Broker 1');
-  const wider = await page.locator('svg.stage text').evaluateAll((all: SVGTextElement[]) => {
-    const pen = new OffscreenCanvas(1, 1).getContext('2d');
-    if (pen === null) throw new Error('expected a canvas');
-    return all.flatMap((text) => {
-      const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
-      pen.font = `${fontWeight} ${fontSize} ${fontFamily}`;
-      const shown = text.firstChild?.textContent ?? '';
-      const more = text.getComputedTextLength() - pen.measureText(shown).width;
-      return more > 1 ? `${shown}: ${more.toFixed(1)} px` : [];
-    });
-  });
-  expect(wider).toEqual([]);
+  await page.addInitScript(`${await measureScript()}; Object.assign(globalThis, { highwaterMeasure });`);
+  for (const query of ['failover&lang=en', 'failover&lang=ko', 'many&lang=en']) {
+    await page.goto(`/?fixture=${query}&paused`);
+    await expect(page.locator('svg.stage [data-host=b2]').first()).toBeVisible();
+    const texts = await page.locator('svg.stage text').evaluateAll((all: SVGTextElement[]) =>
+      all.map((text) => {
+        const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
+        const style = { size: parseFloat(fontSize), bold: fontWeight === '700', mono: fontFamily.includes('monospace') };
+        const shown = text.firstChild?.textContent ?? '';
+        return { shown, offPixels: text.getComputedTextLength() - highwaterMeasure.measure(shown, style) };
+      }),
+    );
+    expect(texts.filter(({ shown }) => /[1-9]/.test(shown)).length).toBeGreaterThan(10);
+    expect(texts.filter(({ offPixels }) => Math.abs(offPixels) > 1)).toEqual([]);
+  }
 });
 
 test('a low projector says in words how the cluster stands, and has the legend behind a button', async ({ page }) => {
