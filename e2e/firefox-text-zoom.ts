@@ -9,7 +9,7 @@ import { startPageServer } from './page-server.ts';
 export const TEXT_ZOOM = { 'ui.textScaleFactor': 200, 'browser.display.os-zoom-behavior': 2 };
 
 /** Builds the page and reads it in a Firefox with those settings; throws what is wrong. */
-export async function wrongWithTextZoom(browser: Browser): Promise<null> {
+export async function assertReadableWithTextZoom(browser: Browser): Promise<void> {
   await build({ logLevel: 'error' });
   const server = await startPageServer({});
   try {
@@ -24,7 +24,6 @@ export async function wrongWithTextZoom(browser: Browser): Promise<null> {
   } finally {
     server.close();
   }
-  return null;
 }
 
 async function read(page: Page): Promise<void> {

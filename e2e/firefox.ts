@@ -1,6 +1,6 @@
 import { launch, type Browser, type Page } from 'puppeteer-core';
 import { findFirefox } from '../.ci/firefox.mjs';
-import { wrongWithTextZoom, TEXT_ZOOM } from './firefox-text-zoom.ts';
+import { assertReadableWithTextZoom, TEXT_ZOOM } from './firefox-text-zoom.ts';
 import { playReferences, wrongInThread, wrongLive } from './hosts-checks.ts';
 import type { HostReport } from '../src/testing/host-runs.ts';
 import type { LiveReport } from './hosts-page.ts';
@@ -58,7 +58,8 @@ async function testIn(path: string): Promise<number> {
   await check('with text alone zoomed to 200 % all is twice as large and whole, and is hit where it is pressed', async () => {
     const zoomed = await startFirefox(path, TEXT_ZOOM);
     try {
-      return await wrongWithTextZoom(zoomed);
+      await assertReadableWithTextZoom(zoomed);
+      return null;
     } finally {
       await zoomed.close();
     }
