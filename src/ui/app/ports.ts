@@ -19,6 +19,8 @@ export interface Ports {
   readonly phone?: { readonly legend: Switch | null };
   /** Whether, of two futures, a phone shows the other one. */
   readonly otherFuture?: Switch;
+  /** Of the znode that is shown; null where its data look the same either way. */
+  readonly rawData?: Switch | null;
 }
 
 /** Null: nobody will ask. */

@@ -4,9 +4,8 @@ import { focusKey } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
+import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { useColumns } from './use-columns.ts';
-
-export const FLOW_ZOOMS = [0.25, 0.5, 1, 2, 4, 8] as const;
 
 /** What is shown: kinds of messages, the partition in focus, columns, and how large time is drawn. */
 export function FlowBar() {

@@ -15,6 +15,9 @@ export interface PlacedStretch {
   readonly bottom: number;
 }
 
+/** How large the reader can have time drawn. */
+export const FLOW_ZOOMS = [0.25, 0.5, 1, 2, 4, 8] as const;
+
 export const FOLD_PIXELS = 38;
 const TOP = 14;
 

@@ -7,6 +7,9 @@ export interface TimeWindow {
 
 const SECOND_US = 1_000_000;
 
+/** From ten seconds to more than an hour. */
+export const TIMELINE_ZOOMS = [0.25, 0.5, 1, 2, 4, 8, 25, 100] as const;
+
 interface Place {
   /** The moment that is shown. */
   readonly nowUs: number;

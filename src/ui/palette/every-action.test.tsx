@@ -7,17 +7,22 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { slowed } from '../../playground/configs/cable-speed.ts';
 import { startPlayground, type Playground } from '../../playground/playground.ts';
+import { fixtureFiles } from '../../playground/session/fixture-files.ts';
 import { fixtureSession } from '../../playground/session/fixture-session.ts';
-import { showClient, showFiles, showView } from '../../playground/store/panels.ts';
-import { changeLook, type Look } from '../../playground/store/playground-store.ts';
+import { fixtureControllers } from '../../playground/session/fixture-znodes.ts';
+import { showClient, showFiles, showPanel, showView } from '../../playground/store/panels.ts';
+import { changeLook, type Look, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { mountPage } from '../app/mount.tsx';
 import { loadParts } from '../app/parts.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
 import { clientsEn } from '../i18n/clients-en.ts';
+import { configsEn } from '../i18n/configs-en.ts';
+import { controllerEn } from '../i18n/controller-en.ts';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
+import { znodesEn } from '../i18n/znodes-en.ts';
 import { ClientsPanel } from '../panels/clients/ClientsPanel.tsx';
 import { TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { paletteActions } from './actions.ts';
@@ -156,7 +161,13 @@ test.each(['producer-1', 'consumer-1'])('[R24] the palette puts the focus on eac
 
 await Promise.all([loadParts(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
 
-/** The whole page, and its palette as a reader uses it: `offered` reads the list for some words, `byPalette` does the first of it. */
+function typeInto(selector: string, text: string): void {
+  const field = document.querySelector(selector);
+  Reflect.set(HTMLInputElement.prototype, 'value', text, field);
+  field?.dispatchEvent(new Event('input', { bubbles: true }));
+}
+
+/** The whole page, and its palette as a reader uses it: `offered` reads the list for some words, `byPalette` does the first of it, or the first with a `text`. */
 async function wholePage(stageHeight = 712) {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   localStorage.setItem('highwater.greeted', '1');
@@ -174,16 +185,15 @@ async function wholePage(stageHeight = 712) {
     pressAKey();
     await settle(() => changeLook(playground.store, { dialog: null }));
     await settle(() => changeLook(playground.store, { dialog: 'palette' }));
-    const field = document.querySelector('.palette input');
-    Reflect.set(HTMLInputElement.prototype, 'value', wanted, field);
-    await settle(() => field?.dispatchEvent(new Event('input', { bubbles: true })));
+    await settle(() => typeInto('.palette input', wanted));
     return options().map((option) => option.textContent);
   };
-  const byPalette = async (wanted: string): Promise<void> => {
-    expect(await offered(wanted)).not.toEqual([]);
-    await settle(() => options()[0]?.click());
+  const byPalette = async (wanted: string, text = ''): Promise<void> => {
+    const at = (await offered(wanted)).findIndex((option) => option.includes(text));
+    expect(at).not.toBe(-1);
+    await settle(() => options()[at]?.click());
   };
-  return { store: playground.store, settle, offered, byPalette };
+  return { playground, store: playground.store, settle, offered, byPalette };
 }
 
 describe('what is seen', () => {
@@ -248,7 +258,6 @@ describe('what is seen', () => {
   test.each([
     ['configs invariants', 'summary'],
     ['configs that do nothing', '.configs [aria-expanded]'],
-    ['znodes raw', '.znode-data-head button'],
     ['clients producer, group or consumer', '[role=radio]'],
   ])('[R24] “%s” leads to its control', async (wanted, control) => {
     await (await wholePage()).byPalette(wanted);
@@ -267,5 +276,134 @@ describe('what is seen', () => {
     showFiles(playground.store, 'b2');
     findActions(paletteActions(playground, en), [], wanted)[0]?.press();
     expect(playground.store.getState().look).toMatchObject(look);
+  });
+});
+
+declare const happyDOM: { setViewport(size: { readonly width: number; readonly height: number }): void };
+
+/** Narrow and low, as happy-dom wants every query of a list to hold. */
+async function phonePage(): ReturnType<typeof wholePage> {
+  happyDOM.setViewport({ width: 375, height: 553 });
+  onTestFinished(() => happyDOM.setViewport({ width: 1440, height: 900 }));
+  const page = await wholePage();
+  expect(document.querySelector('.app.phone')).not.toBeNull();
+  return page;
+}
+
+function comparing(state: PlaygroundState): Partial<PlaygroundState> {
+  return { compared: { view: state.view, differences: [], hosts: new Set() }, time: { ...state.time, comparedWith: 1 } };
+}
+
+function focusedControl(): string | null | undefined {
+  return document.activeElement?.closest('[data-control]')?.getAttribute('data-control');
+}
+
+describe('what is there only at times', () => {
+  const segment = { host: 'b2', path: 'orders-0/00000000000000000000.log', from: 0, dropped: null };
+
+  test('[R24] on a phone the palette turns to the other future and back', async () => {
+    const { store, settle, offered, byPalette } = await phonePage();
+    expect(await offered(en.time.seeOther)).toEqual([]);
+    await settle(() => store.setState(comparing));
+    await byPalette(en.time.seeOther);
+    expect(document.querySelector('.other-future.seen')).not.toBeNull();
+    expect(await offered(en.time.seeOther)).toEqual([]);
+    await byPalette(en.time.seeThis);
+    expect(document.querySelector('.other-future:not(.seen)')).not.toBeNull();
+  });
+
+  test('[R24] where both futures are seen, neither is offered', async () => {
+    const { store, settle, offered } = await wholePage();
+    await settle(() => store.setState(comparing));
+    expect(document.querySelector('.other-future')).not.toBeNull();
+    expect(await offered(en.time.seeOther)).toEqual([]);
+  });
+
+  test('[R24] the palette closes an answer, while there is one', async () => {
+    const { playground, store, settle, offered, byPalette } = await wholePage();
+    await settle(() => playground.askWhy({ kind: 'controller' }));
+    await byPalette(en.why.close);
+    expect(store.getState().why).toBeNull();
+    expect(await offered(en.why.close)).toEqual([]);
+  });
+
+  test('[R24] the palette leads to the choice among controllers, while there are two', async () => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    const wanted = `${controllerEn.pick}…`;
+    expect((await offered(wanted)).join()).not.toContain(wanted);
+    await settle(() =>
+      store.setState(({ view }) => ({ view: { ...view, brokers: view.brokers.map((row) => ({ ...row, isController: row.host !== 'b1' })) } })),
+    );
+    await byPalette(wanted, wanted);
+    const controllers = fixtureControllers(null).flatMap((one) => [one, { ...one, host: 'b3', brokerId: 3, isElected: false }]);
+    await settle(() => store.setState({ controllers }));
+    expect([focusedControl(), document.activeElement?.textContent]).toEqual([controllerEn.pick, en.stage.broker(2)]);
+  });
+
+  test('[R24] the palette shows a znode’s data raw and formatted, where that is not the same', async () => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    const data = (): string | undefined => document.querySelector('.znode-data')?.textContent;
+    expect(await offered(znodesEn.rawOrFormatted)).toEqual([]);
+    await settle(() => showPanel(store, 'znodes'));
+    await byPalette(znodesEn.rawOrFormatted);
+    expect(data()).toContain('"leader":2,');
+    await byPalette(znodesEn.rawOrFormatted);
+    expect(data()).toContain('"leader": 2,\n');
+    for (const path of ['/brokers', '/not-there']) {
+      await settle(() => changeLook(store, { znodes: { host: null, path } }));
+      expect(await offered(znodesEn.rawOrFormatted)).toEqual([]);
+    }
+  });
+
+  test('[R24] while configs are searched, the way to those that do nothing ends at the search', async () => {
+    const { store, settle, byPalette } = await wholePage();
+    await settle(() => showPanel(store, 'configs'));
+    await settle(() => typeInto('.configs [type=search]', 'log'));
+    await byPalette(configsEn.idleOnes);
+    expect(document.activeElement?.matches('.configs [type=search]')).toBe(true);
+  });
+
+  test.each([
+    [null, null, {}],
+    [null, 200, { Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
+    [0, 200, { Earlier: 0, Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
+    [0, null, { Earlier: 0 }],
+  ])('[R24] the palette goes to the parts of a file that there are: before at %s, behind at %s', (previous, next, expected) => {
+    const playground = opened();
+    const { store } = playground;
+    const files = fixtureFiles(segment);
+    changeLook(store, { files: { ...segment, from: 100 } });
+    store.setState({ files: { ...files, chosen: files.chosen === null ? null : { ...files.chosen, previous, next } } });
+    const ways = paletteActions(playground, en).filter(({ text }) => [en.files.earlier, en.files.later, en.files.newest].includes(text));
+    expect(Object.fromEntries(ways.map((way) => (way.press(), [way.text, store.getState().look.files?.from])))).toEqual(expected);
+  });
+
+  test('[R24] on a phone the palette leads to bytes or meaning, of a file that has bytes', async () => {
+    const { store, settle, offered, byPalette } = await phonePage();
+    await settle(() => changeLook(store, { files: segment, phonePart: 'stage' }));
+    await byPalette(en.files.sides);
+    expect(focusedControl()).toBe(en.files.sides);
+    for (const path of ['cleaner-offset-checkpoint', 'gone.log']) {
+      await settle(() => changeLook(store, { files: { ...segment, path } }));
+      expect(await offered(en.files.sides)).toEqual([]);
+    }
+  });
+
+  test('[R24] where bytes and meaning stand side by side, the choice is not offered', async () => {
+    const { store, settle, offered } = await wholePage();
+    await settle(() => changeLook(store, { files: segment }));
+    expect(document.querySelector('.file-sheets')).not.toBeNull();
+    expect(await offered(en.files.sides)).toEqual([]);
+  });
+
+  test.each([
+    ['desk', wholePage],
+    ['phone', phonePage],
+  ])('[R24] on a %s the palette leads to the button that opens a file', async (_, page) => {
+    const { store, settle, byPalette } = await page();
+    await settle(() => showFiles(store, 'b2'));
+    await settle(() => changeLook(store, { phonePart: 'stage' }));
+    await byPalette(en.files.openFile);
+    expect(focusedControl()).toBe(en.files.openFile);
   });
 });

@@ -5,8 +5,8 @@ import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../play
 import { changeLook, DOCKS, type FlowLook } from '../../playground/store/playground-store.ts';
 import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
-import { FLOW_ZOOMS } from '../flow/FlowBar.tsx';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
+import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { keyOf, nameOf } from '../panels/configs/subject-names.ts';
 import { downloads } from '../panels/files/use-download.ts';
 import { panelText } from '../panels/frame/panel-text.ts';

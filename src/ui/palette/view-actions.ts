@@ -3,8 +3,8 @@ import { openPanels, showPanel } from '../../playground/store/panels.ts';
 import { changeLook, type PanelTab } from '../../playground/store/playground-store.ts';
 import type { Ports, Switch } from '../app/ports.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
+import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
-import { TIMELINE_ZOOMS } from '../timeline/Timeline.tsx';
 import { about, type Made, type PaletteAction } from './action.ts';
 import { reachControl } from './reach-control.ts';
 
@@ -15,7 +15,7 @@ export function viewActions(playground: Playground, words: PanelDictionary, port
     ...about(words.stage.zoom.label, zoomActions(words, ports)),
     ...about(words.timeline.label, timelineActions(playground, words)),
     ...filterActions(playground, words),
-    ...about(panelText(words, 'znodes'), serverActions(playground, words)),
+    ...about(panelText(words, 'znodes'), [...dataActions(words, ports), ...serverActions(playground, words)]),
     ...about(words.files.title, fileActions(playground, words, ports)),
   ];
 }
@@ -59,11 +59,11 @@ function timelineActions({ store }: Playground, { timeline }: PanelDictionary): 
   return zoomSteps(TIMELINE_ZOOMS.toReversed(), store.getState().look.timelineZoom, texts, (timelineZoom) => changeLook(store, { timelineZoom }));
 }
 
-/** What a panel keeps to itself: it opens, with the focus on the control of that name. */
+/** What a panel keeps to itself: it opens, with the focus on the control of that name, or on `instead` while that is not there. */
 function filterActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { narrator, palette } = words;
   const hasZombie = playground.store.getState().view.brokers.filter((row) => row.isController).length > 1;
-  const controls = (panel: PanelTab, labels: readonly string[], hint = ''): readonly PaletteAction[] =>
+  const controls = (panel: PanelTab, labels: readonly string[], hint = '', instead: readonly string[] = []): readonly PaletteAction[] =>
     about(
       panelText(words, panel),
       labels.map((label) => ({
@@ -74,7 +74,7 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
         press: () => {
           playground.askWhy(null);
           showPanel(playground.store, panel);
-          reachControl([label]);
+          reachControl([label, ...instead]);
         },
       })),
     );
@@ -83,10 +83,16 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
     ...controls('flow', [words.flow.partition, words.flow.nodes], palette.filter),
     ...controls('metrics', [words.metrics.whose], palette.filter),
     ...controls('clients', [words.clients.pick]),
-    ...controls('configs', [words.panel.invariants, words.configs.idleOnes]),
-    ...controls('znodes', [words.znodes.rawOrFormatted]),
+    ...controls('configs', [words.panel.invariants]),
+    // A search looks among those too, and their button is gone until it is emptied.
+    ...controls('configs', [words.configs.idleOnes], '', [words.configs.search]),
     ...controls('controller', hasZombie ? [words.controller.pick] : []),
   ];
+}
+
+function dataActions({ znodes: words }: PanelDictionary, { rawData = null }: Ports): readonly Made[] {
+  if (rawData === null) return [];
+  return [{ id: 'raw', icon: 'eye', text: words.rawOrFormatted, hint: rawData.isOn ? words.formatted : words.raw, press: () => rawData.turn() }];
 }
 
 function serverActions(playground: Playground, words: PanelDictionary): readonly Made[] {
@@ -119,6 +125,7 @@ function fileActions({ store }: Playground, { files: words }: PanelDictionary, {
     },
   });
   const { previous = null, next = null } = (open.dropped === null ? files?.chosen : null) ?? {};
+  const hasBytes = ((open.dropped ?? files?.chosen)?.bytes.length ?? 0) > 0;
   const part = (icon: Made['icon'], text: string, from: number | null): readonly Made[] =>
     from === null ? [] : [{ id: text, icon, text, press: () => changeLook(store, { files: { ...open, from } }) }];
   // Below the stage it is closed as every panel there.
@@ -127,7 +134,7 @@ function fileActions({ store }: Playground, { files: words }: PanelDictionary, {
     ...part('previous', words.earlier, previous),
     ...part('next', words.later, next),
     ...part('next', words.newest, next === null ? null : Number.MAX_SAFE_INTEGER),
-    ...(phone === undefined ? [] : [control(words.sides)]),
+    ...(phone === undefined || !hasBytes ? [] : [control(words.sides)]),
     control(words.openFile),
     ...(openPanels(look).lower === 'files' ? [] : [close]),
   ];

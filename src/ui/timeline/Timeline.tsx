@@ -5,7 +5,7 @@ import { useFrame, usePage, usePlayground, useWords } from '../app/playground-co
 import { enlargement } from '../app/text-size.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
-import { clockText, ticksOf } from '../layout/timeline-layout.ts';
+import { clockText, ticksOf, TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';
 import { BranchLines } from './BranchLines.tsx';
 import { Marks } from './Marks.tsx';
@@ -13,9 +13,6 @@ import { Scrubber } from './Scrubber.tsx';
 import { HEAD_Y, labelSize, LINE_Y, padOf, placeOf, type Span } from './span.ts';
 import { TrafficWave } from './TrafficWave.tsx';
 import { useTimeWindow } from './use-time-window.ts';
-
-/** From ten seconds to more than an hour. */
-export const TIMELINE_ZOOMS = [0.25, 0.5, 1, 2, 4, 8, 25, 100] as const;
 
 /** Virtual time from left to right: what happened, where we are, and what lies ahead empty. */
 export function Timeline() {

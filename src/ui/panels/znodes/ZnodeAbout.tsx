@@ -3,6 +3,7 @@ import { formattedText } from '../../../projection/znodes/znode-text.ts';
 import type { SessionRow, TransactionRow, TransactionStep, ZnodeRow, ZnodesHead } from '../../../projection/znodes/znodes-view.ts';
 import { playsOn } from '../../../playground/store/selectors.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
+import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Pairs } from '../../components/Pairs.tsx';
 import { Stack } from '../../components/Stack.tsx';
@@ -56,6 +57,8 @@ function Content({ row }: { readonly row: ZnodeRow }) {
   const { presence } = row;
   const leaderHas = useLasts(row.leaderHas !== null) ? row.leaderHas : null;
   const isFormatted = formattedText(row.data) !== row.data;
+  const turn = (): void => setRaw(!isRaw);
+  usePort('rawData', isFormatted ? { isOn: isRaw, turn } : null);
   const textOf = (data: string): string => (data === '' ? words.znodes.noData : isRaw ? data : formattedText(data));
   return (
     <>
@@ -66,7 +69,7 @@ function Content({ row }: { readonly row: ZnodeRow }) {
           <span className={presence === 'gone' ? 'znode-mark out' : 'znode-mark stale'}>{words.znodes.presence[presence]}</span>
         )}
         {isFormatted ? (
-          <button type="button" className="link" data-control={words.znodes.rawOrFormatted} aria-pressed={isRaw} onClick={() => setRaw(!isRaw)}>
+          <button type="button" className="link" aria-pressed={isRaw} onClick={turn}>
             {isRaw ? words.znodes.formatted : words.znodes.raw}
           </button>
         ) : null}
