@@ -64,6 +64,7 @@ export const stageEn = {
     leaderless: (epoch: number) => `believes nobody leads, epoch ${epoch}`,
     untold: 'not told who leads',
     nothing: 'holds no replica',
+    nothingOf: (key: string) => `of ${key}`,
     dirOffline: 'its log dir is offline',
     diskLeads: (epoch: number) => `was leader in epoch ${epoch}`,
     diskKept: (epoch: number) => `its disk ends in epoch ${epoch}`,

@@ -67,6 +67,7 @@ export const stageKo: Dictionary['stage'] = {
     leaderless: (epoch) => `리더가 없다고 믿음, 에포크 ${epoch}`,
     untold: '이 파티션을 모름',
     nothing: '복제본 없음',
+    nothingOf: (key) => `${key} 기준`,
     dirOffline: '로그 디렉터리 오프라인',
     diskLeads: (epoch) => `에포크 ${epoch}의 리더였음`,
     diskKept: (epoch) => `디스크는 에포크 ${epoch}까지`,

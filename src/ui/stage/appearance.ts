@@ -95,7 +95,8 @@ export function beliefOf(
 ): Belief {
   const { replica, partition, truth } = input;
   const belief = words.stage.belief;
-  if (replica === null) return { kind: 'untold', title: belief.nothing, detail: '', short: belief.nothing, least: belief.least.nothing };
+  if (replica === null)
+    return { kind: 'untold', title: belief.nothing, detail: belief.nothingOf(partition.key), short: belief.nothing, least: belief.least.nothing };
   if (input.look === 'dead') return diskBelief(words, replica);
   if (replica.role === 'failed')
     return { ...diskBelief(words, replica), title: belief.dirOffline, short: belief.short.dirOffline, least: belief.short.dirOffline };
