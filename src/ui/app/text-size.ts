@@ -37,9 +37,9 @@ export function followTextSize(): void {
   window.addEventListener('resize', look);
   // A part that comes later brings its style sheet.
   document.head.addEventListener('load', () => factor === 1 || fitQueries(), { capture: true });
-  // No event tells of another font size, and Chromium's media queries keep silent too.
+  // No event tells of another font size, and Chromium's media queries keep silent too. It may keep an element's `font-size: medium` as it was, but not the root's.
   const letter = document.body.appendChild(document.createElement('div'));
-  letter.style.cssText = 'position: fixed; top: 0; font-size: medium; width: 1em';
+  letter.style.cssText = 'position: fixed; top: 0; width: 1rem';
   new ResizeObserver(() => requestAnimationFrame(look)).observe(letter);
 }
 

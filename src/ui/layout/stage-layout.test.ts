@@ -280,3 +280,9 @@ test('[R1] the number that a lesson puts on ZooKeeper is whole on a low phone', 
   const [mark] = placeLessonMarks(layoutStage(inputOf({ width: 320, height: 282, brokers: 3 })), [{ number: 1, target: { kind: 'zookeeper' } }]);
   expect(Math.min(mark?.x ?? 0, mark?.y ?? 0)).toBeGreaterThanOrEqual(MARK_RADIUS);
 });
+
+test('[R20] the lanes of a low stage make room for a legend that is asked for', () => {
+  const input = inputOf({ width: 960, height: 420, brokers: 3 });
+  const roomBelow = (isLegendAsked: boolean): number => 420 - Math.max(...(layoutStage({ ...input, isLegendAsked }).lanes[0]?.producers ?? []));
+  expect(roomBelow(true) - roomBelow(false)).toBe(28);
+});

@@ -64,7 +64,8 @@ interface Columns extends Omit<Grid, 'rows'> {
 function layoutWide(input: StageInput): StageLayout {
   const { margin, sideWidth, gutter } = input.width >= 1000 ? SIDES.roomy : input.brokers.length <= 3 ? SIDES.close : SIDES.narrow;
   const middle = { x: margin + sideWidth + gutter, width: input.width - 2 * (margin + sideWidth + gutter) };
-  const legendHeight = input.height >= LEAST_FOR_LEGEND ? LEGEND : 0;
+  const hasLegend = input.height >= LEAST_FOR_LEGEND;
+  const legendHeight = hasLegend || input.isLegendAsked === true ? LEGEND : 0;
   const grid = layoutColumns(input.brokers.length, middle);
   const top = STRIP_TOP + STRIP_HEIGHT + TOP_LANES;
   const laneCount = lanesNeeded(input, grid);
@@ -96,7 +97,7 @@ function layoutWide(input: StageInput): StageLayout {
     controlLaneY: top - 15,
     sessionTextY: STRIP_TOP + STRIP_HEIGHT + 17,
     lanes: range(grid.rowCount).map((row) => lanesBelow(rows.at(row) + rows.size, laneCount)),
-    legend: legendHeight === 0 ? null : { x, y: input.height - LEGEND, width: input.width - x - MARGIN - ZOOM_BUTTONS, height: LEGEND },
+    legend: hasLegend ? { x, y: input.height - LEGEND, width: input.width - x - MARGIN - ZOOM_BUTTONS, height: LEGEND } : null,
   };
 }
 

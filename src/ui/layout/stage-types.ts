@@ -14,6 +14,8 @@ export interface StageInput {
   readonly admins: readonly string[];
   readonly partitions: readonly StagePartition[];
   readonly focus: string | null;
+  /** A stage too low for a legend leaves its line free, as the reader has asked for it. */
+  readonly isLegendAsked?: boolean;
 }
 
 export interface StagePartition {

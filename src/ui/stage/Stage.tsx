@@ -1,4 +1,4 @@
-import { memo, useEffect, useMemo, useRef, type FocusEvent, type KeyboardEvent, type MouseEvent } from 'react';
+import { memo, useEffect, useMemo, useRef, useState, type FocusEvent, type KeyboardEvent, type MouseEvent } from 'react';
 import { selectMessage } from '../../playground/show-message.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
@@ -47,9 +47,10 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
   const words = useWords();
   const cast = usePlayground(useMemo(() => castKeeper(), []));
   const focus = usePlayground(focusKey);
-  const { width, height, scale } = useMemo(() => fitStage({ ...frame, focus: null, ...cast }), [frame, cast]);
+  const [isLegendAsked, setIsLegendAsked] = useState(false);
+  const { width, height, scale } = useMemo(() => fitStage({ ...frame, focus: null, isLegendAsked, ...cast }), [frame, isLegendAsked, cast]);
   const size = useMemo(() => ({ width, height }), [width, height]);
-  const input = useMemo(() => ({ ...size, focus, ...cast }), [size, focus, cast]);
+  const input = useMemo(() => ({ ...size, focus, isLegendAsked, ...cast }), [size, focus, isLegendAsked, cast]);
   const layout = useMemo(() => layoutStage(input), [input]);
   const layers = useRef<HTMLDivElement>(null);
   const zoom = useZoom(layers, size);
@@ -110,7 +111,7 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
         {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}
       </div>
       <DrawnTerms drawing={layers} />
-      <ZoomTools layout={layout} zoom={zoom} step={step} />
+      <ZoomTools layout={layout} zoom={zoom} step={step} legend={{ isOn: isLegendAsked, turn: () => setIsLegendAsked(!isLegendAsked) }} />
     </>
   );
 });

@@ -1,8 +1,8 @@
 import type { PointerEvent } from 'react';
-import { use, useRef, useState } from 'react';
+import { use, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useFrame, usePlayground, useWords } from '../app/playground-context.tsx';
-import { usePort } from '../app/ports.ts';
+import { usePort, type Switch } from '../app/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
@@ -17,10 +17,12 @@ interface ZoomToolsProps {
   readonly layout: StageLayout;
   readonly zoom: StageZoom;
   readonly step: (way: 'in' | 'out') => void;
+  /** Of a stage that is too low to show it unasked. */
+  readonly legend: Switch;
 }
 
 /** Buttons for who has neither wheel nor two fingers, and, while not all is in sight, where one is. */
-export function ZoomTools({ layout, zoom, step }: ZoomToolsProps) {
+export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
   const words = useWords();
   usePort('zoom', (way) => (way === 'whole' ? zoom.to(WHOLE) : step(way)));
   const isWhole = zoom.settled.k === 1;
@@ -33,7 +35,7 @@ export function ZoomTools({ layout, zoom, step }: ZoomToolsProps) {
       {inMenu}
       {isWhole ? null : <MiniMap layout={layout} zoom={zoom} />}
       <div className="stage-buttons">
-        {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} /> : null}
+        {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} legend={legend} /> : null}
         <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
           <IconButton icon="minus" size="small" keys="-" label={words.stage.zoom.out} onPress={() => step('out')} isOff={isWhole} />
           <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={() => step('in')} />
@@ -52,20 +54,18 @@ function fieldForm({ card: { density, field } }: StageLayout): ReplicaField['for
 const BESIDE_LEGEND = 130;
 
 /** A low stage has no line for the legend: it is shown to whoever asks. */
-function LegendButton({ layout }: { readonly layout: StageLayout }) {
+function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legend'>) {
   const { label } = useWords().stage.legend;
-  const [isOpen, setIsOpen] = useState(false);
-  const turn = (): void => setIsOpen(!isOpen);
-  usePort('legend', { isOn: isOpen, turn });
+  usePort('legend', legend);
   const width = layout.width - BESIDE_LEGEND;
   return (
     <>
-      {isOpen ? (
+      {legend.isOn ? (
         <svg className="stage-legend" width={width} height={24}>
           <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={fieldForm(layout)} />
         </svg>
       ) : null}
-      <button type="button" className="btn icon small" aria-label={label} title={label} aria-expanded={isOpen} onClick={turn}>
+      <button type="button" className="btn icon small" aria-label={label} title={label} aria-expanded={legend.isOn} onClick={() => legend.turn()}>
         <Icon name="info" size={14} />
       </button>
     </>
