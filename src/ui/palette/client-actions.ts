@@ -8,7 +8,7 @@ import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { about, type Made, type PaletteAction } from './action.ts';
-import { reachControl } from './reach-control.ts';
+import { controlAction, reachControl } from './reach-control.ts';
 
 const PRODUCER_CONFIGS = ['linger.ms', 'batch.size', 'max.in.flight.requests.per.connection', 'compression.type', 'acks', 'enable.idempotence'];
 const CONSUMER_CONFIGS = ['max.poll.records', 'max.poll.interval.ms', 'fetch.min.bytes', 'fetch.max.wait.ms', 'isolation.level'];
@@ -27,17 +27,8 @@ export function clientActions(playground: Playground, words: PanelDictionary): r
 
 /** Makes actions that lead to a client's controls, by their labels. A control that is not always there names another, which brings it. */
 function controlsOf(playground: Playground, host: string): (hint: string, label: string, otherwise?: string) => Made {
-  return (hint, label, otherwise = label) => ({
-    id: `control ${label}`,
-    icon: 'gear',
-    text: `${label}…`,
-    hint,
-    press: () => {
-      playground.askWhy(null);
-      showClient(playground.store, host);
-      reachControl([label, otherwise]);
-    },
-  });
+  return (hint, label, otherwise = label) =>
+    controlAction(playground, { icon: 'gear', label, hint, instead: [otherwise], open: () => showClient(playground.store, host) });
 }
 
 function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly Made[] {

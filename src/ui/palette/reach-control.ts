@@ -1,3 +1,6 @@
+import type { Playground } from '../../playground/playground.ts';
+import type { Made } from './action.ts';
+
 /** A panel may have to be fetched, and then waits for the run's answer. */
 const PATIENCE_MS = 10_000;
 /** What comes later may push the control out of sight. */
@@ -6,6 +9,24 @@ const SETTLING_MS = 1000;
 /** Of a choice the one that is chosen; else the first thing that can be used. */
 const FOCUSED = ['[aria-checked=true], [aria-pressed=true]', 'input, textarea, select, button:enabled'];
 const CONTROL = 'input, select, button, summary';
+
+/** An action that opens a panel with the focus on the control of that label, or on one of `instead` while that is not there. */
+export function controlAction(
+  playground: Playground,
+  {
+    label,
+    instead,
+    open,
+    ...look
+  }: Pick<Made, 'icon'> & { readonly hint: string; readonly label: string; readonly instead: readonly string[]; readonly open: () => void },
+): Made {
+  const press = (): void => {
+    playground.askWhy(null);
+    open();
+    reachControl([label, ...instead]);
+  };
+  return { ...look, id: `control ${label}`, text: `${label}…`, press };
+}
 
 /**
  * Puts the focus on a control as soon as its panel shows it: on the first of `names` that an element has as its `data-control`. It gives up when the reader does

@@ -6,7 +6,7 @@ import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { about, type Made, type PaletteAction } from './action.ts';
-import { reachControl } from './reach-control.ts';
+import { controlAction, reachControl } from './reach-control.ts';
 
 /** What changes how much of the run is seen, and nothing of the run. */
 export function viewActions(playground: Playground, words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
@@ -66,17 +66,7 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
   const controls = (panel: PanelTab, labels: readonly string[], hint = '', instead: readonly string[] = []): readonly PaletteAction[] =>
     about(
       panelText(words, panel),
-      labels.map((label) => ({
-        id: `control ${label}`,
-        icon: 'eye',
-        text: `${label}…`,
-        hint,
-        press: () => {
-          playground.askWhy(null);
-          showPanel(playground.store, panel);
-          reachControl([label, ...instead]);
-        },
-      })),
+      labels.map((label) => controlAction(playground, { icon: 'eye', label, hint, instead, open: () => showPanel(playground.store, panel) })),
     );
   return [
     ...controls('events', [narrator.logSubject, narrator.logMachine, narrator.logPartition, narrator.logSearch], palette.filter),
