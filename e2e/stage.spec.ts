@@ -116,7 +116,7 @@ test('the wheel brings a broker’s tanks out of its bars, the map shows where o
   await expect(tank).toHaveCount(0);
 });
 
-test('bars that were touched up one by one are those of a stage that is painted whole', async ({ page }) => {
+test('bars that a Worker touched up one by one are those of a stage that is painted whole', async ({ page }) => {
   const topics = [{ topic: 'orders', partitionCount: 102, replicationFactor: 3 }];
   const scenario = { ...firstLook, name: 'bars', claims: [], cluster: { ...firstLook.cluster, topics } };
   const encoded = encodeLink({
@@ -137,6 +137,8 @@ test('bars that were touched up one by one are those of a stage that is painted 
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.locator('.playhead')).toHaveText(/^(00:5[3-9]|01:)/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  expect(page.workers().filter((worker) => worker.url().includes('field-worker'))).toHaveLength(1);
+  await expect(page.locator(BARS)).toHaveCount(1);
   expect(await greatestChange(page, 'keep')).toBeGreaterThan(100);
   // The last bars are painted a few frames after the pause.
   do await page.waitForTimeout(700);
@@ -154,17 +156,16 @@ const ROUNDING = 32;
 
 /** By how much any colour of any pixel of the bars differs from those that were kept last. */
 function greatestChange(page: Page, then: 'keep' | 'compare'): Promise<number> {
-  return page.locator(BARS).evaluateAll((all: (HTMLCanvasElement & { kept?: Uint8ClampedArray })[], keeps) => {
+  return page.locator(BARS).evaluate((canvas: HTMLCanvasElement, keeps) => {
+    const keeper: Window & { kept?: Uint8ClampedArray } = window;
+    const ground = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
+    if (ground === null) throw new Error('expected a canvas');
+    ground.fillRect(0, 0, canvas.width, canvas.height);
+    ground.drawImage(canvas, 0, 0);
+    const { data } = ground.getImageData(0, 0, canvas.width, canvas.height);
     let greatest = 0;
-    for (const canvas of all) {
-      const ground = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
-      if (ground === null) throw new Error('expected a canvas');
-      ground.fillRect(0, 0, canvas.width, canvas.height);
-      ground.drawImage(canvas, 0, 0);
-      const { data } = ground.getImageData(0, 0, canvas.width, canvas.height);
-      for (const [i, value] of data.entries()) greatest = Math.max(greatest, Math.abs(value - (canvas.kept?.[i] ?? 0)));
-      if (keeps) canvas.kept = data;
-    }
+    for (const [i, value] of data.entries()) greatest = Math.max(greatest, Math.abs(value - (keeper.kept?.[i] ?? 0)));
+    if (keeps) keeper.kept = data;
     return greatest;
   }, then === 'keep');
 }

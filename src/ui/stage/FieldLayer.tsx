@@ -1,22 +1,24 @@
 import { sum } from 'd3-array';
 import { useEffect, useMemo, useRef } from 'react';
+import { playsOn } from '../../playground/store/selectors.ts';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import { useFrame, usePage, usePlayground } from '../app/playground-context.tsx';
-import { overlaps, type Rect } from '../layout/geometry.ts';
+import { overlaps } from '../layout/geometry.ts';
 import { fieldPlaces, type ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { shownPartitions } from './cast.ts';
-import { changedMarks, fieldMarks, markOf, marksAround, marksSince, type FieldMark } from './field-marks.ts';
-import { FIELD_TOKENS, onStage, paintField, paintRing, RING_PIXELS, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
-import { LayerCanvas, pixelRatio, readTokens } from './layer-canvas.ts';
-import type { Pen } from './packet-painter.ts';
+import { FieldCanvas } from './field-canvas.ts';
+import { changedMarks, fieldMarks, markOf, marksSince } from './field-marks.ts';
+import { FIELD_TOKENS, onStage, type FieldColors } from './field-painter.ts';
+import { paintCard, type CardChange, type CardPicture, type FieldPicture } from './field-painting.ts';
+import { pixelRatio, readTokens } from './layer-canvas.ts';
 import { MOST_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
 import type { StageZoom } from './use-zoom.ts';
 
-/** Of thousands of replicas that changed at once, one frame paints about so many; the cards that are left come first in the next. */
-const MARKS_A_FRAME = 16;
+/** Of thousands of replicas that changed at once, one frame works out about so many; the cards that are left come first in the next. */
+const MARKS_A_FRAME = 24;
 
 interface Painted {
   readonly scene: Scene;
@@ -24,7 +26,13 @@ interface Painted {
   readonly ratio: number;
   readonly isSvg: boolean;
   /** What stands on the canvas for each card, those that have waited longest first. */
-  readonly pictures: Map<PlacedCard, CardPicture>;
+  readonly pictures: Map<PlacedCard, SeenCard>;
+}
+
+/** A card as it is in a view. */
+interface SeenCard {
+  readonly view: View;
+  readonly picture: CardPicture;
 }
 
 type PlacedCard = StageLayout['cards'][number];
@@ -56,7 +64,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   const { playground, frames, packets: drawn } = usePage();
   const theme = usePlayground((state) => state.preferences.theme);
   const layer = useRef<HTMLDivElement>(null);
-  const surfaces = useRef<{ readonly svg: SpritePool; readonly canvas: LayerCanvas } | null>(null);
+  const surfaces = useRef<{ readonly svg: SpritePool; readonly canvas: FieldCanvas } | null>(null);
   const colors = useRef<FieldColors | null>(null);
   const painted = useRef<Painted | null>(null);
   const seen = useRef<{ readonly view: View | null; readonly wasBusy: boolean }>({ view: null, wasBusy: false });
@@ -68,9 +76,14 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   useFrame(() => {
     const target = layer.current;
     if (target === null) return;
-    const { svg, canvas } = (surfaces.current ??= { svg: new SpritePool(target), canvas: new LayerCanvas(target) });
+    const paintAgain = (): void => {
+      painted.current = null;
+      frames.wake();
+    };
+    const { svg, canvas } = (surfaces.current ??= { svg: new SpritePool(target), canvas: new FieldCanvas(target, paintAgain) });
     colors.current ??= readTokens(target, FIELD_TOKENS);
-    const { view } = playground.store.getState();
+    const state = playground.store.getState();
+    const { view } = state;
     const before = painted.current;
     const isSamePlace =
       before !== null &&
@@ -83,24 +96,27 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
       // A frame that brings a new view has all else to render and draw, so it is left out, though not twice in a row.
       const isBusy = seen.current.view !== view && !seen.current.wasBusy;
       seen.current = { view, wasBusy: isBusy };
+      if (playsOn(state) && zoom.live.current === zoom.settled) canvas.lend(layout, () => fieldPicture(before));
       if (isBusy || !catchUp(canvas, { ...before.scene, view }, before.pictures)) frames.wake();
       return;
     }
     const scene = { view, shown, zoom: zoom.live.current, colors: colors.current };
     const pictures = picturesOf(scene);
-    const isSvg = sum(pictures.values(), ({ marks }) => marks.length) <= MOST_SVG_MARKS;
+    const isSvg = sum(pictures.values(), ({ picture }) => picture.marks.length) <= MOST_SVG_MARKS;
     painted.current = { scene, pictures, isSvg, ratio: pixelRatio() };
-    svg.show(isSvg ? Array.from(pictures, ([placed, picture]) => spriteOf(placed, picture, scene)) : []);
+    svg.show(isSvg ? Array.from(pictures.values(), ({ picture }) => spriteOf(picture, scene.colors)) : []);
     if (isSvg) canvas.remove();
-    else canvas.paint(layout, (pen) => pictures.forEach((picture) => paintCard(pen, picture, scene)));
+    else canvas.paint(layout, fieldPicture(painted.current));
     drawn.paintFields = (pen, element) => {
       const now = { view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) };
-      for (const picture of picturesOf(now).values()) paintCard(pen, picture, now);
+      for (const { picture } of picturesOf(now).values()) paintCard(pen, picture, now.colors);
     };
   });
   useEffect(
     () => () => {
       drawn.paintFields = () => undefined;
+      surfaces.current?.canvas.remove();
+      painted.current = null;
     },
     [drawn],
   );
@@ -109,112 +125,57 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
 }
 
 /** Of the cards that are in sight. */
-function picturesOf(scene: Scene): Map<PlacedCard, CardPicture> {
+function picturesOf(scene: Scene): Painted['pictures'] {
   const { layout } = scene.shown;
   const sight = sightOf(scene.zoom, layout);
-  const pictures = new Map<PlacedCard, CardPicture>();
-  for (const placed of layout.cards) {
-    const picture = overlaps(placed, sight) ? pictureOf(placed, scene) : null;
-    if (picture !== null) pictures.set(placed, picture);
-  }
-  return pictures;
+  return new Map(layout.cards.filter((placed) => overlaps(placed, sight)).map((placed) => [placed, cardIn(scene, placed)]));
+}
+
+function fieldPicture({ scene, pictures, ratio }: Painted): FieldPicture {
+  return { cards: Array.from(pictures.values(), ({ picture }) => picture), colors: scene.colors, ratio };
 }
 
 function hasChanged(before: View, view: View): boolean {
   return before.brokers !== view.brokers || before.partitions !== view.partitions;
 }
 
-function spriteOf(placed: PlacedCard, picture: CardPicture, scene: Scene): Sprite {
-  return { id: placed.brokerId, box: inSight(placed, scene.zoom), look: null, paint: (pen) => paintCard(pen, picture, scene) };
+function spriteOf(picture: CardPicture, colors: FieldColors): Sprite {
+  return { id: picture.brokerId, box: picture.box, look: null, paint: (pen) => paintCard(pen, picture, colors) };
 }
 
-function inSight(placed: PlacedCard, { x, y, k }: Zoom): Rect {
-  return onStage(placed, { x, y, scale: k });
-}
-
-/** Paints what has changed, as far as one frame goes. True when nothing is left. */
-function catchUp(canvas: LayerCanvas, scene: Scene, pictures: Painted['pictures']): boolean {
+/** Tells the canvas what has changed, as far as one frame goes. True when nothing is left. */
+function catchUp(canvas: FieldCanvas, scene: Scene, pictures: Painted['pictures']): boolean {
   const due = Array.from(pictures).filter(([, { view }]) => hasChanged(view, scene.view));
-  let paintedCount = 0;
+  const changes: CardChange[] = [];
+  let markCount = 0;
   for (const [placed, before] of due) {
-    if (paintedCount >= MARKS_A_FRAME) return false;
-    const picture = pictureOf(placed, scene, before);
+    if (markCount >= MARKS_A_FRAME) break;
+    const now = cardIn(scene, placed, before);
     pictures.delete(placed);
-    if (picture === null) continue;
-    pictures.set(placed, picture);
-    paintedCount += repaint(canvas, { placed, before, picture }, scene);
+    pictures.set(placed, now);
+    const marks = changedMarks(before.picture.marks, now.picture.marks);
+    changes.push(marks === null ? { card: now.picture } : { brokerId: placed.brokerId, marks });
+    markCount += (marks ?? now.picture.marks).length;
   }
-  return true;
-}
-
-/** Where more of a card's marks changed, to paint it whole costs less. */
-const MOST_TOUCHED_UP = 1 / 4;
-
-interface CardChange {
-  readonly placed: PlacedCard;
-  readonly before: CardPicture;
-  readonly picture: CardPicture;
-}
-
-/** Paints what changed of a card since it was last painted, and answers with how many marks that is. */
-function repaint(canvas: LayerCanvas, { placed, before, picture }: CardChange, scene: Scene): number {
-  const { marks, frame } = picture;
-  const changed = changedMarks(before.marks, marks);
-  if (changed === null || changed.length > marks.length * MOST_TOUCHED_UP) {
-    canvas.touchUp([inSight(placed, scene.zoom)], (pen) => paintCard(pen, picture, scene));
-    return marks.length;
-  }
-  const parts = changed.map((mark) => onStage(withCap(mark), frame));
-  canvas.touchUp(parts, (pen, at) => paintCard(pen, around(picture, changed[at]), scene));
-  return changed.length;
-}
-
-/** As much of a card as shows where a mark is: whole pixels are painted, and its neighbours may reach into those. */
-function around(picture: CardPicture, mark: FieldMark | undefined): CardPicture {
-  if (mark === undefined) return picture;
-  const reach = grownBy(withCap(mark), NEIGHBOURS_PIXELS / picture.frame.scale);
-  const marks = marksAround(picture.marks, mark, (other) => Math.abs(other.x - mark.x) < 2 * reach.width && overlaps(withCap(other), reach));
-  const { chosen, field } = picture;
-  const isRinged = chosen !== undefined && overlaps(grownBy(ringAround(chosen, field.form === 'cells'), RING_PIXELS / picture.frame.scale), reach);
-  return { ...picture, marks, chosen: isRinged ? chosen : undefined };
-}
-
-const NEIGHBOURS_PIXELS = 1;
-
-function grownBy({ x, y, width, height }: Rect, by: number): Rect {
-  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by };
+  canvas.change(changes.filter((change) => 'card' in change || change.marks.length > 0));
+  return changes.length === due.length;
 }
 
 const placesOf = remember(({ brokerId }: PlacedCard, field: ReplicaField, partitions: readonly PartitionView[], focus: string | null) =>
   fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
 );
 
-/** What is painted of a card. */
-interface CardPicture {
-  readonly field: ReplicaField;
-  readonly view: View;
-  readonly marks: readonly FieldMark[];
-  readonly chosen: FieldMark | undefined;
-  readonly frame: CardFrame;
-}
-
-function pictureOf(placed: PlacedCard, { view, shown, zoom }: Scene, before: CardPicture | null = null): CardPicture | null {
+/** Without marks where it has tanks, or its broker is not in the view. */
+function cardIn({ view, shown, zoom }: Scene, placed: PlacedCard, before: SeenCard | null = null): SeenCard {
   const { focus, card, k } = shown;
   const { field } = card.card;
   const broker = view.brokers.find((row) => row.host === placed.host);
-  if (field === null || broker === undefined) return null;
-  const marks = (before === null ? null : marksSince(before, broker, view)) ?? fieldMarks(broker, placesOf(placed, field, view.partitions, focus), view);
-  const frame = { x: placed.x * zoom.k + zoom.x, y: placed.y * zoom.k + zoom.y, scale: (card.scale * zoom.k) / k };
-  return { field, view, marks, chosen: markOf(marks, focus), frame };
-}
-
-function paintCard(pen: Pen, picture: CardPicture, { colors }: Scene): void {
-  const { field, marks, chosen, frame } = picture;
-  paintField(pen, field, { marks, frame, colors });
-  if (chosen !== undefined) paintRing(pen, onStage(ringAround(chosen, field.form === 'cells'), frame), colors);
-}
-
-function ringAround({ x, y, width, height }: Rect, isCell: boolean): Rect {
-  const above = isCell ? 2 : 7;
-  return { x: x - 2, y: y - above, width: width + 4, height: height + above + 2 };
+  const marks =
+    field === null || broker === undefined
+      ? []
+      : ((before === null ? null : marksSince({ marks: before.picture.marks, view: before.view }, broker, view)) ??
+        fieldMarks(broker, placesOf(placed, field, view.partitions, focus), view));
+  const box = onStage(placed, { x: zoom.x, y: zoom.y, scale: zoom.k });
+  const frame = { x: box.x, y: box.y, scale: (card.scale * zoom.k) / k };
+  return { view, picture: { brokerId: placed.brokerId, form: field?.form ?? 'bars', marks, chosen: markOf(marks, focus), frame, box } };
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../../playground/session/fixture-view.ts';
 import { layoutField, placeAt, fieldPlaces } from '../layout/replica-field.ts';
 import { copyTable } from './copy-table.ts';
-import { countReplicas, fieldMarks, markOf, marksAround, marksSince } from './field-marks.ts';
+import { countReplicas, fieldMarks, markOf, marksSince } from './field-marks.ts';
 
 const VIEW = fixtureView('cluster:brokers=8,replicas=60,topics=3', 0);
 const FIELD = layoutField({ x: 9, y: 50, width: 160, height: 200 }, [
@@ -50,7 +50,7 @@ describe('a broker among many', () => {
     expect(marks).toEqual(fieldMarks(first, fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions }), view));
     // The index that finds a mark is handed on, and finds the new one.
     const now = marks ?? [];
-    for (const mark of now) expect([markOf(now, mark.key), marksAround(now, mark, ({ x, y }) => x === mark.x && y === mark.y)]).toEqual([mark, [mark]]);
+    for (const mark of now) expect(markOf(now, mark.key)).toBe(mark);
     expect(marksSince(before, first, withSecond(second.replicas.slice(1)))).toBeNull();
     expect(marksSince(before, first, withSecond(second.replicas.toReversed()))).toBeNull();
     expect(marksSince(before, { ...first, process: 'killed' }, VIEW)).toBeNull();

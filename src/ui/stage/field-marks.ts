@@ -45,7 +45,7 @@ export function marksSince(
   const markAt = marker(broker, view);
   const [marks, index] = [before.marks.slice(), indexOf(before.marks)];
   for (const key of changed) {
-    const at = index.places.get(key);
+    const at = index.get(key);
     const mark = at === undefined ? undefined : marks[at];
     if (at !== undefined && mark !== undefined) marks[at] = markAt(mark) ?? mark;
   }
@@ -54,32 +54,18 @@ export function marksSince(
 }
 
 /** Where in their list the marks of a card are, so that a frame need not look at all of them. It holds for as long as none comes, goes or moves. */
-interface MarkIndex {
-  readonly places: ReadonlyMap<string, number>;
-  /** Of those that were asked for. */
-  readonly neighbours: Map<string, readonly number[]>;
-}
+const indexes = new WeakMap<readonly FieldMark[], ReadonlyMap<string, number>>();
 
-const indexes = new WeakMap<readonly FieldMark[], MarkIndex>();
-
-function indexOf(marks: readonly FieldMark[]): MarkIndex {
-  const index = indexes.get(marks) ?? { places: new Map(marks.map(({ key }, at) => [key, at])), neighbours: new Map() };
+function indexOf(marks: readonly FieldMark[]): ReadonlyMap<string, number> {
+  const index = indexes.get(marks) ?? new Map(marks.map(({ key }, at) => [key, at]));
   indexes.set(marks, index);
   return index;
 }
 
 /** The mark of a partition; undefined where the card has none. */
 export function markOf(marks: readonly FieldMark[], key: string | null): FieldMark | undefined {
-  const at = key === null ? undefined : indexOf(marks).places.get(key);
+  const at = key === null ? undefined : indexOf(marks).get(key);
   return at === undefined ? undefined : marks[at];
-}
-
-/** A mark and those that touch it. `touches` must answer the same for the same places. */
-export function marksAround(marks: readonly FieldMark[], { key }: FieldMark, touches: (other: Rect) => boolean): FieldMark[] {
-  const index = indexOf(marks);
-  const places = index.neighbours.get(key) ?? marks.filter(touches).map((other) => index.places.get(other.key) ?? -1);
-  index.neighbours.set(key, places);
-  return places.flatMap((at) => marks[at] ?? []);
 }
 
 /** Those of which any replica is otherwise; null when replicas came, went or moved. */

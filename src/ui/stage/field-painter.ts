@@ -37,7 +37,7 @@ export function onStage(rect: Rect, { x, y, scale }: CardFrame): Rect {
 /** Paints the replicas of one broker. */
 export function paintField(
   pen: Pen,
-  field: ReplicaField,
+  field: Pick<ReplicaField, 'form'>,
   input: { readonly marks: readonly FieldMark[]; readonly frame: CardFrame; readonly colors: FieldColors },
 ): void {
   const layers: Layers = { ground: [], water: [], dry: [], surface: [], dead: [], deadGaps: [], out: [], leader: [], stale: [], accent: [] };
