@@ -290,6 +290,12 @@ test('a link to a byte of a file shows it lit, and a low window has room for fiv
   expect((foot?.y ?? 0) - (bytes?.y ?? 0)).toBeGreaterThanOrEqual(5 * 20);
 });
 
+test('on a low laptop a link to a byte shows it beside the stage', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 600 });
+  await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
+  for (const part of ['svg.stage', '.side .meaning-row.lit']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
+});
+
 test('a low window has the narrator beside the files', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto('/?paused#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log');

@@ -5,13 +5,15 @@ import { changeLook, createPlaygroundStore, type PlaygroundStore } from './playg
 const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().look);
 
 describe('panels', () => {
-  test('[R4] in a low window Files and the flow have the place of the stage, unless the reader put them below it', () => {
+  test('[R4] in a low window the flow is the view in the middle and Files stand beside the stage, unless the reader put them below it', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'flow');
     changeLook(store, { isLow: true });
     expect(open(store)).toMatchObject({ lower: 'flow', isFull: true });
     showFiles(store, 'b1');
-    expect(open(store)).toMatchObject({ lower: 'files', isFull: true });
+    expect(open(store)).toEqual({ beside: 'files', lower: 'flow', isFull: true });
+    showView(store, 'stage');
+    expect(open(store)).toEqual({ beside: 'files', lower: null, isFull: false });
     dockPanel(store, 'files', 'below');
     expect(open(store)).toMatchObject({ lower: 'files', isFull: false });
   });

@@ -11,11 +11,12 @@ import {
   type ShownClient,
 } from './playground-store.ts';
 
-/** Panels that need the width of the stage. */
-const WIDE: ReadonlySet<PanelName> = new Set(['flow', 'files']);
+/** Panels that need the width of the stage, and where they stand when there is no room below it. The flow leaves the side to the message that is opened in it. */
+const WHEN_LOW: Readonly<Partial<Record<PanelName, Dock>>> = { flow: 'full', files: 'right' };
 
-export function dockOf({ docking, isLow = false }: Pick<Look, 'docking'> & Partial<Pick<Look, 'isLow'>>, panel: PanelName): Dock {
-  return docking.places[panel] ?? (WIDE.has(panel) ? (isLow ? 'full' : 'below') : 'right');
+export function dockOf({ docking, isLow }: Pick<Look, 'docking' | 'isLow'>, panel: PanelName): Dock {
+  const whenLow = WHEN_LOW[panel];
+  return docking.places[panel] ?? (whenLow === undefined ? 'right' : isLow ? whenLow : 'below');
 }
 
 /** What stands beside the stage, and what stands below it or in its place. */

@@ -52,6 +52,10 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
     setFollowed(linked);
     reading.pickByte(linked);
   }
+  // In one column the tree stands above the file, and would hide that byte.
+  useEffect(() => {
+    if (isPhone && followed !== null) reader.current?.querySelector('.file-sheets')?.scrollIntoView({ block: 'nearest' });
+  }, [isPhone, followed]);
   const [side, setSide] = useState<'bytes' | 'meaning'>('meaning');
   const totalBytes = dropped?.bytes.length ?? status?.dataEnd ?? 0;
   return (

@@ -22,18 +22,19 @@ export function PanelStrip({ id, isCovered }: { readonly id: string; readonly is
   const row = useRef<HTMLDivElement>(null);
   const size = useSize(row);
   const docking = usePlayground((state) => state.look.docking);
+  const isLow = usePlayground((state) => state.look.isLow);
   const open = usePlayground((state) => openPanels(state.look).beside);
   const lower = usePlayground((state) => openPanels(state.look).lower);
   const openPanel = useOpenPanel();
   const all = useMemo(() => {
-    const isTab = (name: PanelName): boolean => dockOf({ docking }, name) === 'right';
+    const isTab = (name: PanelName): boolean => dockOf({ docking, isLow }, name) === 'right';
     return [...PANEL_ORDER.filter(isTab), ...PANEL_ORDER.filter((name) => !isTab(name))];
-  }, [docking]);
+  }, [docking, isLow]);
   const widths = useMemo(() => all.map((name) => measure(panelText(words, name), TAB) + TAB_PADDING), [all, words]);
   const more = measure(words.panels.more, TAB) + TAB_PADDING + CHEVRON;
   const width = size === null || size.width === 0 ? Infinity : size.width;
   const shown = fittingTabs(widths, { width, more, open: all.indexOf(open) }).flatMap((i) => all[i] ?? []);
-  const tabs = shown.filter((name) => dockOf({ docking }, name) === 'right');
+  const tabs = shown.filter((name) => dockOf({ docking, isLow }, name) === 'right');
   const hidden = all.filter((name) => !shown.includes(name));
   const onKeyDown = (event: KeyboardEvent): void => {
     const at = tabs.findIndex((name) => document.getElementById(`${id}-${name}`) === document.activeElement);

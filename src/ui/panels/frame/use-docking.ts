@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react';
-import { showFiles, showPanel } from '../../../playground/store/panels.ts';
+import { openPanels, showFiles, showPanel } from '../../../playground/store/panels.ts';
 import { changeLook, type PanelName, type PlaygroundState } from '../../../playground/store/playground-store.ts';
 import { focusPartition } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
@@ -30,7 +30,8 @@ export function useIsPanelOpen(): boolean {
   const hasLeft = usePlayground((state) => state.look.hasLeft);
   const { alone, withLeft } = usePlayground((state) => (state.preferences.projector === true ? ROOMY_ENLARGED : ROOMY));
   const isRoomy = useMedia(`(min-width: ${hasLeft ? withLeft : alone}px)`);
-  return usePlayground((state) => state.look.panelOpen) ?? isRoomy;
+  const hasFiles = usePlayground((state) => openPanels(state.look).beside === 'files');
+  return usePlayground((state) => state.look.panelOpen) ?? (isRoomy || hasFiles);
 }
 
 /** The least height of a window in which the stage and a panel below it can both be read. */
