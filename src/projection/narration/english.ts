@@ -167,7 +167,7 @@ export const english: Templates = {
   IsrExpanded: (event) =>
     say`Broker ${event.brokerId}, the leader, has it confirmed that broker ${idList(event.added, '?')} joined the ISR of ${partitionName(event)}: ${span('isr', idList(event.isr, 'empty'))}.`,
   RequestRefused: (event) =>
-    say`Broker ${event.brokerId} refuses ${event.api} of ${event.from} for ${event.topic === '' ? 'a topic it has not heard of yet' : partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en')}.`,
+    say`Broker ${event.brokerId} refuses ${event.api} of ${event.from} for ${event.topic === '' ? 'a topic it has not heard of yet' : partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en', event.api)}.`,
   ControlRequestRefused: (event) =>
     event.error === 'STALE_CONTROLLER_EPOCH'
       ? say`Broker ${event.brokerId} refuses ${event.api} of broker ${event.controllerId}: ${span('out', event.error)}. Its epoch ${event.controllerEpoch} is over, ${event.latestControllerEpoch} has begun.`

@@ -169,7 +169,7 @@ export const korean: Templates = {
   IsrExpanded: (event) =>
     malhae`리더인 브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에 ${brokers(event.added)}(이)가 들어온 것을 확인했습니다: ${span('isr', idList(event.isr, '없음'))}.`,
   RequestRefused: (event) =>
-    malhae`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거절했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,
+    malhae`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거절했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko', event.api)}.`,
   ControlRequestRefused: (event) =>
     event.error === 'STALE_CONTROLLER_EPOCH'
       ? malhae`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거절합니다: ${span('out', event.error)}(에포크 ${event.controllerEpoch}, 현재 ${event.latestControllerEpoch}).`

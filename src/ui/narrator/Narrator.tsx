@@ -1,5 +1,4 @@
 import { Fragment, useLayoutEffect, useMemo } from 'react';
-import { narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import { showPanel } from '../../playground/store/panels.ts';
@@ -12,6 +11,7 @@ import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../glossary/terms.ts';
 import { GreetingButtons, useGreeting, type Greeting } from './Greeting.tsx';
+import { sentenceOf } from './reading.ts';
 import { StandingNow } from './StandingNow.tsx';
 import { useReading } from './use-reading.ts';
 
@@ -90,8 +90,9 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
   const { playground } = usePage();
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
-  const { told, alike, passedOver } = useReading();
-  const sentence = told === null ? null : narrate(language, told);
+  const reading = useReading();
+  const { told, alike, passedOver } = reading;
+  const sentence = told === null ? null : sentenceOf(language, reading);
   const focus = usePlayground(focusKey);
   const question: WhyQuestion | null = told !== null ? { kind: 'event', id: told.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
   const more = alike === 0 ? '' : ` ${words.narrator.alike(alike)}`;
@@ -108,7 +109,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
       )}
       <p className="narrator-line" role="status" aria-live="polite" aria-label={words.narrator.label} title={greets ?? whole}>
         {/* Another event is another text, not the same words a little further on. */}
-        <Fragment key={`${told?.id} ${alike}`}>
+        <Fragment key={`${told?.id} ${whole}`}>
           {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
           {greeting === null ? more : null}
         </Fragment>

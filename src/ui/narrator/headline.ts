@@ -1,15 +1,19 @@
+import { partitionOf } from '../../projection/narration/event-subject.ts';
 import { importanceOf } from '../../projection/narration/narrate.ts';
+import { isrChange } from '../../projection/narration/words.ts';
 import type { EventView } from '../../projection/view.ts';
 
 /** How far back the narrator looks for something about the partition in focus, in virtual time. */
-export const SAME_MOMENT_US = 60_000;
+const SAME_MOMENT_US = 60_000;
+/** A broker joins or leaves its ISRs one after the other, as each leader asks by itself. */
+const SAME_CHANGE_US = 4_000_000;
 const SEARCHED_EVENTS = 60;
 /** A server that leaves the quorum closes its connections at once. Who loses his later has a reason of his own: the other servers may well be at work. */
 const AFTERMATH_US = 2_000_000;
 
 /**
- * The event that the narrator tells: the latest headline; of several of one kind in one moment, the one about the partition in
- * focus.
+ * The event that the narrator tells: the latest headline; of several about partitions in one moment, or of one change to several ISRs,
+ * the one about the partition in focus.
  */
 export function headlineOf(events: readonly EventView[], focus: string | null): EventView | null {
   let latest: EventView | null = null;
@@ -17,12 +21,20 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
   for (let i = events.length - 1; i >= 0; i--) {
     const told = events[i];
     if (told === undefined) break;
-    if (latest !== null && (i < oldest || latest.atUs - told.atUs > SAME_MOMENT_US)) break;
+    if (latest !== null && (i < oldest || latest.atUs - told.atUs > SAME_CHANGE_US)) break;
     if (importanceOf(told.event) !== 'headline' || isAftermath(events, i)) continue;
     if (latest === null) latest = returnAfter(events, i) ?? told;
-    if (told.event.type === latest.event.type && isAbout(told, focus)) return told;
+    if (partitionOf(latest) === null || (latest.atUs - told.atUs > SAME_MOMENT_US && !isAlike(told, latest))) break;
+    if (focus !== null && partitionOf(told) === focus) return told;
   }
   return latest;
+}
+
+/** Two events that one sentence stands for: of one kind in one moment, or the same brokers coming into or going out of ISRs. */
+export function isAlike(a: EventView, b: EventView): boolean {
+  const apartUs = Math.abs(a.atUs - b.atUs);
+  if (a.event.type !== 'IsrChanged' || b.event.type !== 'IsrChanged') return a.event.type === b.event.type && apartUs <= SAME_MOMENT_US;
+  return apartUs <= SAME_CHANGE_US && JSON.stringify(isrChange(a.event)) === JSON.stringify(isrChange(b.event));
 }
 
 /** Brokers lose their connection when their ZooKeeper server leaves the quorum: the one thing to tell is the quorum. */
@@ -43,8 +55,4 @@ function returnAfter(events: readonly EventView[], index: number): EventView | u
   const told = events[index];
   if (told?.event.type !== 'ZooKeeperSessionLost') return undefined;
   return events.slice(index).find(({ host, event }) => host === told.host && event.type === 'ZooKeeperSessionBack');
-}
-
-function isAbout(told: EventView, focus: string | null): boolean {
-  return focus !== null && 'topic' in told.event && 'partition' in told.event && `${told.event.topic}-${told.event.partition}` === focus;
 }

@@ -1,11 +1,13 @@
 import type { PlaygroundState } from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
-import type { EventView, ToldEvent } from '../../projection/view.ts';
+import type { EventView, ToldEvent, View } from '../../projection/view.ts';
 import { headlineOf } from './headline.ts';
 
 /** What the narrator chooses from. */
 export interface Heard {
   readonly events: readonly EventView[];
+  /** As it is now. */
+  readonly cluster: Pick<View, 'partitions' | 'brokers' | 'producers' | 'truth'>;
   readonly focus: string | null;
   /** As the store has it. */
   readonly lastBeforeDeed: number | null;
@@ -30,7 +32,7 @@ const SMALL_NEWS: ReadonlySet<ToldEvent['type']> = new Set([
 
 export function heardIn(state: PlaygroundState): Heard {
   const { view, look, lastBeforeDeed } = state;
-  return { events: view.events, focus: focusKey(state), lastBeforeDeed, oldestUs: look.lesson === null ? 0 : view.nowUs - FRESH_IN_LESSON_US };
+  return { events: view.events, cluster: view, focus: focusKey(state), lastBeforeDeed, oldestUs: look.lesson === null ? 0 : view.nowUs - FRESH_IN_LESSON_US };
 }
 
 /** The latest headline while it is news; the answer to a command of the reader's that made none; else something smaller that is fresh, or nothing. */

@@ -5,7 +5,8 @@ import type { EventView } from '../../projection/view.ts';
 import { NOTHING_READ, readingMs, readOn, type Reading } from './reading.ts';
 
 const FRAME_MS = 50;
-const UNTOUCHED = { lastBeforeDeed: null, oldestUs: 0 } as const;
+const cluster = askedRun(killTheLeader).view();
+const UNTOUCHED = { cluster, lastBeforeDeed: null, oldestUs: 0 } as const;
 
 test('[R26] a run at four times its speed: each sentence stays until one has read it, and what came meanwhile is counted', () => {
   const run = askedRun(killTheLeader);
@@ -22,7 +23,7 @@ test('[R26] a run at four times its speed: each sentence stays until one has rea
   expect(read.length).toBeGreaterThan(3);
   for (const [i, { reading: one, fromMs }] of read.entries()) {
     const until = read[i + 1]?.fromMs ?? Infinity;
-    expect(until - fromMs).toBeGreaterThanOrEqual(readingMs('en', one.told as EventView));
+    expect(until - fromMs).toBeGreaterThanOrEqual(readingMs('en', one));
   }
   expect(read.some((one) => one.reading.passedOver > 0)).toBe(true);
 });

@@ -1,29 +1,46 @@
+import { partitionOf } from '../../projection/narration/event-subject.ts';
+import { likewise, narrateLoss, type LostLeader } from '../../projection/narration/for-focus.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
-import { plainText, type Language } from '../../projection/narration/sentence.ts';
+import { plainText, type Language, type Sentence } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
-import { SAME_MOMENT_US } from './headline.ts';
+import { isPassing, lossBy, nextTurn } from './failover.ts';
+import { isAlike } from './headline.ts';
 import { isAnswer, newsOf, type Heard } from './news.ts';
 
-/** The sentence that is being read. */
-export interface Reading {
+/** An event, with what is told in one breath with it. */
+interface Telling {
   readonly told: EventView | null;
   /** Events of its kind in its moment, itself not counted. */
   readonly alike: number;
+  /** Other partitions whose ISR changed in the same way; they are named, and not counted. */
+  readonly others: readonly string[];
+  readonly lost: LostLeader | null;
+}
+
+/** The sentence that is being read. */
+export interface Reading extends Telling {
   /** Other headlines that came and went while the sentence before was read. */
   readonly passedOver: number;
+  /** The last event that was told or counted. */
+  readonly throughId: number;
   /** When one has read it, on the reader's clock. */
   readonly untilMs: number;
 }
 
-export const NOTHING_READ: Reading = { told: null, alike: 0, passedOver: 0, untilMs: 0 };
+export const NOTHING_READ: Reading = { told: null, alike: 0, others: [], lost: null, passedOver: 0, throughId: -1, untilMs: 0 };
 
 const MS_PER_LETTER = 50;
 /** A syllable of Korean says as much as two letters. */
 const SYLLABLES = /[가-힣]/g;
 const LEAST_MS = 1500;
 
-export function readingMs(language: Language, told: EventView): number {
-  const text = plainText(narrate(language, told));
+export function sentenceOf(language: Language, { told, lost, others }: Telling): Sentence {
+  if (told === null) return [];
+  return lost === null ? [...narrate(language, told), ...likewise(language, others)] : narrateLoss(language, told, lost);
+}
+
+export function readingMs(language: Language, telling: Telling): number {
+  const text = plainText(sentenceOf(language, telling));
   return Math.max(LEAST_MS, (text.length + (text.match(SYLLABLES)?.length ?? 0)) * MS_PER_LETTER);
 }
 
@@ -35,57 +52,45 @@ interface ReadingNow extends Heard {
 }
 
 /**
- * What to read now: the sentence stays until one can have read it, and then the latest news follows; what came between is counted. Whoever gives a command
- * has stopped reading: what comes of it is told at once.
+ * What to read now: the sentence stays until one can have read it, and then follows the next turn of the partition in focus, or else the latest news; what came
+ * between is counted. Whoever gives a command has stopped reading: what comes of it is told at once.
  */
 export function readOn(before: Reading, now: ReadingNow): Reading {
   const { events, lastBeforeDeed, language, nowMs, isPlaying } = now;
   const latest = newsOf(now);
-  if (isSame(latest, before.told)) return before;
+  const isReading = isPlaying && nowMs < before.untilMs;
+  if (isSame(latest, before.told)) return latest === null || isReading ? before : retold(before, tellingOf(latest, now), now);
+  if (isPlaying && latest !== null && isPassing(latest, now)) return readOn(before, { ...now, events: events.filter(({ id }) => id < latest.id) });
   const read = events.findLast((told) => isSame(told, before.told));
   const goesOn = read !== undefined && (latest === null || latest.id > read.id);
   // The next command does not bring back the headline from before the last one's answer.
   if (read !== undefined && !goesOn && isAnswer(read)) return before;
   const isOfDeed = goesOn && latest !== null && lastBeforeDeed !== null && read.id <= lastBeforeDeed && latest.id > lastBeforeDeed;
-  if (goesOn && isPlaying && nowMs < before.untilMs && !isOfDeed) return before;
+  if (goesOn && isReading && !isOfDeed) return before;
   if (latest === null) return NOTHING_READ;
-  const alike =
-    countBack(
-      events,
-      (told) => told.atUs >= latest.atUs - SAME_MOMENT_US,
-      (told) => told.event.type === latest.event.type,
-    ) - 1;
-  const fromId = before.told?.id ?? 0;
-  const between =
-    goesOn && isPlaying
-      ? countBack(
-          events,
-          (told) => told.id > fromId,
-          (told) => importanceOf(told.event) === 'headline' && !isAlike(told, before.told),
-        ) -
-        1 -
-        alike
-      : 0;
-  return { told: latest, alike, passedOver: Math.max(0, between), untilMs: nowMs + readingMs(language, latest) };
+  const unread = goesOn && isPlaying ? events.filter(({ id, event }) => id > read.id && importanceOf(event) === 'headline') : [];
+  const waiting = isOfDeed ? [] : unread.filter(({ id, atUs }) => id <= latest.id && atUs >= now.oldestUs);
+  const next = nextTurn(waiting, now) ?? latest;
+  const throughId = next === latest ? (events.at(-1)?.id ?? -1) : next.id;
+  const passed = unread.filter((told) => told.id > before.throughId && told.id <= throughId && !isAlike(told, next) && !isAlike(told, read ?? next));
+  const telling = tellingOf(next, now);
+  return { ...telling, passedOver: passed.length, throughId, untilMs: nowMs + readingMs(language, telling) };
 }
 
-/** Such were counted with that sentence, and so not passed over. */
-function isAlike(told: EventView, read: EventView | null): boolean {
-  return read !== null && told.event.type === read.event.type && told.atUs - read.atUs <= SAME_MOMENT_US;
+function tellingOf(told: EventView, now: Heard): Telling {
+  const alike = now.events.filter((other) => other !== told && isAlike(other, told));
+  if (told.event.type !== 'IsrChanged') return { told, alike: alike.length, others: [], lost: lossBy(told, now) };
+  const keys = new Set(alike.flatMap((other) => partitionOf(other) ?? []));
+  return { told, alike: 0, others: [...keys].filter((key) => key !== partitionOf(told)).toSorted(), lost: null };
+}
+
+/** The same event is told anew when more partitions have followed, or another one is in focus. */
+function retold(before: Reading, telling: Telling, { language, nowMs }: ReadingNow): Reading {
+  if (telling.others.length === before.others.length && telling.lost?.key === before.lost?.key) return before;
+  return { ...before, ...telling, untilMs: nowMs + readingMs(language, telling) };
 }
 
 /** Numbers alone do not tell: each branch counts on from its fork. */
 function isSame(a: EventView | null, b: EventView | null): boolean {
   return a?.id === b?.id && a?.atUs === b?.atUs && a?.host === b?.host && a?.event.type === b?.event.type;
-}
-
-/** Of the latest events, as long as the first condition holds, those that the second is about. */
-function countBack(events: readonly EventView[], goOn: (told: EventView) => boolean, counts: (told: EventView) => boolean): number {
-  let count = 0;
-  for (let i = events.length - 1; i >= 0; i--) {
-    const told = events[i];
-    if (told === undefined || !goOn(told)) break;
-    if (counts(told)) count += 1;
-  }
-  return count;
 }

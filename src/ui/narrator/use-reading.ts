@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { PlaygroundStore } from '../../playground/store/playground-store.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import { focusKey, playsOn } from '../../playground/store/selectors.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { heardIn, newsOf } from './news.ts';
 import { NOTHING_READ, readOn, type Reading } from './reading.ts';
@@ -9,6 +9,8 @@ import { NOTHING_READ, readOn, type Reading } from './reading.ts';
 export function useReading(): Reading {
   const { store } = usePage().playground;
   const latest = usePlayground((state) => newsOf(heardIn(state)));
+  const eventCount = usePlayground((state) => state.view.events.length);
+  const focus = usePlayground(focusKey);
   const isPlaying = usePlayground(playsOn);
   const [reading, setReading] = useState(() => readNow(store, NOTHING_READ));
   useEffect(() => {
@@ -16,7 +18,7 @@ export function useReading(): Reading {
     read();
     const timer = setTimeout(read, Math.max(0, reading.untilMs - performance.now()) + 1);
     return () => clearTimeout(timer);
-  }, [store, latest, isPlaying, reading]);
+  }, [store, latest, eventCount, focus, isPlaying, reading]);
   return reading;
 }
 

@@ -1,0 +1,41 @@
+import { partitionOf } from '../../projection/narration/event-subject.ts';
+import type { LostLeader } from '../../projection/narration/for-focus.ts';
+import { brokerIdOf, registeredBroker } from '../../projection/narration/words.ts';
+import type { EventView } from '../../projection/view.ts';
+import type { Heard } from './news.ts';
+
+/** Null unless `told` is the end of the broker that ZooKeeper still has as the leader of the partition in focus. */
+export function lossBy({ host, event }: EventView, { cluster, focus }: Heard): LostLeader | null {
+  if (event.type !== 'ProcessKilled' && event.type !== 'PoweredOff') return null;
+  const brokerId = brokerIdOf(host);
+  const row = cluster.partitions.find(({ key }) => key === focus);
+  if (brokerId === null || row?.leader !== brokerId) return null;
+  const producer = cluster.producers.find(
+    ({ process, topic, leaders }) => process === 'running' && topic === row.topic && leaders.some(({ key, leader }) => key === focus && leader === brokerId),
+  );
+  return { key: row.key, producer: producer?.name ?? null };
+}
+
+/** The removal of a leader whose successor is at hand: it would be untrue before one has read it, and the election tells of it. */
+export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
+  if (event.type !== 'LeaderElected' || event.leader >= 0) return false;
+  // The last one of an ISR stays in it, though he may run and be cut off, or have lost his disk.
+  return cluster.brokers.some(
+    ({ brokerId, process, offlineLogDirs }) =>
+      event.isr.includes(brokerId) && process === 'running' && offlineLogDirs.length === 0 && cluster.truth.liveBrokers.includes(brokerId),
+  );
+}
+
+/**
+ * Of unread events the first that the story of the partition in focus cannot do without: the last expiry of a session of one of its brokers, its last election,
+ * and the last change of its ISR since then.
+ */
+export function nextTurn(unread: readonly EventView[], now: Heard): EventView | undefined {
+  const replicas = now.cluster.partitions.find(({ key }) => key === now.focus)?.replicas ?? [];
+  const own = unread.filter((told) => partitionOf(told) === now.focus && !isPassing(told, now));
+  const turns = [
+    unread.findLast(({ event }) => event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event))),
+    own.findLast(({ event }) => event.type === 'LeaderElected') ?? own.findLast(({ event }) => event.type === 'IsrChanged'),
+  ];
+  return unread.find((told) => turns.includes(told));
+}
