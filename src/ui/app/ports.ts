@@ -8,6 +8,9 @@ export interface Switch {
 
 export type ZoomWay = 'in' | 'out' | 'whole';
 
+/** Opens or closes every row of a tree or list. */
+export type FoldAll = (way: 'fold' | 'unfold') => void;
+
 /** What only a part of the page knows how to do, for the palette. Each is there as long as its part is. */
 export interface Ports {
   readonly zoom?: (way: ZoomWay) => void;
@@ -21,6 +24,15 @@ export interface Ports {
   readonly otherFuture?: Switch;
   /** Of the znode that is shown; null where its data look the same either way. */
   readonly rawData?: Switch | null;
+  /** Of the log of events; null where it shows all. */
+  readonly earlierEvents?: { readonly count: number; show(): void } | null;
+  /** `isHeld`: it stands, and does not follow the present. */
+  readonly flow?: { readonly isHeld: boolean; earlier(): void; toNow(): void };
+  readonly znodeRows?: FoldAll;
+  readonly metricRows?: FoldAll;
+  readonly fileRows?: FoldAll;
+  readonly meaningRows?: FoldAll;
+  readonly messageRows?: FoldAll;
 }
 
 /** Null: nobody will ask. */

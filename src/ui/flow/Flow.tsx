@@ -4,6 +4,7 @@ import { selectMessage } from '../../playground/show-message.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePort } from '../app/ports.ts';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import { AXIS_PIXELS } from '../layout/flow-layout.ts';
 import { flowScale } from '../layout/flow-scale.ts';
@@ -93,11 +94,19 @@ function SizedFlow({ size }: { readonly size: Size }) {
     [playground],
   );
   const lookOf = useCallback((mark: FlowMark) => markLook(words, language, mark), [words, language]);
+  const reachBack = (): void => {
+    if (view?.hasEarlier === true) setScreens(Math.min(MOST_SCREENS, screens * 2));
+  };
+  const earlier = (): void => {
+    if (scroller.pageBack()) reachBack();
+    setHeldUs(heldUs ?? playground.session.presentUs());
+  };
+  usePort('flow', { isHeld: heldUs !== null, earlier, toNow: () => setHeldUs(null) });
   const onScroll = (): void => {
     const meant = scroller.scrolled();
     if (meant === 'hold') setHeldUs(playground.session.presentUs());
     else if (meant === 'follow') setHeldUs(null);
-    else if (meant === 'earlier' && view?.hasEarlier === true) setScreens(Math.min(MOST_SCREENS, screens * 2));
+    else if (meant === 'earlier') reachBack();
   };
   return (
     <>

@@ -15,7 +15,7 @@ export function FlowLegend() {
   const isStale = usePlayground((state) => state.flow?.reigns.some((reign) => reign.staleFromUs !== null) ?? false);
   const { legend } = words.flow;
   return (
-    <ul className="flow-legend" aria-label={legend.label} tabIndex={0}>
+    <ul className="flow-legend" aria-label={legend.label} data-control={legend.label} tabIndex={0}>
       {KINDS.map((kind) => (
         <Entry key={kind} text={words.stage.legend[kind]}>
           <PacketShape kind={kind} x={8} y={8} />

@@ -14,6 +14,8 @@ export type Scrolled = 'nothing' | 'hold' | 'follow' | 'earlier';
 
 /** Pixels within which a place counts as the same. */
 const SLACK = 3;
+/** The rest stays in sight, for the eye to hold on to. */
+const PAGE_PART = 0.8;
 
 /** Where the flow is scrolled to: at the present, or where the reader put it, whatever is folded or added above. */
 export class FlowScroller {
@@ -53,6 +55,15 @@ export class FlowScroller {
     this.leavePresent(stand);
     this.put(line.from.y - stand.height / 3);
     return true;
+  }
+
+  /** Goes back by most of what is in sight; true when less than that is left above. */
+  pageBack(): boolean {
+    const { box, stand } = this;
+    if (box === null || stand === null) return false;
+    this.leavePresent(stand);
+    this.put(box.scrollTop - stand.height * PAGE_PART);
+    return box.scrollTop < stand.height;
   }
 
   /** The box says that it was scrolled. */

@@ -46,7 +46,7 @@ export const flowEn = {
   asOf: (clock: string) => `The flow stands at ${clock}.`,
   toNow: 'Back to now',
   unseen: (count: number) => `${count} more are not drawn`,
-  earlier: 'Earlier…',
+  earlier: 'Earlier',
   empty: 'Nothing was said here yet.',
   filters: 'What is shown',
   nodes: 'Columns',

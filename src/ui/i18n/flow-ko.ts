@@ -44,7 +44,7 @@ export const flowKo: Dictionary['flow'] = {
   asOf: (clock) => `${clock}에 멈춘 화면입니다.`,
   toNow: '지금으로',
   unseen: (count) => `${count}개는 그리지 않았습니다`,
-  earlier: '이전…',
+  earlier: '이전으로',
   empty: '아직 오간 메시지가 없습니다.',
   filters: '표시할 내용',
   nodes: '노드',

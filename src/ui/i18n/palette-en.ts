@@ -26,6 +26,11 @@ export const paletteEn = {
   filter: 'filter',
   show: 'show',
   hide: 'hide',
+  fold: 'Fold all',
+  unfold: 'Unfold all',
+  usualTime: 'Draw time at its usual size',
+  /** Other words that find an action; they are not shown. */
+  also: { fold: 'collapse close rows', unfold: 'expand open rows', whole: 'fit reset zoom' },
   group: (id: string) => `Group ${id}`,
 };
 

@@ -28,6 +28,10 @@ export const paletteKo: Dictionary['palette'] = {
   filter: '필터',
   show: '보이기',
   hide: '숨기기',
+  fold: '모두 접기',
+  unfold: '모두 펼치기',
+  usualTime: '시간을 원래 크기로',
+  also: { fold: '행 닫기', unfold: '행 열기', whole: '화면에 맞추기 맞춤 배율 초기화' },
   group: (id) => `그룹 ${id}`,
 };
 

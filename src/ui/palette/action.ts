@@ -8,10 +8,12 @@ export interface PaletteAction extends MenuItem {
   readonly keys: readonly string[];
   /** Absent: it is done by a press. Else the command line that is begun by it. */
   readonly line?: string;
+  /** Other words that find it; they are not shown. */
+  readonly also?: string;
 }
 
 /** An action before it is known what it is about. */
-export type Made = Omit<MenuItem, 'hint'> & { readonly hint?: string; readonly shortcut?: ShortcutId; readonly line?: string };
+export type Made = Omit<PaletteAction, 'hint' | 'about' | 'keys'> & { readonly hint?: string; readonly shortcut?: ShortcutId };
 
 export function about(subject: string, made: readonly Made[]): readonly PaletteAction[] {
   return made.map((item) => ({

@@ -6,17 +6,15 @@ import { createRoot } from 'react-dom/client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { slowed } from '../../playground/configs/cable-speed.ts';
-import { startPlayground, type Playground } from '../../playground/playground.ts';
 import { fixtureFiles } from '../../playground/session/fixture-files.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
 import { fixtureControllers } from '../../playground/session/fixture-znodes.ts';
 import { showClient, showFiles, showPanel, showView } from '../../playground/store/panels.ts';
 import { changeLook, type Look, type PlaygroundState } from '../../playground/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
-import { mountPage } from '../app/mount.tsx';
 import { loadParts } from '../app/parts.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { PREPARED_FLOW } from '../gallery/prepared-flow.ts';
 import { clientsEn } from '../i18n/clients-en.ts';
 import { configsEn } from '../i18n/configs-en.ts';
 import { controllerEn } from '../i18n/controller-en.ts';
@@ -27,30 +25,9 @@ import { ClientsPanel } from '../panels/clients/ClientsPanel.tsx';
 import { TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
+import { opened, pressAKey, typeInto, wholePage } from './palette.test-support.ts';
 
 /** Whatever the page can do to the cluster, the palette can, or leads to where it is done. */
-
-/** The prepared cluster, with something of everything to be mended, and producers of transactions. */
-function troubled(view: View): View {
-  const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
-  const members = view.consumers.map(({ host }) => ({ name: host, kind: 'consumer', configs: {} }) as const);
-  return {
-    ...view,
-    brokers: view.brokers.map((row) => (row.host === 'b3' ? { ...row, process: 'paused', disk: { ...row.disk, faults } } : row)),
-    links: [{ a: 'b2', b: 'b3', cut: 'both', slow: false }],
-    producers: view.producers.map((row, i) => ({ ...row, transactionState: i === 0 ? 'IN_TRANSACTION' : 'READY' })),
-    consumers: view.consumers.map((row, i) => ({ ...row, group: 'billing', application: { ...row.application, isPaused: i === 0 } })),
-    configs: { ...view.configs, clients: [{ name: 'producer-1', kind: 'producer', configs: { 'transactional.id': 't' } }, ...members] },
-  };
-}
-
-function opened(sent: Command[] = []): Playground {
-  const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
-  const send = (command: Command): Promise<never> => (sent.push(command), new Promise(() => undefined));
-  const playground = startPlayground({ ...inner, send }, { language: 'en', theme: 'dark' });
-  playground.store.setState(({ view }) => ({ view: troubled(view) }));
-  return playground;
-}
 
 /** The types of commands that some source of the page writes; those that only put commands into words are left out. */
 function typesOfThePage(): readonly string[] {
@@ -83,11 +60,6 @@ const ASKED: { readonly [Type in Command['type']]?: readonly [wanted: string, lo
   sendOffsetsToTransaction: ['send offsets', { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } }],
   alterConsumer: ['billing failures', { tab: 'clients', clients: { shown: { kind: 'group', group: 'billing' }, record: null } }],
 };
-
-/** As a reader does who goes on to something else. */
-function pressAKey(): void {
-  window.dispatchEvent(new KeyboardEvent('keydown'));
-}
 
 test('[R24] every command that the page can give has a way in the palette', () => {
   const sent: Command[] = [];
@@ -161,41 +133,6 @@ test.each(['producer-1', 'consumer-1'])('[R24] the palette puts the focus on eac
 
 await Promise.all([loadParts(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
 
-function typeInto(selector: string, text: string): void {
-  const field = document.querySelector(selector);
-  Reflect.set(HTMLInputElement.prototype, 'value', text, field);
-  field?.dispatchEvent(new Event('input', { bubbles: true }));
-}
-
-/** The whole page, and its palette as a reader uses it: `offered` reads the list for some words, `byPalette` does the first of it, or the first with a `text`. */
-async function wholePage(stageHeight = 712) {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  localStorage.setItem('highwater.greeted', '1');
-  Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
-  Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => stageHeight });
-  const playground = opened();
-  const settle = (deed: () => void): Promise<void> => act(async () => (deed(), new Promise<void>((resolve) => setTimeout(resolve))));
-  const container = document.body.appendChild(document.createElement('div'));
-  await settle(() => {
-    const unmount = mountPage(container, playground);
-    onTestFinished(() => (pressAKey(), act(unmount), container.remove()));
-  });
-  const options = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.palette [role=option]')];
-  const offered = async (wanted: string): Promise<string[]> => {
-    pressAKey();
-    await settle(() => changeLook(playground.store, { dialog: null }));
-    await settle(() => changeLook(playground.store, { dialog: 'palette' }));
-    await settle(() => typeInto('.palette input', wanted));
-    return options().map((option) => option.textContent);
-  };
-  const byPalette = async (wanted: string, text = ''): Promise<void> => {
-    const at = (await offered(wanted)).findIndex((option) => option.includes(text));
-    expect(at).not.toBe(-1);
-    await settle(() => options()[at]?.click());
-  };
-  return { playground, store: playground.store, settle, offered, byPalette };
-}
-
 describe('what is seen', () => {
   test('[R24] the palette closes and opens the panel beside the stage, and says which it will do', async () => {
     const { offered, byPalette } = await wholePage();
@@ -214,8 +151,76 @@ describe('what is seen', () => {
     expect(document.querySelector('.stage-legend')).toBeNull();
   });
 
-  test('[R24] a legend that is always there is not offered', async () => {
-    expect(await (await wholePage()).offered('legend')).toEqual([]);
+  test('[R24] the palette leads to a legend that is always there, of the stage and of the flow', async () => {
+    const { store, settle, byPalette } = await wholePage();
+    await byPalette('legend');
+    expect(document.activeElement?.matches('.stage [aria-label=Legend]')).toBe(true);
+    await settle(() => showView(store, 'flow'));
+    await byPalette('legend');
+    expect(document.activeElement?.matches('.flow-legend')).toBe(true);
+  });
+
+  test('[R24] “zoom in”, “zoom out” and “fit” are about what is shown: the stage, or the flow', async () => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    expect((await offered('zoom in'))[0]).toContain(en.stage.zoom.in);
+    expect((await offered('fit'))[0]).toContain(en.stage.zoom.whole);
+    await settle(() => showView(store, 'flow'));
+    for (const [wanted, zoom] of [
+      ['zoom in', 2],
+      ['zoom in', 4],
+      ['zoom out', 2],
+      ['fit', 1],
+    ] as const) {
+      await byPalette(wanted);
+      expect(store.getState().look.flow.zoom).toBe(zoom);
+    }
+  });
+
+  test('[R24] the palette shows earlier events, as long as there are any', async () => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    const events = Array.from({ length: 62 }, (_, id) => ({ id, atUs: id, host: 'b1', event: { type: 'ProcessKilled' } }) as const);
+    await settle(() => (store.setState(({ view }) => ({ view: { ...view, events } })), showPanel(store, 'events')));
+    await byPalette('show earlier', en.narrator.earlier(2));
+    expect(document.querySelectorAll('.events li')).toHaveLength(62);
+    expect(await offered('events show earlier')).toEqual([]);
+  });
+
+  test('[R24] the palette goes back in the flow, returns to now, and unfolds its time', async () => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    const stretches = [
+      { fromUs: 0, toUs: 4e6, folded: [] },
+      { fromUs: 4e6, toUs: 9e6, folded: null },
+    ];
+    await settle(() => showView(store, 'flow'));
+    await settle(() => store.setState({ flow: { ...PREPARED_FLOW, stretches } }));
+    expect(await offered(`flow ${en.flow.toNow}`)).toEqual([]);
+    await byPalette('flow earlier');
+    expect(document.querySelector('.flow-held')).not.toBeNull();
+    await byPalette(`flow ${en.flow.toNow}`);
+    expect(document.querySelector('.flow-held')).toBeNull();
+    await byPalette('flow unfold all');
+    expect(store.getState().look.flow.unfolded).toEqual([2e6]);
+  });
+
+  test.each([
+    ['znodes', 'znodes', '.znode-tree'],
+    ['metrics', 'metrics', '.metric-group'],
+    ['log directory', 'files', '.file-tree'],
+    ['meaning', 'files', '.meaning'],
+  ] as const)('[R24] the palette folds and unfolds all rows of the %s', async (wanted, panel, rows) => {
+    const { store, settle, offered, byPalette } = await wholePage();
+    const states = () => new Set([...document.querySelectorAll(`${rows} [aria-expanded]`)].map((row) => row.getAttribute('aria-expanded')));
+    expect(await offered(`${wanted} unfold all`)).toEqual([]);
+    await settle(() => (panel === 'files' ? showFiles(store, 'b2') : showPanel(store, panel)));
+    for (const [way, isOpen] of [
+      ['fold', false],
+      ['unfold', true],
+      ['collapse', false],
+      ['expand', true],
+    ] as const) {
+      await byPalette(`${wanted} ${way} all`);
+      expect(states()).toEqual(new Set([String(isOpen)]));
+    }
   });
 
   test('[R24] the palette zooms the stage without pressing its keys, and only while it is shown', async () => {

@@ -2,6 +2,8 @@ import type { PaletteAction } from './action.ts';
 
 /** More are not listed. */
 export const MOST_FOUND = 60;
+/** Behind an action that has the word itself, and before one that has it only within another. */
+const BY_OTHER_WORD = 1.5;
 
 /**
  * Actions that have every word of what is wanted, in any order; those where the words begin words come first, and else their order stays. `others` are the same actions
@@ -14,12 +16,15 @@ export function findActions(actions: readonly PaletteAction[], others: readonly 
     .filter((word) => word !== '');
   if (words.length === 0) return actions.slice(0, MOST_FOUND);
   const ranked = actions.flatMap((action, i) => {
-    const text = [action, others[i]]
-      .map((one) => (one === undefined ? '' : `${one.about} ${one.text} ${one.hint}`))
-      .join(' ')
-      .replaceAll('…', ' ')
-      .toLowerCase();
-    const ranks = words.map((word) => rankOf(text, word));
+    const textBy = (of: (one: PaletteAction) => string): string =>
+      [action, others[i]]
+        .map((one) => (one === undefined ? '' : of(one)))
+        .join(' ')
+        .replaceAll('…', ' ')
+        .toLowerCase();
+    const text = textBy((one) => `${one.about} ${one.text} ${one.hint}`);
+    const also = textBy((one) => one.also ?? '');
+    const ranks = words.map((word) => rankOf(text, word) ?? (rankOf(also, word) === null ? null : BY_OTHER_WORD));
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];
   });
   return ranked

@@ -100,7 +100,7 @@ function stepActions({ store, session }: Playground, words: PanelDictionary): re
   ]);
 }
 
-function flowActions({ store }: Playground, { flow: words, palette }: PanelDictionary): readonly Made[] {
+function flowActions({ store }: Playground, { flow: words, palette, stage }: PanelDictionary): readonly Made[] {
   const { look } = store.getState();
   const { without, serversApart, unfolded } = look.flow;
   const changing = (change: Partial<FlowLook>) => (): void => {
@@ -114,8 +114,10 @@ function flowActions({ store }: Playground, { flow: words, palette }: PanelDicti
       return { id: group, icon: 'eye', text: words.groups[group], hint: isHidden ? palette.show : palette.hide, press };
     }),
     { id: 'apart', icon: 'eye', text: words.serversApart, hint: serversApart ? palette.hide : palette.show, press: changing({ serversApart: !serversApart }) },
-    ...zoomSteps(FLOW_ZOOMS, look.flow.zoom, { in: words.zoomIn, out: words.zoomOut }, (zoom) => changing({ zoom })()),
-    ...(unfolded.length === 0 ? [] : [{ id: 'fold', icon: 'minus', text: words.foldAgain, press: changing({ unfolded: [] }) } as const]),
+    ...zoomSteps(FLOW_ZOOMS, look.flow.zoom, { texts: { in: words.zoomIn, out: words.zoomOut }, also: stage.zoom }, (zoom) => changing({ zoom })()),
+    ...(unfolded.length === 0
+      ? []
+      : [{ id: 'fold', icon: 'minus', text: words.foldAgain, also: palette.also.fold, press: changing({ unfolded: [] }) } as const]),
   ];
 }
 

@@ -8,7 +8,7 @@ const SETTLING_MS = 1000;
 
 /** Of a choice the one that is chosen; else the first thing that can be used. */
 const FOCUSED = ['[aria-checked=true], [aria-pressed=true]', 'input, textarea, select, button:enabled'];
-const CONTROL = 'input, select, button, summary';
+const CONTROL = 'input, select, button, summary, [tabindex]';
 
 /** An action that opens a panel with the focus on the control of that label, or on one of `instead` while that is not there. */
 export function controlAction(
@@ -57,7 +57,7 @@ export function reachControl(names: readonly string[]): void {
   for (const type of ['keydown', 'pointerdown', 'wheel']) window.addEventListener(type, () => over.abort(), { capture: true, signal: over.signal });
 }
 
-function controlNamed(names: readonly string[]): HTMLElement | null {
+export function controlNamed(names: readonly string[]): HTMLElement | null {
   const all = [...document.querySelectorAll<HTMLElement>('[data-control]')];
   const [holder] = names.flatMap((name) => all.filter((one) => one.dataset['control'] === name));
   if (holder?.matches(CONTROL) === true) return holder;

@@ -1,20 +1,22 @@
 import type { Playground } from '../../playground/playground.ts';
 import { openPanels, showPanel } from '../../playground/store/panels.ts';
-import { changeLook, type PanelTab } from '../../playground/store/playground-store.ts';
-import type { Ports, Switch } from '../app/ports.ts';
+import { changeLook, type FlowLook, type PanelTab } from '../../playground/store/playground-store.ts';
+import type { FoldAll, Ports, Switch } from '../app/ports.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { about, type Made, type PaletteAction } from './action.ts';
-import { controlAction, reachControl } from './reach-control.ts';
+import { controlAction, controlNamed, reachControl } from './reach-control.ts';
 
 /** What changes how much of the run is seen, and nothing of the run. */
 export function viewActions(playground: Playground, words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
   return [
     ...about(words.palette.page, switchActions(playground, words, ports)),
     ...about(words.stage.zoom.label, zoomActions(words, ports)),
+    ...about(words.flow.label, shownFlowActions(playground, words, ports)),
     ...about(words.timeline.label, timelineActions(playground, words)),
     ...filterActions(playground, words),
+    ...rowActions(words, ports),
     ...about(panelText(words, 'znodes'), [...dataActions(words, ports), ...serverActions(playground, words)]),
     ...about(words.files.title, fileActions(playground, words, ports)),
   ];
@@ -24,13 +26,13 @@ export function viewActions(playground: Playground, words: PanelDictionary, port
 export function zoomSteps(
   steps: readonly number[],
   now: number,
-  texts: { readonly in: string; readonly out: string },
+  { texts, also }: Record<'texts' | 'also', { readonly in: string; readonly out: string }>,
   to: (zoom: number) => void,
 ): readonly Made[] {
-  const step = (icon: 'plus' | 'minus', text: string, zoom: number | undefined): readonly Made[] =>
-    zoom === undefined ? [] : [{ id: icon, icon, text, press: () => to(zoom) }];
+  const step = (icon: 'plus' | 'minus', way: 'in' | 'out', zoom: number | undefined): readonly Made[] =>
+    zoom === undefined ? [] : [{ id: icon, icon, text: texts[way], also: also[way], press: () => to(zoom) }];
   const at = steps.indexOf(now);
-  return [...step('plus', texts.in, steps[at + 1]), ...step('minus', texts.out, steps[at - 1])];
+  return [...step('plus', 'in', steps[at + 1]), ...step('minus', 'out', steps[at - 1])];
 }
 
 function switchActions(playground: Playground, words: PanelDictionary, { legend, panel, phone, otherFuture }: Ports): readonly Made[] {
@@ -39,24 +41,75 @@ function switchActions(playground: Playground, words: PanelDictionary, { legend,
     it === null ? [] : [{ id: text, icon, text, hint: it.isOn ? words.palette.hide : words.palette.show, press: () => it.turn() }];
   const other = otherFuture?.isOn === true ? words.time.seeThis : words.time.seeOther;
   const isAsked = playground.store.getState().why !== null;
+  const legendSwitch = legend ?? phone?.legend ?? null;
+  const toLegend: Made = { id: 'legend', icon: 'info', text: `${label}…`, press: () => reachControl([label]) };
   return [
-    ...turning('info', label, legend ?? phone?.legend),
+    ...(legendSwitch === null && controlNamed([label]) !== null ? [toLegend] : turning('info', label, legendSwitch)),
     ...turning('panel', words.palette.besideStage, panel),
     ...(phone === undefined || otherFuture === undefined ? [] : [{ id: 'other', icon: 'branch', text: other, press: () => otherFuture.turn() } as const]),
     ...(isAsked ? [{ id: 'unask', icon: 'cross', text: words.why.close, press: () => playground.askWhy(null) } as const] : []),
   ];
 }
 
-function zoomActions({ stage: { zoom: texts } }: PanelDictionary, ports: Ports): readonly Made[] {
+function zoomActions({ stage: { zoom: texts }, palette }: PanelDictionary, ports: Ports): readonly Made[] {
   if (ports.zoom === undefined) return [];
   const icons = { in: 'plus', out: 'minus', whole: 'whole' } as const;
   // The port is asked at the press: the stage may have been laid out anew since the palette opened.
-  return (['in', 'out', 'whole'] as const).map((way) => ({ id: way, icon: icons[way], text: texts[way], press: () => ports.zoom?.(way) }));
+  return (['in', 'out', 'whole'] as const).map((way) => ({
+    id: way,
+    icon: icons[way],
+    text: texts[way],
+    also: way === 'whole' ? palette.also.whole : '',
+    press: () => ports.zoom?.(way),
+  }));
 }
 
-function timelineActions({ store }: Playground, { timeline }: PanelDictionary): readonly Made[] {
+/** Of the flow, while it is shown. */
+function shownFlowActions({ store }: Playground, { flow: words, palette }: PanelDictionary, ports: Ports): readonly Made[] {
+  if (ports.flow === undefined) return [];
+  const change = (part: Partial<FlowLook>): void => changeLook(store, { flow: { ...store.getState().look.flow, ...part } });
+  const folds = (): readonly number[] =>
+    store.getState().flow?.stretches.flatMap(({ fromUs, toUs, folded }) => (folded === null ? [] : [(fromUs + toUs) / 2])) ?? [];
+  const unfold = (): void => change({ unfolded: [...store.getState().look.flow.unfolded, ...folds()] });
+  return [
+    { id: 'earlier', icon: 'previous', text: words.earlier, press: () => ports.flow?.earlier() },
+    ...(ports.flow.isHeld ? [{ id: 'now', icon: 'next', text: words.toNow, press: () => ports.flow?.toNow() } as const] : []),
+    { id: 'usual', icon: 'whole', text: palette.usualTime, also: palette.also.whole, press: () => change({ zoom: 1 }) },
+    ...(folds().length === 0 ? [] : [{ id: 'unfold', icon: 'plus', text: palette.unfold, also: palette.also.unfold, press: unfold } as const]),
+  ];
+}
+
+/** How many rows the panels show that are open. */
+function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
+  const { palette, files } = words;
+  const folding = (subject: string, port: Extract<keyof Ports, `${string}Rows`>, hint = ''): readonly PaletteAction[] => {
+    const made = (way: Parameters<FoldAll>[0], icon: Made['icon']): Made => ({
+      id: `${way} ${port}`,
+      icon,
+      text: palette[way],
+      hint,
+      also: palette.also[way],
+      press: () => ports[port]?.(way),
+    });
+    return ports[port] === undefined ? [] : about(subject, [made('unfold', 'plus'), made('fold', 'minus')]);
+  };
+  const count = ports.earlierEvents?.count ?? 0;
+  const earlier: Made = { id: 'earlier', icon: 'previous', text: words.narrator.earlier(count), press: () => ports.earlierEvents?.show() };
+  return [
+    ...about(panelText(words, 'events'), count === 0 ? [] : [earlier]),
+    ...folding(panelText(words, 'znodes'), 'znodeRows'),
+    ...folding(panelText(words, 'metrics'), 'metricRows'),
+    ...folding(files.title, 'fileRows', files.treeLabel),
+    ...folding(files.title, 'meaningRows', files.meaningLabel),
+    ...folding(panelText(words, 'details'), 'messageRows'),
+  ];
+}
+
+function timelineActions({ store }: Playground, { timeline, stage }: PanelDictionary): readonly Made[] {
   const texts = { in: timeline.zoomIn, out: timeline.zoomOut };
-  return zoomSteps(TIMELINE_ZOOMS.toReversed(), store.getState().look.timelineZoom, texts, (timelineZoom) => changeLook(store, { timelineZoom }));
+  return zoomSteps(TIMELINE_ZOOMS.toReversed(), store.getState().look.timelineZoom, { texts, also: stage.zoom }, (timelineZoom) =>
+    changeLook(store, { timelineZoom }),
+  );
 }
 
 /** What a panel keeps to itself: it opens, with the focus on the control of that name, or on `instead` while that is not there. */

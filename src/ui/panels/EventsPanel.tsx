@@ -4,6 +4,7 @@ import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePort } from '../app/ports.ts';
 import { Stack } from '../components/Stack.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Told } from '../narrator/Narrator.tsx';
@@ -21,6 +22,8 @@ export function EventsPanel() {
   const [filter, setFilter] = useState(EVERYTHING);
   const [most, setMost] = useState(SHOWN);
   const log = useMemo(() => logOf(events, filter, language), [events, filter, language]);
+  const earlier = log.length > most ? { count: Math.min(SHOWN, log.length - most), show: () => setMost(most + SHOWN) } : null;
+  usePort('earlierEvents', earlier);
   if (events.length === 0) return <p className="empty">{words.panel.noEvents}</p>;
   return (
     <>
@@ -38,11 +41,11 @@ export function EventsPanel() {
           <LogLine key={told.id} told={told} />
         ))}
       </Stack>
-      {log.length > most ? (
-        <button type="button" className="btn events-more" onClick={() => setMost(most + SHOWN)}>
-          {words.narrator.earlier(Math.min(SHOWN, log.length - most))}
+      {earlier === null ? null : (
+        <button type="button" className="btn events-more" onClick={earlier.show}>
+          {words.narrator.earlier(earlier.count)}
         </button>
-      ) : null}
+      )}
     </>
   );
 }

@@ -65,7 +65,7 @@ function Entries({ room, entries }: { readonly room: Rect; readonly entries: rea
     { width: room.width, measure: (text) => measure(text, { size: 11 }) },
   );
   return (
-    <g role="group" aria-label={legend.label}>
+    <g role="group" aria-label={legend.label} data-control={legend.label} tabIndex={-1}>
       {placed.map((place, i) => {
         const entry = entries[i];
         return entry === undefined ? null : (

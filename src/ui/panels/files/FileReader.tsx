@@ -8,6 +8,7 @@ import { decodeFile, fileKindOf } from '../../../projection/files/decode-file.ts
 import type { FileProblem, FileSpan } from '../../../projection/files/span.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { usePage } from '../../app/playground-context.tsx';
+import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
@@ -45,6 +46,7 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const origin = shown?.from ?? 0;
   const decoded = useMemo(() => (bytes === null ? null : decodeFile(name, bytes, codecs, origin)), [name, bytes, codecs, origin]);
   const reading = useLitSpans(decoded?.spans ?? []);
+  usePort('meaningRows', reading.foldAll);
   // A link may name any byte, while a part begins with a whole batch.
   const linked = bytes !== null && look.from > origin && look.from < origin + bytes.length ? look.from : null;
   const [followed, setFollowed] = useState<number | null>(null);

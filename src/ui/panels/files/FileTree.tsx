@@ -2,6 +2,7 @@ import { useState, type KeyboardEvent } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { useWords } from '../../app/playground-context.tsx';
+import { usePort } from '../../app/ports.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { CacheBar } from '../../components/CacheBar.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
@@ -25,6 +26,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
   const rows = treeRows(files, closed);
   const current = rows.find((row) => row.path === focused)?.path ?? rows.find((row) => row.path === chosen)?.path ?? rows[0]?.path;
   const toggle = (path: string): void => setClosed((before) => new Set(before.has(path) ? [...before].filter((one) => one !== path) : [...before, path]));
+  usePort('fileRows', (way) => setClosed(new Set(way === 'fold' ? rows.filter(({ kind }) => kind === 'folder').map(({ path }) => path) : [])));
   const press = (row: TreeRow): void => {
     setFocused(row.path);
     if (row.kind === 'folder') toggle(row.path);

@@ -13,7 +13,7 @@ export function spanKey(span: FileSpan, parent: string, index: number): string {
 }
 
 /** The spans whose parents are open, in order. */
-export function spanRows(spans: readonly FileSpan[], open: ReadonlySet<string>): readonly SpanRow[] {
+export function spanRows(spans: readonly FileSpan[], open: Pick<ReadonlySet<string>, 'has'>): readonly SpanRow[] {
   const rows: SpanRow[] = [];
   const walk = (list: readonly FileSpan[], level: number, parent: string): void => {
     for (const [index, span] of list.entries()) {

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { FileSpan } from '../../../projection/files/span.ts';
+import type { FoldAll } from '../../app/ports.ts';
 import { pathToByte, spanRows, type SpanRow } from './span-rows.ts';
 
 /** A file's bytes and their meaning, side by side: what is open, lit and picked on both. */
@@ -15,6 +16,7 @@ export interface LitSpans {
   readonly pickByte: (byte: number) => void;
   readonly pickRow: (row: SpanRow) => void;
   readonly toggle: (key: string) => void;
+  readonly foldAll: FoldAll;
 }
 
 /** Hovering wins over what was picked. `first` is open as long as the reader has opened or closed nothing; without it the first span is. */
@@ -52,5 +54,6 @@ export function useLitSpans(spans: readonly FileSpan[], first: ReadonlySet<strin
       setCursor(row.span.to > row.span.from ? row.span.from : null);
     },
     toggle: (key) => setOpened(new Set(open.has(key) ? [...open].filter((one) => one !== key) : [...open, key])),
+    foldAll: (way) => setOpened(new Set(way === 'fold' ? [] : spanRows(spans, { has: () => true }).flatMap(({ key, isOpen }) => (isOpen ? [key] : [])))),
   };
 }

@@ -7,6 +7,7 @@ import type { WhyStep } from '../../../projection/why/why-view.ts';
 import { selectMessage, showInFlow } from '../../../playground/show-message.ts';
 import { showView } from '../../../playground/store/panels.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { useMedia } from '../../interactions/use-media.ts';
@@ -26,6 +27,7 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
   const words = usePanelWords();
   const first = useMemo(() => partsOf(opened.spans), [opened.spans]);
   const reading = useLitSpans(opened.spans, first);
+  usePort('messageRows', reading.foldAll);
   const columns = useMedia('(min-width: 1800px)') ? 16 : 8;
   const lineCount = Math.ceil(opened.bytes.length / columns);
   const { message: text } = words.flow;

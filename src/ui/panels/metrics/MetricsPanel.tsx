@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
 import { focusKey, hasNoPicture } from '../../../playground/store/selectors.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
+import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
@@ -47,6 +48,7 @@ function Metrics() {
   const groups = useMemo(() => grouped([...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])]), [owner, focus]);
   const first = groups[0]?.name;
   const isOpen = (name: string): boolean => (name === first) !== closed.includes(name);
+  usePort('metricRows', (way) => setClosed(groups.map(({ name }) => name).filter((name) => (name === first) === (way === 'fold'))));
   const open = groups.flatMap(({ name, metrics }) => (isOpen(name) ? metrics : []));
   const shown = hosts.slice(0, GREATEST_HOSTS);
   const { timesUs, series } = useSeries([...offsetSeriesNames(focus, readers), ...open.flatMap((metric) => shown.map((host) => seriesOf(host, metric.id)))]);

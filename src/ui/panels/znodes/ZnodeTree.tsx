@@ -3,6 +3,7 @@ import { briefsOf, briefText } from '../../../projection/znodes/znode-text.ts';
 import { parentPath, rowAt, treeLines, type TreeLine, type ZnodesView } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow } from '../../../projection/znodes/znodes-view.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
+import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { measure } from '../../interactions/measure.ts';
@@ -36,6 +37,10 @@ export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
   useEffect(() => {
     if (at >= 0) revealRow(box.current, at, rowHeight);
   }, [at, rowHeight]);
+
+  usePort('znodeRows', (way) =>
+    setOpen(new Set(way === 'fold' ? [] : treeLines(children, () => true).flatMap(({ path, childCount }) => (childCount > 0 ? [path] : [])))),
+  );
 
   const setLine = (path: string, isOpen: boolean): void =>
     setOpen((before) => (isOpen ? new Set([...before, path]) : new Set([...before].filter((one) => one !== path))));

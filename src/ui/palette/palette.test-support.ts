@@ -1,0 +1,70 @@
+import { act } from 'react';
+import { expect, onTestFinished } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import { startPlayground, type Playground } from '../../playground/playground.ts';
+import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { changeLook } from '../../playground/store/playground-store.ts';
+import type { View } from '../../projection/view.ts';
+import { mountPage } from '../app/mount.tsx';
+
+/** The prepared cluster, with something of everything to be mended, and producers of transactions. */
+function troubled(view: View): View {
+  const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
+  const members = view.consumers.map(({ host }) => ({ name: host, kind: 'consumer', configs: {} }) as const);
+  return {
+    ...view,
+    brokers: view.brokers.map((row) => (row.host === 'b3' ? { ...row, process: 'paused', disk: { ...row.disk, faults } } : row)),
+    links: [{ a: 'b2', b: 'b3', cut: 'both', slow: false }],
+    producers: view.producers.map((row, i) => ({ ...row, transactionState: i === 0 ? 'IN_TRANSACTION' : 'READY' })),
+    consumers: view.consumers.map((row, i) => ({ ...row, group: 'billing', application: { ...row.application, isPaused: i === 0 } })),
+    configs: { ...view.configs, clients: [{ name: 'producer-1', kind: 'producer', configs: { 'transactional.id': 't' } }, ...members] },
+  };
+}
+
+export function opened(sent: Command[] = []): Playground {
+  const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const send = (command: Command): Promise<never> => (sent.push(command), new Promise(() => undefined));
+  const playground = startPlayground({ ...inner, send }, { language: 'en', theme: 'dark' });
+  playground.store.setState(({ view }) => ({ view: troubled(view) }));
+  return playground;
+}
+
+/** As a reader does who goes on to something else. */
+export function pressAKey(): void {
+  window.dispatchEvent(new KeyboardEvent('keydown'));
+}
+
+export function typeInto(selector: string, text: string): void {
+  const field = document.querySelector(selector);
+  Reflect.set(HTMLInputElement.prototype, 'value', text, field);
+  field?.dispatchEvent(new Event('input', { bubbles: true }));
+}
+
+/** The whole page, and its palette as a reader uses it: `offered` reads the list for some words, `byPalette` does the first of it, or the first with a `text`. */
+export async function wholePage(stageHeight = 712) {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  localStorage.setItem('highwater.greeted', '1');
+  Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
+  Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => stageHeight });
+  const playground = opened();
+  const settle = (deed: () => void): Promise<void> => act(async () => (deed(), new Promise<void>((resolve) => setTimeout(resolve))));
+  const container = document.body.appendChild(document.createElement('div'));
+  await settle(() => {
+    const unmount = mountPage(container, playground);
+    onTestFinished(() => (pressAKey(), act(unmount), container.remove()));
+  });
+  const options = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.palette [role=option]')];
+  const offered = async (wanted: string): Promise<string[]> => {
+    pressAKey();
+    await settle(() => changeLook(playground.store, { dialog: null }));
+    await settle(() => changeLook(playground.store, { dialog: 'palette' }));
+    await settle(() => typeInto('.palette input', wanted));
+    return options().map((option) => option.textContent);
+  };
+  const byPalette = async (wanted: string, text = ''): Promise<void> => {
+    const at = (await offered(wanted)).findIndex((option) => option.includes(text));
+    expect(at).not.toBe(-1);
+    await settle(() => options()[at]?.click());
+  };
+  return { playground, store: playground.store, settle, offered, byPalette };
+}
