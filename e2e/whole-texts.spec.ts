@@ -161,3 +161,19 @@ test('in the Lens and in the log a name stays whole, and a number with its word'
     }
   }
 });
+
+test('[R6] on a Korean phone the count of events has one line, and leaves how the cluster stands whole', async ({ page }) => {
+  await page.setViewportSize(SIZES.phone);
+  await bringOwnFonts(page);
+  await page.goto(`/?paused&lang=ko#/1/${SCENES.eventful}`);
+  await isChecked(page);
+  // Only a run that plays has a count, and only for a while.
+  const lines = await page.locator('.standing.lost').evaluate((standing, textContent) => {
+    const count = Object.assign(document.createElement('button'), { className: 'btn ghost passed-over', textContent });
+    standing.before(count);
+    const letters = new Range();
+    letters.selectNodeContents(count);
+    return [...letters.getClientRects()].filter(({ width }) => width > 0).length;
+  }, ko.narrator.passedOver(3));
+  expect([lines, await cutTexts(page)]).toEqual([1, []]);
+});
