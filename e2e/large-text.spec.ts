@@ -3,7 +3,7 @@ import { CHROMIUM_ARGS } from './chromium-args.ts';
 import { cutTexts } from './cut-texts.ts';
 import { drawnSize, isEnlarged } from './drawn-size.ts';
 import { bringOwnFonts } from './fonts.ts';
-import { byPalette, isChecked } from './reader.ts';
+import { byPalette, FILLED, isChecked } from './reader.ts';
 
 /** Who has set a larger font in the browser gets a page that is as much larger, and loses nothing. */
 
@@ -13,8 +13,7 @@ const READERS = [
   { name: '32 px on a desk', font: 32, window: DESK, query: 'lang=en', larger: 2 },
   { name: '24 px on a desk, in Korean', font: 24, window: DESK, query: 'lang=ko', larger: 1.5 },
   { name: '24 px with a projector', font: 24, window: DESK, query: 'lang=en&projector', larger: 1.5 * 1.25, stage: 1.5 },
-  // As far as it stays 320 of its own pixels wide.
-  { name: '32 px on an upright phone', font: 32, window: { width: 390, height: 844 }, query: 'lang=en', larger: 390 / 320 },
+  { name: '32 px on an upright phone', font: 32, window: { width: 390, height: 844 }, query: 'lang=en', larger: 2 },
 ];
 
 /** The page of a browser that is started with a font size: one that is given later does not last. */
@@ -27,9 +26,9 @@ const test = base.extend<{ font: number }>({
   },
 });
 
-async function open(page: Page, query: string): Promise<void> {
+async function open(page: Page, query: string, link = 'first-look?t=24s'): Promise<void> {
   await bringOwnFonts(page);
-  await page.goto(`/?paused&${query}#/1/first-look?t=24s`);
+  await page.goto(`/?paused&${query}#/1/${link}`);
   await isChecked(page);
   // The gestures come with a script of their own, after the first picture.
   await page.waitForFunction(() => '__zoom' in (document.querySelector('.stage-layers') ?? {}));
@@ -71,6 +70,8 @@ for (const { name, font, window, query, larger, stage = larger } of READERS)
 
     const cable = page.getByRole('button', { name: /(Broker|브로커) 2 – (Broker|브로커) 3/ });
     await expect(cable).not.toHaveAccessibleName(/cut|끊/);
+    // A phone shows a part of the stage.
+    await page.locator('.futures').evaluate((box) => box.scrollBy(box.scrollWidth, 0));
     await page.mouse.move(...(await headOf('b2')));
     await page.mouse.down();
     await page.mouse.move(...(await headOf('b3')), { steps: 3 });
@@ -98,6 +99,68 @@ test.extend({ font: 32 })('[R6] the page has the form of half the window, keeps 
   }).toPass({ timeout: 20_000 });
 });
 
+const PHONE = { width: 360, height: 740 };
+
+test.extend({ font: 32 })('[R6] at 200 % a phone has every panel, a dialog, a lesson and the palette whole, in one column', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await open(page, 'lang=ko', 'acks1-loses-data?t=64100ms&select=b1');
+  await expectWhole(page);
+  const panels = ['lens', 'flow', 'events', 'clients', 'znodes', 'metrics', 'details', 'configs', 'controller', 'states', 'files'] as const;
+  for (const [i, panel] of panels.entries()) {
+    await page
+      .locator('.nav button')
+      .nth(Math.min(i + 1, 4))
+      .dispatchEvent('click');
+    if (i >= 3)
+      await page
+        .locator('.nav .menu-item')
+        .nth(i - 3)
+        .dispatchEvent('click');
+    await page.locator(`.main :is(${FILLED[panel]})`).first().waitFor({ state: 'attached' });
+    await expectWhole(page);
+    expect(await page.locator('.main > :last-child').evaluate((part) => part.scrollWidth - part.clientWidth), panel).toBe(0);
+  }
+  await byPalette(page, 'Lessons');
+  await expect(page.locator('dialog.modal')).toBeInViewport({ ratio: 1 });
+  expect(await page.locator('dialog.modal').evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);
+  await page.locator('.lesson-entry').first().click();
+  await expect(page.locator('.lesson-texts li').first()).toBeInViewport();
+  await page.keyboard.press('Control+k');
+  await expect(page.getByRole('dialog').getByRole('option').first()).toBeVisible();
+  await expectWhole(page);
+});
+
+base.describe('under page zoom of 200 %', () => {
+  base.use({ hasTouch: true });
+
+  base('[R6] Play stays in sight, and on a phone two fingers zoom the stage, and one scrolls it sideways and the page down', async ({ page, context }) => {
+    await page.setViewportSize({ width: 512, height: 384 });
+    await open(page, 'lang=en');
+    await expect(page.locator('.play')).toBeInViewport({ ratio: 1 });
+    await page.setViewportSize({ width: PHONE.width / 2, height: PHONE.height / 2 });
+    // A new size ends a gesture.
+    await expect(page.locator('svg.stage')).toHaveAttribute('width', '320');
+    await page.locator('.top + .nav').hover();
+    const screen = await context.newCDPSession(page);
+    /** Each finger goes so far each step, from one place on the stage. */
+    const slide = async (...fingers: readonly (readonly [dx: number, dy: number])[]): Promise<void> => {
+      for (let step = 1; step <= 6; step++) {
+        const touchPoints = fingers.map(([dx, dy], id) => ({ id, x: 120 + dx * step, y: 240 + dy * step }));
+        await screen.send('Input.dispatchTouchEvent', { type: step === 1 ? 'touchStart' : 'touchMove', touchPoints });
+      }
+      await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    };
+    await slide([-8, 0], [8, 0]);
+    await expect(page.locator('.stage-layers.zoomed')).toBeAttached();
+    for (const side of ['x', 'y'] as const) {
+      const before = (await boxOf(page.locator('.stage-frame')))[side];
+      await slide(side === 'x' ? [-18, 0] : [0, -18]);
+      await expect.poll(async () => before - (await boxOf(page.locator('.stage-frame')))[side]).toBeGreaterThan(50);
+      await expect(page.locator('.play')).toBeInViewport({ ratio: 1 });
+    }
+  });
+});
+
 /** The parts of the page, in its own pixels. */
 async function partsOf(page: Page, larger: number): Promise<number[]> {
   const boxes = await Promise.all(['.top', '.stage-frame', '.narrator-line'].map((part) => boxOf(page.locator(part))));
@@ -105,7 +168,7 @@ async function partsOf(page: Page, larger: number): Promise<number[]> {
 }
 
 for (const { name, font, window, larger } of [
-  { name: 'a large font on a phone', font: 32, window: { width: 400, height: 850 }, larger: 1.25 },
+  { name: 'a large font on a phone', font: 32, window: { width: 400, height: 850 }, larger: 2 },
   { name: 'a small font', font: 9, window: { width: 800, height: 900 }, larger: 1 },
 ])
   test.extend({ font })(`[R6] ${name} gives the page that the usual one has in as much room`, async ({ page, browser }) => {

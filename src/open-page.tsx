@@ -36,6 +36,8 @@ import './ui/theme/glossary.css';
 import './ui/theme/low.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
+import './ui/theme/slim.css';
+import './ui/theme/slim-panels.css';
 
 /** Calls back about once a frame, with the time of the frame, until the answer is called. Nothing runs while the tab is hidden. */
 function everyFrame(work: (wallMs: number) => void): () => void {

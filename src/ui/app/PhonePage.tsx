@@ -5,6 +5,7 @@ import { focusKey } from '../../playground/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';
+import { useMedia } from '../interactions/use-media.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { panelText } from '../panels/frame/panel-text.ts';
@@ -25,17 +26,22 @@ import { MemoryBanner, MomentBanner } from './RunStates.tsx';
 
 type PhonePart = PlaygroundState['look']['phonePart'];
 
+/** So narrow that the page is one column that scrolls; `theme/slim.css` asks the same. */
+const SLIM = '(width < 320px)';
+
 /** One part at a time, everything thumb-sized. */
 export function PhonePage() {
   const part = usePlayground(partShown);
   const hasLesson = usePlayground((state) => state.look.lesson !== null);
   const hasLeft = usePlayground((state) => state.look.hasLeft);
   const isAsked = usePlayground((state) => state.why !== null);
+  const isSlim = useMedia(SLIM);
   const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
   return (
     <div className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}>
       <PhoneHeader onLegendPlace={setLegendPlace} />
       {hasLesson ? <LessonPanel /> : null}
+      {isSlim ? <PhoneNav opens="down" /> : null}
       <PartitionPicks />
       <main className="main">
         <MemoryBanner />
@@ -62,7 +68,7 @@ export function PhonePage() {
         <Transport />
         <Timeline />
       </div>
-      <PhoneNav />
+      {isSlim ? null : <PhoneNav opens="up" />}
     </div>
   );
 }
@@ -227,7 +233,7 @@ const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {
   files: 'disk',
 };
 
-function PhoneNav() {
+function PhoneNav({ opens }: { readonly opens: 'up' | 'down' }) {
   const { playground } = usePage();
   const words = useWords();
   const current = usePlayground(partShown);
@@ -248,7 +254,7 @@ function PhoneNav() {
       ))}
       <MenuButton
         className={isInRest ? 'current' : ''}
-        opens="up"
+        opens={opens}
         choices={REST.map((id) => ({ id, icon: ICONS[id], text: panelText(words, id), isChosen: id === current }))}
         onChoose={openPanel}
       >

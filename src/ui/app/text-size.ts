@@ -6,7 +6,7 @@ const STEP = 1 / 64;
 const BEYOND = 256;
 
 /** The narrowest window that the page is made for, in its own pixels. */
-const NARROWEST = 320;
+const NARROWEST = 160;
 
 let factor = 1;
 const listeners = new Set<() => void>();

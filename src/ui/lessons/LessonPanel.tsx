@@ -58,7 +58,8 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
   useEffect(() => {
     const newest = body.current?.querySelectorAll('[data-newest]') ?? [];
     if (isVerdictNew) body.current?.scrollTo({ top: 0 });
-    else Array.from(newest).at(-1)?.scrollIntoView({ block: 'nearest' });
+    // Where the page scrolls in place of the lesson, the verdict may lie above the window.
+    (isVerdictNew ? body.current?.querySelector('.lesson-verdict') : Array.from(newest).at(-1))?.scrollIntoView({ block: 'nearest' });
   }, [open.at, isVerdictNew]);
   return (
     <div ref={body} className="lesson-body" aria-live="polite">

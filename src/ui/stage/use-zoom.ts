@@ -60,9 +60,14 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
   return { live, settled, to };
 }
 
-/** Within another page the wheel belongs to that page, unless Control is held; a pinch on a touchpad comes as such. */
-function isOurs(event: MouseEvent): boolean {
-  if (event.type === 'wheel') return event.ctrlKey || window.self === window.top;
+/**
+ * Within another page the wheel belongs to that page, unless Control is held; a pinch on a touchpad comes as such. Where the style sheet lets a finger scroll
+ * over the stage, so does the wheel.
+ */
+function isOurs(this: HTMLElement, event: MouseEvent | TouchEvent): boolean {
+  const scrolls = getComputedStyle(this).touchAction.includes('pan');
+  if ('touches' in event) return !scrolls || event.touches.length > 1;
+  if (event.type === 'wheel') return event.ctrlKey || (window.self === window.top && !scrolls);
   if (event.type === 'mousedown' && event.target instanceof Element && isGrip(event.target)) return false;
   return !event.ctrlKey && (event.type !== 'mousedown' || event.button === 0);
 }
