@@ -28,7 +28,7 @@ function painted() {
   class FakeWorker {
     readonly told: ToFieldWorker[] = [];
     readonly terminate = vi.fn<() => void>();
-    onmessage = (_: { readonly data: number }): void => undefined;
+    onmessage: (event: { readonly data: number }) => void = () => undefined;
     onerror = (): void => undefined;
     constructor() {
       workers.push(this);

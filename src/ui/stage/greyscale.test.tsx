@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import type { ReplicaField } from '../layout/replica-field.ts';
 import type { BrokerLook, ReplicaLook } from './appearance.ts';
 import { CardFrame, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import type { FieldMark } from './field-marks.ts';
@@ -57,7 +56,7 @@ test.each([
       look: look === 'dead' ? 'isr' : look,
       isDead: look === 'dead',
     };
-    paintField(pen, { form } as ReplicaField, { marks: [mark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as FieldColors });
+    paintField(pen, { form }, { marks: [mark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as FieldColors });
     return [...rects].join(' ');
   };
   expect(alike([...SMALL, 'dead'], painted)).toEqual(full);
