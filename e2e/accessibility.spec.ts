@@ -1,30 +1,15 @@
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { expect, test, type Page } from '@playwright/test';
-import type axe from 'axe-core';
+import { findings } from './axe-findings.ts';
 import { byPalette, choose, DIALOGS_OF_THINGS, openFilledPanel, openMoment, openPanel } from './reader.ts';
 
 /** axe looks at every view for what bars somebody from it. The views are prepared pictures, or moments of a run that stand still. */
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const PANELS = ['Lens', 'Events', 'Clients', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States', 'Files'] as const;
-
-/** What is serious or worse in a part of the page, each with the elements that have it. */
-async function findings(page: Page, part: string): Promise<readonly string[]> {
-  return page.evaluate(async (selector) => {
-    const { axe: tool } = window as unknown as { axe: typeof axe };
-    const found = await tool.run(selector, { resultTypes: ['violations'] });
-    return found.violations
-      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-      .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ''}`));
-  }, part);
-}
 
 async function openFixture(page: Page, theme: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`/?fixture=failover&theme=${theme}&lang=en`);
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible();
-  await page.evaluate(AXE);
 }
 
 for (const theme of ['dark', 'light'] as const) {
@@ -90,7 +75,6 @@ test('the stage is told in words: who leads, who is in sync, what is committed',
 /** Looks at a part once `filled` is in it. */
 async function expectNothingSerious(page: Page, { part, filled }: { readonly part: string; readonly filled: string }): Promise<void> {
   await expect(page.locator(part).locator(filled).first()).toBeAttached({ timeout: 60_000 });
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
   expect.soft(await findings(page, part), `${part} with ${filled}`).toEqual([]);
 }
 

@@ -1,4 +1,5 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
 import { CHROMIUM_ARGS } from './chromium-args.ts';
 import { cutTexts } from './cut-texts.ts';
 import { drawnSize, isEnlarged } from './drawn-size.ts';
@@ -105,6 +106,7 @@ test.extend({ font: 32 })('[R6] at 200 % a phone has every panel, a dialog, a le
   await page.setViewportSize(PHONE);
   await open(page, 'lang=ko', 'acks1-loses-data?t=64100ms&select=b1');
   await expectWhole(page);
+  expect.soft(await findings(page, 'html')).toEqual([]);
   const panels = ['lens', 'flow', 'events', 'clients', 'znodes', 'metrics', 'details', 'configs', 'controller', 'states', 'files'] as const;
   for (const [i, panel] of panels.entries()) {
     await page
@@ -119,6 +121,7 @@ test.extend({ font: 32 })('[R6] at 200 % a phone has every panel, a dialog, a le
     await page.locator(`.main :is(${FILLED[panel]})`).first().waitFor({ state: 'attached' });
     await expectWhole(page);
     expect(await page.locator('.main > :last-child').evaluate((part) => part.scrollWidth - part.clientWidth), panel).toBe(0);
+    expect.soft(await findings(page, '.main'), panel).toEqual([]);
   }
   await byPalette(page, 'Lessons');
   await expect(page.locator('dialog.modal')).toBeInViewport({ ratio: 1 });

@@ -1,4 +1,4 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page, type ViewportSize } from '@playwright/test';
 import { bringOwnFonts } from './fonts.ts';
 import { MOMENTS, type Moment } from './moments.ts';
 import { hasMachines, isChecked } from './reader.ts';
@@ -13,6 +13,7 @@ const SIZES = { desk: { width: 1440, height: 900 }, phone: { width: 390, height:
 for (const moment of MOMENTS)
   test(`the picture of ${moment.name} is as it was`, async ({ page }) => {
     await open(page, moment);
+    await resize(page, moment, 'desk');
     await compare(page, moment, 'en-dark');
     await page.getByRole('button', { name: 'Light theme' }).click();
     await compare(page, moment, 'en-light');
@@ -20,6 +21,23 @@ for (const moment of MOMENTS)
     await compare(page, moment, 'ko-light');
     await page.getByRole('button', { name: '어두운 테마' }).click();
     await compare(page, moment, 'ko-dark');
+  });
+
+const LITTLE_ROOM = [
+  { name: 'phone-at-200-percent', size: { width: 195, height: 422 }, look: '', filled: '.top + .nav' },
+  {
+    name: 'files-on-a-low-laptop',
+    size: { width: 1366, height: 650 },
+    look: '&file=b1:orders-0/00000000000000000000.log@61',
+    filled: '.side .meaning-row.lit',
+  },
+];
+
+for (const { name, size, look, filled } of LITTLE_ROOM)
+  test(`the picture of ${name} is as it was`, async ({ page }) => {
+    await open(page, { name, hash: `#/1/kill-the-leader?t=28s${look}` }, size);
+    await expect(page.locator(filled)).toBeVisible();
+    await comesToLookLike(page, `${name}.png`);
   });
 
 /** At each size; ends at the first, where all buttons are in sight. */
@@ -59,11 +77,11 @@ async function comesToLookLike(page: Page, file: string): Promise<void> {
   await expect.soft(() => expect(page).toHaveScreenshot(file)).toPass({ timeout: 20_000 });
 }
 
-async function open(page: Page, moment: Moment): Promise<void> {
+async function open(page: Page, moment: Moment, size: ViewportSize = SIZES.desk): Promise<void> {
   const { query, hash } = moment;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await bringOwnFonts(page);
-  await page.setViewportSize(SIZES.desk);
+  await page.setViewportSize(size);
   await page.goto(`/?paused&lang=en&theme=dark${query === undefined ? '' : `&${query}`}${hash ?? ''}`);
   // It stands still at the moment, and can be played on.
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeEnabled({ timeout: 60_000 });
@@ -71,5 +89,4 @@ async function open(page: Page, moment: Moment): Promise<void> {
   if (hash !== undefined) await hasMachines(page);
   await isChecked(page);
   await moment.reach?.(page);
-  await resize(page, moment, 'desk');
 }

@@ -135,7 +135,11 @@ test('bars that a Worker touched up one by one are those of a stage that is pain
   await expect(page.locator(BARS)).toHaveCount(1);
   await greatestChange(page, 'keep');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.locator('.playhead')).toHaveText(/^(00:5[3-9]|01:)/);
+  await expect(page.locator('.playhead')).toHaveText(/^(00:5[1-9]|01:)/);
+  // All bars of one card change at once, and then a few of the others.
+  await byPalette(page, 'kill broker 2');
+  await expect(page.getByRole('button', { name: /^Broker 2, (?!running)/ })).toBeVisible();
+  await expect(page.locator('.playhead')).toHaveText(/^(00:5[4-9]|01:)/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   expect(page.workers().filter((worker) => worker.url().includes('field-worker'))).toHaveLength(1);
   await expect(page.locator(BARS)).toHaveCount(1);

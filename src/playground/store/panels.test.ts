@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { closeLower, dockPanel, openPanels, showFiles, showPanel, showView } from './panels.ts';
+import { becomeLow, closeLower, dockPanel, openPanels, showFiles, showPanel, showView } from './panels.ts';
 import { changeLook, createPlaygroundStore, type PlaygroundStore } from './playground-store.ts';
 
 const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().look);
@@ -16,6 +16,16 @@ describe('panels', () => {
     expect(open(store)).toEqual({ beside: 'files', lower: null, isFull: false });
     dockPanel(store, 'files', 'below');
     expect(open(store)).toMatchObject({ lower: 'files', isFull: false });
+  });
+
+  test('[R4] open Files stay in sight when the window becomes low, also where the side panel was hidden', () => {
+    for (const hasFiles of [false, true]) {
+      const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+      changeLook(store, { panelOpen: false });
+      if (hasFiles) showFiles(store, 'b1');
+      becomeLow(store);
+      expect([open(store).beside, store.getState().look.panelOpen]).toEqual(hasFiles ? ['files', true] : ['lens', false]);
+    }
   });
 
   test('[R4] Files and the flow open below the stage, all others beside it; neither closes the other, nor covers the stage', () => {

@@ -62,6 +62,13 @@ export function showFiles(store: PlaygroundStore, host: string, dropped: FilesLo
   });
 }
 
+/** The window has no room below the stage any more. Files that stood there stay in sight, beside it. */
+export function becomeLow(store: PlaygroundStore): void {
+  const { look } = store.getState();
+  const isMoved = openPanels(look).beside !== openPanels({ ...look, isLow: true }).beside;
+  changeLook(store, { isLow: true, panelOpen: isMoved ? true : look.panelOpen });
+}
+
 /** Gives the stage its room back from what stands below it or in its place. */
 export function closeLower(store: PlaygroundStore): void {
   const { look } = store.getState();

@@ -5,7 +5,7 @@ import { focusKey } from '../../playground/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';
-import { useMedia } from '../interactions/use-media.ts';
+import { useIsSlim } from '../interactions/use-slim.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { panelText } from '../panels/frame/panel-text.ts';
@@ -26,16 +26,13 @@ import { MemoryBanner, MomentBanner } from './RunStates.tsx';
 
 type PhonePart = PlaygroundState['look']['phonePart'];
 
-/** So narrow that the page is one column that scrolls; `theme/slim.css` asks the same. */
-const SLIM = '(width < 320px)';
-
 /** One part at a time, everything thumb-sized. */
 export function PhonePage() {
   const part = usePlayground(partShown);
   const hasLesson = usePlayground((state) => state.look.lesson !== null);
   const hasLeft = usePlayground((state) => state.look.hasLeft);
   const isAsked = usePlayground((state) => state.why !== null);
-  const isSlim = useMedia(SLIM);
+  const isSlim = useIsSlim();
   const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
   return (
     <div className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}>

@@ -3,6 +3,7 @@ import { compareCodecs, type CodecResult, type Comparison } from '../../playgrou
 import { fileCodecs } from '../../playground/files/file-codecs.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { useWords } from '../app/playground-context.tsx';
+import { useSidewaysStop } from '../interactions/use-slim.ts';
 import { Field, Modal } from './Modal.tsx';
 
 const SAMPLE_LINES = 60;
@@ -41,12 +42,13 @@ export function CompareCodecsDialog() {
 }
 
 function Results({ compared }: { readonly compared: Comparison }) {
+  const stop = useSidewaysStop();
   const words = useWords();
   const [none] = compared.results;
   const plain = none?.bytes ?? 0;
   return (
     <>
-      <table className="grid codecs">
+      <table className="grid codecs" tabIndex={stop}>
         <thead>
           <tr>
             <th scope="col">{words.codecs.codec}</th>

@@ -30,7 +30,7 @@ export const paletteEn = {
   unfold: 'Unfold all',
   usualTime: 'Draw time at its usual size',
   /** Other words that find an action; they are not shown. */
-  also: { fold: 'collapse close rows', unfold: 'expand open rows', whole: 'fit reset zoom' },
+  also: { fold: 'collapse rows', unfold: 'expand rows', whole: 'fit reset zoom' },
   group: (id: string) => `Group ${id}`,
 };
 

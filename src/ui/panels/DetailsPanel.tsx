@@ -8,6 +8,7 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { Pairs, type Pair } from '../components/Pairs.tsx';
 import { Stack } from '../components/Stack.tsx';
 import type { Dictionary } from '../i18n/en.ts';
+import { useSidewaysStop } from '../interactions/use-slim.ts';
 import { keepPlaces } from '../layout/keep-places.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { MessagePanel } from './message/MessagePanel.tsx';
@@ -98,6 +99,7 @@ function MachineDetails({ host }: { readonly host: string }) {
 }
 
 function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonly words: Dictionary }) {
+  const stop = useSidewaysStop();
   const { details } = words;
   const { counters } = broker.disk;
   return (
@@ -120,7 +122,7 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
       </section>
       <section className="sec">
         <h3>{details.replicas}</h3>
-        <table className="grid replicas">
+        <table className="grid replicas" tabIndex={stop}>
           <thead>
             <tr>
               <th scope="col">{details.replica}</th>

@@ -13,6 +13,7 @@ import { Icon } from '../components/Icon.tsx';
 import { Stack } from '../components/Stack.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';
 import { Term } from '../glossary/Prose.tsx';
+import { useSidewaysStop } from '../interactions/use-slim.ts';
 import { epochAt, levelOf, offsetInRow, ownWindow, spreadLabels, tankWindow, type TankWindow } from '../layout/tank-window.ts';
 import { replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
@@ -172,6 +173,7 @@ const LENS_WIDTH = 292;
 const windowOf = remember((_partition: PartitionView, greatestEnd: number, water: number) => tankWindow(greatestEnd, LENS_ROWS, water));
 
 function Lens({ partition }: { readonly partition: PartitionView }) {
+  const stop = useSidewaysStop();
   const words = useWords();
   const rows = useReplicas(partition);
   const greatestEnd = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
@@ -187,7 +189,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const right = LENS_LEFT + rows.length * step;
   const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
   return (
-    <section className="sec lens">
+    <section className="sec lens" tabIndex={stop}>
       <svg
         width={LENS_WIDTH}
         height={LENS_TOP + LENS_HEIGHT + 30}

@@ -56,13 +56,15 @@ test('[R21] the page paints what changes until the Worker shows its canvas, and 
   lend();
   canvas.change(CHANGES);
   expect(paintedAt()).toEqual([20]);
-  expect(layer.children).toHaveLength(2);
+  const opacities = (): string[] => Array.from(layer.querySelectorAll('canvas'), ({ style }) => style.opacity);
+  expect(opacities()).toEqual(['', '0']);
   const lent = layer.lastChild;
   workers[0]?.onmessage({ data: 1 });
   lend();
   canvas.change(CHANGES);
   expect(paintedAt()).toEqual([]);
   expect([...layer.childNodes]).toEqual([lent]);
+  expect(opacities()).toEqual(['']);
   expect(workers.map(({ told }) => told)).toMatchObject([[{ picture: PICTURE }, { changes: CHANGES }, { changes: CHANGES }]]);
 });
 
@@ -94,4 +96,16 @@ test('[R21] when the Worker fails the page is asked to paint again, and goes on 
   lend();
   canvas.change(CHANGES);
   expect([paintedAt(), layer.children.length, workers.length]).toEqual([[20], 1, 1]);
+});
+
+test('[R7] a card is painted whole when many of its marks changed or it is new, each time with what its marks have become', () => {
+  const { canvas, paintedAt } = painted();
+  canvas.change([{ brokerId: 1, marks: [{ ...bar(0), x: 1 }] }]);
+  expect(paintedAt()).toEqual([1]);
+  canvas.change([{ brokerId: 1, marks: [bar(4, 1), bar(5, 1)] }]);
+  expect(paintedAt()).toEqual([1, 10, 20, 30, 40, 50]);
+  canvas.change(PICTURE.cards.map((card) => ({ card: { ...card, marks: [bar(7), bar(8)] } })));
+  expect(paintedAt()).toEqual([70, 80]);
+  canvas.change([{ brokerId: 1, marks: [bar(8, 1)] }]);
+  expect(paintedAt()).toEqual([70, 80]);
 });

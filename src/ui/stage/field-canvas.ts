@@ -14,9 +14,9 @@ export class FieldCanvas {
   /** Of the page's own canvas, for as long as that is there. */
   private painting: FieldPainting | null = null;
   private worker: Worker | null = null;
-  /** How many canvases the Worker was given, and whether the last of them is still in use. */
+  /** How many canvases the Worker was given, and the last of them while it is in use. */
   private lentCount = 0;
-  private isLent = false;
+  private lentCanvas: HTMLCanvasElement | null = null;
   private mayLend = 'transferControlToOffscreen' in HTMLCanvasElement.prototype;
 
   /** `onLost` is called when the Worker has failed, and all must be painted again. */
@@ -34,15 +34,17 @@ export class FieldCanvas {
 
   /** Has the Worker paint from now on, unless it does already. `now` gives what stands on the canvas. */
   lend(size: Size, now: () => FieldPicture): void {
-    if (this.isLent || !this.mayLend) return;
-    this.isLent = true;
-    const canvas = this.lent.fitted(size).transferControlToOffscreen();
+    if (this.lentCanvas !== null || !this.mayLend) return;
+    this.lentCanvas = this.lent.fitted(size);
+    // Over the page's own it would darken all edges.
+    this.lentCanvas.style.opacity = '0';
+    const canvas = this.lentCanvas.transferControlToOffscreen();
     this.post({ canvas, picture: now(), number: ++this.lentCount }, [canvas]);
   }
 
   change(changes: readonly CardChange[]): void {
     for (const change of changes) this.painting?.change(change);
-    if (this.isLent && changes.length > 0) this.post({ changes });
+    if (this.lentCanvas !== null && changes.length > 0) this.post({ changes });
   }
 
   /** No canvas and no Worker, until it is painted again. */
@@ -60,7 +62,9 @@ export class FieldCanvas {
   private startWorker(): Worker {
     const worker = new Worker(new URL('./field-worker.ts', import.meta.url), { type: 'module', name: 'replicas' });
     worker.onmessage = ({ data }: MessageEvent) => {
-      if (this.isLent && data === this.lentCount) this.removeOwn();
+      if (this.lentCanvas === null || data !== this.lentCount) return;
+      this.lentCanvas.style.opacity = '';
+      this.removeOwn();
     };
     worker.onerror = () => {
       this.mayLend = false;
@@ -71,7 +75,7 @@ export class FieldCanvas {
   }
 
   private takeBack(): void {
-    this.isLent = false;
+    this.lentCanvas = null;
     this.lent.remove();
   }
 

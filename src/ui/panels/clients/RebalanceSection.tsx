@@ -5,6 +5,7 @@ import { usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';
 import { useSize } from '../../interactions/use-size.ts';
+import { useSidewaysStop } from '../../interactions/use-slim.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 
@@ -15,6 +16,7 @@ const US_PER_MS = 1000;
 
 /** The latest rebalance as a sequence: who joins when, who waits for whom, and what everybody has before and after. */
 export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceView }) {
+  const stop = useSidewaysStop();
   const words = usePanelWords();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
@@ -28,7 +30,7 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
   const height = HEAD + members.length * ROW + 14;
   const tookMs = Math.round(((assignedUs ?? nowUs) - startedUs) / US_PER_MS);
   return (
-    <Stack as="section" className="sec rebalance">
+    <Stack as="section" className="sec rebalance" tabIndex={stop}>
       <h3>
         {clients.lastRebalance}
         <small className="mono">{clockText(startedUs, 'tenths')}</small>

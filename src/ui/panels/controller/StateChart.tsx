@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { Chart } from '../../../projection/controller/controller-view.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
+import { useSidewaysStop } from '../../interactions/use-slim.ts';
 import { layoutChart, type PlacedEdge, type PlacedState } from '../../layout/chart-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 
@@ -19,6 +20,7 @@ const WIDTH = 292;
 
 /** A chart of the engine as it is, lit where something stands in it now. */
 export function StateChart<State extends string>({ chart, counts, ringed, isOfOne = false, last = null }: StateChartProps<State>) {
+  const stop = useSidewaysStop();
   const words = usePanelWords();
   const layout = useMemo(() => layoutChart(chart, WIDTH), [chart]);
   const isLast = (edge: PlacedEdge): boolean => edge.from === last?.from && edge.to === last.to;
@@ -26,7 +28,7 @@ export function StateChart<State extends string>({ chart, counts, ringed, isOfOn
   const edges = layout.edges.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)));
   const label = layout.states.map(({ name }) => words.controller.stateAria(name, counts[name as State])).join(', ');
   return (
-    <svg className="state-chart" viewBox={`-2 -2 ${layout.width + 4} ${layout.height + 4}`} role="img" aria-label={label}>
+    <svg className="state-chart" tabIndex={stop} viewBox={`-2 -2 ${layout.width + 4} ${layout.height + 4}`} role="img" aria-label={label}>
       <defs>
         <marker id="chart-arrow" viewBox="0 0 8 8" refX={7} refY={4} markerWidth={9} markerHeight={9} markerUnits="userSpaceOnUse" orient="auto">
           <path d="M0 .8 7 4 0 7.2z" fill="var(--line-2)" />

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react';
-import { openPanels, showFiles, showPanel } from '../../../playground/store/panels.ts';
+import { becomeLow, openPanels, showFiles, showPanel } from '../../../playground/store/panels.ts';
 import { changeLook, type PanelName, type PlaygroundState } from '../../../playground/store/playground-store.ts';
 import { focusPartition } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
@@ -44,7 +44,7 @@ export function useLowWindow(): void {
   const isLow = useMedia(`(max-height: ${least - 1}px)`);
   useLayoutEffect(() => {
     if (!isLow) return undefined;
-    changeLook(store, { isLow: true });
+    becomeLow(store);
     return () => changeLook(store, { isLow: false });
   }, [store, isLow]);
 }
