@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { openMoment, openPage, sharedLink } from './reader.ts';
+import { byPalette, openMoment, openPage, sharedLink } from './reader.ts';
 
 test('the message flow tells who told whom what; Enter opens a message to its fields and bytes, and a link leads back to it', async ({ page, browser }) => {
   test.setTimeout(240_000);
@@ -54,4 +54,13 @@ test('a line falls by the time that its message takes: over a slow cable it is s
   };
   const usual = await steepest('');
   expect(await steepest('do=22s:slowLink(from=b1;to=b2;latencyMs=1200)&')).toBeGreaterThan(2 * usual);
+});
+
+test('the word of an event lies over the line of the present and its packets; the lens says what a dead leader may have committed', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s&view=flow');
+  await byPalette(page, 'kill broker 1');
+  const word = page.locator('.flow-drawing text', { hasText: /^killed$/ });
+  await expect(word).toBeVisible();
+  expect(await word.evaluate((text) => document.querySelector('.flow-now')?.compareDocumentPosition(text) === Node.DOCUMENT_POSITION_FOLLOWING)).toBe(true);
+  await expect(page.locator('.sec.lens')).toContainText('consumers may have read that far');
 });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { askWhatIsOpen } from '../ask-why.ts';
 import type { Session } from '../session/contract.ts';
 import { AT_THE_BEGINNING } from '../session/time.ts';
+import { showPanel, showView } from '../store/panels.ts';
 import { changeLook, createPlaygroundStore } from '../store/playground-store.ts';
 import { killTheLeader } from '../scenarios/kill-the-leader.ts';
 import { contentsOf } from './describe-link.ts';
@@ -26,6 +27,16 @@ test('[R9] whoever opens a link looks where the sender looked, in the language o
   expect(look).toEqual({ ...sender.getState().look, phonePart: 'files', panelOpen: true });
   // A theme is a matter of the reader's room.
   expect(preferences).toEqual({ language: 'ko', theme: 'light' });
+});
+
+test('[R9] a phone opens the panel of a link, or the stage where the sender had gone back to that', () => {
+  const [sender, reader] = [createPlaygroundStore({ language: 'en', theme: 'dark' }), createPlaygroundStore({ language: 'en', theme: 'dark' })];
+  showPanel(sender, 'events');
+  takeLook(reader, lookOf(sender.getState()));
+  expect(reader.getState().look).toMatchObject({ tab: 'events', phonePart: 'events' });
+  showView(sender, 'stage');
+  takeLook(reader, lookOf(sender.getState()));
+  expect(reader.getState().look).toMatchObject({ tab: 'events', phonePart: 'stage' });
 });
 
 test('[R9] a file from outside does not travel, and a page that looks at nothing special says only its language', () => {

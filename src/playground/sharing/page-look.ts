@@ -15,7 +15,8 @@ export function lookOf(state: PlaygroundState): SharedLook {
     ...(selected === null ? {} : { selected }),
     // Every page opens with the lens.
     ...(panel === 'lens' ? {} : { panel }),
-    ...(view === 'stage' ? {} : { view }),
+    // A phone shows one part: the panel, unless a view is named.
+    ...(view === 'stage' && (panel === 'lens' || look.phonePart !== 'stage') ? {} : { view }),
     ...(panel === 'clients' && clients.shown !== null ? { client: clients.shown } : {}),
     ...(panel === 'znodes' && (znodes.host !== null || znodes.path !== null) ? { znode: znodes } : {}),
     // Files may take the place of the panel with its answer.
@@ -31,7 +32,7 @@ export function takeLook(store: PlaygroundStore, shared: SharedLook): void {
   if (why !== undefined) store.setState({ why: { question: why, isAnswered: false, answer: null } });
   const { look } = store.getState();
   const change: Partial<Look> = {
-    ...(panel === undefined ? {} : withPanel(look, panel)),
+    ...(panel === undefined ? {} : { ...withPanel(look, panel), phonePart: panel }),
     ...(partition === undefined ? {} : { chosenPartition: partition }),
     ...(selected === undefined ? {} : { selected }),
     ...(view === undefined ? {} : { view, phonePart: view }),

@@ -191,7 +191,7 @@ export const english: Templates = {
   LeaderElected: (event) =>
     event.leader < 0
       ? say`${span('out', `${partitionName(event)} has no leader`)} in epoch ${event.leaderEpoch}; its ISR is ${idList(event.isr, 'empty')}. Removing a leader takes an epoch, and so does electing one.`
-      : say`The controller chose ${leader(event.leader)} to lead ${partitionName(event)} in ${epoch(event.leaderEpoch)}, ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]}.${event.removalEpoch === undefined ? '' : ` The old one was removed in epoch ${event.removalEpoch}.`}`,
+      : say`The controller chose ${leader(event.leader)} to lead ${partitionName(event)} in ${epoch(event.leaderEpoch)}, ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]}.${event.removalEpoch === undefined ? '' : ` The old leader was removed in epoch ${event.removalEpoch}.`}`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);
     if (removed.length > 0 && added.length === 0)

@@ -63,7 +63,9 @@ describe('an election', () => {
     const run = askedRun({ ...firstLook, commands: [{ atMs: 25_000, command: { type: 'killProcess', machine: 'b1' } }] });
     run.playTo(38_000);
     const last = run.view().events.findLast(({ event }) => event.type === 'LeaderElected') as EventView;
-    expect(plainText(narrate('en', last))).toBe('The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old one was removed in epoch 1.');
+    expect(plainText(narrate('en', last))).toBe(
+      'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old leader was removed in epoch 1.',
+    );
     expect(plainText(narrate('ko', last))).toContain('선출했습니다(에포크 2). 이전 리더는 에포크 1에서 먼저 빠졌습니다.');
   });
 
@@ -71,7 +73,7 @@ describe('an election', () => {
     const run = askedRun({ ...firstLook, commands: ['b1', 'b2'].map((machine) => ({ atMs: 25_000, command: { type: 'killProcess', machine } })) });
     run.playTo(42_000);
     expect(run.view().events.map((told) => plainText(narrate('en', told)))).toContain(
-      'The controller chose broker 3 to lead orders-0 in epoch 3, from the ISR. The old one was removed in epoch 1.',
+      'The controller chose broker 3 to lead orders-0 in epoch 3, from the ISR. The old leader was removed in epoch 1.',
     );
   });
 

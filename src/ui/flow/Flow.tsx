@@ -115,11 +115,12 @@ function SizedFlow({ size }: { readonly size: Size }) {
         <svg className="flow-drawing" data-picture="flow" width={width} height={whole} role="group" aria-label={words.flow.label}>
           <FlowGround layout={layout} columns={columns} downtimes={view?.downtimes ?? NONE} reigns={view?.reigns ?? NONE} height={whole} />
           <FlowLines lines={layout.lines} selected={selected} cursor={cursor} onPress={open} />
-          <FlowMarks marks={layout.marks} lookOf={lookOf} />
           {layout.scale.stretches.map((placed) => (
             <FlowFold key={placed.stretch.fromUs} placed={placed} width={width} onOpen={unfold} />
           ))}
           <FlowNow layout={layout} heldUs={heldUs} height={whole} />
+          {/* Last, so that neither the present nor a packet on it covers their words. */}
+          <FlowMarks marks={layout.marks} lookOf={lookOf} />
         </svg>
       </div>
       <FlowList

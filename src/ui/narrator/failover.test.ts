@@ -59,7 +59,7 @@ describe('the story of a failover', () => {
       'Broker 1 was killed (SIGKILL): orders-0 has lost its leader. producer-1 cannot reach it and keeps trying.',
       'The ZooKeeper session of broker 1 expired; gone with it: /brokers/ids/1, /controller.',
       'Broker 2 is the controller, controller epoch 2.',
-      'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old one was removed in epoch 1.',
+      'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old leader was removed in epoch 1.',
       'Broker 1 starts.',
       'Broker 1 caught up and is in the ISR of orders-0: 2, 3, 1.',
       'Broker 1 caught up and is in the ISR of orders-0: 2, 3, 1. Likewise for orders-1, orders-2.',

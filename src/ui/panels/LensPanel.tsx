@@ -91,11 +91,7 @@ function Facts({ partition }: { readonly partition: PartitionView }) {
     <section className="sec">
       <h3 className="f15">
         {partition.key}
-        {standIn === null ? null : (
-          <small className="stand-in" title={words.panel.standInHint}>
-            {words.panel.standIn[standIn]}
-          </small>
-        )}
+        {standIn === null ? null : <small className="stand-in">{words.panel.standIn[standIn]}</small>}
         <button
           type="button"
           className="btn icon small menu-button"
@@ -246,6 +242,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
           </g>
         ))}
       </svg>
+      {standInOf(rows, partition) === null ? null : <p className="note">{words.panel.standInHint}</p>}
       {loss === undefined ? null : <LossNote loss={loss} />}
       {leading === undefined || leading.lastStableOffset >= leading.highWatermark ? null : (
         <p className="note">{words.panel.openTransaction(leading.lastStableOffset)}</p>

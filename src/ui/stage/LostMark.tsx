@@ -28,14 +28,20 @@ export function LostButton({ loss: { key, recordCount }, x, y, width = 14, child
   const { playground } = usePage();
   const words = useWords();
   return (
-    <g
-      {...pressable(() => playground.askWhy({ kind: 'lost', key }))}
-      aria-label={`${words.why.lost} ${key}, ${words.stage.lost(recordCount)}`}
-      className="pressable"
-    >
-      <rect className="hit" x={x - 2} y={y - 10} width={width + 4} height={20} rx={5} fill="transparent" />
-      <LostMark x={x} y={y} width={width} />
-      {children}
-    </g>
+    <>
+      <g
+        {...pressable(() => playground.askWhy({ kind: 'lost', key }))}
+        aria-label={`${words.why.lost} ${key}, ${words.stage.lost(recordCount)}`}
+        className="pressable"
+      >
+        <rect className="hit" x={x - 2} y={y - 10} width={width + 4} height={20} rx={5} fill="transparent" />
+        <LostMark x={x} y={y} width={width} />
+      </g>
+      {children === undefined ? null : (
+        <g className="figures" aria-hidden="true">
+          {children}
+        </g>
+      )}
+    </>
   );
 }
