@@ -42,8 +42,10 @@ function printedOf({ typed: [line = ''], printed }: RecordedCommand, group: Grou
   const replicas = offsets.map(({ key, logEndOffset }) => ({ key, logStartOffset: 0, highWatermark: logEndOffset ?? 0 }));
   const leader = { brokerId: LEADER, host: '', rack: null, process: 'running' as const, replicas };
   const view = { ...EMPTY_VIEW, groups: group === null ? [] : [group], partitions: offsets.map(partitionOf), brokers: [leader] };
-  const step = runTool(line, { bootstrapServer: '', brokerIds: [], time: '', view })?.next();
-  if (step?.done !== true) throw new BadInput('a dry run asks the cluster for nothing');
+  const run = runTool(line, { bootstrapServer: '', brokerIds: [], time: '', view });
+  run?.next();
+  const step = run?.next({ ok: true, text: '' });
+  if (step?.done !== true) throw new BadInput('a dry run asks the cluster only whether it answers');
   const [before, ...rows] = step.value;
   return `${before}\n${rows.join('')}`;
 }

@@ -3,15 +3,15 @@ import type { GroupView } from '../../projection/groups/groups-view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import type { Asking, ToolRun, ToolSite } from './tool.ts';
+import { ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
 
 const PORT = 9092;
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
 const STATES = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Dead', 'Empty', 'Assigning', 'Reconciling'];
 const NO_EXECUTE =
   'WARN: No action will be performed as the --execute option is missing. In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.';
-const NO_TOPIC =
-  'Error: Executing consumer group command failed due to java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.';
+const FAILED = 'Error: Executing consumer group command failed due to';
+const NO_TOPIC = `${FAILED} java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.`;
 
 /** kafka-consumer-groups.sh (ConsumerGroupCommand). */
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
@@ -22,6 +22,15 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
     throw new UsageError(`Option [${action}] takes one of these options: [group], [all-groups]`);
   options.forbid('group', ['all-groups', 'list']);
   options.forbid('topic', ['list', 'describe']);
+  // What is wrong with the words is said before anybody is asked.
+  if (action === 'list') inStates([], options.one('state') ?? '');
+  else if (action === 'describe') reportOf(options);
+  else {
+    targetOf(options, null, site);
+    placesOf(options, null, site);
+  }
+  const silence = yield* silenceOf(action === 'list' || options.has('all-groups') ? 'findAllBrokers' : 'describeConsumerGroups(api=FIND_COORDINATOR)');
+  if (silence !== null) return silence;
   if (action === 'list')
     return options.has('state') ? withStates(inStates(site.view.groups, options.one('state') ?? '')) : site.view.groups.map((group) => group.groupId);
   const ids = options.has('all-groups') ? site.view.groups.map((group) => group.groupId) : [...new Set(options.all('group'))];
@@ -35,6 +44,18 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
     rows.push(...outcome.rows);
   }
   return ids.length === 0 ? lines : [...lines, ...table(rows)];
+}
+
+/**
+ * What the tool prints when no broker answers its first call; null when one does.
+ * Simplified: our admin client has no calls about groups, so it asks for the topics, which any broker can tell too.
+ */
+function* silenceOf(call: string): Asking<readonly string[] | null> {
+  const answer = yield { type: 'listTopics' };
+  if (answer.ok) return null;
+  const { text } = new ToolError(answer.error, answer.message.replace('listTopics', call));
+  if (call !== 'findAllBrokers') return ['', `${FAILED} ${text}`];
+  return ['', `${FAILED} org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups`, `Caused by: ${text}`];
 }
 
 /** ConsumerGroupCommand.stateValues: those in a state of a list such as `Stable,empty`; all without a list. */
@@ -51,19 +72,21 @@ function withStates(groups: readonly GroupView[]): readonly string[] {
   return [{ groupId: 'GROUP', state: 'STATE' }, ...groups].map(({ groupId, state }) => `${groupId.padEnd(width)} ${state.padEnd(20)}`);
 }
 
-function describe(id: string, options: ToolOptions, { view }: ToolSite): readonly string[] {
+function reportOf(options: ToolOptions): GroupReport {
   const reports: readonly GroupReport[] = ['members', 'offsets', 'state'];
   const [report = 'offsets', another] = reports.filter((name) => options.has(name));
   if (another !== undefined) throw new UsageError('Option [describe] takes at most one of these options: [members], [offsets], [state]');
   if (options.one('state') !== null) throw new UsageError('Option [describe] does not take a value for [state]');
+  return report;
+}
+
+function describe(id: string, options: ToolOptions, { view }: ToolSite): readonly string[] {
+  const report = reportOf(options);
   const group = view.groups.find((each) => each.groupId === id) ?? null;
-  if (group?.coordinator === null)
-    return [
-      '',
-      'Error: Executing consumer group command failed due to org.apache.kafka.common.errors.CoordinatorNotAvailableException: The coordinator is not available.',
-    ];
-  const host = view.brokers.find((broker) => broker.brokerId === group?.coordinator)?.host ?? '';
-  const lines = describeGroup(id, group, report, `${host}:${PORT}`);
+  const coordinator = view.brokers.find(({ brokerId, process }) => brokerId === group?.coordinator && isAtWork(process));
+  if (group !== null && coordinator === undefined)
+    return ['', `${FAILED} org.apache.kafka.common.errors.CoordinatorNotAvailableException: The coordinator is not available.`];
+  const lines = describeGroup(id, group, report, `${coordinator?.host ?? ''}:${PORT}`);
   return report === 'members' && !options.has('verbose') ? withoutAssignments(lines) : lines;
 }
 

@@ -1,5 +1,4 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { View } from '../../projection/view.ts';
 import type { ZnodesView } from '../../projection/znodes/znodes-state.ts';
 import type { Playground } from '../playground.ts';
 import { EPOCH_MS } from '../scenarios/building-blocks.ts';
@@ -26,7 +25,7 @@ export async function runLine(terminal: Terminal, line: string, typed: string | 
   const { tool, words } = readCommandLine(line);
   try {
     if (tool === 'zookeeper-shell') return await runZookeeperShell(terminal, words);
-    const run = runTool(line, siteOf(terminal.store.getState().view), typed);
+    const run = runTool(line, siteOf(terminal.store), typed);
     if (run === null) return [`${tool}: command not found`];
     let step = run.next();
     while (step.done !== true) step = run.next(await give(terminal, step.value));
@@ -41,10 +40,19 @@ class Interrupted extends Error {}
 
 const PORT = 9092;
 
-function siteOf(view: View): ToolSite {
+/** Its view is the present one: an answer may have taken a minute. */
+function siteOf(store: PlaygroundStore): ToolSite {
+  const { view } = store.getState();
   const brokerIds = view.truth.liveBrokers;
   const time = new Date(EPOCH_MS + Math.floor(view.nowUs / 1000)).toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
-  return { bootstrapServer: `${view.brokers[0]?.host ?? 'localhost'}:${PORT}`, brokerIds, time, view };
+  return {
+    bootstrapServer: `${view.brokers[0]?.host ?? 'localhost'}:${PORT}`,
+    brokerIds,
+    time,
+    get view() {
+      return store.getState().view;
+    },
+  };
 }
 
 /** A record is on its way once the producer has it; everything else is done when Kafka says so. */

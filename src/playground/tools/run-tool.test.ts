@@ -8,6 +8,9 @@ import type { ToolAnswer, ToolSite } from './tool.ts';
 
 const SITE = { bootstrapServer: 'b1:9092', brokerIds: [1, 2], time: 'now', view: EMPTY_VIEW };
 
+/** How `kafka-consumer-groups` finds out whether a broker answers. */
+const ANYBODY = { type: 'listTopics' };
+
 const READERS: GroupView = {
   groupId: 'readers',
   coordinator: 1,
@@ -100,6 +103,10 @@ describe("Kafka's tools", () => {
     ['kafka-reassign-partitions --generate --broker-list 1', 'Missing required argument "[topics-to-move-json-file]"'],
     ['kafka-reassign-partitions --list --throttle 5', 'Option "[throttle]" can\'t be used with action "[list]"'],
     ['kafka-reassign-partitions --timeout 5', "Kafka's tool has --timeout, but Highwater's has not; --help lists what it has."],
+    ...['batch-size', 'max-partition-memory-bytes', 'timeout', 'max-block-ms', 'line-reader', 'reader-config'].map((name): [string, string] => [
+      `kafka-console-producer --topic a --${name} 5`,
+      `Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`,
+    ]),
     ['kafka-topics --version', "Kafka's tool has --version, but Highwater's has not; --help lists what it has."],
     ['kafka-topics --list --command-config x', "Kafka's tool has --command-config, but Highwater's has not; --help lists what it has."],
     ['kafka-leader-election --admin.config x', "Kafka's tool has --admin.config, but Highwater's has not; --help lists what it has."],
@@ -150,14 +157,14 @@ describe("Kafka's tools", () => {
   });
 
   test('[R4] groups: what is described, and a reset that is only planned or done', () => {
-    const view = { ...fixtureView('failover', 0), groups: [READERS] };
+    const view = { ...fixtureView('failover', 0), groups: [{ ...READERS, coordinator: 2 }] };
     expect(typed('kafka-consumer-groups --describe --group readers', {}, view).printed.join('\n')).toMatch(/GROUP +TOPIC +PARTITION +CURRENT-OFFSET/);
     expect(typed('kafka-consumer-groups --describe --group nobody', {}, view).printed).toContain("Error: Consumer group 'nobody' does not exist.");
     const reset = `kafka-consumer-groups --reset-offsets --to-offset 3 --topic orders:0 --group idle`;
     const planned = typed(`${reset} --dry-run`, {}, view);
-    expect(planned.asked).toEqual([]);
+    expect(planned.asked).toEqual([ANYBODY]);
     expect(planned.printed.at(-1)).toMatch(/^idle +orders +0 +3 *$/);
-    expect(typed(`${reset} --execute`, {}, view).asked).toEqual([{ type: 'resetOffsets', group: 'idle', topic: 'orders', partition: 0, to: 3 }]);
+    expect(typed(`${reset} --execute`, {}, view).asked).toEqual([ANYBODY, { type: 'resetOffsets', group: 'idle', topic: 'orders', partition: 0, to: 3 }]);
   });
 
   test('[R4] a reset asks the cluster for an end of a log by name, keeps what is committed as it is, and does nothing where nobody can tell', () => {
@@ -165,19 +172,19 @@ describe("Kafka's tools", () => {
     const view = { ...fixtureView('failover', 0), groups: [group] };
     const reset = (target: string, topic = 'orders:0', on = view): ReturnType<typeof typed> =>
       typed(`kafka-consumer-groups --reset-offsets --${target} --topic ${topic} --group idle --execute`, {}, on);
-    expect(reset('to-latest').asked).toMatchObject([{ type: 'resetOffsets', to: 'latest' }]);
-    expect(reset('to-earliest').asked).toMatchObject([{ type: 'resetOffsets', to: 'earliest' }]);
+    expect(reset('to-latest').asked).toMatchObject([ANYBODY, { type: 'resetOffsets', to: 'latest' }]);
+    expect(reset('to-earliest').asked).toMatchObject([ANYBODY, { type: 'resetOffsets', to: 'earliest' }]);
     const committed = group.offsets.find((row) => row.key === 'orders-0')?.committedOffset;
     expect(reset('to-current')).toMatchObject({
-      asked: [],
+      asked: [ANYBODY],
       printed: expect.arrayContaining([expect.stringMatching(new RegExp(`^idle +orders +0 +${committed} *$`))]),
     });
     expect(reset('shift-by -1', 'orders:0', { ...view, groups: [{ ...group, offsets: [] }] })).toEqual({
-      asked: [],
+      asked: [ANYBODY],
       printed: ['Cannot shift offset for partition orders-0 since there is no current committed offset'],
     });
     const gone = { ...view, brokers: view.brokers.map((broker) => ({ ...broker, process: 'killed' as const })) };
-    expect(reset('to-latest', 'orders:0', gone)).toEqual({ asked: [], printed: ['Error getting ending offset of topic partition: orders-0'] });
+    expect(reset('to-latest', 'orders:0', gone)).toEqual({ asked: [ANYBODY], printed: ['Error getting ending offset of topic partition: orders-0'] });
   });
 
   test('[R4] a plan stands in the place of its file; a record comes from echo', () => {

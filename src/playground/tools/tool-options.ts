@@ -111,7 +111,26 @@ const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout', 'command-config'],
   'kafka-leader-election': ['path-to-json-file', 'admin.config'],
   'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'broker-list', 'command-config'],
-  'kafka-console-producer': ['producer-property', 'producer.config', 'request-required-acks', 'compression-codec', 'sync', 'broker-list'],
+  'kafka-console-producer': [
+    'producer-property',
+    'producer.config',
+    'request-required-acks',
+    'compression-codec',
+    'sync',
+    'broker-list',
+    'batch-size',
+    'max-partition-memory-bytes',
+    'max-memory-bytes',
+    'timeout',
+    'max-block-ms',
+    'message-send-max-retries',
+    'retry-backoff-ms',
+    'request-timeout-ms',
+    'metadata-expiry-ms',
+    'socket-buffer-size',
+    'line-reader',
+    'reader-config',
+  ],
 };
 
 /** Every tool has these (CommandDefaultOptions). */
