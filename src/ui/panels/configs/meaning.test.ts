@@ -30,6 +30,19 @@ describe.each(['en', 'ko'] as const)('meanings in %s', (language) => {
     expect(Object.keys(MEANINGS[language].client).filter((name) => !clients.has(name))).toEqual([]);
   });
 
+  test('[R13] a limit that Kafka does not keep to the letter says so', () => {
+    const firstBatch = { en: 'first batch', ko: '첫 배치' };
+    const caveats = [
+      ['topic', 'segment.ms', { en: 'next append', ko: '다음에 쓸 때' }],
+      ['topic', 'retention.bytes', { en: 'at least', ko: '적어도' }],
+      ['topic', 'max.compaction.lag.ms', { en: 'due for cleaning', ko: '클리닝 대상' }],
+      ['broker', 'replica.fetch.max.bytes', firstBatch],
+      ['consumer', 'fetch.max.bytes', firstBatch],
+      ['consumer', 'max.partition.fetch.bytes', firstBatch],
+    ] as const;
+    for (const [owner, name, caveat] of caveats) expect(meaningOf(row(owner, name), words, language)).toContain(caveat[language]);
+  });
+
   test('[R13] what does nothing here says so, and who stands in for whom is told', () => {
     expect(meaningOf(row('broker', 'num.io.threads', false), words, language)).toBe(words.idle);
     expect(meaningOf(row('broker', 'no.such', false, 'UNKNOWN'), words, language)).toBe(words.unknown);
