@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import type { Command } from '../engine/world/command.ts';
 import { newPlayer, playUntil } from '../host/in-process/player.ts';
 import { acks1LosesData } from '../playground/scenarios/acks1-loses-data.ts';
 import { beforeLeaderEpochs } from '../playground/scenarios/before-leader-epochs.ts';
+import { ordersTopic } from '../playground/scenarios/building-blocks.ts';
+import { firstLook } from '../playground/scenarios/first-look.ts';
 import { fixtureView } from '../playground/session/fixture-view.ts';
+import { askedRun } from '../testing/asked-run.ts';
 import { applyDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
 import { projectView } from './project.ts';
@@ -18,7 +22,7 @@ function cluster(given: {
   readonly partition?: Partial<PartitionView>;
   readonly servers?: number;
   readonly minIsr?: string;
-}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'configs' | 'run' | 'ensemble' | 'lostRecordCount'> {
+}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'configs' | 'run' | 'ensemble' | 'links' | 'lostRecordCount'> {
   const partition = { ...ORDERS, leader: 1, isr: [1, 2, 3], replicas: [1, 2, 3], adding: [], removing: [], ...given.partition };
   return {
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
@@ -27,6 +31,7 @@ function cluster(given: {
     ensemble: { ...VIEW.ensemble, inQuorumCount: given.servers ?? 3 },
     configs: VIEW.configs,
     run: VIEW.run,
+    links: [],
     lostRecordCount: 0,
   };
 }
@@ -84,6 +89,35 @@ describe('how the cluster stands', () => {
     expect(standingOf(cluster({ ...alone, servers: 1 }), null)).toEqual({ kind: 'undecidable' });
     expect(standingOf(cluster(alone), null)).toMatchObject({ kind: 'belowMinIsr', inSync: 1, wanted: 2 });
     expect(standingOf(cluster({ ...alone, minIsr: '1' }), null)).toMatchObject({ kind: 'underReplicated', inSync: 1, wanted: 3 });
+  });
+
+  test.each<[readonly Command[], readonly number[]]>([
+    [[{ type: 'killProcess', machine: 'b3' }], [3]],
+    [[{ type: 'pauseProcess', machine: 'b2' }], [2]],
+    [
+      [
+        { type: 'cutLink', from: 'b1', to: 'b3' },
+        { type: 'cutLink', from: 'b2', to: 'b1' },
+      ],
+      [2, 3],
+    ],
+    [[{ type: 'cutLink', from: 'b2', to: 'b3' }], []],
+  ])('[R11] after %j commits wait for %j of the ISR', (commands, brokerIds) => {
+    const run = askedRun({
+      ...firstLook,
+      cluster: { ...firstLook.cluster, topics: [ordersTopic(1)] },
+      commands: commands.map((command) => ({ atMs: 26_000, command })),
+    });
+    const [before, after] = [28_000, 30_000].map((atMs) => (run.playTo(atMs), run.view())) as [View, View];
+    const [then, now] = [before, after].map(({ brokers }) => brokers[0]?.replicas[0]?.highWatermark);
+    expect(now === then).toBe(brokerIds.length > 0);
+    expect(standingOf(after, null)).toEqual(brokerIds.length > 0 ? { kind: 'waiting', keys: ['orders-0'], brokerIds } : { kind: 'whole' });
+  });
+
+  test('[R11] commits that wait are told before a missing copy, and after too few in sync', () => {
+    const given = { down: { 2: 'killed' }, partition: { isr: [1, 2] } } as const;
+    expect(standingOf(cluster(given), 'orders-1')).toEqual({ kind: 'waiting', keys: ['orders-1', 'orders-0'], brokerIds: [2] });
+    expect(standingOf(cluster({ ...given, minIsr: '3' }), null)).toMatchObject({ kind: 'belowMinIsr' });
   });
 
   test('[R11] copies are counted for each partition, or for all where they differ', () => {

@@ -8,6 +8,8 @@ export type Standing =
   | { readonly kind: 'undecidable' }
   /** Fewer in sync than `min.insync.replicas`. Those that lack as many as the first. */
   | { readonly kind: 'belowMinIsr'; readonly keys: readonly string[]; readonly inSync: number; readonly wanted: number }
+  /** The ISR has followers that cannot fetch, as they do not work or are cut off from the leader. Those that wait for the same as the first. */
+  | { readonly kind: 'waiting'; readonly keys: readonly string[]; readonly brokerIds: readonly number[] }
   /** In sync and wanted: copies of each partition, or of all together where they differ. */
   | { readonly kind: 'underReplicated'; readonly keys: readonly string[]; readonly inSync: number; readonly wanted: number }
   /** Whole again, but not with all that was promised. */
@@ -21,7 +23,7 @@ export function isAtWork(process: ProcessView): boolean {
   return process === 'running' || process === 'stopping';
 }
 
-interface Cluster extends Pick<View, 'partitions' | 'topics' | 'configs' | 'run' | 'ensemble' | 'lostRecordCount'> {
+interface Cluster extends Pick<View, 'partitions' | 'topics' | 'configs' | 'run' | 'ensemble' | 'links' | 'lostRecordCount'> {
   readonly brokers: readonly BrokerOutline[];
 }
 
@@ -47,9 +49,22 @@ export function standingOf(cluster: Cluster, focus: string | null): Standing {
     const [inSync, wanted] = [first.isr.length, neededBy(first)];
     return { kind: 'belowMinIsr', keys: keysOf(below.filter((row) => row.isr.length === inSync && neededBy(row) === wanted)), inSync, wanted };
   }
+  const awaitedBy = awaitedIn(cluster, serving);
+  const waiting = thoseThat((row) => awaitedBy(row).length > 0);
+  if (waiting[0] !== undefined) {
+    const brokerIds = awaitedBy(waiting[0]);
+    return { kind: 'waiting', keys: keysOf(waiting.filter((row) => awaitedBy(row).join() === brokerIds.join())), brokerIds };
+  }
   const under = thoseThat((row) => row.isr.length < copiesOf(row));
   if (under.length > 0) return { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under) };
   return lostRecordCount > 0 ? { kind: 'lost', recordCount: lostRecordCount } : { kind: 'whole' };
+}
+
+/** Tells who of a partition's ISR cannot fetch from its leader. A fetch needs both directions of the cable. */
+function awaitedIn({ brokers, links }: Cluster, serving: ReadonlySet<number>): (row: PartitionView) => readonly number[] {
+  const ids = new Map(brokers.map(({ host, brokerId }) => [host, brokerId]));
+  const cuts = new Set(links.flatMap(({ a, b, cut }) => (cut === 'no' ? [] : [`${ids.get(a)} ${ids.get(b)}`, `${ids.get(b)} ${ids.get(a)}`])));
+  return ({ leader, isr }) => isr.filter((id) => !serving.has(id) || (cuts.size > 0 && cuts.has(`${leader} ${id}`))).sort((a, b) => a - b);
 }
 
 function copiesOf({ replicas, adding }: PartitionView): number {

@@ -48,6 +48,7 @@ export const narratorEn = {
     leaderless: (key: string, isDecidable: boolean) => `${key}: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
     manyLeaderless: (count: number, isDecidable: boolean) => `${count} partitions: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
     belowMinIsr: (what: string, inSync: number, wanted: number) => `${what}: ${inSync} in sync, ${wanted} needed for acks=all.`,
+    waiting: (what: string, ids: readonly number[]) => `${what}: commits wait for ${ids.length === 1 ? `broker ${ids[0]}` : `${ids.length} brokers`}.`,
     underReplicated: (what: string, inSync: number, wanted: number) => `${what}: ${inSync} of ${wanted} copies in sync.`,
     partitions: (count: number) => `${count} partitions`,
   },

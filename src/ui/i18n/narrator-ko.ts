@@ -49,6 +49,7 @@ export const narratorKo: Dictionary['narrator'] = {
     leaderless: (key, isDecidable) => `${key}: ${isDecidable ? '응답하는 리더가 없습니다.' : '리더가 없고, 뽑을 수도 없습니다.'}`,
     manyLeaderless: (count, isDecidable) => `파티션 ${count}개: ${isDecidable ? '응답하는 리더가 없습니다.' : '리더가 없고, 뽑을 수도 없습니다.'}`,
     belowMinIsr: (what, inSync, wanted) => `${what}: 동기화 ${inSync}개, acks=all에는 ${wanted}개가 필요합니다.`,
+    waiting: (what, ids) => `${what}: 브로커 ${ids.length === 1 ? ids[0] : `${ids.length}대`} 때문에 커밋 대기 중`,
     underReplicated: (what, inSync, wanted) => `${what}: 복제본 ${wanted}개 중 ${inSync}개만 동기화됨`,
     partitions: (count) => `파티션 ${count}개`,
   },

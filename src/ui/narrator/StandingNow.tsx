@@ -9,6 +9,7 @@ const LOOKS = {
   leaderless: { icon: 'cross', level: 'bad' },
   undecidable: { icon: 'cross', level: 'bad' },
   belowMinIsr: { icon: 'warning', level: 'poor' },
+  waiting: { icon: 'warning', level: 'poor' },
   underReplicated: { icon: 'warning', level: 'poor' },
   lost: { icon: 'cross', level: 'lost' },
   whole: { icon: 'check', level: 'good' },
@@ -23,11 +24,12 @@ export function StandingNow() {
   const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
   const ensemble = usePlayground((state) => state.view.ensemble);
+  const links = usePlayground((state) => state.view.links);
   const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
   const focus = usePlayground(focusKey);
   const standing = useMemo(
-    () => standingOf({ partitions, brokers, topics, configs, run, ensemble, lostRecordCount }, focus),
-    [partitions, brokers, topics, configs, run, ensemble, lostRecordCount, focus],
+    () => standingOf({ partitions, brokers, topics, configs, run, ensemble, links, lostRecordCount }, focus),
+    [partitions, brokers, topics, configs, run, ensemble, links, lostRecordCount, focus],
   );
   const isKnown = usePlayground(isChecked);
   if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
@@ -49,5 +51,6 @@ function inWords(standing: Exclude<Standing, { kind: 'empty' }>, words: Dictiona
   const [first = ''] = standing.keys;
   const { length } = standing.keys;
   if (standing.kind === 'leaderless') return length === 1 ? words.leaderless(first, standing.isDecidable) : words.manyLeaderless(length, standing.isDecidable);
-  return words[standing.kind](length === 1 ? first : words.partitions(length), standing.inSync, standing.wanted);
+  const what = length === 1 ? first : words.partitions(length);
+  return standing.kind === 'waiting' ? words.waiting(what, standing.brokerIds) : words[standing.kind](what, standing.inSync, standing.wanted);
 }
