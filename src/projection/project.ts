@@ -50,6 +50,7 @@ export function projectView(input: ProjectionInput): View {
     partitions,
   );
   const configs = configsOf(world, tree);
+  const killed = killedOf(world.scenario, brokers);
   const lost = [...input.ghosts.losses, ...input.ghosts.forfeits];
   return {
     nowUs: world.nowUs,
@@ -59,7 +60,7 @@ export function projectView(input: ProjectionInput): View {
     topics,
     partitions,
     brokers,
-    producers: world.runners.flatMap((runner) => producerRows(runner, runner.state)),
+    producers: world.runners.flatMap((runner) => producerRows(runner, runner.state, killed)),
     consumers: world.runners.flatMap((runner) => consumerRows(runner, runner.state)),
     groups: groupsOf(world),
     admins: world.runners.flatMap(adminOf),
@@ -74,11 +75,16 @@ export function projectView(input: ProjectionInput): View {
   };
 }
 
+/** The same list for as long as no broker is killed or started. */
+const killedOf = remember((_scenario: World['scenario'], brokers: readonly BrokerView[]) =>
+  brokers.filter(({ process }) => process === 'killed').map(({ brokerId }) => brokerId),
+);
+
 /** Rows of a machine, made anew when it has done something since the last frame. */
 const brokerRows = remember((runner: Runner, _state: MachineState, partitions: readonly PartitionView[], codecs: Codecs) =>
   brokerOf(runner, partitions, codecs),
 );
-const producerRows = remember((runner: Runner, _state: MachineState) => producerOf(runner, processOf(runner)));
+const producerRows = remember((runner: Runner, _state: MachineState, killed: readonly number[]) => producerOf(runner, processOf(runner), killed));
 const consumerRows = remember((runner: Runner, _state: MachineState) => consumerOf(runner, processOf(runner)));
 
 function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'configs'>): RunView {

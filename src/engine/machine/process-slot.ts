@@ -8,6 +8,7 @@ import { closeConnection, openConnection, sendOnConnection } from './connections
 import { EVENT_CLASS, type ProcessSlot, type ProcessStatus } from './contract.ts';
 import { performDiskEffect } from './disk.ts';
 import { processContext, schedule, trace, type Draft } from './draft.ts';
+import { isFailure } from './exit-code.ts';
 import { foldEffect, foldSystemInput } from './fold-trace.ts';
 import { cancelTimer, setTimer, takeHeldTimer } from './timers.ts';
 import { removeSocket, sendOnSocket } from './network.ts';
@@ -183,11 +184,6 @@ function exitProcess(draft: Draft, exit: { code: number; reason: string }): void
   if (!isFailure(exit.code) || restartsLeft === 0) return;
   const atUs = draft.nowUs + draft.environment.spec.profile.restartDelayUs;
   schedule(draft, { atUs, class: EVENT_CLASS.timer, input: { type: 'processRestart', incarnation } });
-}
-
-/** 0 is an end in order, 143 the answer to SIGTERM. */
-function isFailure(code: number): boolean {
-  return code !== 0 && code !== 143;
 }
 
 /** The supervisor starts what failed, unless somebody has acted meanwhile. */

@@ -68,7 +68,7 @@ export function isMarker(record: TraceRecord): boolean {
   return MARKERS.has(record.event.type);
 }
 
-/** What the one who watches is told beside: logs that roll, age out and are cleaned, and what clients and their coordinators do in good order. A step does not stop there. */
+/** What the one who watches is told beside: logs that roll, age out and are cleaned, a broker's return to ZooKeeper, and what clients and their coordinators do in good order. A step does not stop there. */
 const TOLD_TYPES: readonly EventType[] = [
   'SegmentRolled',
   'SegmentsDeleted',
@@ -76,6 +76,7 @@ const TOLD_TYPES: readonly EventType[] = [
   'LogCleaned',
   'LogCleaningAborted',
   'LogUncleanable',
+  'ZooKeeperSessionBack',
   'CoordinatorLoaded',
   'GroupMemberAdded',
   'GroupGenerationStarted',

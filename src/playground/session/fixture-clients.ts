@@ -21,6 +21,7 @@ export function producers(zombie: boolean, arrived: number): ProducerView[] {
       inFlightCount: 2,
       compression: null,
       waitingRecordCount: 3,
+      waitsFor: [],
       leaders: [{ key: 'orders-0', leader: zombie ? 1 : 2, leaderEpoch: zombie ? 3 : 4 }],
     },
     {
@@ -32,6 +33,7 @@ export function producers(zombie: boolean, arrived: number): ProducerView[] {
       inFlightCount: 1,
       compression: null,
       waitingRecordCount: 1,
+      waitsFor: [],
       leaders: [{ key: 'payments-0', leader: 3, leaderEpoch: 2 }],
     },
   ];

@@ -18,6 +18,8 @@ export interface ProducerView {
   readonly compression: CompressionView | null;
   /** Records in the accumulator that were not sent yet. */
   readonly waitingRecordCount: number;
+  /** Killed brokers for which it has records: in flight, waiting, or about to be made. Of the others that would change with every record. */
+  readonly waitsFor: readonly BrokerId[];
   readonly leaders: readonly BelievedLeader[];
   readonly acknowledgedCount: number;
   readonly failedCount: number;

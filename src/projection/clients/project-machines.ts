@@ -4,13 +4,14 @@ import type { ConsumerSettings } from '../../engine/client/consumer/consumer-set
 import { NOT_TOLD, type ConsumedPartition, type ConsumerConfig, type ConsumerState } from '../../engine/client/consumer/consumer-state.ts';
 import { coordinatorId } from '../../engine/client/consumer/group/coordinator-lookup.ts';
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
+import type { BrokerId } from '../../engine/kernel/units.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
 import { isGone } from '../../engine/world/client-machines.ts';
 import type { ApplicationView, BelievedLeader, CompressionView, ConsumerView, MemberView, PositionView, ProducerView } from './machines-view.ts';
 import type { ProcessView } from '../view.ts';
 
 /** A producer's machine as the page shows it; of any other machine nothing. */
-export function producerOf(runner: Runner, process: ProcessView): ProducerView[] {
+export function producerOf(runner: Runner, process: ProcessView, killed: readonly BrokerId[] = []): ProducerView[] {
   const { spec } = runner.environment;
   const program = programOf(runner);
   if (program.kind !== 'producer' || isGone(runner)) return [];
@@ -38,6 +39,7 @@ export function producerOf(runner: Runner, process: ProcessView): ProducerView[]
       maxInFlightPerConnection: settings?.maxInFlight ?? 5,
       compression: compressionOf(state),
       waitingRecordCount: queued.reduce((sum, batch) => sum + batch.records.length, 0) + (state?.blocked.length ?? 0),
+      waitsFor: killed.filter((id) => state !== null && hasRecordsFor(state, leaders, id)),
       leaders,
       acknowledgedCount: state?.acknowledged ?? 0,
       failedCount: state?.failed ?? 0,
@@ -45,6 +47,16 @@ export function producerOf(runner: Runner, process: ProcessView): ProducerView[]
       transactionState: manager === null || manager.transactionalId === null ? null : manager.state,
     },
   ];
+}
+
+/** Keys come round again: while the application goes on making them, a partition that had a batch (and so has a queue) is about to get the next. */
+function hasRecordsFor({ queues, requests, grid, config }: ProducerState, leaders: readonly BelievedLeader[], id: BrokerId): boolean {
+  if (mapValues(requests).some(({ nodeId }) => nodeId === id)) return true;
+  const goesOn = grid !== null && config.workload.recordsPerSecond > 0 && config.workload.keyCount > 0;
+  return leaders.some(({ key, leader }) => {
+    const queue = leader === id ? mapGet(queues, key) : undefined;
+    return queue !== undefined && (goesOn || queue.length > 0);
+  });
 }
 
 function compressionOf(state: ProducerState | null): CompressionView | null {

@@ -124,7 +124,7 @@ export const english: Templates = {
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
       ? say`Broker ${event.brokerId} learns that its ZooKeeper session has ${span('out', 'expired')}.`
-      : say`Broker ${event.brokerId} is ${span('out', 'disconnected')} from ZooKeeper; its session still counts.`,
+      : say`Broker ${event.brokerId} is ${span('out', 'disconnected')} from ZooKeeper and tries to reconnect.`,
   ZooKeeperSessionBack: (event) =>
     event.state === 'established'
       ? say`Broker ${event.brokerId} has a new ZooKeeper session.`

@@ -2,12 +2,12 @@ import type { EventView } from '../view.ts';
 import { narrate } from './narrate.ts';
 import { malhae } from './particles.ts';
 import { say, span, type Language, type Sentence } from './sentence.ts';
-import { brokerIdOf } from './words.ts';
+import { brokerIdOf, isrChange } from './words.ts';
 
 /** What a broker's end means for a partition that it led. No event says so, as nobody in the cluster knows yet. */
 export interface LostLeader {
   readonly key: string;
-  /** One that runs, writes to the topic and takes that broker for the leader. */
+  /** One that runs, writes to the topic and has records for that broker. */
   readonly producer: string | null;
 }
 
@@ -25,11 +25,15 @@ export function narrateLoss(language: Language, told: EventView, { key, producer
 
 const MOST_NAMED = 2;
 
-/** To stand behind a sentence that holds for other partitions too. */
-export function likewise(language: Language, keys: readonly string[]): Sentence {
-  if (keys.length === 0) return [];
-  const names = keys.length > MOST_NAMED ? null : keys.join(', ');
-  return language === 'en'
-    ? say` Likewise for ${names ?? `${keys.length} more partitions`}.`
-    : say` ${names ?? `다른 파티션 ${keys.length}개`}도 마찬가지입니다.`;
+/** To stand behind a change of an ISR: the same brokers left or joined those of other partitions, whoever else is in them. */
+export function likewise(language: Language, { event }: EventView, keys: readonly string[]): Sentence {
+  if (keys.length === 0 || event.type !== 'IsrChanged') return [];
+  const { removed, added } = isrChange(event);
+  const isEnglish = language === 'en';
+  const names = keys.length <= MOST_NAMED ? keys.join(', ') : isEnglish ? `${keys.length} more partitions` : `다른 파티션 ${keys.length}개`;
+  const who = removed.length + added.length === 1 ? 'It' : 'They';
+  if (removed.length > 0 && added.length === 0) return isEnglish ? say` ${who} also left the ISR of ${names}.` : say` ${names}의 ISR에서도 빠졌습니다.`;
+  if (added.length > 0 && removed.length === 0) return isEnglish ? say` ${who} also joined the ISR of ${names}.` : say` ${names}의 ISR에도 들어왔습니다.`;
+  if (added.length === 0) return isEnglish ? say` Nor does that of ${names} change.` : say` ${names}의 ISR도 바뀌지 않습니다.`;
+  return isEnglish ? say` The ISR of ${names} changed too.` : say` ${names}의 ISR도 바뀌었습니다.`;
 }

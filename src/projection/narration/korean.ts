@@ -117,7 +117,7 @@ export const korean: Templates = {
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
       ? malhae`브로커 ${event.brokerId}(이)가 자기 ZooKeeper 세션이 ${span('out', '만료')}된 것을 알았습니다.`
-      : malhae`브로커 ${event.brokerId}(과)와 ZooKeeper의 연결이 ${span('out', '끊겼습니다')}. 세션은 아직 유효합니다.`,
+      : malhae`브로커 ${event.brokerId}(과)와 ZooKeeper의 연결이 ${span('out', '끊겼습니다')}. 다시 연결을 시도합니다.`,
   ZooKeeperSessionBack: (event) =>
     event.state === 'established'
       ? malhae`브로커 ${event.brokerId}(이)가 새 ZooKeeper 세션을 얻었습니다.`

@@ -1,3 +1,4 @@
+import { isFailure } from '../../engine/machine/exit-code.ts';
 import { english } from './english.ts';
 import { korean } from './korean.ts';
 import type { Language, Sentence } from './sentence.ts';
@@ -154,5 +155,6 @@ export function importanceOf(event: ToldEvent): Importance {
   if (event.type === 'ZooKeeperSessionClosed' && event.expired && registeredBroker(event) !== null) return 'headline';
   // The application aborted its transaction; that is the news.
   if (event.type === 'RecordsFailed' && event.error === 'TransactionAbortedException') return 'line';
+  if (event.type === 'ProcessExited' && isFailure(event.code)) return 'headline';
   return IMPORTANCE[event.type];
 }

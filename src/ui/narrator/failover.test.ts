@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
+import { ordersTopic, steadyProducer } from '../../playground/scenarios/building-blocks.ts';
 import { firstLook } from '../../playground/scenarios/first-look.ts';
 import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
 import { narrate } from '../../projection/narration/narrate.ts';
@@ -14,9 +16,9 @@ const FROM_MS = 26_000;
 const UNTIL_MS = 64_000;
 
 /** From the kill on, a view for each frame. */
-function viewsOf(scenario: Scenario): readonly View[] {
-  const run = askedRun({ ...scenario, untilMs: UNTIL_MS });
-  return Array.from({ length: (UNTIL_MS - FROM_MS) / FRAME_MS }, (_, i) => (run.playTo(FROM_MS + (i + 1) * FRAME_MS), run.view()));
+function viewsOf(scenario: Scenario, untilMs = UNTIL_MS): readonly View[] {
+  const run = askedRun({ ...scenario, untilMs });
+  return Array.from({ length: (untilMs - FROM_MS) / FRAME_MS }, (_, i) => (run.playTo(FROM_MS + (i + 1) * FRAME_MS), run.view()));
 }
 
 /** Broker 1 leads orders-0; in the first it is the controller too. */
@@ -62,7 +64,7 @@ describe('the story of a failover', () => {
       'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old one was removed in epoch 1.',
       'Broker 1 starts.',
       'Broker 1 caught up and is in the ISR of orders-0: 2, 3, 1.',
-      'Broker 1 caught up and is in the ISR of orders-0: 2, 3, 1. Likewise for orders-1, orders-2.',
+      'Broker 1 caught up and is in the ISR of orders-0: 2, 3, 1. It also joined the ISR of orders-1, orders-2.',
     ]);
   });
 
@@ -73,9 +75,9 @@ describe('the story of a failover', () => {
 
   test('[R26] who pauses is told of the partition in focus first, whichever it is', () => {
     expect(pausedAt(37_000, 'orders-0')).toMatch(/^orders-0 has no leader/);
-    expect(pausedAt(37_000, 'orders-1')).toBe('Broker 1 is out of the ISR of orders-1; it is now 2, 3. Likewise for orders-2.');
-    expect(pausedAt(62_000, 'orders-2')).toMatch(/ISR of orders-2: 3, 2, 1. Likewise for orders-0, orders-1.$/);
-    expect(pausedAt(62_000, 'orders-0', 'ko')).toMatch(/orders-0의 ISR에.* orders-1, orders-2도 마찬가지입니다.$/);
+    expect(pausedAt(37_000, 'orders-1')).toBe('Broker 1 is out of the ISR of orders-1; it is now 2, 3. It also left the ISR of orders-2.');
+    expect(pausedAt(62_000, 'orders-2')).toMatch(/ISR of orders-2: 3, 2, 1. It also joined the ISR of orders-0, orders-1.$/);
+    expect(pausedAt(62_000, 'orders-0', 'ko')).toMatch(/orders-0의 ISR에.* orders-1, orders-2의 ISR에도 들어왔습니다.$/);
   });
 
   test('[R26] only a partition that the dead broker led has lost its leader, and only a producer that runs keeps trying', () => {
@@ -98,5 +100,89 @@ describe('the story of a failover', () => {
   test('[R26] the log says why writes to the other partitions time out meanwhile', () => {
     const refusals = logOf(FIRST_LOOK.at(-1)?.events ?? [], { ...EVERYTHING, text: 'refuses Produce' }, 'en');
     expect(refusals.map((told) => plainText(narrate('en', told))).at(-1)).toContain('REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)');
+  });
+});
+
+type Deed = readonly [seconds: number, command: Command];
+
+function sceneOf(deeds: readonly Deed[], cluster: Partial<Scenario['cluster']> = {}): Scenario {
+  return { ...firstLook, cluster: { ...firstLook.cluster, ...cluster }, commands: deeds.map(([seconds, command]) => ({ atMs: seconds * 1000, command })) };
+}
+
+function kill(machine: string, seconds = 26): Deed {
+  return [seconds, { type: 'killProcess', machine }];
+}
+
+function producersWith(...configs: readonly { readonly recordsPerSecond?: number; readonly keyCount?: number }[]): Partial<Scenario['cluster']> {
+  const config = steadyProducer(4);
+  return { producers: configs.map((own, i) => ({ name: `producer-${i + 1}`, config: { ...config, ...own } })) };
+}
+
+describe('what the narrator says is true of the run', () => {
+  test('[R26] a broker that has found another ZooKeeper server is back; the log has no line for a first session', () => {
+    const views = viewsOf(sceneOf([kill('zk1')]), 30_000);
+    expect(story(views, 1).at(-1)).toBe('Broker 3 is connected to ZooKeeper again, in the same session.');
+    expect(views.at(-1)?.events.filter(({ event }) => event.type === 'ZooKeeperSessionBack')).toHaveLength(1);
+  });
+
+  test('[R26] of a broker that wakes after its session has expired, it is not said that the session counts', () => {
+    const views = viewsOf(
+      sceneOf([
+        [26, { type: 'pauseProcess', machine: 'b2' }],
+        [40, { type: 'resumeProcess', machine: 'b2' }],
+      ]),
+      41_000,
+    );
+    const said = (language: Language): string => textOf(readOn(NOTHING_READ, hearing(views.at(-1), 'orders-1', language)), language);
+    expect(said('en')).toBe('Broker 2 is disconnected from ZooKeeper and tries to reconnect.');
+    expect(said('ko')).toMatch(/다시 연결을 시도합니다.$/);
+  });
+
+  test('[R26] only a producer that has records for the dead leader keeps trying', () => {
+    const idle: Deed = [22, { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0 } }];
+    expect(story(viewsOf(sceneOf([idle, kill('b1')], producersWith({}, {})), 31_000), 1)).toEqual([expect.stringContaining('producer-2 cannot reach it')]);
+    expect(story(viewsOf(sceneOf([kill('b1')], producersWith({ keyCount: 1 })), 31_000), 1)).toEqual([expect.stringMatching(/has lost its leader\.$/)]);
+  });
+
+  test('[R26] a producer whose first record for the dead leader comes later is added once the sentence is read', () => {
+    const byHand: Deed = [27, { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'a' }];
+    const views = viewsOf(sceneOf([kill('b1'), byHand], producersWith({ keyCount: 1 })), 30_000);
+    expect(story(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/keeps trying\.$/)]);
+  });
+
+  test('[R26] of other partitions it is said who left or joined, as their ISRs may differ', () => {
+    const topics = [{ ...ordersTopic(3), replicationFactor: 2, assignment: { 0: [1, 3], 1: [2, 3], 2: [1, 2] } }];
+    expect(story(viewsOf(sceneOf([kill('b3')], { topics }), 36_000), 1)).toContain(
+      'Broker 3 is out of the ISR of orders-0; it is now 1. It also left the ISR of orders-1.',
+    );
+  });
+
+  test('[R26] a broker that dies of its disk is told with the reason; only a start by hand is news', () => {
+    const read = story(
+      viewsOf(
+        sceneOf([
+          [26, { type: 'failDisk', machine: 'b2' }],
+          [55, { type: 'start', machine: 'b2' }],
+        ]),
+        55_400,
+      ),
+      1,
+    );
+    expect(read[1]).toMatch(/^The process of broker 2 ended with code 1: Shutdown broker because all log dirs/);
+    expect(read.indexOf('Broker 2 starts.')).toBe(read.length - 1);
+  });
+
+  test('[R26] a leader that is killed and then loses power is lost once', () => {
+    const read = story(viewsOf(sceneOf([kill('b1'), [29, { type: 'powerOff', machine: 'b1' }]]), 30_000), 1);
+    expect(read).toEqual([expect.stringContaining('lost its leader'), expect.stringMatching(/^Broker 1 lost power(?!.*leader)/)]);
+  });
+
+  test('[R26] of brokers that are killed in one instant, the leader of the partition in focus is told', () => {
+    const [view] = viewsOf(sceneOf(['b1', 'b2', 'b3'].map((host) => kill(host))), 27_000);
+    for (const partition of [0, 1, 2]) {
+      const reading = readOn(NOTHING_READ, hearing(view, `orders-${partition}`));
+      expect(textOf(reading)).toContain(`Broker ${partition + 1} was killed (SIGKILL): orders-${partition} has lost its leader.`);
+      expect(reading.alike).toBe(2);
+    }
   });
 });

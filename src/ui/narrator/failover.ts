@@ -2,18 +2,34 @@ import { partitionOf } from '../../projection/narration/event-subject.ts';
 import type { LostLeader } from '../../projection/narration/for-focus.ts';
 import { brokerIdOf, registeredBroker } from '../../projection/narration/words.ts';
 import type { EventView } from '../../projection/view.ts';
+import { isAlike } from './headline.ts';
 import type { Heard } from './news.ts';
 
 /** Null unless `told` is the end of the broker that ZooKeeper still has as the leader of the partition in focus. */
-export function lossBy({ host, event }: EventView, { cluster, focus }: Heard): LostLeader | null {
-  if (event.type !== 'ProcessKilled' && event.type !== 'PoweredOff') return null;
+export function lossBy(told: EventView, { events, cluster, focus }: Heard): LostLeader | null {
+  if (!isBlow(told)) return null;
+  const { id, host } = told;
   const brokerId = brokerIdOf(host);
   const row = cluster.partitions.find(({ key }) => key === focus);
   if (brokerId === null || row?.leader !== brokerId) return null;
-  const producer = cluster.producers.find(
-    ({ process, topic, leaders }) => process === 'running' && topic === row.topic && leaders.some(({ key, leader }) => key === focus && leader === brokerId),
-  );
+  const last = events.findLast((one) => one.id < id && one.host === host && (hasEnded(one) || one.event.type === 'ProcessStarting'));
+  if (last !== undefined && hasEnded(last)) return null;
+  const producer = cluster.producers.find(({ process, topic, waitsFor }) => process === 'running' && topic === row.topic && waitsFor.includes(brokerId));
   return { key: row.key, producer: producer?.name ?? null };
+}
+
+/** Of brokers that end in one moment, the leader of the partition in focus is the one to tell of. */
+export function leaderFirst(news: EventView | null, now: Heard): EventView | null {
+  if (news === null || !isBlow(news)) return news;
+  return now.events.findLast((told) => isAlike(told, news) && lossBy(told, now) !== null) ?? news;
+}
+
+function isBlow({ event }: EventView): boolean {
+  return event.type === 'ProcessKilled' || event.type === 'PoweredOff';
+}
+
+function hasEnded(told: EventView): boolean {
+  return isBlow(told) || told.event.type === 'ProcessExited';
 }
 
 /** The removal of a leader whose successor is at hand: it would be untrue before one has read it, and the election tells of it. */

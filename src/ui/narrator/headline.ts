@@ -10,6 +10,8 @@ const SAME_CHANGE_US = 4_000_000;
 const SEARCHED_EVENTS = 60;
 /** A server that leaves the quorum closes its connections at once. Who loses his later has a reason of his own: the other servers may well be at work. */
 const AFTERMATH_US = 2_000_000;
+/** No supervisor waits longer (`restartDelayUs`): a later start is somebody's deed. */
+const RESTART_US = 5_000_000;
 
 /**
  * The event that the narrator tells: the latest headline; of several about partitions in one moment, or of one change to several ISRs,
@@ -22,7 +24,7 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
     const told = events[i];
     if (told === undefined) break;
     if (latest !== null && (i < oldest || latest.atUs - told.atUs > SAME_CHANGE_US)) break;
-    if (importanceOf(told.event) !== 'headline' || isAftermath(events, i)) continue;
+    if (importanceOf(told.event) !== 'headline' || isAftermath(events, i) || isOfFailure(events, i)) continue;
     if (latest === null) latest = returnAfter(events, i) ?? told;
     if (partitionOf(latest) === null || (latest.atUs - told.atUs > SAME_MOMENT_US && !isAlike(told, latest))) break;
     if (focus !== null && partitionOf(told) === focus) return told;
@@ -46,6 +48,19 @@ function isAftermath(events: readonly EventView[], index: number): boolean {
     if (before === undefined || told.atUs - before.atUs > AFTERMATH_US) return false;
     if (before.event.type === 'ZooKeeperQuorumLost') return true;
     if (before.event.type === 'ZooKeeperLeaderEstablished') return false;
+  }
+  return false;
+}
+
+/** Why a program failed is the news: not that its supervisor starts it again, nor the exit of a consumer that has just said why. */
+function isOfFailure(events: readonly EventView[], index: number): boolean {
+  const told = events[index];
+  if (told?.event.type !== 'ProcessStarting' && told?.event.type !== 'ProcessExited') return false;
+  for (let i = index - 1; i >= 0; i--) {
+    const before = events[i];
+    if (before === undefined || told.atUs - before.atUs > RESTART_US) return false;
+    if (before.host !== told.host || importanceOf(before.event) !== 'headline') continue;
+    return told.event.type === 'ProcessExited' ? before.event.type === 'ConsumerFailed' : before.event.type === 'ProcessExited' && !isOfFailure(events, i);
   }
   return false;
 }

@@ -3,7 +3,7 @@ import { likewise, narrateLoss, type LostLeader } from '../../projection/narrati
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language, type Sentence } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
-import { isPassing, lossBy, nextTurn } from './failover.ts';
+import { isPassing, leaderFirst, lossBy, nextTurn } from './failover.ts';
 import { isAlike } from './headline.ts';
 import { isAnswer, newsOf, type Heard } from './news.ts';
 
@@ -36,7 +36,7 @@ const LEAST_MS = 1500;
 
 export function sentenceOf(language: Language, { told, lost, others }: Telling): Sentence {
   if (told === null) return [];
-  return lost === null ? [...narrate(language, told), ...likewise(language, others)] : narrateLoss(language, told, lost);
+  return lost === null ? [...narrate(language, told), ...likewise(language, told, others)] : narrateLoss(language, told, lost);
 }
 
 export function readingMs(language: Language, telling: Telling): number {
@@ -57,7 +57,7 @@ interface ReadingNow extends Heard {
  */
 export function readOn(before: Reading, now: ReadingNow): Reading {
   const { events, lastBeforeDeed, language, nowMs, isPlaying } = now;
-  const latest = newsOf(now);
+  const latest = leaderFirst(newsOf(now), now);
   const isReading = isPlaying && nowMs < before.untilMs;
   if (isSame(latest, before.told)) return latest === null || isReading ? before : retold(before, tellingOf(latest, now), now);
   if (isPlaying && latest !== null && isPassing(latest, now)) return readOn(before, { ...now, events: events.filter(({ id }) => id < latest.id) });
@@ -84,9 +84,11 @@ function tellingOf(told: EventView, now: Heard): Telling {
   return { told, alike: 0, others: [...keys].filter((key) => key !== partitionOf(told)).toSorted(), lost: null };
 }
 
-/** The same event is told anew when more partitions have followed, or another one is in focus. */
+/** The same event is told anew when more partitions have followed, or another one is in focus; a loss also when more brokers have, or a producer has come to feel it. */
 function retold(before: Reading, telling: Telling, { language, nowMs }: ReadingNow): Reading {
-  if (telling.others.length === before.others.length && telling.lost?.key === before.lost?.key) return before;
+  const { others, lost, alike } = telling;
+  const hasGrown = lost !== null && (alike !== before.alike || (lost.producer !== null && before.lost?.producer === null));
+  if (others.length === before.others.length && lost?.key === before.lost?.key && !hasGrown) return before;
   return { ...before, ...telling, untilMs: nowMs + readingMs(language, telling) };
 }
 
