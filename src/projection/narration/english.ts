@@ -85,7 +85,7 @@ export const english: Templates = {
   ProcessStarted: (_, host) => say`The process of ${machine(host)} runs.`,
   ProcessKilled: (_, host) => say`${Machine(host)} was ${span('out', 'killed')} (SIGKILL). Its sockets close; what it wrote stays in the page cache.`,
   ProcessStopping: (_, host) => say`${Machine(host)} is told to stop (SIGTERM).`,
-  ProcessExited: (event, host) => say`The process of ${machine(host)} ended with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
+  ProcessExited: (event, host) => say`${Machine(host)} ended with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
   ProcessPaused: (_, host) => say`${Machine(host)} ${span('out', 'stands still')} (SIGSTOP). Its sockets stay open and fill up.`,
   ProcessResumed: (event, host) =>
     say`${Machine(host)} goes on (SIGCONT); ${event.waitingInputs === 0 ? 'nothing waits for it' : `${many(event.waitingInputs, 'message')} waited`}.`,

@@ -168,7 +168,7 @@ describe('what the narrator says is true of the run', () => {
       ),
       1,
     );
-    expect(read[1]).toMatch(/^The process of broker 2 ended with code 1: Shutdown broker because all log dirs/);
+    expect(read[1]).toMatch(/^Broker 2 ended with code 1: Shutdown broker because all log dirs/);
     expect(read.indexOf('Broker 2 starts.')).toBe(read.length - 1);
   });
 
