@@ -29,7 +29,7 @@ function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: 
 
 describe('kafka-consumer-groups on a cluster in trouble', () => {
   test.each([
-    ['--list', 'killProcess', /Failed to find brokers to send ListGroups\nCaused by: .*TimeoutException/],
+    ['--list', 'killProcess', /due to \S+ExecutionException: \S+ Failed to find brokers to send ListGroups\nCaused by: .*TimeoutException/],
     [DESCRIBE, 'killProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
     [DESCRIBE, 'pauseProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
   ] as const)('[R10] %s times out after %s of every broker', (words, type, expected) => {

@@ -11,7 +11,8 @@ const STATES = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Dead', '
 const NO_EXECUTE =
   'WARN: No action will be performed as the --execute option is missing. In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.';
 const FAILED = 'Error: Executing consumer group command failed due to';
-const NO_TOPIC = `${FAILED} java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.`;
+const FAILED_WAITING = `${FAILED} java.util.concurrent.ExecutionException:`;
+const NO_TOPIC = `${FAILED_WAITING} org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.`;
 
 /** kafka-consumer-groups.sh (ConsumerGroupCommand). */
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
@@ -29,7 +30,7 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
     targetOf(options, null, site);
     placesOf(options, null, site);
   }
-  const silence = yield* silenceOf(action === 'list' || options.has('all-groups') ? 'findAllBrokers' : 'describeConsumerGroups(api=FIND_COORDINATOR)');
+  const silence = yield* silenceOf(options.has('all-groups') ? 'list' : action);
   if (silence !== null) return silence;
   if (action === 'list')
     return options.has('state') ? withStates(inStates(site.view.groups, options.one('state') ?? '')) : site.view.groups.map((group) => group.groupId);
@@ -50,12 +51,13 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
  * What the tool prints when no broker answers its first call; null when one does.
  * Simplified: our admin client has no calls about groups, so it asks for the topics, which any broker can tell too.
  */
-function* silenceOf(call: string): Asking<readonly string[] | null> {
+function* silenceOf(first: 'list' | 'describe' | 'reset-offsets'): Asking<readonly string[] | null> {
   const answer = yield { type: 'listTopics' };
   if (answer.ok) return null;
+  const call = first === 'list' ? 'findAllBrokers' : 'describeConsumerGroups(api=FIND_COORDINATOR)';
   const { text } = new ToolError(answer.error, answer.message.replace('listTopics', call));
-  if (call !== 'findAllBrokers') return ['', `${FAILED} ${text}`];
-  return ['', `${FAILED} org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups`, `Caused by: ${text}`];
+  if (first !== 'list') return ['', `${first === 'describe' ? FAILED : FAILED_WAITING} ${text}`];
+  return ['', `${FAILED_WAITING} org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups`, `Caused by: ${text}`];
 }
 
 /** ConsumerGroupCommand.stateValues: those in a state of a list such as `Stable,empty`; all without a list. */

@@ -119,6 +119,11 @@ function producersWith(...configs: readonly { readonly recordsPerSecond?: number
 }
 
 describe('what the narrator says is true of the run', () => {
+  test('[R26] the end of the next leader is told too, though it comes while the election is read and a start follows', () => {
+    const start: Deed = [41, { type: 'start', machine: 'b2' }];
+    expect(story(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(/chose broker 2.*Broker 2 was killed .*lost its leader/s);
+  });
+
   test('[R26] a broker that has found another ZooKeeper server is back; the log has no line for a first session', () => {
     const views = viewsOf(sceneOf([kill('zk1')]), 30_000);
     expect(story(views, 1).at(-1)).toBe('Broker 3 is connected to ZooKeeper again, in the same session.');

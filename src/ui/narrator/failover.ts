@@ -43,13 +43,14 @@ export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
 }
 
 /**
- * Of unread events the first that the story of the partition in focus cannot do without: the last expiry of a session of one of its brokers, its last election,
+ * Of unread events the first that the story of the partition in focus cannot do without: the end of its leader, the last expiry of a session of one of its brokers, its last election,
  * and the last change of its ISR since then.
  */
 export function nextTurn(unread: readonly EventView[], now: Heard): EventView | undefined {
   const replicas = now.cluster.partitions.find(({ key }) => key === now.focus)?.replicas ?? [];
   const own = unread.filter((told) => partitionOf(told) === now.focus && !isPassing(told, now));
   const turns = [
+    unread.findLast((told) => lossBy(told, now) !== null),
     unread.findLast(({ event }) => event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event))),
     own.findLast(({ event }) => event.type === 'LeaderElected') ?? own.findLast(({ event }) => event.type === 'IsrChanged'),
   ];

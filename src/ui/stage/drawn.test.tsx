@@ -260,7 +260,7 @@ const withLosses = (): Partial<View> => ({ losses: ['orders-0', 'orders-1'].map(
 test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width', (size) => {
   const marks = draw(size, cardsAndStrip, withLosses).all('[aria-label*="orders-0"] .lost-mark');
   expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
-  expect(marks[0]?.parentElement?.textContent).toBe('2 lost');
+  expect(marks[0]?.parentElement?.nextElementSibling?.textContent).toBe('2 lost');
   expect(marks[0]?.closest('[role=button]')?.getAttribute('aria-label')).toBe('Why were records lost? orders-0, 2 lost');
   expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"] > [role=button]')?.getAttribute('aria-label')).toContain(
     '2 acknowledged records are lost',
@@ -271,7 +271,7 @@ test.each(['en', 'ko'] as const)('[R17] a tag of lost records that is short of r
   await fetchWords(language);
   for (const width of [320, 360, 390, 430]) {
     const { all } = draw({ ...PHONE, width }, cardsAndStrip, () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }), language);
-    expect(all('.lost-mark')[0]?.parentElement?.textContent).toMatch(/^18/);
+    expect(all('.lost-mark')[0]?.parentElement?.nextElementSibling?.textContent).toMatch(/^18/);
   }
 });
 
