@@ -164,6 +164,78 @@ base.describe('under page zoom of 200 %', () => {
   });
 });
 
+/** In the window, and under nothing else. */
+async function expectInSight(part: Locator): Promise<void> {
+  await expect(part).toBeInViewport({ ratio: 0.99 });
+  const isOnTop = await part.evaluate((element) => {
+    const { x, width, top, bottom } = element.getBoundingClientRect();
+    return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)));
+  });
+  expect(isOnTop).toBe(true);
+}
+
+base.describe('on a slim page', () => {
+  base.use({ viewport: { width: 195, height: 422 } });
+
+  base('[R32] the greeting is in sight, then what a kill did; the map leads to the last broker', async ({ page }) => {
+    await page.addInitScript(() => localStorage.removeItem('highwater.greeted'));
+    await page.goto('/?paused&lang=en');
+    await expectInSight(page.getByText('Records land in the tanks'));
+    await open(page, 'lang=ko');
+    await byPalette(page, 'kill broker 1');
+    await expectInSight(page.getByText('orders-0: 응답하는').first());
+    const [last, sight] = [page.locator('[data-host=b3] text').first(), page.locator('.stage-sight')];
+    await expect(last).not.toBeInViewport();
+    await expect(sight).toHaveAttribute('width', '195');
+    await page.locator('.stage-map').click({ position: { x: 40, y: 20 } });
+    await expect(last).toBeInViewport();
+    await expect(sight).toHaveAttribute('x', '125');
+  });
+
+  base('[R32] a lesson has one step at a time, and its run begins with the cluster and the task in sight', async ({ page }) => {
+    await open(page, 'lang=en');
+    await byPalette(page, 'Lessons');
+    await page.locator('.lesson-entry').first().click();
+    const [next, broker] = [page.locator('.lesson-foot .pri'), page.locator('[data-host=b1] text').first()];
+    await next.click();
+    await expect(page.locator('.lesson-mark')).toHaveText(['2']);
+    await expectInSight(next);
+    await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+    await expect(broker).toBeInViewport();
+    await page.keyboard.press('Enter');
+    await expectInSight(page.locator('.lesson-texts li'));
+    await next.click();
+    await next.click();
+    await page.locator('.lesson-answers input').last().check();
+    await next.click();
+    await expect(broker).toBeInViewport();
+    await expectInSight(page.getByRole('button', { name: /^Back to the lesson Stop the consumer/ }));
+  });
+
+  base('[R31] the handout is one column', async ({ page }) => {
+    await page.goto('/?handout&lang=en');
+    await expectInSight(page.getByRole('button', { name: 'Print' }));
+    expect(await page.locator('.handout').evaluate((paper) => paper.scrollWidth - paper.clientWidth)).toBe(0);
+    expect((await boxOf(page.locator('td').first())).width).toBeGreaterThan(160);
+  });
+
+  base('[R33] Play is in sight when consumers are stopped in a paused run, and no notice covers it on a usual phone', async ({ page }) => {
+    await open(page, 'lang=en', 'one-consumer-too-many?t=50s&client=group:billing');
+    await page.locator('.nav button').nth(4).click();
+    await page.locator('.nav .menu-item').first().click();
+    await page.getByRole('button', { name: 'Reset offsets…' }).click();
+    const press = (name: string): Locator => page.getByRole('dialog').getByRole('button', { name, exact: true });
+    await press('Stop its 4 consumers').click();
+    await expectInSight(press('Play'));
+    await press('Reset').click();
+    await expectInSight(press('Play'));
+    await page.setViewportSize({ width: 390, height: 844 });
+    await press('Play').click();
+    const notice = await boxOf(page.locator('.notice'));
+    expect(notice.bottom).toBeLessThanOrEqual((await boxOf(page.locator('.time'))).top);
+  });
+});
+
 /** The parts of the page, in its own pixels. */
 async function partsOf(page: Page, larger: number): Promise<number[]> {
   const boxes = await Promise.all(['.top', '.stage-frame', '.narrator-line'].map((part) => boxOf(page.locator(part))));

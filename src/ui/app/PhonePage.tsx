@@ -7,12 +7,14 @@ import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';
 import { useIsSlim } from '../interactions/use-slim.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
+import { StandingNow } from '../narrator/StandingNow.tsx';
 import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from '../panels/frame/use-docking.ts';
 import { OldRulesPill } from '../panels/OldRules.tsx';
 import { LegendPlace } from '../stage/Legend.tsx';
 import { Stage } from '../stage/Stage.tsx';
+import { MapPlace } from '../stage/ZoomTools.tsx';
 import { OtherFuture } from '../timeline/OtherFuture.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { Timeline } from '../timeline/Timeline.tsx';
@@ -45,12 +47,7 @@ export function PhonePage() {
         <MomentBanner />
         <PastBar />
         {part === 'stage' ? (
-          <div className="futures">
-            <LegendPlace value={legendPlace}>
-              <Stage />
-            </LegendPlace>
-            <OtherFuture />
-          </div>
+          <PhoneStage legendPlace={legendPlace} />
         ) : part === 'flow' || part === 'files' ? (
           <PanelContent panel={part} isPhone />
         ) : (
@@ -67,6 +64,33 @@ export function PhonePage() {
       </div>
       {isSlim ? null : <PhoneNav opens="up" />}
     </div>
+  );
+}
+
+/** A slim page shows a part of the stage at a time: which part, and how the cluster stands, stay in sight below it. */
+function PhoneStage({ legendPlace }: { readonly legendPlace: HTMLElement | null }) {
+  const { frames } = usePage();
+  const isSlim = useIsSlim();
+  const scroller = useRef<HTMLDivElement>(null);
+  const [place, setPlace] = useState<HTMLElement | null>(null);
+  const mapPlace = useMemo(() => (place === null ? null : { place, scroller }), [place]);
+  return (
+    <>
+      <div ref={scroller} className="futures" onScroll={() => frames.wake()}>
+        <LegendPlace value={legendPlace}>
+          <MapPlace value={mapPlace}>
+            <Stage />
+          </MapPlace>
+        </LegendPlace>
+        <OtherFuture />
+      </div>
+      {isSlim ? (
+        <div className="stage-foot">
+          <StandingNow />
+          <div ref={setPlace} />
+        </div>
+      ) : null}
+    </>
   );
 }
 

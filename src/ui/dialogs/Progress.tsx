@@ -21,26 +21,35 @@ export function Progress({ progress }: { readonly progress: CommandProgress }) {
   );
 }
 
-/** Behind a dialog the transport cannot be reached, so a run that stands still is played on from here. */
 export function Waiting() {
-  const { playground } = usePage();
   const words = useWords();
-  const phase = usePlayground((state) => state.phase);
   const message = usePlayground((state) => awaitedMessage(state.view));
   return (
     <div className="progress" role="status">
       <p>{message === null ? words.dialog.sending : wayText(words, message)}</p>
-      {phase === 'paused' ? (
-        <p className="progress-paused">
-          <span>{words.dialog.clusterStopped}</span>
-          <button type="button" className="btn" onClick={() => playground.session.play()}>
-            <Icon name="play" size={13} />
-            {words.timeline.play}
-          </button>
-        </p>
-      ) : null}
+      <PausedNote />
     </div>
   );
+}
+
+/** Behind a dialog the transport cannot be reached, so a run that stands still is played on from here. */
+export function PausedNote() {
+  const { playground } = usePage();
+  const words = useWords();
+  const isPaused = usePlayground((state) => state.phase === 'paused');
+  return isPaused ? (
+    <p ref={bringIntoSight} className="progress-paused">
+      <span>{words.dialog.clusterStopped}</span>
+      <button type="button" className="btn" onClick={() => playground.session.play()}>
+        <Icon name="play" size={13} />
+        {words.timeline.play}
+      </button>
+    </p>
+  ) : null;
+}
+
+function bringIntoSight(note: HTMLElement | null): void {
+  note?.scrollIntoView({ block: 'nearest' });
 }
 
 function wayText({ dialog, stage }: Dictionary, message: AwaitedMessage): string {

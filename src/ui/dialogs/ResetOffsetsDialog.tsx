@@ -7,7 +7,7 @@ import { usePanelWords } from '../app/use-panel-words.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useSend } from '../menus/use-send.ts';
 import { Field, Modal } from './Modal.tsx';
-import { Progress } from './Progress.tsx';
+import { PausedNote, Progress } from './Progress.tsx';
 import { useCommand } from './use-command.ts';
 
 type Target = 'earliest' | 'latest' | 'offset';
@@ -65,6 +65,11 @@ export function ResetOffsetsDialog() {
           {clients.stopMembers(running)}
         </button>
       )}
+      {running > 0 && stopped.length > 0 && progress.step !== 'waiting' ? (
+        <div className="progress" role="status">
+          <PausedNote />
+        </div>
+      ) : null}
       <Field label={clients.resetTo}>
         <select value={target} onChange={(event) => setTarget(event.currentTarget.value as Target)}>
           {(['earliest', 'latest', 'offset'] as const).map((each) => (

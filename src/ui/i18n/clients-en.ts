@@ -148,7 +148,7 @@ export const clientsEn = {
     `Offsets of ${group} are reset in ${partitions} partition${partitions === 1 ? '' : 's'}${started === 0 ? '. Whoever joins it reads on from there.' : ', and its consumers start again.'}`,
   stopMembers: (count: number) => `Stop ${count === 1 ? 'its consumer' : `its ${count} consumers`}`,
   resetTo: 'Read on from',
-  resetTargets: { earliest: 'the beginning of each log', latest: 'the end: skip what there is', offset: 'an offset' },
+  resetTargets: { earliest: 'the beginning', latest: 'the end: skip all', offset: 'an offset' },
   reset: 'Reset',
   assigns: 'assigns',
   isPaused: 'paused: polls, and takes nothing',

@@ -131,7 +131,7 @@ export const clientsKo: PanelWords['clients'] = {
     `그룹 ${group}의 오프셋을 파티션 ${partitions}개에서 재설정했습니다. ${started === 0 ? '이제 들어오는 멤버는 거기서부터 읽습니다.' : '컨슈머를 다시 시작합니다.'}`,
   stopMembers: (count) => `컨슈머 ${count}개 종료`,
   resetTo: '다시 읽을 위치',
-  resetTargets: { earliest: '각 로그의 처음', latest: '끝: 있는 것은 건너뜀', offset: '지정한 오프셋' },
+  resetTargets: { earliest: '각 로그의 처음', latest: '끝: 모두 건너뜀', offset: '지정한 오프셋' },
   reset: '재설정',
   assigns: '할당 담당',
   isPaused: '일시 중지: poll은 하지만 받지 않음',
