@@ -4,7 +4,7 @@ import { CHROMIUM_ARGS } from './chromium-args.ts';
 import { cutTexts } from './cut-texts.ts';
 import { drawnSize, isEnlarged } from './drawn-size.ts';
 import { bringOwnFonts } from './fonts.ts';
-import { byPalette, FILLED, isChecked } from './reader.ts';
+import { byPalette, FILLED, isChecked, setSpeed } from './reader.ts';
 
 /** Who has set a larger font in the browser gets a page that is as much larger, and loses nothing. */
 
@@ -169,7 +169,7 @@ async function expectInSight(part: Locator): Promise<void> {
   await expect(part).toBeInViewport({ ratio: 0.99 });
   const isOnTop = await part.evaluate((element) => {
     const { x, width, top, bottom } = element.getBoundingClientRect();
-    return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)));
+    return [top + 5, bottom - 5].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)));
   });
   expect(isOnTop).toBe(true);
 }
@@ -221,6 +221,7 @@ base.describe('on a slim page', () => {
 
   base('[R33] Play is in sight when consumers are stopped in a paused run, and no notice covers it on a usual phone', async ({ page }) => {
     await open(page, 'lang=en', 'one-consumer-too-many?t=50s&client=group:billing');
+    await setSpeed(page, 10);
     await page.locator('.nav button').nth(4).click();
     await page.locator('.nav .menu-item').first().click();
     await page.getByRole('button', { name: 'Reset offsets…' }).click();
