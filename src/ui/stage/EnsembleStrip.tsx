@@ -211,6 +211,8 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const openMenu = (at: { readonly x: number; readonly y: number }): void => changeLook(playground.store, { menu: { kind: 'ensemble', at } });
   const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;
   const used = name + measure(quorum, { size: 12 });
+  // In a low strip two lines stand closer, or the second would lie on its rim.
+  const second = strip.height < 34 ? { y: 9, size: 11 } : { y: 12, size: 13 };
   return (
     <Pressable
       press={openMenu}
@@ -222,9 +224,9 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
       <SvgText x={strip.x + name} y={strip.y + strip.height / 2 + 5} text={quorum} size={12} color={color} />
       <SvgText
         x={strip.x + strip.width - 12}
-        y={strip.y + strip.height / 2 + (unnoticed === null ? 5 : 12)}
+        y={strip.y + strip.height / 2 + (unnoticed === null ? 5 : second.y)}
         text={text}
-        size={13}
+        size={unnoticed === null ? 13 : second.size}
         bold
         anchor="end"
         color={gold ? 'var(--leader)' : 'var(--out)'}
