@@ -64,3 +64,20 @@ test('the word of an event lies over the line of the present and its packets; th
   expect(await word.evaluate((text) => document.querySelector('.flow-now')?.compareDocumentPosition(text) === Node.DOCUMENT_POSITION_FOLLOWING)).toBe(true);
   await expect(page.locator('.sec.lens')).toContainText('consumers may have read that far');
 });
+
+test('the palette folds and unfolds all fields of a message, and the size of a lit field can be read', async ({ page }) => {
+  await openMoment(page, 'first-look?t=24s&view=flow');
+  const list = page.getByRole('listbox', { name: /messages, oldest first/ });
+  await expect(list.getByRole('option').first()).toBeAttached();
+  for (const key of ['ArrowUp', 'Enter']) await list.press(key);
+  await page.getByRole('treeitem', { name: /CorrelationId/ }).click();
+  // axe does not judge a text of one letter.
+  await expect(page.locator('.meaning-row.lit small')).toHaveCSS(
+    'color',
+    await page.locator('.meaning-row.lit b').evaluate((name) => getComputedStyle(name).color),
+  );
+  await byPalette(page, 'details expand all');
+  await expect(page.locator('.message [aria-level="3"]').first()).toBeAttached();
+  await byPalette(page, 'details collapse all');
+  await expect(page.locator('.message [aria-level="2"]')).toHaveCount(0);
+});
