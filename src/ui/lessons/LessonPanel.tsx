@@ -23,7 +23,6 @@ export function LessonPanel() {
   useArrowKeys();
   return open === null ? null : (
     <>
-      {' '}
       <LeftDock label={words.title}>
         <LessonHead open={open} />
         <LessonBody open={open} />
