@@ -23,7 +23,10 @@ export default defineConfig({
   use: {
     baseURL: `http://localhost:${port}/`,
     // Whoever comes for the first time is greeted; a test of that begins without this.
-    storageState: { cookies: [], origins: [{ origin: `http://localhost:${port}`, localStorage: [{ name: 'highwater.greeted', value: '1' }] }] },
+    storageState: {
+      cookies: [],
+      origins: [{ origin: `http://localhost:${port}`, localStorage: [{ name: 'highwater.greeted', value: '1' }] }],
+    },
     // What the page keeps for offline would answer in place of a test's routes, and takes time; the tests of that allow it.
     serviceWorkers: 'block',
     actionTimeout: 30_000,

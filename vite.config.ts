@@ -17,7 +17,12 @@ const EARLY = {
 };
 
 /** What the first picture needs comes in one file: a browser fetches six at a time, and they would be sixty. The words of each language need `bytes.ts`. */
-const FIRST = { name: 'first', test: /src\/(open-page\.tsx|engine\/kernel\/bytes\.ts)$/, includeDependenciesRecursively: true, priority: 1 };
+const FIRST = {
+  name: 'first',
+  test: /src\/(open-page\.tsx|engine\/kernel\/bytes\.ts)$/,
+  includeDependenciesRecursively: true,
+  priority: 1,
+};
 
 /** What reading a link needs besides, in one file too: it is fetched while the link's run is replayed, and each request takes time from that. */
 const LINKS = { name: 'links', test: /src\/playground\/sharing\/link\.ts$/, includeDependenciesRecursively: true };
@@ -54,7 +59,11 @@ const LOOPBACK = /^(::1$|(::ffff:)?127\.)/;
 
 /** Style sheets follow the size of the reader's text. */
 function readerUnits(): Plugin {
-  return { name: 'reader-units', enforce: 'pre', transform: { filter: { id: /\.css$/ }, handler: (css) => ({ code: inReaderUnits(css), map: null }) } };
+  return {
+    name: 'reader-units',
+    enforce: 'pre',
+    transform: { filter: { id: /\.css$/ }, handler: (css) => ({ code: inReaderUnits(css), map: null }) },
+  };
 }
 
 /** A lesson that may say something false is not built. */
@@ -64,7 +73,10 @@ function trueLessons(): Plugin {
     apply: 'build',
     buildStart() {
       const changed = notFoundTrue();
-      if (changed.length > 0) this.error(`these lessons changed since they were last found true: ${changed.join(', ')}. Play them: npm run lessons`);
+      if (changed.length > 0)
+        this.error(
+          `these lessons changed since they were last found true: ${changed.join(', ')}. Play them: npm run lessons`,
+        );
     },
   };
 }

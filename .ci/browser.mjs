@@ -18,12 +18,18 @@ export async function findBrowser() {
   else await runPackage(programs.playwright, ['install', 'chromium']);
   const installed = await findInstalled();
   if (installed === null)
-    console.error('The browser tests need Chromium: install Chrome or Chromium (Debian: apt-get install chromium), or name it in HIGHWATER_BROWSER.');
+    console.error(
+      'The browser tests need Chromium: install Chrome or Chromium (Debian: apt-get install chromium), or name it in HIGHWATER_BROWSER.',
+    );
   return installed;
 }
 
 async function findInstalled() {
-  return firstThatStarts({ variable: 'HIGHWATER_BROWSER', names: NAMES, usualPlaces: [...usualPlaces(), ...(await keptByPlaywright())] });
+  return firstThatStarts({
+    variable: 'HIGHWATER_BROWSER',
+    names: NAMES,
+    usualPlaces: [...usualPlaces(), ...(await keptByPlaywright())],
+  });
 }
 
 function usualPlaces() {
@@ -41,7 +47,13 @@ function usualPlaces() {
         join(folder, 'Microsoft/Edge/Application/msedge.exe'),
       ]);
     default:
-      return ['/usr/bin/chromium', '/usr/lib/chromium/chromium', '/opt/google/chrome/chrome', '/snap/bin/chromium', '/usr/local/bin/chromium'];
+      return [
+        '/usr/bin/chromium',
+        '/usr/lib/chromium/chromium',
+        '/opt/google/chrome/chrome',
+        '/snap/bin/chromium',
+        '/usr/local/bin/chromium',
+      ];
   }
 }
 

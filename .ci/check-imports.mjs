@@ -5,7 +5,14 @@ import { programs, root } from './run-step.mjs';
 /** Checks the order of imports, and that there was something to check. */
 const cruised = spawnSync(
   process.execPath,
-  [join(root, 'node_modules', programs.depcruise), 'src', '--config', '.dependency-cruiser.cjs', '--output-type', 'json'],
+  [
+    join(root, 'node_modules', programs.depcruise),
+    'src',
+    '--config',
+    '.dependency-cruiser.cjs',
+    '--output-type',
+    'json',
+  ],
   { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 },
 );
 process.exitCode = report(cruised);

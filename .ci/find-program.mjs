@@ -40,7 +40,9 @@ export function canInstallByApt() {
 /** @param {string} name */
 export async function installByApt(name) {
   await run('apt-get', ['update', '-qq']);
-  await run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', name], { env: { DEBIAN_FRONTEND: 'noninteractive' } });
+  await run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', name], {
+    env: { DEBIAN_FRONTEND: 'noninteractive' },
+  });
 }
 
 /** @param {string} path */

@@ -16,7 +16,10 @@ export async function findFirefox() {
     await installByApt('firefox-esr');
   }
   const installed = findInstalled();
-  if (installed === null) console.error('The Firefox tests need Firefox: install it (Debian: apt-get install firefox-esr), or name it in HIGHWATER_FIREFOX.');
+  if (installed === null)
+    console.error(
+      'The Firefox tests need Firefox: install it (Debian: apt-get install firefox-esr), or name it in HIGHWATER_FIREFOX.',
+    );
   return installed;
 }
 
@@ -31,6 +34,12 @@ function usualPlaces() {
     case 'win32':
       return programFolders().map((folder) => join(folder, 'Mozilla Firefox/firefox.exe'));
     default:
-      return ['/usr/bin/firefox', '/usr/bin/firefox-esr', '/usr/lib/firefox/firefox', '/usr/lib/firefox-esr/firefox-esr', '/snap/bin/firefox'];
+      return [
+        '/usr/bin/firefox',
+        '/usr/bin/firefox-esr',
+        '/usr/lib/firefox/firefox',
+        '/usr/lib/firefox-esr/firefox-esr',
+        '/snap/bin/firefox',
+      ];
   }
 }

@@ -15,7 +15,11 @@ async function takePictures() {
   const browser = await findBrowser();
   if (browser === null) return 1;
   const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()), HIGHWATER_RETAKE: '1' };
-  const status = await runPackage(programs.playwright, ['test', 'pictures', '--reporter=list', '--update-snapshots', ...process.argv.slice(2)], { env });
+  const status = await runPackage(
+    programs.playwright,
+    ['test', 'pictures', '--reporter=list', '--update-snapshots', ...process.argv.slice(2)],
+    { env },
+  );
   for (const name of await readdir(folder)) if (name.endsWith('.png')) await shrink(join(folder, name));
   return status;
 }
@@ -28,5 +32,6 @@ async function shrink(file) {
   const { default: sharp } = await import('sharp');
   const before = await readFile(file);
   const { paletteBitDepth } = await sharp(before).metadata();
-  if (paletteBitDepth === undefined) await writeFile(file, await sharp(before).png({ palette: true, colours: 128, dither: 0, effort: 10 }).toBuffer());
+  if (paletteBitDepth === undefined)
+    await writeFile(file, await sharp(before).png({ palette: true, colours: 128, dither: 0, effort: 10 }).toBuffer());
 }

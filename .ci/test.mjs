@@ -94,7 +94,13 @@ function count(name, counts) {
 /** On every core: left to itself the runner keeps one free, which is half of a small machine. */
 async function unitTests() {
   const file = join(reports, 'unit.json');
-  const status = await runPackage(programs.vitest, ['run', '--maxWorkers=100%', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`]);
+  const status = await runPackage(programs.vitest, [
+    'run',
+    '--maxWorkers=100%',
+    '--reporter=default',
+    '--reporter=json',
+    `--outputFile.json=${file}`,
+  ]);
   const report = readReport(file);
   return {
     status,
@@ -108,10 +114,19 @@ async function browserTests() {
   const browser = await findBrowser();
   if (browser === null) return { status: 1, passed: 0, failed: 1, skipped: 0 };
   const file = join(reports, 'browser.json');
-  const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()), PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+  const env = {
+    HIGHWATER_BROWSER: browser,
+    HIGHWATER_PORT: String(await freePort()),
+    PLAYWRIGHT_JSON_OUTPUT_FILE: file,
+  };
   const status = await runPackage(programs.playwright, ['test', '--reporter=list,json'], { env });
   const stats = readReport(file)?.stats;
-  return { status, passed: (stats?.expected ?? 0) + (stats?.flaky ?? 0), failed: stats?.unexpected ?? 0, skipped: stats?.skipped ?? 0 };
+  return {
+    status,
+    passed: (stats?.expected ?? 0) + (stats?.flaky ?? 0),
+    failed: stats?.unexpected ?? 0,
+    skipped: stats?.skipped ?? 0,
+  };
 }
 
 /** @param {string} file */

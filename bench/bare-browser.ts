@@ -13,19 +13,33 @@ import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
  */
 export interface BareBrowser {
   /** Opens an address in a profile of its own, with `before` run ahead of the page's scripts, and answers with what `asked` resolves to there. */
-  readonly visit: <Answer>(address: string, scripts: { readonly before: string; readonly asked: string }) => Promise<Answer>;
+  readonly visit: <Answer>(
+    address: string,
+    scripts: { readonly before: string; readonly asked: string },
+  ) => Promise<Answer>;
   readonly close: () => Promise<void>;
 }
 
-const QUIET = ['--headless', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-extensions'];
+const QUIET = [
+  '--headless',
+  '--no-first-run',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+  '--disable-extensions',
+];
 /** The new window has come to rest by then, and the one before has gone. */
 const REST_MS = 1000;
 
 export function launchBare(executablePath: string): BareBrowser {
   const profile = mkdtempSync(join(tmpdir(), 'highwater-bare-'));
-  const browser = spawn(executablePath, [...CHROMIUM_ARGS, ...QUIET, '--remote-debugging-pipe', `--user-data-dir=${profile}`, 'about:blank'], {
-    stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
-  });
+  const browser = spawn(
+    executablePath,
+    [...CHROMIUM_ARGS, ...QUIET, '--remote-debugging-pipe', `--user-data-dir=${profile}`, 'about:blank'],
+    {
+      stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
+    },
+  );
   const [, , , input, output] = browser.stdio;
   if (!(input instanceof Writable && output instanceof Readable)) throw new Error('expected two pipes to the browser');
   const call = devTools(input, output);
@@ -34,7 +48,11 @@ export function launchBare(executablePath: string): BareBrowser {
       const context = await call<object>('Target.createBrowserContext', {});
       const target = await call<object>('Target.createTarget', { ...context, url: 'about:blank' });
       const { sessionId } = await call<{ sessionId: string }>('Target.attachToTarget', { ...target, flatten: true });
-      await call('Emulation.setDeviceMetricsOverride', { width: 1440, height: 900, deviceScaleFactor: 1, mobile: false }, sessionId);
+      await call(
+        'Emulation.setDeviceMetricsOverride',
+        { width: 1440, height: 900, deviceScaleFactor: 1, mobile: false },
+        sessionId,
+      );
       await call('Page.enable', {}, sessionId);
       await call('Page.addScriptToEvaluateOnNewDocument', { source: before }, sessionId);
       await sleep(REST_MS);
@@ -45,7 +63,8 @@ export function launchBare(executablePath: string): BareBrowser {
         sessionId,
       );
       await call('Target.disposeBrowserContext', context);
-      if (exceptionDetails !== undefined) throw new Error(`the page did not answer: ${JSON.stringify(exceptionDetails)}`);
+      if (exceptionDetails !== undefined)
+        throw new Error(`the page did not answer: ${JSON.stringify(exceptionDetails)}`);
       return result.value;
     },
     close: async () => {
@@ -62,7 +81,10 @@ interface Reply {
 }
 
 /** The DevTools protocol over a pair of pipes: JSON, each message ended by a zero byte. */
-function devTools(input: Writable, output: Readable): <Result>(method: string, params: object, sessionId?: string) => Promise<Result> {
+function devTools(
+  input: Writable,
+  output: Readable,
+): <Result>(method: string, params: object, sessionId?: string) => Promise<Result> {
   const waiting = new Map<number | undefined, (reply: Reply) => void>();
   let [lastId, unread] = [0, ''];
   output.setEncoding('utf8').on('data', (text: string) => {

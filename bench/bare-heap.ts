@@ -24,5 +24,11 @@ export function turnHeap(heap: EventHeap, eventCount: number): void {
 }
 
 function eventAt(atUs: number, sequence: number): MachineEvent {
-  return { atUs, class: EVENT_CLASS.timer, source: sequence % 9, sequence, input: { type: 'writeBack', boot: sequence } };
+  return {
+    atUs,
+    class: EVENT_CLASS.timer,
+    source: sequence % 9,
+    sequence,
+    input: { type: 'writeBack', boot: sequence },
+  };
 }

@@ -46,7 +46,12 @@ export async function measureCrc(say: (text: string) => void): Promise<readonly 
   const gigabytes = (CRC_BYTES * CRC_REPEATS) / 1e9 / (crc.oursMs / 1000);
   say(`CRC-32C: ${shown(gigabytes)} GB/s, ${shown(crc.ratio)} times a byte-table loop`);
   return [
-    { name: 'CRC-32C: the better of GB/s and a third of times a byte-table loop', value: Math.max(gigabytes, crc.ratio / 3), unit: '', limit: { atLeast: 1 } },
+    {
+      name: 'CRC-32C: the better of GB/s and a third of times a byte-table loop',
+      value: Math.max(gigabytes, crc.ratio / 3),
+      unit: '',
+      limit: { atLeast: 1 },
+    },
   ];
 }
 
@@ -108,7 +113,9 @@ async function encodeTheirs(): Promise<unknown> {
     firstTimestamp: NOW_MS,
     maxTimestamp: NOW_MS + RECORDS - 1,
     lastOffsetDelta: RECORDS - 1,
-    records: theirKeys.map((key, i) => kafkajsRecord({ offsetDelta: i, timestampDelta: i, key, value: theirValue, headers: {} })),
+    records: theirKeys.map((key, i) =>
+      kafkajsRecord({ offsetDelta: i, timestampDelta: i, key, value: theirValue, headers: {} }),
+    ),
   });
 }
 

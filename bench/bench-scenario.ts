@@ -15,7 +15,12 @@ export function benchScenario(timing: 'classroom' | 'kafka'): Scenario {
       timing,
       epochMs: 1_700_000_000_000,
       topics: [{ topic: 'orders', partitionCount: 12, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } }],
-      producers: [{ name: 'producer-1', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 100, keyCount: 200, valueBytes: 100 } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 100, keyCount: 200, valueBytes: 100 },
+        },
+      ],
       consumers: [{ name: 'consumer-1', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' } }],
     },
     commands: [],

@@ -32,13 +32,22 @@ export async function buildForNode(): Promise<void> {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    build: { ssr: 'bench/in-node.ts', outDir: BUILT, target: 'es2022', emptyOutDir: true, rolldownOptions: { output: { topLevelVar: false } } },
+    build: {
+      ssr: 'bench/in-node.ts',
+      outDir: BUILT,
+      target: 'es2022',
+      emptyOutDir: true,
+      rolldownOptions: { output: { topLevelVar: false } },
+    },
   });
 }
 
 /** One measurement in a process of its own, as a run has its Worker: none inherits another's heap, or code made for another's shapes. */
 export function measureInNode(name: string, say: (text: string) => void): readonly Line[] {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['--expose-gc', join(BUILT, 'in-node.js'), name], { encoding: 'utf8', maxBuffer: 1 << 26 });
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--expose-gc', join(BUILT, 'in-node.js'), name], {
+    encoding: 'utf8',
+    maxBuffer: 1 << 26,
+  });
   if (status !== 0) throw new Error(`the measurement ${name} failed: ${stderr}`);
   const said = stdout.trimEnd().split('\n');
   const lines = JSON.parse(said.pop() ?? '[]') as Line[];

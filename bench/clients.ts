@@ -17,12 +17,15 @@ export function measureClients(say: (text: string) => void): Line[] {
   const player = newPlayer(clientsScenario(), { unchecked: true });
   const startMs = processorMs(() => playUntil(player, STANDS_SECONDS * 1000));
   const stable = groupsOf(player.world).filter(
-    ({ state, members }) => state === 'Stable' && members.filter(({ assignment }) => assignment.length === 1).length === MEMBERS,
+    ({ state, members }) =>
+      state === 'Stable' && members.filter(({ assignment }) => assignment.length === 1).length === MEMBERS,
   );
-  if (stable.length !== GROUPS) throw new Error(`${GROUPS} stable groups with a partition for each member expected, got ${stable.length}`);
+  if (stable.length !== GROUPS)
+    throw new Error(`${GROUPS} stable groups with a partition for each member expected, got ${stable.length}`);
   const speeds: number[] = [];
   const before = player.world.stepCount;
-  for (let i = 0; i < REPETITIONS; i++) speeds.push((SECONDS * 1000) / processorMs(() => playUntil(player, player.world.nowUs / 1000 + SECONDS * 1000)));
+  for (let i = 0; i < REPETITIONS; i++)
+    speeds.push((SECONDS * 1000) / processorMs(() => playUntil(player, player.world.nowUs / 1000 + SECONDS * 1000)));
   const steps = (player.world.stepCount - before) / (REPETITIONS * SECONDS);
   say(
     `clients: ${shown(steps)} steps a virtual second; until all groups are stable ${shown(startMs / 1000)} s; repetitions ${speeds.map(shown).join(' ')} virtual s/s`,
@@ -48,7 +51,13 @@ function clientsScenario(): Scenario {
       topics: topics.map((topic) => ({ topic, partitionCount: MEMBERS, replicationFactor: 3 })),
       producers: Array.from({ length: PRODUCERS }, (_, i) => ({
         name: `producer-${i}`,
-        config: { configs: { acks: 'all' }, topic: `topic-${i % GROUPS}`, recordsPerSecond: 1, keyCount: 0, valueBytes: 100 },
+        config: {
+          configs: { acks: 'all' },
+          topic: `topic-${i % GROUPS}`,
+          recordsPerSecond: 1,
+          keyCount: 0,
+          valueBytes: 100,
+        },
       })),
       consumers: topics.flatMap((topic, g) =>
         Array.from({ length: MEMBERS }, (_, i) => ({

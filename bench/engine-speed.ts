@@ -56,12 +56,26 @@ export function measureEngine(timing: Plan['timing'], say: (text: string) => voi
     `${plan.timing}: ${player.world.stepCount} steps in ${shown(player.world.nowUs / 1e6)} virtual seconds; repetitions ${speeds.map(shown).join(' ')} virtual s/s`,
   );
   return [
-    { name: `${timing}: virtual seconds a second`, value: median(speeds), unit: 's/s', limit: { atLeast: plan.limit }, goal: plan.goal },
-    { name: `${timing}: the same by the clock on the wall`, value: middle((run) => (plan.seconds * 1000) / run.wallMs), unit: 's/s' },
+    {
+      name: `${timing}: virtual seconds a second`,
+      value: median(speeds),
+      unit: 's/s',
+      limit: { atLeast: plan.limit },
+      goal: plan.goal,
+    },
+    {
+      name: `${timing}: the same by the clock on the wall`,
+      value: middle((run) => (plan.seconds * 1000) / run.wallMs),
+      unit: 's/s',
+    },
     { name: `${timing}: steps a virtual second`, value: middle((run) => run.steps / plan.seconds), unit: 'steps' },
     { name: `${timing}: a step`, value: middle((run) => (run.engineMs * 1000) / run.steps), unit: 'us' },
     { name: `${timing}: an event of a bare heap`, value: middle((run) => (run.heapMs * 1000) / run.steps), unit: 'us' },
-    { name: `${timing}: a step in events of the bare heap`, value: middle((run) => run.engineMs / run.heapMs), unit: 'x' },
+    {
+      name: `${timing}: a step in events of the bare heap`,
+      value: middle((run) => run.engineMs / run.heapMs),
+      unit: 'x',
+    },
   ];
 }
 
@@ -84,10 +98,17 @@ export function measureWatched(timing: Plan['timing'], say: (text: string) => vo
     speeds.push((seconds * 1000) / elapsedMs);
   }
   say(`${plan.timing} watched: repetitions ${speeds.map(shown).join(' ')} virtual s/s`);
-  return { name: `${plan.timing}: with invariants, and the view projected ${FRAMES_PER_SECOND} times a virtual second`, value: median(speeds), unit: 's/s' };
+  return {
+    name: `${plan.timing}: with invariants, and the view projected ${FRAMES_PER_SECOND} times a virtual second`,
+    value: median(speeds),
+    unit: 's/s',
+  };
 }
 
-export function warm(plan: { readonly timing: 'classroom' | 'kafka'; readonly warmUpSeconds: number }, options: PlayerOptions): Player {
+export function warm(
+  plan: { readonly timing: 'classroom' | 'kafka'; readonly warmUpSeconds: number },
+  options: PlayerOptions,
+): Player {
   const player = newPlayer(benchScenario(plan.timing), options);
   playOn(player, plan.warmUpSeconds);
   if (player.refusals.length > 0) throw new Error('the cluster refused a command of the benchmark');

@@ -20,7 +20,15 @@ export function measureHistory(say: (text: string) => void): Line[] {
   });
   const conductor = handPort<FromHistory, ToHistory>(() => undefined);
   serveHistory(conductor.port, new RunShow(page.port), codecs);
-  conductor.give({ type: 'open', request: 1, line: 0, scenario: firstLook, seed: firstLook.seed, commands: [], atUs: MINUTE_US });
+  conductor.give({
+    type: 'open',
+    request: 1,
+    line: 0,
+    scenario: firstLook,
+    seed: firstLook.seed,
+    commands: [],
+    atUs: MINUTE_US,
+  });
   for (let atUs = MINUTE_US; atUs < HOUR_US; atUs += 1_000_000) {
     conductor.give({ type: 'advance', toUs: atUs + 1_000_000 });
     page.give({ type: 'want' });
@@ -28,23 +36,41 @@ export function measureHistory(say: (text: string) => void): Line[] {
   const heap = heapMegabytes() - before;
   const look = (at: LookAt): number => processorMs(() => page.give({ type: 'look', at }));
   // Moments spread over the hour, in no order.
-  const seeks = Array.from({ length: SEEKS }, (_, i) => look({ kind: 'moment', atUs: (i * 0.618034 * HOUR_US) % HOUR_US }));
+  const seeks = Array.from({ length: SEEKS }, (_, i) =>
+    look({ kind: 'moment', atUs: (i * 0.618034 * HOUR_US) % HOUR_US }),
+  );
   look({ kind: 'moment', atUs: HOUR_US / 2 });
-  const steps = Array.from({ length: STEPS }, (_, i) => look({ kind: 'moment', atUs: HOUR_US / 2 - (i + 1) * 250_000 }));
+  const steps = Array.from({ length: STEPS }, (_, i) =>
+    look({ kind: 'moment', atUs: HOUR_US / 2 - (i + 1) * 250_000 }),
+  );
   const kept = (looked as Extract<FromViewPort, { type: 'looked' }> | null)?.kept;
   say(
     `history: ${kept?.momentCount ?? 0} moments kept, said to take ${shown((kept?.bytes ?? 0) / 1e6)} MB, at most ${shown((kept?.longestGapUs ?? 0) / 1e6)} s apart`,
   );
-  say(`history: seek p50 ${shown(quantile(seeks, 0.5))}, p99 ${shown(quantile(seeks, 0.99))} ms; step back p50 ${shown(quantile(steps, 0.5))} ms`);
+  say(
+    `history: seek p50 ${shown(quantile(seeks, 0.5))}, p99 ${shown(quantile(seeks, 0.99))} ms; step back p50 ${shown(quantile(steps, 0.5))} ms`,
+  );
   return [
     { name: 'an hour of the default scene: heap', value: heap, unit: 'MB', limit: { below: 300 } },
-    { name: 'an hour of the default scene: seek, p95', value: quantile(seeks, 0.95), unit: 'ms', limit: { below: 100 } },
-    { name: 'an hour of the default scene: step back, p95', value: quantile(steps, 0.95), unit: 'ms', limit: { below: 30 } },
+    {
+      name: 'an hour of the default scene: seek, p95',
+      value: quantile(seeks, 0.95),
+      unit: 'ms',
+      limit: { below: 100 },
+    },
+    {
+      name: 'an hour of the default scene: step back, p95',
+      value: quantile(steps, 0.95),
+      unit: 'ms',
+      limit: { below: 30 },
+    },
   ];
 }
 
 /** A port whose other end is this bench. */
-function handPort<Out, In>(take: (message: Out) => void): { readonly port: Port<Out, In>; readonly give: (message: In) => void } {
+function handPort<Out, In>(
+  take: (message: Out) => void,
+): { readonly port: Port<Out, In>; readonly give: (message: In) => void } {
   let handle: (message: In) => void = () => undefined;
   return {
     port: { post: (message) => take(message), onMessage: (how) => (handle = how), close: () => undefined },

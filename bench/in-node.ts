@@ -11,7 +11,9 @@ import { measureSeek } from './seek.ts';
 import { measureTraceHash } from './trace-hash.ts';
 
 /** One measurement in this process, named on the command line: what it says goes to stdout, and its lines, as JSON, in the last one. */
-const MEASUREMENTS: Readonly<Record<string, (say: (text: string) => void) => readonly Line[] | Promise<readonly Line[]>>> = {
+const MEASUREMENTS: Readonly<
+  Record<string, (say: (text: string) => void) => readonly Line[] | Promise<readonly Line[]>>
+> = {
   classroom: (say) => measureEngine('classroom', say),
   kafka: (say) => measureEngine('kafka', say),
   'watched-classroom': (say) => [measureWatched('classroom', say)],

@@ -7,11 +7,22 @@ declare module 'kafkajs/src/protocol/decoder.js' {
   export default decoder;
 }
 declare module 'kafkajs/src/protocol/recordBatch/record/v0/index.js' {
-  export default function record(fields: { offsetDelta: number; timestampDelta: number; key: Buffer; value: Buffer; headers: object }): unknown;
+  export default function record(fields: {
+    offsetDelta: number;
+    timestampDelta: number;
+    key: Buffer;
+    value: Buffer;
+    headers: object;
+  }): unknown;
 }
 declare module 'kafkajs/src/protocol/recordBatch/v0/index.js' {
   const batch: {
-    RecordBatch(fields: { firstTimestamp: number; maxTimestamp: number; lastOffsetDelta: number; records: readonly unknown[] }): Promise<unknown>;
+    RecordBatch(fields: {
+      firstTimestamp: number;
+      maxTimestamp: number;
+      lastOffsetDelta: number;
+      records: readonly unknown[];
+    }): Promise<unknown>;
   };
   export default batch;
 }

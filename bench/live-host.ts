@@ -30,7 +30,14 @@ export async function measureLiveHost(say: (text: string) => void): Promise<Line
       speeds.push(virtualMs / report.wallMs);
     }
     say(`live host: ${speeds.map(shown).join(' ')} virtual s/s by the clock on the wall`);
-    return [{ name: 'live host, twelve brokers over IndexedDB: virtual seconds a second', value: median(speeds), unit: 's/s', limit: { atLeast: 1 } }];
+    return [
+      {
+        name: 'live host, twelve brokers over IndexedDB: virtual seconds a second',
+        value: median(speeds),
+        unit: 's/s',
+        limit: { atLeast: 1 },
+      },
+    ];
   } finally {
     await browser?.close();
     server.close();

@@ -57,7 +57,9 @@ export function tableOf(lines: readonly Line[]): string {
   return rows
     .map((row) =>
       row
-        .map((cell, column) => (column === 0 ? cell.padEnd(widths[0] ?? 0) : column < 4 ? cell.padStart(widths[column] ?? 0) : cell))
+        .map((cell, column) =>
+          column === 0 ? cell.padEnd(widths[0] ?? 0) : column < 4 ? cell.padStart(widths[column] ?? 0) : cell,
+        )
         .join('  ')
         .trimEnd(),
     )
@@ -66,7 +68,8 @@ export function tableOf(lines: readonly Line[]): string {
 
 function rowOf(line: Line): string[] {
   const held = meets(line);
-  const limit = line.limit === undefined ? '' : 'atLeast' in line.limit ? `>= ${line.limit.atLeast}` : `< ${line.limit.below}`;
+  const limit =
+    line.limit === undefined ? '' : 'atLeast' in line.limit ? `>= ${line.limit.atLeast}` : `< ${line.limit.below}`;
   return [
     line.name,
     `${shown(line.value)} ${line.unit}`,

@@ -22,8 +22,17 @@ export function measureMemory(say: (text: string) => void): Line[] {
   const withoutCheckpoints = heapMegabytes() - before;
   say(`memory: ${length} checkpoints; grown by ${alone.map(shown).join(', ')} MB each 5 virtual minutes`);
   return [
-    { name: `classroom: heap grown in ${MINUTES} virtual minutes, no checkpoint kept`, value: withoutCheckpoints, unit: 'MB' },
-    { name: `classroom: the same, a checkpoint each ${CHECKPOINT_EVERY_SECONDS} virtual seconds kept`, value: all, unit: 'MB', limit: { below: 256 } },
+    {
+      name: `classroom: heap grown in ${MINUTES} virtual minutes, no checkpoint kept`,
+      value: withoutCheckpoints,
+      unit: 'MB',
+    },
+    {
+      name: `classroom: the same, a checkpoint each ${CHECKPOINT_EVERY_SECONDS} virtual seconds kept`,
+      value: all,
+      unit: 'MB',
+      limit: { below: 256 },
+    },
   ];
 }
 

@@ -29,10 +29,17 @@ export function measureOpenLink(say: (text: string) => void): Line[] {
     const opened: SharedRun = run;
     replays.push(processorMs(() => replay(opened)));
   }
-  say(`open-link: ${encoded.link.length} characters; read in ${reads.map(Math.round).join(', ')} ms, replayed in ${replays.map(Math.round).join(', ')} ms`);
+  say(
+    `open-link: ${encoded.link.length} characters; read in ${reads.map(Math.round).join(', ')} ms, replayed in ${replays.map(Math.round).join(', ')} ms`,
+  );
   return [
     { name: 'a link of 200 commands: read', value: median(reads), unit: 'ms' },
-    { name: 'the same, opened at 10 virtual minutes', value: (median(reads) + median(replays)) / 1000, unit: 's', limit: { below: 1 } },
+    {
+      name: 'the same, opened at 10 virtual minutes',
+      value: (median(reads) + median(replays)) / 1000,
+      unit: 's',
+      limit: { below: 1 },
+    },
   ];
 }
 
@@ -49,7 +56,17 @@ export function runOfManyCommands(): SharedRun {
     atUs: 25_000_000 + i * 2_800_000,
     command: kinds[i % kinds.length] ?? { type: 'listTopics' as const },
   }));
-  return { scenario: firstLook, seed: 1, script: 'replaced', commands, momentUs: MOMENT_US, engineVersion: null, traceHash: null, branch: null, look: {} };
+  return {
+    scenario: firstLook,
+    seed: 1,
+    script: 'replaced',
+    commands,
+    momentUs: MOMENT_US,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  };
 }
 
 function replay({ scenario, seed, commands, momentUs }: SharedRun): void {

@@ -5,7 +5,17 @@ import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
 /** Until the first, code is compiled and what is kept of the past fills up. */
 const MINUTES = { first: 10, last: 30 } as const;
-const PANELS = ['Events', 'Clients', 'Znodes', 'Metrics', 'Controller', 'States', 'Configs', 'Details', 'Lens'] as const;
+const PANELS = [
+  'Events',
+  'Clients',
+  'Znodes',
+  'Metrics',
+  'Controller',
+  'States',
+  'Configs',
+  'Details',
+  'Lens',
+] as const;
 
 /** Bytes, but for the last two. */
 type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others' | 'nodes' | 'listeners', number>>;
@@ -31,12 +41,24 @@ export async function measureMemory(
   }
   await page.context().close();
   for (const part of ['page', 'brokers', 'history', 'others'] as const)
-    say(`memory at ${speed}: ${part}, ${held.map((one) => shown(one[part] / 2 ** 20)).join(', ')} MiB, each five minutes from the tenth`);
+    say(
+      `memory at ${speed}: ${part}, ${held.map((one) => shown(one[part] / 2 ** 20)).join(', ')} MiB, each five minutes from the tenth`,
+    );
   const [first, last] = [held[0], held.at(-1)];
   if (first === undefined || last === undefined) throw new Error('nothing was measured');
-  const flat = (name: string, part: keyof Held): Line => ({ name, value: (100 * last[part]) / first[part], unit: '%', limit: { below: 110 } });
+  const flat = (name: string, part: keyof Held): Line => ({
+    name,
+    value: (100 * last[part]) / first[part],
+    unit: '%',
+    limit: { below: 110 },
+  });
   // Records cost something for good; these limits only notice when they come to cost more.
-  const grown = (name: string, part: keyof Held, below: number): Line => ({ name, value: (last[part] - first[part]) / 2 ** 20, unit: 'MiB', limit: { below } });
+  const grown = (name: string, part: keyof Held, below: number): Line => ({
+    name,
+    value: (last[part] - first[part]) / 2 ** 20,
+    unit: 'MiB',
+    limit: { below },
+  });
   return [
     { name: 'page: memory after 30 minutes', value: last.page / 2 ** 20, unit: 'MiB' },
     flat('page: of what it had after 10', 'page'),
@@ -51,10 +73,14 @@ export async function measureMemory(
 /** Five minutes from `minute` on. */
 async function play(page: Page, minute: number): Promise<void> {
   const until = (wanted: number): Promise<unknown> =>
-    page.waitForFunction((least) => Number(document.querySelector('.playhead span')?.textContent.split(':')[0]) >= least, wanted, {
-      timeout: 600_000,
-      polling: 500,
-    });
+    page.waitForFunction(
+      (least) => Number(document.querySelector('.playhead span')?.textContent.split(':')[0]) >= least,
+      wanted,
+      {
+        timeout: 600_000,
+        polling: 500,
+      },
+    );
   await until(minute + 1);
   await byPalette(page, 'kill broker 2');
   await page.getByRole('button', { name: /^Broker 2, (?!running)/ }).waitFor();
@@ -72,8 +98,10 @@ async function heldBy(browser: Browser, devtools: CDPSession): Promise<Held> {
   const page = bytesOf(await devtools.send('Runtime.getHeapUsage'));
   const { nodes, jsEventListeners } = await devtools.send('Memory.getDOMCounters');
   const workers = await workerHeaps(browser);
-  const sum = (names: RegExp): number => [...workers].reduce((bytes, [name, heap]) => bytes + (names.test(name) ? heap : 0), 0);
+  const sum = (names: RegExp): number =>
+    [...workers].reduce((bytes, [name, heap]) => bytes + (names.test(name) ? heap : 0), 0);
   const [brokers, history] = [sum(/^machine b\d/), sum(/^history/)];
-  if (brokers === 0 || history === 0) throw new Error(`expected brokers and a history among the Workers: ${[...workers.keys()].join(', ')}`);
+  if (brokers === 0 || history === 0)
+    throw new Error(`expected brokers and a history among the Workers: ${[...workers.keys()].join(', ')}`);
   return { page, brokers, history, others: sum(/./) - brokers - history, nodes, listeners: jsEventListeners };
 }

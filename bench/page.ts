@@ -50,7 +50,9 @@ export function measurePage(say: (text: string) => void): Promise<Line[]> {
 
 /** The page's memory over half an hour by the clock on the wall, with every frame of it. */
 export function soakPage(say: (text: string) => void): Promise<Line[]> {
-  return withBuiltPage((executablePath, url) => inBrowser(executablePath, (browser) => measureMemory(browser, { url, speed: '1×' }, say)));
+  return withBuiltPage((executablePath, url) =>
+    inBrowser(executablePath, (browser) => measureMemory(browser, { url, speed: '1×' }, say)),
+  );
 }
 
 async function withBuiltPage(measure: (executablePath: string, url: string) => Promise<Line[]>): Promise<Line[]> {
@@ -93,9 +95,15 @@ async function takeRound(executablePath: string, url: string, say: (text: string
     crowd: await watchFrames(browser, url + crowdLink()),
   }));
   const list = (times: readonly number[]): string => `${times.map(shown).join(', ')} ms`;
-  say(`page: a picture of the cluster after ${list(first.map(({ picture }) => picture))}; it runs after ${list(first.map(({ live }) => live))}`);
-  say(`page: a link of 200 commands shows its moment after ${list(linked.map(({ picture }) => picture))}; pasted into an open page, after ${list(pastedMs)}`);
-  say(`page: 12 brokers of 200 replicas, work a frame, p50 and p95: ${list([median(crowd.all), quantile(crowd.all, 0.95)])}`);
+  say(
+    `page: a picture of the cluster after ${list(first.map(({ picture }) => picture))}; it runs after ${list(first.map(({ live }) => live))}`,
+  );
+  say(
+    `page: a link of 200 commands shows its moment after ${list(linked.map(({ picture }) => picture))}; pasted into an open page, after ${list(pastedMs)}`,
+  );
+  say(
+    `page: 12 brokers of 200 replicas, work a frame, p50 and p95: ${list([median(crowd.all), quantile(crowd.all, 0.95)])}`,
+  );
   return { first, linked, pastedMs, crowd };
 }
 
@@ -118,7 +126,12 @@ function crowdMessages(): Line {
     const { messages, unseenMessageCount } = messagesOf(player.world);
     return messages.length + unseenMessageCount;
   });
-  return { name: 'page, 12 brokers of 200 replicas: messages in flight meanwhile', value: median(counts), unit: '', limit: { atLeast: 300 } };
+  return {
+    name: 'page, 12 brokers of 200 replicas: messages in flight meanwhile',
+    value: median(counts),
+    unit: '',
+    limit: { atLeast: 300 },
+  };
 }
 
 /** Notes when the cluster is first seen and when it can be played, closer than the test driver looks. Text, since the page forbids code made of it. */
@@ -166,16 +179,47 @@ async function openAnew(executablePath: string, url: string): Promise<Pick<Round
 
 function linesOfStart(rounds: readonly Round[]): Line[] {
   const [first, linked] = [rounds.flatMap((round) => round.first), rounds.flatMap((round) => round.linked)];
-  const [pictures, lives, moments] = [first.map((seen) => seen.picture), first.map((seen) => seen.live), linked.map((seen) => seen.picture)];
+  const [pictures, lives, moments] = [
+    first.map((seen) => seen.picture),
+    first.map((seen) => seen.live),
+    linked.map((seen) => seen.picture),
+  ];
   const pasted = rounds.flatMap((round) => round.pastedMs);
   return [
-    { name: 'page: from opening it to a picture of the cluster', value: median(pictures), unit: 'ms', limit: { below: 1000 } },
+    {
+      name: 'page: from opening it to a picture of the cluster',
+      value: median(pictures),
+      unit: 'ms',
+      limit: { below: 1000 },
+    },
     { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms', limit: { below: 1000 } },
-    { name: 'page: the same until every machine has its Worker', value: median(first.map((seen) => seen.seated)), unit: 'ms' },
-    { name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes', value: median(moments), unit: 'ms', limit: { below: 1000 } },
-    { name: 'page: the same until the invariants of its past are checked', value: median(linked.map((seen) => seen.checked)), unit: 'ms' },
-    { name: 'page: that link until every machine has its Worker', value: median(linked.map((seen) => seen.seated)), unit: 'ms' },
-    { name: 'page: from pasting that link into an open page to its moment', value: median(pasted), unit: 'ms', limit: { below: 1000 } },
+    {
+      name: 'page: the same until every machine has its Worker',
+      value: median(first.map((seen) => seen.seated)),
+      unit: 'ms',
+    },
+    {
+      name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes',
+      value: median(moments),
+      unit: 'ms',
+      limit: { below: 1000 },
+    },
+    {
+      name: 'page: the same until the invariants of its past are checked',
+      value: median(linked.map((seen) => seen.checked)),
+      unit: 'ms',
+    },
+    {
+      name: 'page: that link until every machine has its Worker',
+      value: median(linked.map((seen) => seen.seated)),
+      unit: 'ms',
+    },
+    {
+      name: 'page: from pasting that link into an open page to its moment',
+      value: median(pasted),
+      unit: 'ms',
+      limit: { below: 1000 },
+    },
   ];
 }
 
@@ -239,7 +283,12 @@ async function measureBranch(browser: Browser, url: string, say: (text: string) 
   }
   await page.context().close();
   say(`page: a branch ran after ${taken.map(shown).join(', ')} ms`);
-  return { name: 'page: from play in the past to the running machines of a branch', value: median(taken), unit: 'ms', limit: { below: 1000 } };
+  return {
+    name: 'page: from play in the past to the running machines of a branch',
+    value: median(taken),
+    unit: 'ms',
+    limit: { below: 1000 },
+  };
 }
 
 /** From a press to the picture that answers it, as the browser tells it, while the cluster plays. */
@@ -269,14 +318,23 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
       await page.waitForTimeout(200);
     }
   }
-  const taken = await page.evaluate(() => Array.from((window as unknown as { taken: Map<unknown, number> }).taken.values()));
+  const taken = await page.evaluate(() =>
+    Array.from((window as unknown as { taken: Map<unknown, number> }).taken.values()),
+  );
   await page.context().close();
   if (taken.length === 0) throw new Error('the browser told of no press');
   const presses = PRESS_ROUNDS * 9;
   // What took less than a frame is not told.
   const all = [...taken, ...Array.from({ length: Math.max(0, presses - taken.length) }, () => 8)];
-  say(`page: a press is answered after ${shown(median(all))} ms, p95 ${shown(quantile(all, 0.95))} ms, of ${all.length}`);
-  return { name: 'page: from a press to its picture, p95', value: quantile(all, 0.95), unit: 'ms', limit: { below: 100 } };
+  say(
+    `page: a press is answered after ${shown(median(all))} ms, p95 ${shown(quantile(all, 0.95))} ms, of ${all.length}`,
+  );
+  return {
+    name: 'page: from a press to its picture, p95',
+    value: quantile(all, 0.95),
+    unit: 'ms',
+    limit: { below: 100 },
+  };
 }
 
 const PRESS_ROUNDS = 8;
@@ -314,15 +372,29 @@ async function watchFrames(browser: Browser, url: string): Promise<Frames> {
 }
 
 /** `limits` are milliseconds at p95. */
-function linesOfFrames(scene: string, watched: readonly Frames[], limits: { readonly script?: number; readonly all?: number }): Line[] {
+function linesOfFrames(
+  scene: string,
+  watched: readonly Frames[],
+  limits: { readonly script?: number; readonly all?: number },
+): Line[] {
   const [script, all] = [watched.flatMap((frames) => frames.script), watched.flatMap((frames) => frames.all)];
   return [
     { name: `${scene}: frames a second`, value: (all.length * 1000) / (WATCHED_MS * watched.length), unit: '' },
     { name: `${scene}: main-thread script a frame, p50`, value: median(script), unit: 'ms' },
-    { name: `${scene}: main-thread script a frame, p95`, value: quantile(script, 0.95), unit: 'ms', ...below(limits.script) },
+    {
+      name: `${scene}: main-thread script a frame, p95`,
+      value: quantile(script, 0.95),
+      unit: 'ms',
+      ...below(limits.script),
+    },
     { name: `${scene}: main-thread script a frame, p99`, value: quantile(script, 0.99), unit: 'ms' },
     { name: `${scene}: all main-thread work a frame, p50`, value: median(all), unit: 'ms' },
-    { name: `${scene}: all main-thread work a frame, p95`, value: quantile(all, 0.95), unit: 'ms', ...below(limits.all) },
+    {
+      name: `${scene}: all main-thread work a frame, p95`,
+      value: quantile(all, 0.95),
+      unit: 'ms',
+      ...below(limits.all),
+    },
     { name: `${scene}: all main-thread work a frame, p99`, value: quantile(all, 0.99), unit: 'ms' },
     {
       name: `${scene}: virtual seconds a second meanwhile`,

@@ -12,7 +12,18 @@ export function measureRebalance(say: (text: string) => void): readonly Line[] {
   const few = groupOfMany(FEW);
   const many = groupOfMany(MANY);
   rebalance(few);
-  const [fewMs, manyMs] = [few, many].map((broker) => median(Array.from({ length: ROUNDS }, () => processorMs(() => rebalance(broker))))) as [number, number];
-  say(`a rebalance of ${FEW} members takes the coordinator ${shown(fewMs)} ms, of ${MANY} ${shown(manyMs)} ms: ${shown(manyMs / fewMs)} times`);
-  return [{ name: `rebalance of ${MANY} members, times that of ${FEW}`, value: manyMs / fewMs, unit: '×', limit: { below: GREATEST_FACTOR } }];
+  const [fewMs, manyMs] = [few, many].map((broker) =>
+    median(Array.from({ length: ROUNDS }, () => processorMs(() => rebalance(broker)))),
+  ) as [number, number];
+  say(
+    `a rebalance of ${FEW} members takes the coordinator ${shown(fewMs)} ms, of ${MANY} ${shown(manyMs)} ms: ${shown(manyMs / fewMs)} times`,
+  );
+  return [
+    {
+      name: `rebalance of ${MANY} members, times that of ${FEW}`,
+      value: manyMs / fewMs,
+      unit: '×',
+      limit: { below: GREATEST_FACTOR },
+    },
+  ];
 }

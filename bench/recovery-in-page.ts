@@ -87,10 +87,28 @@ async function recover(): Promise<void> {
   await disk.close();
   let files = emptyTree();
   for (const { path, bytes, sizeBytes } of image.files)
-    files = mapSet(files, path, { sizeBytes, dataEnd: bytes.length, extents: arrayFrom([bytes]), generation: 1, origin: null, modifiedMs: 0 });
-  const options = { topic: 'orders', partition: 0, logId: 1, config: resolveLogConfig({}, {}), cleanShutdown: false, recoveryPoint: 0, logStartOffset: 0 };
+    files = mapSet(files, path, {
+      sizeBytes,
+      dataEnd: bytes.length,
+      extents: arrayFrom([bytes]),
+      generation: 1,
+      origin: null,
+      modifiedMs: 0,
+    });
+  const options = {
+    topic: 'orders',
+    partition: 0,
+    logId: 1,
+    config: resolveLogConfig({}, {}),
+    cleanShutdown: false,
+    recoveryPoint: 0,
+    logStartOffset: 0,
+  };
   const context = { nowMs: NOW_MS, draw: () => 0, allocate: (size: number) => new Uint8Array(size), codecs: NO_CODECS };
   const loaded = loadLog(files, options, { context, effects: [] });
   assert(loaded.ok && loaded.recovered.discardedBytes === 0, 'a sound log');
-  assert(segmentList(loaded.log).reduce((sum, segment) => sum + segment.sizeBytes, 0) >= LOG_BYTES, 'every batch recovered');
+  assert(
+    segmentList(loaded.log).reduce((sum, segment) => sum + segment.sizeBytes, 0) >= LOG_BYTES,
+    'every batch recovered',
+  );
 }

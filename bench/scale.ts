@@ -11,7 +11,8 @@ export function measureScale(say: (text: string) => void): Line[] {
   const startMs = processorMs(() => playFor(cluster, STANDS_MS));
   const speeds: number[] = [];
   const before = cluster.player.world.stepCount;
-  for (let i = 0; i < REPETITIONS; i++) speeds.push((SECONDS * 1000) / processorMs(() => playFor(cluster, SECONDS * 1000)));
+  for (let i = 0; i < REPETITIONS; i++)
+    speeds.push((SECONDS * 1000) / processorMs(() => playFor(cluster, SECONDS * 1000)));
   const steps = (cluster.player.world.stepCount - before) / (REPETITIONS * SECONDS);
   say(`scale: ${shown(steps)} steps a virtual second; repetitions ${speeds.map(shown).join(' ')} virtual s/s`);
   globalThis.gc?.();

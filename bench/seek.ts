@@ -15,11 +15,18 @@ export function measureSeek(say: (text: string) => void): Line[] {
   for (let i = 0; i < SEEKS; i++) {
     const checkpoint = checkpointWorld(player.world);
     playUntil(player, player.world.nowUs / 1000 + APART_MS);
-    takenMs.push(processorMs(() => runUntil(restoreWorld(player.world, checkpoint), checkpoint.atUs + APART_MS * 1000)));
+    takenMs.push(
+      processorMs(() => runUntil(restoreWorld(player.world, checkpoint), checkpoint.atUs + APART_MS * 1000)),
+    );
   }
   say(`seek: ${takenMs.map(shown).join(' ')} ms`);
   return [
-    { name: 'seek: ten virtual seconds from a checkpoint', value: median(takenMs), unit: 'ms', limit: { below: LIMIT_MS } },
+    {
+      name: 'seek: ten virtual seconds from a checkpoint',
+      value: median(takenMs),
+      unit: 'ms',
+      limit: { below: LIMIT_MS },
+    },
     { name: 'seek: the same, p95', value: quantile(takenMs, 0.95), unit: 'ms' },
   ];
 }

@@ -17,7 +17,9 @@ export async function measureStorageInBrowser(say: (text: string) => void): Prom
   const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
   try {
     const page = await (await browser.newContext()).newPage();
-    await page.route('**/bench', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>Bench</title>' }));
+    await page.route('**/bench', (route) =>
+      route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>Bench</title>' }),
+    );
     await page.goto('http://localhost/bench');
     await page.addScriptTag({ content: script });
     const report = await page.evaluate((rounds) => highwaterBench.measureStorage(rounds), ROUNDS);
@@ -33,7 +35,12 @@ export async function measureStorageInBrowser(say: (text: string) => void): Prom
       `log: reading 64 MiB raw took ${recoveries.map(({ rawMs }) => shown(rawMs)).join(', ')} ms, recovering it ${recoveries.map(({ recoveredMs }) => shown(recoveredMs)).join(', ')}`,
     );
     return [
-      { name: "log: produce path to IndexedDB, of plain puts' speed", value: median(percents), unit: '%', limit: { atLeast: 70 } },
+      {
+        name: "log: produce path to IndexedDB, of plain puts' speed",
+        value: median(percents),
+        unit: '%',
+        limit: { atLeast: 70 },
+      },
       { name: 'log: recovery of 64 MiB, times reading it raw', value: median(ratios), unit: 'x', limit: { below: 2 } },
     ];
   } finally {

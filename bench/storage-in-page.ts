@@ -90,7 +90,10 @@ export async function measureStorage(roundCount: number): Promise<StorageReport>
     const keptMs = await keep(`bench-kept-${i}`, transactions);
     rounds.push({ keptMs, rawMs: await putRows(`bench-raw-${i}`, rows) });
   }
-  const sizeBytes = rows.reduce((sum, { extents }) => sum + extents.reduce((bytes, extent) => bytes + extent.length, 0), 0);
+  const sizeBytes = rows.reduce(
+    (sum, { extents }) => sum + extents.reduce((bytes, extent) => bytes + extent.length, 0),
+    0,
+  );
   return { sizeBytes, transactionCount: rows.length, rounds };
 }
 
@@ -105,12 +108,18 @@ function rowsOf(transactions: readonly Transaction[]): Rows[] {
   return transactions.map(({ changes }) => {
     const plan = planBatch(table, deviceWritesOf(changes));
     acceptPlan(table, plan);
-    return { durability: changes.some((change) => change.flushed) ? 'strict' : 'relaxed', extents: plan.extents.map(({ bytes }) => bytes.slice()) };
+    return {
+      durability: changes.some((change) => change.flushed) ? 'strict' : 'relaxed',
+      extents: plan.extents.map(({ bytes }) => bytes.slice()),
+    };
   });
 }
 
 async function keep(database: string, transactions: readonly Transaction[]): Promise<number> {
-  const kept = await keepDevice({ kind: 'indexeddb', database, fresh: true }, { files: emptyTree(), flushSequence: 0, atUs: 0 });
+  const kept = await keepDevice(
+    { kind: 'indexeddb', database, fresh: true },
+    { files: emptyTree(), flushSequence: 0, atUs: 0 },
+  );
   const startMs = performance.now();
   for (const { atUs, changes } of transactions) await kept.commit(changes, atUs);
   const tookMs = performance.now() - startMs;

@@ -21,6 +21,8 @@ export function measureTraceHash(timing: 'classroom' | 'kafka', say: (text: stri
   }
   if (hashed.world.stepCount !== plain.world.stepCount) throw new Error('leaving the hash out changed the run');
   const shares = hashedMs.map((ms, i) => 1 - (plainMs[i] ?? Number.NaN) / ms);
-  say(`trace hash, ${timing}: a slice takes ${shown(median(hashedMs))} ms with it, ${shown(median(plainMs))} ms without`);
+  say(
+    `trace hash, ${timing}: a slice takes ${shown(median(hashedMs))} ms with it, ${shown(median(plainMs))} ms without`,
+  );
   return { name: `${timing}: trace hash, of the run`, value: 100 * median(shares), unit: '%', limit: { below: 5 } };
 }

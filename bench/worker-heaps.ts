@@ -29,13 +29,19 @@ export async function workerHeaps(browser: Browser): Promise<ReadonlyMap<string,
 function ask<Result>(devtools: CDPSession, sessionId: string, method: string): Promise<Result> {
   return new Promise((resolve, reject) => {
     const hear = ({ message }: { readonly message: string }): void => {
-      const reply = JSON.parse(message) as { readonly id?: number; readonly result: Result; readonly error?: { readonly message: string } };
+      const reply = JSON.parse(message) as {
+        readonly id?: number;
+        readonly result: Result;
+        readonly error?: { readonly message: string };
+      };
       if (reply.id === undefined) return;
       devtools.off('Target.receivedMessageFromTarget', hear);
       if (reply.error === undefined) resolve(reply.result);
       else reject(new Error(`${method}: ${reply.error.message}`));
     };
     devtools.on('Target.receivedMessageFromTarget', hear);
-    devtools.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) }).catch(reject);
+    devtools
+      .send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
+      .catch(reject);
   });
 }

@@ -4,7 +4,18 @@ import { byPalette, choose, DIALOGS_OF_THINGS, openFilledPanel, openMoment, open
 
 /** axe looks at every view for what bars somebody from it. The views are prepared pictures, or moments of a run that stand still. */
 
-const PANELS = ['Lens', 'Events', 'Clients', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States', 'Files'] as const;
+const PANELS = [
+  'Lens',
+  'Events',
+  'Clients',
+  'Znodes',
+  'Metrics',
+  'Details',
+  'Configs',
+  'Controller',
+  'States',
+  'Files',
+] as const;
 
 async function openFixture(page: Page, theme: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -73,12 +84,17 @@ test('the stage is told in words: who leads, who is in sync, what is committed',
 });
 
 /** Looks at a part once `filled` is in it. */
-async function expectNothingSerious(page: Page, { part, filled }: { readonly part: string; readonly filled: string }): Promise<void> {
+async function expectNothingSerious(
+  page: Page,
+  { part, filled }: { readonly part: string; readonly filled: string },
+): Promise<void> {
   await expect(page.locator(part).locator(filled).first()).toBeAttached({ timeout: 60_000 });
   expect.soft(await findings(page, part), `${part} with ${filled}`).toEqual([]);
 }
 
-test('nothing serious in what only a run fills: Why?, a message, the flow, the palette, futures and their comparison', async ({ page }) => {
+test('nothing serious in what only a run fills: Why?, a message, the flow, the palette, futures and their comparison', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openMoment(page, 'kill-the-leader?t=42s&why=replica:orders-0:1&view=flow');
   await expectNothingSerious(page, { part: '.lower', filled: '[role=option]' });
@@ -106,7 +122,9 @@ test('nothing serious where records are lost: their mark is no button within a b
   await expectNothingSerious(page, { part: '.side', filled: '.lost-mark' });
 });
 
-test('nothing serious in the glossary, the sheet of keys, Save and Open, on a projector, while it loads and when it has failed', async ({ page }) => {
+test('nothing serious in the glossary, the sheet of keys, Save and Open, on a projector, while it loads and when it has failed', async ({
+  page,
+}) => {
   await openFixture(page, 'light');
   for (const wanted of ['glossary', 'keyboard', 'save as a file', 'open a file']) {
     await byPalette(page, wanted);
@@ -114,7 +132,11 @@ test('nothing serious in the glossary, the sheet of keys, Save and Open, on a pr
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   }
-  for (const [query, filled] of Object.entries({ 'failover&projector': '[data-host=b2]', loading: '.skeleton', failed: '[role=alert]' })) {
+  for (const [query, filled] of Object.entries({
+    'failover&projector': '[data-host=b2]',
+    loading: '.skeleton',
+    failed: '[role=alert]',
+  })) {
     await page.goto(`/?lang=en&fixture=${query}`);
     await expectNothingSerious(page, { part: 'html', filled });
   }
@@ -157,7 +179,9 @@ test('nothing serious in Korean, in a lesson, on the map of lessons, and embedde
   await expectNothingSerious(page, { part: 'html', filled: '[aria-label^="Broker 2, running"]' });
 });
 
-test('nothing serious in a lesson’s prediction, task and outcome; on a phone the narrator is still read out', async ({ page }) => {
+test('nothing serious in a lesson’s prediction, task and outcome; on a phone the narrator is still read out', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/?lang=en&theme=light#/1/lesson/what-a-broker-remembers');
   await expect(page.getByText(/Broker 2 was killed/)).toBeVisible({ timeout: 60_000 });

@@ -16,10 +16,16 @@ async function goesOn(page: Page): Promise<void> {
 }
 
 async function saysMemory(page: Page, reason: string): Promise<void> {
-  await expect(page.locator('.banner')).toHaveText(new RegExp(`This run lives in memory only: ${reason}`), { timeout: 60_000 });
+  await expect(page.locator('.banner')).toHaveText(new RegExp(`This run lives in memory only: ${reason}`), {
+    timeout: 60_000,
+  });
 }
 
-async function withSpoilt(spoil: Readonly<Record<string, string>>, page: Page, story: (address: string) => Promise<void>): Promise<void> {
+async function withSpoilt(
+  spoil: Readonly<Record<string, string>>,
+  page: Page,
+  story: (address: string) => Promise<void>,
+): Promise<void> {
   const server = await startPageServer({ spoil });
   try {
     await page.goto(server.address);
@@ -42,7 +48,8 @@ const fullAfter = (writes: number): string => `
   }`;
 
 /** Code for a Worker that is run when the test says so, by `arm`. */
-const whenArmed = (fault: string): string => `new BroadcastChannel('fault').addEventListener('message', () => { ${fault} }, { once: true })`;
+const whenArmed = (fault: string): string =>
+  `new BroadcastChannel('fault').addEventListener('message', () => { ${fault} }, { once: true })`;
 
 async function arm(page: Page): Promise<void> {
   await page.evaluate(`new BroadcastChannel('fault').postMessage('now')`);
@@ -72,7 +79,9 @@ test('a disk that cannot be opened is said, and the run opens in memory', async 
   });
 });
 
-test('storage that fills up in mid-run: said, and the run goes on in memory where it was, with all that happened', async ({ page }) => {
+test('storage that fills up in mid-run: said, and the run goes on in memory where it was, with all that happened', async ({
+  page,
+}) => {
   await withSpoilt({ 'machine-worker': whenArmed(fullAfter(0)) }, page, async () => {
     await runs(page);
     await expect(page.locator('.banner')).toHaveCount(0);
@@ -127,7 +136,10 @@ const SPOILT_PACKET = `
     } });
   }`;
 
-test('an assertion in a Worker stops the run, shows what failed, and offers a link that replays it', async ({ page, browser }) => {
+test('an assertion in a Worker stops the run, shows what failed, and offers a link that replays it', async ({
+  page,
+  browser,
+}) => {
   await withSpoilt({ 'machine-worker': SPOILT_PACKET }, page, async () => {
     await runs(page);
     await arm(page);
@@ -153,11 +165,15 @@ test('an assertion in a Worker stops the run, shows what failed, and offers a li
 });
 
 test('a Worker that cannot even start stops the run and says which', async ({ page }) => {
-  await withSpoilt({ 'machine-worker': `if (self.name === 'machine zk1') throw new Error('no such luck')` }, page, async () => {
-    await expect(page.getByRole('alert')).toContainText('zk1', { timeout: 60_000 });
-    await expect(page.getByRole('alert')).toContainText('no such luck');
-    await expect(page.getByRole('link', { name: 'Replay this run' })).toBeVisible();
-  });
+  await withSpoilt(
+    { 'machine-worker': `if (self.name === 'machine zk1') throw new Error('no such luck')` },
+    page,
+    async () => {
+      await expect(page.getByRole('alert')).toContainText('zk1', { timeout: 60_000 });
+      await expect(page.getByRole('alert')).toContainText('no such luck');
+      await expect(page.getByRole('link', { name: 'Replay this run' })).toBeVisible();
+    },
+  );
 });
 
 test('a run that never opened cannot be shared or saved, and that is said', async ({ page }) => {

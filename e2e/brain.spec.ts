@@ -8,7 +8,9 @@ async function ask(page: Page, action: RegExp): Promise<void> {
   await page.getByRole('menuitem', { name: action }).click();
 }
 
-test('the Znodes panel shows a broker’s ephemeral vanish with its session, and the controller panel who is the next one', async ({ page }) => {
+test('the Znodes panel shows a broker’s ephemeral vanish with its session, and the controller panel who is the next one', async ({
+  page,
+}) => {
   test.setTimeout(120_000);
   await openPage(page);
   await openPanel(page, 'Znodes');
@@ -25,7 +27,9 @@ test('the Znodes panel shows a broker’s ephemeral vanish with its session, and
   await expect(panel.getByText('controller epoch 2')).toBeVisible({ timeout: 30_000 });
 });
 
-test('replicas are moved from the menu of a partition: the lens tells the epochs it takes, and another leads', async ({ page }) => {
+test('replicas are moved from the menu of a partition: the lens tells the epochs it takes, and another leads', async ({
+  page,
+}) => {
   test.setTimeout(120_000);
   await openPage(page);
   await setSpeed(page, 5);
@@ -39,7 +43,9 @@ test('replicas are moved from the menu of a partition: the lens tells the epochs
   await expect(page.getByRole('tabpanel').getByText(/broker 1 is out, and deletes its log/)).toBeVisible();
 });
 
-test('a topic with replicas on a dead broker waits to be deleted, says for whom, and is gone when that one is back', async ({ page }) => {
+test('a topic with replicas on a dead broker waits to be deleted, says for whom, and is gone when that one is back', async ({
+  page,
+}) => {
   test.setTimeout(180_000);
   await openPage(page);
   await setSpeed(page, 5);

@@ -16,4 +16,7 @@ const AS_PLAYWRIGHT = [
 ];
 
 /** How tests and benchmarks start Chromium. */
-export const CHROMIUM_ARGS = [...(withoutSandbox ? ['--no-sandbox'] : []), `--disable-features=${[...ADDRESS_BAR, ...AS_PLAYWRIGHT].join(',')}`];
+export const CHROMIUM_ARGS = [
+  ...(withoutSandbox ? ['--no-sandbox'] : []),
+  `--disable-features=${[...ADDRESS_BAR, ...AS_PLAYWRIGHT].join(',')}`,
+];

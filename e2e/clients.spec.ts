@@ -9,7 +9,9 @@ const SOON = { timeout: 60_000 };
 /** For what comes and goes. */
 const OFTEN = { ...SOON, intervals: [70] };
 
-test('a record that is typed by hand is followed from the accumulator to the consumer that reads it', async ({ page }) => {
+test('a record that is typed by hand is followed from the accumulator to the consumer that reads it', async ({
+  page,
+}) => {
   test.setTimeout(240_000);
   await openPage(page);
   await openPanel(page, 'Clients');
@@ -43,11 +45,14 @@ test('a consumer joins a group, is given every partition, and is paused: it stay
   await expect(panel.getByText('consumer-2 came.')).toBeVisible();
   const sequence = panel.getByRole('img', { name: /^A rebalance of 1 members that took [1-9]\d* ms$/ });
   await expect(sequence.locator('text')).toHaveText(['all joined', /./, 'consumer-2']);
-  await expect.poll(() => sequence.locator('rect').evaluateAll((bars) => bars.map((bar) => bar.getAttribute('class')))).toEqual(['join', 'sync', 'stable']);
+  await expect
+    .poll(() => sequence.locator('rect').evaluateAll((bars) => bars.map((bar) => bar.getAttribute('class'))))
+    .toEqual(['join', 'sync', 'stable']);
   await expect(panel.locator('.moved li')).toHaveText(/consumer-2\+orders-0\s+\+orders-1\s+\+orders-2/);
   await panel.getByRole('button', { name: 'Pause consumer-2' }).click();
   await expect(member.getByText(/^paused/)).toBeVisible();
-  const lag = async (): Promise<number> => Number(await panel.locator('.facts div', { hasText: 'Lag' }).locator('dd').innerText());
+  const lag = async (): Promise<number> =>
+    Number(await panel.locator('.facts div', { hasText: 'Lag' }).locator('dd').innerText());
   const atPause = await lag();
   await expect.poll(lag, SOON).toBeGreaterThan(atPause + 3);
   const drawnLag = async (): Promise<number> => {
@@ -103,7 +108,10 @@ async function slideTo(panel: Locator, name: string, step: number, text: string)
 }
 
 test('a group takes another assignor, and so do a member that was down and one that is added', async ({ page }) => {
-  const panel = await playFrom(page, 'one-consumer-too-many?do=110s:killProcess(consumer-1)&t=135s&client=group:billing');
+  const panel = await playFrom(
+    page,
+    'one-consumer-too-many?do=110s:killProcess(consumer-1)&t=135s&client=group:billing',
+  );
   await panel.getByRole('button', { name: 'roundrobin' }).click();
   const spread = panel
     .getByRole('row')
@@ -118,20 +126,27 @@ test('a group takes another assignor, and so do a member that was down and one t
   await expect(spread).toHaveText('1 1 1 1 0', SOON);
 });
 
-test('the offsets of a group are reset while its consumers are stopped: they start again, and read all once more', async ({ page }) => {
+test('the offsets of a group are reset while its consumers are stopped: they start again, and read all once more', async ({
+  page,
+}) => {
   const panel = await playFrom(page, 'one-consumer-too-many?t=120s&client=group:billing');
-  const repeated = async (): Promise<number> => Number(await panel.locator('.delivery div', { hasText: 'repeated' }).locator('dd').innerText());
+  const repeated = async (): Promise<number> =>
+    Number(await panel.locator('.delivery div', { hasText: 'repeated' }).locator('dd').innerText());
   expect(await repeated()).toBeLessThan(50);
   await panel.getByRole('button', { name: 'Reset offsets…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Stop its 4 consumers' }).click();
   await expect(dialog.getByRole('button', { name: /^Stop its/ })).toBeHidden(SOON);
   await dialog.getByRole('button', { name: 'Reset', exact: true }).click();
-  await expect(page.getByText('Offsets of billing are reset in 4 partitions, and its consumers start again.')).toBeVisible(SOON);
+  await expect(
+    page.getByText('Offsets of billing are reset in 4 partitions, and its consumers start again.'),
+  ).toBeVisible(SOON);
   await expect.poll(repeated, SOON).toBeGreaterThan(300);
 });
 
-test('clients go by their sliders and choices, also when the reader looks at another client at once', async ({ page }) => {
+test('clients go by their sliders and choices, also when the reader looks at another client at once', async ({
+  page,
+}) => {
   const panel = await playFrom(page, 'one-consumer-too-many?t=120s&client=producer:producer-1');
   await pick(panel, 'enable.idempotence', 'false').click();
   await expect(panel.getByRole('heading', { name: 'not idempotent' })).toBeVisible(SOON);
@@ -139,7 +154,8 @@ test('clients go by their sliders and choices, also when the reader looks at ano
   await expect(panel.getByRole('heading', { name: /producer id \d+, epoch 0/ })).toBeVisible(SOON);
   // A leader that does not wait for its followers answers sooner.
   const latency = panel.getByRole('slider', { name: 'request-latency-avg' });
-  const latencyMs = async (): Promise<number> => Number(/^P1 ([\d,.]+)/.exec((await latency.getAttribute('aria-valuetext')) ?? '')?.[1]?.replace(',', ''));
+  const latencyMs = async (): Promise<number> =>
+    Number(/^P1 ([\d,.]+)/.exec((await latency.getAttribute('aria-valuetext')) ?? '')?.[1]?.replace(',', ''));
   // The metrics of a link's past come after its picture.
   await expect(latency).toHaveAttribute('aria-valuetext', /^P1 \d/);
   const withAllMs = await latencyMs();
@@ -165,11 +181,15 @@ test('clients go by their sliders and choices, also when the reader looks at ano
 
 /** Of the accumulator's picture: how many records of each partition wait, or are in flight; the most first. */
 async function queued(panel: Locator, where: 'records wait' | 'are in flight'): Promise<number[]> {
-  const rows = await panel.locator('.accumulator li').evaluateAll((items) => items.map((item) => item.getAttribute('aria-label') ?? ''));
+  const rows = await panel
+    .locator('.accumulator li')
+    .evaluateAll((items) => items.map((item) => item.getAttribute('aria-label') ?? ''));
   return rows.map((row) => Number(new RegExp(`(\\d+) ${where}`).exec(row)?.[1])).toSorted((a, b) => b - a);
 }
 
-test('the accumulator shows what a producer’s sliders do: rate, keys, skew, value size, batch size, requests in flight', async ({ page }) => {
+test('the accumulator shows what a producer’s sliders do: rate, keys, skew, value size, batch size, requests in flight', async ({
+  page,
+}) => {
   const panel = await playFrom(page, 'one-consumer-too-many?t=120s&client=producer:producer-1');
   const comesTo = (where: Parameters<typeof queued>[1], holds: (counts: readonly number[]) => boolean): Promise<void> =>
     expect.poll(async () => holds(await queued(panel, where)), OFTEN).toBe(true);
@@ -184,7 +204,8 @@ test('the accumulator shows what a producer’s sliders do: rate, keys, skew, va
   await slideTo(panel, 'Skew of keys', 5, '3');
   await comesTo('records wait', ([most = 0, next = 0]) => most > 150 && next > 0);
 
-  const batch = (title: RegExp): Promise<void> => expect.poll(() => panel.getByTitle(title).count(), OFTEN).toBeGreaterThan(0);
+  const batch = (title: RegExp): Promise<void> =>
+    expect.poll(() => panel.getByTitle(title).count(), OFTEN).toBeGreaterThan(0);
   await slideTo(panel, 'Records', 6, '20 a second');
   await slideTo(panel, 'batch.size', 2, '1000 B');
   await slideTo(panel, 'max.in.flight.requests.per.connection', 5, '10');
@@ -199,7 +220,9 @@ test('the accumulator shows what a producer’s sliders do: rate, keys, skew, va
 test('lines that are pasted, and those of a text file that is dropped, are replayed in their order: a consumer reads them, and the log has them', async ({
   page,
 }) => {
-  await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })));
+  await page.addInitScript(() =>
+    localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })),
+  );
   // All records of the one key go to this partition.
   const panel = await playFrom(page, 'one-consumer-too-many?t=120s&focus=orders-1&client=producer:producer-1');
   await slideTo(panel, 'Different keys', 1, '1');
@@ -232,7 +255,10 @@ test('lines that are pasted, and those of a text file that is dropped, are repla
   await replay(3);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await choose(page, 'Menu of Broker 1', /^Files/);
-  const [log] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download', exact: true }).click()]);
+  const [log] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download', exact: true }).click(),
+  ]);
   const values = readFileSync(await log.path(), 'utf8').match(/pasted [a-z]+|파일 [가-힣]+/g);
   expect(values).toEqual(['pasted one', 'pasted two', '파일 하나', '파일 둘', '파일 셋']);
 });

@@ -25,9 +25,16 @@ test('a producer that compresses tells its codec, how much it saves and what tha
   await page.getByRole('tree', { name: 'Log directory' }).getByRole('treeitem', { name: /\.log/ }).first().click();
   const path = info.outputPath('00000000000000000000.log');
   await expect(async () => {
-    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download', exact: true }).click()]);
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Download', exact: true }).click(),
+    ]);
     await file.saveAs(path);
-    const dump = execFileSync(process.execPath, ['node_modules/tsx/dist/cli.mjs', 'src/cli/highwater.ts', 'dump-log', path], { encoding: 'utf8' });
+    const dump = execFileSync(
+      process.execPath,
+      ['node_modules/tsx/dist/cli.mjs', 'src/cli/highwater.ts', 'dump-log', path],
+      { encoding: 'utf8' },
+    );
     expect(dump).toMatch(/compresscodec: none .*isvalid: true/);
     expect(dump).toMatch(/compresscodec: zstd .*isvalid: true/);
   }).toPass({ timeout: 90_000 });

@@ -7,7 +7,11 @@ export function cutTexts(page: Page): Promise<string[]> {
 
 /** The same, to be run in the page by whatever drives the browser. */
 export function findCutTexts(): string[] {
-  const isCutBy = (box: HTMLElement | null, lines: readonly DOMRect[], axes: readonly ('overflowX' | 'overflowY')[]): boolean => {
+  const isCutBy = (
+    box: HTMLElement | null,
+    lines: readonly DOMRect[],
+    axes: readonly ('overflowX' | 'overflowY')[],
+  ): boolean => {
     if (box === null || box === document.body) return false;
     const style = getComputedStyle(box);
     const { left, right, top, bottom } = box.getBoundingClientRect();
@@ -16,7 +20,8 @@ export function findCutTexts(): string[] {
       // The box of a line's letters is higher than they are.
       overflowY: lines.some((line) => line.top + line.height / 4 < top || line.bottom - line.height / 4 > bottom),
     };
-    if (axes.some((axis) => /hidden|clip/.test(style[axis]) && isBeyond[axis])) return Math.min(right - left, bottom - top) > box.currentCSSZoom + 0.1;
+    if (axes.some((axis) => /hidden|clip/.test(style[axis]) && isBeyond[axis]))
+      return Math.min(right - left, bottom - top) > box.currentCSSZoom + 0.1;
     const fixed = axes.filter((axis) => !/auto|scroll/.test(style[axis]));
     return isCutBy(box.parentElement, lines, fixed);
   };
@@ -25,9 +30,15 @@ export function findCutTexts(): string[] {
   const range = document.createRange();
   for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
     const owner = text.parentElement;
-    if (!(owner instanceof HTMLElement) || text.textContent?.trim() === '' || !owner.checkVisibility({ visibilityProperty: true })) continue;
+    if (
+      !(owner instanceof HTMLElement) ||
+      text.textContent?.trim() === '' ||
+      !owner.checkVisibility({ visibilityProperty: true })
+    )
+      continue;
     range.selectNodeContents(text);
-    if (isCutBy(owner, [...range.getClientRects()], ['overflowX', 'overflowY'])) cut.add(`${owner.closest('[class]')?.className}: ${text.textContent}`);
+    if (isCutBy(owner, [...range.getClientRects()], ['overflowX', 'overflowY']))
+      cut.add(`${owner.closest('[class]')?.className}: ${text.textContent}`);
   }
   return [...cut];
 }

@@ -5,7 +5,9 @@ export function isEnlarged(pixels: number, times: number): boolean {
 
 /** To be run in the page: the size of font, in pixels of the window, that the first letters within an element are drawn in. Judged by their width, as zoom hides from styles. */
 export function drawnSize(selector: string): number {
-  const text = document.createTreeWalker(document.querySelector(selector) ?? document.body, NodeFilter.SHOW_TEXT).nextNode();
+  const text = document
+    .createTreeWalker(document.querySelector(selector) ?? document.body, NodeFilter.SHOW_TEXT)
+    .nextNode();
   const pen = document.createElement('canvas').getContext('2d');
   if (!(text instanceof Text) || text.parentElement === null || pen === null) return 0;
   const letters = document.createRange();

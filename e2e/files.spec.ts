@@ -10,14 +10,17 @@ const GOLDENS = new URL('../src/testing/goldens/segments/', import.meta.url);
 
 /** In place of the stage, as whoever reads bytes wants them. */
 async function openFiles(page: Page, moment = 'first-look?t=24s'): Promise<void> {
-  await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })));
+  await page.addInitScript(() =>
+    localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })),
+  );
   await openMoment(page, moment);
   await choose(page, 'Menu of Broker 1', /^Files/);
   await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
 }
 
 const meaning = (page: Page): ReturnType<Page['locator']> => page.getByRole('tree', { name: 'Meaning' });
-const field = (page: Page, label: string): ReturnType<Page['locator']> => meaning(page).getByRole('treeitem', { name: label }).first();
+const field = (page: Page, label: string): ReturnType<Page['locator']> =>
+  meaning(page).getByRole('treeitem', { name: label }).first();
 
 /** A line of the meaning, gone down to by the keyboard: only those in sight are there. */
 async function rowOf(page: Page, name: RegExp): Promise<ReturnType<Page['locator']>> {
@@ -31,16 +34,23 @@ async function rowOf(page: Page, name: RegExp): Promise<ReturnType<Page['locator
 
 /** Places of the bytes that are lit, in order. */
 async function litBytes(page: Page): Promise<readonly number[]> {
-  return page.locator('.hex-cells .lit').evaluateAll((cells) => cells.map((cell) => Number((cell as HTMLElement).dataset['at'])));
+  return page
+    .locator('.hex-cells .lit')
+    .evaluateAll((cells) => cells.map((cell) => Number((cell as HTMLElement).dataset['at'])));
 }
 
-async function saved(download: Download, info: TestInfo): Promise<{ readonly path: string; readonly bytes: Uint8Array }> {
+async function saved(
+  download: Download,
+  info: TestInfo,
+): Promise<{ readonly path: string; readonly bytes: Uint8Array }> {
   const path = info.outputPath(download.suggestedFilename());
   await download.saveAs(path);
   return { path, bytes: new Uint8Array(readFileSync(path)) };
 }
 
-test('bytes and meaning light each other up and are explained, in each language; every file of the directory is there with its meaning', async ({ page }) => {
+test('bytes and meaning light each other up and are explained, in each language; every file of the directory is there with its meaning', async ({
+  page,
+}) => {
   await openFiles(page);
   const reading = page.locator('#byte-read');
   await page.locator('.hex-cells [data-at="17"]').hover();
@@ -86,15 +96,27 @@ test('bytes and meaning light each other up and are explained, in each language;
   await expect(page.locator('.files-panel')).toBeHidden();
 });
 
-test('what is downloaded is a log that dump-log reads, and the zip holds the same bytes; a file of one’s own is opened by button', async ({ page }, info) => {
+test('what is downloaded is a log that dump-log reads, and the zip holds the same bytes; a file of one’s own is opened by button', async ({
+  page,
+}, info) => {
   await openFiles(page);
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download', exact: true }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download', exact: true }).click(),
+  ]);
   const log = await saved(file, info);
-  const dump = execFileSync(process.execPath, ['node_modules/tsx/dist/cli.mjs', 'src/cli/highwater.ts', 'dump-log', log.path], { encoding: 'utf8' });
+  const dump = execFileSync(
+    process.execPath,
+    ['node_modules/tsx/dist/cli.mjs', 'src/cli/highwater.ts', 'dump-log', log.path],
+    { encoding: 'utf8' },
+  );
   const batches = dump.split('\n').filter((line) => line.startsWith('baseOffset: '));
   expect(batches.length).toBeGreaterThan(0);
   expect(batches.filter((line) => !line.includes('isvalid: true'))).toEqual([]);
-  const [zip] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'orders-0 as zip' }).click()]);
+  const [zip] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'orders-0 as zip' }).click(),
+  ]);
   const folder = unzipSync((await saved(zip, info)).bytes);
   expect(Object.keys(folder)).toContain('orders-0/leader-epoch-checkpoint');
   expect(folder['orders-0/00000000000000000000.log']).toEqual(log.bytes);
@@ -115,7 +137,10 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   expect(await page.locator('.hex i.unwritten').count()).toBeGreaterThan(0);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   // Write-back comes round again and again while the broker writes.
-  await page.waitForFunction(() => document.querySelector('.file-pages .page-strip.flushing') !== null, null, { polling: 'raf', timeout: 90_000 });
+  await page.waitForFunction(() => document.querySelector('.file-pages .page-strip.flushing') !== null, null, {
+    polling: 'raf',
+    timeout: 90_000,
+  });
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(lately.getByText(/what it wrote stays in the page cache/)).toBeVisible();
   await setSpeed(page, 5);
@@ -127,8 +152,12 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await page.getByRole('button', { name: 'Let byte 70 rot' }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeVisible();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(lately.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({ timeout: 90_000 });
-  await expect(lately.getByText(/batch by batch, checked each checksum, and wrote the indexes anew/).first()).toBeVisible();
+  await expect(lately.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({
+    timeout: 90_000,
+  });
+  await expect(
+    lately.getByText(/batch by batch, checked each checksum, and wrote the indexes anew/).first(),
+  ).toBeVisible();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeHidden();
   // Once it follows again, what it fetches is in the page cache first. At a moment that stands still it stays there until the power goes.
   await openFiles(page, 'first-look?do=24s:powerOff(machine=b1)&do=32s:start(b1)&t=44s');
@@ -136,7 +165,9 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await expect(page.getByRole('tabpanel', { name: 'Lens' })).toContainText(/Leader\s*2/);
   await expect(pages.getByText(/a power cut loses them/)).toBeVisible();
   await page.getByRole('button', { name: 'Power off mid-write' }).click();
-  await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toHaveText(/\.log−\d.*last page torn/);
+  await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toHaveText(
+    /\.log−\d.*last page torn/,
+  );
   // The menu corrupts a page without a byte being picked; one that is dirty only after a power cut.
   await page.getByRole('button', { name: /^Close Files/ }).click();
   await choose(page, 'Menu of Broker 2', /^Disk/, /^Corrupt a page/);
@@ -147,7 +178,9 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeVisible();
 });
 
-test('a real Kafka file that is dropped on the page is read there; what is none is refused in words', async ({ page }) => {
+test('a real Kafka file that is dropped on the page is read there; what is none is refused in words', async ({
+  page,
+}) => {
   await openMoment(page, 'first-look?t=24s');
   const drop = (name: string, bytes: number[] | number): Promise<void> =>
     page.evaluate(
@@ -159,7 +192,9 @@ test('a real Kafka file that is dropped on the page is read there; what is none 
       [name, bytes] as const,
     );
   const golden = (path: string): number[] => [...readFileSync(new URL(path, GOLDENS))];
-  await drop('holiday.txt', [...Buffer.from('not a log at all, but long enough to have the header of a batch if it were one, which it is not')]);
+  await drop('holiday.txt', [
+    ...Buffer.from('not a log at all, but long enough to have the header of a batch if it were one, which it is not'),
+  ]);
   await expect(page.getByText(/holiday\.txt is not a log/)).toBeVisible();
   await drop('huge.log', 101 * 1024 * 1024);
   await expect(page.getByText(/huge\.log has 101 MiB\. Files over 100 MB are not opened/)).toBeVisible();
@@ -202,7 +237,9 @@ test('on a phone bytes and meaning take turns, and what is touched is explained 
   await context.close();
 });
 
-test('by a topic’s settings segments are rolled, age out and are cleaned: seen in the tanks, and told beside the files', async ({ page }) => {
+test('by a topic’s settings segments are rolled, age out and are cleaned: seen in the tanks, and told beside the files', async ({
+  page,
+}) => {
   test.setTimeout(240_000);
   await openPage(page);
   const dialog = page.getByRole('dialog');
@@ -221,10 +258,14 @@ test('by a topic’s settings segments are rolled, age out and are cleaned: seen
   await choose(page, 'Menu of Broker 1', /^Files/);
   const lately = page.locator('.disk-events');
   await expect(lately).toContainText(/opens a new segment of orders-\d/, { timeout: 60_000 });
-  await expect(lately).toContainText(/deletes \d+ segments? of orders-\d, older than retention\.ms/, { timeout: 60_000 });
+  await expect(lately).toContainText(/deletes \d+ segments? of orders-\d, older than retention\.ms/, {
+    timeout: 60_000,
+  });
   await page.getByRole('button', { name: 'Close Files' }).click();
   await apply({ 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0.1' });
-  await expect(page.getByRole('tabpanel').getByText(/The cleaner has taken \d+ records whose key has a newer one/)).toBeVisible({ timeout: 90_000 });
+  await expect(
+    page.getByRole('tabpanel').getByText(/The cleaner has taken \d+ records whose key has a newer one/),
+  ).toBeVisible({ timeout: 90_000 });
   await expect(page.getByRole('group', { name: 'Legend' })).toContainText('cleaned');
 });
 

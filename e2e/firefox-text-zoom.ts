@@ -39,7 +39,10 @@ async function read(page: Page): Promise<void> {
   await page.mouse.click(x, y);
   await page.waitForFunction(() => document.activeElement?.closest('[role=menu]'), { polling: 100 });
   const menu = await page.$eval('[role=menu]', (element) => element.getBoundingClientRect().toJSON() as DOMRect);
-  assert.ok(Math.abs(menu.x - Math.min(x, 1440 - menu.width)) < 12 && menu.top >= 0 && menu.bottom <= 900, 'the menu is not at the pointer, within the window');
+  assert.ok(
+    Math.abs(menu.x - Math.min(x, 1440 - menu.width)) < 12 && menu.top >= 0 && menu.bottom <= 900,
+    'the menu is not at the pointer, within the window',
+  );
   assert.deepEqual(await page.evaluate(findCutTexts), []);
   await page.keyboard.press('Escape');
 
@@ -47,9 +50,13 @@ async function read(page: Page): Promise<void> {
   await page.mouse.down();
   await page.mouse.move(...(await headOf(page, 'b3')), { steps: 3 });
   await page.mouse.up();
-  await page.waitForFunction(() => [...document.querySelectorAll('svg [aria-label]')].some((one) => /2 – \S+ 3.*(cut|끊)/.test(one.ariaLabel ?? '')), {
-    polling: 100,
-  });
+  await page.waitForFunction(
+    () =>
+      [...document.querySelectorAll('svg [aria-label]')].some((one) => /2 – \S+ 3.*(cut|끊)/.test(one.ariaLabel ?? '')),
+    {
+      polling: 100,
+    },
+  );
 }
 
 /** Projector mode has zooms of its own. */
@@ -57,7 +64,9 @@ async function readOnWall(page: Page, address: string): Promise<void> {
   await page.setViewport({ width: 1920, height: 1200 });
   await page.goto(`${address}?fixture=failover&projector`);
   await page.waitForFunction(() => document.querySelector('.stage-frame') !== null, { polling: 100 });
-  const sizes = await page.$$eval('body, .app, .top, .time, .stage-frame', (parts) => parts.map((part) => parseFloat(getComputedStyle(part).fontSize)));
+  const sizes = await page.$$eval('body, .app, .top, .time, .stage-frame', (parts) =>
+    parts.map((part) => parseFloat(getComputedStyle(part).fontSize)),
+  );
   assert.deepEqual(new Set(sizes), new Set([13]));
 }
 

@@ -20,7 +20,13 @@ if (executablePath === null) process.exitCode = 1;
 else process.exitCode = (await testIn(executablePath)) === 0 ? 0 : 1;
 
 function startFirefox(path: string, extraPrefsFirefox: Record<string, unknown> = {}): Promise<Browser> {
-  return launch({ browser: 'firefox', executablePath: path, headless: true, extraPrefsFirefox, protocolTimeout: LONGEST_ANSWER_MS });
+  return launch({
+    browser: 'firefox',
+    executablePath: path,
+    headless: true,
+    extraPrefsFirefox,
+    protocolTimeout: LONGEST_ANSWER_MS,
+  });
 }
 
 /** Runs every test; the number of those that failed. */
@@ -43,7 +49,10 @@ async function testIn(path: string): Promise<number> {
       const { run } = reference;
       // As text: WebDriver BiDi gives an object that comes twice only once.
       await check(`seed ${run.seed} in one thread`, async () => {
-        const report = await page.evaluate((one) => JSON.stringify(highwaterHosts.playInPage(one, { cuts: 3, digests: true })), run);
+        const report = await page.evaluate(
+          (one) => JSON.stringify(highwaterHosts.playInPage(one, { cuts: 3, digests: true })),
+          run,
+        );
         return wrongInThread(reference, JSON.parse(report) as HostReport);
       });
       await check(`seed ${run.seed} by Workers`, async () => {
@@ -55,15 +64,18 @@ async function testIn(path: string): Promise<number> {
     server.close();
     await browser.close();
   }
-  await check('with text alone zoomed to 200 % all is twice as large and whole, and is hit where it is pressed', async () => {
-    const zoomed = await startFirefox(path, TEXT_ZOOM);
-    try {
-      await assertReadableWithTextZoom(zoomed);
-      return null;
-    } finally {
-      await zoomed.close();
-    }
-  });
+  await check(
+    'with text alone zoomed to 200 % all is twice as large and whole, and is hit where it is pressed',
+    async () => {
+      const zoomed = await startFirefox(path, TEXT_ZOOM);
+      try {
+        await assertReadableWithTextZoom(zoomed);
+        return null;
+      } finally {
+        await zoomed.close();
+      }
+    },
+  );
   say(`${totals.passed} passed, ${totals.failed} failed`);
   return totals.failed;
 }

@@ -1,12 +1,17 @@
 import { expect, test } from '@playwright/test';
 import { byPalette, openMoment, openPage, sharedLink } from './reader.ts';
 
-test('the message flow tells who told whom what; Enter opens a message to its fields and bytes, and a link leads back to it', async ({ page, browser }) => {
+test('the message flow tells who told whom what; Enter opens a message to its fields and bytes, and a link leads back to it', async ({
+  page,
+  browser,
+}) => {
   test.setTimeout(240_000);
   await openPage(page);
   await page.getByRole('radio', { name: 'Flow' }).click();
   const list = page.getByRole('listbox', { name: /messages, oldest first/ });
-  await expect(list.getByRole('option', { name: /^Fetch \d+, Broker \d to Broker \d/ }).first()).toBeAttached({ timeout: 60_000 });
+  await expect(list.getByRole('option', { name: /^Fetch \d+, Broker \d to Broker \d/ }).first()).toBeAttached({
+    timeout: 60_000,
+  });
   await page.getByRole('button', { name: 'Pause' }).click();
 
   await list.focus();
@@ -25,7 +30,10 @@ test('the message flow tells who told whom what; Enter opens a message to its fi
   const other = await context.newPage();
   await other.goto(link);
   await expect(other.getByRole('radio', { name: 'Flow' })).toBeChecked({ timeout: 60_000 });
-  await expect(other.getByRole('treeitem', { name: /CorrelationId/ })).toHaveText(told.replace(/\s+/g, ' '), { timeout: 60_000, useInnerText: true });
+  await expect(other.getByRole('treeitem', { name: /CorrelationId/ })).toHaveText(told.replace(/\s+/g, ' '), {
+    timeout: 60_000,
+    useInnerText: true,
+  });
   await context.close();
 });
 
@@ -44,7 +52,9 @@ test('a line falls by the time that its message takes: over a slow cable it is s
   const drops = (): Promise<number[]> =>
     page
       .locator('.flow-hit')
-      .evaluateAll((paths: SVGPathElement[]) => paths.map((path) => path.getPointAtLength(path.getTotalLength()).y - path.getPointAtLength(0).y));
+      .evaluateAll((paths: SVGPathElement[]) =>
+        paths.map((path) => path.getPointAtLength(path.getTotalLength()).y - path.getPointAtLength(0).y),
+      );
   const steepest = async (run: string): Promise<number> => {
     await openMoment(page, `first-look?${run}t=27s&view=flow`);
     await expect.poll(async () => (await drops()).length).toBeGreaterThan(5);
@@ -56,16 +66,24 @@ test('a line falls by the time that its message takes: over a slow cable it is s
   expect(await steepest('do=22s:slowLink(from=b1;to=b2;latencyMs=1200)&')).toBeGreaterThan(2 * usual);
 });
 
-test('the word of an event lies over the line of the present and its packets; the lens says what a dead leader may have committed', async ({ page }) => {
+test('the word of an event lies over the line of the present and its packets; the lens says what a dead leader may have committed', async ({
+  page,
+}) => {
   await openMoment(page, 'first-look?t=24s&view=flow');
   await byPalette(page, 'kill broker 1');
   const word = page.locator('.flow-drawing text', { hasText: /^killed$/ });
   await expect(word).toBeVisible();
-  expect(await word.evaluate((text) => document.querySelector('.flow-now')?.compareDocumentPosition(text) === Node.DOCUMENT_POSITION_FOLLOWING)).toBe(true);
+  expect(
+    await word.evaluate(
+      (text) => document.querySelector('.flow-now')?.compareDocumentPosition(text) === Node.DOCUMENT_POSITION_FOLLOWING,
+    ),
+  ).toBe(true);
   await expect(page.locator('.sec.lens')).toContainText('consumers may have read that far');
 });
 
-test('the palette folds and unfolds all fields of a message, and the size of a lit field can be read', async ({ page }) => {
+test('the palette folds and unfolds all fields of a message, and the size of a lit field can be read', async ({
+  page,
+}) => {
   await openMoment(page, 'first-look?t=24s&view=flow');
   const list = page.getByRole('listbox', { name: /messages, oldest first/ });
   await expect(list.getByRole('option').first()).toBeAttached();

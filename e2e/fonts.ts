@@ -23,16 +23,23 @@ export async function bringOwnFonts(page: Page): Promise<void> {
       await route.fulfill({ body: html.replace(SCRIPT, '$1/own-fonts/first.js$3'), contentType: 'text/html' });
     },
   );
-  await page.route('**/own-fonts/first.js', (route) => route.fulfill({ body: firstScript(script), contentType: 'text/javascript' }));
+  await page.route('**/own-fonts/first.js', (route) =>
+    route.fulfill({ body: firstScript(script), contentType: 'text/javascript' }),
+  );
   await page.route('**/own-fonts/*/*', (route) => {
     const [face, weight] = new URL(route.request().url()).pathname.split('/').slice(-2).map(Number);
     const { file } = FACES[face ?? 0] ?? FACES[0];
-    return route.fulfill({ body: readFileSync(new URL(file.replace('WEIGHT', String(weight)), PACKAGES)), contentType: 'font/woff2' });
+    return route.fulfill({
+      body: readFileSync(new URL(file.replace('WEIGHT', String(weight)), PACKAGES)),
+      contentType: 'font/woff2',
+    });
   });
 }
 
 function firstScript(script: string): string {
-  const faces = FACES.flatMap(({ family }, i) => WEIGHTS.map((weight) => [family, `url(/own-fonts/${i}/${weight})`, { weight: String(weight) }]));
+  const faces = FACES.flatMap(({ family }, i) =>
+    WEIGHTS.map((weight) => [family, `url(/own-fonts/${i}/${weight})`, { weight: String(weight) }]),
+  );
   return `
     const faces = ${JSON.stringify(faces)}.map((face) => new FontFace(...face));
     for (const face of faces) document.fonts.add(face);

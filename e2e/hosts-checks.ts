@@ -1,4 +1,11 @@
-import { differenceOfHosts, HOST_SEEDS, hostRunOf, playHostRun, type HostReport, type HostRun } from '../src/testing/host-runs.ts';
+import {
+  differenceOfHosts,
+  HOST_SEEDS,
+  hostRunOf,
+  playHostRun,
+  type HostReport,
+  type HostRun,
+} from '../src/testing/host-runs.ts';
 import type { LiveReport } from './hosts-page.ts';
 
 /** The runs, and what Node makes of them. */
@@ -20,11 +27,14 @@ export function wrongInThread({ run, expected }: Reference, report: HostReport):
 /** What is wrong with a run that Workers played; null when nothing is. */
 export function wrongLive({ run, expected }: Reference, report: LiveReport): string | null {
   const failure = report.failures[0];
-  if (failure !== undefined) return `seed ${run.seed}: ${failure.kind} in ${failure.where} at ${failure.atUs} µs: ${failure.message}`;
+  if (failure !== undefined)
+    return `seed ${run.seed}: ${failure.kind} in ${failure.where} at ${failure.atUs} µs: ${failure.message}`;
   const difference = differenceOfHosts(run, expected, report);
   if (difference !== null) return difference;
-  if (report.historyMarks < 10) return `seed ${run.seed}: the history compared hashes ${report.historyMarks} times only`;
+  if (report.historyMarks < 10)
+    return `seed ${run.seed}: the history compared hashes ${report.historyMarks} times only`;
   const powerCuts = run.commands.filter(({ command }) => command.type === 'powerOff').length;
-  if (report.workersEnded !== powerCuts) return `seed ${run.seed}: ${powerCuts} power cuts ended ${report.workersEnded} Workers`;
+  if (report.workersEnded !== powerCuts)
+    return `seed ${run.seed}: ${powerCuts} power cuts ended ${report.workersEnded} Workers`;
   return report.bootsFromDisk > 0 ? null : `seed ${run.seed}: nobody booted from IndexedDB`;
 }

@@ -4,7 +4,14 @@ import type { FromHistory, FromMachine, Port, ToHistory, ToMachine } from '../sr
 export { runDiskCases } from './storage-page.ts';
 import { destroyDatabase } from '../src/host/storage/indexed-db-disk.ts';
 import { portOf } from '../src/playground/workers/worker-port.ts';
-import { cutsOf, playHostRun, type HostReport, type HostRun, type MarkReport, type PlayHostRun } from '../src/testing/host-runs.ts';
+import {
+  cutsOf,
+  playHostRun,
+  type HostReport,
+  type HostRun,
+  type MarkReport,
+  type PlayHostRun,
+} from '../src/testing/host-runs.ts';
 
 /** What the journeys through the hosts call in a real browser: runs played in this thread and by Workers of their own. */
 
@@ -56,9 +63,14 @@ export async function playLive(run: HostRun, frames: number): Promise<LiveReport
 
 const LONGEST_FRAME_US = 2_000_000;
 
-async function playFrames(conductor: Conductor, run: HostRun, cut: (from: InstantUs, to: InstantUs) => InstantUs): Promise<HostReport> {
+async function playFrames(
+  conductor: Conductor,
+  run: HostRun,
+  cut: (from: InstantUs, to: InstantUs) => InstantUs,
+): Promise<HostReport> {
   const advance = async (untilUs: InstantUs): Promise<void> => {
-    while (conductor.nowUs < untilUs) await conductor.advanceTo(Math.min(untilUs, cut(conductor.nowUs, conductor.nowUs + LONGEST_FRAME_US)));
+    while (conductor.nowUs < untilUs)
+      await conductor.advanceTo(Math.min(untilUs, cut(conductor.nowUs, conductor.nowUs + LONGEST_FRAME_US)));
   };
   const pending = run.commands.slice();
   const marks: MarkReport[] = [];
@@ -91,7 +103,10 @@ function spawnHistory(heard: (message: FromHistory) => void): Port<ToHistory, Fr
   };
 }
 
-function spawnMachine(host: string, counts: { workersEnded: number; bootsFromDisk: number }): Port<ToMachine, FromMachine> {
+function spawnMachine(
+  host: string,
+  counts: { workersEnded: number; bootsFromDisk: number },
+): Port<ToMachine, FromMachine> {
   const worker = new Worker('/machine-worker.js', { type: 'module', name: `machine ${host}` });
   const port = portOf<ToMachine, FromMachine>(worker, () => {
     counts.workersEnded += 1;

@@ -16,7 +16,8 @@ const SCRIPTS: Readonly<Record<string, string>> = {
 
 export async function startHostsServer(): Promise<HostsServer> {
   const scripts = new Map<string, string>();
-  for (const [path, entry] of Object.entries(SCRIPTS)) for (const [at, code] of await bundle(path, entry)) scripts.set(at, code);
+  for (const [path, entry] of Object.entries(SCRIPTS))
+    for (const [at, code] of await bundle(path, entry)) scripts.set(at, code);
   const server = createServer((request, response) => {
     const script = scripts.get(request.url ?? '');
     if (script !== undefined) return response.writeHead(200, { 'content-type': 'text/javascript' }).end(script);
@@ -44,7 +45,8 @@ async function bundle(path: string, entry: string): Promise<readonly (readonly [
   const modules: (readonly [string, string])[] = [];
   for (const output of Array.isArray(built) ? built : [built]) {
     if (!('output' in output)) continue;
-    for (const chunk of output.output) if (chunk.type === 'chunk') modules.push([chunk.isEntry ? path : `/${chunk.fileName}`, chunk.code]);
+    for (const chunk of output.output)
+      if (chunk.type === 'chunk') modules.push([chunk.isEntry ? path : `/${chunk.fileName}`, chunk.code]);
   }
   return modules;
 }

@@ -24,11 +24,16 @@ async function open(page: Page): Promise<void> {
   await page.waitForFunction(() => typeof highwaterHosts !== 'undefined');
 }
 
-test('runs in the thread of a page, their windows cut anywhere, come to the hashes and the states that Node came to', async ({ page }) => {
+test('runs in the thread of a page, their windows cut anywhere, come to the hashes and the states that Node came to', async ({
+  page,
+}) => {
   await open(page);
   expect(references.length).toBeGreaterThanOrEqual(20);
   for (const reference of references) {
-    const report = await page.evaluate((run) => highwaterHosts.playInPage(run, { cuts: 3, digests: true }), reference.run);
+    const report = await page.evaluate(
+      (run) => highwaterHosts.playInPage(run, { cuts: 3, digests: true }),
+      reference.run,
+    );
     expect(wrongInThread(reference, report)).toBeNull();
   }
 });
@@ -60,5 +65,7 @@ test('twelve brokers, a Worker and a database each, come to the hashes that Node
   // What a person sees at 1x needs a second a virtual second; how much less it takes is for the bench to say, on a machine that does nothing else.
   const { brokers, zookeeperServers, producers, consumers } = run.scenario.cluster;
   const adminAndAddedBroker = 2;
-  expect(report.workersStarted).toBe(brokers.length + zookeeperServers + producers.length + consumers.length + adminAndAddedBroker);
+  expect(report.workersStarted).toBe(
+    brokers.length + zookeeperServers + producers.length + consumers.length + adminAndAddedBroker,
+  );
 });

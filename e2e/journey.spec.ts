@@ -34,7 +34,9 @@ test('whoever kills a broker before the cluster runs sees it killed as soon as i
   await expectAllInvariantsHold(page);
 });
 
-test('the cluster plays while the Workers of its machines still start; they catch up, and take what was asked for meanwhile', async ({ page }) => {
+test('the cluster plays while the Workers of its machines still start; they catch up, and take what was asked for meanwhile', async ({
+  page,
+}) => {
   const letStart = await openWithout(page, /\/assets\/machine-worker-/);
   await expect.poll(async () => (await playhead(page).innerText()) > '00:23.000', { timeout: 60_000 }).toBe(true);
   await choose(page, 'Menu of Broker 2', /^Kill/);
@@ -57,7 +59,9 @@ test('the leader is killed: its session expires, the next in sync leads with a h
   await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
   expect((await lens(page)).epoch).toBeGreaterThan(0);
   const killed = await lens(page);
-  await expect.poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(killed.highWatermark);
+  await expect
+    .poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 })
+    .toBeGreaterThan(killed.highWatermark);
 
   await page.getByRole('button', { name: 'Pause' }).click();
   const shared = await sharedLink(page);
@@ -70,10 +74,14 @@ test('the leader is killed: its session expires, the next in sync leads with a h
   await expect(other.getByText(/came to the same state \(trace hash [0-9a-f]{16}\)/)).toBeVisible();
   await expect.poll(() => lens(other)).toEqual(atShare);
   await other.getByRole('button', { name: 'Play' }).click();
-  await expect.poll(async () => (await lens(other)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(atShare.highWatermark);
+  await expect
+    .poll(async () => (await lens(other)).highWatermark, { timeout: 60_000 })
+    .toBeGreaterThan(atShare.highWatermark);
   await other.goto('about:blank');
   await other.goto(shared.replace(/hash=[0-9a-f]{16}/, 'hash=0123456789abcdef'));
-  await expect(other.getByText(/not the same state: the link says trace hash 0123456789abcdef/)).toBeVisible({ timeout: 60_000 });
+  await expect(other.getByText(/not the same state: the link says trace hash 0123456789abcdef/)).toBeVisible({
+    timeout: 60_000,
+  });
   await elsewhere.close();
 
   await page.getByRole('button', { name: 'Play' }).click();
@@ -83,10 +91,14 @@ test('the leader is killed: its session expires, the next in sync leads with a h
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
   await expect.poll(async () => (await lens(page)).isr.split(' ').length, { timeout: 90_000 }).toBe(3);
   const recovered = await lens(page);
-  await expect.poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(recovered.highWatermark);
+  await expect
+    .poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 })
+    .toBeGreaterThan(recovered.highWatermark);
 });
 
-test('while the run is paused, what is done to the cluster is seen at once, and a dialog plays on to its answer', async ({ page }) => {
+test('while the run is paused, what is done to the cluster is seen at once, and a dialog plays on to its answer', async ({
+  page,
+}) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Pause' }).click();
   await setSpeed(page, 10);
@@ -100,16 +112,22 @@ test('while the run is paused, what is done to the cluster is seen at once, and 
   await dialog.getByLabel('Replication factor').fill('2');
   await dialog.getByRole('button', { name: /create/i }).click();
   await dialog.getByRole('button', { name: 'Play' }).click();
-  await expect(dialog.getByText(/contains one or more characters other than ASCII alphanumerics/)).toBeVisible({ timeout: 60_000 });
+  await expect(dialog.getByText(/contains one or more characters other than ASCII alphanumerics/)).toBeVisible({
+    timeout: 60_000,
+  });
 });
 
-test('what the cluster refuses is said in Kafka’s words where the person acted, and what makes no sense in plain ones', async ({ page }) => {
+test('what the cluster refuses is said in Kafka’s words where the person acted, and what makes no sense in plain ones', async ({
+  page,
+}) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Add a topic' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel(/name/i).first().fill('two words');
   await dialog.getByRole('button', { name: /create/i }).click();
-  await expect(dialog.getByText(/contains one or more characters other than ASCII alphanumerics/)).toBeVisible({ timeout: 60_000 });
+  await expect(dialog.getByText(/contains one or more characters other than ASCII alphanumerics/)).toBeVisible({
+    timeout: 60_000,
+  });
 });
 
 test('Korean and dark are a press away, and a broken link is refused with its place', async ({ page }) => {

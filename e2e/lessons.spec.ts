@@ -10,7 +10,9 @@ import { choose, setSpeed, toPrediction } from './reader.ts';
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Lessons' });
 
-test('a lesson from the map: predict, cut a cable, see what came of it; what was finished is remembered', async ({ page }) => {
+test('a lesson from the map: predict, cut a cable, see what came of it; what was finished is remembered', async ({
+  page,
+}) => {
   test.setTimeout(180_000);
   await page.goto('/?lang=en');
   await page.getByRole('button', { name: 'Lessons' }).click();
@@ -22,7 +24,10 @@ test('a lesson from the map: predict, cut a cable, see what came of it; what was
   const next = panel(page).getByRole('button', { name: 'Next' });
   await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
   const second = panel(page).getByText(/Records below the surface/);
-  for (const back of [() => panel(page).getByRole('button', { name: 'Back' }).click(), () => page.keyboard.press('ArrowLeft')]) {
+  for (const back of [
+    () => panel(page).getByRole('button', { name: 'Back' }).click(),
+    () => page.keyboard.press('ArrowLeft'),
+  ]) {
     await next.click();
     await expect(second).toBeVisible();
     await back();
@@ -41,7 +46,10 @@ test('a lesson from the map: predict, cut a cable, see what came of it; what was
   await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
   await setSpeed(page, 5);
   await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
-  await expect(panel(page).getByRole('definition')).toHaveText([/^Nothing until broker 3/, /^Nothing at first, then everything/]);
+  await expect(panel(page).getByRole('definition')).toHaveText([
+    /^Nothing until broker 3/,
+    /^Nothing at first, then everything/,
+  ]);
   // It stands still at the moment of which the texts speak.
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
@@ -53,7 +61,9 @@ test('a lesson from the map: predict, cut a cable, see what came of it; what was
   await expect(page.getByRole('dialog').getByText(/^1 of \d+ done$/)).toBeVisible({ timeout: 60_000 });
 });
 
-test('a class gets a link with a seed of its own; a broker is killed and started again, in Korean', async ({ page }) => {
+test('a class gets a link with a seed of its own; a broker is killed and started again, in Korean', async ({
+  page,
+}) => {
   test.setTimeout(180_000);
   await page.goto('/?lang=ko#/1/lesson/one-replica?seed=7');
   const lesson = page.getByRole('complementary', { name: '레슨' });
@@ -72,7 +82,9 @@ test('a class gets a link with a seed of its own; a broker is killed and started
   await expect(lesson.getByText(/min\.insync\.replicas/)).toBeVisible({ timeout: 60_000 });
 });
 
-test('hints in three grades, the last of which does it; a reload forgets nothing; and back to the start at once', async ({ page }) => {
+test('hints in three grades, the last of which does it; a reload forgets nothing; and back to the start at once', async ({
+  page,
+}) => {
   test.setTimeout(180_000);
   await page.goto('/?lang=en#/1/lesson/high-watermark');
   await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
@@ -99,7 +111,10 @@ test('hints in three grades, the last of which does it; a reload forgets nothing
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: whole/ })).toBeVisible();
 });
 
-test('a teacher opens a lesson of their own by its link, gets through it by keys alone, and hands it out with another seed', async ({ page, context }) => {
+test('a teacher opens a lesson of their own by its link, gets through it by keys alone, and hands it out with another seed', async ({
+  page,
+  context,
+}) => {
   test.setTimeout(180_000);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const own = { ...whatABrokerRemembers, title: { en: 'For my class', ko: '우리 반 레슨' } };
@@ -135,7 +150,9 @@ test('a teacher writes a lesson: its errors are listed by place, and it opens fr
   await expect(dialog.getByText('It is well formed.')).toBeVisible();
   const text = dialog.getByRole('textbox', { name: 'The lesson as JSON' });
   const example = await text.inputValue();
-  await text.fill(JSON.stringify({ ...(JSON.parse(example) as object), remember: { en: 'Broker {leader("x")}', ko: '' }, seed: 3 }));
+  await text.fill(
+    JSON.stringify({ ...(JSON.parse(example) as object), remember: { en: 'Broker {leader("x")}', ko: '' }, seed: 3 }),
+  );
   await expect(dialog.getByText(/^2 problems$/)).toBeVisible();
   await expect(dialog.getByRole('listitem').filter({ hasText: 'remember.en' })).toBeVisible();
   const chooser = page.waitForEvent('filechooser');
@@ -143,7 +160,9 @@ test('a teacher writes a lesson: its errors are listed by place, and it opens fr
   await (await chooser).setFiles({ name: 'lesson.json', mimeType: 'application/json', buffer: Buffer.from(example) });
   await expect(text).toHaveValue(example);
   await dialog.getByRole('button', { name: 'Play it on five seeds' }).click();
-  await expect(dialog.getByRole('status')).toContainText('Everything it says is true on five seeds', { timeout: 150_000 });
+  await expect(dialog.getByRole('status')).toContainText('Everything it says is true on five seeds', {
+    timeout: 150_000,
+  });
   await dialog.getByRole('button', { name: 'Play it', exact: true }).click();
   await expect(panel(page)).toBeVisible();
 });

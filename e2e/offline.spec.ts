@@ -6,11 +6,16 @@ import { runs } from './reader.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('after one visit the page opens without its host, from any folder, and asks nobody else', async ({ page, context }) => {
+test('after one visit the page opens without its host, from any folder, and asks nobody else', async ({
+  page,
+  context,
+}) => {
   const server = await startPageServer({ folder: '/lessons/kafka/' });
   const elsewhere: string[] = [];
   context.on('request', (request) =>
-    request.url().startsWith(server.address) || /^(blob|data):/.test(request.url()) ? undefined : elsewhere.push(request.url()),
+    request.url().startsWith(server.address) || /^(blob|data):/.test(request.url())
+      ? undefined
+      : elsewhere.push(request.url()),
   );
   await page.goto(server.address);
   await runs(page);
@@ -20,13 +25,19 @@ test('after one visit the page opens without its host, from any folder, and asks
   await expect(page.getByRole('button', { name: /^브로커 1, / })).toBeVisible({ timeout: 60_000 });
   // Parts that come after the first picture have been kept too.
   await expect(page.getByRole('treeitem').first()).toBeVisible();
-  const manifest = await page.evaluate(async () => (await fetch('manifest.webmanifest')).json() as Promise<{ display: string; icons: { src: string }[] }>);
+  const manifest = await page.evaluate(
+    async () => (await fetch('manifest.webmanifest')).json() as Promise<{ display: string; icons: { src: string }[] }>,
+  );
   expect(manifest.display).toBe('standalone');
-  for (const { src } of manifest.icons) expect(await page.evaluate(async (address) => (await fetch(address)).ok, src)).toBe(true);
+  for (const { src } of manifest.icons)
+    expect(await page.evaluate(async (address) => (await fetch(address)).ok, src)).toBe(true);
   expect(elsewhere).toEqual([]);
 });
 
-test('a newer version is fetched while a run is open, says so, and leaves the run on its own version', async ({ page, context }) => {
+test('a newer version is fetched while a run is open, says so, and leaves the run on its own version', async ({
+  page,
+  context,
+}) => {
   const server = await startPageServer({});
   try {
     await page.goto(server.address);
@@ -42,7 +53,9 @@ test('a newer version is fetched while a run is open, says so, and leaves the ru
     // Both are kept: the open page goes on with the one that it began with.
     expect(await version()).toContain(first);
     expect(await version()).toContain('0123456789abcdef');
-    expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe('installed');
+    expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe(
+      'installed',
+    );
   } finally {
     await page.goto('about:blank');
     server.close();

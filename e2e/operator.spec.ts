@@ -7,7 +7,9 @@ async function isrSize(page: Page): Promise<number> {
   return (await lens(page)).isr.split(' ').filter((id) => id !== '').length;
 }
 
-test('the cluster grows while it runs: a broker, a topic on it, a producer and a consumer of that topic', async ({ page }) => {
+test('the cluster grows while it runs: a broker, a topic on it, a producer and a consumer of that topic', async ({
+  page,
+}) => {
   test.setTimeout(180_000);
   await openPage(page);
   await setSpeed(page, 5);
@@ -30,7 +32,9 @@ test('the cluster grows while it runs: a broker, a topic on it, a producer and a
   await expect(async () => {
     await dialog.getByRole('button', { name: 'Create' }).click();
     await expect(dialog.getByText('InvalidReplicationFactorException')).toBeVisible({ timeout: 15_000 });
-    await expect(dialog.getByText('Replication factor: 5 larger than available brokers: 4.')).toBeVisible({ timeout: 1000 });
+    await expect(dialog.getByText('Replication factor: 5 larger than available brokers: 4.')).toBeVisible({
+      timeout: 1000,
+    });
   }).toPass({ timeout: 90_000 });
   await dialog.getByLabel('Replication factor').fill('4');
   await dialog.getByRole('button', { name: 'Create' }).click();
@@ -69,7 +73,8 @@ test('without a majority of ZooKeeper no leader can be elected; with it again, o
       .first(),
   ).toBeVisible({ timeout: 60_000 });
   // With a majority, 6 s of the session and the election would be over by then.
-  const shownMs = async (): Promise<number> => Number(await page.getByRole('slider', { name: 'The moment that is shown' }).getAttribute('aria-valuenow'));
+  const shownMs = async (): Promise<number> =>
+    Number(await page.getByRole('slider', { name: 'The moment that is shown' }).getAttribute('aria-valuenow'));
   await expect.poll(shownMs, { timeout: 60_000 }).toBeGreaterThan((await shownMs()) + 15_000);
   await expect(page.getByRole('button', { name: /^Broker [23], running\. believes 1 leads, epoch 0/ })).toHaveCount(2);
   await page.getByRole('button', { name: /^zk1,/ }).click();
@@ -88,7 +93,9 @@ test('a follower whose cables are cut falls out of the ISR, and comes back when 
   await expect(cable).toHaveAccessibleName(/: cut/);
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(2);
   const shrunk = await lens(page);
-  await expect.poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(shrunk.highWatermark);
+  await expect
+    .poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 })
+    .toBeGreaterThan(shrunk.highWatermark);
   await choose(page, 'Menu of Broker 3', /^Heal all cables/);
   await expect(cable).toHaveAccessibleName(/: whole/);
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(3);

@@ -38,7 +38,10 @@ export async function startPageServer({ folder = '/', spoil = {}, beside }: Page
     const body = changes.get(file)?.(read.toString('utf8')) ?? read;
     const name = Object.keys(spoil).find((worker) => file.startsWith(`/assets/${worker}-`) && file.endsWith('.js'));
     if (name !== undefined) spoilt.add(name);
-    return { type: TYPES[extname(file)] ?? 'application/octet-stream', body: name === undefined ? body : `${spoil[name] ?? ''};\n${read.toString('utf8')}` };
+    return {
+      type: TYPES[extname(file)] ?? 'application/octet-stream',
+      body: name === undefined ? body : `${spoil[name] ?? ''};\n${read.toString('utf8')}`,
+    };
   };
   const server = createServer((request, response) => {
     answer(new URL(request.url ?? '/', 'http://localhost').pathname).then(

@@ -13,25 +13,36 @@ async function run(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('Kafka’s command lines answer as in a terminal, complete, and come back from history; what they did is undone', async ({ page }) => {
+test('Kafka’s command lines answer as in a terminal, complete, and come back from history; what they did is undone', async ({
+  page,
+}) => {
   await openPage(page);
   const printed = page.getByRole('log', { name: 'What was printed' });
   await openPalette(page);
   await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
   await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
   // What the lines do is watched on the stage: nothing lies over it, or dims it.
-  const [stage, palette] = [await page.locator('.stage-frame').boundingBox(), await page.getByRole('dialog').boundingBox()];
+  const [stage, palette] = [
+    await page.locator('.stage-frame').boundingBox(),
+    await page.getByRole('dialog').boundingBox(),
+  ];
   expect(palette?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
-  expect(await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor)).toBe('rgba(0, 0, 0, 0)');
+  expect(
+    await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor),
+  ).toBe('rgba(0, 0, 0, 0)');
   await page.keyboard.type('kafka-top');
   await page.keyboard.press('Tab');
   await page.keyboard.type('--create --topic t --partitions 3 --replication-factor 3');
   await page.keyboard.press('Enter');
   await expect(printed).toContainText('Created topic t.', { timeout: 60_000 });
   await page.keyboard.press('ArrowUp');
-  await expect(page.getByRole('combobox', { name: /^Find an action/ })).toHaveValue(/--partitions 3 --replication-factor 3$/);
+  await expect(page.getByRole('combobox', { name: /^Find an action/ })).toHaveValue(
+    /--partitions 3 --replication-factor 3$/,
+  );
   await run(page, 'kafka-topics --describe --topic t');
-  await expect(printed).toContainText(/Topic: t\tTopicId: \S+\tPartitionCount: 3\tReplicationFactor: 3/, { timeout: 60_000 });
+  await expect(printed).toContainText(/Topic: t\tTopicId: \S+\tPartitionCount: 3\tReplicationFactor: 3/, {
+    timeout: 60_000,
+  });
   await run(page, 'zookeeper-shell zk1:2181 ls /brokers/ids');
   await expect(printed).toContainText('[1, 2, 3]');
   await page.keyboard.press('Escape');
@@ -53,7 +64,9 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   // The stage is neither covered nor moved.
   expect(await page.locator('.stage-frame').boundingBox()).toEqual(stage);
-  expect((await page.getByRole('dialog').boundingBox())?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
+  expect((await page.getByRole('dialog').boundingBox())?.y).toBeGreaterThanOrEqual(
+    (stage?.y ?? 0) + (stage?.height ?? Infinity),
+  );
   await page.keyboard.type('dark theme');
   await expect(page.getByRole('dialog').getByRole('option').first()).toContainText(/테마/);
   await page.keyboard.press('Enter');
@@ -66,7 +79,9 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog')).toContainText('키보드 단축키');
 });
 
-test('an action that needs a value opens its panel with the control in sight and in focus; files are downloaded', async ({ page }) => {
+test('an action that needs a value opens its panel with the control in sight and in focus; files are downloaded', async ({
+  page,
+}) => {
   await openMoment(page, 'first-look?t=24s&why=replica:orders-0:1');
   const linger = page.getByRole('slider', { name: 'linger.ms' });
   await byPalette(page, 'producer-1 linger');
@@ -106,7 +121,11 @@ test('with text at 200 %, on a small phone and on one held sideways, the brokers
       expect(await page.locator(`[data-host=${host}] .numeral`).count()).toBeGreaterThanOrEqual(3);
     }
     const troubles = await page.evaluate(() => {
-      const controls = [...document.querySelectorAll<HTMLElement>('.top button, .top summary, .transport button, .transport select, .nav button, .why-button')];
+      const controls = [
+        ...document.querySelectorAll<HTMLElement>(
+          '.top button, .top summary, .transport button, .transport select, .nav button, .why-button',
+        ),
+      ];
       const shown = controls.filter((control) => control.checkVisibility());
       const boxes = shown.map((control) => ({
         name: control.getAttribute('aria-label') ?? control.textContent,
@@ -122,7 +141,13 @@ test('with text at 200 %, on a small phone and on one held sideways, the brokers
       const covered = boxes.flatMap((a, i) =>
         boxes
           .slice(i + 1)
-          .filter((b) => a.box.left < b.box.right - 1 && b.box.left < a.box.right - 1 && a.box.top < b.box.bottom - 1 && b.box.top < a.box.bottom - 1)
+          .filter(
+            (b) =>
+              a.box.left < b.box.right - 1 &&
+              b.box.left < a.box.right - 1 &&
+              a.box.top < b.box.bottom - 1 &&
+              b.box.top < a.box.bottom - 1,
+          )
           .map((b) => `${a.name} covers ${b.name}`),
       );
       return { count: boxes.length, troubles: [...cut, ...outside, ...covered] };
@@ -160,5 +185,6 @@ test('a term under the pointer explains itself; for a projector all is larger an
   const usual = await height();
   await byPalette(page, 'projector');
   await expect.poll(height).toBeGreaterThan(usual * 1.2);
-  for (const part of await page.locator('.top button:visible, .transport, .stage-frame').all()) await expect(part).toBeInViewport({ ratio: 0.99 });
+  for (const part of await page.locator('.top button:visible, .transport, .stage-frame').all())
+    await expect(part).toBeInViewport({ ratio: 0.99 });
 });

@@ -2,10 +2,14 @@ import { expect, test } from '@playwright/test';
 import { bringOwnFonts } from './fonts.ts';
 import { openFilledPanel, openMoment, openPage, openPanel, runs } from './reader.ts';
 
-test('panels stand in one row with More; one that is put below the stage covers nothing, and opens there after a reload too', async ({ page }) => {
+test('panels stand in one row with More; one that is put below the stage covers nothing, and opens there after a reload too', async ({
+  page,
+}) => {
   await openPage(page);
   const side = page.getByRole('complementary', { name: 'Inspector' });
-  const tops = await side.getByRole('tab').evaluateAll((tabs) => tabs.map((tab) => Math.round(tab.getBoundingClientRect().top)));
+  const tops = await side
+    .getByRole('tab')
+    .evaluateAll((tabs) => tabs.map((tab) => Math.round(tab.getBoundingClientRect().top)));
   expect(new Set(tops).size).toBe(1);
   await openPanel(page, 'Metrics');
   await side.getByRole('button', { name: 'Where Metrics stands' }).click();
@@ -23,14 +27,18 @@ test('panels stand in one row with More; one that is put below the stage covers 
   await expect(side.getByRole('tab', { name: 'Lens', selected: true })).toBeVisible();
 });
 
-test('on a phone five buttons stand whole below; More has all other panels, and “+ 2 more” the clients without room', async ({ browser }) => {
+test('on a phone five buttons stand whole below; More has all other panels, and “+ 2 more” the clients without room', async ({
+  browser,
+}) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
   await page.goto('/?fixture=cluster:brokers=3,replicas=4,producers=1,consumers=5');
   const nav = page.getByRole('navigation', { name: 'Parts of the page' });
   const buttons = nav.getByRole('button');
   await expect(buttons).toHaveCount(5);
-  for (const box of await buttons.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON() as DOMRect))) {
+  for (const box of await buttons.evaluateAll((all) =>
+    all.map((one) => one.getBoundingClientRect().toJSON() as DOMRect),
+  )) {
     expect(box.left).toBeGreaterThanOrEqual(0);
     expect(box.right).toBeLessThanOrEqual(390);
     expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(44);
@@ -50,13 +58,25 @@ test.describe('in the letters that the pictures have', () => {
     await page.goto('/?lang=en&paused#/1/rebalance?t=50s&select=b1&panel=clients&client=group:eager');
     await runs(page);
     const side = page.getByRole('complementary', { name: 'Inspector' });
-    for (const panel of ['Clients', 'Lens', 'Events', 'Znodes', 'Metrics', 'Details', 'Configs', 'Controller', 'States'] as const) {
+    for (const panel of [
+      'Clients',
+      'Lens',
+      'Events',
+      'Znodes',
+      'Metrics',
+      'Details',
+      'Configs',
+      'Controller',
+      'States',
+    ] as const) {
       await openFilledPanel(page, panel);
       const wide = await side.evaluate((element) => {
         const edge = element.getBoundingClientRect().right;
         // What scrolls sideways by itself may be as wide as it is.
         const scrolls = (inner: Element | null): boolean =>
-          inner !== null && !inner.matches('.tab-panel') && (getComputedStyle(inner).overflowX !== 'visible' || scrolls(inner.parentElement));
+          inner !== null &&
+          !inner.matches('.tab-panel') &&
+          (getComputedStyle(inner).overflowX !== 'visible' || scrolls(inner.parentElement));
         return [...element.querySelectorAll('.tab-panel *')]
           .filter((inner) => inner.getBoundingClientRect().right > edge && !scrolls(inner.parentElement))
           .map((inner) => `${inner.tagName}.${inner.getAttribute('class') ?? ''}`);
@@ -66,21 +86,29 @@ test.describe('in the letters that the pictures have', () => {
   });
 });
 
-test('in the narrowest wide window all of the header is in sight, and Files beside the stage has the whole width for a file', async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'right' } })));
+test('in the narrowest wide window all of the header is in sight, and Files beside the stage has the whole width for a file', async ({
+  page,
+}) => {
+  await page.addInitScript(() =>
+    localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'right' } })),
+  );
   await page.setViewportSize({ width: 900, height: 700 });
   await page.goto('/?fixture=failover&lang=en');
   await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Files/ }).click();
-  await expect.poll(async () => (await page.getByRole('tree', { name: 'Meaning' }).boundingBox())?.width).toBeGreaterThan(280);
+  await expect
+    .poll(async () => (await page.getByRole('tree', { name: 'Meaning' }).boundingBox())?.width)
+    .toBeGreaterThan(280);
 });
 
 test('the checks in the header lead to what each of them claims, in the reader’s language', async ({ page }) => {
   await openMoment(page, 'first-look?t=24s');
   await page.getByRole('button', { name: /invariants hold/ }).click();
   await page.getByRole('heading', { name: /^Invariants/ }).click();
-  await expect(page.getByRole('listitem').filter({ hasText: 'at most one leader in each leader epoch' })).toContainText('holds');
+  await expect(page.getByRole('listitem').filter({ hasText: 'at most one leader in each leader epoch' })).toContainText(
+    'holds',
+  );
   await page.getByRole('button', { name: /switch to Korean/ }).click();
   await expect(page.getByText('파티션의 리더는 많아야 하나입니다')).toBeVisible();
 });

@@ -9,11 +9,18 @@ function shifts(page: Page): Promise<string[]> {
     () =>
       new Promise((resolve) => {
         new PerformanceObserver((list) => {
-          const entries = list.getEntries() as unknown as { value: number; hadRecentInput: boolean; sources: { node: Node | null }[] }[];
+          const entries = list.getEntries() as unknown as {
+            value: number;
+            hadRecentInput: boolean;
+            sources: { node: Node | null }[];
+          }[];
           resolve(
             entries
               .filter((entry) => !entry.hadRecentInput)
-              .map(({ value, sources }) => `${value} ${sources.map(({ node }) => node?.textContent?.slice(0, 40)).join(' | ')}`),
+              .map(
+                ({ value, sources }) =>
+                  `${value} ${sources.map(({ node }) => node?.textContent?.slice(0, 40)).join(' | ')}`,
+              ),
           );
         }).observe({ type: 'layout-shift', buffered: true });
         setTimeout(() => resolve([]), 500);
@@ -30,14 +37,17 @@ const sideBySide = test.extend<{ pages: readonly [Page, Page] }>({
   },
 });
 
-sideBySide('from the first picture on nothing moves that nobody touched, in either language', async ({ pages: [english, korean] }) => {
-  await english.goto('/?lang=en');
-  await hasMachines(english);
-  await korean.goto('/?lang=ko');
-  await hasMachines(korean);
-  await korean.waitForTimeout(6000);
-  expect(await Promise.all([shifts(english), shifts(korean)])).toEqual([[], []]);
-});
+sideBySide(
+  'from the first picture on nothing moves that nobody touched, in either language',
+  async ({ pages: [english, korean] }) => {
+    await english.goto('/?lang=en');
+    await hasMachines(english);
+    await korean.goto('/?lang=ko');
+    await hasMachines(korean);
+    await korean.waitForTimeout(6000);
+    expect(await Promise.all([shifts(english), shifts(korean)])).toEqual([[], []]);
+  },
+);
 
 for (const panel of ['lens', 'clients', 'metrics', 'flow'])
   test(`nothing jumps while a link to the panel ${panel} opens and plays`, async ({ page }) => {
@@ -62,19 +72,32 @@ const STORIES = {
   'transactions begin and end': { link: 'transactions?t=22s', untilS: 62 },
 } as const;
 
-const WATCHED: readonly (readonly [story: keyof typeof STORIES, size: keyof typeof SIZES, looks: readonly string[]])[] = [
+const WATCHED: readonly (readonly [story: keyof typeof STORIES, size: keyof typeof SIZES, looks: readonly string[]])[] =
   [
-    'the leader dies and returns',
-    'desk',
-    ['view=flow', 'panel=events', 'panel=znodes', 'panel=clients', 'panel=metrics', 'panel=details&select=b1', 'file=b1:orders-0/00000000000000000000.log'],
-  ],
-  ['the leader dies and returns', 'phone', ['focus=orders-0', 'panel=lens', 'panel=events', 'panel=controller', 'view=flow']],
-  ['the cluster starts', 'desk', ['panel=znodes']],
-  ['a controller becomes a zombie', 'desk', ['panel=controller', 'panel=states']],
-  ['a replica moves', 'desk', ['panel=lens']],
-  ['consumers come and go', 'desk', ['panel=clients&client=group:billing']],
-  ['transactions begin and end', 'desk', ['panel=clients']],
-];
+    [
+      'the leader dies and returns',
+      'desk',
+      [
+        'view=flow',
+        'panel=events',
+        'panel=znodes',
+        'panel=clients',
+        'panel=metrics',
+        'panel=details&select=b1',
+        'file=b1:orders-0/00000000000000000000.log',
+      ],
+    ],
+    [
+      'the leader dies and returns',
+      'phone',
+      ['focus=orders-0', 'panel=lens', 'panel=events', 'panel=controller', 'view=flow'],
+    ],
+    ['the cluster starts', 'desk', ['panel=znodes']],
+    ['a controller becomes a zombie', 'desk', ['panel=controller', 'panel=states']],
+    ['a replica moves', 'desk', ['panel=lens']],
+    ['consumers come and go', 'desk', ['panel=clients&client=group:billing']],
+    ['transactions begin and end', 'desk', ['panel=clients']],
+  ];
 
 /** So long after a press, also of a key, a browser excuses what moves: at 10× five seconds of the story. */
 const EXCUSED_MS = 500;
@@ -96,12 +119,20 @@ function overlapping(page: Page): Promise<(string | null)[]> {
     .locator('.stack > * + *')
     .evaluateAll((rows) =>
       rows
-        .filter((row) => row.getBoundingClientRect().top < (row.previousElementSibling?.getBoundingClientRect().bottom ?? 0) - 1)
+        .filter(
+          (row) =>
+            row.getBoundingClientRect().top < (row.previousElementSibling?.getBoundingClientRect().bottom ?? 0) - 1,
+        )
         .map((row) => row.textContent),
     );
 }
 
-async function openStory(page: Page, story: keyof typeof STORIES, size: keyof typeof SIZES, look: string): Promise<void> {
+async function openStory(
+  page: Page,
+  story: keyof typeof STORIES,
+  size: keyof typeof SIZES,
+  look: string,
+): Promise<void> {
   await page.setViewportSize(SIZES[size]);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openMoment(page, `${STORIES[story].link}&${look}`);
@@ -124,12 +155,15 @@ for (const [story, size, looks] of WATCHED)
       await playsWithoutJumps(page, story, 10);
     });
 
-sideBySide('nothing jumps while the controller is killed (1×; desk, panel=events; phone, panel=znodes)', async ({ pages: [desk, phone] }) => {
-  const story = 'the controller is killed';
-  await openStory(desk, story, 'desk', 'panel=events');
-  await openStory(phone, story, 'phone', 'panel=znodes');
-  await Promise.all([playsWithoutJumps(desk, story, 1), playsWithoutJumps(phone, story, 1)]);
-});
+sideBySide(
+  'nothing jumps while the controller is killed (1×; desk, panel=events; phone, panel=znodes)',
+  async ({ pages: [desk, phone] }) => {
+    const story = 'the controller is killed';
+    await openStory(desk, story, 'desk', 'panel=events');
+    await openStory(phone, story, 'phone', 'panel=znodes');
+    await Promise.all([playsWithoutJumps(desk, story, 1), playsWithoutJumps(phone, story, 1)]);
+  },
+);
 
 test('below the stage, what stands under the tree of files does not jump when files come', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 2400 });
@@ -165,7 +199,9 @@ test('the lines of the log glide down when a new one comes', async ({ page }) =>
   await page.evaluate(() => {
     const list = document.querySelector('.events');
     if (list !== null)
-      new MutationObserver(() => list.toggleAttribute('data-glides', list.getAnimations({ subtree: true }).length > 0)).observe(list, { childList: true });
+      new MutationObserver(() =>
+        list.toggleAttribute('data-glides', list.getAnimations({ subtree: true }).length > 0),
+      ).observe(list, { childList: true });
   });
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.locator('.events')).toHaveAttribute('data-glides', '', { timeout: 30_000 });

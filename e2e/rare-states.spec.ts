@@ -39,7 +39,9 @@ test('without a topic the page says so, and offers one; with too many clients it
   await expect(page.getByRole('tabpanel')).toHaveText('There is no topic yet. Create one.');
   await expect(page.getByRole('button', { name: 'Add a topic' })).toBeEnabled();
   await page.goto('/?lang=en&fixture=cluster:consumers=40');
-  const rest = /(\d+) more$/.exec((await page.getByRole('button', { name: 'Add a consumer' }).locator('..').textContent()) ?? '');
+  const rest = /(\d+) more$/.exec(
+    (await page.getByRole('button', { name: 'Add a consumer' }).locator('..').textContent()) ?? '',
+  );
   await expect(page.getByRole('button', { name: /^consumer / })).toHaveCount(40 - Number(rest?.[1]));
 });
 
@@ -61,7 +63,10 @@ test('the log is searched and filtered; where nothing is left it says so, and sh
   await expect(lines).toHaveCount(all);
 });
 
-test('a hidden tab says on return that the cluster stood still; a lost network, that it goes on', async ({ page, context }) => {
+test('a hidden tab says on return that the cluster stood still; a lost network, that it goes on', async ({
+  page,
+  context,
+}) => {
   await page.addInitScript(() => {
     const hidden = { value: false };
     Object.defineProperty(document, 'hidden', { get: () => hidden.value });
@@ -75,7 +80,8 @@ test('a hidden tab says on return that the cluster stood still; a lost network, 
   await page.clock.install();
   await page.goto('/?fixture=failover&lang=en');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const hide = (value: boolean): Promise<void> => page.evaluate((is) => (window as unknown as { hide: (is: boolean) => void }).hide(is), value);
+  const hide = (value: boolean): Promise<void> =>
+    page.evaluate((is) => (window as unknown as { hide: (is: boolean) => void }).hide(is), value);
   await hide(true);
   await page.clock.runFor(5000);
   await hide(false);
@@ -84,7 +90,9 @@ test('a hidden tab says on return that the cluster stood still; a lost network, 
   await expect(page.getByText(/There is no network now. The cluster goes on/)).toBeVisible();
 });
 
-test('where the stage will stand its outline stands first, and a browser that is too old is told so', async ({ page }) => {
+test('where the stage will stand its outline stands first, and a browser that is too old is told so', async ({
+  page,
+}) => {
   await page.goto('/?fixture=loading&lang=en');
   await expect(page.locator('.skeleton rect').nth(4)).toBeVisible();
   await page.addInitScript('delete Array.prototype.toSorted');
@@ -118,7 +126,9 @@ test('the gallery shows a component in each theme and language', async ({ page }
   await expect(page.getByRole('dialog')).toHaveCount(4);
 });
 
-test('what is printed is one sheet with every broker and what is told, whatever the paper; then the page is as before', async ({ page }) => {
+test('what is printed is one sheet with every broker and what is told, whatever the paper; then the page is as before', async ({
+  page,
+}) => {
   const script = page.waitForResponse(/print-sheet/);
   await page.goto('/?lang=en&theme=dark&paused#/1/kill-the-leader?t=38s');
   await page.evaluate(`import('${(await script).url()}')`);
@@ -127,7 +137,9 @@ test('what is printed is one sheet with every broker and what is told, whatever 
     new MutationObserver(() => (sheet ??= document.querySelector('.print-sheet')?.textContent)).observe(document.body, { childList: true })`);
   const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
-  expect(await page.evaluate('sheet')).toMatch(/Broker 1.*Broker 2.*Broker 3.*Kill the leader · 00:38.*chose broker 2/s);
+  expect(await page.evaluate('sheet')).toMatch(
+    /Broker 1.*Broker 2.*Broker 3.*Kill the leader · 00:38.*chose broker 2/s,
+  );
   await expect(page.locator('.print-sheet')).toHaveCount(0);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });

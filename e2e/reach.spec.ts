@@ -10,7 +10,10 @@ import { byPalette, FILLED, hasMachines, isChecked } from './reader.ts';
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('two fingers zoom the stage, one drags it or cuts a cable, and a tap opens a broker’s menu and acts', async ({ page, context }) => {
+  test('two fingers zoom the stage, one drags it or cuts a cable, and a tap opens a broker’s menu and acts', async ({
+    page,
+    context,
+  }) => {
     await page.goto('/?fixture=failover&lang=en');
     const broker = page.getByRole('button', { name: /^Broker 2, running/ });
     const card = page.locator('[data-host=b2] rect').first();
@@ -60,12 +63,17 @@ test.describe('on a phone', () => {
 function losses(part: Locator): Promise<readonly string[]> {
   return part.evaluate((whole) => {
     const { left, top, right, bottom, height } = whole.getBoundingClientRect();
-    const lost = left < 0 || top < 0 || right > window.innerWidth + 1 || bottom > window.innerHeight + 1 ? ['leaves the window'] : [];
+    const lost =
+      left < 0 || top < 0 || right > window.innerWidth + 1 || bottom > window.innerHeight + 1
+        ? ['leaves the window']
+        : [];
     if (height < 100) lost.push('has no room');
     if (whole.scrollWidth > whole.clientWidth + 1) lost.push('is wider than its room');
     const all = [...whole.querySelectorAll<HTMLElement>('button, input, select, textarea, summary, a[href]')];
     // A long list is judged by its ends.
-    for (const control of all.filter((one, i) => (i < 20 || i >= all.length - 10) && one.checkVisibility() && one.clientWidth > 1)) {
+    for (const control of all.filter(
+      (one, i) => (i < 20 || i >= all.length - 10) && one.checkVisibility() && one.clientWidth > 1,
+    )) {
       const name = control.ariaLabel ?? (control.textContent || control.outerHTML).slice(0, 60);
       control.scrollIntoView({ block: 'center', inline: 'nearest', behavior: 'instant' });
       if (!control.isConnected) continue;
@@ -81,7 +89,8 @@ function losses(part: Locator): Promise<readonly string[]> {
     }
     // A script can scroll what hides its overflow; a person cannot.
     for (const one of [whole, ...whole.querySelectorAll('*')])
-      if (one.scrollTop > 0 && getComputedStyle(one).overflowY === 'hidden') lost.push(`${one.className} does not scroll`);
+      if (one.scrollTop > 0 && getComputedStyle(one).overflowY === 'hidden')
+        lost.push(`${one.className} does not scroll`);
     return lost;
   });
 }

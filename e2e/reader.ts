@@ -10,8 +10,9 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
     .getByRole('group', { name: 'Cluster' })
     .evaluate(
       (group) =>
-        [...group.querySelectorAll('title, [aria-label]')].map((element) => element.getAttribute('aria-label') ?? element.textContent).join('\n') +
-        (group.textContent ?? ''),
+        [...group.querySelectorAll('title, [aria-label]')]
+          .map((element) => element.getAttribute('aria-label') ?? element.textContent)
+          .join('\n') + (group.textContent ?? ''),
     );
   const truth = /leader (\d+), epoch (\d+), ISR ([\d,]*\d)/.exec(stage);
   const panel = (await page.getByRole('tabpanel').innerText()).replace(/\s+/g, ' ');
@@ -27,7 +28,11 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
 /** Every machine runs in its Worker. The cluster is seen, and plays, before that, and a command waits. */
 export async function hasMachines(page: Page): Promise<void> {
   // A locator would look only twice a second, and nearly every test waits here.
-  await page.waitForFunction(() => document.querySelector('.transport[data-host=workers] .play:enabled') !== null, null, { polling: 25, timeout: 60_000 });
+  await page.waitForFunction(
+    () => document.querySelector('.transport[data-host=workers] .play:enabled') !== null,
+    null,
+    { polling: 25, timeout: 60_000 },
+  );
 }
 
 export async function runs(page: Page): Promise<void> {

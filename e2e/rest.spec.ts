@@ -28,7 +28,9 @@ test('while the run plays no animation repeats; while it is paused the page asks
       return count + document.getAnimations().filter(({ playState }) => playState === 'running').length;
     }, WATCHED_MS);
   expect(await callsInAWhile()).toBeGreaterThan(0);
-  const repeating = await page.evaluate(() => document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().iterations !== 1).length);
+  const repeating = await page.evaluate(
+    () => document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().iterations !== 1).length,
+  );
   expect(repeating).toBe(0);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect.poll(callsInAWhile).toBe(0);
@@ -37,7 +39,17 @@ test('while the run plays no animation repeats; while it is paused the page asks
   await expect(page.locator('.flow-drawing')).toBeVisible();
   await page.getByRole('button', { name: /^Broker 2, running/ }).click();
   await page.getByRole('menuitem', { name: /^Show details/ }).click();
-  for (const name of ['Details', 'Events', 'Clients', 'Znodes', 'Metrics', 'Configs', 'Controller', 'States', 'Files'] as const) {
+  for (const name of [
+    'Details',
+    'Events',
+    'Clients',
+    'Znodes',
+    'Metrics',
+    'Configs',
+    'Controller',
+    'States',
+    'Files',
+  ] as const) {
     await openFilledPanel(page, name);
     await expect.poll(callsInAWhile, { message: name, intervals: [0] }).toBe(0);
   }

@@ -19,7 +19,10 @@ function cutBy(box: Locator): Promise<(string | null)[]> {
   });
 }
 
-test('the palette shows whole columns, and a notice lies below the stage and what is told', async ({ page, context }) => {
+test('the palette shows whole columns, and a notice lies below the stage and what is told', async ({
+  page,
+  context,
+}) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(FAILOVER);
   await expect(page.locator('svg.stage')).toBeVisible();
@@ -66,7 +69,11 @@ test('a text of the stage is as wide as the page measures it, digits and all', a
     const texts = await page.locator('svg.stage text').evaluateAll((all: SVGTextElement[]) =>
       all.map((text) => {
         const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
-        const style = { size: parseFloat(fontSize), bold: fontWeight === '700', mono: fontFamily.includes('monospace') };
+        const style = {
+          size: parseFloat(fontSize),
+          bold: fontWeight === '700',
+          mono: fontFamily.includes('monospace'),
+        };
         const shown = text.firstChild?.textContent ?? '';
         return { shown, offPixels: text.getComputedTextLength() - highwaterMeasure.measure(shown, style) };
       }),
@@ -95,7 +102,10 @@ test('a phone has buttons and timeline in one row, and undo in its menu; a low o
 }) => {
   await page.setViewportSize({ width: 375, height: 553 });
   await openMoment(page, 'first-look?do=20s:killProcess(b3)&t=21s');
-  const [buttons, line] = [await page.locator('.transport').boundingBox(), await page.getByRole('slider').boundingBox()];
+  const [buttons, line] = [
+    await page.locator('.transport').boundingBox(),
+    await page.getByRole('slider').boundingBox(),
+  ];
   expect(line?.x).toBeGreaterThanOrEqual((buttons?.x ?? Infinity) + (buttons?.width ?? 0));
   await expect(page.locator('.playhead span')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
@@ -105,7 +115,9 @@ test('a phone has buttons and timeline in one row, and undo in its menu; a low o
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
 });
 
-test('on a small phone the partitions stand in the header, can be pressed, and lie below its menu', async ({ page }) => {
+test('on a small phone the partitions stand in the header, can be pressed, and lie below its menu', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await openMoment(page, 'first-look?t=24s');
   const pick = page.getByRole('radio', { name: 'orders-1' });
@@ -123,27 +135,36 @@ test('on a phone held sideways the title has its room, and a focus ring at the e
   const stage = page.getByRole('navigation').getByRole('button', { name: 'Stage' });
   await page.keyboard.press('Tab');
   await stage.focus();
-  const reach = await stage.evaluate((button) => parseFloat(getComputedStyle(button).outlineOffset) + parseFloat(getComputedStyle(button).outlineWidth));
+  const reach = await stage.evaluate(
+    (button) => parseFloat(getComputedStyle(button).outlineOffset) + parseFloat(getComputedStyle(button).outlineWidth),
+  );
   expect(reach).toBeLessThanOrEqual(0);
 });
 
-test('the details of a broker have one amount a line, and as much room above its buttons as below them', async ({ page }) => {
+test('the details of a broker have one amount a line, and as much room above its buttons as below them', async ({
+  page,
+}) => {
   await openMoment(page, 'first-look?t=24s&select=b1&panel=details');
   await expect(page.locator('.pairs dd', { hasText: 'sendfile' })).toBeVisible();
   const lines = (await page.locator('.pairs dd').allInnerTexts()).flatMap((text) => text.split('\n'));
   expect.soft(lines.filter((line) => /\d .*B .*\d/.test(line))).toEqual([]);
   const room = await page.locator('.sec:has(> .event-steps)').evaluate((section) => {
-    const [whole, first, last] = [section, section.firstElementChild, section.lastElementChild].map((part) => part?.getBoundingClientRect());
+    const [whole, first, last] = [section, section.firstElementChild, section.lastElementChild].map((part) =>
+      part?.getBoundingClientRect(),
+    );
     return [(first?.top ?? 0) - (whole?.top ?? 0), (whole?.bottom ?? 0) - (last?.bottom ?? 0)];
   });
   for (const gap of room) expect(gap).toBeLessThan(15);
 });
 
-test('a lesson on a phone shows all three answers; on the smallest its stage keeps its size, beside question, answer and buttons', async ({ page }) => {
+test('a lesson on a phone shows all three answers; on the smallest its stage keeps its size, beside question, answer and buttons', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?paused&lang=en#/1/lesson/what-a-broker-remembers');
   await toPrediction(page);
-  for (const part of ['legend', 'label >> nth=2']) await expect(page.locator(`.lesson-answers ${part}`)).toBeInViewport({ ratio: 1 });
+  for (const part of ['legend', 'label >> nth=2'])
+    await expect(page.locator(`.lesson-answers ${part}`)).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 375, height: 553 });
   await page.locator('.lesson-answers').evaluate((answers) => answers.scrollIntoView());
   await expect.poll(async () => (await page.locator('.stage-fit').boundingBox())?.height).toBeLessThan(300);
@@ -159,13 +180,16 @@ for (const [language, lesson] of [
   ['en', 'unclean-election'],
   ['ko', 'what-a-broker-remembers'],
 ])
-  test(`on the smallest phone a question and all its answers are in sight at once, above the whole stage (${language})`, async ({ page }) => {
+  test(`on the smallest phone a question and all its answers are in sight at once, above the whole stage (${language})`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 375, height: 553 });
     await page.goto(`/?paused&lang=${language}#/1/lesson/${lesson}`);
     await expect(page.locator('.lesson-texts li').first()).toBeVisible({ timeout: 60_000 });
     while ((await page.getByRole('radio').count()) === 0) await page.locator('.lesson-foot .pri').click();
     const answers = await page.locator('.lesson-answers label').all();
-    for (const part of [page.locator('.lesson-answers legend'), ...answers, page.locator('.lesson-foot .pri')]) await expect(part).toBeInViewport({ ratio: 1 });
+    for (const part of [page.locator('.lesson-answers legend'), ...answers, page.locator('.lesson-foot .pri')])
+      await expect(part).toBeInViewport({ ratio: 1 });
     for (const answer of answers) expect((await answer.boundingBox())?.height).toBeGreaterThanOrEqual(44);
     await expect(page.locator('.stage-frame')).toBeInViewport({ ratio: 1 });
     expect(Number(await page.locator('.stage-fit').getAttribute('data-scale'))).toBeGreaterThan(0.9);
@@ -192,11 +216,14 @@ for (const [language, said] of [
       await page.setViewportSize({ width, height: 900 });
       await expect(page.locator('.top .pill')).toHaveText(said, { useInnerText: true });
       await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
-      if (width === 1440) expect(await page.locator('.crumb b').evaluate((title) => title.scrollWidth - title.clientWidth)).toBe(0);
+      if (width === 1440)
+        expect(await page.locator('.crumb b').evaluate((title) => title.scrollWidth - title.clientWidth)).toBe(0);
     }
   });
 
-test('beside lost records the header says that Kafka allows that, has room for it, and leads to the reason', async ({ page }) => {
+test('beside lost records the header says that Kafka allows that, has room for it, and leads to the reason', async ({
+  page,
+}) => {
   await bringOwnFonts(page);
   await openMoment(page, 'acks1-loses-data?t=64100ms');
   for (const width of [1600, 900, 1440]) {
@@ -208,8 +235,14 @@ test('beside lost records the header says that Kafka allows that, has room for i
   await expect(page.getByText('Records are lost, yet no check fails')).toBeInViewport();
 });
 
-test('long names that differ in their middle look different, and are whole for pointer and keyboard', async ({ page }) => {
-  const made = ['eu', 'us'].map((region) => `do=16s:createTopic(topic=payments-of-${region}-settled-daily;partitionCount=1;replicationFactor=3)`).join('&');
+test('long names that differ in their middle look different, and are whole for pointer and keyboard', async ({
+  page,
+}) => {
+  const made = ['eu', 'us']
+    .map(
+      (region) => `do=16s:createTopic(topic=payments-of-${region}-settled-daily;partitionCount=1;replicationFactor=3)`,
+    )
+    .join('&');
   for (const region of ['eu', 'us']) {
     const key = `payments-of-${region}-settled-daily-0`;
     await openMoment(page, `first-look?${made}&t=26s&focus=${key}`);
@@ -232,25 +265,32 @@ test.describe('on a phone', () => {
   test('the header’s sign beside lost records has another shape and colour than in a sound run', async ({ page }) => {
     const signAt = async (time: string): Promise<{ shape: string; color: string }> => {
       await openMoment(page, `acks1-loses-data?t=${time}`);
-      return page.locator('.top .pill svg').evaluate((sign) => ({ shape: sign.innerHTML, color: getComputedStyle(sign).color }));
+      return page
+        .locator('.top .pill svg')
+        .evaluate((sign) => ({ shape: sign.innerHTML, color: getComputedStyle(sign).color }));
     };
     const [sound, lost] = [await signAt('20s'), await signAt('64100ms')];
     expect.soft(lost.shape).not.toBe(sound.shape);
     expect(lost.color).not.toBe(sound.color);
   });
 
-  test('small buttons take a thumb, the menu has the legend of the stage, and the legend of the flow is whole', async ({ page }) => {
+  test('small buttons take a thumb, the menu has the legend of the stage, and the legend of the flow is whole', async ({
+    page,
+  }) => {
     await page.goto(FAILOVER);
     await expect(page.locator('.greeting-skip')).toBeVisible();
-    const missed = await page.locator('.greeting .pri, .greeting-skip, .picks .pill:first-child, .top .btn').evaluateAll((buttons) =>
-      buttons
-        .filter((button) => {
-          const { x, y, width, height } = button.getBoundingClientRect();
-          const isHit = (dx: number, dy: number): boolean => button.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy));
-          return ![-21, 21].every((far) => isHit(far, 0) && isHit(0, far));
-        })
-        .map((button) => button.getAttribute('class')),
-    );
+    const missed = await page
+      .locator('.greeting .pri, .greeting-skip, .picks .pill:first-child, .top .btn')
+      .evaluateAll((buttons) =>
+        buttons
+          .filter((button) => {
+            const { x, y, width, height } = button.getBoundingClientRect();
+            const isHit = (dx: number, dy: number): boolean =>
+              button.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy));
+            return ![-21, 21].every((far) => isHit(far, 0) && isHit(0, far));
+          })
+          .map((button) => button.getAttribute('class')),
+      );
     expect(missed).toEqual([]);
     await expect(page.locator('.top .pill-short')).toBeHidden();
     await page.locator('.more > summary').click();
@@ -285,7 +325,8 @@ test('a link to a byte of a file shows it lit, and a low window has room for fiv
   await bringOwnFonts(page);
   await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
   await expect(page.locator('.hex-line').first()).toBeAttached();
-  for (const lit of ['.hex-cells .lit[data-at="61"]', '.meaning-row.lit']) await expect.soft(page.locator(lit)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
+  for (const lit of ['.hex-cells .lit[data-at="61"]', '.meaning-row.lit'])
+    await expect.soft(page.locator(lit)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
   const [bytes, foot] = [await page.locator('.hex').boundingBox(), await page.locator('.foot').boundingBox()];
   expect((foot?.y ?? 0) - (bytes?.y ?? 0)).toBeGreaterThanOrEqual(5 * 20);
 });
@@ -293,17 +334,21 @@ test('a link to a byte of a file shows it lit, and a low window has room for fiv
 test('on a low laptop a link to a byte shows it beside the stage', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 600 });
   await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
-  for (const part of ['svg.stage', '.side .meaning-row.lit']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
+  for (const part of ['svg.stage', '.side .meaning-row.lit'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
 });
 
 test('a low window has the narrator beside the files', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto('/?paused#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log');
   await expect(page.locator('.file-tree li').first()).toBeVisible();
-  for (const part of ['.narrator-line', '.standing', '.why-button']) await expect(page.locator(part)).toBeInViewport({ ratio: 1, timeout: 3000 });
+  for (const part of ['.narrator-line', '.standing', '.why-button'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 1, timeout: 3000 });
 });
 
-test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, however narrow they are', async ({ page }) => {
+test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, however narrow they are', async ({
+  page,
+}) => {
   const expectWholeNames = async (part: string): Promise<void> => {
     await expect(page.locator(part).first()).toContainText(/[a-z]-\d/);
     const broken = await page.locator(part).evaluateAll((parts: HTMLElement[]) =>
@@ -334,7 +379,9 @@ test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, 
   await expectWholeNames('.lesson-body');
 });
 
-test('in a low window the flow has the place of the stage; put below it, it leaves each broker a whole card', async ({ page }) => {
+test('in a low window the flow has the place of the stage; put below it, it leaves each broker a whole card', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 960, height: 600 });
   await openMoment(page, 'first-look?t=24s');
   await byPalette(page, 'Panels Flow');
@@ -343,6 +390,9 @@ test('in a low window the flow has the place of the stage; put below it, it leav
   await byPalette(page, 'Flow Below the stage');
   await expect(page.locator('.lower:not(.full) .flow-heads rect').first()).toBeInViewport();
   const card = page.locator('svg.stage [data-host=b2]');
-  const [frame, counts] = await Promise.all([card.locator('rect').first().boundingBox(), card.getByText('2', { exact: true }).last().boundingBox()]);
+  const [frame, counts] = await Promise.all([
+    card.locator('rect').first().boundingBox(),
+    card.getByText('2', { exact: true }).last().boundingBox(),
+  ]);
   expect((counts?.y ?? Infinity) + (counts?.height ?? 0)).toBeLessThan((frame?.y ?? 0) + (frame?.height ?? 0));
 });

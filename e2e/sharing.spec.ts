@@ -4,7 +4,10 @@ import { openMoment, openPage, openPanel, playhead, sharedLink } from './reader.
 
 /** Ways out of the page and back into it: the same picture by a link, files, and a cluster that Kafka's tools described. */
 
-async function saved(page: Page, kind: string): Promise<{ readonly name: string; readonly text: string; readonly bytes: Buffer }> {
+async function saved(
+  page: Page,
+  kind: string,
+): Promise<{ readonly name: string; readonly text: string; readonly bytes: Buffer }> {
   const waiting = page.waitForEvent('download');
   await page
     .getByRole('dialog')
@@ -23,7 +26,10 @@ function drawnOf(page: Page, png: Buffer): Promise<{ readonly size: readonly num
     if (context === null) throw new Error('a canvas expected');
     context.drawImage(image, 0, 0);
     const pixels = new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer);
-    return { size: [image.width, image.height], drawnShare: pixels.filter((pixel) => pixel !== pixels[0]).length / pixels.length };
+    return {
+      size: [image.width, image.height],
+      drawnShare: pixels.filter((pixel) => pixel !== pixels[0]).length / pixels.length,
+    };
   }, png.toString('base64'));
 }
 
@@ -49,7 +55,9 @@ test('a link of another version of the engine says so, and is played on', async 
   await expect.poll(async () => (await playhead(page).innerText()) > '00:24.500').toBe(true);
 });
 
-test('a run is saved as a scenario, a trace, a picture and a cluster for docker; the scenario is dropped on the page and plays', async ({ page }) => {
+test('a run is saved as a scenario, a trace, a picture and a cluster for docker; the scenario is dropped on the page and plays', async ({
+  page,
+}) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Pause' }).click();
   await page.getByRole('button', { name: 'Share' }).click();
@@ -71,7 +79,11 @@ test('a run is saved as a scenario, a trace, a picture and a cluster for docker;
   const png = await saved(page, 'PNG');
   expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['first-look.png', '89504e470d0a1a0a']);
   const { size, drawnShare } = await drawnOf(page, png.bytes);
-  expect(size).toEqual(['width', 'height'].map((side) => Math.floor(2 * Number(new RegExp(`<svg[^>]* ${side}="([\\d.]+)"`).exec(picture.text)?.[1]))));
+  expect(size).toEqual(
+    ['width', 'height'].map((side) =>
+      Math.floor(2 * Number(new RegExp(`<svg[^>]* ${side}="([\\d.]+)"`).exec(picture.text)?.[1])),
+    ),
+  );
   expect(drawnShare).toBeGreaterThan(0.1);
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
 
@@ -96,14 +108,20 @@ test('what kafka-topics.sh --describe printed is pasted, and that cluster stands
   await page.getByRole('button', { name: /described cluster/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 2\tReplicas: x\tIsr: 2');
-  await expect(dialog.getByRole('alert')).toHaveText(/Line 1.*expected brokers such as 1,2,3 after "Replicas:", got "x"/);
+  await expect(dialog.getByRole('alert')).toHaveText(
+    /Line 1.*expected brokers such as 1,2,3 after "Replicas:", got "x"/,
+  );
   await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 5\tReplicas: 5,4\tIsr: 5,4');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Broker 5, running/ })).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5,4/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5,4/ })).toBeVisible(
+    { timeout: 60_000 },
+  );
 });
 
-test('what kafka-consumer-groups.sh printed and a plan are pasted: the group forms on the plan’s two brokers', async ({ page }) => {
+test('what kafka-consumer-groups.sh printed and a plan are pasted: the group forms on the plan’s two brokers', async ({
+  page,
+}) => {
   await openMoment(page, 'first-look?t=1s');
   await page.getByRole('button', { name: 'Scenarios' }).click();
   await page.getByRole('button', { name: /described cluster/ }).click();
@@ -115,9 +133,13 @@ billing pay   0         7              9              2   till-1f     /10.0.0.7 
 Warning: Consumer group 'audit' is rebalancing.
 
 {"version":1,"partitions":[{"topic":"pay","partition":0,"replicas":[5,4]}]}`);
-  await expect(dialog.getByRole('status')).toContainText(/With 2 brokers, offsets\.topic\.replication\.factor.*members of group audit are not listed/);
+  await expect(dialog.getByRole('status')).toContainText(
+    /With 2 brokers, offsets\.topic\.replication\.factor.*members of group audit are not listed/,
+  );
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5,4/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: /pay\/partitions\/0\/state: leader 5, epoch 0, ISR 5,4/ })).toBeVisible(
+    { timeout: 60_000 },
+  );
   await openPanel(page, 'Clients');
   await page.getByRole('tabpanel').getByText('billing').first().click();
   await expect(page.getByRole('tabpanel')).toContainText(/Stable/);

@@ -31,9 +31,12 @@ async function hold(page: Page, from: Locator, over: Locator): Promise<void> {
 }
 
 const broker = (page: Page, id: number): Locator => page.getByRole('button', { name: new RegExp(`^Broker ${id}, `) });
-const cable = (page: Page, state: string): Locator => page.getByRole('button', { name: `Cable Broker 1 – Broker 2: ${state}` });
+const cable = (page: Page, state: string): Locator =>
+  page.getByRole('button', { name: `Cable Broker 1 – Broker 2: ${state}` });
 
-test('a drag from one broker to another cuts their cable, the same again heals it, and a short press still opens the menu', async ({ page }) => {
+test('a drag from one broker to another cuts their cable, the same again heals it, and a short press still opens the menu', async ({
+  page,
+}) => {
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await hold(page, broker(page, 1), broker(page, 2));
   await expect(page.getByText('Cut the cable Broker 1 – Broker 2')).toBeVisible();
@@ -48,7 +51,9 @@ test('a drag from one broker to another cuts their cable, the same again heals i
   await expect(page.getByRole('menu')).toBeVisible();
 });
 
-test('the label of a cut cable lies above the packets, and stays on its cable when the stage is zoomed', async ({ page }) => {
+test('the label of a cut cable lies above the packets, and stays on its cable when the stage is zoomed', async ({
+  page,
+}) => {
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await broker(page, 1).click();
   await page.getByRole('menuitem', { name: /^Cables/ }).click();
@@ -64,13 +69,16 @@ test('the label of a cut cable lies above the packets, and stays on its cable wh
   await expect(page.locator('.cable-labels .world')).toHaveAttribute('transform', /scale\(2\.25\)/);
 });
 
-test('without a mouse: M picks up the cable, Tab finds the other machine, Enter cuts; Escape lets go', async ({ page }) => {
+test('without a mouse: M picks up the cable, Tab finds the other machine, Enter cuts; Escape lets go', async ({
+  page,
+}) => {
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await broker(page, 1).focus();
   await page.keyboard.press('m');
   const hint = page.locator('.carry [role="status"]');
   await expect(hint).toHaveText(/Tab to another machine/);
-  for (let presses = 0; presses < 20 && !(await hint.innerText()).includes('Broker 2'); presses++) await page.keyboard.press('Tab');
+  for (let presses = 0; presses < 20 && !(await hint.innerText()).includes('Broker 2'); presses++)
+    await page.keyboard.press('Tab');
   await expect(hint).toHaveText('Cut the cable Broker 1 – Broker 2');
   await page.keyboard.press('Enter');
   await expect(cable(page, 'cut')).toBeVisible();
@@ -94,7 +102,9 @@ test('a partition that is dragged to a new broker is reassigned by Kafka', async
   await expect.poll(async () => (await lens(page)).isr, { timeout: 90_000 }).toBe('1 2 4');
 });
 
-test('the wheel brings a broker’s tanks out of its bars, the map shows where one is, and 0 shows all again', async ({ page }) => {
+test('the wheel brings a broker’s tanks out of its bars, the map shows where one is, and 0 shows all again', async ({
+  page,
+}) => {
   await openScene(page, MANY);
   const tank = page.getByRole('button', { name: /^orders-0: / });
   const map = page.getByRole('img', { name: /^The whole stage/ });
@@ -175,7 +185,10 @@ function greatestChange(page: Page, then: 'keep' | 'compare'): Promise<number> {
 }
 
 const SHOWN = [
-  { size: { width: 1440, height: 900 }, scenes: { failover: 'en', 'cluster:brokers=6,replicas=9,states=1,consumers=3': 'ko', [MANY]: 'en' } },
+  {
+    size: { width: 1440, height: 900 },
+    scenes: { failover: 'en', 'cluster:brokers=6,replicas=9,states=1,consumers=3': 'ko', [MANY]: 'en' },
+  },
   { size: { width: 1280, height: 720 }, scenes: { failover: 'ko', zombie: 'en' } },
   { size: { width: 1024, height: 768 }, scenes: { 'cluster:brokers=5,servers=5,replicas=8': 'en', [MANY]: 'ko' } },
   { size: { width: 390, height: 844 }, scenes: { zombie: 'ko', 'cluster:brokers=5,replicas=9': 'en', [MANY]: 'ko' } },
@@ -203,7 +216,9 @@ test('on a laptop of 1280 by 720 no name of the first scene is cut, and groups s
   await page.getByRole('button', { name: 'English' }).click();
   await openMoment(page, 'rebalance?t=50s');
   // On its name: in its middle lies a term of the glossary, which takes the pointer.
-  await page.getByRole('button', { name: 'group cooperative: rebalancing, gen 1' }).click({ position: { x: 20, y: 8 } });
+  await page
+    .getByRole('button', { name: 'group cooperative: rebalancing, gen 1' })
+    .click({ position: { x: 20, y: 8 } });
   await expect(page.getByRole('tabpanel', { name: 'Clients' })).toContainText('coop-3');
   await expect(page.getByRole('button', { name: /^consumer (eager|coop)-/ })).toHaveCount(6);
   expect(await page.evaluate(textFaults)).toEqual([]);
@@ -229,9 +244,12 @@ test('a broker’s menu is small; the keyboard leads into its submenus and out a
   await expect(broker(page, 1)).toBeFocused();
 });
 
-test('on a projector the stage’s text is larger, also beside a lesson, and the pointer still finds its place', async ({ page }) => {
+test('on a projector the stage’s text is larger, also beside a lesson, and the pointer still finds its place', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  const nameWidth = async (): Promise<number> => (await page.locator('svg.stage').getByText('Broker 2', { exact: true }).boundingBox())?.width ?? 0;
+  const nameWidth = async (): Promise<number> =>
+    (await page.locator('svg.stage').getByText('Broker 2', { exact: true }).boundingBox())?.width ?? 0;
   await openScene(page, 'cluster:brokers=3,replicas=4');
   const usual = await nameWidth();
   await page.goto('/?lang=en&projector&fixture=cluster:brokers=3,replicas=4');
@@ -248,7 +266,9 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
   expect(await nameWidth()).toBeGreaterThan(usual * 1.08);
 });
 
-test('the stage of a small phone held sideways is drawn smaller with all its clients, and the pointer still finds its place', async ({ page }) => {
+test('the stage of a small phone held sideways is drawn smaller with all its clients, and the pointer still finds its place', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 568, height: 300 });
   await openScene(page, 'cluster:brokers=3,replicas=4');
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', /^0/);
@@ -278,21 +298,34 @@ function textFaults(): string[] {
   const texts = [...document.querySelectorAll<SVGTextElement>('.stage-layers text')]
     .map((element) => {
       const { left, right, top, height } = element.getBoundingClientRect();
-      const text = [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.textContent);
-      return { text: text.join(''), left: left + 0.5, right: right - 0.5, top: top + height * 0.22, bottom: top + height * 0.8 };
+      const text = [...element.childNodes]
+        .filter((node) => node.nodeType === Node.TEXT_NODE)
+        .map((node) => node.textContent);
+      return {
+        text: text.join(''),
+        left: left + 0.5,
+        right: right - 0.5,
+        top: top + height * 0.22,
+        bottom: top + height * 0.8,
+      };
     })
     .filter((box) => box.right > box.left);
   const faults = texts
-    .filter((box) => box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom)
+    .filter(
+      (box) => box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom,
+    )
     .map((box) => `${box.text} is clipped`);
   texts.forEach((a, i) => {
     for (const b of texts.slice(i + 1))
-      if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom) faults.push(`${a.text} and ${b.text}`);
+      if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+        faults.push(`${a.text} and ${b.text}`);
   });
   return faults;
 }
 
-test('beside a crowd the running clock shows whole seconds, and its milliseconds once the run is paused', async ({ page }) => {
+test('beside a crowd the running clock shows whole seconds, and its milliseconds once the run is paused', async ({
+  page,
+}) => {
   await openScene(page, MANY);
   const clock = page.locator('.playhead span');
   await page.getByRole('button', { name: 'Play', exact: true }).click();

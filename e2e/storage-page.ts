@@ -72,8 +72,10 @@ export async function inspect(name: string): Promise<{ readonly batches: number;
   const last = flushSequence - 1;
   if (others.length > 0 || checkpoint?.path !== 'checkpoint' || journal?.path !== 'journal.log')
     return { batches: flushSequence, wrong: `files ${files.map((file) => file.path).join(', ')}` };
-  if (checkpoint.bytes[0] !== (last & 255) || checkpoint.bytes[1] !== last >> 8) return { batches: flushSequence, wrong: 'the checkpoint' };
-  if (journal.bytes.length !== flushSequence * LINE_BYTES) return { batches: flushSequence, wrong: `a journal of ${journal.bytes.length} bytes` };
+  if (checkpoint.bytes[0] !== (last & 255) || checkpoint.bytes[1] !== last >> 8)
+    return { batches: flushSequence, wrong: 'the checkpoint' };
+  if (journal.bytes.length !== flushSequence * LINE_BYTES)
+    return { batches: flushSequence, wrong: `a journal of ${journal.bytes.length} bytes` };
   for (let n = 0; n <= last; n++) {
     const line = journal.bytes.subarray(n * LINE_BYTES, (n + 1) * LINE_BYTES);
     if (lineOf(n).some((byte, i) => byte !== line[i])) return { batches: flushSequence, wrong: `line ${n}` };

@@ -13,7 +13,11 @@ test.beforeAll(async () => {
   const built = await build({
     configFile: false,
     logLevel: 'silent',
-    build: { write: false, minify: false, lib: { entry: 'e2e/storage-page.ts', formats: ['iife'], name: 'highwaterStorage' } },
+    build: {
+      write: false,
+      minify: false,
+      lib: { entry: 'e2e/storage-page.ts', formats: ['iife'], name: 'highwaterStorage' },
+    },
   });
   for (const output of Array.isArray(built) ? built : [built]) {
     if (!('output' in output)) continue;
@@ -23,7 +27,9 @@ test.beforeAll(async () => {
 });
 
 async function open(page: Page): Promise<void> {
-  await page.route('**/storage-page', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>Storage</title>' }));
+  await page.route('**/storage-page', (route) =>
+    route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>Storage</title>' }),
+  );
   await page.goto('/storage-page');
   await page.addScriptTag({ content: script });
 }
@@ -35,7 +41,9 @@ test('IndexedDB keeps every rule of the device port', async ({ page }) => {
   expect(report.count).toBeGreaterThan(8);
 });
 
-test('a page that goes away in the middle of writing leaves whole batches, and the next goes on from there', async ({ context }) => {
+test('a page that goes away in the middle of writing leaves whole batches, and the next goes on from there', async ({
+  context,
+}) => {
   let before = 0;
   for (let round = 0; round < 4; round++) {
     const page = await context.newPage();
@@ -68,7 +76,9 @@ test('a second tab does not get the runs, and gets them once the first is gone',
   expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
 });
 
-test('a tab of an older page that keeps a disk open is told of, not waited for; once it is gone the disk is there', async ({ context }) => {
+test('a tab of an older page that keeps a disk open is told of, not waited for; once it is gone the disk is there', async ({
+  context,
+}) => {
   const [old, page] = [await context.newPage(), await context.newPage()];
   await open(old);
   await open(page);
@@ -95,7 +105,9 @@ test('a disk that the browser deleted between two visits is written anew, and th
   await expect.poll(async () => (await playhead(page).innerText()) > '00:28.000', { timeout: 60_000 }).toBe(true);
   await open(page);
   const deleted = await page.evaluate(async () => {
-    const names = (await indexedDB.databases()).flatMap(({ name }) => (name !== undefined && name.endsWith('b1') ? [name] : []));
+    const names = (await indexedDB.databases()).flatMap(({ name }) =>
+      name !== undefined && name.endsWith('b1') ? [name] : [],
+    );
     for (const name of names)
       await new Promise((resolve, reject) => {
         const request = indexedDB.deleteDatabase(name);

@@ -16,7 +16,13 @@ async function step(page: Page, button: string): Promise<void> {
 
 /** Steps back until the page stands at the very moment of an event that Events lists now. */
 async function stepBackTo(page: Page, event: RegExp): Promise<void> {
-  const at = await page.locator('.event-moment').filter({ hasText: event }).first().locator('.mono').first().innerText();
+  const at = await page
+    .locator('.event-moment')
+    .filter({ hasText: event })
+    .first()
+    .locator('.mono')
+    .first()
+    .innerText();
   while ((await clock(page)) > at) await step(page, 'Back to the event before');
   await expect(playhead(page)).toHaveText(at);
 }
@@ -55,7 +61,9 @@ test('the timeline is dragged to a past moment and the whole stage is there; ste
   await expect.poll(() => lens(page)).toEqual(present);
 });
 
-test('what if broker 3 had died instead: a branch from the past, both futures side by side, undone and done again, there after a reload', async ({ page }) => {
+test('what if broker 3 had died instead: a branch from the past, both futures side by side, undone and done again, there after a reload', async ({
+  page,
+}) => {
   test.setTimeout(240_000);
   await openMoment(page, 'first-look?do=24s:killProcess(b1)&t=40s');
   await expect.poll(async () => (await lens(page)).leader).toBe(2);
@@ -87,7 +95,9 @@ test('what if broker 3 had died instead: a branch from the past, both futures si
   await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
 });
 
-test('steps stop at a truncation, a refusal and a change of the ISR, or at the events of one broker alone', async ({ page }) => {
+test('steps stop at a truncation, a refusal and a change of the ISR, or at the events of one broker alone', async ({
+  page,
+}) => {
   await openMoment(page, 'acks1-loses-data?t=66s&panel=events');
   await stepBackTo(page, /Broker 1 cuts payments-0/);
   await openMoment(page, 'min-isr-refusal?t=54s&panel=events');
@@ -116,7 +126,8 @@ test('a branch has disks of its own in IndexedDB, with the files of the moment a
   /** Databases of broker 1 with the file that it wrote at its first start. */
   const disks = (): Promise<string[]> =>
     page.evaluate(async () => {
-      const result = <T>(request: IDBRequest<T>): Promise<T> => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+      const result = <T>(request: IDBRequest<T>): Promise<T> =>
+        new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
       const found: string[] = [];
       for (const { name = '' } of await indexedDB.databases()) {
         if (!name.endsWith('b1')) continue;
@@ -134,7 +145,8 @@ test('a branch has disks of its own in IndexedDB, with the files of the moment a
   await press(page, 'Play');
   await press(page, 'Pause');
   await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled();
-  const names = (): Promise<unknown[]> => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
+  const names = (): Promise<unknown[]> =>
+    page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
   await expect.poll(names).not.toContain(before[0]);
   expect(await disks()).toHaveLength(1);
 });
@@ -211,7 +223,9 @@ test('to start over forgets what was done and keeps what was chosen', async ({ p
   expect(await sharedLink(page)).toContain('first-look?seed=7&');
 });
 
-test('far back in a long run the stage is what a link to that moment shows, and the page says what it kept', async ({ page }) => {
+test('far back in a long run the stage is what a link to that moment shows, and the page says what it kept', async ({
+  page,
+}) => {
   const run = 'first-look?do=300s:killProcess(b2)';
   const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
   await openMoment(page, `${run}&t=1200s`);

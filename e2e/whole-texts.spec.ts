@@ -19,7 +19,9 @@ async function press(page: Page, presses: readonly Press[], filled: string): Pro
   await page.evaluate(
     async ([all, wanted]) => {
       for (const [selector, text] of all) {
-        [...document.querySelectorAll<HTMLElement>(selector)].find((one) => [one.textContent, one.ariaLabel].includes(text))?.click();
+        [...document.querySelectorAll<HTMLElement>(selector)]
+          .find((one) => [one.textContent, one.ariaLabel].includes(text))
+          ?.click();
         await Promise.resolve();
       }
       do await new Promise(requestAnimationFrame);
@@ -60,7 +62,11 @@ for (const size of ['desk', 'phone'] as const)
       await openMoment(page, link);
       const found = new Map<string, string>();
       for (const words of [en, ko]) {
-        await press(page, words === ko ? [['.top button', en.language.other]] : [], `[aria-label="${words.header.share}"]`);
+        await press(
+          page,
+          words === ko ? [['.top button', en.language.other]] : [],
+          `[aria-label="${words.header.share}"]`,
+        );
         for (const [dock, holder] of PLACES[size])
           for (const [panel, filled] of Object.entries(FILLED)) {
             await press(page, wayTo(words, panelText(words, panel as PanelName), dock), `${holder} :is(${filled})`);
@@ -93,7 +99,9 @@ test('the names of files are whole in a narrow window too', async ({ page }) => 
   await expect(page.locator('.meaning-row').first()).toBeVisible();
   for (const width of [1440, 1130, 900, 360]) {
     await page.setViewportSize({ width, height: 800 });
-    await expect(page.locator(width < 900 ? '.phone .file-tree' : '.lower .file-tree')).toContainText('recovery-point-offset-checkpoint');
+    await expect(page.locator(width < 900 ? '.phone .file-tree' : '.lower .file-tree')).toContainText(
+      'recovery-point-offset-checkpoint',
+    );
     expect
       .soft(
         (await cutTexts(page)).filter((text) => /^(file-|zeros)/.test(text)),
@@ -130,7 +138,9 @@ function narrowest(texts: Locator): Promise<string> {
   );
 }
 
-test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear of its rules, and a number stays with its word', async ({ page }) => {
+test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear of its rules, and a number stays with its word', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await bringOwnFonts(page);
   await page.goto('/?paused&projector&lang=en#/1/zombie-controller?t=47s');
@@ -140,7 +150,9 @@ test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear
     if (word !== 'epoch') await page.locator('.top .language').click();
     await expect(line).toContainText(new RegExp(`STALE_CONTROLLER_EPOCH.*${word}`));
     expect.soft((await cutTexts(page)).filter((text) => /^(narrator|term|unbroken|standing)/.test(text))).toEqual([]);
-    expect.soft(await line.evaluate((one) => (one.parentElement?.clientHeight ?? 0) - one.clientHeight)).toBeGreaterThanOrEqual(4);
+    expect
+      .soft(await line.evaluate((one) => (one.parentElement?.clientHeight ?? 0) - one.clientHeight))
+      .toBeGreaterThanOrEqual(4);
     expect.soft(await narrowest(line)).not.toMatch(BROKEN);
   }
 });
@@ -162,7 +174,9 @@ test('in the Lens and in the log a name stays whole, and a number with its word'
   }
 });
 
-test('[R6] on a Korean phone the count of events has one line, and leaves how the cluster stands whole', async ({ page }) => {
+test('[R6] on a Korean phone the count of events has one line, and leaves how the cluster stands whole', async ({
+  page,
+}) => {
   await page.setViewportSize(SIZES.phone);
   await bringOwnFonts(page);
   await page.goto(`/?paused&lang=ko#/1/${SCENES.eventful}`);

@@ -7,7 +7,9 @@ function answer(page: Page): Locator {
   return page.getByRole('region', { name: 'Why?' });
 }
 
-test('Why? leads from a new leader back to the kill, and each sentence to its moment and its machine', async ({ page }) => {
+test('Why? leads from a new leader back to the kill, and each sentence to its moment and its machine', async ({
+  page,
+}) => {
   test.setTimeout(120_000);
   await openMoment(page, 'first-look?t=24s');
   await choose(page, 'Menu of Broker 1', /^Kill/);
@@ -48,7 +50,9 @@ test('Why? is asked by keyboard, of a machine, in Korean', async ({ page }) => {
   await expect(region.getByRole('listitem').first()).toContainText(/브로커 2/);
 });
 
-test('Why? of a refused record leads back to a broker that was stopped; of a high watermark, to the ISR', async ({ page }) => {
+test('Why? of a refused record leads back to a broker that was stopped; of a high watermark, to the ISR', async ({
+  page,
+}) => {
   await openMoment(page, 'min-isr-refusal?t=54s');
   await page.getByRole('button', { name: /^orders-0: leader, high watermark/ }).click();
   await page.getByRole('menuitem', { name: 'Why does the water stand there?' }).click();
@@ -64,7 +68,9 @@ test('Why? of a refused record leads back to a broker that was stopped; of a hig
   await expect(answer(page).getByRole('listitem').last()).toContainText(/broker 3.*stop/i);
 });
 
-test('Why? of a lost record is answered while the broker that had it is still dead, and a link carries the question', async ({ page }) => {
+test('Why? of a lost record is answered while the broker that had it is still dead, and a link carries the question', async ({
+  page,
+}) => {
   await openMoment(page, 'acks1-loses-data?t=47s');
   await page.getByRole('button', { name: /^payments-0: leader, high watermark/ }).click();
   await page.getByRole('menuitem', { name: 'Why were records lost?' }).click();
@@ -73,9 +79,13 @@ test('Why? of a lost record is answered while the broker that had it is still de
   expect(await sharedLink(page)).toContain('&why=lost:payments-0&');
 });
 
-test('the mark of lost records asks Why?, on the stage and in the lens, by pointer and by keyboard', async ({ page }) => {
+test('the mark of lost records asks Why?, on the stage and in the lens, by pointer and by keyboard', async ({
+  page,
+}) => {
   await openMoment(page, 'acks1-loses-data?t=47s');
-  const mark = page.getByRole('group', { name: 'Cluster' }).getByRole('button', { name: 'Why were records lost? payments-0, 1 lost' });
+  const mark = page
+    .getByRole('group', { name: 'Cluster' })
+    .getByRole('button', { name: 'Why were records lost? payments-0, 1 lost' });
   const panel = page.getByRole('tabpanel');
   for (const ask of [
     () => mark.click(),
@@ -91,7 +101,9 @@ test('the mark of lost records asks Why?, on the stage and in the lens, by point
   }
 });
 
-test('a partition that has lost records twice offers each loss, and a link carries which one is asked', async ({ page }) => {
+test('a partition that has lost records twice offers each loss, and a link carries which one is asked', async ({
+  page,
+}) => {
   const send = 'produce(client=producer-1;topic=payments;partition=0;value=again)';
   const again = ['100s:cutLink(from=b1;to=b2)', `100s:${send}`, '103s:powerOff(machine=b2)'];
   await openMoment(page, `acks1-loses-data?do=${again.join('&do=')}&why=lost:payments-0&t=120s`);
@@ -107,7 +119,9 @@ test('a partition that has lost records twice offers each loss, and a link carri
   await expect(answer(page).getByRole('list')).toContainText('Broker 2 lost power');
 });
 
-test('Why? of an idle consumer counts members and partitions; a sentence leads to its message, which says its version', async ({ page }) => {
+test('Why? of an idle consumer counts members and partitions; a sentence leads to its message, which says its version', async ({
+  page,
+}) => {
   await openMoment(page, 'one-consumer-too-many?t=50s');
   await choose(page, 'consumer consumer-4', /^Why\?/);
   await expect(answer(page).getByRole('heading')).toHaveText('Why has consumer-4 nothing to read?');
@@ -120,7 +134,9 @@ test('Why? of an idle consumer counts members and partitions; a sentence leads t
   await expect(page.getByRole('heading', { name: /JoinGroup.*request, version 9, \d+ bytes/ })).toBeVisible();
 });
 
-test('while the run plays, the lens’s explanation is titled with its moment and no offset; paused, it is of the one that is shown', async ({ page }) => {
+test('while the run plays, the lens’s explanation is titled with its moment and no offset; paused, it is of the one that is shown', async ({
+  page,
+}) => {
   await page.goto('/?lang=en&paused#/1/first-look?t=30s');
   const title = page.getByRole('tabpanel').getByRole('heading', { name: /high watermark/ });
   await page.getByRole('button', { name: 'Play', exact: true }).click();

@@ -15,6 +15,7 @@ showPreferences(preferences);
 const query = new URLSearchParams(search);
 // This script is small, so that the engine is under way while the browser reads the page's own.
 const workers = pageWorkers();
-if (!STILL.some((part) => query.has(part))) workers.startAhead(hash.startsWith('#/') || mayHaveRun() ? hash : FIRST_VISIT);
+if (!STILL.some((part) => query.has(part)))
+  workers.startAhead(hash.startsWith('#/') || mayHaveRun() ? hash : FIRST_VISIT);
 const { openPage } = await import('./open-page.tsx');
 await openPage({ query, preferences, takeWorkers: workers.take });

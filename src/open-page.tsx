@@ -52,7 +52,11 @@ function everyFrame(work: (wallMs: number) => void): () => void {
 const SCENES: readonly FixtureScene[] = ['failover', 'zombie', 'many', 'loading', 'failed', 'memory'];
 
 /** `?fixture` shows a prepared picture, by the name of its scene; everything else runs the engine. */
-async function sessionOf(query: URLSearchParams, link: DecodedLink | null, takeWorkers: PageWorkers['take']): Promise<Session> {
+async function sessionOf(
+  query: URLSearchParams,
+  link: DecodedLink | null,
+  takeWorkers: PageWorkers['take'],
+): Promise<Session> {
   const scene = query.get('fixture');
   if (scene !== null) {
     const [{ fixtureSession }, { isClusterScene }] = await Promise.all([
@@ -77,7 +81,10 @@ async function sessionOf(query: URLSearchParams, link: DecodedLink | null, takeW
 async function openAddress({ hash }: Location, query: URLSearchParams): Promise<OpenedAddress> {
   if (hash.startsWith('#/1/lesson/')) return (await import('./ui/lessons/open-address.ts')).openLessonAddress(hash);
   const link = hash.startsWith('#/') ? (await import('./playground/sharing/link.ts')).decodeLink(hash) : null;
-  return { link: link?.ok === true && query.has('paused') ? { ...link, run: { ...link.run, standsStill: true } } : link, begin: () => undefined };
+  return {
+    link: link?.ok === true && query.has('paused') ? { ...link, run: { ...link.run, standsStill: true } } : link,
+    begin: () => undefined,
+  };
 }
 
 interface OpenedAddress {
@@ -110,8 +117,10 @@ export async function openPage(opening: Opening): Promise<void> {
   const container = document.getElementById('page');
   if (container === null) throw new Error('expected an element #page in index.html');
   followTextSize();
-  if (query.has('handout')) await (await import('./ui/lessons/mount-handout.tsx')).mountHandout(container, preferences.language);
-  else if (query.has('gallery')) await (await import('./ui/gallery/Gallery.tsx')).mountGallery(container, query.get('gallery'));
+  if (query.has('handout'))
+    await (await import('./ui/lessons/mount-handout.tsx')).mountHandout(container, preferences.language);
+  else if (query.has('gallery'))
+    await (await import('./ui/gallery/Gallery.tsx')).mountGallery(container, query.get('gallery'));
   else await openPlayground(container, opening);
 }
 
@@ -122,7 +131,8 @@ async function openPlayground(page: HTMLElement, { query, preferences, takeWorke
   await words;
   const playground = startPlayground(await sessionOf(query, address.link, takeWorkers), preferences);
   address.begin(playground);
-  if (address.link === null && hasLeftLesson()) (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+  if (address.link === null && hasLeftLesson())
+    (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
   mountPage(page, playground, embedded);
   if (embedded === null) {
@@ -140,5 +150,6 @@ async function openPlayground(page: HTMLElement, { query, preferences, takeWorke
         .catch(() => undefined)
         .then(() => keepForOffline(tellNewer));
     });
-  } else (await import('./playground/embed/serve-embedding.ts')).serveEmbedding(playground, window, query.get('origin'));
+  } else
+    (await import('./playground/embed/serve-embedding.ts')).serveEmbedding(playground, window, query.get('origin'));
 }

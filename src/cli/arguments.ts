@@ -53,9 +53,11 @@ export interface LessonsArguments {
 
 export function parseLessonsArguments(words: readonly string[]): LessonsArguments {
   const { plain, options } = splitWords(words, { withValue: ['--seeds', '--lang'], without: ['--claims', '--check'] });
-  if (options.has('--claims') && options.has('--check')) throw new UsageProblem('lessons takes one of --claims and --check');
+  if (options.has('--claims') && options.has('--check'))
+    throw new UsageProblem('lessons takes one of --claims and --check');
   const seeds = options.get('--seeds') ?? '5';
-  if (!/^[1-9]\d{0,2}$/.test(seeds)) throw new UsageProblem(`--seeds takes a number from 1 to 999, not ${quoted(seeds)}`);
+  if (!/^[1-9]\d{0,2}$/.test(seeds))
+    throw new UsageProblem(`--seeds takes a number from 1 to 999, not ${quoted(seeds)}`);
   return {
     lessons: plain,
     what: options.has('--check') ? 'check' : options.has('--claims') ? 'claims' : 'list',
@@ -96,7 +98,10 @@ interface Split {
   readonly options: ReadonlyMap<string, string>;
 }
 
-export function splitWords(words: readonly string[], known: { readonly withValue: readonly string[]; readonly without: readonly string[] }): Split {
+export function splitWords(
+  words: readonly string[],
+  known: { readonly withValue: readonly string[]; readonly without: readonly string[] },
+): Split {
   const plain: string[] = [];
   const options = new Map<string, string>();
   for (let i = 0; i < words.length; i++) {
@@ -117,7 +122,9 @@ export function splitWords(words: readonly string[], known: { readonly withValue
       options.set(name, value);
     } else {
       const all = [...known.withValue, ...known.without];
-      throw new UsageProblem(`there is no option ${quoted(name)} here${all.length === 0 ? '' : `; there are ${all.join(', ')}`}`);
+      throw new UsageProblem(
+        `there is no option ${quoted(name)} here${all.length === 0 ? '' : `; there are ${all.join(', ')}`}`,
+      );
     }
   }
   return { plain, options };
@@ -126,15 +133,18 @@ export function splitWords(words: readonly string[], known: { readonly withValue
 /** `60s`, `1500ms`, `2m`, `1.5s`; milliseconds. */
 export function parseDuration(text: string): number {
   const found = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text);
-  const ms = found === null ? Number.NaN : Math.round(Number(found[1]) * (UNITS_MS[found[2] ?? ''] ?? Number.NaN) * 1000) / 1000;
-  if (!Number.isFinite(ms)) throw new UsageProblem(`--until expects a time such as 60s, 1500ms or 2m, not ${quoted(text)}`);
+  const ms =
+    found === null ? Number.NaN : Math.round(Number(found[1]) * (UNITS_MS[found[2] ?? ''] ?? Number.NaN) * 1000) / 1000;
+  if (!Number.isFinite(ms))
+    throw new UsageProblem(`--until expects a time such as 60s, 1500ms or 2m, not ${quoted(text)}`);
   if (ms > LONGEST_MS) throw new UsageProblem(`--until ${text} is longer than a day`);
   return ms;
 }
 
 function parseSeed(text: string, what: string): number {
   const seed = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (!(seed <= GREATEST_SEED)) throw new UsageProblem(`${what} is a whole number from 0 to ${GREATEST_SEED}, not ${quoted(text)}`);
+  if (!(seed <= GREATEST_SEED))
+    throw new UsageProblem(`${what} is a whole number from 0 to ${GREATEST_SEED}, not ${quoted(text)}`);
   return seed;
 }
 

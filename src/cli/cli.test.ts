@@ -53,7 +53,10 @@ describe('run', () => {
   });
 
   test('a false claim: what was found instead, status 1', () => {
-    const { status, out } = run('run', file('false.json', { ...short, claims: [{ type: 'zooKeeperQuorum', atMs: 3000, holds: true, leader: 1 }] }));
+    const { status, out } = run(
+      'run',
+      file('false.json', { ...short, claims: [{ type: 'zooKeeperQuorum', atMs: 3000, holds: true, leader: 1 }] }),
+    );
     expect(status).toBe(1);
     expect(out).toContain('  FAILS  At 3 s, zk1 leads a majority.');
     expect(out).toContain('         found: zk3 leads a majority');
@@ -61,7 +64,10 @@ describe('run', () => {
   });
 
   test('a refused command that no claim speaks of: status 1', () => {
-    const { status, out } = run('run', file('refused.json', { ...short, commands: [{ atMs: 1000, command: { type: 'resumeProcess', machine: 'b1' } }] }));
+    const { status, out } = run(
+      'run',
+      file('refused.json', { ...short, commands: [{ atMs: 1000, command: { type: 'resumeProcess', machine: 'b1' } }] }),
+    );
     expect(status).toBe(1);
     expect(out.at(-1)).toBe('1 claims hold, 0 fail; 1 command was refused that no claim speaks of');
   });
@@ -83,17 +89,31 @@ describe('run', () => {
   test('texts of a scenario cannot steer the terminal', () => {
     const { out } = run(
       'run',
-      file('escape.json', { ...short, untilMs: 1, claims: [], title: { en: 'a\u001b[2Jb', ko: '' }, text: { en: 'bell \u0007', ko: '' } }),
+      file('escape.json', {
+        ...short,
+        untilMs: 1,
+        claims: [],
+        title: { en: 'a\u001b[2Jb', ko: '' },
+        text: { en: 'bell \u0007', ko: '' },
+      }),
     );
     expect(out.join('\n')).not.toMatch(/[^\P{Cc}\n]/u);
     expect(out[0]).toContain('[2Jb');
   });
 
   test.each([
-    ['no JSON', '{"format": 1,\n oops}', /line 2, column 2: this is no JSON: expected a name in double quotes, got "oops"/],
+    [
+      'no JSON',
+      '{"format": 1,\n oops}',
+      /line 2, column 2: this is no JSON: expected a name in double quotes, got "oops"/,
+    ],
     ['an empty file', '', /line 1, column 1: this is no JSON: expected a value, got the end/],
     ['an unknown field', { ...short, speed: 3 }, /bad\.json: speed is not a known field/],
-    ['a newer format', { ...short, format: 2 }, /bad\.json: format .*format 2, which a newer version of Highwater wrote/],
+    [
+      'a newer format',
+      { ...short, format: 2 },
+      /bad\.json: format .*format 2, which a newer version of Highwater wrote/,
+    ],
     [
       'a wrong command',
       { ...short, commands: [{ atMs: 1, command: { type: 'killProcess', machine: 7 } }] },
@@ -173,19 +193,22 @@ describe('the other commands', () => {
     expect(run('run', '--help').out).toEqual(out);
   });
 
-  test.each(['en', 'ko'] as const)('lessons --claims --lang %s prints each lesson, and what must hold for what it says', (language) => {
-    const { status, out } = run('lessons', '--claims', '--lang', language);
-    expect(status).toBe(0);
-    const printed = out.join('\n').split('\n');
-    for (const { id, title, situation, task } of ALL_LESSONS) {
-      expect(printed).toContain(`${id}: ${title[language]}`);
-      const claims = [...situation.flatMap(({ holds }) => holds ?? []), ...task.goals.map(({ when }) => when)];
-      expect(
-        claims.filter((claim) => !printed.includes(`    ${claim}`)),
-        id,
-      ).toEqual([]);
-    }
-  });
+  test.each(['en', 'ko'] as const)(
+    'lessons --claims --lang %s prints each lesson, and what must hold for what it says',
+    (language) => {
+      const { status, out } = run('lessons', '--claims', '--lang', language);
+      expect(status).toBe(0);
+      const printed = out.join('\n').split('\n');
+      for (const { id, title, situation, task } of ALL_LESSONS) {
+        expect(printed).toContain(`${id}: ${title[language]}`);
+        const claims = [...situation.flatMap(({ holds }) => holds ?? []), ...task.goals.map(({ when }) => when)];
+        expect(
+          claims.filter((claim) => !printed.includes(`    ${claim}`)),
+          id,
+        ).toEqual([]);
+      }
+    },
+  );
 
   test('conformance: facts that hold, facts that do not, nothing to check', () => {
     const goldens = run('conformance', new URL('../testing/goldens', import.meta.url).pathname);
@@ -198,7 +221,9 @@ describe('the other commands', () => {
   test('seed FROM..TO: a line each, and how many were healed', () => {
     const { status, out } = run('seed', '1..2');
     expect(status).toBe(0);
-    expect(out.slice(0, -1).map((line) => line.replace(/[0-9a-f]{16}$/, 'HASH'))).toEqual([1, 2].map((seed) => `seed ${seed}: healed, trace hash HASH`));
+    expect(out.slice(0, -1).map((line) => line.replace(/[0-9a-f]{16}$/, 'HASH'))).toEqual(
+      [1, 2].map((seed) => `seed ${seed}: healed, trace hash HASH`),
+    );
     expect(out.at(-1)).toBe('2 passed, 0 failed');
   });
 
@@ -218,11 +243,17 @@ describe('--describe-group', () => {
   });
 
   test('[R6] a group at work: the columns of Kafka’s tool, what was committed, and the lag behind the end', () => {
-    const scenario = file('group.json', { ...oneConsumerTooMany, untilMs: 45_000, commands: oneConsumerTooMany.commands.slice(0, 1), claims: [] });
+    const scenario = file('group.json', {
+      ...oneConsumerTooMany,
+      untilMs: 45_000,
+      commands: oneConsumerTooMany.commands.slice(0, 1),
+      claims: [],
+    });
     const traced = join(folder, 'group.jsonl');
     const { status, out } = run('run', scenario, '--describe-group', 'billing', '--trace-out', traced);
     expect(status).toBe(0);
-    const tablesOf = (lines: readonly string[]): string[][] => lines.filter((line) => /^(GROUP|billing) /.test(line)).map((line) => line.trim().split(/ +/));
+    const tablesOf = (lines: readonly string[]): string[][] =>
+      lines.filter((line) => /^(GROUP|billing) /.test(line)).map((line) => line.trim().split(/ +/));
     const headsOf = (rows: readonly string[][]): string[][] => rows.filter(([first]) => first === 'GROUP').slice(0, 3);
     const recorded = readFileSync(new URL('../testing/goldens/cli/groups.txt', import.meta.url), 'utf8').split('\n');
     const rows = tablesOf(out);
@@ -234,10 +265,14 @@ describe('--describe-group', () => {
       .map((line) => (JSON.parse(line) as TraceRecord).event);
     const offsets = [0, 1, 2].map((partition) => {
       const committed =
-        events.flatMap((event) => (event.type === 'OffsetsCommitted' ? event.offsets : [])).findLast((one) => one.partition === partition)?.offset ?? 0;
+        events
+          .flatMap((event) => (event.type === 'OffsetsCommitted' ? event.offsets : []))
+          .findLast((one) => one.partition === partition)?.offset ?? 0;
       const end = Math.max(
         ...events.map((event) =>
-          event.type === 'HighWatermarkAdvanced' && event.topic === 'orders' && event.partition === partition ? event.highWatermark : 0,
+          event.type === 'HighWatermarkAdvanced' && event.topic === 'orders' && event.partition === partition
+            ? event.highWatermark
+            : 0,
         ),
       );
       return { partition, committed, end, client: `consumer-${partition + 1}` };
@@ -251,7 +286,12 @@ describe('--describe-group', () => {
         client,
       ]),
     );
-    expect(rows.slice(5, 9).map((row) => row.slice(3).join(' '))).toEqual(['consumer-1 1 (0)', 'consumer-2 1 (1)', 'consumer-3 1 (2)', 'consumer-4 0 -']);
+    expect(rows.slice(5, 9).map((row) => row.slice(3).join(' '))).toEqual([
+      'consumer-1 1 (0)',
+      'consumer-2 1 (1)',
+      'consumer-3 1 (2)',
+      'consumer-4 0 -',
+    ]);
     expect(rows.at(-1)?.slice(-3)).toEqual(['range', 'Stable', '4']);
   });
 });
@@ -265,16 +305,29 @@ describe('--disk-out', () => {
     expect(out).toContainEqual(expect.stringMatching(/disks\/b1: \d+ files, \d+ bytes$/));
     expect(readdirSync(target).sort()).toEqual(['b1', 'b2', 'b3', 'zk1', 'zk2', 'zk3']);
     expect(readFileSync(join(target, 'b1/meta.properties'), 'utf8')).toMatch(/broker\.id=1\n/);
-    const logs = readdirSync(join(target, 'b1'), { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.log'));
+    const logs = readdirSync(join(target, 'b1'), { recursive: true, encoding: 'utf8' }).filter((path) =>
+      path.endsWith('.log'),
+    );
     expect(logs.length).toBeGreaterThan(0);
-    for (const log of logs) expect(run('dump-log', join(target, 'b1', log), '--print-data-log').out.join('\n')).not.toMatch(/invalid|isvalid: false/);
+    for (const log of logs)
+      expect(run('dump-log', join(target, 'b1', log), '--print-data-log').out.join('\n')).not.toMatch(
+        /invalid|isvalid: false/,
+      );
     expect(statSync(join(target, 'b1', (logs[0] ?? '').replace('.log', '.index'))).size).toBe(10 * 1024 * 1024);
     const writtenMs = statSync(join(target, 'b1', logs[0] ?? '')).mtimeMs - firstLook.cluster.epochMs;
     expect(writtenMs).toBeGreaterThan(0);
     expect(writtenMs).toBeLessThanOrEqual(firstLook.untilMs);
     const again = run('run', scenario, '--disk-out', target);
-    expect(again).toMatchObject({ status: 2, out: [], err: [expect.stringMatching(/the folder is not empty, and nothing in it is overwritten/)] });
-    expect(run('run', scenario, '--disk-out', scenario)).toMatchObject({ status: 2, out: [], err: [expect.stringMatching(/this is no folder/)] });
+    expect(again).toMatchObject({
+      status: 2,
+      out: [],
+      err: [expect.stringMatching(/the folder is not empty, and nothing in it is overwritten/)],
+    });
+    expect(run('run', scenario, '--disk-out', scenario)).toMatchObject({
+      status: 2,
+      out: [],
+      err: [expect.stringMatching(/this is no folder/)],
+    });
   });
 });
 
@@ -290,6 +343,9 @@ describe('--trace-out', () => {
       step: expect.any(Number),
       event: expect.objectContaining({ type: expect.any(String) }),
     });
-    expect(run('run', 'first-look', '--until', '5s', '--trace-out', target)).toMatchObject({ status: 2, err: [expect.stringMatching(/EEXIST/)] });
+    expect(run('run', 'first-look', '--until', '5s', '--trace-out', target)).toMatchObject({
+      status: 2,
+      err: [expect.stringMatching(/EEXIST/)],
+    });
   });
 });

@@ -44,6 +44,8 @@ function dispatch(words: readonly string[], io: Io): ExitStatus {
     case undefined:
       throw new UsageProblem('expected run, lessons, dump-log, conformance or seed');
     default:
-      throw new UsageProblem(`there is no command ${JSON.stringify(command)}; there are run, lessons, dump-log, conformance and seed`);
+      throw new UsageProblem(
+        `there is no command ${JSON.stringify(command)}; there are run, lessons, dump-log, conformance and seed`,
+      );
   }
 }

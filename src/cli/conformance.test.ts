@@ -47,7 +47,16 @@ const WHOLE_MS = 300_000;
 describe('conformance', () => {
   test('[R8] what a tool prints otherwise is found at its command', () => {
     mkdirSync(join(folder, 'cli'));
-    const lines = ['$ kafka-topics.sh --create --topic a', 'Created topic b.', '', '$ kafka-topics.sh --list', 'a', '', '$ kafka-acls.sh --list', ''];
+    const lines = [
+      '$ kafka-topics.sh --create --topic a',
+      'Created topic b.',
+      '',
+      '$ kafka-topics.sh --list',
+      'a',
+      '',
+      '$ kafka-acls.sh --list',
+      '',
+    ];
     writeFileSync(join(folder, 'cli/topics.txt'), lines.join('\n'));
     const { passed, failures } = run(folder);
     expect(passed).toBe(1);
@@ -63,15 +72,26 @@ describe('conformance', () => {
     expect(run(folder)).toMatchObject({ passed: 6, failed: 0 });
     writeFileSync(
       join(folder, path),
-      readFileSync(join(folder, path), 'utf8').replace('HOST            CLIENT-ID        #PARTITIONS', 'HOST           CLIENT-ID        #PARTITIONS'),
+      readFileSync(join(folder, path), 'utf8').replace(
+        'HOST            CLIENT-ID        #PARTITIONS',
+        'HOST           CLIENT-ID        #PARTITIONS',
+      ),
     );
     expect(run(folder).failures).toEqual([expect.stringContaining('FAIL cli/groups.txt line 9 (')]);
   });
 
   test('[R8] an answer about configs that is not ours is found at its line', () => {
     mkdirSync(join(folder, 'configs'));
-    const call = { call: 'alter', resource: ['BROKER', '1'], ops: [['SET', 'broker.id', '2']], answer: { error: 'InvalidRequestException', message: 'no' } };
-    writeFileSync(join(folder, 'configs/calls.jsonl'), [{ server: { 'broker.id': '1' } }, call].map((line) => JSON.stringify(line)).join('\n'));
+    const call = {
+      call: 'alter',
+      resource: ['BROKER', '1'],
+      ops: [['SET', 'broker.id', '2']],
+      answer: { error: 'InvalidRequestException', message: 'no' },
+    };
+    writeFileSync(
+      join(folder, 'configs/calls.jsonl'),
+      [{ server: { 'broker.id': '1' } }, call].map((line) => JSON.stringify(line)).join('\n'),
+    );
     expect(run(folder).failures).toEqual([
       'FAIL configs/calls.jsonl line 2: message: expected "no", got "Cannot update these configs dynamically: Set(broker.id)"',
     ]);
@@ -83,7 +103,9 @@ describe('conformance', () => {
     const bytes = readFileSync(before);
     // Its last batch goes: other records are the newest of their keys then.
     writeFileSync(before, bytes.subarray(0, bytes.length - 40));
-    expect(run(folder).failures).toContainEqual(expect.stringContaining('g-compact-0-after/00000000000000000076.log cleaned by us from the log before'));
+    expect(run(folder).failures).toContainEqual(
+      expect.stringContaining('g-compact-0-after/00000000000000000076.log cleaned by us from the log before'),
+    );
   });
 
   test(
@@ -105,8 +127,16 @@ describe('conformance', () => {
   );
 
   test.each<[string, Edit, string]>([
-    ['vectors/partitioner.json', set(0, 'murmur2', 1), 'FAIL vectors/partitioner.json [0]: murmur2: expected 1, got 1818166172'],
-    ['vectors/partitioner.json', set(2, 'partitionFor3_6_12', [2, 5, 6]), '[2]: partitionFor3_6_12: expected [2,5,6], got [2,5,5]'],
+    [
+      'vectors/partitioner.json',
+      set(0, 'murmur2', 1),
+      'FAIL vectors/partitioner.json [0]: murmur2: expected 1, got 1818166172',
+    ],
+    [
+      'vectors/partitioner.json',
+      set(2, 'partitionFor3_6_12', [2, 5, 6]),
+      '[2]: partitionFor3_6_12: expected [2,5,6], got [2,5,5]',
+    ],
     ['vectors/varints.json', set(3, 'varint', '7f'), '[3]: varint: expected "7f", got "7e"'],
     ['vectors/varints.json', set(5, 'unsignedVarint', '41'), '[5]: unsignedVarint: expected "41", got "40"'],
     ['vectors/replica-placement.json', set(3, 'fixedStartIndex', 0), '[3]: partition 0: expected [3], got [2]'],
@@ -121,7 +151,11 @@ describe('conformance', () => {
     ['vectors/record-batches.json', set(1, 'hex', '00'), '[1]: the batch is CORRUPT_MESSAGE'],
     ['vectors/requests.json', set(0, 'correlationId', 9), '[0]: correlationId: expected 9, got 1'],
     ['vectors/requests.json', set(0, 'version', 99), 'FAIL vectors/requests.json [0]'],
-    ['messages.json', set(0, 'validVersions', '0-5'), 'FAIL messages.json [0] AddOffsetsToTxnRequest: versions: expected 0-5, got 0-4'],
+    [
+      'messages.json',
+      set(0, 'validVersions', '0-5'),
+      'FAIL messages.json [0] AddOffsetsToTxnRequest: versions: expected 0-5, got 0-4',
+    ],
   ])('[R2] a changed fact of %s is found at its place', (path, change, expected) => {
     edit(path, change);
     const { failed, failures } = run(folder);
@@ -152,7 +186,9 @@ describe('conformance', () => {
     writeFileSync(cut, readFileSync(cut).subarray(0, -1));
     const { failures } = run(folder);
     expect(failures).toEqual([
-      expect.stringContaining('g-lz4-0.00000000000000000000.dump.txt file: segments/g-lz4-0/00000000000000000000.log, of which this is the dump, is not there'),
+      expect.stringContaining(
+        'g-lz4-0.00000000000000000000.dump.txt file: segments/g-lz4-0/00000000000000000000.log, of which this is the dump, is not there',
+      ),
       expect.stringContaining('g-none-0/00000000000000000000.index rebuilt from the .log alone'),
       expect.stringContaining('00000000000000000000.log batch 0 at 0: CORRUPT_MESSAGE'),
       expect.stringContaining('g-none-0/00000000000000000000.timeindex rebuilt from the .log alone'),
@@ -175,7 +211,12 @@ describe('conformance', () => {
     '[{"name": "constructor", "validVersions": "0"}]',
   ])('[R3] %j in every file is a failure and nothing worse', (text) => {
     mkdirSync(join(folder, 'vectors'));
-    const paths = ['messages.json', ...['partitioner', 'varints', 'replica-placement', 'record-batches', 'requests'].map((name) => `vectors/${name}.json`)];
+    const paths = [
+      'messages.json',
+      ...['partitioner', 'varints', 'replica-placement', 'record-batches', 'requests'].map(
+        (name) => `vectors/${name}.json`,
+      ),
+    ];
     for (const path of paths) writeFileSync(join(folder, path), text);
     const { passed, failures } = run(folder);
     expect(passed).toBe(0);
@@ -190,7 +231,11 @@ describe('conformance', () => {
     edit('vectors/partitioner.json', (rows) => {
       rows[1] = {};
     });
-    expect(run(folder)).toMatchObject({ passed: 211, failed: 1, failures: ['FAIL vectors/partitioner.json [1]: key is not a text'] });
+    expect(run(folder)).toMatchObject({
+      passed: 211,
+      failed: 1,
+      failures: ['FAIL vectors/partitioner.json [1]: key is not a text'],
+    });
   });
 
   test('[R5] no folder, a file instead of one, or nothing to check: one failure that says so', () => {
@@ -232,11 +277,17 @@ describe('timelines', () => {
       if (second !== undefined) second['data'] = { ...(second['data'] as object), isr: [2, 1] };
     });
     const { failures } = run(folder);
-    expect(failures).toContainEqual(expect.stringContaining('/brokers/topics/f9/partitions/0/state at 497 ms: expected'));
+    expect(failures).toContainEqual(
+      expect.stringContaining('/brokers/topics/f9/partitions/0/state at 497 ms: expected'),
+    );
   });
 
   test('[R6] a survivor more or less is found', () => {
-    timeline('acks1-divergence', (lines) => (lineWith(lines, { event: 'read' })['records'] = ['0:0:a0', '1:0:a1', '2:0:a2', '3:0:lost0', '4:0:lost1']));
+    timeline(
+      'acks1-divergence',
+      (lines) =>
+        (lineWith(lines, { event: 'read' })['records'] = ['0:0:a0', '1:0:a1', '2:0:a2', '3:0:lost0', '4:0:lost1']),
+    );
     expect(run(folder).failures).toContainEqual(expect.stringContaining('records: expected'));
   });
 
@@ -264,11 +315,17 @@ describe('timelines', () => {
 
   test('[R7] another file in a folder, another size, another checkpoint is found', () => {
     timeline('reassign', (lines) => {
-      const dirs = lines.filter((line) => line['event'] === 'dir').map((line) => line['files'] as Record<string, string>);
+      const dirs = lines
+        .filter((line) => line['event'] === 'dir')
+        .map((line) => line['files'] as Record<string, string>);
       if (dirs[0] !== undefined) dirs[0]['00000000000000000000.log'] = '281 bytes';
       if (dirs[1] !== undefined) dirs[1]['00000000000000000004.snapshot'] = '10 bytes';
-      lineWith(lines, { event: 'checkpoint', broker: 2, file: 'replication-offset-checkpoint' })['entries'] = ['f9 0 7'];
-      lineWith(lines, { event: 'checkpoint', broker: 1, file: 'replication-offset-checkpoint' })['entries'] = ['f8 0 0'];
+      lineWith(lines, { event: 'checkpoint', broker: 2, file: 'replication-offset-checkpoint' })['entries'] = [
+        'f9 0 7',
+      ];
+      lineWith(lines, { event: 'checkpoint', broker: 1, file: 'replication-offset-checkpoint' })['entries'] = [
+        'f8 0 0',
+      ];
     });
     const { failures } = run(folder);
     expect(failures).toHaveLength(4);
@@ -277,7 +334,9 @@ describe('timelines', () => {
 
   test('[R3] lines that make no sense are failures with their number', () => {
     timeline('isr-shrink-expand', (lines) => (lineWith(lines, { event: 'signal' })['signal'] = 'HUP'));
-    expect(run(folder).failures).toContainEqual(expect.stringContaining('"signal" must be one of KILL, TERM, STOP, CONT, got HUP'));
+    expect(run(folder).failures).toContainEqual(
+      expect.stringContaining('"signal" must be one of KILL, TERM, STOP, CONT, got HUP'),
+    );
     writeFileSync(join(folder, 'timelines/isr-shrink-expand.jsonl'), '{"ms": 1, "event": "signal"\n');
     expect(run(folder).failures).toContainEqual(expect.stringContaining('line 1: '));
     writeFileSync(join(folder, 'timelines/isr-shrink-expand.jsonl'), '{"event": "signal"}\n');

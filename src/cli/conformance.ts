@@ -13,7 +13,12 @@ import { segmentIndexChecker, segmentTextChecker } from './conformance/segment-f
 import { segmentDumpChecker, segmentLogChecker } from './conformance/segments.ts';
 import { timelinesChecker } from './conformance/timelines.ts';
 import { toolsChecker } from './conformance/tools.ts';
-import { assignorsChecker, partitionerChecker, replicaPlacementChecker, varintsChecker } from './conformance/vectors.ts';
+import {
+  assignorsChecker,
+  partitionerChecker,
+  replicaPlacementChecker,
+  varintsChecker,
+} from './conformance/vectors.ts';
 
 /** Who checks what. The first that knows a file takes it; a part of the engine that can check more adds its line here. */
 export const CHECKERS: readonly Checker[] = [
@@ -49,7 +54,11 @@ export interface Conformance {
  * what was not checked, and at last `N passed, N failed`. Nothing that stands in the folder, or does not, makes it throw; a
  * folder in which nothing could be checked is a failure.
  */
-export function runConformance(folder: string, print: (line: string) => void, checkers: readonly Checker[] = CHECKERS): Conformance {
+export function runConformance(
+  folder: string,
+  print: (line: string) => void,
+  checkers: readonly Checker[] = CHECKERS,
+): Conformance {
   const total = { passed: 0, failed: 0 };
   const listed = listFiles(folder);
   for (const problem of listed.problems) {
@@ -98,7 +107,12 @@ function checkFile(
   };
   const bytes = readOrProblem(join(folder, path));
   if (typeof bytes === 'string') report.fail('file', bytes);
-  else runChecker(checker, { path, bytes, other: (name) => otherFile(folder, name), beside: () => siblings(how.paths, path) }, report);
+  else
+    runChecker(
+      checker,
+      { path, bytes, other: (name) => otherFile(folder, name), beside: () => siblings(how.paths, path) },
+      report,
+    );
   if (found.passed + found.failed > 0) print(`${path}: ${found.passed} passed, ${found.failed} failed`);
   for (const text of notes) print(`  ${path}: ${text}`);
   return found;
@@ -180,6 +194,8 @@ function summarize(paths: readonly string[]): readonly string[] {
     byFolder.set(folder, [...(byFolder.get(folder) ?? []), path]);
   }
   return [...byFolder].map(([folder, files]) =>
-    files.length === 1 ? (files[0] ?? folder) : `${folder} (${files.map((file) => file.slice(folder.length)).join(', ')})`,
+    files.length === 1
+      ? (files[0] ?? folder)
+      : `${folder} (${files.map((file) => file.slice(folder.length)).join(', ')})`,
   );
 }

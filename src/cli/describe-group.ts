@@ -8,13 +8,17 @@ const REPORTS: readonly GroupReport[] = ['offsets', 'members', 'state'];
 export function describeGroupOf(world: World, groupId: string): readonly string[] {
   const group = groupsOf(world).find((each) => each.groupId === groupId) ?? null;
   if (group === null) return [...describeGroup(groupId, null, 'offsets', ''), ''];
-  return [...REPORTS.flatMap((report) => describeGroup(groupId, group, report, addressOf(world, group.coordinator))), ''];
+  return [
+    ...REPORTS.flatMap((report) => describeGroup(groupId, group, report, addressOf(world, group.coordinator))),
+    '',
+  ];
 }
 
 function addressOf(world: World, brokerId: number | null): string {
   for (const { environment } of world.runners) {
     const { process } = environment.spec;
-    if (process.kind === 'kafka' && process.config.brokerId === brokerId) return `${process.config.host}:${process.config.port}`;
+    if (process.kind === 'kafka' && process.config.brokerId === brokerId)
+      return `${process.config.host}:${process.config.port}`;
   }
   return 'null:-1';
 }

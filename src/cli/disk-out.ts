@@ -11,15 +11,19 @@ export function checkDiskOut(folder: string): void {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (stats === undefined) return;
   if (!stats.isDirectory()) throw new UsageProblem(`--disk-out ${folder}: this is no folder`);
-  if (readdirSync(folder).length > 0) throw new UsageProblem(`--disk-out ${folder}: the folder is not empty, and nothing in it is overwritten`);
+  if (readdirSync(folder).length > 0)
+    throw new UsageProblem(`--disk-out ${folder}: the folder is not empty, and nothing in it is overwritten`);
 }
 
 /** Writes what the page cache of each machine shows to `folder/b1/...`, `folder/zk1/...`: files at their full size, preallocated zeros included, and with their times. */
 export function writeDisks(world: World, folder: string, io: Io): void {
   try {
-    for (const runner of world.runners) writeMachine(runner.state.disk.cache, join(folder, runner.environment.spec.host), io);
+    for (const runner of world.runners)
+      writeMachine(runner.state.disk.cache, join(folder, runner.environment.spec.host), io);
   } catch (error) {
-    throw new UsageProblem(`--disk-out ${folder}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new UsageProblem(`--disk-out ${folder}: ${error instanceof Error ? error.message : String(error)}`, {
+      cause: error,
+    });
   }
 }
 

@@ -6,7 +6,10 @@ const PROGRAM = fileURLToPath(new URL('highwater.ts', import.meta.url));
 
 /** The program as its own process, as `npm run -s highwater --` starts it. */
 function highwater(...words: readonly string[]): { status: number | null; out: string; err: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', 'tsx', PROGRAM, ...words], { encoding: 'utf8', timeout: 60_000 });
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', 'tsx', PROGRAM, ...words], {
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
   return { status, out: stdout, err: stderr };
 }
 

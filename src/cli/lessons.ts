@@ -38,7 +38,11 @@ function checkLessons(given: LessonsArguments, io: Io): ExitStatus {
     for (const seed of seedsOf(lesson, given.seedCount)) {
       const { problems, solvedS } = checkLesson(lesson, seed);
       if (problems.length > 0) failed += 1;
-      io.out(printable(`${lesson.id}, seed ${seed}: ${problems.length === 0 ? `true, solved after ${solvedS} s` : 'NOT TRUE'}`));
+      io.out(
+        printable(
+          `${lesson.id}, seed ${seed}: ${problems.length === 0 ? `true, solved after ${solvedS} s` : 'NOT TRUE'}`,
+        ),
+      );
       for (const { place, reason } of problems) io.out(printable(`  ${place}: ${reason}`));
     }
   }
@@ -54,7 +58,8 @@ function lessonsOf(given: LessonsArguments, io: Io): readonly Lesson[] | null {
     const shipped = lessonOf(name);
     const parsed = shipped === undefined ? parseLessonText(textOf(name)) : { ok: true as const, lesson: shipped };
     if (!parsed.ok) {
-      for (const { place, reason } of parsed.problems) io.out(printable(`${name}: ${place === '' ? '' : `${place}: `}${reason}`));
+      for (const { place, reason } of parsed.problems)
+        io.out(printable(`${name}: ${place === '' ? '' : `${place}: `}${reason}`));
       return null;
     }
     found.push(parsed.lesson);
@@ -66,8 +71,11 @@ function textOf(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch (error) {
-    throw new UsageProblem(`${path} is neither a shipped lesson nor a file that can be read: ${error instanceof Error ? error.message : String(error)}`, {
-      cause: error,
-    });
+    throw new UsageProblem(
+      `${path} is neither a shipped lesson nor a file that can be read: ${error instanceof Error ? error.message : String(error)}`,
+      {
+        cause: error,
+      },
+    );
   }
 }

@@ -17,7 +17,9 @@ export interface NarratorOptions {
 export function newNarrator(options: NarratorOptions, io: Io): (record: TraceRecord) => void {
   const told = newToldOnce();
   const byHand = new Set(
-    (options.scenario?.commands ?? []).flatMap(({ command }) => (command.type === 'produce' && command.value !== null ? [command.value] : [])),
+    (options.scenario?.commands ?? []).flatMap(({ command }) =>
+      command.type === 'produce' && command.value !== null ? [command.value] : [],
+    ),
   );
   return ({ id, host, event }) => {
     if (options.trace) io.out(`${instant(id.atUs)}  ${host} ${printable(JSON.stringify(event))}`);

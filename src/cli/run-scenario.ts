@@ -32,12 +32,17 @@ export function runScenario(given: RunArguments, io: Io): ExitStatus {
   printClaims(run.claims, language, io);
   io.out('');
   if (given.diskOut !== null) writeDisks(run.world, given.diskOut, io);
-  if (given.describeGroup !== null) for (const line of describeGroupOf(run.world, given.describeGroup)) io.out(printable(line));
+  if (given.describeGroup !== null)
+    for (const line of describeGroupOf(run.world, given.describeGroup)) io.out(printable(line));
   printVerdict(run, language, io);
   return passed(run) ? 0 : 1;
 }
 
-function printHead(scenario: Scenario, run: { readonly language: Language; readonly seed: number; readonly untilMs: number }, io: Io): void {
+function printHead(
+  scenario: Scenario,
+  run: { readonly language: Language; readonly seed: number; readonly untilMs: number },
+  io: Io,
+): void {
   const { language, seed, untilMs } = run;
   io.out(`${printable(scenario.title[language])} (${scenario.name})`);
   io.out(RUN_WORDS[language].heading({ seed, timing: scenario.cluster.timing, untilMs }));
@@ -58,12 +63,15 @@ function printClaims(claims: readonly JudgedClaim[], language: Language, io: Io)
 
 function printVerdict(run: ScenarioRun, language: Language, io: Io): void {
   const words = RUN_WORDS[language];
-  for (const { atUs, command, reason } of run.unexpected) io.out(`${instant(atUs)}  ${printable(words.refused(command, reason))}`);
+  for (const { atUs, command, reason } of run.unexpected)
+    io.out(`${instant(atUs)}  ${printable(words.refused(command, reason))}`);
   for (const loss of run.losses) io.out(`${instant(loss.at.atUs)}  ${printable(words.lost(loss))}`);
-  for (const breach of run.breaches) io.out(`${instant(breach.at.atUs)}  ${printable(words.broken(breach.invariant, breach.detail))}`);
+  for (const breach of run.breaches)
+    io.out(`${instant(breach.at.atUs)}  ${printable(words.broken(breach.invariant, breach.detail))}`);
   if (run.breaches.length === 0) io.out(words.invariantsHold);
   io.out(words.hash({ hash: run.traceHash, engineVersion: ENGINE_VERSION, stepCount: run.stepCount }));
-  const count = (holds: boolean | undefined): number => run.claims.filter(({ judgement }) => judgement?.holds === holds).length;
+  const count = (holds: boolean | undefined): number =>
+    run.claims.filter(({ judgement }) => judgement?.holds === holds).length;
   const total = words.total({ holding: count(true), failing: count(false), later: count(undefined) });
   io.out(run.unexpected.length === 0 ? total : `${total}; ${words.unexpected(run.unexpected.length)}`);
 }

@@ -28,9 +28,11 @@ const english: RunWords = {
   found: (text) => `found: ${text}`,
   invariantsHold: 'No invariant was broken.',
   broken: (invariant, detail) => `BROKEN invariant ${invariant}: ${detail}`,
-  lost: ({ kind, partition, fromOffset }) => `Lost, as faults voided the promise (${kind}): ${partition} from offset ${fromOffset}`,
+  lost: ({ kind, partition, fromOffset }) =>
+    `Lost, as faults voided the promise (${kind}): ${partition} from offset ${fromOffset}`,
   refused: (command, reason) => `REFUSED ${command}: ${reason}`,
-  hash: ({ hash, engineVersion, stepCount }) => `trace hash ${hash} (engine version ${engineVersion}, ${stepCount} steps)`,
+  hash: ({ hash, engineVersion, stepCount }) =>
+    `trace hash ${hash} (engine version ${engineVersion}, ${stepCount} steps)`,
   total: ({ holding, failing, later }) =>
     `${holding} claims hold, ${failing} fail${later === 0 ? '' : `, ${later} lie beyond the end of this run and were not judged`}`,
   unexpected: (count) => `${count} ${count === 1 ? 'command was' : 'commands were'} refused that no claim speaks of`,
@@ -46,7 +48,8 @@ const korean: RunWords = {
   found: (text) => `실제: ${text}`,
   invariantsHold: '깨진 불변식이 없습니다.',
   broken: (invariant, detail) => `깨진 불변식 ${invariant}: ${detail}`,
-  lost: ({ kind, partition, fromOffset }) => `장애로 약속이 무효가 되어 잃은 것(${kind}): ${partition}, 오프셋 ${fromOffset}부터`,
+  lost: ({ kind, partition, fromOffset }) =>
+    `장애로 약속이 무효가 되어 잃은 것(${kind}): ${partition}, 오프셋 ${fromOffset}부터`,
   refused: (command, reason) => `거절된 명령 ${command}: ${reason}`,
   hash: ({ hash, engineVersion, stepCount }) => `추적 해시 ${hash} (엔진 버전 ${engineVersion}, ${stepCount}단계)`,
   total: ({ holding, failing, later }) =>

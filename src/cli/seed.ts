@@ -19,7 +19,9 @@ function runSeeds(first: number, last: number, io: Io): ExitStatus {
 /** Plays the random faults of one seed, telling the run; 0 when everything was healed and no invariant was broken. */
 export function runSeed(given: SeedArguments, io: Io): ExitStatus {
   if (given.last !== null) return runSeeds(given.seed, given.last, io);
-  const report = playSeed(given.seed, { onTrace: newNarrator({ language: given.language, trace: false, scenario: null }, io) });
+  const report = playSeed(given.seed, {
+    onTrace: newNarrator({ language: given.language, trace: false, scenario: null }, io),
+  });
   io.out('');
   for (const problem of report.problems) io.out(`PROBLEM ${printable(problem)}`);
   for (const loss of report.losses) io.out(`Lost, as faults voided the promise: ${loss}`);

@@ -35,6 +35,8 @@ function openNew(path: string): number {
   try {
     return openSync(path, 'wx');
   } catch (error) {
-    throw new UsageProblem(`--trace-out ${path}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new UsageProblem(`--trace-out ${path}: ${error instanceof Error ? error.message : String(error)}`, {
+      cause: error,
+    });
   }
 }

@@ -27,7 +27,9 @@ export function precache(): Plugin {
     name: 'highwater-precache',
     apply: 'build',
     enforce: 'post',
-    transformIndexHtml: () => [{ tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: POLICY }, injectTo: 'head-prepend' }],
+    transformIndexHtml: () => [
+      { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: POLICY }, injectTo: 'head-prepend' },
+    ],
     generateBundle: (_, bundle) => {
       const worker = Object.values(bundle).find((file) => file.type === 'chunk' && file.fileName === 'sw.js');
       if (worker?.type !== 'chunk') throw new Error('expected the build to make sw.js');
@@ -38,7 +40,9 @@ export function precache(): Plugin {
       for (const file of built.toSorted((a, b) => (a.fileName < b.fileName ? -1 : 1)))
         sum.update(file.fileName).update(file.type === 'chunk' ? file.code : file.source);
       for (const name of shown.toSorted()) sum.update(readFileSync(join('public', name)));
-      worker.code = worker.code.replace('PRECACHED_FILES', JSON.stringify(files)).replace('PRECACHED_VERSION', JSON.stringify(sum.digest('hex').slice(0, 16)));
+      worker.code = worker.code
+        .replace('PRECACHED_FILES', JSON.stringify(files))
+        .replace('PRECACHED_VERSION', JSON.stringify(sum.digest('hex').slice(0, 16)));
     },
   };
 }

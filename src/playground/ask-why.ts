@@ -11,7 +11,9 @@ export function askWhy(store: PlaygroundStore, session: Pick<Session, 'askWhy'>,
   changeLook(store, { menu: null, panelOpen: true, files: dockOf(look, 'files') === 'right' ? null : look.files });
   void session.askWhy(question).then((answer) => {
     // Meanwhile the reader may have asked something else.
-    store.setState((state) => (state.why?.question === question ? { why: { question, isAnswered: true, answer } } : state));
+    store.setState((state) =>
+      state.why?.question === question ? { why: { question, isAnswered: true, answer } } : state,
+    );
   });
 }
 

@@ -19,7 +19,14 @@ import type { ReadingsWatch } from './workers/readings.ts';
 import { createTraffic, type Traffic } from './store/traffic.ts';
 import { thinCrowds } from './session/thin-crowds.ts';
 import { watchTogether } from './store/watch-together.ts';
-import { applyView, createPlaygroundStore, forgetView, type PlaygroundState, type PlaygroundStore, type Preferences } from './store/playground-store.ts';
+import {
+  applyView,
+  createPlaygroundStore,
+  forgetView,
+  type PlaygroundState,
+  type PlaygroundStore,
+  type Preferences,
+} from './store/playground-store.ts';
 
 /** The application without React: one store, one session, and the life they share. */
 export interface Playground {
@@ -157,9 +164,17 @@ function notingDeeds(store: PlaygroundStore, session: Session): Session {
 function holdFiles(store: PlaygroundStore, session: Session): () => void {
   return store.subscribe((state, before) => {
     const [now, then] = [state.look.files, before.look.files];
-    if (now?.host === then?.host && now?.path === then?.path && now?.from === then?.from && (now?.dropped === null) === (then?.dropped === null)) return;
+    if (
+      now?.host === then?.host &&
+      now?.path === then?.path &&
+      now?.from === then?.from &&
+      (now?.dropped === null) === (then?.dropped === null)
+    )
+      return;
     if (now?.host !== then?.host) store.setState({ files: null });
-    session.watchFiles(now === null || now.dropped !== null ? null : { host: now.host, path: now.path, from: now.from });
+    session.watchFiles(
+      now === null || now.dropped !== null ? null : { host: now.host, path: now.path, from: now.from },
+    );
   });
 }
 
@@ -167,7 +182,10 @@ function holdFiles(store: PlaygroundStore, session: Session): () => void {
 function panelsOf(
   store: PlaygroundStore,
   session: Session,
-): Pick<Playground, 'watchZnodes' | 'watchControllers' | 'watchClients' | 'watchMetrics' | 'watchFlow' | 'watchReadings' | 'askWhy'> {
+): Pick<
+  Playground,
+  'watchZnodes' | 'watchControllers' | 'watchClients' | 'watchMetrics' | 'watchFlow' | 'watchReadings' | 'askWhy'
+> {
   return {
     watchZnodes: (host) => {
       store.setState({ znodes: null });

@@ -42,7 +42,11 @@ describe('a delta', () => {
   });
 
   test('[R1] an equal copy is no news', () => {
-    const next = applyDelta(TWO, { nowUs: 5, brokers: { whole: [structuredClone(broker(2))], patches: [] }, truth: structuredClone(TWO.truth) });
+    const next = applyDelta(TWO, {
+      nowUs: 5,
+      brokers: { whole: [structuredClone(broker(2))], patches: [] },
+      truth: structuredClone(TWO.truth),
+    });
     expect(next.brokers).toBe(TWO.brokers);
     expect(next.truth).toBe(TWO.truth);
   });
@@ -76,20 +80,37 @@ describe('a delta', () => {
   });
 
   test('[R2] rows come and go by the order', () => {
-    const grown = applyDelta(TWO, { nowUs: 1, brokers: { order: ['b1', 'b2', 'b3'], whole: [broker(3)], patches: [] } });
+    const grown = applyDelta(TWO, {
+      nowUs: 1,
+      brokers: { order: ['b1', 'b2', 'b3'], whole: [broker(3)], patches: [] },
+    });
     expect(grown.brokers.map((row) => row.brokerId)).toEqual([1, 2, 3]);
-    expect(applyDelta(grown, { nowUs: 2, brokers: { order: ['b2'], whole: [], patches: [] } }).brokers.map((row) => row.brokerId)).toEqual([2]);
+    expect(
+      applyDelta(grown, { nowUs: 2, brokers: { order: ['b2'], whole: [], patches: [] } }).brokers.map(
+        (row) => row.brokerId,
+      ),
+    ).toEqual([2]);
   });
 
   test('[R3] events are cut and grow again', () => {
-    const event = (id: number): View['events'][number] => ({ id, atUs: id, host: 'b1', event: { type: 'ProcessKilled' } });
+    const event = (id: number): View['events'][number] => ({
+      id,
+      atUs: id,
+      host: 'b1',
+      event: { type: 'ProcessKilled' },
+    });
     const three = applyDelta(EMPTY_VIEW, { nowUs: 1, events: { keep: 0, added: [event(1), event(2), event(3)] } });
     const rewound = applyDelta(three, { nowUs: 2, events: { keep: 1, added: [event(9)] } });
     expect(rewound.events.map((row) => row.id)).toEqual([1, 9]);
   });
 
   test('[R3] another branch has the same events up to its fork, and its own after it', () => {
-    const event = (id: number, host: string): View['events'][number] => ({ id, atUs: id, host, event: { type: 'ProcessKilled' } });
+    const event = (id: number, host: string): View['events'][number] => ({
+      id,
+      atUs: id,
+      host,
+      event: { type: 'ProcessKilled' },
+    });
     const shared = [event(0, 'b1'), event(1, 'b1')];
     const here: View = { ...EMPTY_VIEW, events: [...shared, event(2, 'b2')] };
     const there: View = { ...EMPTY_VIEW, events: [...shared, event(2, 'b3'), event(3, 'b3')] };

@@ -33,11 +33,16 @@ function section<T>(previous: T, next: T | undefined): T {
   return next === undefined ? previous : share(previous, next);
 }
 
-function rows<Row>(previous: readonly Row[], delta: Rows<Row> | undefined, keyOf: (row: Row) => RowKey): readonly Row[] {
+function rows<Row>(
+  previous: readonly Row[],
+  delta: Rows<Row> | undefined,
+  keyOf: (row: Row) => RowKey,
+): readonly Row[] {
   if (delta === undefined) return previous;
   const known = new Map(previous.map((row) => [keyOf(row), row]));
   for (const row of delta.whole) known.set(keyOf(row), share(known.get(keyOf(row)), row));
-  for (const [key, patch] of delta.patches) known.set(key, patched(required(known.get(key), 'the row that a patch was made from'), patch));
+  for (const [key, patch] of delta.patches)
+    known.set(key, patched(required(known.get(key), 'the row that a patch was made from'), patch));
   const order = delta.order ?? previous.map(keyOf);
   const next: Row[] = [];
   for (const key of order) {

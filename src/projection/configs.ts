@@ -16,11 +16,17 @@ export function configsOf({ runners, profile }: World, tree: ZnodeTree | null): 
   for (const runner of runners) {
     const { host } = runner.environment.spec;
     const process = programOf(runner);
-    if (process.kind === 'kafka') brokers.push({ brokerId: process.config.brokerId, sources: sourcesOf(runner, process.config, tree) });
-    else if (process.kind === 'producer' || process.kind === 'consumer') clients.push({ name: host, kind: process.kind, configs: process.config.configs });
+    if (process.kind === 'kafka')
+      brokers.push({ brokerId: process.config.brokerId, sources: sourcesOf(runner, process.config, tree) });
+    else if (process.kind === 'producer' || process.kind === 'consumer')
+      clients.push({ name: host, kind: process.kind, configs: process.config.configs });
   }
   brokers.sort((a, b) => a.brokerId - b.brokerId);
-  return { brokers, clients, timing: { broker: profile.brokerConfigs, producer: profile.producerConfigs, consumer: profile.consumerConfigs } };
+  return {
+    brokers,
+    clients,
+    timing: { broker: profile.brokerConfigs, producer: profile.producerConfigs, consumer: profile.consumerConfigs },
+  };
 }
 
 /** What a running broker believes; else what it would find in its file and in ZooKeeper. */

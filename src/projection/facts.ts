@@ -3,7 +3,13 @@ import { batchesBetween } from '../engine/log/read.ts';
 import { LOG_SUFFIX } from '../engine/log/file-names.ts';
 import { listPaths, readFile, type FileTree } from '../engine/kernel/files.ts';
 import { mapGet } from '../engine/kernel/persistent-map.ts';
-import { BATCH_OVERHEAD_BYTES, batchSizeBytes, isControlBatch, partitionLeaderEpoch, readRecords } from '../engine/protocol/record-batch.ts';
+import {
+  BATCH_OVERHEAD_BYTES,
+  batchSizeBytes,
+  isControlBatch,
+  partitionLeaderEpoch,
+  readRecords,
+} from '../engine/protocol/record-batch.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { EnsembleView } from './view.ts';
 
@@ -22,19 +28,27 @@ export interface StoredRecord {
  * loaded do not count.
  */
 export function recordsOfReplica(world: World, brokerId: number, key: string): readonly StoredRecord[] | null {
-  const runner = world.runners.find((one) => one.environment.spec.process.kind === 'kafka' && one.environment.spec.process.config.brokerId === brokerId);
+  const runner = world.runners.find(
+    (one) => one.environment.spec.process.kind === 'kafka' && one.environment.spec.process.config.brokerId === brokerId,
+  );
   if (runner === undefined) return null;
   const process = runner.state.process.state;
-  const log = process?.kind === 'kafka' && process.state.broker !== null ? mapGet(process.state.broker.partitions, key)?.log : undefined;
+  const log =
+    process?.kind === 'kafka' && process.state.broker !== null
+      ? mapGet(process.state.broker.partitions, key)?.log
+      : undefined;
   const { codecs } = world;
-  if (log !== undefined) return batchesBetween(log, log.logStartOffset, log.logEndOffset).flatMap((batch) => recordsOfBatch(batch, codecs));
+  if (log !== undefined)
+    return batchesBetween(log, log.logStartOffset, log.logEndOffset).flatMap((batch) => recordsOfBatch(batch, codecs));
   return recordsOfFiles(runner.state.disk.cache, key, codecs);
 }
 
 function recordsOfFiles(files: FileTree, key: string, codecs: Codecs): readonly StoredRecord[] | null {
   const paths = listPaths(files, `${key}/`).filter((path) => path.endsWith(LOG_SUFFIX));
   if (paths.length === 0) return null;
-  return paths.flatMap((path) => batchesOfFile(readFile(files, path) ?? new Uint8Array(0)).flatMap((batch) => recordsOfBatch(batch, codecs)));
+  return paths.flatMap((path) =>
+    batchesOfFile(readFile(files, path) ?? new Uint8Array(0)).flatMap((batch) => recordsOfBatch(batch, codecs)),
+  );
 }
 
 function batchesOfFile(bytes: Uint8Array): readonly Uint8Array[] {

@@ -13,11 +13,18 @@ function row(brokerId: number, process: ProcessView, highWatermark: number): Rep
 
 describe('the replica that stands for a partition', () => {
   test('[R8] the leader while it runs, even where another knows more', () => {
-    expect(leadingReplica([row(1, 'running', 13), row(2, 'running', 18)], { leader: 1, isr: [1, 2] })?.highWatermark).toBe(13);
+    expect(
+      leadingReplica([row(1, 'running', 13), row(2, 'running', 18)], { leader: 1, isr: [1, 2] })?.highWatermark,
+    ).toBe(13);
   });
 
   test('[R8] a leader that was killed does not take the high watermark back to its checkpoint', () => {
-    expect(leadingReplica([row(1, 'killed', 13), row(2, 'running', 17), row(3, 'running', 18)], { leader: 1, isr: [1, 2, 3] })?.highWatermark).toBe(18);
+    expect(
+      leadingReplica([row(1, 'killed', 13), row(2, 'running', 17), row(3, 'running', 18)], {
+        leader: 1,
+        isr: [1, 2, 3],
+      })?.highWatermark,
+    ).toBe(18);
   });
 
   test('[R8] who is out of the ISR does not stand for it; with nobody left the files of the leader do', () => {
@@ -37,7 +44,10 @@ describe('the replica that stands for a partition', () => {
     const [first] = view.partitions;
     if (first === undefined || REPLICA === undefined) throw new Error('expected a partition in the fixture');
     const replica = { ...REPLICA, key: first.key, highWatermark: 15, lastStableOffset: 14 };
-    const cluster = { partitions: [{ ...first, leader: 1 }], brokers: [{ ...BROKER, brokerId: 1, process: 'running' as const, replicas: [replica] }] };
+    const cluster = {
+      partitions: [{ ...first, leader: 1 }],
+      brokers: [{ ...BROKER, brokerId: 1, process: 'running' as const, replicas: [replica] }],
+    };
     const at = { key: first.key, position: 13, committed: null, lag: 0, isPaused: false, highWatermark: 13, leader: 1 };
     expect(unreadOf(cluster, { isolation: 'read_uncommitted', positions: [at] })).toBe(2);
     expect(unreadOf(cluster, { isolation: 'read_committed', positions: [at] })).toBe(1);

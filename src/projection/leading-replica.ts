@@ -11,7 +11,10 @@ export interface ReplicaRow {
  * The replica whose high watermark and log end stand for the partition: the leader's. While the leader is down, its files tell
  * only the last checkpoint, so the highest water that is still known in the ISR stands for it; a high watermark never goes back.
  */
-export function leadingReplica(rows: readonly ReplicaRow[], partition: Pick<PartitionView, 'leader' | 'isr'>): ReplicaView | undefined {
+export function leadingReplica(
+  rows: readonly ReplicaRow[],
+  partition: Pick<PartitionView, 'leader' | 'isr'>,
+): ReplicaView | undefined {
   const leader = rows.find((row) => row.broker.brokerId === partition.leader);
   if (leader !== undefined && !isDown(leader.broker)) return leader.replica;
   let highest: ReplicaView | undefined;
@@ -23,9 +26,13 @@ export function leadingReplica(rows: readonly ReplicaRow[], partition: Pick<Part
 }
 
 /** Whose numbers `leadingReplica` gives while the leader is down or has been removed; null while it is not, or there are none to give. */
-export function standInOf(rows: readonly ReplicaRow[], partition: Pick<PartitionView, 'leader' | 'isr'>): 'follower' | 'checkpoint' | null {
+export function standInOf(
+  rows: readonly ReplicaRow[],
+  partition: Pick<PartitionView, 'leader' | 'isr'>,
+): 'follower' | 'checkpoint' | null {
   const leader = rows.find((row) => row.broker.brokerId === partition.leader);
-  if (partition.leader !== null && partition.leader < 0) return leadingReplica(rows, partition) === undefined ? null : 'follower';
+  if (partition.leader !== null && partition.leader < 0)
+    return leadingReplica(rows, partition) === undefined ? null : 'follower';
   if (leader === undefined || !isDown(leader.broker)) return null;
   return leadingReplica(rows, partition) === leader.replica ? 'checkpoint' : 'follower';
 }
@@ -41,7 +48,10 @@ export function replicaRows(brokers: readonly BrokerView[], key: PartitionKey): 
 }
 
 /** `leadingReplica` by the partition's key; undefined for one that the cluster does not have. */
-export function leadingReplicaOf({ partitions, brokers }: Pick<View, 'partitions' | 'brokers'>, key: PartitionKey): ReplicaView | undefined {
+export function leadingReplicaOf(
+  { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
+  key: PartitionKey,
+): ReplicaView | undefined {
   const partition = partitionsByKey(partitions).get(key);
   if (partition === undefined) return undefined;
   const leader = brokers.find((broker) => broker.brokerId === partition.leader && !isDown(broker));
@@ -49,10 +59,14 @@ export function leadingReplicaOf({ partitions, brokers }: Pick<View, 'partitions
 }
 
 /** Records that a reader may read and has not, whatever its last fetch has told it: with `read_committed` none from the last stable offset on. */
-export function unreadOf(view: Pick<View, 'partitions' | 'brokers'>, { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>): number {
+export function unreadOf(
+  view: Pick<View, 'partitions' | 'brokers'>,
+  { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>,
+): number {
   const end = isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
   return positions.reduce(
-    (sum, { key, position, lag }) => sum + (position === null ? 0 : Math.max(lag ?? 0, (leadingReplicaOf(view, key)?.[end] ?? 0) - position)),
+    (sum, { key, position, lag }) =>
+      sum + (position === null ? 0 : Math.max(lag ?? 0, (leadingReplicaOf(view, key)?.[end] ?? 0) - position)),
     0,
   );
 }

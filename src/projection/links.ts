@@ -31,7 +31,9 @@ export function linksOf({ runners }: World): LinkView[] {
   runners.forEach((runner, rank) => {
     for (const { to } of unusualLinksOf(runner)) pairs.add(Math.min(rank, to) * runners.length + Math.max(rank, to));
   });
-  return [...pairs].sort((a, b) => a - b).flatMap((pair) => linkBetween(runners[Math.floor(pair / runners.length)], runners[pair % runners.length]));
+  return [...pairs]
+    .sort((a, b) => a - b)
+    .flatMap((pair) => linkBetween(runners[Math.floor(pair / runners.length)], runners[pair % runners.length]));
 }
 
 function linkBetween(a: Runner | undefined, b: Runner | undefined): LinkView[] {
@@ -41,10 +43,25 @@ function linkBetween(a: Runner | undefined, b: Runner | undefined): LinkView[] {
   const link = arrayGet(a.state.links, b.environment.spec.rank);
   const slow = link !== null && link !== undefined && isSlow(a, link);
   if (!there && !back && !slow) return [];
-  return [{ a: a.environment.spec.host, b: b.environment.spec.host, cut: there && back ? 'both' : there ? 'aToB' : back ? 'bToA' : 'no', slow }];
+  return [
+    {
+      a: a.environment.spec.host,
+      b: b.environment.spec.host,
+      cut: there && back ? 'both' : there ? 'aToB' : back ? 'bToA' : 'no',
+      slow,
+    },
+  ];
 }
 
 function isSlow({ environment }: Runner, { settings }: LinkState): boolean {
   const { zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker } = environment.surroundings.links;
-  return settings.latencyUs > Math.max(zookeeperToZookeeper.latencyUs, brokerToZookeeper.latencyUs, brokerToBroker.latencyUs, clientToBroker.latencyUs);
+  return (
+    settings.latencyUs >
+    Math.max(
+      zookeeperToZookeeper.latencyUs,
+      brokerToZookeeper.latencyUs,
+      brokerToBroker.latencyUs,
+      clientToBroker.latencyUs,
+    )
+  );
 }

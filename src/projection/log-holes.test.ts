@@ -35,11 +35,19 @@ function cleaned({ stays, isCompressed }: Batch, baseOffset: number): Uint8Array
   const read = readRecords(whole, codecs);
   if (!read.ok) throw new Error(read.detail);
   if (stays.every((one) => one)) return whole;
-  return rebuildBatch(whole, { records: read.records.filter((_, i) => stays[i] === true), deleteHorizonMs: null, level: null }, { codecs, allocate });
+  return rebuildBatch(
+    whole,
+    { records: read.records.filter((_, i) => stays[i] === true), deleteHorizonMs: null, level: null },
+    { codecs, allocate },
+  );
 }
 
 /** Segments, the log's end, and the offsets that are still there. */
-function logOf(batches: readonly Batch[]): { readonly segments: readonly BatchList[]; readonly end: number; readonly present: readonly number[] } {
+function logOf(batches: readonly Batch[]): {
+  readonly segments: readonly BatchList[];
+  readonly end: number;
+  readonly present: readonly number[];
+} {
   const segments: BatchList[] = [];
   const present: number[] = [];
   let open = emptyBatches();
@@ -57,7 +65,10 @@ function logOf(batches: readonly Batch[]): { readonly segments: readonly BatchLi
   return { segments: [...segments, open], end, present };
 }
 
-function naiveHoles(present: ReadonlySet<number>, { from, end }: OffsetRange): { readonly count: number; readonly newest: readonly OffsetRange[] } {
+function naiveHoles(
+  present: ReadonlySet<number>,
+  { from, end }: OffsetRange,
+): { readonly count: number; readonly newest: readonly OffsetRange[] } {
   const missing = Array.from({ length: end - from }, (_, i) => from + i).filter((offset) => !present.has(offset));
   const newest: { from: number; end: number }[] = [];
   for (const offset of missing.filter((one) => one >= end - NEWEST_OFFSETS)) {
@@ -70,17 +81,21 @@ function naiveHoles(present: ReadonlySet<number>, { from, end }: OffsetRange): {
 
 test('[R7] the holes of any log are those of its records, wherever it starts', () => {
   fc.assert(
-    fc.property(fc.array(someBatch, { maxLength: 200 }), fc.double({ min: 0, max: 1, noNaN: true }), (batches, share) => {
-      const { segments, end, present } = logOf(batches);
-      const range = { from: Math.floor(end * share), end };
-      expect(
-        holesOf(
-          segments.map((one) => ({ batches: one, damaged: [] })),
-          range,
-          codecs,
-        ),
-      ).toEqual(naiveHoles(new Set(present), range));
-    }),
+    fc.property(
+      fc.array(someBatch, { maxLength: 200 }),
+      fc.double({ min: 0, max: 1, noNaN: true }),
+      (batches, share) => {
+        const { segments, end, present } = logOf(batches);
+        const range = { from: Math.floor(end * share), end };
+        expect(
+          holesOf(
+            segments.map((one) => ({ batches: one, damaged: [] })),
+            range,
+            codecs,
+          ),
+        ).toEqual(naiveHoles(new Set(present), range));
+      },
+    ),
     { numRuns: 150 },
   );
 });
@@ -99,7 +114,10 @@ test('[R7] offsets in damaged bytes are not taken for cleaned ones', () => {
 });
 
 test('[R7] what a cleaner takes away is a hole in the view of its log, also once the broker is dead', () => {
-  const player = newPlayer({ ...compaction, commands: [...compaction.commands, { atMs: 95_000, command: { type: 'killProcess', machine: 'b1' } }] });
+  const player = newPlayer({
+    ...compaction,
+    commands: [...compaction.commands, { atMs: 95_000, command: { type: 'killProcess', machine: 'b1' } }],
+  });
   const holes = (atMs: number): readonly { readonly count: number; readonly kept: number }[] => {
     playUntil(player, atMs);
     const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });

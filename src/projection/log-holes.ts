@@ -1,7 +1,15 @@
 import type { Codecs } from '../engine/kernel/codecs.ts';
 import { arrayGet } from '../engine/kernel/persistent-array.ts';
 import type { Offset } from '../engine/kernel/units.ts';
-import { batchAt, bytesAt, CHUNK_BATCHES, indexOfOffset, type BatchEntry, type BatchList, type SealedChunk } from '../engine/log/batch-list.ts';
+import {
+  batchAt,
+  bytesAt,
+  CHUNK_BATCHES,
+  indexOfOffset,
+  type BatchEntry,
+  type BatchList,
+  type SealedChunk,
+} from '../engine/log/batch-list.ts';
 import type { DamagedStretch } from '../engine/log/damage.ts';
 import { readRecords, recordCount } from '../engine/protocol/record-batch.ts';
 import type { HolesView, OffsetRange } from './view.ts';
@@ -26,7 +34,8 @@ export function holesOf(parts: readonly LogPart[], range: OffsetRange, codecs: C
   const damaged: OffsetRange[] = [];
   for (const part of parts) {
     count -= countFrom(part.batches, range.from, codecs);
-    for (const { from, to } of part.damaged) if (to > range.from) damaged.push({ from: Math.max(from, range.from), end: Math.min(to, range.end) });
+    for (const { from, to } of part.damaged)
+      if (to > range.from) damaged.push({ from: Math.max(from, range.from), end: Math.min(to, range.end) });
   }
   for (const { from, end } of damaged) count -= end - from;
   if (count <= 0) return NO_HOLES;

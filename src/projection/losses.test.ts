@@ -2,8 +2,18 @@ import { expect, test } from 'vitest';
 import { lossesOf } from './losses.ts';
 import type { EventView } from './view.ts';
 
-const lostAt = (atUs: number, partition: string, fromOffset: number) => ({ at: { atUs, machine: 0, step: 0 }, partition, fromOffset, recordCount: 1 });
-const deletedAt = (atUs: number): EventView => ({ id: atUs, atUs, host: 'b1', event: { type: 'TopicDeleted', topic: 'my-orders', controllerEpoch: 1 } });
+const lostAt = (atUs: number, partition: string, fromOffset: number) => ({
+  at: { atUs, machine: 0, step: 0 },
+  partition,
+  fromOffset,
+  recordCount: 1,
+});
+const deletedAt = (atUs: number): EventView => ({
+  id: atUs,
+  atUs,
+  host: 'b1',
+  event: { type: 'TopicDeleted', topic: 'my-orders', controllerEpoch: 1 },
+});
 
 test('[R15] what a topic that was made anew has lost is told of its partition, until that one is deleted too', () => {
   const lost = [lostAt(1, 'my-orders-0', 2), lostAt(3, 'my-orders#2-0', 7), lostAt(4, 'my-orders#2-0', 5)];

@@ -11,7 +11,11 @@ export function lossesOf(lost: readonly Forfeit[], events: readonly EventView[])
   for (const { partition, fromOffset, recordCount } of stillCounted(lost, events)) {
     const key = plainName(partition);
     const before = rows.get(key) ?? { fromOffset, recordCount: 0 };
-    rows.set(key, { key, fromOffset: Math.min(before.fromOffset, fromOffset), recordCount: before.recordCount + recordCount });
+    rows.set(key, {
+      key,
+      fromOffset: Math.min(before.fromOffset, fromOffset),
+      recordCount: before.recordCount + recordCount,
+    });
   }
   return [...rows.values()];
 }

@@ -10,7 +10,15 @@ const HOSTS = ['b1', 'b2', 'producer-1', 'consumer-1', 'admin'];
 const KINDS = ['kafka', 'kafka', 'producer', 'consumer', 'admin'];
 
 function metadata(from: string, to: string): Packet {
-  const message = { kind: 'request', api: 'Metadata', version: 12, correlationId: 1, clientId: from, body: {}, sizeBytes: 40 } as unknown as WireMessage;
+  const message = {
+    kind: 'request',
+    api: 'Metadata',
+    version: 12,
+    correlationId: 1,
+    clientId: from,
+    body: {},
+    sizeBytes: 40,
+  } as unknown as WireMessage;
   return {
     kind: 'data',
     from: HOSTS.indexOf(from),
@@ -38,7 +46,14 @@ function worldWith(...packets: readonly Packet[]): World {
 
 function fetched(errorCode: number, highWatermark: number): Packet {
   const responses = [{ topic: 'orders', partitions: [{ partitionIndex: 0, errorCode, highWatermark, records: null }] }];
-  const message = { kind: 'response', api: 'Fetch', version: 12, correlationId: 1, body: { responses }, sizeBytes: 40 } as unknown as WireMessage;
+  const message = {
+    kind: 'response',
+    api: 'Fetch',
+    version: 12,
+    correlationId: 1,
+    body: { responses },
+    sizeBytes: 40,
+  } as unknown as WireMessage;
   return { ...metadata('b1', 'b2'), message };
 }
 
@@ -62,7 +77,11 @@ describe('messages under way', () => {
     const others = Array.from({ length: 510 }, () => metadata('b2', 'b1'));
     const all = messagesOf(worldWith(...others, metadata('admin', 'b2'), metadata('b1', 'admin')));
     expect([all.messages.length, all.unseenMessageCount]).toEqual([502, 10]);
-    const thin = withMessagesOfAdmins({ ...EMPTY_VIEW, ...all, admins: [{ host: 'admin', name: 'admin', process: 'running' }] });
+    const thin = withMessagesOfAdmins({
+      ...EMPTY_VIEW,
+      ...all,
+      admins: [{ host: 'admin', name: 'admin', process: 'running' }],
+    });
     expect(thin).toMatchObject({ messages: [{ to: 'admin' }, { from: 'admin' }], unseenMessageCount: 510 });
   });
 });

@@ -63,26 +63,42 @@ export function messageId({ from, sequence }: Packet): number {
 /** A message as the page shows it. */
 export function messageOf(world: World, packet: Packet, message: WireMessage, held: boolean): MessageView {
   const { hosts } = world.surroundings;
-  return messageBetween(packet, message, hosts[packet.from] ?? '', hosts[packet.to] ?? '', kindBetween(world, packet), held);
+  return messageBetween(
+    packet,
+    message,
+    hosts[packet.from] ?? '',
+    hosts[packet.to] ?? '',
+    kindBetween(world, packet),
+    held,
+  );
 }
 
 /** A packet is under way for many frames, and says the same in each. */
-const messageBetween = remember((packet: Packet, message: WireMessage, from: string, to: string, control: MessageKind, held: boolean): MessageView => {
-  const told = describe(message);
-  return {
-    id: messageId(packet),
-    kind: told.kind === 'control' ? control : told.kind,
-    from,
-    to,
-    sentUs: packet.sentUs,
-    arrivesUs: packet.arrivesUs,
-    label: told.label,
-    api: told.api,
-    answer: message.kind === 'response' || message.kind === 'zkReply',
-    held,
-    sizeBytes: message.sizeBytes,
-  };
-});
+const messageBetween = remember(
+  (
+    packet: Packet,
+    message: WireMessage,
+    from: string,
+    to: string,
+    control: MessageKind,
+    held: boolean,
+  ): MessageView => {
+    const told = describe(message);
+    return {
+      id: messageId(packet),
+      kind: told.kind === 'control' ? control : told.kind,
+      from,
+      to,
+      sentUs: packet.sentUs,
+      arrivesUs: packet.arrivesUs,
+      label: told.label,
+      api: told.api,
+      answer: message.kind === 'response' || message.kind === 'zkReply',
+      held,
+      sizeBytes: message.sizeBytes,
+    };
+  },
+);
 
 /** What a client and a broker say between them is not the controller's, whatever the API: it has the client's colour. */
 export function kindBetween(world: World, packet: Pick<Packet, 'from' | 'to'>): MessageKind {
@@ -111,12 +127,18 @@ function describeRequest(frame: RequestFrame): Told {
   const told = (kind: MessageKind, label: string): Told => ({ kind, label, api: frame.api });
   switch (frame.api) {
     case 'Produce':
-      return told('produce', `Produce ×${frame.body.topicData.reduce((count, topic) => count + topic.partitionData.length, 0)}`);
+      return told(
+        'produce',
+        `Produce ×${frame.body.topicData.reduce((count, topic) => count + topic.partitionData.length, 0)}`,
+      );
     case 'Fetch':
       return told('fetch', `Fetch ${frame.body.topics[0]?.partitions[0]?.fetchOffset ?? ''}`.trim());
     case 'LeaderAndIsr': {
       const parts = frame.body.topicStates.flatMap((topic) => topic.partitionStates);
-      return told('control', `LeaderAndIsr epoch ${parts.reduce((greatest, part) => Math.max(greatest, part.leaderEpoch), 0)}`);
+      return told(
+        'control',
+        `LeaderAndIsr epoch ${parts.reduce((greatest, part) => Math.max(greatest, part.leaderEpoch), 0)}`,
+      );
     }
     default:
       return told(kindOfOther(frame), frame.api);
@@ -127,16 +149,28 @@ function describeResponse(frame: ResponseFrame): Told {
   const told = (kind: MessageKind, label: string): Told => ({ kind, label, api: frame.api });
   switch (frame.api) {
     case 'Produce':
-      return told('produce', frame.body.responses.some((topic) => topic.partitionResponses.some((part) => part.errorCode !== 0)) ? 'refused' : 'ack');
+      return told(
+        'produce',
+        frame.body.responses.some((topic) => topic.partitionResponses.some((part) => part.errorCode !== 0))
+          ? 'refused'
+          : 'ack',
+      );
     case 'Fetch': {
       const parts = frame.body.responses.flatMap((topic) => topic.partitions);
-      const sources = parts.map((part) => (part.records ?? []).filter((batch) => batch.length >= BATCH_OVERHEAD_BYTES)).filter((some) => some.length > 0);
+      const sources = parts
+        .map((part) => (part.records ?? []).filter((batch) => batch.length >= BATCH_OVERHEAD_BYTES))
+        .filter((some) => some.length > 0);
       const batches = sources.flat();
       const first = batches[0];
       const last = batches[batches.length - 1];
       if (first === undefined || last === undefined) {
         const answered = parts.find((part) => part.errorCode === 0);
-        return told('fetch', errorOf(frame) !== 0 || (answered === undefined && parts.length > 0) ? 'refused' : `HW ${answered?.highWatermark ?? ''}`.trim());
+        return told(
+          'fetch',
+          errorOf(frame) !== 0 || (answered === undefined && parts.length > 0)
+            ? 'refused'
+            : `HW ${answered?.highWatermark ?? ''}`.trim(),
+        );
       }
       const from = baseOffset(first);
       const to = lastOffset(last);

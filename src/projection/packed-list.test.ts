@@ -26,7 +26,12 @@ test('[R17] whatever is added, packed, dropped and taken over, it reads as an ar
           left.push([list, model]);
           [list, model] = [list.prefix(one.count), model.slice(0, one.count)];
         }
-        expect([list.length, list.slice(), list.slice(from, to), list.at(from)]).toEqual([model.length, model, model.slice(from, to), model[from]]);
+        expect([list.length, list.slice(), list.slice(from, to), list.at(from)]).toEqual([
+          model.length,
+          model,
+          model.slice(from, to),
+          model[from],
+        ]);
         expect(list.countBelow(Number, from)).toBe(model.filter((item) => item < from).length);
       }
       for (const [other, items] of left) expect(other.slice()).toEqual(items);

@@ -47,7 +47,11 @@ export class PackedList<T> {
     if (this.tail.length < this.blockCount) return false;
     const items = this.tail.slice(0, this.blockCount);
     this.tail = this.tail.slice(this.blockCount);
-    this.blocks.push({ head: items[0] as T, bytes: deflateSync(strToU8(JSON.stringify(items)), { level: 3 }), unpacked: null });
+    this.blocks.push({
+      head: items[0] as T,
+      bytes: deflateSync(strToU8(JSON.stringify(items)), { level: 3 }),
+      unpacked: null,
+    });
     this.packedCount += items.length;
     return true;
   }
@@ -71,7 +75,8 @@ export class PackedList<T> {
     if (from < this.packedCount) {
       let start = -this.skipped;
       for (const block of this.blocks) {
-        if (start < to && start + this.blockCount > from) items.push(...this.read(block).slice(Math.max(0, from - start), to - start));
+        if (start < to && start + this.blockCount > from)
+          items.push(...this.read(block).slice(Math.max(0, from - start), to - start));
         start += this.blockCount;
       }
     }

@@ -16,7 +16,8 @@ type Parts = Readonly<Record<string, unknown>>;
 export function patchOf(previous: unknown, next: unknown): Patch | undefined {
   if (Object.is(previous, next)) return undefined;
   if (next === null || typeof next === 'string' || typeof next === 'number' || typeof next === 'boolean') return next;
-  if (Array.isArray(previous) && Array.isArray(next) && previous.length === next.length) return patchOfItems(previous, next);
+  if (Array.isArray(previous) && Array.isArray(next) && previous.length === next.length)
+    return patchOfItems(previous, next);
   return isRecord(previous) && isRecord(next) ? patchOfFields(previous, next) : [next];
 }
 

@@ -69,7 +69,9 @@ export function projectView(input: ProjectionInput): View {
     events: input.events,
     invariants: invariantsOf(input.ghosts),
     lostRecordCount: lost.reduce((sum, loss) => sum + loss.recordCount, 0),
-    hasLostToOldBug: input.ghosts.losses.some(({ kind, recordCount }) => kind === 'truncation by an older rule' && recordCount > 0),
+    hasLostToOldBug: input.ghosts.losses.some(
+      ({ kind, recordCount }) => kind === 'truncation by an older rule' && recordCount > 0,
+    ),
     losses: lossesOf(lost, input.events),
     configs,
   };
@@ -81,10 +83,13 @@ const killedOf = remember((_scenario: World['scenario'], brokers: readonly Broke
 );
 
 /** Rows of a machine, made anew when it has done something since the last frame. */
-const brokerRows = remember((runner: Runner, _state: MachineState, partitions: readonly PartitionView[], codecs: Codecs) =>
-  brokerOf(runner, partitions, codecs),
+const brokerRows = remember(
+  (runner: Runner, _state: MachineState, partitions: readonly PartitionView[], codecs: Codecs) =>
+    brokerOf(runner, partitions, codecs),
 );
-const producerRows = remember((runner: Runner, _state: MachineState, killed: readonly number[]) => producerOf(runner, processOf(runner), killed));
+const producerRows = remember((runner: Runner, _state: MachineState, killed: readonly number[]) =>
+  producerOf(runner, processOf(runner), killed),
+);
 const consumerRows = remember((runner: Runner, _state: MachineState) => consumerOf(runner, processOf(runner)));
 
 function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'configs'>): RunView {
@@ -92,7 +97,10 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
   const acks = scenario.cluster.producers[0]?.config.configs['acks'] ?? 'all';
   const [first] = scenario.cluster.topics;
   const partition = cluster.partitions.find(({ topic }) => topic === first?.topic);
-  const minIsr = partition === undefined ? minIsrInForce(first?.configs, cluster.configs.brokers[0]?.sources) : minIsrOf(cluster, partition);
+  const minIsr =
+    partition === undefined
+      ? minIsrInForce(first?.configs, cluster.configs.brokers[0]?.sources)
+      : minIsrOf(cluster, partition);
   return {
     scenario: scenario.name,
     title: scenario.title,
@@ -140,7 +148,8 @@ function ensembleOf(world: World): EnsembleView {
     const process = runner.state.process.state;
     const state = process?.kind === 'zooKeeper' ? process.state : null;
     const role = state === null ? 'none' : state.phase;
-    if (state?.leading?.stage === 'broadcast') inQuorumCount = 1 + state.leading.learners.filter((learner) => learner.upToDate).length;
+    if (state?.leading?.stage === 'broadcast')
+      inQuorumCount = 1 + state.leading.learners.filter((learner) => learner.upToDate).length;
     servers.push({
       host: runner.environment.spec.host,
       serverId: runner.environment.spec.process.config.myid,
@@ -161,7 +170,8 @@ function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: 
   const broker = state?.broker ?? null;
   const logDirs = resolveLogDirs(spec.process.config.configs);
   const source = { cache: disk.cache, device: disk.device, codecs };
-  const replicas: readonly ReplicaView[] = broker === null ? replicasOfFiles(source, logDirs, partitions) : replicasOfRunning(broker, source, partitions);
+  const replicas: readonly ReplicaView[] =
+    broker === null ? replicasOfFiles(source, logDirs, partitions) : replicasOfRunning(broker, source, partitions);
   const view: BrokerView = {
     host: spec.host,
     brokerId: spec.process.config.brokerId,

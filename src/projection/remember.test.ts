@@ -47,7 +47,11 @@ test('[R9] rows of machines that did nothing keep their identity', () => {
 
 test('[R9] where replicas part is read from their epochs alone: the first offset with another epoch, or the end behind which the longer one goes on in an epoch that was over', () => {
   const log = (logEndOffset: number, ...epochs: readonly (readonly [number, number])[]): ReplicaView =>
-    ({ logStartOffset: 0, logEndOffset, epochs: epochs.map(([epoch, startOffset]) => ({ epoch, startOffset })) }) as unknown as ReplicaView;
+    ({
+      logStartOffset: 0,
+      logEndOffset,
+      epochs: epochs.map(([epoch, startOffset]) => ({ epoch, startOffset })),
+    }) as unknown as ReplicaView;
   expect(divergence(log(10, [0, 0]), log(20, [0, 0]))).toBeNull();
   expect(divergence(log(10, [0, 0]), log(20, [0, 0], [1, 7]))).toBe(7);
   expect(divergence(log(10, [0, 0], [1, 8]), log(20, [0, 0], [2, 5]))).toBe(5);

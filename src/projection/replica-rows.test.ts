@@ -41,11 +41,19 @@ test('[R6] replicas of a log dir that failed stay in view, as failed; those of a
     playUntil(player, atMs);
     const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
     const replicas = view.brokers.find((row) => row.brokerId === 1)?.replicas ?? [];
-    expect(replicas.map((row) => row.key)).toEqual(view.partitions.flatMap(({ key }) => (replicas.some((row) => row.key === key) ? [key] : [])));
+    expect(replicas.map((row) => row.key)).toEqual(
+      view.partitions.flatMap(({ key }) => (replicas.some((row) => row.key === key) ? [key] : [])),
+    );
     return replicas.map((row) => `${row.key} ${row.role}${row.logEndOffset > 0 ? '' : ', empty'}`).toSorted();
   };
   expect(rolesAt(35_000)).toEqual(['orders-0 leader', 'orders-1 failed', 'orders-2 follower', 'orders-3 failed']);
-  expect(rolesAt(58_900)).toEqual(['later-0 none, empty', 'orders-0 none', 'orders-1 none', 'orders-2 none', 'orders-3 none']);
+  expect(rolesAt(58_900)).toEqual([
+    'later-0 none, empty',
+    'orders-0 none',
+    'orders-1 none',
+    'orders-2 none',
+    'orders-3 none',
+  ]);
 });
 
 test('[R12] segments begin where the files of the log say, also when the broker is dead', () => {
@@ -58,7 +66,8 @@ test('[R12] segments begin where the files of the log say, also when the broker 
   for (const atMs of [39_999, 40_001]) {
     playUntil(player, atMs);
     const [broker] = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }).brokers;
-    const files = player.world.runners.find(({ environment }) => environment.spec.host === 'b1')?.state.disk.cache ?? emptyTree();
+    const files =
+      player.world.runners.find(({ environment }) => environment.spec.host === 'b1')?.state.disk.cache ?? emptyTree();
     const named = listPaths(files, 'orders-0/').flatMap((path) => /(\d+)\.log$/.exec(path)?.[1] ?? []);
     expect(named.length).toBeGreaterThan(2);
     expect(broker?.replicas[0]?.rolledAt).toEqual(named.slice(1).map(Number));

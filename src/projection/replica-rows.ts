@@ -9,7 +9,14 @@ import { leaderOf, type Partition } from '../engine/broker/replication/partition
 import { batchAt, emptyBatches, lastOffsetAt, positionAt } from '../engine/log/batch-list.ts';
 import { NO_DAMAGE } from '../engine/log/damage.ts';
 import { decodeEpochCheckpoint, readOffsetCheckpoint, readText } from '../engine/log/checkpoint-files.ts';
-import { LEADER_EPOCH_CHECKPOINT, LOG_SUFFIX, logDirName, offsetOfFileName, parseLogDirName, REPLICATION_OFFSET_CHECKPOINT } from '../engine/log/file-names.ts';
+import {
+  LEADER_EPOCH_CHECKPOINT,
+  LOG_SUFFIX,
+  logDirName,
+  offsetOfFileName,
+  parseLogDirName,
+  REPLICATION_OFFSET_CHECKPOINT,
+} from '../engine/log/file-names.ts';
 import { lastStableOffset, segmentList, type LogState } from '../engine/log/log-state.ts';
 import { scanBatches } from '../engine/log/scan.ts';
 import { sharedWithFile } from '../engine/log/shared-batches.ts';
@@ -31,7 +38,11 @@ export interface ReplicaSource {
  * A broker's replicas as it knows them. Of one that no controller has told it about since it started it has the files,
  * and they stand for it: what is on the disk is not gone.
  */
-export function replicasOfRunning(broker: BrokerState, source: ReplicaSource, order: readonly PartitionView[]): ReplicaView[] {
+export function replicasOfRunning(
+  broker: BrokerState,
+  source: ReplicaSource,
+  order: readonly PartitionView[],
+): ReplicaView[] {
   const readFiles = readerOfFiles(source, broker.config.logDirs);
   const rows: ReplicaView[] = [];
   for (const truth of mayBeOn(broker, order)) {
@@ -68,44 +79,57 @@ function hostsNoOther(hosted: BrokerState['partitions'], assigned: readonly Part
 
 function replicaOf(broker: BrokerState, partition: Partition, { device, codecs }: ReplicaSource): ReplicaView {
   const { role, topic, log } = partition;
-  const isr = role.kind === 'leader' ? role.committedIsr : (findPartition(broker.metadata, topic, partition.partition)?.isr ?? NOBODY);
+  const isr =
+    role.kind === 'leader'
+      ? role.committedIsr
+      : (findPartition(broker.metadata, topic, partition.partition)?.isr ?? NOBODY);
   return replicaRow(partition, broker.identity.brokerId, flushedOffset(log, device), codecs, isr);
 }
 
 const NOBODY: readonly number[] = [];
 
 /** Most partitions of a broker that is at work have no news in a frame. */
-const replicaRow = remember((partition: Partition, brokerId: BrokerId, flushed: Offset, codecs: Codecs, isr: readonly BrokerId[]): ReplicaView => {
-  const { log, role } = partition;
-  return {
-    key: partition.key,
-    role: role.kind,
-    leaderEpoch: partition.leaderEpoch,
-    leader: leaderOf(partition, brokerId),
-    isr,
-    logStartOffset: log.logStartOffset,
-    highWatermark: log.highWatermark,
-    lastStableOffset: lastStableOffset(log),
-    logEndOffset: log.logEndOffset,
-    holes: holesOfLog(log, codecs),
-    rolledAt: newestRolls(
-      segmentList(log).map((segment) => segment.baseOffset),
-      log.logEndOffset,
-    ),
-    flushedOffset: flushed,
-    epochs: log.leaderEpochs.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })),
-    divergedFrom: null,
-    followers:
-      role.kind === 'leader'
-        ? role.followers.map((follower): FollowerView => ({
-            brokerId: follower.brokerId,
-            logEndOffset: follower.logEndOffset < 0 ? null : follower.logEndOffset,
-          }))
-        : [],
-  };
-});
+const replicaRow = remember(
+  (
+    partition: Partition,
+    brokerId: BrokerId,
+    flushed: Offset,
+    codecs: Codecs,
+    isr: readonly BrokerId[],
+  ): ReplicaView => {
+    const { log, role } = partition;
+    return {
+      key: partition.key,
+      role: role.kind,
+      leaderEpoch: partition.leaderEpoch,
+      leader: leaderOf(partition, brokerId),
+      isr,
+      logStartOffset: log.logStartOffset,
+      highWatermark: log.highWatermark,
+      lastStableOffset: lastStableOffset(log),
+      logEndOffset: log.logEndOffset,
+      holes: holesOfLog(log, codecs),
+      rolledAt: newestRolls(
+        segmentList(log).map((segment) => segment.baseOffset),
+        log.logEndOffset,
+      ),
+      flushedOffset: flushed,
+      epochs: log.leaderEpochs.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })),
+      divergedFrom: null,
+      followers:
+        role.kind === 'leader'
+          ? role.followers.map((follower): FollowerView => ({
+              brokerId: follower.brokerId,
+              logEndOffset: follower.logEndOffset < 0 ? null : follower.logEndOffset,
+            }))
+          : [],
+    };
+  },
+);
 
-const holesOfLog = remember((log: LogState, codecs: Codecs) => holesOf(segmentList(log), { from: log.logStartOffset, end: log.logEndOffset }, codecs));
+const holesOfLog = remember((log: LogState, codecs: Codecs) =>
+  holesOf(segmentList(log), { from: log.logStartOffset, end: log.logEndOffset }, codecs),
+);
 
 function newestRolls(baseOffsets: readonly Offset[], logEndOffset: Offset): readonly Offset[] {
   return baseOffsets.filter((baseOffset, i) => i > 0 && baseOffset > logEndOffset - NEWEST_OFFSETS);
@@ -151,7 +175,11 @@ const flushedOffset = remember((log: LogState, device: FileTree): number => {
 });
 
 /** What the files of a broker that does not run say. Partial batches at a torn end do not count. */
-export function replicasOfFiles(source: ReplicaSource, logDirs: readonly LogDir[], order: readonly PartitionView[]): ReplicaView[] {
+export function replicasOfFiles(
+  source: ReplicaSource,
+  logDirs: readonly LogDir[],
+  order: readonly PartitionView[],
+): ReplicaView[] {
   const readFiles = readerOfFiles(source, logDirs);
   return order.flatMap((truth) => readFiles(truth) ?? []);
 }
@@ -162,7 +190,10 @@ interface ReadDir {
   readonly highWatermarks: () => ReadonlyMap<string, Offset>;
 }
 
-function readerOfFiles(source: ReplicaSource, logDirs: readonly LogDir[]): (truth: PartitionView) => ReplicaView | null {
+function readerOfFiles(
+  source: ReplicaSource,
+  logDirs: readonly LogDir[],
+): (truth: PartitionView) => ReplicaView | null {
   const dirs = logDirs.map(({ prefix }): ReadDir => {
     let highWatermarks: ReadonlyMap<string, Offset> | null = null;
     return { prefix, highWatermarks: () => (highWatermarks ??= readHighWatermarks(source.cache, prefix)) };
@@ -178,7 +209,9 @@ function readerOfFiles(source: ReplicaSource, logDirs: readonly LogDir[]): (trut
 
 function readHighWatermarks(files: FileTree, prefix: string): ReadonlyMap<string, Offset> {
   const read = readOffsetCheckpoint(files, prefix + REPLICATION_OFFSET_CHECKPOINT);
-  return new Map(read.ok ? read.entries.map(({ topic, partition, offset }) => [logDirName(topic, partition), offset]) : []);
+  return new Map(
+    read.ok ? read.entries.map(({ topic, partition, offset }) => [logDirName(topic, partition), offset]) : [],
+  );
 }
 
 function replicaOfFiles(source: ReplicaSource, dir: ReadDir, truth: PartitionView): ReplicaView | null {
@@ -188,8 +221,13 @@ function replicaOfFiles(source: ReplicaSource, dir: ReadDir, truth: PartitionVie
   if (logs.length === 0 || parseLogDirName(truth.key) === null) return null;
   const first = logs[0] ?? '';
   const logStartOffset = offsetOfFileName(first.slice(folder.length + 1)) ?? 0;
-  const epochs = decodeEpochCheckpoint(readText(files, `${folder}/${LEADER_EPOCH_CHECKPOINT}`) ?? '', LEADER_EPOCH_CHECKPOINT);
-  const spans = epochs.ok ? epochs.entries.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })) : [];
+  const epochs = decodeEpochCheckpoint(
+    readText(files, `${folder}/${LEADER_EPOCH_CHECKPOINT}`) ?? '',
+    LEADER_EPOCH_CHECKPOINT,
+  );
+  const spans = epochs.ok
+    ? epochs.entries.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset }))
+    : [];
   const segments = logs.map((path) => readLog(files, path));
   const logEndOffset = endOf(segments, logStartOffset);
   const checkpointed = dir.highWatermarks().get(truth.key) ?? 0;
@@ -220,7 +258,8 @@ function replicaOfFiles(source: ReplicaSource, dir: ReadDir, truth: PartitionVie
 
 function endOf(parts: readonly LogPart[], logStartOffset: number): number {
   let end = logStartOffset;
-  for (const { batches } of parts) if (batches.length > 0) end = Math.max(end, lastOffsetAt(batches, batches.length - 1) + 1);
+  for (const { batches } of parts)
+    if (batches.length > 0) end = Math.max(end, lastOffsetAt(batches, batches.length - 1) + 1);
   return end;
 }
 
@@ -234,19 +273,28 @@ function readLog(files: FileTree, path: string): LogPart {
   if (image === undefined) return NO_FILE;
   const known = READ_FILES.get(image);
   if (known !== undefined) return known;
-  const { batches, damaged } = scanBatches(readFile(files, path) ?? EMPTY_BYTES, { from: 0, below: Infinity }, emptyIndex());
+  const { batches, damaged } = scanBatches(
+    readFile(files, path) ?? EMPTY_BYTES,
+    { from: 0, below: Infinity },
+    emptyIndex(),
+  );
   const read = { batches: sharedWithFile(batches, image), damaged };
   READ_FILES.set(image, read);
   return read;
 }
 
-const bytesOnDevice = remember((device: FileTree): number => mapValues(device).reduce((sum, file) => sum + file.dataEnd, 0));
+const bytesOnDevice = remember((device: FileTree): number =>
+  mapValues(device).reduce((sum, file) => sum + file.dataEnd, 0),
+);
 
 /** What a machine's disk has, what only its page cache has, what it did and what is wrong with it. */
 export function diskOf(disk: DiskState): DiskView {
   const flushedBytes = bytesOnDevice(disk.device);
   const { faults, counters, dirtyBytes } = disk;
-  const wrong = faults === null ? null : { freeBytes: faults.freeBytes, failedDirs: faults.failedDirs, slowFactor: faults.slowFactor };
+  const wrong =
+    faults === null
+      ? null
+      : { freeBytes: faults.freeBytes, failedDirs: faults.failedDirs, slowFactor: faults.slowFactor };
   return { flushedBytes, dirtyBytes, counters, faults: wrong };
 }
 
@@ -257,11 +305,19 @@ export function divergence(replica: ReplicaView, leader: ReplicaView): number | 
   let first = Infinity;
   // Epochs change only where a span begins: between these offsets two logs that agree go on agreeing.
   for (const offset of [from, ...startsOf(replica), ...startsOf(leader)]) {
-    if (offset >= from && offset < Math.min(end, first) && epochAt(replica.epochs, offset) !== epochAt(leader.epochs, offset)) first = offset;
+    if (
+      offset >= from &&
+      offset < Math.min(end, first) &&
+      epochAt(replica.epochs, offset) !== epochAt(leader.epochs, offset)
+    )
+      first = offset;
   }
   if (first < Infinity) return first;
   const behind = Math.max(from, end);
-  return behind < replica.logEndOffset && epochAt(replica.epochs, behind) < (leader.epochs[leader.epochs.length - 1]?.epoch ?? -1) ? behind : null;
+  return behind < replica.logEndOffset &&
+    epochAt(replica.epochs, behind) < (leader.epochs[leader.epochs.length - 1]?.epoch ?? -1)
+    ? behind
+    : null;
 }
 
 function startsOf({ epochs }: ReplicaView): readonly number[] {

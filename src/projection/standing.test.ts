@@ -23,7 +23,15 @@ function cluster(given: {
   readonly servers?: number;
   readonly minIsr?: string;
 }): Pick<View, 'partitions' | 'brokers' | 'topics' | 'configs' | 'run' | 'ensemble' | 'links' | 'lostRecordCount'> {
-  const partition = { ...ORDERS, leader: 1, isr: [1, 2, 3], replicas: [1, 2, 3], adding: [], removing: [], ...given.partition };
+  const partition = {
+    ...ORDERS,
+    leader: 1,
+    isr: [1, 2, 3],
+    replicas: [1, 2, 3],
+    adding: [],
+    removing: [],
+    ...given.partition,
+  };
   return {
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
     brokers: VIEW.brokers.map((broker) => ({ ...broker, process: given.down?.[broker.brokerId] ?? 'running' })),
@@ -42,7 +50,10 @@ describe('how the cluster stands', () => {
     playUntil(player, beforeLeaderEpochs.untilMs);
     const { lostRecordCount } = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
     expect(lostRecordCount).toBeGreaterThan(0);
-    expect(standingOf({ ...cluster({}), lostRecordCount }, null)).toEqual({ kind: 'lost', recordCount: lostRecordCount });
+    expect(standingOf({ ...cluster({}), lostRecordCount }, null)).toEqual({
+      kind: 'lost',
+      recordCount: lostRecordCount,
+    });
   });
 
   test('[R11] a record that was acknowledged with acks=1 is lost once a leader lacks it, and is counted once', () => {
@@ -68,27 +79,45 @@ describe('how the cluster stands', () => {
     const player = newPlayer(acks1LosesData);
     playUntil(player, 47_000);
     const input = { world: player.world, ghosts: player.checker.ghosts };
-    expect(projectView({ ...input, events: [] }).losses).toEqual([{ key: 'payments-0', fromOffset: 4, recordCount: 1 }]);
+    expect(projectView({ ...input, events: [] }).losses).toEqual([
+      { key: 'payments-0', fromOffset: 4, recordCount: 1 },
+    ]);
     const event = { type: 'TopicDeleted', topic: 'payments', controllerEpoch: 1 } as const;
     expect(projectView({ ...input, events: [{ id: 1, atUs: 47_000_000, host: 'b3', event }] }).losses).toEqual([]);
   });
 
   test('[R11] whole, while every copy is in sync; a copy that is still being made is not missed', () => {
     expect(standingOf(cluster({}), null)).toEqual({ kind: 'whole' });
-    expect(standingOf(cluster({ partition: { replicas: [1, 2, 3, 4], adding: [4] } }), null)).toEqual({ kind: 'whole' });
+    expect(standingOf(cluster({ partition: { replicas: [1, 2, 3, 4], adding: [4] } }), null)).toEqual({
+      kind: 'whole',
+    });
     expect(standingOf({ ...cluster({}), partitions: [] }, null)).toEqual({ kind: 'empty' });
   });
 
-  test.each(['killed', 'paused'] as const)('[R11] a leader that is %s leads nobody, whatever ZooKeeper says', (process) => {
-    expect(standingOf(cluster({ down: { 1: process } }), 'orders-1')).toEqual({ kind: 'leaderless', keys: ['orders-1', 'orders-0'], isDecidable: true });
-    expect(standingOf(cluster({ down: { 1: process }, servers: 1 }), null)).toMatchObject({ kind: 'leaderless', isDecidable: false });
-  });
+  test.each(['killed', 'paused'] as const)(
+    '[R11] a leader that is %s leads nobody, whatever ZooKeeper says',
+    (process) => {
+      expect(standingOf(cluster({ down: { 1: process } }), 'orders-1')).toEqual({
+        kind: 'leaderless',
+        keys: ['orders-1', 'orders-0'],
+        isDecidable: true,
+      });
+      expect(standingOf(cluster({ down: { 1: process }, servers: 1 }), null)).toMatchObject({
+        kind: 'leaderless',
+        isDecidable: false,
+      });
+    },
+  );
 
   test('[R11] the worst is told: no majority before too few in sync, and that before a missing copy', () => {
     const alone = { partition: { isr: [1] } };
     expect(standingOf(cluster({ ...alone, servers: 1 }), null)).toEqual({ kind: 'undecidable' });
     expect(standingOf(cluster(alone), null)).toMatchObject({ kind: 'belowMinIsr', inSync: 1, wanted: 2 });
-    expect(standingOf(cluster({ ...alone, minIsr: '1' }), null)).toMatchObject({ kind: 'underReplicated', inSync: 1, wanted: 3 });
+    expect(standingOf(cluster({ ...alone, minIsr: '1' }), null)).toMatchObject({
+      kind: 'underReplicated',
+      inSync: 1,
+      wanted: 3,
+    });
   });
 
   test.each<[readonly Command[], readonly number[]]>([
@@ -111,19 +140,37 @@ describe('how the cluster stands', () => {
     const [before, after] = [28_000, 30_000].map((atMs) => (run.playTo(atMs), run.view())) as [View, View];
     const [then, now] = [before, after].map(({ brokers }) => brokers[0]?.replicas[0]?.highWatermark);
     expect(now === then).toBe(brokerIds.length > 0);
-    expect(standingOf(after, null)).toEqual(brokerIds.length > 0 ? { kind: 'waiting', keys: ['orders-0'], brokerIds } : { kind: 'whole' });
+    expect(standingOf(after, null)).toEqual(
+      brokerIds.length > 0 ? { kind: 'waiting', keys: ['orders-0'], brokerIds } : { kind: 'whole' },
+    );
   });
 
   test('[R11] commits that wait are told before a missing copy, and after too few in sync', () => {
     const given = { down: { 2: 'killed' }, partition: { isr: [1, 2] } } as const;
-    expect(standingOf(cluster(given), 'orders-1')).toEqual({ kind: 'waiting', keys: ['orders-1', 'orders-0'], brokerIds: [2] });
+    expect(standingOf(cluster(given), 'orders-1')).toEqual({
+      kind: 'waiting',
+      keys: ['orders-1', 'orders-0'],
+      brokerIds: [2],
+    });
     expect(standingOf(cluster({ ...given, minIsr: '3' }), null)).toMatchObject({ kind: 'belowMinIsr' });
   });
 
   test('[R11] copies are counted for each partition, or for all where they differ', () => {
     const { partitions, ...rest } = cluster({ partition: { isr: [1, 2] } });
-    expect(standingOf({ ...rest, partitions }, null)).toMatchObject({ keys: ['orders-0', 'orders-1'], inSync: 2, wanted: 3 });
-    const third = { ...ORDERS, key: 'orders-2', leader: 1, isr: [1, 2], replicas: [1, 2, 3, 4], adding: [], removing: [] };
+    expect(standingOf({ ...rest, partitions }, null)).toMatchObject({
+      keys: ['orders-0', 'orders-1'],
+      inSync: 2,
+      wanted: 3,
+    });
+    const third = {
+      ...ORDERS,
+      key: 'orders-2',
+      leader: 1,
+      isr: [1, 2],
+      replicas: [1, 2, 3, 4],
+      adding: [],
+      removing: [],
+    };
     expect(standingOf({ ...rest, partitions: [...partitions, third] }, null)).toMatchObject({ inSync: 6, wanted: 10 });
   });
 });

@@ -11,7 +11,12 @@ export type Standing =
   /** The ISR has followers that cannot fetch, as they do not work or are cut off from the leader. Those that wait for the same as the first. */
   | { readonly kind: 'waiting'; readonly keys: readonly string[]; readonly brokerIds: readonly number[] }
   /** In sync and wanted: copies of each partition, or of all together where they differ. */
-  | { readonly kind: 'underReplicated'; readonly keys: readonly string[]; readonly inSync: number; readonly wanted: number }
+  | {
+      readonly kind: 'underReplicated';
+      readonly keys: readonly string[];
+      readonly inSync: number;
+      readonly wanted: number;
+    }
   /** Whole again, but not with all that was promised. */
   | { readonly kind: 'lost'; readonly recordCount: number }
   | { readonly kind: 'whole' }
@@ -23,7 +28,10 @@ export function isAtWork(process: ProcessView): boolean {
   return process === 'running' || process === 'stopping';
 }
 
-interface Cluster extends Pick<View, 'partitions' | 'topics' | 'configs' | 'run' | 'ensemble' | 'links' | 'lostRecordCount'> {
+interface Cluster extends Pick<
+  View,
+  'partitions' | 'topics' | 'configs' | 'run' | 'ensemble' | 'links' | 'lostRecordCount'
+> {
   readonly brokers: readonly BrokerOutline[];
 }
 
@@ -41,19 +49,29 @@ export function standingOf(cluster: Cluster, focus: string | null): Standing {
   if (leaderless.length > 0) return { kind: 'leaderless', keys: keysOf(leaderless), isDecidable };
   if (!isDecidable) return { kind: 'undecidable' };
   // Since 3.7 no more are needed than there are replicas (Partition.effectiveMinIsr).
-  const mostOf = ({ replicas }: PartitionView): number => (run.features.holdsBelowMinIsr === false ? Infinity : replicas.length);
+  const mostOf = ({ replicas }: PartitionView): number =>
+    run.features.holdsBelowMinIsr === false ? Infinity : replicas.length;
   const neededBy = (row: PartitionView): number => Math.min(minIsrOf(cluster, row), mostOf(row));
   const below = thoseThat((row) => row.isr.length < mostOf(row) && row.isr.length < neededBy(row));
   const [first] = below;
   if (first !== undefined) {
     const [inSync, wanted] = [first.isr.length, neededBy(first)];
-    return { kind: 'belowMinIsr', keys: keysOf(below.filter((row) => row.isr.length === inSync && neededBy(row) === wanted)), inSync, wanted };
+    return {
+      kind: 'belowMinIsr',
+      keys: keysOf(below.filter((row) => row.isr.length === inSync && neededBy(row) === wanted)),
+      inSync,
+      wanted,
+    };
   }
   const awaitedBy = awaitedIn(cluster, serving);
   const waiting = thoseThat((row) => awaitedBy(row).length > 0);
   if (waiting[0] !== undefined) {
     const brokerIds = awaitedBy(waiting[0]);
-    return { kind: 'waiting', keys: keysOf(waiting.filter((row) => awaitedBy(row).join() === brokerIds.join())), brokerIds };
+    return {
+      kind: 'waiting',
+      keys: keysOf(waiting.filter((row) => awaitedBy(row).join() === brokerIds.join())),
+      brokerIds,
+    };
   }
   const under = thoseThat((row) => row.isr.length < copiesOf(row));
   if (under.length > 0) return { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under) };
@@ -61,10 +79,18 @@ export function standingOf(cluster: Cluster, focus: string | null): Standing {
 }
 
 /** Tells who of a partition's ISR cannot fetch from its leader. A fetch needs both directions of the cable. */
-function awaitedIn({ brokers, links }: Cluster, serving: ReadonlySet<number>): (row: PartitionView) => readonly number[] {
+function awaitedIn(
+  { brokers, links }: Cluster,
+  serving: ReadonlySet<number>,
+): (row: PartitionView) => readonly number[] {
   const ids = new Map(brokers.map(({ host, brokerId }) => [host, brokerId]));
-  const cuts = new Set(links.flatMap(({ a, b, cut }) => (cut === 'no' ? [] : [`${ids.get(a)} ${ids.get(b)}`, `${ids.get(b)} ${ids.get(a)}`])));
-  return ({ leader, isr }) => isr.filter((id) => !serving.has(id) || (cuts.size > 0 && cuts.has(`${leader} ${id}`))).sort((a, b) => a - b);
+  const cuts = new Set(
+    links.flatMap(({ a, b, cut }) =>
+      cut === 'no' ? [] : [`${ids.get(a)} ${ids.get(b)}`, `${ids.get(b)} ${ids.get(a)}`],
+    ),
+  );
+  return ({ leader, isr }) =>
+    isr.filter((id) => !serving.has(id) || (cuts.size > 0 && cuts.has(`${leader} ${id}`))).sort((a, b) => a - b);
 }
 
 function copiesOf({ replicas, adding }: PartitionView): number {
@@ -74,6 +100,10 @@ function copiesOf({ replicas, adding }: PartitionView): number {
 function inSyncOf(partitions: readonly PartitionView[]): { readonly inSync: number; readonly wanted: number } {
   const rows = partitions.map((row) => ({ inSync: row.isr.length, wanted: copiesOf(row) }));
   const [first] = rows;
-  if (first !== undefined && rows.every((row) => row.inSync === first.inSync && row.wanted === first.wanted)) return first;
-  return { inSync: rows.reduce((sum, row) => sum + row.inSync, 0), wanted: rows.reduce((sum, row) => sum + row.wanted, 0) };
+  if (first !== undefined && rows.every((row) => row.inSync === first.inSync && row.wanted === first.wanted))
+    return first;
+  return {
+    inSync: rows.reduce((sum, row) => sum + row.inSync, 0),
+    wanted: rows.reduce((sum, row) => sum + row.wanted, 0),
+  };
 }

@@ -8,7 +8,10 @@ import { committedTree, topicsOf } from './truth.ts';
 
 test('[R8] without any ZooKeeper server topics and their tanks stay in view, records are still committed, and the truth is unknown', () => {
   const alone = scenarioAsChosen(firstLook, { zookeeperServers: 1 });
-  const player = newPlayer({ ...alone, commands: [{ atMs: 24_000, command: { type: 'killProcess', machine: 'zk1' } }] });
+  const player = newPlayer({
+    ...alone,
+    commands: [{ atMs: 24_000, command: { type: 'killProcess', machine: 'zk1' } }],
+  });
   const viewAt = (atMs: number) => {
     playUntil(player, atMs);
     return projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
@@ -19,7 +22,8 @@ test('[R8] without any ZooKeeper server topics and their tanks stay in view, rec
   expect(after.truth.known).toBe(false);
   expect(after.partitions).toEqual(before.partitions);
   expect(after.topics).toEqual(before.topics);
-  const committed = (view: typeof after): number => view.brokers[0]?.replicas.find((replica) => replica.key === 'orders-0')?.highWatermark ?? 0;
+  const committed = (view: typeof after): number =>
+    view.brokers[0]?.replicas.find((replica) => replica.key === 'orders-0')?.highWatermark ?? 0;
   expect(committed(after)).toBeGreaterThan(committed(before));
 });
 
@@ -33,7 +37,10 @@ test('[R8] a smaller ensemble leaves out what the scenario does to servers that 
 });
 
 test('[R1] what a znode says is read once, and anew when it changes', () => {
-  const player = newPlayer({ ...firstLook, commands: [{ atMs: 24_000, command: { type: 'killProcess', machine: 'b1' } }] });
+  const player = newPlayer({
+    ...firstLook,
+    commands: [{ atMs: 24_000, command: { type: 'killProcess', machine: 'b1' } }],
+  });
   const partitionsAt = (atMs: number) => {
     playUntil(player, atMs);
     return topicsOf(committedTree(player.world)).partitions;

@@ -108,7 +108,9 @@ export function topicsOf(tree: ZnodeTree | null): TruthOfTopics {
 const NO_TOPICS: TruthOfTopics = { topics: [], partitions: [] };
 
 const topicsIn = remember((nodes: ZnodeTree['nodes']): TruthOfTopics => {
-  const names = childrenAt(nodes, TOPICS_PATH).toSorted((a, b) => (dataAt(nodes, topicPath(a))?.czxid ?? 0) - (dataAt(nodes, topicPath(b))?.czxid ?? 0));
+  const names = childrenAt(nodes, TOPICS_PATH).toSorted(
+    (a, b) => (dataAt(nodes, topicPath(a))?.czxid ?? 0) - (dataAt(nodes, topicPath(b))?.czxid ?? 0),
+  );
   const topics: TopicView[] = [];
   const partitions: PartitionView[] = [];
   for (const topic of names) {
@@ -116,7 +118,13 @@ const topicsIn = remember((nodes: ZnodeTree['nodes']): TruthOfTopics => {
     const assignment = topicNode === null ? null : topicIn(topicNode);
     if (assignment === null) continue;
     const deletion = dataAt(nodes, deletionPath(topic)) === null ? null : deletionOf(nodes, assignment);
-    topics.push({ topic, partitionCount: assignment.partitions.length, internal: topic.startsWith('__'), configs: configsOf(nodes, topic), deletion });
+    topics.push({
+      topic,
+      partitionCount: assignment.partitions.length,
+      internal: topic.startsWith('__'),
+      configs: configsOf(nodes, topic),
+      deletion,
+    });
     assignment.partitions.forEach(({ replicas, adding, removing }, partition) => {
       const node = dataAt(nodes, statePath(topic, partition));
       const state = node === null ? null : partitionStateIn(node);

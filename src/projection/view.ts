@@ -1,7 +1,17 @@
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import type { ConfigTexts } from '../engine/configs/config-def.ts';
 import type { InvariantId } from '../engine/invariants/invariant.ts';
-import type { BrokerId, ControllerEpoch, HostName, InstantUs, LeaderEpoch, Offset, PartitionEpoch, PartitionId, Zxid } from '../engine/kernel/units.ts';
+import type {
+  BrokerId,
+  ControllerEpoch,
+  HostName,
+  InstantUs,
+  LeaderEpoch,
+  Offset,
+  PartitionEpoch,
+  PartitionId,
+  Zxid,
+} from '../engine/kernel/units.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
 import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
@@ -177,7 +187,11 @@ export interface DiskView {
   readonly dirtyBytes: number;
   readonly counters: DiskCounters;
   /** What is wrong with it; null when nothing is. */
-  readonly faults: { readonly freeBytes: number | null; readonly failedDirs: readonly string[]; readonly slowFactor: number } | null;
+  readonly faults: {
+    readonly freeBytes: number | null;
+    readonly failedDirs: readonly string[];
+    readonly slowFactor: number;
+  } | null;
 }
 
 /** One replica as its broker believes it to be. For a broker that does not run: what its files say. */
@@ -290,7 +304,8 @@ export interface LinksHealed {
 export type Elected = Extract<TraceEvent, { readonly type: 'LeaderElected' }> & { readonly removalEpoch?: number };
 
 /** What a reader is told of: what machines trace, and what concerns several of them. */
-export type ToldEvent = Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | Elected | SiteReloaded | LinksCut | LinksHealed;
+export type ToldEvent =
+  Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | Elected | SiteReloaded | LinksCut | LinksHealed;
 
 export interface EventView {
   /** Ascending in the one order of events; never used again within a run. */
@@ -313,7 +328,11 @@ export interface InvariantView {
 export interface ConfigsView {
   /** By id ascending. For a broker that does not run: what it will go by. */
   readonly brokers: readonly { readonly brokerId: BrokerId; readonly sources: BrokerConfigSources }[];
-  readonly clients: readonly { readonly name: string; readonly kind: 'producer' | 'consumer'; readonly configs: ConfigTexts }[];
+  readonly clients: readonly {
+    readonly name: string;
+    readonly kind: 'producer' | 'consumer';
+    readonly configs: ConfigTexts;
+  }[];
   /** What of it the timing profile gave. */
   readonly timing: { readonly broker: ConfigTexts; readonly producer: ConfigTexts; readonly consumer: ConfigTexts };
 }
@@ -381,7 +400,16 @@ export function messageCountOf({ messages, unseenMessageCount }: View): number {
 /** Before anything is known. */
 export const EMPTY_VIEW: View = {
   nowUs: 0,
-  run: { scenario: '', title: { en: '', ko: '' }, facts: '', mode: 'zookeeper', timing: 'classroom', features: {}, seed: 0, text: { en: '', ko: '' } },
+  run: {
+    scenario: '',
+    title: { en: '', ko: '' },
+    facts: '',
+    mode: 'zookeeper',
+    timing: 'classroom',
+    features: {},
+    seed: 0,
+    text: { en: '', ko: '' },
+  },
   ensemble: { servers: [], inQuorumCount: 0 },
   truth: { known: false, controller: null, controllerEpoch: 0, liveBrokers: [] },
   topics: [],

@@ -44,7 +44,8 @@ export function askedRun(scenario: Scenario): AskedRun {
     },
     sink: {
       packets: (packets) => packets.forEach(({ from, sequence }) => messages.add(from * SEQUENCE_SPAN + sequence)),
-      afterStep: ({ environment, state, lastUs }) => steps.add(nameOf({ atUs: lastUs, machine: environment.spec.rank, step: state.stepCount - 1 })),
+      afterStep: ({ environment, state, lastUs }) =>
+        steps.add(nameOf({ atUs: lastUs, machine: environment.spec.rank, step: state.stepCount - 1 })),
     },
   });
   const line = new Line(player.world);
@@ -52,7 +53,10 @@ export function askedRun(scenario: Scenario): AskedRun {
   const ask = (question: WhyQuestion): WhyAnswer => {
     const told = log.filter(isTold);
     const lost = [...player.checker.ghosts.losses, ...player.checker.ghosts.forfeits];
-    const answer = explain(newInquiry({ world: player.world, view: view(), told, lost, replay: (...stretch) => line.replay(...stretch) }), question);
+    const answer = explain(
+      newInquiry({ world: player.world, view: view(), told, lost, replay: (...stretch) => line.replay(...stretch) }),
+      question,
+    );
     if (answer === null) throw new Error(`No answer to ${JSON.stringify(question)}`);
     return answer;
   };
@@ -60,7 +64,11 @@ export function askedRun(scenario: Scenario): AskedRun {
     world: player.world,
     log,
     playTo: (ms) => {
-      for (let atMs = (Math.floor(player.world.nowUs / 1000 / KEPT_EVERY_MS) + 1) * KEPT_EVERY_MS; atMs <= ms; atMs += KEPT_EVERY_MS) {
+      for (
+        let atMs = (Math.floor(player.world.nowUs / 1000 / KEPT_EVERY_MS) + 1) * KEPT_EVERY_MS;
+        atMs <= ms;
+        atMs += KEPT_EVERY_MS
+      ) {
         playUntil(player, atMs);
         keepIfDue(line.moments, player.world);
       }
@@ -70,7 +78,8 @@ export function askedRun(scenario: Scenario): AskedRun {
     ask,
     askEvent: (type, where = {}) => {
       const isIt = ({ event }: EventView): boolean =>
-        event.type === type && Object.entries(where).every(([name, value]) => event[name as keyof typeof event] === value);
+        event.type === type &&
+        Object.entries(where).every(([name, value]) => event[name as keyof typeof event] === value);
       const found = events.findLast(isIt);
       if (found === undefined) throw new Error(`No ${type} was told.`);
       return ask({ kind: 'event', id: found.id });

@@ -8,35 +8,51 @@ const PARTITIONS = SIZE.topics * SIZE.partitionsPerTopic;
 /** A session of six seconds ends at a tick, and then all that was led is elected for. */
 const MISSED_MS = 12_000;
 
-test(`[R6] ${SIZE.brokers} brokers and ${PARTITIONS} partitions start, take records, lose a broker, and lose their controller`, { timeout: 1_200_000 }, () => {
-  const cluster = newBigCluster(SIZE);
-  const { counts, player } = cluster;
-  const others = (brokerIds: readonly number[]): number[] => Array.from({ length: SIZE.brokers }, (_, i) => i + 1).filter((id) => !brokerIds.includes(id));
+test(
+  `[R6] ${SIZE.brokers} brokers and ${PARTITIONS} partitions start, take records, lose a broker, and lose their controller`,
+  { timeout: 1_200_000 },
+  () => {
+    const cluster = newBigCluster(SIZE);
+    const { counts, player } = cluster;
+    const others = (brokerIds: readonly number[]): number[] =>
+      Array.from({ length: SIZE.brokers }, (_, i) => i + 1).filter((id) => !brokerIds.includes(id));
 
-  const first = playFor(cluster, STANDS_MS);
-  expect(first.truth.liveBrokers).toEqual(others([]));
-  expect(first.partitions).toHaveLength(PARTITIONS);
-  expect(first.partitions.filter((part) => part.isr.length !== REPLICATION_FACTOR || part.leader !== part.replicas[0])).toEqual([]);
-  expect(new Set(first.partitions.map((part) => part.leader)).size).toBe(SIZE.brokers);
-  expect(counts.acknowledged).toBeGreaterThan(50);
-  expect(counts.consumed).toBeGreaterThan(0);
+    const first = playFor(cluster, STANDS_MS);
+    expect(first.truth.liveBrokers).toEqual(others([]));
+    expect(first.partitions).toHaveLength(PARTITIONS);
+    expect(
+      first.partitions.filter((part) => part.isr.length !== REPLICATION_FACTOR || part.leader !== part.replicas[0]),
+    ).toEqual([]);
+    expect(new Set(first.partitions.map((part) => part.leader)).size).toBe(SIZE.brokers);
+    expect(counts.acknowledged).toBeGreaterThan(50);
+    expect(counts.consumed).toBeGreaterThan(0);
 
-  const controller = first.truth.controller ?? 0;
-  const victim = others([controller])[0] ?? 0;
-  const led = first.partitions.filter((part) => part.leader === victim);
-  give(player, { type: 'killProcess', machine: `b${victim}` });
-  give(player, { type: 'createTopic', topic: 'late', partitionCount: SIZE.brokers, replicationFactor: REPLICATION_FACTOR });
-  const second = playFor(cluster, MISSED_MS);
-  expect(led.length).toBeGreaterThan(0);
-  expect(second.truth.liveBrokers).toEqual(others([victim]));
-  expect(second.partitions).toHaveLength(PARTITIONS + SIZE.brokers);
-  expect(second.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(victim))).toEqual([]);
+    const controller = first.truth.controller ?? 0;
+    const victim = others([controller])[0] ?? 0;
+    const led = first.partitions.filter((part) => part.leader === victim);
+    give(player, { type: 'killProcess', machine: `b${victim}` });
+    give(player, {
+      type: 'createTopic',
+      topic: 'late',
+      partitionCount: SIZE.brokers,
+      replicationFactor: REPLICATION_FACTOR,
+    });
+    const second = playFor(cluster, MISSED_MS);
+    expect(led.length).toBeGreaterThan(0);
+    expect(second.truth.liveBrokers).toEqual(others([victim]));
+    expect(second.partitions).toHaveLength(PARTITIONS + SIZE.brokers);
+    expect(
+      second.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(victim)),
+    ).toEqual([]);
 
-  const before = counts.acknowledged;
-  give(player, { type: 'killProcess', machine: `b${controller}` });
-  const third = playFor(cluster, MISSED_MS);
-  expect(third.truth).toMatchObject({ controllerEpoch: 2, liveBrokers: others([victim, controller]) });
-  expect(third.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(controller))).toEqual([]);
-  expect(counts.acknowledged).toBeGreaterThan(before + 100);
-  expect(third.breaches).toBe(0);
-});
+    const before = counts.acknowledged;
+    give(player, { type: 'killProcess', machine: `b${controller}` });
+    const third = playFor(cluster, MISSED_MS);
+    expect(third.truth).toMatchObject({ controllerEpoch: 2, liveBrokers: others([victim, controller]) });
+    expect(
+      third.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(controller)),
+    ).toEqual([]);
+    expect(counts.acknowledged).toBeGreaterThan(before + 100);
+    expect(third.breaches).toBe(0);
+  },
+);

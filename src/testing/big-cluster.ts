@@ -40,9 +40,21 @@ export function bigScenario(size: ClusterSize): Scenario {
         partitionCount: size.partitionsPerTopic,
         replicationFactor: REPLICATION_FACTOR,
       })),
-      producers: [{ name: 'producer-1', config: { configs: { acks: 'all' }, topic: 'topic-0', recordsPerSecond: 50, keyCount: 0, valueBytes: 100 } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { configs: { acks: 'all' }, topic: 'topic-0', recordsPerSecond: 50, keyCount: 0, valueBytes: 100 },
+        },
+      ],
       consumers: [
-        { name: 'consumer-1', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'topic-0', partitions: Array.from({ length: 20 }, (_, i) => i) } },
+        {
+          name: 'consumer-1',
+          config: {
+            configs: { 'auto.offset.reset': 'earliest' },
+            topic: 'topic-0',
+            partitions: Array.from({ length: 20 }, (_, i) => i),
+          },
+        },
       ],
     },
     commands: [],

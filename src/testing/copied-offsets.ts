@@ -23,7 +23,12 @@ export function copyingPlay(player: Player, seed: number): (untilMs: number) => 
       if (state === 'FATAL_ERROR') give(player, { type: 'killProcess', machine: PAYER });
       else if (stateBefore === 'FATAL_ERROR') give(player, { type: 'start', machine: PAYER });
       else if (state === 'IN_TRANSACTION' && stateBefore !== state)
-        give(player, { type: 'sendOffsetsToTransaction', client: PAYER, group: GROUP, offsets: [{ topic: LASTING, partition: 0, offset: atMs / EVERY_MS }] });
+        give(player, {
+          type: 'sendOffsetsToTransaction',
+          client: PAYER,
+          group: GROUP,
+          offsets: [{ topic: LASTING, partition: 0, offset: atMs / EVERY_MS }],
+        });
       stateBefore = state;
     }
     playUntil(player, untilMs);
@@ -41,9 +46,12 @@ export function noteCopiedOffsets({ open, aborted, counted }: CopiedOffsets, { e
   if (event.type === 'TransactionBegun') open.length = 0;
   else if (event.type === 'TransactionOffsetsSent') open.push(...event.offsets.map(({ offset }) => offset));
   else if (event.type === 'TransactionAborted') aborted.push(...open);
-  else if (event.type === 'OffsetsCommitted' && event.groupId === GROUP) counted.push(...event.offsets.map(({ offset }) => offset));
+  else if (event.type === 'OffsetsCommitted' && event.groupId === GROUP)
+    counted.push(...event.offsets.map(({ offset }) => offset));
 }
 
 export function wronglyCounted({ aborted, counted }: CopiedOffsets): string[] {
-  return aborted.filter((offset) => counted.includes(offset)).map((offset) => `offset ${offset} of group ${GROUP} counts, though its transaction was aborted`);
+  return aborted
+    .filter((offset) => counted.includes(offset))
+    .map((offset) => `offset ${offset} of group ${GROUP} counts, though its transaction was aborted`);
 }

@@ -13,7 +13,9 @@ const BROKERS = ['b1', 'b2', 'b3'];
 
 /** Servers, those that were added too; what happens to clients is in `members.ts` and `producers.ts`. */
 function machinesOf(world: World): readonly string[] {
-  return world.runners.filter((_, rank) => world.surroundings.kinds[rank] !== 'client').map((runner) => runner.environment.spec.host);
+  return world.runners
+    .filter((_, rank) => world.surroundings.kinds[rank] !== 'client')
+    .map((runner) => runner.environment.spec.host);
 }
 
 function brokersOf(world: World): readonly string[] {
@@ -28,7 +30,10 @@ export function troubledScenario(seed: number, features: FeatureSwitches = {}): 
     keyCount: 6,
     valueBytes: 20,
   });
-  const consumer = (topic: string) => ({ configs: { 'auto.offset.reset': 'earliest', ...SOON_HEARS_OF_PARTITIONS }, topic });
+  const consumer = (topic: string) => ({
+    configs: { 'auto.offset.reset': 'earliest', ...SOON_HEARS_OF_PARTITIONS },
+    topic,
+  });
   return {
     format: 1,
     name: `seed-${seed}`,
@@ -53,7 +58,10 @@ export function troubledScenario(seed: number, features: FeatureSwitches = {}): 
       producers: [
         { name: 'all', config: producer('all', LASTING) },
         // In every other seed it writes to the topic that comes and goes.
-        { name: 'other', config: seed % 2 === 0 ? producer('1', LASTING) : producer(seed % 4 === 1 ? 'all' : '1', FLEETING) },
+        {
+          name: 'other',
+          config: seed % 2 === 0 ? producer('1', LASTING) : producer(seed % 4 === 1 ? 'all' : '1', FLEETING),
+        },
         ...(isTransactional(seed) ? [{ name: PAYER, config: payer(producer('all', LASTING)) }] : []),
       ],
       consumers: [
@@ -89,16 +97,28 @@ const SOON_HEARS_OF_PARTITIONS = { 'metadata.max.age.ms': '15000' };
 const FETCHES_LESS_THAN_A_SEGMENT = { 'replica.fetch.max.bytes': '1000' };
 
 /** Whoever deletes a topic that is still written finds it again, made anew by its producer; the counts let also the lasting one come to be that way. */
-const CLIENTS_CREATE_TOPICS = { 'auto.create.topics.enable': 'true', 'num.partitions': '3', 'default.replication.factor': '3' };
+const CLIENTS_CREATE_TOPICS = {
+  'auto.create.topics.enable': 'true',
+  'num.partitions': '3',
+  'default.replication.factor': '3',
+};
 
 /** Most seeds as production is set up; some with what makes losses possible, which the checker must then name. */
 function topicConfigs(seed: number): Record<string, string> {
-  const safety = { 'min.insync.replicas': seed % 3 === 0 ? '1' : '2', 'unclean.leader.election.enable': String(seed % 7 === 3) };
+  const safety = {
+    'min.insync.replicas': seed % 3 === 0 ? '1' : '2',
+    'unclean.leader.election.enable': String(seed % 7 === 3),
+  };
   return seed % 6 === 1 ? { ...safety, ...COMPACTED } : safety;
 }
 
 /** Segments roll and are cleaned within a run. */
-const COMPACTED = { 'cleanup.policy': 'compact', 'segment.bytes': '1500', 'min.cleanable.dirty.ratio': '0.1', 'delete.retention.ms': '5000' };
+const COMPACTED = {
+  'cleanup.policy': 'compact',
+  'segment.bytes': '1500',
+  'min.cleanable.dirty.ratio': '0.1',
+  'delete.retention.ms': '5000',
+};
 
 /** Batches are opened, kept and recoded in the midst of trouble; replicas must agree on them byte for byte. */
 function codecOf(seed: number): string {
@@ -129,7 +149,11 @@ export function nextTrouble(world: World, dice: Dice): Command | null {
       return down ? null : { type: 'powerOff', machine };
     case 4:
     case 5:
-      return status === 'running' ? { type: 'pauseProcess', machine } : status === 'paused' ? { type: 'resumeProcess', machine } : { type: 'start', machine };
+      return status === 'running'
+        ? { type: 'pauseProcess', machine }
+        : status === 'paused'
+          ? { type: 'resumeProcess', machine }
+          : { type: 'start', machine };
     case 6:
       return other === machine ? null : { type: 'cutLink', from: machine, to: other, oneWay: dice.below(3) === 0 };
     case 7:
@@ -163,7 +187,9 @@ function lacksDir(world: World, machine: string): boolean {
 
 function healOne(world: World, dice: Dice): Command | null {
   const machines = machinesOf(world);
-  const cut = machines.flatMap((from) => machines.filter((to) => isLinkCut(world, from, to)).map((to) => ({ from, to })));
+  const cut = machines.flatMap((from) =>
+    machines.filter((to) => isLinkCut(world, from, to)).map((to) => ({ from, to })),
+  );
   const chosen = cut[dice.below(Math.max(1, cut.length))];
   return chosen === undefined ? null : { type: 'healLink', ...chosen };
 }
@@ -183,7 +209,8 @@ export function healing(world: World): Command[] {
       commands.push({ type: 'slowLink', from, to, latencyMs: 100 });
     }
   });
-  for (const machine of brokersOf(world)) for (const dir of failedDirs(world, machine)) commands.push({ type: 'healDisk', machine, dir });
+  for (const machine of brokersOf(world))
+    for (const dir of failedDirs(world, machine)) commands.push({ type: 'healDisk', machine, dir });
   for (const machine of machines) {
     const status = runnerOf(world, machine)?.state.process.status;
     if (status === 'paused') commands.push({ type: 'resumeProcess', machine });

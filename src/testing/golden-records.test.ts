@@ -1,7 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { groupRecord, offsetRecord, readGroupRecord, readOffsetRecord, readRecordKey } from '../engine/broker/group-coordinator/group-records.ts';
-import { copyGroup, membersOf, newGroup, putMember, type CommittedOffset, type Group, type GroupMember } from '../engine/broker/group-coordinator/group.ts';
+import {
+  groupRecord,
+  offsetRecord,
+  readGroupRecord,
+  readOffsetRecord,
+  readRecordKey,
+} from '../engine/broker/group-coordinator/group-records.ts';
+import {
+  copyGroup,
+  membersOf,
+  newGroup,
+  putMember,
+  type CommittedOffset,
+  type Group,
+  type GroupMember,
+} from '../engine/broker/group-coordinator/group.ts';
 import { readTransactions, transactionRecord } from '../engine/broker/transaction-coordinator/transaction-records.ts';
 import type { Transit } from '../engine/broker/transaction-coordinator/transaction.ts';
 import { mapValues } from '../engine/kernel/persistent-map.ts';
@@ -9,7 +23,10 @@ import { buildBatch, type RecordToWrite } from '../engine/protocol/record-batch.
 import { codecs } from '../host/codecs/loaded-codecs.ts';
 
 /** Bytes are in hex. */
-interface RecordedMember extends Pick<GroupMember, 'memberId' | 'groupInstanceId' | 'clientId' | 'clientHost' | 'rebalanceTimeoutMs' | 'sessionTimeoutMs'> {
+interface RecordedMember extends Pick<
+  GroupMember,
+  'memberId' | 'groupInstanceId' | 'clientId' | 'clientHost' | 'rebalanceTimeoutMs' | 'sessionTimeoutMs'
+> {
   readonly subscription: string;
   readonly assignment: string;
 }
@@ -31,35 +48,61 @@ const RECORDED = readFileSync(new URL('./goldens/coordinators/records.jsonl', im
   .map((line) => JSON.parse(line) as Recorded);
 
 const bytesOf = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
-const hexOf = ({ key, value }: RecordToWrite) => ({ key: Buffer.from(key ?? []).toString('hex'), value: Buffer.from(value ?? []).toString('hex') });
+const hexOf = ({ key, value }: RecordToWrite) => ({
+  key: Buffer.from(key ?? []).toString('hex'),
+  value: Buffer.from(value ?? []).toString('hex'),
+});
 
 function memberOf({ subscription, assignment, ...fields }: RecordedMember, protocol: string | null): GroupMember {
   const protocols = [{ name: protocol ?? '', metadata: bytesOf(subscription) }];
-  return { ...fields, protocols, assignment: bytesOf(assignment), join: null, sync: null, pendingSync: false, isNew: false };
+  return {
+    ...fields,
+    protocols,
+    assignment: bytesOf(assignment),
+    join: null,
+    sync: null,
+    pendingSync: false,
+    isNew: false,
+  };
 }
 
 describe('[R8] keys and values are written and read as Kafka’s coordinators do', () => {
-  test.each(RECORDED.filter((one) => one.kind === 'offset'))('offset $committed.offset of $groupId', ({ groupId, committed, key, value }) => {
-    expect(hexOf(offsetRecord(groupId, committed, 0))).toEqual({ key, value });
-    const named = { group: groupId, topic: committed.topic, partition: committed.partition };
-    expect(readRecordKey(bytesOf(key))).toEqual({ kind: 'offset', key: named });
-    expect(readOffsetRecord(named, bytesOf(value))).toEqual(committed);
-  });
+  test.each(RECORDED.filter((one) => one.kind === 'offset'))(
+    'offset $committed.offset of $groupId',
+    ({ groupId, committed, key, value }) => {
+      expect(hexOf(offsetRecord(groupId, committed, 0))).toEqual({ key, value });
+      const named = { group: groupId, topic: committed.topic, partition: committed.partition };
+      expect(readRecordKey(bytesOf(key))).toEqual({ kind: 'offset', key: named });
+      expect(readOffsetRecord(named, bytesOf(value))).toEqual(committed);
+    },
+  );
 
-  test.each(RECORDED.filter((one) => one.kind === 'group'))('group $groupId', ({ groupId, group: fields, members: recorded, key, value }) => {
-    const members = recorded.map((member) => memberOf(member, fields.protocolName));
-    const group = copyGroup({ ...newGroup(groupId, 0, 0), ...fields });
-    for (const member of members) putMember(group, member);
-    expect(hexOf(groupRecord(group, new Map(members.map((member) => [member.memberId, member.assignment])), 0))).toEqual({ key, value });
-    expect(readRecordKey(bytesOf(key))).toEqual({ kind: 'group', groupId });
-    const read = readGroupRecord({ groupId, partition: 0 }, bytesOf(value), 0);
-    expect(read).toMatchObject(fields);
-    expect(membersOf(read)).toEqual(members);
-  });
+  test.each(RECORDED.filter((one) => one.kind === 'group'))(
+    'group $groupId',
+    ({ groupId, group: fields, members: recorded, key, value }) => {
+      const members = recorded.map((member) => memberOf(member, fields.protocolName));
+      const group = copyGroup({ ...newGroup(groupId, 0, 0), ...fields });
+      for (const member of members) putMember(group, member);
+      expect(
+        hexOf(groupRecord(group, new Map(members.map((member) => [member.memberId, member.assignment])), 0)),
+      ).toEqual({ key, value });
+      expect(readRecordKey(bytesOf(key))).toEqual({ kind: 'group', groupId });
+      const read = readGroupRecord({ groupId, partition: 0 }, bytesOf(value), 0);
+      expect(read).toMatchObject(fields);
+      expect(membersOf(read)).toEqual(members);
+    },
+  );
 
-  test.each(RECORDED.filter((one) => one.kind === 'transaction'))('$transactionalId in $transit.state', ({ transactionalId, transit, key, value }) => {
-    expect(hexOf(transactionRecord(transactionalId, transit, 0))).toEqual({ key, value });
-    const batch = buildBatch([{ timestamp: 0, key: bytesOf(key), value: bytesOf(value), headers: [] }], {}, (sizeBytes) => new Uint8Array(sizeBytes));
-    expect(mapValues(readTransactions([batch], codecs))).toMatchObject([{ transactionalId, ...transit }]);
-  });
+  test.each(RECORDED.filter((one) => one.kind === 'transaction'))(
+    '$transactionalId in $transit.state',
+    ({ transactionalId, transit, key, value }) => {
+      expect(hexOf(transactionRecord(transactionalId, transit, 0))).toEqual({ key, value });
+      const batch = buildBatch(
+        [{ timestamp: 0, key: bytesOf(key), value: bytesOf(value), headers: [] }],
+        {},
+        (sizeBytes) => new Uint8Array(sizeBytes),
+      );
+      expect(mapValues(readTransactions([batch], codecs))).toMatchObject([{ transactionalId, ...transit }]);
+    },
+  );
 });

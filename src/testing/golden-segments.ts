@@ -31,7 +31,8 @@ export function goldenNames(folder: string): string[] {
 
 export function goldenTree(folder: string, keep: (name: string) => boolean): FileTree {
   let files = emptyTree();
-  for (const name of goldenNames(folder)) if (keep(name)) files = replaceFile(files, `${GOLDEN_DIR}/${name}`, goldenFile(folder, name));
+  for (const name of goldenNames(folder))
+    if (keep(name)) files = replaceFile(files, `${GOLDEN_DIR}/${name}`, goldenFile(folder, name));
   return files;
 }
 

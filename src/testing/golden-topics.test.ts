@@ -22,10 +22,18 @@ const shop = 'shop';
 const STEPS: readonly (readonly [string, Command])[] = [
   [
     'kafka-topics.sh --create --topic shop --partitions 3 --replication-factor 3 --config min.insync.replicas=2',
-    { type: 'createTopic', topic: shop, assignment: { 0: [1, 2, 3], 1: [2, 3, 1], 2: [3, 1, 2] }, configs: { 'min.insync.replicas': '2' } },
+    {
+      type: 'createTopic',
+      topic: shop,
+      assignment: { 0: [1, 2, 3], 1: [2, 3, 1], 2: [3, 1, 2] },
+      configs: { 'min.insync.replicas': '2' },
+    },
   ],
   ['kafka-topics.sh --create --topic shop (again)', { type: 'createTopic', topic: shop }],
-  ['kafka-topics.sh --create --topic big --replication-factor 4', { type: 'createTopic', topic: 'big', replicationFactor: 4 }],
+  [
+    'kafka-topics.sh --create --topic big --replication-factor 4',
+    { type: 'createTopic', topic: 'big', replicationFactor: 4 },
+  ],
   ["kafka-topics.sh --create --topic 'bad name'", { type: 'createTopic', topic: 'bad name' }],
   ['kafka-topics.sh --alter --topic shop --partitions 2', { type: 'createPartitions', topic: shop, totalCount: 2 }],
   ['kafka-topics.sh --alter --topic shop --partitions 3', { type: 'createPartitions', topic: shop, totalCount: 3 }],
@@ -33,7 +41,10 @@ const STEPS: readonly (readonly [string, Command])[] = [
   ['kafka-topics.sh --describe --topic shop', { type: 'describeTopics', topics: [shop] }],
   ['kafka-topics.sh --describe --topic nope', { type: 'describeTopics', topics: ['nope'] }],
   ['', { type: 'alterConfig', topic: shop, set: { 'retention.ms': '60000' } }],
-  ['kafka-reassign-partitions.sh --execute (shop-0 to [3,2])', { type: 'alterPartitionReassignments', topic: shop, partition: 0, replicas: [3, 2] }],
+  [
+    'kafka-reassign-partitions.sh --execute (shop-0 to [3,2])',
+    { type: 'alterPartitionReassignments', topic: shop, partition: 0, replicas: [3, 2] },
+  ],
   ['kafka-topics.sh --describe --topic shop (after)', { type: 'describeTopics', topics: [shop] }],
 ];
 

@@ -30,7 +30,13 @@ const STEPS: readonly { readonly step: string; readonly commands: readonly Comma
   {
     step: 'topics',
     commands: [
-      { type: 'createTopic', topic: 'orders', partitionCount: 12, replicationFactor: 1, configs: { 'retention.ms': '1000000', 'cleanup.policy': 'compact' } },
+      {
+        type: 'createTopic',
+        topic: 'orders',
+        partitionCount: 12,
+        replicationFactor: 1,
+        configs: { 'retention.ms': '1000000', 'cleanup.policy': 'compact' },
+      },
       { type: 'createTopic', topic: 'plain', partitionCount: 1, replicationFactor: 1 },
     ],
   },
@@ -39,7 +45,13 @@ const STEPS: readonly { readonly step: string; readonly commands: readonly Comma
   { step: 'deleted topic', commands: [{ type: 'deleteTopic', topic: 'plain' }] },
   {
     step: 'idempotent producer',
-    commands: [{ type: 'addProducer', name: 'p', config: { configs: {}, topic: 'orders', recordsPerSecond: 1, keyCount: 1, valueBytes: 5, recordCount: 1 } }],
+    commands: [
+      {
+        type: 'addProducer',
+        name: 'p',
+        config: { configs: {}, topic: 'orders', recordsPerSecond: 1, keyCount: 1, valueBytes: 5, recordCount: 1 },
+      },
+    ],
   },
   {
     step: 'broker configs',
@@ -77,6 +89,8 @@ test('[R3] every znode of a first start, and after each change, is that of a rea
 test('[R3] the first broker of a fresh ZooKeeper has epoch 25, as everybody’s first broker has', () => {
   const world = newWorld(SCENARIO, 1, { codecs });
   const epochs: number[] = [];
-  runUntil(world, SETTLE_US, { trace: ({ event }) => event.type === 'BrokerRegistered' && epochs.push(event.brokerEpoch) });
+  runUntil(world, SETTLE_US, {
+    trace: ({ event }) => event.type === 'BrokerRegistered' && epochs.push(event.brokerEpoch),
+  });
   expect(epochs).toEqual([25]);
 });

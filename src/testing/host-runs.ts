@@ -5,7 +5,14 @@ import { drawAt, streamKey } from '../engine/kernel/random.ts';
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { checkpointWorld, issueCommand, newWorld, restoreWorld, runUntil, type WorldSink } from '../engine/world/world.ts';
+import {
+  checkpointWorld,
+  issueCommand,
+  newWorld,
+  restoreWorld,
+  runUntil,
+  type WorldSink,
+} from '../engine/world/world.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { nextTrouble, troubledScenario } from './fault-generator.ts';
 import { diceOf, LASTING, nextOperation, type Dice } from './operator.ts';
@@ -43,7 +50,11 @@ export const HOST_SEEDS: readonly number[] = Array.from({ length: 24 }, (_, i) =
 const MARK_EVERY_US = 4_000_000;
 
 /** With Kafka's own timing links take half a millisecond: a live run has hundreds of windows a virtual second, so it is kept short. */
-function lengthOf(scenario: Scenario): { readonly troubleFromUs: number; readonly untilUs: number; readonly pauseUs: number } {
+function lengthOf(scenario: Scenario): {
+  readonly troubleFromUs: number;
+  readonly untilUs: number;
+  readonly pauseUs: number;
+} {
   return scenario.cluster.timing === 'kafka'
     ? { troubleFromUs: 9_000_000, untilUs: 24_000_000, pauseUs: 900_000 }
     : { troubleFromUs: 11_000_000, untilUs: 44_000_000, pauseUs: 2_200_000 };
@@ -63,7 +74,9 @@ export function hostRunOf(seed: number): HostRun {
   let atUs = troubleFromUs + dice.below(pauseUs);
   for (let round = 0; atUs < untilUs - pauseUs; round++) {
     runUntil(world, atUs);
-    for (const command of round % 4 === 1 ? certainTrouble(world, dice) : [nextTrouble(world, dice), nextOperation(world, operator)])
+    for (const command of round % 4 === 1
+      ? certainTrouble(world, dice)
+      : [nextTrouble(world, dice), nextOperation(world, operator)])
       if (command !== null) give(command);
     atUs += 1 + dice.below(2 * pauseUs);
   }
@@ -76,7 +89,9 @@ export function hostRunOf(seed: number): HostRun {
 export function wideRun(): HostRun {
   const { cluster, ...scenario } = troubledScenario(1000);
   const brokers = Array.from({ length: 11 }, (_, i) => ({ brokerId: i + 1 }));
-  const topics = [{ topic: LASTING, partitionCount: 24, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } }];
+  const topics = [
+    { topic: LASTING, partitionCount: 24, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } },
+  ];
   const marksUs = Array.from({ length: 12 }, (_, i) => (i + 1) * MARK_EVERY_US);
   return {
     seed: 1000,
@@ -123,9 +138,15 @@ export function playHostRun(run: HostRun, options: PlayHostRun = {}): HostReport
       pending.shift();
     }
     runUntil(world, markUs, sink, cut);
-    if (options.restored === true && markUs === middleUs) world = restoreWorld(world, structuredClone(checkpointWorld(world)));
+    if (options.restored === true && markUs === middleUs)
+      world = restoreWorld(world, structuredClone(checkpointWorld(world)));
     const lanes = world.runners.map((runner) => runner.state.lanes);
-    marks.push({ atUs: markUs, hash: combinedHash(lanes), lanes, digest: options.digests === true ? worldDigest(world) : null });
+    marks.push({
+      atUs: markUs,
+      hash: combinedHash(lanes),
+      lanes,
+      digest: options.digests === true ? worldDigest(world) : null,
+    });
   }
   return { marks, taken };
 }
@@ -152,7 +173,9 @@ export function differenceOfHosts(run: HostRun, expected: HostReport, actual: Ho
     if (mark.digest !== null && other.digest !== null && mark.digest !== other.digest)
       return `seed ${run.seed}: equal hashes over different states ${when}: ${digestDifference(mark.digest, other.digest, hostsOf(run))}`;
   }
-  return expected.taken === actual.taken ? null : `seed ${run.seed}: ${actual.taken} commands taken instead of ${expected.taken}`;
+  return expected.taken === actual.taken
+    ? null
+    : `seed ${run.seed}: ${actual.taken} commands taken instead of ${expected.taken}`;
 }
 
 function digestDifference(expected: string, actual: string, hosts: readonly string[]): string {

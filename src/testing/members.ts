@@ -19,7 +19,11 @@ export interface NamedConsumer {
  * Two or three members that all read the topic that lasts; each fourth group commits before it processes. Where the coordinator assigns (KIP-848) none is static: one that
  * was killed could not come back before its session is over (UNRELEASED_INSTANCE_ID), and its program would end.
  */
-export function groupOf(seed: number, configs: Readonly<Record<string, string>>, groupProtocol: 'classic' | 'consumer'): NamedConsumer[] {
+export function groupOf(
+  seed: number,
+  configs: Readonly<Record<string, string>>,
+  groupProtocol: 'classic' | 'consumer',
+): NamedConsumer[] {
   const strategy = `org.apache.kafka.clients.consumer.${ASSIGNORS[seed % ASSIGNORS.length]}`;
   const work = [
     {},
@@ -63,13 +67,19 @@ export function nextMemberTrouble(world: World, dice: Dice): Command | null {
     case 2:
       return status === 'running' ? { type: 'stopProcess', machine } : { type: 'start', machine };
     case 3:
-      return status === 'running' ? { type: 'pauseProcess', machine } : status === 'paused' ? { type: 'resumeProcess', machine } : null;
+      return status === 'running'
+        ? { type: 'pauseProcess', machine }
+        : status === 'paused'
+          ? { type: 'resumeProcess', machine }
+          : null;
     case 4:
       return status === 'running' ? { type: 'pauseConsumer', client: machine } : null;
     case 5:
       return status === 'running' ? { type: 'resumeConsumer', client: machine } : null;
     default:
-      return isLinkCut(world, machine, broker) ? { type: 'healLink', from: machine, to: broker } : { type: 'cutLink', from: machine, to: broker };
+      return isLinkCut(world, machine, broker)
+        ? { type: 'healLink', from: machine, to: broker }
+        : { type: 'cutLink', from: machine, to: broker };
   }
 }
 
@@ -84,11 +94,13 @@ export function healMembers(world: World): Command[] {
   const commands: Command[] = [];
   for (const machine of membersOf(world)) {
     for (const { environment } of world.runners)
-      if (isLinkCut(world, machine, environment.spec.host)) commands.push({ type: 'healLink', from: machine, to: environment.spec.host });
+      if (isLinkCut(world, machine, environment.spec.host))
+        commands.push({ type: 'healLink', from: machine, to: environment.spec.host });
     const process = runnerOf(world, machine)?.state.process;
     if (process?.status === 'paused') commands.push({ type: 'resumeProcess', machine });
     else if (process?.status !== 'running' && process?.status !== 'starting') commands.push({ type: 'start', machine });
-    if (process?.state?.kind === 'consumer' && process.state.state.application.isPaused) commands.push({ type: 'resumeConsumer', client: machine });
+    if (process?.state?.kind === 'consumer' && process.state.state.application.isPaused)
+      commands.push({ type: 'resumeConsumer', client: machine });
   }
   return commands;
 }
@@ -104,7 +116,8 @@ export function forgetfulLeader(world: World): string | null {
   });
   const leader = members.find(({ group }) => group.isLeader && group.settings.instanceId !== null);
   const given = members.flatMap(({ group }) => group.lastAssignment?.partitions ?? []);
-  const lacks = ([topic, partitionCount]: readonly [string, number]): boolean => given.filter((part) => part.topic === topic).length < partitionCount;
+  const lacks = ([topic, partitionCount]: readonly [string, number]): boolean =>
+    given.filter((part) => part.topic === topic).length < partitionCount;
   return leader?.group.assignedCounts?.some(lacks) === true ? leader.host : null;
 }
 
@@ -115,8 +128,11 @@ export function formerCoordinator(world: World): string | null {
     const process = state.process.state;
     if (process?.kind !== 'kafka' || process.state.broker === null) continue;
     const { brokerId } = process.state.broker.identity;
-    const led = mapValues(process.state.broker.partitions).filter(({ key, role }) => role.kind === 'leader' && key.startsWith('__consumer_offsets-'));
-    if (led.some(({ key }) => partitions.some((part) => part.key === key && !part.replicas.includes(brokerId)))) return environment.spec.host;
+    const led = mapValues(process.state.broker.partitions).filter(
+      ({ key, role }) => role.kind === 'leader' && key.startsWith('__consumer_offsets-'),
+    );
+    if (led.some(({ key }) => partitions.some((part) => part.key === key && !part.replicas.includes(brokerId))))
+      return environment.spec.host;
   }
   return null;
 }

@@ -48,14 +48,20 @@ export function nextOperation(world: World, dice: Dice): Command | null {
         : { type: 'createPartitions', topic: topic.topic, totalCount: topic.partitionCount + 1 };
     }
     case 9:
-      return chosen === undefined ? null : { type: 'electLeaders', electionType: 'PREFERRED', topic: chosen.topic, partition: chosen.partition };
+      return chosen === undefined
+        ? null
+        : { type: 'electLeaders', electionType: 'PREFERRED', topic: chosen.topic, partition: chosen.partition };
     case 10:
       // Nobody would ask this of a topic whose records count.
-      return chosen?.topic === FLEETING ? { type: 'electLeaders', electionType: 'UNCLEAN', topic: FLEETING, partition: chosen.partition } : null;
+      return chosen?.topic === FLEETING
+        ? { type: 'electLeaders', electionType: 'UNCLEAN', topic: FLEETING, partition: chosen.partition }
+        : null;
     case 11:
       return alteration(dice);
     default:
-      return world.seed % 4 === 1 && runnerOf(world, `b${ADDED_BROKER}`) === undefined ? { type: 'addBroker', brokerId: ADDED_BROKER } : null;
+      return world.seed % 4 === 1 && runnerOf(world, `b${ADDED_BROKER}`) === undefined
+        ? { type: 'addBroker', brokerId: ADDED_BROKER }
+        : null;
   }
 }
 
@@ -70,26 +76,37 @@ export function revival(world: World, dice: Dice): Command | null {
  */
 export function stuckDeletion(world: World): string | null {
   const tree = committedTree(world);
-  const deletions = tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
-  const moving = topicsOf(tree).partitions.find((part) => deletions.includes(part.topic) && part.adding.length + part.removing.length > 0);
+  const deletions =
+    tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
+  const moving = topicsOf(tree).partitions.find(
+    (part) => deletions.includes(part.topic) && part.adding.length + part.removing.length > 0,
+  );
   return moving?.replicas[0] === undefined ? null : `b${moving.replicas[0]}`;
 }
 
 function creation(dice: Dice): Command {
-  return { type: 'createTopic', topic: FLEETING, partitionCount: 1 + dice.below(2), replicationFactor: 1 + dice.below(3) };
+  return {
+    type: 'createTopic',
+    topic: FLEETING,
+    partitionCount: 1 + dice.below(2),
+    replicationFactor: 1 + dice.below(3),
+  };
 }
 
 /** To other brokers, or the same ones in another order; a topic that lasts keeps its three replicas. */
 function reassignment(world: World, { topic, partition }: PartitionView, dice: Dice): Command {
   const brokers = [1, 2, 3, ADDED_BROKER].filter((id) => runnerOf(world, `b${id}`) !== undefined);
   const replicas: number[] = [];
-  for (const count = topic === LASTING ? 3 : 1 + dice.below(3); replicas.length < count;) replicas.push(...brokers.splice(dice.below(brokers.length), 1));
+  for (const count = topic === LASTING ? 3 : 1 + dice.below(3); replicas.length < count;)
+    replicas.push(...brokers.splice(dice.below(brokers.length), 1));
   return { type: 'alterPartitionReassignments', topic, partition, replicas };
 }
 
 function cancellation(partitions: readonly PartitionView[]): Command | null {
   const moving = partitions.find((part) => part.adding.length + part.removing.length > 0);
-  return moving === undefined ? null : { type: 'alterPartitionReassignments', topic: moving.topic, partition: moving.partition, replicas: null };
+  return moving === undefined
+    ? null
+    : { type: 'alterPartitionReassignments', topic: moving.topic, partition: moving.partition, replicas: null };
 }
 
 function alteration(dice: Dice): Command {

@@ -85,7 +85,9 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
     rewritten: [...player.checker.ghosts.lostTails.rewritten.keys()],
     remade: [...player.checker.ghosts.topics.ids.values()].some((ids) => ids.length > 1),
     copied,
-    lastLines: lines.slice(-lineCount).map(({ id, host, event }) => `${(id.atUs / 1e6).toFixed(3)} ${host} ${JSON.stringify(event)}`),
+    lastLines: lines
+      .slice(-lineCount)
+      .map(({ id, host, event }) => `${(id.atUs / 1e6).toFixed(3)} ${host} ${JSON.stringify(event)}`),
   };
 }
 
@@ -118,7 +120,9 @@ function trouble(player: Player, seed: number): Command[] {
     if (pass > 0) playUntil(player, (atMs += SHUTDOWN_MS));
     const cures = [...healing(player.world), ...healMembers(player.world), ...healProducers(player.world)];
     for (const command of cures) give(player, command);
-    stops = cures.some((command) => command.type === 'stopProcess' || command.type === 'killProcess') || isProducerClosing(player.world);
+    stops =
+      cures.some((command) => command.type === 'stopProcess' || command.type === 'killProcess') ||
+      isProducerClosing(player.world);
   }
   take(revival(player.world, operator));
   // Where the coordinator assigns, a member whose first answer got lost joins again as another one, and the partitions of the first are nobody's until its session is over
@@ -152,9 +156,14 @@ interface Progress {
 }
 
 function noteProgress(last: Progress, { event, id }: TraceRecord): void {
-  if (event.type === 'RecordsAcknowledged' && event.acks === -1) last.written.set(`${event.topic}-${event.partition}`, id.atUs);
+  if (event.type === 'RecordsAcknowledged' && event.acks === -1)
+    last.written.set(`${event.topic}-${event.partition}`, id.atUs);
   if (event.type === 'TransactionCommitted') last.committedUs = id.atUs;
-  if (event.type === 'RecordsConsumed') (event.client.startsWith('member-') ? last.readInGroup : last.read).set(`${event.topic}-${event.partition}`, id.atUs);
+  if (event.type === 'RecordsConsumed')
+    (event.client.startsWith('member-') ? last.readInGroup : last.read).set(
+      `${event.topic}-${event.partition}`,
+      id.atUs,
+    );
 }
 
 /** After healing everybody leads, is in sync, holds the same records and every promised one; writing, reading and transactions go on. */
@@ -163,7 +172,8 @@ function unhealed(player: Player, last: Progress): string[] {
   const { partitions } = topicsOf(tree);
   const lasting = partitions.filter((part) => part.topic === LASTING);
   if (lasting.length < 3) return [`expected 3 partitions of ${LASTING} or more, ZooKeeper has ${lasting.length}`];
-  const deletions = tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
+  const deletions =
+    tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
   return [
     ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
     ...partitions.flatMap((part) => unhealedPartition(player, last, part)),
@@ -171,10 +181,17 @@ function unhealed(player: Player, last: Progress): string[] {
   ];
 }
 
-function unhealedPayer({ world, checker: { ghosts } }: Player, last: Progress, lasting: readonly PartitionView[]): string[] {
+function unhealedPayer(
+  { world, checker: { ghosts } }: Player,
+  last: Progress,
+  lasting: readonly PartitionView[],
+): string[] {
   // A partition whose followers have failed for good takes no marker, and the next transaction waits for that.
-  if (lasting.some((part) => part.isr.length === 1 && ghosts.lostTails.rewritten.has(presentKey(ghosts, part)))) return [];
-  return isTransactional(world.scenario.seed) && last.committedUs < world.nowUs - LATELY_US ? [`${PAYER} commits no transaction any more after healing`] : [];
+  if (lasting.some((part) => part.isr.length === 1 && ghosts.lostTails.rewritten.has(presentKey(ghosts, part))))
+    return [];
+  return isTransactional(world.scenario.seed) && last.committedUs < world.nowUs - LATELY_US
+    ? [`${PAYER} commits no transaction any more after healing`]
+    : [];
 }
 
 function unhealedPartition(player: Player, last: Progress, part: PartitionView): string[] {
@@ -186,11 +203,16 @@ function unhealedPartition(player: Player, last: Progress, part: PartitionView):
   // A follower whose log is longer than what its leader wrote anew in the same epoch fails for good: Kafka needs an operator there.
   if (!ghosts.lostTails.rewritten.has(presentKey(ghosts, part))) {
     const able = replicas.filter((id) => !hasLogOfDeletedTopic(player, id, part));
-    if (able.length === replicas.length && part.adding.length + part.removing.length > 0) problems.push(`${key} is still being reassigned after healing`);
-    if (!able.every((id) => isr.includes(id))) problems.push(`${key} has ISR ${isr.join(' ')} of ${replicas.join(' ')} after healing`);
-    if (part.topic === LASTING && (last.written.get(key) ?? 0) < since) problems.push(`${key} is not written any more after healing`);
-    if (part.topic === LASTING && (last.read.get(key) ?? 0) < since) problems.push(`${key} is not read any more after healing`);
-    if (part.topic === LASTING && (last.readInGroup.get(key) ?? 0) < since) problems.push(`${key} is not read any more by group ${GROUP} after healing`);
+    if (able.length === replicas.length && part.adding.length + part.removing.length > 0)
+      problems.push(`${key} is still being reassigned after healing`);
+    if (!able.every((id) => isr.includes(id)))
+      problems.push(`${key} has ISR ${isr.join(' ')} of ${replicas.join(' ')} after healing`);
+    if (part.topic === LASTING && (last.written.get(key) ?? 0) < since)
+      problems.push(`${key} is not written any more after healing`);
+    if (part.topic === LASTING && (last.read.get(key) ?? 0) < since)
+      problems.push(`${key} is not read any more after healing`);
+    if (part.topic === LASTING && (last.readInGroup.get(key) ?? 0) < since)
+      problems.push(`${key} is not read any more by group ${GROUP} after healing`);
   }
   return [
     ...problems,
@@ -207,7 +229,8 @@ function unhealedPartition(player: Player, last: Progress, part: PartitionView):
 function hasLogOfDeletedTopic(player: Player, brokerId: number, { key, topic }: PartitionView): boolean {
   const process = runnerOf(player.world, `b${brokerId}`)?.state.process.state;
   const broker = process?.kind === 'kafka' ? process.state.broker : null;
-  const topicId = broker === null ? null : ((mapGet(broker.partitions, key)?.log ?? mapGet(broker.idleLogs, key))?.topicId ?? null);
+  const topicId =
+    broker === null ? null : ((mapGet(broker.partitions, key)?.log ?? mapGet(broker.idleLogs, key))?.topicId ?? null);
   return topicId !== null && uuidToBase64(topicId) !== player.checker.ghosts.topics.ids.get(topic)?.at(-1);
 }
 
@@ -218,7 +241,9 @@ function differing(player: Player, part: PartitionView): string[] {
   if (part.topic === LASTING && logs[0]?.length === 0) return [`${part.key} holds no committed record after healing`];
   const key = presentKey(ghosts, part);
   const from = cleanedBelow(ghosts, key);
-  const [first = [], ...others] = logs.map((log) => log.filter((batch) => batch.baseOffset >= from && !isRewritten(ghosts.lostTails, key, batch)));
+  const [first = [], ...others] = logs.map((log) =>
+    log.filter((batch) => batch.baseOffset >= from && !isRewritten(ghosts.lostTails, key, batch)),
+  );
   const differs = others.some((log) => {
     const byOffset = new Map(log.map((batch) => [batch.baseOffset, batch]));
     const end = log.at(-1)?.endOffset ?? 0;
@@ -233,9 +258,14 @@ function lackingPromised(checker: Checker, part: PartitionView, leader: readonly
   const held = new Map(leader.map((batch) => [batch.baseOffset, batch.crc]));
   const from = cleanedBelow(checker.ghosts, key);
   const missing = (checker.ghosts.acknowledged.get(key) ?? []).find(
-    (batch) => batch.baseOffset >= from && held.get(batch.baseOffset) !== batch.crc && !isRewritten(checker.ghosts.lostTails, key, batch),
+    (batch) =>
+      batch.baseOffset >= from &&
+      held.get(batch.baseOffset) !== batch.crc &&
+      !isRewritten(checker.ghosts.lostTails, key, batch),
   );
-  return missing === undefined ? [] : [`the leader of ${part.key} lacks the acknowledged record at offset ${missing.baseOffset} after healing`];
+  return missing === undefined
+    ? []
+    : [`the leader of ${part.key} lacks the acknowledged record at offset ${missing.baseOffset} after healing`];
 }
 
 /** However far each replica's cleaner has come: of every key they must hold the same newest record that is committed. Those of aborted transactions one may have removed already. */
@@ -254,16 +284,22 @@ function differentlyCleaned(player: Player, part: PartitionView): string[] {
   const newest = isr.map((id) => {
     const byKey = new Map<string, string>();
     for (const record of recordsOfReplica(player.world, id, key) ?? [])
-      if (record.offset < end && !isAborted(record.offset)) byKey.set(record.key ?? '', `${record.offset} ${record.value ?? ''}`);
+      if (record.offset < end && !isAborted(record.offset))
+        byKey.set(record.key ?? '', `${record.offset} ${record.value ?? ''}`);
     return JSON.stringify([...byKey].sort(([a], [b]) => (a < b ? -1 : 1)));
   });
-  return newest.every((one) => one === newest[0]) ? [] : [`the replicas of ${key} hold other newest records after healing: ${newest.join(' | ')}`];
+  return newest.every((one) => one === newest[0])
+    ? []
+    : [`the replicas of ${key} hold other newest records after healing: ${newest.join(' | ')}`];
 }
 
 /** The committed batches in a broker's own log. */
 function batchesOf(player: Player, brokerId: number, key: string): ShadowBatch[] {
   const process = runnerOf(player.world, `b${brokerId}`)?.state.process.state;
-  const partition = process?.kind === 'kafka' && process.state.broker !== null ? mapGet(process.state.broker.partitions, key) : undefined;
+  const partition =
+    process?.kind === 'kafka' && process.state.broker !== null
+      ? mapGet(process.state.broker.partitions, key)
+      : undefined;
   if (partition === undefined) return [];
   return batchesBetween(partition.log, partition.log.logStartOffset, partition.log.highWatermark).map((slice) => ({
     baseOffset: baseOffset(slice),

@@ -7,7 +7,11 @@ import type { WhyAnswer } from '../projection/why/why-view.ts';
 import { askedRun, type AskedRun } from './asked-run.ts';
 
 /** Broker 3 is the controller and broker 1 leads, unless `parts` say otherwise; commands by their second. */
-export function played(untilS: number, commands: readonly (readonly [number, Command])[], parts: Partial<ClusterSpec> = {}): AskedRun {
+export function played(
+  untilS: number,
+  commands: readonly (readonly [number, Command])[],
+  parts: Partial<ClusterSpec> = {},
+): AskedRun {
   const cluster = threeBrokers({
     zookeeperServers: 1,
     brokers: controllerFirst(3, 1, 2),
@@ -35,7 +39,9 @@ export function played(untilS: number, commands: readonly (readonly [number, Com
 export const ONLY_COPY: Partial<ClusterSpec> = {
   brokers: [{ brokerId: 1 }],
   topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
-  producers: [{ name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } }],
+  producers: [
+    { name: 'p', config: { ...steadyProducer(1), configs: { acks: 'all', 'linger.ms': '0' }, valueBytes: 8000 } },
+  ],
 };
 
 /** That broker loses the end of its log with its power, and comes back to a producer that sends nothing again. */
@@ -78,6 +84,7 @@ export function told({ steps }: WhyAnswer, language: Language = 'en'): readonly 
 /** The APIs of the messages that an answer leads to. Throws unless each of its events happened, and each message was sent. */
 export function linked(run: AskedRun, { steps }: WhyAnswer): readonly string[] {
   for (const { fact, event, message } of steps)
-    if (event === null || !run.hasStep(event) || (message !== null && !run.hasMessage(message.id))) throw new Error(`${JSON.stringify(fact)} leads nowhere.`);
+    if (event === null || !run.hasStep(event) || (message !== null && !run.hasMessage(message.id)))
+      throw new Error(`${JSON.stringify(fact)} leads nowhere.`);
   return steps.flatMap(({ message }) => message?.api ?? []);
 }

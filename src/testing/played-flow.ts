@@ -1,11 +1,21 @@
-import { applyIssued, checkpointWorld, restoreWorld, runUntil, type WorldCheckpoint, type WorldSink } from '../engine/world/world.ts';
+import {
+  applyIssued,
+  checkpointWorld,
+  restoreWorld,
+  runUntil,
+  type WorldCheckpoint,
+  type WorldSink,
+} from '../engine/world/world.ts';
 import type { IssuedCommand, World } from '../engine/world/world-state.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { newPlayer, playUntil } from '../host/in-process/player.ts';
 import type { RunAgain } from '../projection/flow/recording.ts';
 
 /** A scenario played to a moment, with the way to play it again from an earlier one. */
-export function playedFlow(scenario: Scenario, { keptMs, untilMs }: { readonly keptMs: number; readonly untilMs: number }): RunAgain {
+export function playedFlow(
+  scenario: Scenario,
+  { keptMs, untilMs }: { readonly keptMs: number; readonly untilMs: number },
+): RunAgain {
   const player = newPlayer(scenario, { unchecked: true });
   playUntil(player, keptMs);
   const kept = checkpointWorld(player.world);

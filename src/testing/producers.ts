@@ -39,10 +39,12 @@ export function healProducers(world: World): Command[] {
   const commands: Command[] = [];
   for (const machine of producersOf(world)) {
     for (const { environment } of world.runners)
-      if (isLinkCut(world, machine, environment.spec.host)) commands.push({ type: 'healLink', from: environment.spec.host, to: machine });
+      if (isLinkCut(world, machine, environment.spec.host))
+        commands.push({ type: 'healLink', from: environment.spec.host, to: machine });
     const status = runnerOf(world, machine)?.state.process.status;
     if (status === 'paused') commands.push({ type: 'resumeProcess', machine });
-    else if (status === 'running' && transactionStateOf(world, machine) === 'FATAL_ERROR') commands.push({ type: 'killProcess', machine });
+    else if (status === 'running' && transactionStateOf(world, machine) === 'FATAL_ERROR')
+      commands.push({ type: 'killProcess', machine });
     else if (status !== 'running' && status !== 'starting') commands.push({ type: 'start', machine });
   }
   return commands;

@@ -15,15 +15,23 @@ function renew(): number {
   const changed = new Set(notFoundTrue());
   const lying = new Set<string>();
   for (const lesson of ALL_LESSONS.filter(({ id }) => changed.has(id))) {
-    const problems = seedsOf(lesson, 5).flatMap((seed) => checkLesson(lesson, seed).problems.map((problem) => ({ seed, ...problem })));
+    const problems = seedsOf(lesson, 5).flatMap((seed) =>
+      checkLesson(lesson, seed).problems.map((problem) => ({ seed, ...problem })),
+    );
     process.stdout.write(`${lesson.id}: ${problems.length === 0 ? 'true' : 'NOT TRUE'}\n`);
     for (const { seed, place, reason } of problems) process.stdout.write(`  seed ${seed}, ${place}: ${reason}\n`);
     if (problems.length > 0) lying.add(lesson.id);
   }
   const foundTrue = ALL_LESSONS.filter(({ id }) => !lying.has(id));
-  writeFileSync(RECORD, `${JSON.stringify(Object.fromEntries(foundTrue.map((lesson) => [lesson.id, digestOf(lesson)])), null, 2)}\n`);
+  writeFileSync(
+    RECORD,
+    `${JSON.stringify(Object.fromEntries(foundTrue.map((lesson) => [lesson.id, digestOf(lesson)])), null, 2)}\n`,
+  );
   return lying.size === 0 ? 0 : 1;
 }
 
-writeFileSync(SCHEMA, await format(JSON.stringify(lessonSchema()), { ...(await resolveConfig(SCHEMA)), parser: 'json' }));
+writeFileSync(
+  SCHEMA,
+  await format(JSON.stringify(lessonSchema()), { ...(await resolveConfig(SCHEMA)), parser: 'json' }),
+);
 process.exitCode = renew();

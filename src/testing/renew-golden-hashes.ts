@@ -27,7 +27,9 @@ function renew(): number {
   for (const scenario of builtInScenarios) {
     const run = playScenario(scenario);
     if (!passed(run)) {
-      say(`${scenario.name} does not keep its claims (npm run -s highwater -- run ${scenario.name}); nothing was recorded.`);
+      say(
+        `${scenario.name} does not keep its claims (npm run -s highwater -- run ${scenario.name}); nothing was recorded.`,
+      );
       return 1;
     }
     const known = before.traceHashes[scenario.name];
@@ -37,7 +39,10 @@ function renew(): number {
   }
   const engineVersion = changed === 0 ? ENGINE_VERSION : ENGINE_VERSION + 1;
   writeFileSync(HASHES, `${JSON.stringify({ engineVersion, traceHashes } satisfies GoldenHashes, null, 2)}\n`);
-  writeFileSync(VERSION, readFileSync(VERSION, 'utf8').replace(/ENGINE_VERSION = \d+/, `ENGINE_VERSION = ${engineVersion}`));
+  writeFileSync(
+    VERSION,
+    readFileSync(VERSION, 'utf8').replace(/ENGINE_VERSION = \d+/, `ENGINE_VERSION = ${engineVersion}`),
+  );
   say(changed === 0 ? `Engine version ${engineVersion}, as it was.` : `The engine version rises to ${engineVersion}.`);
   return 0;
 }

@@ -47,7 +47,11 @@ function declaredNames(file: ts.SourceFile): ReadonlySet<string> {
   const names = new Set<string>();
   walk(file, (node) => {
     if (
-      (ts.isParameter(node) || ts.isVariableDeclaration(node) || ts.isBindingElement(node) || ts.isImportSpecifier(node) || ts.isFunctionDeclaration(node)) &&
+      (ts.isParameter(node) ||
+        ts.isVariableDeclaration(node) ||
+        ts.isBindingElement(node) ||
+        ts.isImportSpecifier(node) ||
+        ts.isFunctionDeclaration(node)) &&
       node.name !== undefined &&
       ts.isIdentifier(node.name)
     )
@@ -65,7 +69,8 @@ function walk(file: ts.SourceFile, problemOf: (node: ts.Node) => string | null):
   const findings: Finding[] = [];
   const visit = (node: ts.Node): void => {
     const problem = problemOf(node);
-    if (problem !== null) findings.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, problem });
+    if (problem !== null)
+      findings.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, problem });
     ts.forEachChild(node, visit);
   };
   visit(file);
@@ -98,12 +103,18 @@ function impurityOf(node: ts.Node, declared: ReadonlySet<string>): string | null
     ['sort', 'toSorted'].includes(node.expression.name.text)
   )
     return 'a sort without comparator';
-  return ts.isIdentifier(node) && IMPURE_GLOBALS.includes(node.text) && !declared.has(node.text) && isValueReference(node) ? node.text : null;
+  return ts.isIdentifier(node) &&
+    IMPURE_GLOBALS.includes(node.text) &&
+    !declared.has(node.text) &&
+    isValueReference(node)
+    ? node.text
+    : null;
 }
 
 function impureAccess(node: ts.PropertyAccessExpression): string | null {
   const { text } = node.name;
-  if (ts.isIdentifier(node.expression) && node.expression.text === 'Math' && !ALLOWED_MATH.includes(text)) return `Math.${text}`;
+  if (ts.isIdentifier(node.expression) && node.expression.text === 'Math' && !ALLOWED_MATH.includes(text))
+    return `Math.${text}`;
   return text === 'localeCompare' || text.startsWith('toLocale') ? text : null;
 }
 
@@ -112,7 +123,12 @@ function isValueReference(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isPropertyAccessExpression(parent)) return parent.expression === node;
   if (ts.isPropertyAssignment(parent)) return parent.initializer === node;
-  return ts.isExpression(parent) || ts.isVariableDeclaration(parent) || ts.isShorthandPropertyAssignment(parent) || ts.isReturnStatement(parent);
+  return (
+    ts.isExpression(parent) ||
+    ts.isVariableDeclaration(parent) ||
+    ts.isShorthandPropertyAssignment(parent) ||
+    ts.isReturnStatement(parent)
+  );
 }
 
 /** Module variables outlive a step, so a state would not be the whole truth. */
@@ -128,7 +144,10 @@ export function testTitles(source: string): { readonly line: number; readonly ti
     if (!ts.isCallExpression(node) || !isTestCall(node.expression)) return null;
     const title = node.arguments[0];
     if (title !== undefined && (ts.isStringLiteral(title) || ts.isNoSubstitutionTemplateLiteral(title))) {
-      titles.push({ line: node.getSourceFile().getLineAndCharacterOfPosition(node.getStart()).line + 1, title: title.text });
+      titles.push({
+        line: node.getSourceFile().getLineAndCharacterOfPosition(node.getStart()).line + 1,
+        title: title.text,
+      });
     }
     return null;
   });
@@ -138,5 +157,9 @@ export function testTitles(source: string): { readonly line: number; readonly ti
 /** `test(...)`, `it(...)` or `test.each(...)(...)`. */
 function isTestCall(callee: ts.Expression): boolean {
   if (ts.isIdentifier(callee)) return callee.text === 'test' || callee.text === 'it';
-  return ts.isCallExpression(callee) && ts.isPropertyAccessExpression(callee.expression) && isTestCall(callee.expression.expression);
+  return (
+    ts.isCallExpression(callee) &&
+    ts.isPropertyAccessExpression(callee.expression) &&
+    isTestCall(callee.expression.expression)
+  );
 }

@@ -16,7 +16,11 @@ const PLAYERS = /\/(play-seed|check-lesson|host-runs)\.ts$/;
 /** The unit tests, by how they are run. Loading the engine takes longer than most of them do, so they share it where they can. A project does not inherit `--mode`. */
 export function testProjects(mode: string): TestProjectConfiguration[] {
   return [
-    { extends: true, mode, test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...LONG], isolate: false } },
+    {
+      extends: true,
+      mode,
+      test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...LONG], isolate: false },
+    },
     { extends: true, mode, test: { name: 'isolated', include: ISOLATED } },
     { extends: true, mode, test: { name: 'long', include: LONG, isolate: false }, plugins: [bundled(PLAYERS)] },
   ];
@@ -30,7 +34,11 @@ function bundled(entries: RegExp): Plugin {
     async load(id) {
       if (!entries.test(id)) return null;
       const output = { topLevelVar: false, codeSplitting: false };
-      const built = await build({ configFile: false, logLevel: 'error', build: { ssr: id, write: false, target: 'es2022', rolldownOptions: { output } } });
+      const built = await build({
+        configFile: false,
+        logLevel: 'error',
+        build: { ssr: id, write: false, target: 'es2022', rolldownOptions: { output } },
+      });
       if (!('output' in built)) throw new Error(`expected one bundle of ${id}`);
       return built.output[0].code;
     },

@@ -10,7 +10,12 @@ const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const THIS = relative(ROOT, fileURLToPath(import.meta.url));
 const MOST_LINES = 450;
 /** Generated or recorded, not written. */
-const NOT_OURS = ['src/engine/protocol/generated', 'src/engine/configs/generated', 'src/playground/scenarios/opening/generated', 'src/testing/goldens'];
+const NOT_OURS = [
+  'src/engine/protocol/generated',
+  'src/engine/configs/generated',
+  'src/playground/scenarios/opening/generated',
+  'src/testing/goldens',
+];
 
 function filesUnder(folder: string): string[] {
   const found: string[] = [];
@@ -25,7 +30,9 @@ function filesUnder(folder: string): string[] {
 
 const FILES = ['src', 'e2e', 'bench', '.ci'].flatMap(filesUnder).filter((path) => path !== THIS);
 const SOURCES = FILES.filter((path) => ['.ts', '.tsx', '.mjs', '.cjs'].includes(extname(path)));
-const TEXTS = FILES.filter((path) => ['.ts', '.tsx', '.mjs', '.cjs', '.md', '.css', '.html', '.json', ''].includes(extname(path)));
+const TEXTS = FILES.filter((path) =>
+  ['.ts', '.tsx', '.mjs', '.cjs', '.md', '.css', '.html', '.json', ''].includes(extname(path)),
+);
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const isTest = (path: string): boolean => /\.test\.tsx?$|test-support\.tsx?$|\/test-[a-z-]+\.ts$/.test(path);
 
@@ -53,13 +60,16 @@ describe('every file', () => {
   });
 
   test('[T3] is finished, and switches no rule off', () => {
-    for (const bad of ['// TODO: later', '// @ts-ignore', '/* oxlint-disable */', 'FIXME']) expect(bad).toMatch(UNFINISHED);
+    for (const bad of ['// TODO: later', '// @ts-ignore', '/* oxlint-disable */', 'FIXME'])
+      expect(bad).toMatch(UNFINISHED);
     expect(linesMatching(TEXTS, UNFINISHED)).toEqual([]);
   });
 
   test("[T4] names no folder of somebody's machine", () => {
-    for (const bad of ['see /mnt/disk', "'/home/me/x'", '/tmp/out.json', '(/root/.npm)']) expect(bad).toMatch(MACHINE_PATH);
-    for (const good of ['/tmp/kafka-logs', '/brokers/ids', 'src/host/workers/x.ts', '/usr/bin/chromium']) expect(good).not.toMatch(MACHINE_PATH);
+    for (const bad of ['see /mnt/disk', "'/home/me/x'", '/tmp/out.json', '(/root/.npm)'])
+      expect(bad).toMatch(MACHINE_PATH);
+    for (const good of ['/tmp/kafka-logs', '/brokers/ids', 'src/host/workers/x.ts', '/usr/bin/chromium'])
+      expect(good).not.toMatch(MACHINE_PATH);
     expect(linesMatching(TEXTS, MACHINE_PATH)).toEqual([]);
   });
 
@@ -74,7 +84,9 @@ describe('every file', () => {
 
 describe('the lock file', () => {
   test('[T6] has every package that a system may need, so that a fresh clone installs anywhere', () => {
-    const { packages } = JSON.parse(read('package-lock.json')) as { packages: Record<string, { optionalDependencies?: Record<string, string> }> };
+    const { packages } = JSON.parse(read('package-lock.json')) as {
+      packages: Record<string, { optionalDependencies?: Record<string, string> }>;
+    };
     const lacking = Object.entries(packages).flatMap(([path, one]) =>
       Object.keys(one.optionalDependencies ?? {}).flatMap((name) =>
         Object.keys(packages).some((other) => other.endsWith(`node_modules/${name}`)) ? [] : [`${path}: ${name}`],
@@ -86,7 +98,9 @@ describe('the lock file', () => {
 });
 
 describe('the engine', () => {
-  const engine = SOURCES.filter((path) => path.startsWith('src/engine/') && !isTest(path) && !path.startsWith('src/engine/protocol/generate/'));
+  const engine = SOURCES.filter(
+    (path) => path.startsWith('src/engine/') && !isTest(path) && !path.startsWith('src/engine/protocol/generate/'),
+  );
 
   test.each([
     ['for (const key in table) use(key);', 'for-in: the order is not chosen'],
@@ -122,14 +136,21 @@ describe('the engine', () => {
   test('[T10] lists every simplification in FIDELITY.md, those of READMEs too, and lists no file that has none', () => {
     const readmes = FILES.filter((path) => path.startsWith('src/engine/') && basename(path) === 'README.md');
     const simplified = [...engine, ...readmes].filter((path) => read(path).includes('`Simplified:`'));
-    const listed = [...read('src/FIDELITY.md').matchAll(/`(src\/[^`]+(?:\.ts|\/README\.md))`/g)].map((match) => match[1] ?? '');
+    const listed = [...read('src/FIDELITY.md').matchAll(/`(src\/[^`]+(?:\.ts|\/README\.md))`/g)].map(
+      (match) => match[1] ?? '',
+    );
     expect(simplified.length).toBeGreaterThan(10);
     expect([...new Set(listed)].toSorted()).toEqual(simplified.toSorted());
   });
 
   test('[T8] has a README with numbered rules in every folder', () => {
-    const folders = readdirSync(join(ROOT, 'src/engine')).filter((name) => statSync(join(ROOT, 'src/engine', name)).isDirectory());
-    const without = folders.filter((folder) => !FILES.includes(`src/engine/${folder}/README.md`) || !/\*\*R1\*\*/.test(read(`src/engine/${folder}/README.md`)));
+    const folders = readdirSync(join(ROOT, 'src/engine')).filter((name) =>
+      statSync(join(ROOT, 'src/engine', name)).isDirectory(),
+    );
+    const without = folders.filter(
+      (folder) =>
+        !FILES.includes(`src/engine/${folder}/README.md`) || !/\*\*R1\*\*/.test(read(`src/engine/${folder}/README.md`)),
+    );
     expect(without).toEqual([]);
   });
 });
@@ -137,19 +158,23 @@ describe('the engine', () => {
 describe('READMEs', () => {
   test('[T11] give each number to one rule alone', () => {
     expect(rulesGivenTwice('1. **R1** a, unlike **R2**\n2. **R2** b\n- **R1** c\n')).toEqual(['R1']);
-    const twice = FILES.filter((path) => basename(path) === 'README.md').flatMap((path) => rulesGivenTwice(read(path)).map((rule) => `${path}: ${rule}`));
+    const twice = FILES.filter((path) => basename(path) === 'README.md').flatMap((path) =>
+      rulesGivenTwice(read(path)).map((rule) => `${path}: ${rule}`),
+    );
     expect(twice).toEqual([]);
   });
 });
 
 describe('tests', () => {
   test('[T9] beside the code carry the number of a rule that their README has', () => {
-    expect(testTitles("test('[R1] a', () => {}); test.each([1])('b %s', () => {}); describe('c', () => { it('d', f); });").map((one) => one.title)).toEqual([
-      '[R1] a',
-      'b %s',
-      'd',
-    ]);
-    const strays = FILES.filter((path) => /^src\/(engine|host|playground|projection)\/.*\.test\.ts$/.test(path)).flatMap((path) => {
+    expect(
+      testTitles(
+        "test('[R1] a', () => {}); test.each([1])('b %s', () => {}); describe('c', () => { it('d', f); });",
+      ).map((one) => one.title),
+    ).toEqual(['[R1] a', 'b %s', 'd']);
+    const strays = FILES.filter((path) =>
+      /^src\/(engine|host|playground|projection)\/.*\.test\.ts$/.test(path),
+    ).flatMap((path) => {
       const rules = rulesFor(path);
       return testTitles(read(path)).flatMap(({ line, title }) =>
         title === '%s' || numbersOf(title).some((rule) => rules.has(rule)) ? [] : [`${path}:${line}: ${title}`],
@@ -178,6 +203,9 @@ function rulesFor(path: string): ReadonlySet<string> {
   return new Set();
 }
 
-function findingsIn(paths: readonly string[], check: (source: string) => { readonly line: number; readonly problem: string }[]): string[] {
+function findingsIn(
+  paths: readonly string[],
+  check: (source: string) => { readonly line: number; readonly problem: string }[],
+): string[] {
   return paths.flatMap((path) => check(read(path)).map((finding) => `${path}:${finding.line}: ${finding.problem}`));
 }

@@ -8,7 +8,10 @@ const known = new WeakMap<object, number>();
 /** A hash of each machine's whole state and future events, by rank. Where bytes lie in an arena does not count, what they are does. */
 export function worldDigest(world: World): string {
   return world.runners
-    .map((runner) => `${hex(digestOf(runner.state))}${hex(digestOf(runner.heap.items.slice().sort((a, b) => (before(a, b) ? -1 : 1))))}`)
+    .map(
+      (runner) =>
+        `${hex(digestOf(runner.state))}${hex(digestOf(runner.heap.items.slice().sort((a, b) => (before(a, b) ? -1 : 1))))}`,
+    )
     .join(' ');
 }
 
@@ -20,7 +23,8 @@ function hex(word: number): string {
 export function digestOf(value: unknown): number {
   if (typeof value === 'string') return hashString(value);
   if (typeof value === 'number') return hashString(Object.is(value, -0) ? '-0' : String(value)) ^ 1;
-  if (typeof value !== 'object' || value === null) return hashString(typeof value === 'bigint' ? `${value}n` : `<${String(value)}>`);
+  if (typeof value !== 'object' || value === null)
+    return hashString(typeof value === 'bigint' ? `${value}n` : `<${String(value)}>`);
   const hashed = known.get(value);
   if (hashed !== undefined) return hashed;
   const digest = avalanche(digestOfObject(value));

@@ -4,7 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { drawOpening } from '../playground/scenarios/opening/draw-opening.ts';
 
 /** Writes `opening/generated/opening-picture.ts` of the scenarios: what a first visit shows while the engine still starts. Run before the page is built. */
-const target = join(dirname(fileURLToPath(import.meta.url)), '../playground/scenarios/opening/generated/opening-picture.ts');
+const target = join(
+  dirname(fileURLToPath(import.meta.url)),
+  '../playground/scenarios/opening/generated/opening-picture.ts',
+);
 mkdirSync(dirname(target), { recursive: true });
 writeFileSync(
   target,

@@ -15,7 +15,10 @@ import { BadInput, firstDifference, type GoldenFile } from './checker.ts';
 
 const AFTER = /^(segments\/.+)-after\/(\d{20}\.log)$/;
 const DIR = 'cleaned-0';
-const CONFIG = resolveLogConfig({}, { 'cleanup.policy': 'compact', 'segment.bytes': '2048', 'index.interval.bytes': '512' });
+const CONFIG = resolveLogConfig(
+  {},
+  { 'cleanup.policy': 'compact', 'segment.bytes': '2048', 'index.interval.bytes': '512' },
+);
 
 /** Whether there is a recording of the same log before a real cleaner ran. */
 export function isCleanedLog({ path }: GoldenFile): boolean {
@@ -29,7 +32,11 @@ export function cleanedAgain(file: GoldenFile): string | null {
   const ours = cleanedFolder(folderBefore(file, `${stem}-before`), cleaningMs(file, logs));
   const bases = listPaths(ours, `${DIR}/`).filter((path) => path.endsWith('.log'));
   return firstDifference([
-    ['segments', logs.map((path) => path.slice(path.lastIndexOf('/') + 1)), bases.map((path) => path.slice(path.lastIndexOf('/') + 1))],
+    [
+      'segments',
+      logs.map((path) => path.slice(path.lastIndexOf('/') + 1)),
+      bases.map((path) => path.slice(path.lastIndexOf('/') + 1)),
+    ],
     ['bytes', file.bytes, readFile(ours, `${DIR}/${name}`)],
   ]);
 }
@@ -60,8 +67,19 @@ function cleaningMs(file: GoldenFile, logs: readonly string[]): number {
 
 function cleanedFolder(before: FileTree, nowMs: number): FileTree {
   const effects: DiskEffect[] = [];
-  const scope = { context: { nowMs, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs }, effects };
-  const options = { topic: 'cleaned', partition: 0, logId: 1, config: CONFIG, cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0 };
+  const scope = {
+    context: { nowMs, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs },
+    effects,
+  };
+  const options = {
+    topic: 'cleaned',
+    partition: 0,
+    logId: 1,
+    config: CONFIG,
+    cleanShutdown: true,
+    recoveryPoint: 0,
+    logStartOffset: 0,
+  };
   const loaded = loadLog(before, options, scope);
   if (!loaded.ok) throw new BadInput(loaded.message);
   const log = updateHighWatermark(loaded.log, loaded.log.logEndOffset);

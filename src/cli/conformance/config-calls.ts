@@ -7,8 +7,14 @@ import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../engine/configs/describe-configs.ts';
 import { validateTopicConfigs } from '../../engine/log/log-config.ts';
 import { errorName, type ErrorName } from '../../engine/protocol/errors.ts';
-import { alterConfigsRequest, alterConfigsRequestAlterConfigsResource } from '../../engine/protocol/generated/alter-configs-request.ts';
-import { describeConfigsRequest, describeConfigsRequestDescribeConfigsResource } from '../../engine/protocol/generated/describe-configs-request.ts';
+import {
+  alterConfigsRequest,
+  alterConfigsRequestAlterConfigsResource,
+} from '../../engine/protocol/generated/alter-configs-request.ts';
+import {
+  describeConfigsRequest,
+  describeConfigsRequestDescribeConfigsResource,
+} from '../../engine/protocol/generated/describe-configs-request.ts';
 import type { DescribeConfigsResponse } from '../../engine/protocol/generated/describe-configs-response.ts';
 import {
   incrementalAlterConfigsRequest,
@@ -74,12 +80,17 @@ class ConfiguredBroker {
   }
 
   private get facts(): AlterFacts {
-    return { brokerId: Number(this.sources.staticConfigs['broker.id']), sources: this.sources, knowsTopic: (topic) => this.topics.has(topic) };
+    return {
+      brokerId: Number(this.sources.staticConfigs['broker.id']),
+      sources: this.sources,
+      knowsTopic: (topic) => this.topics.has(topic),
+    };
   }
 
   private createTopic(topic: string, configs: Readonly<Record<string, string | null>>): Answer {
     const nulls = Object.keys(configs).filter((name) => configs[name] === null);
-    if (nulls.length > 0) return refusal('INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
+    if (nulls.length > 0)
+      return refusal('INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
     const problem = validateTopicConfigs(configs as ConfigTexts, effectiveBrokerConfigs(this.sources));
     if (problem !== null) return refusal(problem.error, problem.message);
     this.topics.set(topic, configs as ConfigTexts);
@@ -95,7 +106,11 @@ class ConfiguredBroker {
     if (!outcome.ok) return refusal(outcome.error, outcome.message);
     if (call.validateOnly === true) return {};
     if (type === 'TOPIC') this.topics.set(resourceName, outcome.configs);
-    else this.sources = { ...this.sources, [resourceName === '' ? 'dynamicDefaultConfigs' : 'dynamicBrokerConfigs']: outcome.configs };
+    else
+      this.sources = {
+        ...this.sources,
+        [resourceName === '' ? 'dynamicDefaultConfigs' : 'dynamicBrokerConfigs']: outcome.configs,
+      };
     return {};
   }
 
@@ -107,9 +122,17 @@ class ConfiguredBroker {
   private describe(call: RecordedCall): Answer {
     const [type = '', resourceName = ''] = call.resource ?? [];
     const resources = [
-      describeConfigsRequestDescribeConfigsResource({ resourceType: RESOURCES[type] ?? 0, resourceName, configurationKeys: call.names ?? null }),
+      describeConfigsRequestDescribeConfigsResource({
+        resourceType: RESOURCES[type] ?? 0,
+        resourceName,
+        configurationKeys: call.names ?? null,
+      }),
     ];
-    const frame: RequestFrameOf<'DescribeConfigs'> = { ...HEADER, api: 'DescribeConfigs', body: describeConfigsRequest({ resources, includeSynonyms: true }) };
+    const frame: RequestFrameOf<'DescribeConfigs'> = {
+      ...HEADER,
+      api: 'DescribeConfigs',
+      body: describeConfigsRequest({ resources, includeSynonyms: true }),
+    };
     return described(answerDescription(this.facts, frame, (topic) => this.topics.get(topic) ?? {}));
   }
 }
@@ -120,9 +143,17 @@ function frameOf(
 ): RequestFrameOf<'IncrementalAlterConfigs'> | RequestFrameOf<'AlterConfigs'> {
   if (call.call === 'replace') {
     const configs = Object.entries(call.configs ?? {}).map(([name, value]) => ({ name, value }));
-    return { ...HEADER, api: 'AlterConfigs', body: alterConfigsRequest({ resources: [alterConfigsRequestAlterConfigsResource({ ...resource, configs })] }) };
+    return {
+      ...HEADER,
+      api: 'AlterConfigs',
+      body: alterConfigsRequest({ resources: [alterConfigsRequestAlterConfigsResource({ ...resource, configs })] }),
+    };
   }
-  const configs = (call.ops ?? []).map(([operation, name, value]) => ({ name, value, configOperation: OPERATIONS.indexOf(operation) }));
+  const configs = (call.ops ?? []).map(([operation, name, value]) => ({
+    name,
+    value,
+    configOperation: OPERATIONS.indexOf(operation),
+  }));
   const resources = [incrementalAlterConfigsRequestAlterConfigsResource({ ...resource, configs })];
   return { ...HEADER, api: 'IncrementalAlterConfigs', body: incrementalAlterConfigsRequest({ resources }) };
 }
@@ -139,8 +170,13 @@ function described({ results }: DescribeConfigsResponse): Answer {
   return Object.fromEntries(
     result.configs.map(({ name, value, configSource, readOnly, isSensitive, configType, synonyms }) => {
       const marks = `${readOnly ? ' read-only' : ''}${isSensitive ? ' sensitive' : ''}`;
-      const others = synonyms.map((synonym) => `${CONFIG_SOURCES[synonym.source]}:${synonym.name}=${synonym.value}`).join(', ');
-      return [name, `${value} ${CONFIG_SOURCES[configSource]}${marks} ${CONFIG_TYPES[configType] ?? 'UNKNOWN'} {${others}}`];
+      const others = synonyms
+        .map((synonym) => `${CONFIG_SOURCES[synonym.source]}:${synonym.name}=${synonym.value}`)
+        .join(', ');
+      return [
+        name,
+        `${value} ${CONFIG_SOURCES[configSource]}${marks} ${CONFIG_TYPES[configType] ?? 'UNKNOWN'} {${others}}`,
+      ];
     }),
   );
 }

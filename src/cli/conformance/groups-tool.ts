@@ -39,9 +39,18 @@ function printedOf({ typed: [line = ''], printed }: RecordedCommand, group: Grou
     return describeGroup(groupId, group?.groupId === groupId ? group : null, report, coordinator).join('\n');
   }
   const offsets = group?.offsets ?? [];
-  const replicas = offsets.map(({ key, logEndOffset }) => ({ key, logStartOffset: 0, highWatermark: logEndOffset ?? 0 }));
+  const replicas = offsets.map(({ key, logEndOffset }) => ({
+    key,
+    logStartOffset: 0,
+    highWatermark: logEndOffset ?? 0,
+  }));
   const leader = { brokerId: LEADER, host: '', rack: null, process: 'running' as const, replicas };
-  const view = { ...EMPTY_VIEW, groups: group === null ? [] : [group], partitions: offsets.map(partitionOf), brokers: [leader] };
+  const view = {
+    ...EMPTY_VIEW,
+    groups: group === null ? [] : [group],
+    partitions: offsets.map(partitionOf),
+    brokers: [leader],
+  };
   const run = runTool(line, { bootstrapServer: '', brokerIds: [], time: '', view });
   run?.next();
   const step = run?.next({ ok: true, text: '' });
@@ -54,15 +63,31 @@ function printedOf({ typed: [line = ''], printed }: RecordedCommand, group: Grou
 const LEADER = 1;
 
 function partitionOf({ key, topic, partition }: GroupOffsetView): PartitionView {
-  return { key, topic, partition, replicas: [], adding: [], removing: [], leader: LEADER, leaderEpoch: 0, isr: [], partitionEpoch: 0 };
+  return {
+    key,
+    topic,
+    partition,
+    replicas: [],
+    adding: [],
+    removing: [],
+    leader: LEADER,
+    leaderEpoch: 0,
+    isr: [],
+    partitionEpoch: 0,
+  };
 }
 
 /** The group as it was when `command` was given: the last table of its offsets tells, and what a later report adds to it. */
 function groupAt({ typed: [line = ''], printed }: RecordedCommand, before: GroupView | null): GroupView | null {
   const rows = printed.slice(printed.findIndex((text) => text.startsWith('GROUP ')) + 1).map((row) => row.split(/ +/));
   if (line.includes('--state') && before !== null)
-    return { ...before, coordinator: Number(/\((\d+)\)/.exec(printed.join('\n'))?.[1]), protocolName: rows[0]?.[3] ?? null };
-  if (!line.endsWith(`--describe --group ${before?.groupId ?? optionOf(line, 'group')}`) || rows.length === 0) return before;
+    return {
+      ...before,
+      coordinator: Number(/\((\d+)\)/.exec(printed.join('\n'))?.[1]),
+      protocolName: rows[0]?.[3] ?? null,
+    };
+  if (!line.endsWith(`--describe --group ${before?.groupId ?? optionOf(line, 'group')}`) || rows.length === 0)
+    return before;
   const offsets = rows.map(offsetOf).sort((a, b) => a.partition - b.partition);
   return {
     groupId: optionOf(line, 'group'),
@@ -83,7 +108,8 @@ function optionOf(line: string, name: string): string {
 }
 
 function offsetOf([, topic = '', partition, committed, end, lag, memberId = '-']: readonly string[]): GroupOffsetView {
-  const number = (text: string | undefined): number | null => (text === undefined || text === '-' ? null : Number(text));
+  const number = (text: string | undefined): number | null =>
+    text === undefined || text === '-' ? null : Number(text);
   return {
     key: `${topic}-${partition}`,
     topic,
@@ -99,13 +125,24 @@ function withUuid(memberId: string): string {
   return memberId.replace(UUID_NAME, '0000000$1-0000-4000-8000-000000000000');
 }
 
-function membersOf(rows: readonly (readonly string[])[], offsets: readonly GroupOffsetView[]): readonly GroupMemberView[] {
+function membersOf(
+  rows: readonly (readonly string[])[],
+  offsets: readonly GroupOffsetView[],
+): readonly GroupMemberView[] {
   const members = new Map<string, GroupMemberView>();
   for (const [, , , , , , id = '-', host = '', clientId = ''] of rows) {
     if (id === '-') continue;
     const memberId = withUuid(id);
     const assignment = offsets.filter((offset) => offset.memberId === memberId).map((offset) => offset.key);
-    members.set(memberId, { memberId, clientId, host: host.slice(1), groupInstanceId: null, isLeader: false, waitsFor: null, assignment });
+    members.set(memberId, {
+      memberId,
+      clientId,
+      host: host.slice(1),
+      groupInstanceId: null,
+      isLeader: false,
+      waitsFor: null,
+      assignment,
+    });
   }
   return [...members.values()];
 }

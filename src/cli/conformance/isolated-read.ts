@@ -32,9 +32,16 @@ export interface IsolatedRead {
 /** Our log recovers these `.log` files, by name, and answers fetches with its aborted transactions; our consumer takes from the answers what its application may see. */
 export function readIsolated(segments: ReadonlyMap<string, Uint8Array>, isolation: string): IsolatedRead {
   const log = committedLog(segments);
-  const config = { clientId: 'reader', bootstrap: [{ host: 'b1', port: 9092 }], topic: PARTITION.topic, configs: { 'isolation.level': isolation } };
+  const config = {
+    clientId: 'reader',
+    bootstrap: [{ host: 'b1', port: 9092 }],
+    topic: PARTITION.topic,
+    configs: { 'isolation.level': isolation },
+  };
   const work: Work = {
-    state: copyConsumer(consumerClient.init({ config, files: emptyTree(), incarnation: 1, host: 'reader' }, CONTEXT).state),
+    state: copyConsumer(
+      consumerClient.init({ config, files: emptyTree(), incarnation: 1, host: 'reader' }, CONTEXT).state,
+    ),
     scope: { context: CONTEXT, effects: [] },
   };
   const endOffset = isolation === 'read_committed' ? lastStableOffset(log) : log.highWatermark;
@@ -44,7 +51,12 @@ export function readIsolated(segments: ReadonlyMap<string, Uint8Array>, isolatio
     const read = readLog(log, { startOffset, maxBytes: FETCH_BYTES, upperBound: endOffset, minOneMessage: true });
     if (read.error !== null) throw new BadInput(read.message);
     part.position = startOffset;
-    const fetched = { order: 0, nextOffset: startOffset, batches: read.batches, aborted: abortedTransactions(log, read, startOffset) };
+    const fetched = {
+      order: 0,
+      nextOffset: startOffset,
+      batches: read.batches,
+      aborted: abortedTransactions(log, read, startOffset),
+    };
     for (const { offset, value } of takeRecords(work, part, fetched, POLL_RECORDS)) records.push(`${offset}:${value}`);
     if (part.position === startOffset) throw new BadInput(`nothing can be read at offset ${startOffset}`);
   }
@@ -53,8 +65,16 @@ export function readIsolated(segments: ReadonlyMap<string, Uint8Array>, isolatio
 
 function committedLog(segments: ReadonlyMap<string, Uint8Array>): LogState {
   let files = emptyTree();
-  for (const [name, bytes] of segments) files = replaceFile(files, `${PARTITION.topic}-${PARTITION.partition}/${name}`, bytes);
-  const options = { ...PARTITION, logId: 1, config: resolveLogConfig({}, {}), cleanShutdown: false, recoveryPoint: 0, logStartOffset: 0 };
+  for (const [name, bytes] of segments)
+    files = replaceFile(files, `${PARTITION.topic}-${PARTITION.partition}/${name}`, bytes);
+  const options = {
+    ...PARTITION,
+    logId: 1,
+    config: resolveLogConfig({}, {}),
+    cleanShutdown: false,
+    recoveryPoint: 0,
+    logStartOffset: 0,
+  };
   const loaded = loadLog(files, options, { context: CONTEXT, effects: [] });
   if (!loaded.ok) throw new BadInput(loaded.message);
   return updateHighWatermark(loaded.log, loaded.log.logEndOffset);

@@ -36,7 +36,8 @@ export function nullableTextField(row: Row, name: string): string | null {
 
 export function integerField(row: Row, name: string): number {
   const value = row[name];
-  if (typeof value !== 'number' || !Number.isSafeInteger(value)) throw new BadInput(`${name} is not an integer below 2^53`);
+  if (typeof value !== 'number' || !Number.isSafeInteger(value))
+    throw new BadInput(`${name} is not an integer below 2^53`);
   return value;
 }
 

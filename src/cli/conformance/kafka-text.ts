@@ -22,7 +22,11 @@ function collect(structs: Map<string, readonly FieldSchema[]>, fields: readonly 
   }
 }
 
-function structText(structs: Structs, struct: { readonly name: string; readonly fields: readonly FieldSchema[] }, value: unknown): string {
+function structText(
+  structs: Structs,
+  struct: { readonly name: string; readonly fields: readonly FieldSchema[] },
+  value: unknown,
+): string {
   if (typeof value !== 'object' || value === null) return 'null';
   const values = value as Readonly<Record<string, unknown>>;
   const parts = struct.fields.map((field) => {

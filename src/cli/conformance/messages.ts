@@ -29,10 +29,12 @@ function checkMessage(row: Row): string | null {
   if (message === undefined) return 'no code was generated for it';
   const { low, high } = parseVersions(textField(row, 'validVersions'));
   const { codec } = message;
-  if (low !== codec.validVersions[0] || high !== codec.validVersions[1]) return `versions: expected ${low}-${high}, got ${codec.validVersions.join('-')}`;
+  if (low !== codec.validVersions[0] || high !== codec.validVersions[1])
+    return `versions: expected ${low}-${high}, got ${codec.validVersions.join('-')}`;
   const flexible = parseVersions(textField(row, 'flexibleVersions'));
   const flexibleFrom = flexible.high < flexible.low ? high + 1 : flexible.low;
-  if (flexibleFrom !== codec.flexibleFrom) throw new BadInput(`flexible from ${flexibleFrom} in the table, from ${codec.flexibleFrom} in the code`);
+  if (flexibleFrom !== codec.flexibleFrom)
+    throw new BadInput(`flexible from ${flexibleFrom} in the table, from ${codec.flexibleFrom} in the code`);
   for (let version = low; version <= high; version++) {
     const value = message.create();
     const bytes = codec.encode(value, version);

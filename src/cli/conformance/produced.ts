@@ -20,7 +20,9 @@ export const producedChecker: Checker = {
       if (sent.length > 0)
         checkPlace(report, topic, () => {
           const found = recordsOf(segmentsOf(file, topic)).map(({ timestamp, key, value }) => [timestamp, key, value]);
-          return firstDifference([['records', sent.map(({ timestamp, key, value }) => [timestamp, key, value]), found]]);
+          return firstDifference([
+            ['records', sent.map(({ timestamp, key, value }) => [timestamp, key, value]), found],
+          ]);
         });
       for (const given of all.filter(isReading))
         checkPlace(report, `${topic}, ${given.isolation}`, () => {
@@ -63,7 +65,8 @@ function recordsOf(segments: ReadonlyMap<string, Uint8Array>): readonly Sent[] {
       if (isControlBatch(batch)) continue;
       const read = readRecords(batch, codecs);
       if (!read.ok) throw new BadInput(read.detail);
-      for (const { timestamp, key, value } of read.records) found.push({ timestamp, key: text(key), value: text(value) });
+      for (const { timestamp, key, value } of read.records)
+        found.push({ timestamp, key: text(key), value: text(value) });
     }
   }
   return found;

@@ -21,7 +21,17 @@ import {
   type RecordToWrite,
 } from '../../engine/protocol/record-batch.ts';
 import { BadInput, checkPlace, firstDifference, hexOf, type Checker } from './checker.ts';
-import { arrayField, asRow, booleanField, hexField, integerField, nullableTextField, rowsOf, textField, type Row } from './json.ts';
+import {
+  arrayField,
+  asRow,
+  booleanField,
+  hexField,
+  integerField,
+  nullableTextField,
+  rowsOf,
+  textField,
+  type Row,
+} from './json.ts';
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
@@ -67,9 +77,20 @@ function checkRecords(row: Row, batch: Uint8Array): string | null {
   const read = readRecords(batch, codecs);
   if (!read.ok) return `its records cannot be read: ${read.detail}`;
   const appendTime = isLogAppendTime(batch) ? maxTimestamp(batch) : null;
-  const wanted = records.map((record, i) => ({ ...printable(record), offset: baseOffset(batch) + i, timestamp: appendTime ?? record.timestamp }));
-  const found = read.records.map((record) => ({ ...printable(record), offset: record.offset, timestamp: record.timestamp }));
-  const differs = firstDifference([['records', wanted.length, found.length], ...wanted.map((record, i) => [`records[${i}]`, record, found[i]] as const)]);
+  const wanted = records.map((record, i) => ({
+    ...printable(record),
+    offset: baseOffset(batch) + i,
+    timestamp: appendTime ?? record.timestamp,
+  }));
+  const found = read.records.map((record) => ({
+    ...printable(record),
+    offset: record.offset,
+    timestamp: record.timestamp,
+  }));
+  const differs = firstDifference([
+    ['records', wanted.length, found.length],
+    ...wanted.map((record, i) => [`records[${i}]`, record, found[i]] as const),
+  ]);
   if (differs !== null) return differs;
   const fields = {
     baseOffset: integerField(row, 'baseOffset'),
@@ -79,9 +100,14 @@ function checkRecords(row: Row, batch: Uint8Array): string | null {
     baseSequence: integerField(row, 'baseSequence'),
     isTransactional: booleanField(row, 'isTransactional'),
   };
-  const built = buildBatch(records, appendTime === null ? fields : { ...fields, logAppendTimeMs: appendTime }, allocate);
+  const built = buildBatch(
+    records,
+    appendTime === null ? fields : { ...fields, logAppendTimeMs: appendTime },
+    allocate,
+  );
   const codec = codecOf(batch) ?? 'none';
-  if (codec !== 'none') return checkOwnBytes(compressBatch(built, { codec, level: null }, { codecs, allocate }), { batch, wanted });
+  if (codec !== 'none')
+    return checkOwnBytes(compressBatch(built, { codec, level: null }, { codecs, allocate }), { batch, wanted });
   return firstDifference([
     ['encoded', batch, built],
     ['size before encoding', batch.length, sizeOfBatch(records)],
@@ -89,10 +115,17 @@ function checkRecords(row: Row, batch: Uint8Array): string | null {
 }
 
 /** Compressors differ in their bytes: ours must open to the same records under the same header. */
-function checkOwnBytes(own: Uint8Array, expected: { readonly batch: Uint8Array; readonly wanted: readonly object[] }): string | null {
+function checkOwnBytes(
+  own: Uint8Array,
+  expected: { readonly batch: Uint8Array; readonly wanted: readonly object[] },
+): string | null {
   const read = readRecords(own, codecs);
   if (!read.ok) return `our own compressed batch cannot be read: ${read.detail}`;
-  const found = read.records.map((record) => ({ ...printable(record), offset: record.offset, timestamp: record.timestamp }));
+  const found = read.records.map((record) => ({
+    ...printable(record),
+    offset: record.offset,
+    timestamp: record.timestamp,
+  }));
   return firstDifference([
     ['our batch', null, batchError(own)],
     ['our codec', codecOf(expected.batch), codecOf(own)],
@@ -103,13 +136,25 @@ function checkOwnBytes(own: Uint8Array, expected: { readonly batch: Uint8Array; 
 
 function printable(record: RecordToWrite): object {
   const hex = (bytes: Uint8Array | null): string | null => (bytes === null ? null : hexOf(bytes));
-  return { key: hex(record.key), value: hex(record.value), headers: record.headers.map((header) => [header.key, hex(header.value)]) };
+  return {
+    key: hex(record.key),
+    value: hex(record.value),
+    headers: record.headers.map((header) => [header.key, hex(header.value)]),
+  };
 }
 
 function recordOf(value: unknown): RecordToWrite {
   const row = asRow(value);
-  const headers = arrayField(row, 'headers').map((header) => ({ key: textField(asRow(header), 'key'), value: bytesField(asRow(header), 'value') }));
-  return { timestamp: integerField(row, 'timestamp'), key: bytesField(row, 'key'), value: bytesField(row, 'value'), headers };
+  const headers = arrayField(row, 'headers').map((header) => ({
+    key: textField(asRow(header), 'key'),
+    value: bytesField(asRow(header), 'value'),
+  }));
+  return {
+    timestamp: integerField(row, 'timestamp'),
+    key: bytesField(row, 'key'),
+    value: bytesField(row, 'value'),
+    headers,
+  };
 }
 
 function bytesField(row: Row, name: string): Uint8Array | null {
@@ -127,7 +172,10 @@ function checkMarker(row: Row, batch: Uint8Array): string | null {
     baseOffset: integerField(row, 'baseOffset'),
     partitionLeaderEpoch: integerField(row, 'partitionLeaderEpoch'),
   };
-  const built = buildEndTxnMarker({ result, coordinatorEpoch, timestampMs: integerField(row, 'timestamp'), ...facts }, allocate);
+  const built = buildEndTxnMarker(
+    { result, coordinatorEpoch, timestampMs: integerField(row, 'timestamp'), ...facts },
+    allocate,
+  );
   return firstDifference([
     ['control record', { ok: true, type: result, coordinatorEpoch }, readControlRecord(batch)],
     ['producerId', facts.producerId, producerId(batch)],

@@ -30,7 +30,10 @@ export class RecordedTerminal {
     this.prepare(recorded);
     const lines: string[] = [];
     for (const typed of recorded.typed) {
-      const run = runTool(typed.startsWith('kafka-reassign-partitions') ? this.withPlan(typed, recorded.note) : typed, this.site);
+      const run = runTool(
+        typed.startsWith('kafka-reassign-partitions') ? this.withPlan(typed, recorded.note) : typed,
+        this.site,
+      );
       if (run === null) return null;
       lines.push(...this.play(run));
     }
@@ -45,11 +48,13 @@ export class RecordedTerminal {
 
   /** The recording tells the plan in a note, as its file is not there. */
   private withPlan(typed: string, note: string): string {
-    const told = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(([, topic = '', partition, replicas = '']) => ({
-      topic,
-      partition: Number(partition),
-      replicas: replicas.split(',').map(Number),
-    }));
+    const told = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(
+      ([, topic = '', partition, replicas = '']) => ({
+        topic,
+        partition: Number(partition),
+        replicas: replicas.split(',').map(Number),
+      }),
+    );
     if (told.length > 0) this.plan = told;
     return `${typed} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: this.plan })}'`;
   }
@@ -72,11 +77,13 @@ export class RecordedTerminal {
     const described = this.commands
       .flatMap(({ printed }) => printed)
       .flatMap((line) => {
-        const [, topic, partition, replicas = ''] = /^\tTopic: (\S+)\tPartition: (\d+)\t.*\tReplicas: ([\d,]+)/.exec(line) ?? [];
+        const [, topic, partition, replicas = ''] =
+          /^\tTopic: (\S+)\tPartition: (\d+)\t.*\tReplicas: ([\d,]+)/.exec(line) ?? [];
         return topic === command.topic ? [[Number(partition), replicas.split(',').map(Number)] as const] : [];
       });
     const assignment: Record<string, readonly number[]> = {};
-    for (const [partition, replicas] of described) if (partition < command.partitionCount) assignment[partition] ??= replicas;
+    for (const [partition, replicas] of described)
+      if (partition < command.partitionCount) assignment[partition] ??= replicas;
     if (Object.keys(assignment).length !== command.partitionCount) return command;
     const { partitionCount: _, replicationFactor: __, ...rest } = command;
     return { ...rest, assignment };
@@ -94,7 +101,9 @@ export class RecordedTerminal {
       if (described !== undefined) this.ensureConfigs(described, configs.split(','));
       const own = /DYNAMIC_TOPIC_CONFIG:([^,}]+)/.exec(text)?.[1];
       if (topic !== undefined && own !== undefined) this.ensureConfigs(topic, [own]);
-      const [, name = '', partition, end] = line.startsWith('kafka-get-offsets') ? (/^(\S+):(\d+):(\d+)$/.exec(text) ?? []) : [];
+      const [, name = '', partition, end] = line.startsWith('kafka-get-offsets')
+        ? (/^(\S+):(\d+):(\d+)$/.exec(text) ?? [])
+        : [];
       if (end !== undefined) this.fill(name, Number(partition), Number(end));
     }
   }
@@ -111,8 +120,15 @@ export class RecordedTerminal {
   /** Sets those of `name=value` that the topic has no value of its own for. */
   private ensureConfigs(topic: string, configs: readonly string[]): void {
     const answer = this.give({ type: 'describeConfigs', topic });
-    const missing = configs.map((config) => config.split('=')).filter(([name = '']) => answer.ok && !answer.text.includes(`\n  ${name}=`));
-    if (missing.length > 0) this.give({ type: 'alterConfig', topic, set: Object.fromEntries(missing.map(([name = '', value = '']) => [name, value])) });
+    const missing = configs
+      .map((config) => config.split('='))
+      .filter(([name = '']) => answer.ok && !answer.text.includes(`\n  ${name}=`));
+    if (missing.length > 0)
+      this.give({
+        type: 'alterConfig',
+        topic,
+        set: Object.fromEntries(missing.map(([name = '', value = '']) => [name, value])),
+      });
   }
 
   private fill(topic: string, partition: number, end: number): void {

@@ -12,8 +12,10 @@ export const requestsChecker: Checker = {
   knows: (path) => path === 'vectors/requests.json',
   check: (file, report) => {
     const schemas = schemasOf(file);
-    if (schemas === null) report.note('messages.json is not there or not readable, so the fields were not compared with their texts');
-    for (const [i, value] of rowsOf(file).entries()) checkPlace(report, `[${i}]`, () => checkRequest(asRow(value), schemas));
+    if (schemas === null)
+      report.note('messages.json is not there or not readable, so the fields were not compared with their texts');
+    for (const [i, value] of rowsOf(file).entries())
+      checkPlace(report, `[${i}]`, () => checkRequest(asRow(value), schemas));
   },
 };
 

@@ -8,7 +8,12 @@ import { loadLog } from '../../engine/log/load.ts';
 import { resolveLogConfig, type ConfigTexts } from '../../engine/log/log-config.ts';
 import { encodePartitionMetadata, readPartitionMetadata } from '../../engine/log/partition-metadata.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../engine/log/producer-snapshot.ts';
-import { decodeOffsetIndex, decodeTimeIndex, encodeOffsetIndex, encodeTimeIndex } from '../../engine/log/segment-index.ts';
+import {
+  decodeOffsetIndex,
+  decodeTimeIndex,
+  encodeOffsetIndex,
+  encodeTimeIndex,
+} from '../../engine/log/segment-index.ts';
 import { decodeTxnIndex, encodeTxnIndex } from '../../engine/log/txn-index.ts';
 import { checkPlace, firstDifference, hexOf, type Checker, type GoldenFile } from './checker.ts';
 
@@ -30,7 +35,11 @@ export const segmentIndexChecker: Checker = {
     const [, topicPartition = '', base = '', kind = ''] = INDEX_FILE.exec(file.path) ?? [];
     checkPlace(report, 'encoded again', () => {
       const again = ENCODED_AGAIN[kind]?.(file.bytes, { path: file.path, baseOffset: Number(base) });
-      return again === undefined ? `a ${kind}` : typeof again === 'string' ? again : firstDifference([['bytes', file.bytes, again]]);
+      return again === undefined
+        ? `a ${kind}`
+        : typeof again === 'string'
+          ? again
+          : firstDifference([['bytes', file.bytes, again]]);
     });
     checkPlace(report, 'rebuilt from the .log alone', () => {
       const rebuilt = readFile(recoveredFolder(file, topicPartition), `${DIR}/${base}.${kind}`);
@@ -44,7 +53,9 @@ export const segmentTextChecker: Checker = {
   knows: (path) => TEXT_FILE.test(path),
   check: (file, report) => {
     checkPlace(report, 'written again', () => {
-      const again = file.path.endsWith('partition.metadata') ? metadataAgain(file.bytes) : epochsAgain(file.bytes, file.path);
+      const again = file.path.endsWith('partition.metadata')
+        ? metadataAgain(file.bytes)
+        : epochsAgain(file.bytes, file.path);
       return again.ok ? firstDifference([['text', utf8Decode(file.bytes), again.text]]) : again.message;
     });
   },
@@ -52,7 +63,9 @@ export const segmentTextChecker: Checker = {
 
 type Again = Uint8Array | string;
 
-const ENCODED_AGAIN: Readonly<Record<string, (bytes: Uint8Array, file: { readonly path: string; readonly baseOffset: number }) => Again>> = {
+const ENCODED_AGAIN: Readonly<
+  Record<string, (bytes: Uint8Array, file: { readonly path: string; readonly baseOffset: number }) => Again>
+> = {
   index: (bytes, { baseOffset }) => encodeOffsetIndex(decodeOffsetIndex(bytes, baseOffset), baseOffset),
   timeindex: (bytes, { baseOffset }) => encodeTimeIndex(decodeTimeIndex(bytes, baseOffset), baseOffset),
   txnindex: (bytes, file) => {
@@ -68,7 +81,9 @@ const ENCODED_AGAIN: Readonly<Record<string, (bytes: Uint8Array, file: { readonl
 function metadataAgain(bytes: Uint8Array): { ok: true; text: string } | { ok: false; message: string } {
   const read = readPartitionMetadata(replaceFile(emptyTree(), `${DIR}/partition.metadata`, bytes), DIR);
   if (!read.ok) return read;
-  return read.topicId === null ? { ok: false, message: 'no topic id' } : { ok: true, text: encodePartitionMetadata(read.topicId) };
+  return read.topicId === null
+    ? { ok: false, message: 'no topic id' }
+    : { ok: true, text: encodePartitionMetadata(read.topicId) };
 }
 
 function epochsAgain(bytes: Uint8Array, path: string): { ok: true; text: string } | { ok: false; message: string } {
@@ -81,11 +96,20 @@ const DIR = 'recovered-0';
 /** The folder after an unclean start that found its `.log` files and nothing else. */
 function recoveredFolder(file: GoldenFile, topicPartition: string): FileTree {
   let files = emptyTree();
-  for (const path of logsBeside(file)) files = replaceFile(files, `${DIR}/${path.slice(path.lastIndexOf('/') + 1)}`, file.other(path) ?? utf8Encode(''));
+  for (const path of logsBeside(file))
+    files = replaceFile(files, `${DIR}/${path.slice(path.lastIndexOf('/') + 1)}`, file.other(path) ?? utf8Encode(''));
   const effects: DiskEffect[] = [];
   const context = { nowMs: 0, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs };
   const config = resolveLogConfig({}, CONFIGS[topicPartition] ?? USUAL_CONFIG);
-  const options = { topic: 'recovered', partition: 0, logId: 1, config, cleanShutdown: false, recoveryPoint: 0, logStartOffset: 0 };
+  const options = {
+    topic: 'recovered',
+    partition: 0,
+    logId: 1,
+    config,
+    cleanShutdown: false,
+    recoveryPoint: 0,
+    logStartOffset: 0,
+  };
   const loaded = loadLog(files, options, { context, effects });
   if (!loaded.ok) throw new Error(loaded.message);
   for (const effect of effects) files = performEffect(files, effect);
@@ -97,9 +121,16 @@ function logsBeside(file: GoldenFile): readonly string[] {
 }
 
 /** Recovery notes the largest timestamp of every segment; the recorded active one had not been closed, so it may lack that entry. */
-function differenceOf(file: GoldenFile, found: { readonly kind: string; readonly base: string; readonly rebuilt: Uint8Array }): string | null {
+function differenceOf(
+  file: GoldenFile,
+  found: { readonly kind: string; readonly base: string; readonly rebuilt: Uint8Array },
+): string | null {
   const { kind, base, rebuilt } = found;
   const isActive = logsBeside(file).at(-1)?.endsWith(`/${base}.log`) === true;
-  const mayLackLast = kind === 'timeindex' && isActive && hexOf(rebuilt).startsWith(hexOf(file.bytes)) && rebuilt.length === file.bytes.length + 12;
+  const mayLackLast =
+    kind === 'timeindex' &&
+    isActive &&
+    hexOf(rebuilt).startsWith(hexOf(file.bytes)) &&
+    rebuilt.length === file.bytes.length + 12;
   return mayLackLast ? null : firstDifference([['bytes', file.bytes, rebuilt]]);
 }

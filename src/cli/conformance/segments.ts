@@ -47,8 +47,13 @@ export const segmentLogChecker: Checker = {
       const batch = batchAt(file.bytes, position);
       if (batch === null) break;
       const [from, place] = [position, index];
-      const againstDump = (): string | null => (expected === null ? null : checkAgainstDump(batch, from, expected[place]));
-      checkPlace(report, `batch ${place} at ${from}`, () => batchError(batch) ?? againstDump() ?? (codecOf(batch) === 'none' ? encodedAgain(batch) : null));
+      const againstDump = (): string | null =>
+        expected === null ? null : checkAgainstDump(batch, from, expected[place]);
+      checkPlace(
+        report,
+        `batch ${place} at ${from}`,
+        () => batchError(batch) ?? againstDump() ?? (codecOf(batch) === 'none' ? encodedAgain(batch) : null),
+      );
       position += batch.length;
       index += 1;
     }
@@ -81,9 +86,16 @@ function encodedAgain(batch: Uint8Array): string | null {
     ...(isLogAppendTime(batch) ? { logAppendTimeMs: maxTimestamp(batch) } : {}),
   };
   const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
-  if (isAsWritten(batch)) return firstDifference([['encoded again', batch, buildBatch(read.records, fields, allocate)]]);
+  if (isAsWritten(batch))
+    return firstDifference([['encoded again', batch, buildBatch(read.records, fields, allocate)]]);
   const deleteHorizonMs = hasDeleteHorizon(batch) ? baseTimestamp(batch) : null;
-  return firstDifference([['encoded again', batch, rebuildBatch(batch, { records: read.records, deleteHorizonMs, level: null }, { codecs, allocate })]]);
+  return firstDifference([
+    [
+      'encoded again',
+      batch,
+      rebuildBatch(batch, { records: read.records, deleteHorizonMs, level: null }, { codecs, allocate }),
+    ],
+  ]);
 }
 
 /** Dumps are read together with their logs; one whose log is missing has nothing to be held against. */

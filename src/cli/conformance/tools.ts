@@ -26,6 +26,7 @@ export const toolsChecker: Checker = {
 function differenceOf(expected: readonly string[], found: readonly string[]): string | null {
   const length = Math.max(expected.length, found.length);
   for (let i = 0; i < length; i++)
-    if (expected[i] !== found[i]) return `printed line ${i + 1}: expected ${JSON.stringify(expected[i] ?? null)}, got ${JSON.stringify(found[i] ?? null)}`;
+    if (expected[i] !== found[i])
+      return `printed line ${i + 1}: expected ${JSON.stringify(expected[i] ?? null)}, got ${JSON.stringify(found[i] ?? null)}`;
   return null;
 }

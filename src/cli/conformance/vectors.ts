@@ -1,11 +1,25 @@
 import { partitionKey, type Subscription, type TopicPartition } from '../../engine/client/assignors/assignor.ts';
 import { ASSIGNORS } from '../../engine/client/assignors/assignors.ts';
 import { utf8Encode } from '../../engine/kernel/bytes.ts';
-import { DecodeError, newReader, newWriter, readUnsignedVarint, sizeOfUnsignedVarint, writeUnsignedVarint } from '../../engine/protocol/codec.ts';
+import {
+  DecodeError,
+  newReader,
+  newWriter,
+  readUnsignedVarint,
+  sizeOfUnsignedVarint,
+  writeUnsignedVarint,
+} from '../../engine/protocol/codec.ts';
 import { crc32c } from '../../engine/protocol/crc32c.ts';
 import { murmur2, partitionForKey } from '../../engine/protocol/murmur2.ts';
 import { placeReplicas, type BrokerPlace } from '../../engine/protocol/replica-placement.ts';
-import { readVarint, readVarlong, sizeOfVarint, sizeOfVarlong, writeVarint, writeVarlong } from '../../engine/protocol/varint.ts';
+import {
+  readVarint,
+  readVarlong,
+  sizeOfVarint,
+  sizeOfVarlong,
+  writeVarint,
+  writeVarlong,
+} from '../../engine/protocol/varint.ts';
 import { BadInput, checkPlace, firstDifference, type Checker, type Report } from './checker.ts';
 import { arrayField, asRow, fromHex, integerField, rowsOf, textField, type Row } from './json.ts';
 
@@ -20,7 +34,11 @@ function checkKey(row: Row): string | null {
   const key = utf8Encode(textField(row, 'key'));
   return firstDifference([
     ['murmur2', integerField(row, 'murmur2'), murmur2(key)],
-    ['partitionFor3_6_12', arrayField(row, 'partitionFor3_6_12'), [3, 6, 12].map((count) => partitionForKey(key, count))],
+    [
+      'partitionFor3_6_12',
+      arrayField(row, 'partitionFor3_6_12'),
+      [3, 6, 12].map((count) => partitionForKey(key, count)),
+    ],
     ['crc32c', integerField(row, 'crc32c'), crc32c(key)],
   ]);
 }
@@ -28,7 +46,8 @@ function checkKey(row: Row): string | null {
 export const varintsChecker: Checker = {
   knows: (path) => path === 'vectors/varints.json',
   check: (file, report) => {
-    for (const [i, value] of rowsOf(file).entries()) checkPlace(report, `[${i}]`, () => checkVarint(asRow(value), report));
+    for (const [i, value] of rowsOf(file).entries())
+      checkPlace(report, `[${i}]`, () => checkVarint(asRow(value), report));
   },
 };
 
@@ -121,8 +140,18 @@ function checkPlacement(row: Row): string | null {
   const expected = asRow(row['assignment']);
   if (Object.keys(expected).length !== partitionCount)
     throw new BadInput(`${partitionCount} partitions, but ${Object.keys(expected).length} in the assignment`);
-  const placed = placeReplicas({ brokers, partitionCount, replicationFactor: integerField(row, 'replicationFactor'), startIndex, startPartitionId });
-  return firstDifference([...placed].map(([partition, replicas]) => [`partition ${partition}`, expected[String(partition)], replicas] as const));
+  const placed = placeReplicas({
+    brokers,
+    partitionCount,
+    replicationFactor: integerField(row, 'replicationFactor'),
+    startIndex,
+    startPartitionId,
+  });
+  return firstDifference(
+    [...placed].map(
+      ([partition, replicas]) => [`partition ${partition}`, expected[String(partition)], replicas] as const,
+    ),
+  );
 }
 
 function brokerPlace(value: unknown): BrokerPlace {
@@ -136,7 +165,8 @@ export const assignorsChecker: Checker = {
   check: (file, report) => {
     for (const [i, value] of rowsOf(file).entries()) {
       const row = asRow(value);
-      for (const [round, facts] of arrayField(row, 'rounds').entries()) checkPlace(report, `[${i}].rounds[${round}]`, () => checkAssignment(row, asRow(facts)));
+      for (const [round, facts] of arrayField(row, 'rounds').entries())
+        checkPlace(report, `[${i}].rounds[${round}]`, () => checkAssignment(row, asRow(facts)));
     }
   },
 };
@@ -153,11 +183,16 @@ function checkAssignment(row: Row, round: Row): string | null {
     const owned = arrayField(subscription, 'owned').map(topicPartition);
     return { memberId, instanceId: null, topics: arrayField(subscription, 'topics').map(String), owned, generation };
   });
-  const assignment = assignor.assign(new Map(Object.keys(counts).map((topic) => [topic, integerField(counts, topic)])), members);
+  const assignment = assignor.assign(
+    new Map(Object.keys(counts).map((topic) => [topic, integerField(counts, topic)])),
+    members,
+  );
   const expected = asRow(round['assignment']);
   return firstDifference([
     ['members', Object.keys(expected).sort(), [...assignment.keys()].sort()],
-    ...[...assignment].map(([memberId, partitions]) => [memberId, expected[memberId], partitions.map(partitionKey)] as const),
+    ...[...assignment].map(
+      ([memberId, partitions]) => [memberId, expected[memberId], partitions.map(partitionKey)] as const,
+    ),
   ]);
 }
 

@@ -17,7 +17,11 @@ import { recordsOf, textOf, type DumpRecord } from './read-records.ts';
 import { fileName, startOffsetOf, type DumpReport } from './report.ts';
 
 /** DumpLogSegments.dumpLog: each batch on a line, and with deep iteration each record on one. */
-export function dumpLog(log: LogFile, options: DumpOptions, to: { readonly report: DumpReport; readonly codecs: Codecs }): void {
+export function dumpLog(
+  log: LogFile,
+  options: DumpOptions,
+  to: { readonly report: DumpReport; readonly codecs: Codecs },
+): void {
   const { report } = to;
   report.out(`Log starting offset: ${startOffsetOf(log.path)}`);
   const end = Math.min(log.bytes.length, options.maxBytes);
@@ -27,7 +31,8 @@ export function dumpLog(log: LogFile, options: DumpOptions, to: { readonly repor
     report.out(batchLine(log, batch));
     if (options.deepIteration) {
       for (const record of recordsOf(log, batch, to.codecs)) {
-        if (lastOffset !== -1n && record.offset !== lastOffset + 1n) report.nonConsecutive(log.path, lastOffset, record.offset);
+        if (lastOffset !== -1n && record.offset !== lastOffset + 1n)
+          report.nonConsecutive(log.path, lastOffset, record.offset);
         lastOffset = record.offset;
         report.out(recordLine(batch, record, options));
       }
@@ -35,7 +40,8 @@ export function dumpLog(log: LogFile, options: DumpOptions, to: { readonly repor
     validBytes += batch.sizeBytes;
   }
   const trailingBytes = end - validBytes;
-  if (trailingBytes > 0 && options.maxBytes === MAX_INT) report.out(`Found ${trailingBytes} invalid bytes at the end of ${fileName(log.path)}`);
+  if (trailingBytes > 0 && options.maxBytes === MAX_INT)
+    report.out(`Found ${trailingBytes} invalid bytes at the end of ${fileName(log.path)}`);
 }
 
 function batchLine(log: LogFile, batch: BatchHeader): string {
@@ -70,18 +76,34 @@ function recordLine(batch: BatchHeader, record: DumpRecord, options: DumpOptions
   return line;
 }
 
-const CONTROL_TYPES = ['ABORT', 'COMMIT', 'LEADER_CHANGE', 'SNAPSHOT_HEADER', 'SNAPSHOT_FOOTER', 'KRAFT_VERSION', 'KRAFT_VOTERS'];
+const CONTROL_TYPES = [
+  'ABORT',
+  'COMMIT',
+  'LEADER_CHANGE',
+  'SNAPSHOT_HEADER',
+  'SNAPSHOT_FOOTER',
+  'KRAFT_VERSION',
+  'KRAFT_VOTERS',
+];
 
 /** ControlRecordType.parseTypeId and EndTransactionMarker.deserialize. */
 function controlText({ key, value }: DumpRecord): string {
   if (key === null) throw new JavaProblem('java.lang.NullPointerException', null);
-  if (key.length < 4) throw invalidRecord(`Invalid value size found for end control record key. Must have at least 4 bytes, but found only ${key.length}`);
+  if (key.length < 4)
+    throw invalidRecord(
+      `Invalid value size found for end control record key. Must have at least 4 bytes, but found only ${key.length}`,
+    );
   const keyView = new DataView(key.buffer, key.byteOffset, key.length);
-  if (keyView.getInt16(0) < 0) throw invalidRecord(`Invalid version found for control record: ${keyView.getInt16(0)}. May indicate data corruption`);
+  if (keyView.getInt16(0) < 0)
+    throw invalidRecord(
+      `Invalid version found for control record: ${keyView.getInt16(0)}. May indicate data corruption`,
+    );
   const typeId = keyView.getInt16(2);
   const type = CONTROL_TYPES[typeId] ?? 'UNKNOWN';
   if (type !== 'ABORT' && type !== 'COMMIT') return ` controlType: ${type}(${typeId})`;
   if (value === null || value.length < 6)
-    throw invalidRecord(`Invalid value size found for end transaction marker. Must have at least 6 bytes, but found only ${value?.length ?? 0}`);
+    throw invalidRecord(
+      `Invalid value size found for end transaction marker. Must have at least 6 bytes, but found only ${value?.length ?? 0}`,
+    );
   return ` endTxnMarker: ${type} coordinatorEpoch: ${new DataView(value.buffer, value.byteOffset, value.length).getInt32(2)}`;
 }

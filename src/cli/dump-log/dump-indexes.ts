@@ -10,7 +10,11 @@ import type { DumpReport } from './report.ts';
 const NO_TIMESTAMP = -1n;
 
 /** DumpLogSegments.dumpIndex: each entry, held against the batch that it points at. */
-export function dumpIndex(index: IndexFile, log: LogFile, to: { readonly options: DumpOptions; readonly report: DumpReport }): void {
+export function dumpIndex(
+  index: IndexFile,
+  log: LogFile,
+  to: { readonly options: DumpOptions; readonly report: DumpReport },
+): void {
   const { options, report } = to;
   if (index.entries === 0) {
     report.out(`${index.path} is empty.`);
@@ -53,7 +57,8 @@ export function dumpTimeIndex(
     else if (batch.lastOffset !== entry.offset) report.offsetNotFound(timeIndex.path, entry.offset, batch.lastOffset);
     else {
       let greatest = NO_TIMESTAMP;
-      for (const { timestamp } of recordsOf(files.log, batch, to.codecs)) if (timestamp > greatest) greatest = timestamp;
+      for (const { timestamp } of recordsOf(files.log, batch, to.codecs))
+        if (timestamp > greatest) greatest = timestamp;
       if (greatest !== entry.timestamp) report.wrongTime(timeIndex.path, entry.timestamp, greatest);
       if (previous >= entry.timestamp) report.timeBack(timeIndex.path, entry.timestamp, previous);
     }
@@ -76,9 +81,16 @@ function findBatch(log: LogFile, position: number, offset: bigint): BatchHeader 
 /** FileRecords.slice: where a slice from `position` ends. */
 function sliceEnd(log: LogFile, position: number, sizeBytes: number): number {
   const records = `FileRecords(size=${log.bytes.length}, file=${log.path}, start=0, end=2147483647)`;
-  if (position < 0) throw new JavaProblem('java.lang.IllegalArgumentException', `Invalid position: ${position} in read from ${records}`);
+  if (position < 0)
+    throw new JavaProblem(
+      'java.lang.IllegalArgumentException',
+      `Invalid position: ${position} in read from ${records}`,
+    );
   if (position > log.bytes.length)
-    throw new JavaProblem('java.lang.IllegalArgumentException', `Slice from position ${position} exceeds end position of ${records}`);
+    throw new JavaProblem(
+      'java.lang.IllegalArgumentException',
+      `Slice from position ${position} exceeds end position of ${records}`,
+    );
   return Math.min(log.bytes.length, position + sizeBytes);
 }
 
@@ -91,7 +103,9 @@ function checkOffsetIndex(index: IndexFile): void {
       `Corrupt index found, index file ${path} has non-zero size but the last offset is ${lastOffset} which is less than the base offset ${index.baseOffset}`,
     );
   if (index.length % OFFSET_ENTRY_BYTES !== 0)
-    throw corruptIndex(`Index file ${path} is corrupt, found ${index.length} bytes which is neither positive nor a multiple of ${OFFSET_ENTRY_BYTES}`);
+    throw corruptIndex(
+      `Index file ${path} is corrupt, found ${index.length} bytes which is neither positive nor a multiple of ${OFFSET_ENTRY_BYTES}`,
+    );
 }
 
 /** TimeIndex.sanityCheck. */
@@ -102,9 +116,14 @@ function checkTimeIndex(index: IndexFile): void {
     const first = timeEntry(index, 0);
     const found = `Corrupt time index found, time index file (${path}) has non-zero size but the last`;
     if (last.timestamp < first.timestamp)
-      throw corruptIndex(`${found} timestamp is ${last.timestamp} which is less than the first timestamp ${first.timestamp}`);
-    if (last.offset < index.baseOffset) throw corruptIndex(`${found} offset is ${last.offset} which is less than the first offset ${index.baseOffset}`);
+      throw corruptIndex(
+        `${found} timestamp is ${last.timestamp} which is less than the first timestamp ${first.timestamp}`,
+      );
+    if (last.offset < index.baseOffset)
+      throw corruptIndex(`${found} offset is ${last.offset} which is less than the first offset ${index.baseOffset}`);
   }
   if (index.length % TIME_ENTRY_BYTES !== 0)
-    throw corruptIndex(`Time index file ${path} is corrupt, found ${index.length} bytes which is neither positive nor a multiple of ${TIME_ENTRY_BYTES}`);
+    throw corruptIndex(
+      `Time index file ${path} is corrupt, found ${index.length} bytes which is neither positive nor a multiple of ${TIME_ENTRY_BYTES}`,
+    );
 }

@@ -1,4 +1,13 @@
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -56,7 +65,10 @@ describe("what Kafka's tool printed", () => {
 
   test('[R4] a compacted log tells its gaps, the last one first', () => {
     const { err } = dump(join(SEGMENTS, 'g-compact-0-after/00000000000000000076.log'), '--deep-iteration');
-    expect(err.slice(0, 2)).toEqual([expect.stringMatching(/^Non-consecutive offsets in .*00000000000000000076\.log$/), '  141 is followed by 143']);
+    expect(err.slice(0, 2)).toEqual([
+      expect.stringMatching(/^Non-consecutive offsets in .*00000000000000000076\.log$/),
+      '  141 is followed by 143',
+    ]);
     expect(err.at(-1)).toBe('  128 is followed by 130');
   });
 });
@@ -71,8 +83,12 @@ describe('the options', () => {
   });
 
   test('[R4] --deep-iteration without data, and data without metadata', () => {
-    expect(dump(log, '--deep-iteration').out[3]).toBe('| offset: 120 CreateTime: 1700000039213 keySize: 6 valueSize: 42 sequence: 120 headerKeys: []');
-    expect(dump('--files', log, '--print-data-log', '--skip-record-metadata').out[3]).toBe('| key: key-10 payload: {"id":120,"what":"order placed","n":92170}');
+    expect(dump(log, '--deep-iteration').out[3]).toBe(
+      '| offset: 120 CreateTime: 1700000039213 keySize: 6 valueSize: 42 sequence: 120 headerKeys: []',
+    );
+    expect(dump('--files', log, '--print-data-log', '--skip-record-metadata').out[3]).toBe(
+      '| key: key-10 payload: {"id":120,"what":"order placed","n":92170}',
+    );
   });
 
   test('[R4] --max-bytes ends before the batch that does not fit, without a word on what is left', () => {
@@ -94,7 +110,9 @@ describe('the other files of a segment', () => {
     expect(out.slice(1)).toEqual(['offset: 159 position: 1499', 'offset: 199 position: 3809']);
     expect({ err, status }).toEqual({ err: [], status: 0 });
     expect(dump(join(dir, '00000000000000000120.index'), '--verify-index-only').out).toHaveLength(1);
-    expect(dump(join(dir, '00000000000000000120.index'), '--index-sanity-check').out[1]).toMatch(/00000000000000000120\.index passed sanity check\.$/);
+    expect(dump(join(dir, '00000000000000000120.index'), '--index-sanity-check').out[1]).toMatch(
+      /00000000000000000120\.index passed sanity check\.$/,
+    );
     expect(dump(join(SEGMENTS, 'g-txn-0/00000000000000000004.index')).out[1]).toMatch(/\.index is empty\.$/);
   });
 
@@ -102,7 +120,9 @@ describe('the other files of a segment', () => {
     const { out, err, status } = dump(join(dir, '00000000000000000120.timeindex'));
     expect(out[1]).toMatch(/^timestamp: 17\d{11} offset: \d+$/);
     expect({ err, status }).toEqual({ err: [], status: 0 });
-    expect(dump(join(dir, '00000000000000000120.timeindex'), '--index-sanity-check').out[1]).toMatch(/passed sanity check\.$/);
+    expect(dump(join(dir, '00000000000000000120.timeindex'), '--index-sanity-check').out[1]).toMatch(
+      /passed sanity check\.$/,
+    );
   });
 
   test('[R4] .txnindex and .snapshot', () => {
@@ -133,7 +153,10 @@ describe('the other files of a segment', () => {
     bytes.writeUInt8(bytes.readUInt8(7) ^ 1, 7);
     writeFileSync(path, bytes);
     const { err, status } = dump(path);
-    expect(err.slice(0, 2)).toEqual([`Found timestamp mismatch in :${path}`, expect.stringMatching(/^ {2}Index timestamp: \d+, log timestamp: \d+$/)]);
+    expect(err.slice(0, 2)).toEqual([
+      `Found timestamp mismatch in :${path}`,
+      expect.stringMatching(/^ {2}Index timestamp: \d+, log timestamp: \d+$/),
+    ]);
     expect(status).toBe(1);
   });
 });
@@ -163,7 +186,10 @@ describe('bad input', () => {
     [[], /needs a file/],
     [['no-such.log'], /no-such\.log: there is no such file/],
     [[tmpdir()], /this is no file/],
-    [['a.log', '--value-decoder-class', 'com.example.Mine'], /names a Java class, of which only org\.apache\.kafka\.tools\.api\.StringDecoder is known/],
+    [
+      ['a.log', '--value-decoder-class', 'com.example.Mine'],
+      /names a Java class, of which only org\.apache\.kafka\.tools\.api\.StringDecoder is known/,
+    ],
     [['a.log', '--offsets-decoder'], /--offsets-decoder is not offered here/],
     [['a.log', '--max-bytes', 'many'], /--max-bytes is a number of bytes/],
     [['a.log', '--quick'], /no option "--quick" here/],
@@ -176,11 +202,17 @@ describe('bad input', () => {
   test('[R1] an index without its log; a file over 100 MB', () => {
     const lonely = join(folder, '00000000000000000009.index');
     writeFileSync(lonely, new Uint8Array(8));
-    expect(dump(lonely)).toMatchObject({ status: 2, err: [expect.stringMatching(/00000000000000000009\.log: there is no such file/)] });
+    expect(dump(lonely)).toMatchObject({
+      status: 2,
+      err: [expect.stringMatching(/00000000000000000009\.log: there is no such file/)],
+    });
     const large = join(folder, '00000000000000000001.log');
     writeFileSync(large, '');
     truncateSync(large, 100 * 1024 * 1024 + 1);
-    expect(dump(large)).toMatchObject({ status: 2, err: [expect.stringMatching(/the file has 104857601 bytes; files over 100 MB are not read/)] });
+    expect(dump(large)).toMatchObject({
+      status: 2,
+      err: [expect.stringMatching(/the file has 104857601 bytes; files over 100 MB are not read/)],
+    });
   });
 
   test('[R4] any byte of any file changed, any file cut anywhere: an answer, never a crash or a hang', () => {

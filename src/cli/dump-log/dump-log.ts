@@ -49,7 +49,10 @@ function dumpFile(path: string, dump: Dump): boolean {
       dumpIndex(readIndex(path, OFFSET_ENTRY_BYTES), readLog(sibling(path, '.log')), dump);
       return true;
     case '.timeindex': {
-      const files = { log: readLog(sibling(path, '.log')), index: readIndex(sibling(path, '.index'), OFFSET_ENTRY_BYTES) };
+      const files = {
+        log: readLog(sibling(path, '.log')),
+        index: readIndex(sibling(path, '.index'), OFFSET_ENTRY_BYTES),
+      };
       dumpTimeIndex(readIndex(path, TIME_ENTRY_BYTES), files, dump);
       return true;
     }
@@ -84,13 +87,16 @@ function checkFile(path: string): void {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) throw new UsageProblem(`${path}: there is no such file`);
   if (!stats.isFile()) throw new UsageProblem(`${path}: this is no file`);
-  if (stats.size > MOST_FILE_BYTES) throw new UsageProblem(`${path}: the file has ${stats.size} bytes; files over 100 MB are not read`);
+  if (stats.size > MOST_FILE_BYTES)
+    throw new UsageProblem(`${path}: the file has ${stats.size} bytes; files over 100 MB are not read`);
 }
 
 function read(path: string): Uint8Array {
   try {
     return new Uint8Array(readFileSync(path));
   } catch (error) {
-    throw new UsageProblem(`${path}: it cannot be read: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new UsageProblem(`${path}: it cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
+      cause: error,
+    });
   }
 }

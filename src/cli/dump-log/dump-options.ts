@@ -15,7 +15,12 @@ export interface DumpOptions {
 
 export const MAX_INT = 2_147_483_647;
 const DEFAULT_MAX_MESSAGE_SIZE = 5 * 1024 * 1024;
-const DECODERS = ['--offsets-decoder', '--transaction-log-decoder', '--cluster-metadata-decoder', '--remote-log-metadata-decoder'];
+const DECODERS = [
+  '--offsets-decoder',
+  '--transaction-log-decoder',
+  '--cluster-metadata-decoder',
+  '--remote-log-metadata-decoder',
+];
 const DECODER_CLASSES = ['--key-decoder-class', '--value-decoder-class'];
 /** What Kafka uses when no class is named. */
 const STRING_DECODER = 'org.apache.kafka.tools.api.StringDecoder';
@@ -24,15 +29,25 @@ const STRING_DECODER = 'org.apache.kafka.tools.api.StringDecoder';
 export function parseDumpOptions(words: readonly string[]): DumpOptions {
   const { plain, options } = splitWords(words, {
     withValue: ['--files', '--max-bytes', '--max-message-size', ...DECODER_CLASSES],
-    without: ['--print-data-log', '--deep-iteration', '--skip-record-metadata', '--verify-index-only', '--index-sanity-check', ...DECODERS],
+    without: [
+      '--print-data-log',
+      '--deep-iteration',
+      '--skip-record-metadata',
+      '--verify-index-only',
+      '--index-sanity-check',
+      ...DECODERS,
+    ],
   });
   for (const name of DECODERS) {
-    if (options.has(name)) throw new UsageProblem(`${name} is not offered here: --print-data-log prints keys and values as text`);
+    if (options.has(name))
+      throw new UsageProblem(`${name} is not offered here: --print-data-log prints keys and values as text`);
   }
   for (const name of DECODER_CLASSES) {
     const given = options.get(name);
     if (given !== undefined && given !== STRING_DECODER)
-      throw new UsageProblem(`${name} names a Java class, of which only ${STRING_DECODER} is known here, not ${JSON.stringify(given)}`);
+      throw new UsageProblem(
+        `${name} names a Java class, of which only ${STRING_DECODER} is known here, not ${JSON.stringify(given)}`,
+      );
   }
   const files = [...(options.get('--files')?.split(',') ?? []), ...plain];
   if (files.length === 0) throw new UsageProblem('dump-log needs a file, such as 00000000000000000000.log');
@@ -52,6 +67,7 @@ export function parseDumpOptions(words: readonly string[]): DumpOptions {
 function parseSize(text: string | undefined, name: string): number | null {
   if (text === undefined) return null;
   const size = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (!(size <= MAX_INT)) throw new UsageProblem(`${name} is a number of bytes from 0 to ${MAX_INT}, not ${JSON.stringify(text)}`);
+  if (!(size <= MAX_INT))
+    throw new UsageProblem(`${name} is a number of bytes from 0 to ${MAX_INT}, not ${JSON.stringify(text)}`);
   return size;
 }

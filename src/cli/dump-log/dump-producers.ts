@@ -37,7 +37,8 @@ export function dumpProducerSnapshot(bytes: Uint8Array, report: DumpReport): boo
     return false;
   }
   const view = viewOf(bytes);
-  for (let i = 0; i < view.getInt32(COUNT_AT); i++) report.out(producerLine(view, SNAPSHOT_HEADER_BYTES + i * PRODUCER_BYTES));
+  for (let i = 0; i < view.getInt32(COUNT_AT); i++)
+    report.out(producerLine(view, SNAPSHOT_HEADER_BYTES + i * PRODUCER_BYTES));
   return true;
 }
 
@@ -66,7 +67,9 @@ function snapshotProblem(bytes: Uint8Array): string | null {
   if (version !== 1) return `Snapshot contained an unknown file version ${version}`;
   const stored = view.getUint32(CRC_AT);
   const computed = crc32c(bytes, COUNT_AT);
-  return stored === computed ? null : `Snapshot is corrupt (CRC is no longer valid). Stored crc: ${stored}. Computed crc: ${computed}`;
+  return stored === computed
+    ? null
+    : `Snapshot is corrupt (CRC is no longer valid). Stored crc: ${stored}. Computed crc: ${computed}`;
 }
 
 const ENTRY_FIELDS: readonly (readonly [string, number])[] = [
@@ -88,7 +91,8 @@ function schemaProblem(bytes: Uint8Array): string | null {
   const count = viewOf(bytes).getInt32(COUNT_AT);
   const left = bytes.length - SNAPSHOT_HEADER_BYTES;
   if (count < 0) return `Error reading field 'producer_entries': Array size ${count} cannot be negative`;
-  if (count > left) return `Error reading field 'producer_entries': Error reading array of size ${count}, only ${left} bytes available`;
+  if (count > left)
+    return `Error reading field 'producer_entries': Error reading array of size ${count}, only ${left} bytes available`;
   if (count * PRODUCER_BYTES <= left) return null;
   const field = ENTRY_FIELDS.find(([, end]) => left % PRODUCER_BYTES < end)?.[0] ?? 'producer_id';
   return `Error reading field 'producer_entries': ${underflow(field)}`;

@@ -11,7 +11,10 @@ export const OFFSET_ENTRY_BYTES = 8;
 export const TIME_ENTRY_BYTES = 12;
 const WARM_BYTES = 8192;
 
-export function indexFile(source: { readonly path: string; readonly bytes: Uint8Array; readonly baseOffset: bigint }, entryBytes: number): IndexFile {
+export function indexFile(
+  source: { readonly path: string; readonly bytes: Uint8Array; readonly baseOffset: bigint },
+  entryBytes: number,
+): IndexFile {
   const { path, bytes, baseOffset } = source;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   return { path, view, length: bytes.length, baseOffset, entries: Math.floor(bytes.length / entryBytes) };
@@ -31,7 +34,8 @@ export function timeEntry(index: IndexFile, n: number): { readonly timestamp: bi
 export function lookUp(index: IndexFile, offset: bigint): number {
   if (index.entries === 0) return 0;
   const firstWarm = Math.max(0, index.entries - 1 - WARM_BYTES / OFFSET_ENTRY_BYTES);
-  if (offsetEntry(index, firstWarm).offset < offset) return search(index, offset, { low: firstWarm, high: index.entries - 1 });
+  if (offsetEntry(index, firstWarm).offset < offset)
+    return search(index, offset, { low: firstWarm, high: index.entries - 1 });
   if (offsetEntry(index, 0).offset > offset) return 0;
   return search(index, offset, { low: 0, high: firstWarm });
 }

@@ -46,13 +46,21 @@ export function batchAt(log: LogFile, position: number, end: number): BatchHeade
   const { view } = log;
   const size = view.getInt32(position + 8);
   if (size < RECORD_OVERHEAD_V0)
-    throw corruptRecord(`Found record size ${size} smaller than minimum record overhead (${RECORD_OVERHEAD_V0}) in file ${log.path}.`);
+    throw corruptRecord(
+      `Found record size ${size} smaller than minimum record overhead (${RECORD_OVERHEAD_V0}) in file ${log.path}.`,
+    );
   if (position > end - LOG_OVERHEAD_BYTES - size) return null;
   const magic = view.getInt8(position + 16);
   if (magic < 2)
-    throw new JavaProblem('org.apache.kafka.common.errors.UnsupportedForMessageFormatException', `Magic v${magic}, of before Kafka 0.11, is not read here`);
+    throw new JavaProblem(
+      'org.apache.kafka.common.errors.UnsupportedForMessageFormatException',
+      `Magic v${magic}, of before Kafka 0.11, is not read here`,
+    );
   if (position + HEADER_BYTES > log.bytes.length)
-    throw new JavaProblem('org.apache.kafka.common.KafkaException', `Failed to load record batch at position ${position} from ${log.path}`);
+    throw new JavaProblem(
+      'org.apache.kafka.common.KafkaException',
+      `Failed to load record batch at position ${position} from ${log.path}`,
+    );
   const baseOffset = view.getBigInt64(position);
   const lastOffsetDelta = view.getInt32(position + 23);
   return {
@@ -76,14 +84,18 @@ export function batchAt(log: LogFile, position: number, end: number): BatchHeade
 
 /** DefaultRecordBatch.isValid. */
 export function isValid(log: LogFile, batch: BatchHeader): boolean {
-  return batch.sizeBytes >= HEADER_BYTES && crc32c(log.bytes, batch.position + 21, batch.position + batch.sizeBytes) === batch.crc;
+  return (
+    batch.sizeBytes >= HEADER_BYTES &&
+    crc32c(log.bytes, batch.position + 21, batch.position + batch.sizeBytes) === batch.crc
+  );
 }
 
 /** CompressionType.forId. */
 export function codecOf(batch: BatchHeader): DumpCodec {
   const id = batch.attributes & 7;
   const codec = CODEC_NAMES[id];
-  if (codec === undefined) throw new JavaProblem('java.lang.IllegalArgumentException', `Unknown compression type id: ${id}`);
+  if (codec === undefined)
+    throw new JavaProblem('java.lang.IllegalArgumentException', `Unknown compression type id: ${id}`);
   return codec;
 }
 

@@ -1,6 +1,13 @@
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import { invalidRecord, JavaProblem } from './java-problem.ts';
-import { codecOf, HEADER_BYTES, incrementSequence, isLogAppendTime, type BatchHeader, type LogFile } from './log-file.ts';
+import {
+  codecOf,
+  HEADER_BYTES,
+  incrementSequence,
+  isLogAppendTime,
+  type BatchHeader,
+  type LogFile,
+} from './log-file.ts';
 
 /** A record as Kafka's tool sees it (DefaultRecord). */
 export interface DumpRecord {
@@ -36,7 +43,8 @@ export function* recordsOf(log: LogFile, batch: BatchHeader, codecs: Codecs): Ge
   if (codec === 'none') yield* walk(area, batch, false);
   else {
     const opened = codecs.decompress(codec, area, MOST_DECOMPRESSED_BYTES);
-    if (opened === null) throw new JavaProblem('org.apache.kafka.common.KafkaException', `Failed to decompress record stream (${codec})`);
+    if (opened === null)
+      throw new JavaProblem('org.apache.kafka.common.KafkaException', `Failed to decompress record stream (${codec})`);
     yield* Array.from(walk(opened, batch, true));
   }
 }
@@ -46,7 +54,8 @@ function* walk(bytes: Uint8Array, batch: BatchHeader, wasCompressed: boolean): G
   const cursor: Cursor = { bytes, at: 0, end: bytes.length };
   for (let i = 0; i < batch.count; i++) {
     const record = readRecord(cursor, batch, wasCompressed);
-    if (i === batch.count - 1 && cursor.at < bytes.length) throw invalidRecord('Incorrect declared batch size, records still remaining in file');
+    if (i === batch.count - 1 && cursor.at < bytes.length)
+      throw invalidRecord('Incorrect declared batch size, records still remaining in file');
     yield record;
   }
 }
@@ -54,14 +63,21 @@ function* walk(bytes: Uint8Array, batch: BatchHeader, wasCompressed: boolean): G
 function readRecord(cursor: Cursor, batch: BatchHeader, wasCompressed: boolean): DumpRecord {
   const size = Number(readVarint(cursor, 5, PREMATURE_END));
   const left = cursor.end - cursor.at;
-  if (size > left && wasCompressed) throw invalidRecord(`Invalid record size: expected ${size} bytes in record payload, but the record payload reached EOF.`);
+  if (size > left && wasCompressed)
+    throw invalidRecord(
+      `Invalid record size: expected ${size} bytes in record payload, but the record payload reached EOF.`,
+    );
   if (size > left)
-    throw invalidRecord(`Invalid record size: expected ${size} bytes in record payload, but instead the buffer has only ${left} remaining bytes.`);
+    throw invalidRecord(
+      `Invalid record size: expected ${size} bytes in record payload, but instead the buffer has only ${left} remaining bytes.`,
+    );
   const start = cursor.at;
   const body: Cursor = { bytes: cursor.bytes, at: start, end: wasCompressed ? start + size : cursor.end };
   const record = readBody(body, batch);
   if (body.at - start !== size)
-    throw invalidRecord(`Invalid record size: expected to read ${size} bytes in record payload, but instead read ${body.at - start}`);
+    throw invalidRecord(
+      `Invalid record size: expected to read ${size} bytes in record payload, but instead read ${body.at - start}`,
+    );
   cursor.at = body.at;
   return record;
 }
@@ -76,7 +92,9 @@ function readBody(body: Cursor, batch: BatchHeader): DumpRecord {
   const headerCount = Number(readVarint(body, 5, BROKEN));
   if (headerCount < 0) throw invalidRecord(`Found invalid number of record headers ${headerCount}`);
   if (headerCount > body.end - body.at)
-    throw invalidRecord(`Found invalid number of record headers. ${headerCount} is larger than the remaining size of the buffer`);
+    throw invalidRecord(
+      `Found invalid number of record headers. ${headerCount} is larger than the remaining size of the buffer`,
+    );
   const headerKeys: string[] = [];
   for (let i = 0; i < headerCount; i++) {
     const header = readField(body);

@@ -11,7 +11,8 @@ export function fileName(path: string): string {
 /** The number that a segment's file is named after. */
 export function startOffsetOf(path: string): bigint {
   const digits = fileName(path).split('.')[0] ?? '';
-  if (!/^[+-]?\d{1,20}$/.test(digits)) throw new JavaProblem('java.lang.NumberFormatException', `For input string: "${digits}"`);
+  if (!/^[+-]?\d{1,20}$/.test(digits))
+    throw new JavaProblem('java.lang.NumberFormatException', `For input string: "${digits}"`);
   return BigInt(digits);
 }
 
@@ -61,7 +62,11 @@ export class DumpReport {
   /** What was found wrong, in the order in which Kafka's tool tells it. True if there was anything. */
   printErrors(): boolean {
     this.print(this.mismatches, 'Mismatches in :', ([index, log]) => `  Index offset: ${index}, log offset: ${log}`);
-    this.print(this.wrongTimes, 'Found timestamp mismatch in :', ([index, log]) => `  Index timestamp: ${index}, log timestamp: ${log}`);
+    this.print(
+      this.wrongTimes,
+      'Found timestamp mismatch in :',
+      ([index, log]) => `  Index timestamp: ${index}, log timestamp: ${log}`,
+    );
     this.print(
       this.timesBack,
       'Found out of order timestamp in :',

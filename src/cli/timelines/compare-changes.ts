@@ -60,10 +60,19 @@ function matchPath(
   let at = 0;
   for (const [index, change] of recorded.entries()) {
     const next = played.findIndex(
-      (other, i) => i >= at && agrees(path, { recorded: change.data, played: other.data }, { base, previous: recorded[index - 1]?.data ?? null }),
+      (other, i) =>
+        i >= at &&
+        agrees(
+          path,
+          { recorded: change.data, played: other.data },
+          { base, previous: recorded[index - 1]?.data ?? null },
+        ),
     );
     if (next < 0) {
-      report.fail(`${path} at ${change.ms} ms`, `expected ${JSON.stringify(change.data)}; after ${show(played, at - 1)} came ${show(played, at)}`);
+      report.fail(
+        `${path} at ${change.ms} ms`,
+        `expected ${JSON.stringify(change.data)}; after ${show(played, at - 1)} came ${show(played, at)}`,
+      );
       return matches;
     }
     for (let i = at; i < next; i++) checkFleeting(path, played, { index: i, endMs: changes.endMs, report });
@@ -80,7 +89,11 @@ function show(changes: readonly ZnodeChange[], index: number): string {
   return change === undefined ? 'nothing' : `${JSON.stringify(change.data)} at ${Math.round(change.ms)} ms`;
 }
 
-function checkFleeting(path: string, played: readonly ZnodeChange[], where: { readonly index: number; readonly endMs: number; readonly report: Report }): void {
+function checkFleeting(
+  path: string,
+  played: readonly ZnodeChange[],
+  where: { readonly index: number; readonly endMs: number; readonly report: Report },
+): void {
   const { index, endMs, report } = where;
   const change = played[index];
   const next = played[index + 1];
@@ -94,7 +107,8 @@ function agrees(
   data: { readonly recorded: ZnodeData; readonly played: ZnodeData },
   known: { readonly base: { readonly recorded: ZnodeData; readonly played: ZnodeData }; readonly previous: ZnodeData },
 ): boolean {
-  if (path === '/controller_epoch') return Number(data.recorded) - Number(known.base.recorded) === Number(data.played) - Number(known.base.played);
+  if (path === '/controller_epoch')
+    return Number(data.recorded) - Number(known.base.recorded) === Number(data.played) - Number(known.base.played);
   if (path === '/controller') return (data.recorded === null) === (data.played === null);
   return canonical(data.recorded) === canonical(data.played);
 }
@@ -129,7 +143,9 @@ function checkOrder(matches: readonly Match[], changes: Changes, report: Report)
   for (const [index, match] of inOrder.entries()) {
     const started = changes.causes.findLast((cause) => cause.recordedMs <= match.recorded.ms)?.isStart === true;
     const apartMs = started ? STARTED_ORDER_MS : ORDER_MS;
-    const earlier = inOrder.slice(0, index).find((other) => match.recorded.ms - other.recorded.ms >= apartMs && other.played.ms > match.played.ms);
+    const earlier = inOrder
+      .slice(0, index)
+      .find((other) => match.recorded.ms - other.recorded.ms >= apartMs && other.played.ms > match.played.ms);
     if (earlier !== undefined)
       report.fail(
         `${match.recorded.path} at ${match.recorded.ms} ms`,

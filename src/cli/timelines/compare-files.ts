@@ -19,7 +19,10 @@ export const LONGEST_INTERVAL_MS = 60_000;
 /** Whether the recorded brokers deleted segments of a partition for their age, which hung on when they looked. */
 export function hasAgedOut(timeline: Timeline, partition: string): boolean {
   return timeline.lines.some(
-    (line) => line.event === 'dir' && line.fields['partition'] === partition && JSON.stringify(line.fields['files']).includes('.deleted"'),
+    (line) =>
+      line.event === 'dir' &&
+      line.fields['partition'] === partition &&
+      JSON.stringify(line.fields['files']).includes('.deleted"'),
   );
 }
 
@@ -42,7 +45,10 @@ export function folderProblem(recorded: Files, found: Files, producers: 'plain' 
 export function checkpointProblem(line: TimelineLine, versions: readonly CheckpointVersion[]): string | null {
   const file = textOf(line, 'file');
   const intervalMs = INTERVAL_MS[file] ?? LONGEST_INTERVAL_MS;
-  const ours = versions.filter((version) => version.file === file && version.broker === numberOf(line, 'broker') && version.ms <= line.ms + intervalMs);
+  const ours = versions.filter(
+    (version) =>
+      version.file === file && version.broker === numberOf(line, 'broker') && version.ms <= line.ms + intervalMs,
+  );
   if (ours.length === 0) return `${file} is not there`;
   const recorded = offsetsOf(line.fields['entries'] as readonly string[]);
   const said = ours.map(({ text }) => offsetsOf(text.split('\n').slice(2, -1)));
@@ -53,7 +59,8 @@ export function checkpointProblem(line: TimelineLine, versions: readonly Checkpo
     return offset >= Math.min(...all) && offset <= Math.max(...all);
   });
   if (namesSame && cameThere) return null;
-  const textOfOffsets = (offsets: ReadonlyMap<string, number>): string => [...offsets].map((entry) => entry.join(' ')).join(', ') || 'no entries';
+  const textOfOffsets = (offsets: ReadonlyMap<string, number>): string =>
+    [...offsets].map((entry) => entry.join(' ')).join(', ') || 'no entries';
   return `${file}: expected ${textOfOffsets(recorded)}, got ${around.map(textOfOffsets).join('; then ')}`;
 }
 
@@ -61,7 +68,9 @@ export function checkpointProblem(line: TimelineLine, versions: readonly Checkpo
 function offsetsOf(entries: readonly string[]): ReadonlyMap<string, number> {
   return new Map(
     entries
-      .map((entry) => [entry.slice(0, entry.lastIndexOf(' ')), Number(entry.slice(entry.lastIndexOf(' ') + 1))] as const)
+      .map(
+        (entry) => [entry.slice(0, entry.lastIndexOf(' ')), Number(entry.slice(entry.lastIndexOf(' ') + 1))] as const,
+      )
       .sort(([a], [b]) => (a < b ? -1 : 1)),
   );
 }

@@ -63,7 +63,12 @@ class TimelinePlayer {
     const lastMs = this.timeline.lines.at(-1)?.ms ?? 0;
     this.cluster.run(Math.max(0, lastMs - previousMs) + 3000);
     compareChanges(
-      { recorded: recordedChanges(this.timeline), played: this.cluster.changes, causes: this.causes, endMs: this.cluster.nowMs - 3000 },
+      {
+        recorded: recordedChanges(this.timeline),
+        played: this.cluster.changes,
+        causes: this.causes,
+        endMs: this.cluster.nowMs - 3000,
+      },
       this.report,
     );
     for (const { partition, problem } of this.cluster.comparedReplicas())
@@ -71,7 +76,8 @@ class TimelinePlayer {
       else this.report.fail(`${partition} at the end`, problem);
     if (this.checkpoints.length > 0) for (let ms = 0; ms < LONGEST_INTERVAL_MS; ms += 1000) this.cluster.run(1000);
     for (const line of this.checkpoints) this.check(line, checkpointProblem(line, this.cluster.checkpoints));
-    if (this.notes.size > 0) this.report.note(`lines that tell no cause and were not compared: ${[...this.notes].join(', ')}`);
+    if (this.notes.size > 0)
+      this.report.note(`lines that tell no cause and were not compared: ${[...this.notes].join(', ')}`);
   }
 
   private playLine(line: TimelineLine, gapMs: number): void {
@@ -86,10 +92,18 @@ class TimelinePlayer {
       case 'createTopic':
         return this.createTopic(line);
       case 'created':
-        return this.admin(line, { type: 'createTopic', topic: textOf(line, 'topic'), partitionCount: 1, replicationFactor: 1 }, null);
+        return this.admin(
+          line,
+          { type: 'createTopic', topic: textOf(line, 'topic'), partitionCount: 1, replicationFactor: 1 },
+          null,
+        );
       case 'createPartitions':
         this.cluster.run(gapMs);
-        return this.admin(line, { type: 'createPartitions', topic: textOf(line, 'topic'), totalCount: numberOf(line, 'to') }, null);
+        return this.admin(
+          line,
+          { type: 'createPartitions', topic: textOf(line, 'topic'), totalCount: numberOf(line, 'to') },
+          null,
+        );
       case 'signal':
         this.cluster.run(gapMs);
         return this.signal(line);
@@ -148,7 +162,10 @@ class TimelinePlayer {
     const machine = textOf(line, 'target');
     const signal = textOf(line, 'signal');
     const type = SIGNALS[signal];
-    if (type === undefined) throw new BadInput(`line ${line.line}: "signal" must be one of ${Object.keys(SIGNALS).join(', ')}, got ${signal}`);
+    if (type === undefined)
+      throw new BadInput(
+        `line ${line.line}: "signal" must be one of ${Object.keys(SIGNALS).join(', ')}, got ${signal}`,
+      );
     this.give(line, { type, machine });
   }
 
@@ -156,11 +173,18 @@ class TimelinePlayer {
   private createTopic(line: TimelineLine): void {
     const topic = textOf(line, 'topic');
     const given =
-      line.fields['assignment'] ?? (firstData(this.timeline, `/brokers/topics/${topic}`) as { partitions?: unknown } | null | undefined)?.partitions;
+      line.fields['assignment'] ??
+      (firstData(this.timeline, `/brokers/topics/${topic}`) as { partitions?: unknown } | null | undefined)?.partitions;
     const configs = (line.fields['config'] ?? {}) as Record<string, string>;
     const command: Command =
       given === undefined
-        ? { type: 'createTopic', topic, partitionCount: Number(line.fields['partitions'] ?? 1), replicationFactor: Number(line.fields['rf'] ?? 1), configs }
+        ? {
+            type: 'createTopic',
+            topic,
+            partitionCount: Number(line.fields['partitions'] ?? 1),
+            replicationFactor: Number(line.fields['rf'] ?? 1),
+            configs,
+          }
         : { type: 'createTopic', topic, assignment: given as Record<string, readonly number[]>, configs };
     this.caused(line);
     this.admin(line, command, null);
@@ -169,22 +193,42 @@ class TimelinePlayer {
   private reassign(line: TimelineLine): void {
     this.caused(line);
     const replicas = line.fields['replicas'];
-    if (replicas !== null && !Array.isArray(replicas)) throw new BadInput(`line ${line.line}: "replicas" must be a list or null`);
-    const command: Command = { type: 'alterPartitionReassignments', topic: textOf(line, 'topic'), partition: numberOf(line, 'partition'), replicas };
-    this.admin(line, command, typeof line.fields['error'] === 'string' ? { error: line.fields['error'], message: null } : null);
+    if (replicas !== null && !Array.isArray(replicas))
+      throw new BadInput(`line ${line.line}: "replicas" must be a list or null`);
+    const command: Command = {
+      type: 'alterPartitionReassignments',
+      topic: textOf(line, 'topic'),
+      partition: numberOf(line, 'partition'),
+      replicas,
+    };
+    this.admin(
+      line,
+      command,
+      typeof line.fields['error'] === 'string' ? { error: line.fields['error'], message: null } : null,
+    );
   }
 
   private electLeaders(line: TimelineLine): void {
     this.caused(line);
     const electionType = textOf(line, 'type');
-    if (electionType !== 'PREFERRED' && electionType !== 'UNCLEAN') throw new BadInput(`line ${line.line}: "type" must be PREFERRED or UNCLEAN`);
+    if (electionType !== 'PREFERRED' && electionType !== 'UNCLEAN')
+      throw new BadInput(`line ${line.line}: "type" must be PREFERRED or UNCLEAN`);
     const result = line.fields['result'] === undefined ? 'ok' : textOf(line, 'result');
-    const command: Command = { type: 'electLeaders', electionType, topic: textOf(line, 'topic'), partition: numberOf(line, 'partition') };
+    const command: Command = {
+      type: 'electLeaders',
+      electionType,
+      topic: textOf(line, 'topic'),
+      partition: numberOf(line, 'partition'),
+    };
     this.admin(line, command, result === 'ok' ? null : { error: result, message: null });
   }
 
   /** An admin client's call and its answer: done, or refused in Kafka's words. */
-  private admin(line: TimelineLine, command: Command, expected: { readonly error: string; readonly message: string | null } | null): void {
+  private admin(
+    line: TimelineLine,
+    command: Command,
+    expected: { readonly error: string; readonly message: string | null } | null,
+  ): void {
     const given = this.cluster.command(command);
     if (!given.ok) return this.check(line, given.reason);
     const refusal = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === given.id);
@@ -192,7 +236,12 @@ class TimelinePlayer {
     this.cluster.runUntil(ADMIN_LIMIT_MS, () => done() || refusal() !== undefined);
     const found = refusal();
     if (expected === null)
-      return this.check(line, done() ? null : `expected it to be done, got ${found === undefined ? 'no answer' : `${found.error}: ${found.message}`}`);
+      return this.check(
+        line,
+        done()
+          ? null
+          : `expected it to be done, got ${found === undefined ? 'no answer' : `${found.error}: ${found.message}`}`,
+      );
     this.check(
       line,
       found === undefined
@@ -215,7 +264,10 @@ class TimelinePlayer {
     this.caused(line);
     if (error !== 'TimeoutException') {
       this.cluster.run(gapMs);
-      return this.admin(line, command, { error, message: typeof line.fields['message'] === 'string' ? line.fields['message'] : null });
+      return this.admin(line, command, {
+        error,
+        message: typeof line.fields['message'] === 'string' ? line.fields['message'] : null,
+      });
     }
     const given = this.cluster.command(command);
     this.cluster.run(gapMs);
@@ -231,7 +283,9 @@ class TimelinePlayer {
     }
     if (typeof fields['deleteTopic'] === 'string') return { type: 'deleteTopic', topic: fields['deleteTopic'] };
     if (typeof fields['createTopic'] !== 'string') return null;
-    const refusedConfig = /^Invalid value (.*) for configuration ([^:]+):/.exec(typeof fields['message'] === 'string' ? fields['message'] : '');
+    const refusedConfig = /^Invalid value (.*) for configuration ([^:]+):/.exec(
+      typeof fields['message'] === 'string' ? fields['message'] : '',
+    );
     return {
       type: 'createTopic',
       topic: fields['createTopic'],
@@ -252,12 +306,18 @@ class TimelinePlayer {
     this.cluster.run(Math.max(0, gapMs - leadMs(line, this.producers.get(client))));
     const given = this.cluster.command({ type: 'produce', client, topic, partition, key: null, value });
     if (!given.ok) return this.check(line, given.reason);
-    const isIt = (event: { readonly client: string; readonly partition: number; readonly values: readonly string[] }): boolean =>
-      event.client === client && event.partition === partition && event.values.includes(value);
+    const isIt = (event: {
+      readonly client: string;
+      readonly partition: number;
+      readonly values: readonly string[];
+    }): boolean => event.client === client && event.partition === partition && event.values.includes(value);
     const acked = () => this.cluster.traced('RecordsAcknowledged').findLast(isIt);
     const failed = () => this.cluster.traced('RecordsFailed').findLast(isIt);
     this.cluster.runUntil(gapMs + ANSWER_SLACK_MS, () => acked() !== undefined || failed() !== undefined);
-    this.check(line, line.event === 'acked' ? ackProblem(line, acked(), failed()) : refusalProblem(line, acked(), failed()));
+    this.check(
+      line,
+      line.event === 'acked' ? ackProblem(line, acked(), failed()) : refusalProblem(line, acked(), failed()),
+    );
   }
 
   private startProducer(line: TimelineLine, client: string, topic: string): void {
@@ -302,7 +362,9 @@ class TimelinePlayer {
     if (!Array.isArray(records)) throw new BadInput(`line ${line.line}: "records" must be a list`);
     if (records.length === 0) return;
     const first = Number(String(records[0]).split(':')[0]);
-    const found = this.cluster.committedRecords(textOf(line, 'topic'), numberOf(line, 'partition')).filter((record) => Number(record.split(':')[0]) >= first);
+    const found = this.cluster
+      .committedRecords(textOf(line, 'topic'), numberOf(line, 'partition'))
+      .filter((record) => Number(record.split(':')[0]) >= first);
     this.check(line, firstDifference([['records', records, found]]));
   }
 }
@@ -310,7 +372,9 @@ class TimelinePlayer {
 /** What is sent again by an idempotent producer is in the log once. `Simplified:` until producers are idempotent, such a one sends each record once. */
 function sendOnce(configs: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const deliveryMs = configs['delivery.timeout.ms'];
-  return configs['enable.idempotence'] === 'true' && deliveryMs !== undefined ? { ...configs, 'request.timeout.ms': deliveryMs } : configs;
+  return configs['enable.idempotence'] === 'true' && deliveryMs !== undefined
+    ? { ...configs, 'request.timeout.ms': deliveryMs }
+    : configs;
 }
 
 /**
@@ -334,14 +398,16 @@ type Acked = { readonly baseOffset: number; readonly values: readonly string[] }
 type Failed = { readonly error: string; readonly message: string };
 
 function ackProblem(line: TimelineLine, acked: Acked | undefined, failed: Failed | undefined): string | null {
-  if (acked === undefined) return failed === undefined ? 'not acknowledged in time' : `refused: ${failed.error}: ${failed.message}`;
+  if (acked === undefined)
+    return failed === undefined ? 'not acknowledged in time' : `refused: ${failed.error}: ${failed.message}`;
   const offset = acked.baseOffset < 0 ? -1 : acked.baseOffset + acked.values.indexOf(textOf(line, 'value'));
   return firstDifference([['offset', line.fields['offset'] ?? offset, offset]]);
 }
 
 /** Messages with times in them differ from run to run. */
 function refusalProblem(line: TimelineLine, acked: Acked | undefined, failed: Failed | undefined): string | null {
-  if (failed === undefined) return acked === undefined ? 'no answer in time' : `acknowledged at offset ${acked.baseOffset}`;
+  if (failed === undefined)
+    return acked === undefined ? 'no answer in time' : `acknowledged at offset ${acked.baseOffset}`;
   const { error, message } = line.fields;
   const hasTime = typeof message !== 'string' || /\d{3,} ?ms/.test(message);
   return firstDifference([
@@ -373,6 +439,14 @@ function shapeOf(timeline: Timeline): ConstructorParameters<typeof RecordedClust
     if (/^zk\d+$/.test(target) && Number(target.slice(2)) > 3) zookeeperServers = 5;
   }
   const controller: ZnodeData | undefined = firstData(timeline, '/controller');
-  const wanted = typeof controller === 'object' && controller !== null && 'brokerid' in controller ? Number(controller.brokerid) : null;
-  return { brokerIds: [...ids].sort((a, b) => a - b), zookeeperServers, controller: wanted, topics: topicsOf(timeline) };
+  const wanted =
+    typeof controller === 'object' && controller !== null && 'brokerid' in controller
+      ? Number(controller.brokerid)
+      : null;
+  return {
+    brokerIds: [...ids].sort((a, b) => a - b),
+    zookeeperServers,
+    controller: wanted,
+    topics: topicsOf(timeline),
+  };
 }

@@ -10,7 +10,11 @@ import { issueCommand, newWorld, runUntil } from '../../engine/world/world.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { committedTree, topicsOf } from '../../projection/truth.ts';
 import { codecs } from '../../host/codecs/loaded-codecs.ts';
-import { REPLICATION_OFFSET_CHECKPOINT, LOG_START_OFFSET_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '../../engine/log/file-names.ts';
+import {
+  REPLICATION_OFFSET_CHECKPOINT,
+  LOG_START_OFFSET_CHECKPOINT,
+  RECOVERY_POINT_CHECKPOINT,
+} from '../../engine/log/file-names.ts';
 import { firstDifference } from '../conformance/checker.ts';
 import type { CheckpointVersion, Files } from './compare-files.ts';
 import type { ZnodeChange, ZnodeData } from './timeline.ts';
@@ -91,7 +95,9 @@ export class RecordedCluster {
   }
 
   /** Gives a command now; its number, or why it makes no sense. */
-  command(command: Command): { readonly ok: true; readonly id: number } | { readonly ok: false; readonly reason: string } {
+  command(
+    command: Command,
+  ): { readonly ok: true; readonly id: number } | { readonly ok: false; readonly reason: string } {
     const outcome = issueCommand(this.world, command);
     return outcome.ok ? { ok: true, id: outcome.issued.id } : outcome;
   }
@@ -101,8 +107,12 @@ export class RecordedCluster {
   }
 
   /** What was traced since the cluster stood. */
-  traced<Type extends TraceRecord['event']['type']>(type: Type): readonly Extract<TraceRecord['event'], { type: Type }>[] {
-    return this.records.flatMap(({ event }) => (event.type === type ? [event as Extract<TraceRecord['event'], { type: Type }>] : []));
+  traced<Type extends TraceRecord['event']['type']>(
+    type: Type,
+  ): readonly Extract<TraceRecord['event'], { type: Type }>[] {
+    return this.records.flatMap(({ event }) =>
+      event.type === type ? [event as Extract<TraceRecord['event'], { type: Type }>] : [],
+    );
   }
 
   /** `offset:epoch:value` of every committed record of a partition, as its leader has them. */
@@ -116,19 +126,29 @@ export class RecordedCluster {
     return topicsOf(committedTree(this.world)).partitions.flatMap(({ key, topic, isr }) => {
       if (!this.shape.topics.includes(topic)) return [];
       const [first, ...others] = isr.map((broker) => [`broker ${broker}`, this.recordsOf(broker, key)] as const);
-      return [{ partition: key, problem: first === undefined ? null : firstDifference(others.map(([name, records]) => [name, first[1], records])) }];
+      return [
+        {
+          partition: key,
+          problem:
+            first === undefined ? null : firstDifference(others.map(([name, records]) => [name, first[1], records])),
+        },
+      ];
     });
   }
 
   private recordsOf(broker: number, partition: string): readonly string[] {
     const process = runnerOf(this.world, `b${broker}`)?.state.process.state;
-    const log = process?.kind === 'kafka' && process.state.broker !== null ? mapGet(process.state.broker.partitions, partition)?.log : undefined;
+    const log =
+      process?.kind === 'kafka' && process.state.broker !== null
+        ? mapGet(process.state.broker.partitions, partition)?.log
+        : undefined;
     if (log === undefined) return [];
     const found: string[] = [];
     for (const batch of batchesBetween(log, log.logStartOffset, log.highWatermark)) {
       const read = readRecords(batch, codecs);
       if (!read.ok) continue;
-      for (const record of read.records) found.push(`${record.offset}:${partitionLeaderEpoch(batch)}:${utf8Decode(record.value ?? new Uint8Array(0))}`);
+      for (const record of read.records)
+        found.push(`${record.offset}:${partitionLeaderEpoch(batch)}:${utf8Decode(record.value ?? new Uint8Array(0))}`);
     }
     return found;
   }
@@ -137,7 +157,9 @@ export class RecordedCluster {
   filesOf(broker: number, partition: string): Files {
     const files = this.diskOf(broker);
     const prefix = `${partition}/`;
-    return Object.fromEntries(listPaths(files, prefix).map((path) => [path.slice(prefix.length), contentOf(files, path)]));
+    return Object.fromEntries(
+      listPaths(files, prefix).map((path) => [path.slice(prefix.length), contentOf(files, path)]),
+    );
   }
 
   private diskOf(broker: number): FileTree {
@@ -178,7 +200,10 @@ export class RecordedCluster {
     const topics = this.shape.topics.flatMap((topic) => {
       const root = `/brokers/topics/${topic}`;
       const partitions = tree === null ? undefined : mapGet(tree.nodes, `${root}/partitions`);
-      return [root, ...(partitions === undefined ? [] : mapKeys(partitions.children).map((id) => `${root}/partitions/${id}/state`))];
+      return [
+        root,
+        ...(partitions === undefined ? [] : mapKeys(partitions.children).map((id) => `${root}/partitions/${id}/state`)),
+      ];
     });
     return ['/brokers/ids', '/controller', '/controller_epoch', ...topics];
   }

@@ -28,9 +28,11 @@ export function parseTimeline(name: string, text: string): Timeline {
     if (row.trim() === '') continue;
     const line = index + 1;
     const value = jsonOf(row, line);
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new BadInput(`line ${line}: not an object`);
+    if (typeof value !== 'object' || value === null || Array.isArray(value))
+      throw new BadInput(`line ${line}: not an object`);
     const { ms, event, ...fields } = value as Record<string, unknown>;
-    if (typeof ms !== 'number' || typeof event !== 'string') throw new BadInput(`line ${line}: "ms" must be a number and "event" a text`);
+    if (typeof ms !== 'number' || typeof event !== 'string')
+      throw new BadInput(`line ${line}: "ms" must be a number and "event" a text`);
     lines.push({ line, ms, event, fields });
   }
   return { name, lines };
@@ -61,7 +63,8 @@ export function producerOf(line: TimelineLine): RecordedProducer {
   const configs: Record<string, string> = {};
   for (const [field, name] of Object.entries(CONFIG_NAMES)) {
     const value = fields[field];
-    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') configs[name] = `${value}`;
+    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
+      configs[name] = `${value}`;
   }
   return { name: textOf(line, 'name'), configs };
 }

@@ -108,7 +108,10 @@ function resolveSources(sources: BrokerConfigSources): BrokerConfig {
     controlledShutdownMaxRetries: number('controlled.shutdown.max.retries'),
     controlledShutdownRetryBackoffMs: number('controlled.shutdown.retry.backoff.ms'),
     zookeeperSessionTimeoutMs: sessionTimeoutMs,
-    zookeeperConnectionTimeoutMs: texts['zookeeper.connection.timeout.ms'] === undefined ? sessionTimeoutMs : number('zookeeper.connection.timeout.ms'),
+    zookeeperConnectionTimeoutMs:
+      texts['zookeeper.connection.timeout.ms'] === undefined
+        ? sessionTimeoutMs
+        : number('zookeeper.connection.timeout.ms'),
     zookeeperMaxInFlightRequests: number('zookeeper.max.in.flight.requests'),
     autoCreateTopicsEnable: flagConfig('broker', 'auto.create.topics.enable', texts),
     numPartitions: number('num.partitions'),

@@ -175,10 +175,18 @@ export function isOffline(state: BrokerState, key: string): boolean {
 /** ReplicaManager.getPartitionOrError: the error when this broker does not host the partition. */
 export function notHostedError(state: BrokerState, topic: string, partition: PartitionId): ErrorName {
   if (isOffline(state, partitionKey(topic, partition))) return 'KAFKA_STORAGE_ERROR';
-  return findPartition(state.metadata, topic, partition) === null ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'NOT_LEADER_OR_FOLLOWER';
+  return findPartition(state.metadata, topic, partition) === null
+    ? 'UNKNOWN_TOPIC_OR_PARTITION'
+    : 'NOT_LEADER_OR_FOLLOWER';
 }
 
 export function replicationFacts(state: BrokerState): ReplicationFacts {
   const { identity, metadata, config, fetchSessions, features } = state;
-  return { brokerId: identity.brokerId, metadata, replicaLagTimeMaxMs: config.replicaLagTimeMaxMs, sessions: fetchSessions, features };
+  return {
+    brokerId: identity.brokerId,
+    metadata,
+    replicaLagTimeMaxMs: config.replicaLagTimeMaxMs,
+    sessions: fetchSessions,
+    features,
+  };
 }

@@ -12,7 +12,13 @@ import { NO_TOPIC_CREATION } from './admin/auto-topic-creation.ts';
 import type { BrokerConfig } from './broker-config.ts';
 import type { BrokerState } from './broker-state.ts';
 import type { BrokerIdentity, BrokerInput, BrokerRequest, BrokerScope } from './contract.ts';
-import { CONFIG_TAG, listenForConfigChanges, onAlterConfigs, onConfigAnswer, onDescribeConfigs } from './configs/config-manager.ts';
+import {
+  CONFIG_TAG,
+  listenForConfigChanges,
+  onAlterConfigs,
+  onConfigAnswer,
+  onDescribeConfigs,
+} from './configs/config-manager.ts';
 import { NEW_CONFIG_MANAGER } from './configs/config-manager-state.ts';
 import { onLoadingTimer, tellCoordinators } from './coordinators/coordinators.ts';
 import { onFindCoordinator } from './coordinators/find-coordinator.ts';
@@ -213,7 +219,11 @@ function onOwned(state: BrokerState, input: OwnedInput, scope: BrokerScope): Bro
   return input.type === 'timer' ? onTimer(state, input, scope) : state;
 }
 
-function onTimer(state: BrokerState, timer: { readonly owner: string; readonly name: string }, scope: BrokerScope): BrokerState {
+function onTimer(
+  state: BrokerState,
+  timer: { readonly owner: string; readonly name: string },
+  scope: BrokerScope,
+): BrokerState {
   switch (timer.owner) {
     case PURGATORY_FETCH: {
       const fetch = findOperation(state.delayedFetch, Number(timer.name));
@@ -248,7 +258,9 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
   const { requestId, frame } = request;
   switch (frame.api) {
     case 'Produce':
-      return frame.body.transactionalId === null ? onProduce(state, requestId, frame, scope) : onTransactionalProduce(state, requestId, frame, scope);
+      return frame.body.transactionalId === null
+        ? onProduce(state, requestId, frame, scope)
+        : onTransactionalProduce(state, requestId, frame, scope);
     case 'Fetch':
       return onFetch(state, requestId, frame, scope);
     case 'ListOffsets':
@@ -285,7 +297,8 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
     case 'DescribeCluster':
       return onDescribeCluster(state, requestId, scope);
     default:
-      if (isGroupRequest(frame)) return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);
+      if (isGroupRequest(frame))
+        return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);
       assert(false, `a request that the broker part serves, got ${frame.api}`);
   }
 }
@@ -306,7 +319,11 @@ function mustReadConfigs(state: BrokerState, request: BrokerRequest): boolean {
 function askTopicConfigs(state: BrokerState, scope: BrokerScope): BrokerState {
   const first = state.waitingControlRequests[0];
   if (first === undefined || first.frame.api !== 'LeaderAndIsr') return state;
-  const operations: ZkOperation[] = topicsToConfigure(state, first.frame.body).map((topic) => ({ op: 'getData', path: topicConfigPath(topic), watch: false }));
+  const operations: ZkOperation[] = topicsToConfigure(state, first.frame.body).map((topic) => ({
+    op: 'getData',
+    path: topicConfigPath(topic),
+    watch: false,
+  }));
   // A new registration has made the request stale: nothing is left to wait for.
   if (operations.length === 0) return handleWaiting(state, scope);
   scope.effects.push({ type: 'zk', tag: topicConfigsTag(first), operations });

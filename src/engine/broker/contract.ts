@@ -45,7 +45,14 @@ export interface BrokerRequest {
 export type BrokerEffect =
   | SystemEffect<WireMessage, BrokerTrace>
   | ZkCall
-  | { readonly [Api in ApiName]: { readonly type: 'respond'; readonly requestId: number; readonly api: Api; readonly body: ResponseBodies[Api] } }[ApiName]
+  | {
+      readonly [Api in ApiName]: {
+        readonly type: 'respond';
+        readonly requestId: number;
+        readonly api: Api;
+        readonly body: ResponseBodies[Api];
+      };
+    }[ApiName]
   /** Done without an answer: Produce with acks=0. */
   | { readonly type: 'finish'; readonly requestId: number }
   /** Produce with acks=0 that failed: the only way to tell the producer is to close its connection. */
@@ -54,7 +61,11 @@ export type BrokerEffect =
   | { readonly type: 'configured'; readonly configs: ConfigTexts }
   | { readonly type: 'topicConfigured'; readonly topic: string; readonly uncleanElection: boolean }
   /** Create these topics in ZooKeeper; `topicsCreated` tells of the same number. */
-  | { readonly type: 'createTopics'; readonly creation: number; readonly topics: readonly CreateTopicsRequestCreatableTopic[] }
+  | {
+      readonly type: 'createTopics';
+      readonly creation: number;
+      readonly topics: readonly CreateTopicsRequestCreatableTopic[];
+    }
   /** After `shutdown`: all files are on the device. */
   | { readonly type: 'shutdownComplete' };
 

@@ -1,7 +1,13 @@
 import type { SystemInput } from '../kernel/system.ts';
 import { msToUs, type BrokerId } from '../kernel/units.ts';
 import type { NodeAddress } from '../network-client/contract.ts';
-import { disconnectNode, newNetworkClient, onNetworkInput, queueRequest, type NetworkClientState } from '../network-client/network-client.ts';
+import {
+  disconnectNode,
+  newNetworkClient,
+  onNetworkInput,
+  queueRequest,
+  type NetworkClientState,
+} from '../network-client/network-client.ts';
 import { errorName } from '../protocol/errors.ts';
 import { LATEST_VERSIONS, type RequestBodies } from '../protocol/generated/apis.ts';
 import type { ResponseFrameOf, WireMessage } from '../protocol/wire.ts';
@@ -10,7 +16,9 @@ import type { BrokerScope } from './contract.ts';
 import { networkScope } from './network.ts';
 
 type ControllerApi = 'AlterPartition' | 'AllocateProducerIds';
-export type ControllerRequest = { [Api in ControllerApi]: { readonly api: Api; readonly body: RequestBodies[Api] } }[ControllerApi];
+export type ControllerRequest = {
+  [Api in ControllerApi]: { readonly api: Api; readonly body: RequestBodies[Api] };
+}[ControllerApi];
 export type ControllerResponse = { [Api in ControllerApi]: ResponseFrameOf<Api> }[ControllerApi];
 
 /**
@@ -57,10 +65,21 @@ function sendAgain(channel: ControllerChannel, controller: NodeAddress | null, s
   const { request, client } = channel;
   if (request === null) return channel;
   if (controller === null) {
-    scope.effects.push({ type: 'setTimer', owner: client.config.owner, name: LOOKUP, atUs: scope.context.nowUs + msToUs(CONTROLLER_LOOKUP_BACKOFF_MS) });
+    scope.effects.push({
+      type: 'setTimer',
+      owner: client.config.owner,
+      name: LOOKUP,
+      atUs: scope.context.nowUs + msToUs(CONTROLLER_LOOKUP_BACKOFF_MS),
+    });
     return { ...channel, controllerId: null };
   }
-  const queued = { ...request, node: controller, version: LATEST_VERSIONS[request.api], tag: '', expectsResponse: true };
+  const queued = {
+    ...request,
+    node: controller,
+    version: LATEST_VERSIONS[request.api],
+    tag: '',
+    expectsResponse: true,
+  };
   const result = queueRequest(client, queued, networkScope(scope));
   return { ...channel, client: result.client, controllerId: controller.nodeId };
 }
@@ -72,15 +91,24 @@ export function onChannelInput(
   controller: NodeAddress | null,
   scope: BrokerScope,
 ): { readonly channel: ControllerChannel; readonly response: ControllerResponse | null } {
-  if (input.type === 'timer' && input.name === LOOKUP) return { channel: sendAgain(channel, controller, scope), response: null };
+  if (input.type === 'timer' && input.name === LOOKUP)
+    return { channel: sendAgain(channel, controller, scope), response: null };
   const { client, events } = onNetworkInput(channel.client, input, networkScope(scope));
   let next: ControllerChannel = { ...channel, client };
   let response: ControllerResponse | null = null;
   for (const event of events) {
     if (event.type === 'failed') next = sendAgain(next, controller, scope);
-    if (event.type !== 'response' || (event.frame.api !== 'AlterPartition' && event.frame.api !== 'AllocateProducerIds')) continue;
+    if (
+      event.type !== 'response' ||
+      (event.frame.api !== 'AlterPartition' && event.frame.api !== 'AllocateProducerIds')
+    )
+      continue;
     if (saysNotController(event.frame)) {
-      next = sendAgain({ ...next, client: disconnectNode(next.client, event.nodeId, networkScope(scope)).client }, controller, scope);
+      next = sendAgain(
+        { ...next, client: disconnectNode(next.client, event.nodeId, networkScope(scope)).client },
+        controller,
+        scope,
+      );
     } else {
       next = { ...next, request: null };
       response = event.frame;
@@ -92,6 +120,7 @@ export function onChannelInput(
 /** At any place of the answer (errorCounts): of one partition it says that the leader knows of a newer controller than the one asked. */
 function saysNotController(frame: ControllerResponse): boolean {
   const codes = [frame.body.errorCode];
-  if (frame.api === 'AlterPartition') for (const topic of frame.body.topics) for (const partition of topic.partitions) codes.push(partition.errorCode);
+  if (frame.api === 'AlterPartition')
+    for (const topic of frame.body.topics) for (const partition of topic.partitions) codes.push(partition.errorCode);
   return codes.some((code) => errorName(code) === 'NOT_CONTROLLER');
 }

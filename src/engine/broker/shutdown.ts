@@ -35,14 +35,21 @@ export function shutDown(state: BrokerState, scope: BrokerScope): BrokerState {
   }
   // The device takes flushes in order: the last one is done when all are.
   const last = next.logDirs.online[next.logDirs.online.length - 1]?.prefix ?? '';
-  scope.effects.push({ type: 'flush', owner: LOG_MANAGER, operation: SHUTDOWN_FLUSH, path: last + CLEAN_SHUTDOWN_FILE });
+  scope.effects.push({
+    type: 'flush',
+    owner: LOG_MANAGER,
+    operation: SHUTDOWN_FLUSH,
+    path: last + CLEAN_SHUTDOWN_FILE,
+  });
   return next;
 }
 
 function closeLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
-  for (const partition of mapValues(state.partitions)) next = putPartition(next, changed(copyPartition(partition), { log: closeLog(partition.log, scope) }));
-  for (const log of mapValues(state.idleLogs)) next = changed(copyBroker(next), { idleLogs: mapSet(next.idleLogs, logName(log), closeLog(log, scope)) });
+  for (const partition of mapValues(state.partitions))
+    next = putPartition(next, changed(copyPartition(partition), { log: closeLog(partition.log, scope) }));
+  for (const log of mapValues(state.idleLogs))
+    next = changed(copyBroker(next), { idleLogs: mapSet(next.idleLogs, logName(log), closeLog(log, scope)) });
   return next;
 }
 

@@ -27,23 +27,36 @@ const LOG_FLUSHER = 'kafka-log-flusher';
 /** One for all logs, where each of Kafka's has its own. */
 const PRODUCER_EXPIRATION = 'PeriodicProducerExpirationCheck';
 
-function schedule(task: { readonly owner: string; readonly name: string; readonly waitMs: number }, scope: BrokerScope): void {
+function schedule(
+  task: { readonly owner: string; readonly name: string; readonly waitMs: number },
+  scope: BrokerScope,
+): void {
   if (task.waitMs >= MAX_LONG) return;
-  scope.effects.push({ type: 'setTimer', owner: task.owner, name: task.name, atUs: scope.context.nowUs + msToUs(task.waitMs) });
+  scope.effects.push({
+    type: 'setTimer',
+    owner: task.owner,
+    name: task.name,
+    atUs: scope.context.nowUs + msToUs(task.waitMs),
+  });
 }
 
 /** LogManager.startup and ReplicaManager.startup. The high watermark's checkpoint waits for the first LeaderAndIsr. */
 export function startTasks(state: BrokerState, scope: BrokerScope): void {
   const { config } = state;
-  const first = (name: string): void => schedule({ owner: LOG_MANAGER, name, waitMs: config.logInitialTaskDelayMs }, scope);
+  const first = (name: string): void =>
+    schedule({ owner: LOG_MANAGER, name, waitMs: config.logInitialTaskDelayMs }, scope);
   first(LOG_RETENTION);
   if (config.logFlushSchedulerIntervalMs < MAX_LONG) first(LOG_FLUSHER);
   first(RECOVERY_POINT_CHECKPOINT);
   first(LOG_START_OFFSET_CHECKPOINT);
-  schedule({ owner: LOG_MANAGER, name: PRODUCER_EXPIRATION, waitMs: config.producerIdExpirationCheckIntervalMs }, scope);
+  schedule(
+    { owner: LOG_MANAGER, name: PRODUCER_EXPIRATION, waitMs: config.producerIdExpirationCheckIntervalMs },
+    scope,
+  );
   startLogCleaner(state, scope);
   schedule({ owner: REPLICA_MANAGER, name: ISR_EXPIRATION, waitMs: isrExpirationMs(state) }, scope);
-  if (state.features.isrWriter === 'leader') schedule({ owner: REPLICA_MANAGER, name: ISR_CHANGE_PROPAGATION, waitMs: ISR_PROPAGATION_CHECK_MS }, scope);
+  if (state.features.isrWriter === 'leader')
+    schedule({ owner: REPLICA_MANAGER, name: ISR_CHANGE_PROPAGATION, waitMs: ISR_PROPAGATION_CHECK_MS }, scope);
 }
 
 function isrExpirationMs(state: BrokerState): number {
@@ -57,12 +70,22 @@ export function startHighWatermarkCheckpoint(state: BrokerState, scope: BrokerSc
 }
 
 function runHighWatermarkCheckpoint(state: BrokerState, scope: BrokerScope): BrokerState {
-  repeat({ owner: REPLICA_MANAGER, name: HIGH_WATERMARK_CHECKPOINT, waitMs: state.config.replicaHighWatermarkCheckpointIntervalMs }, scope);
+  repeat(
+    {
+      owner: REPLICA_MANAGER,
+      name: HIGH_WATERMARK_CHECKPOINT,
+      waitMs: state.config.replicaHighWatermarkCheckpointIntervalMs,
+    },
+    scope,
+  );
   return checkpointHighWatermarks(state, scope);
 }
 
 /** The next run of a task that repeats. KafkaScheduler runs a task once whose period is not positive. */
-function repeat(task: { readonly owner: string; readonly name: string; readonly waitMs: number }, scope: BrokerScope): void {
+function repeat(
+  task: { readonly owner: string; readonly name: string; readonly waitMs: number },
+  scope: BrokerScope,
+): void {
   if (task.waitMs > 0) schedule(task, scope);
 }
 
@@ -96,10 +119,14 @@ export function onLogManagerTimer(state: BrokerState, name: string, scope: Broke
     case LOG_RETENTION:
       again(config.logRetentionCheckIntervalMs);
       // LogManager.cleanupLogs: compacted logs are the cleaner's.
-      return updateHostedLogs(state, (partition) => (partition.log.config.compact ? partition.log : retainLog(partition, state.identity.brokerId, scope)));
+      return updateHostedLogs(state, (partition) =>
+        partition.log.config.compact ? partition.log : retainLog(partition, state.identity.brokerId, scope),
+      );
     case LOG_FLUSHER:
       again(config.logFlushSchedulerIntervalMs);
-      return updateHostedLogs(state, ({ log }) => (scope.context.nowMs - log.lastFlushedMs >= log.config.flushMs ? flushLog(log, scope) : log));
+      return updateHostedLogs(state, ({ log }) =>
+        scope.context.nowMs - log.lastFlushedMs >= log.config.flushMs ? flushLog(log, scope) : log,
+      );
     case PRODUCER_EXPIRATION:
       again(config.producerIdExpirationCheckIntervalMs);
       return updateHostedLogs(state, ({ log }) => {

@@ -14,7 +14,17 @@ import type { LogState } from '../log/log-state.ts';
 import { batchesBetween } from '../log/read.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
 import type { BrokerEffect } from './contract.ts';
-import { advance, newTestBroker, step, tellLeader, tellMetadata, thePartition, TOPIC_ID, type TestBroker, type ToldState } from './test-support.ts';
+import {
+  advance,
+  newTestBroker,
+  step,
+  tellLeader,
+  tellMetadata,
+  thePartition,
+  TOPIC_ID,
+  type TestBroker,
+  type ToldState,
+} from './test-support.ts';
 
 /**
  * A few brokers with instant links, and a controller that is the test itself: it elects by `elect` and grants every ISR change.
@@ -49,7 +59,10 @@ interface Asked {
 export function newTestCluster(
   brokerIds: readonly number[],
   configs: Readonly<Record<string, string>> = {},
-  { features = {}, topicConfigs = {} }: { readonly features?: FeatureSwitches; readonly topicConfigs?: Readonly<Record<string, string>> } = {},
+  {
+    features = {},
+    topicConfigs = {},
+  }: { readonly features?: FeatureSwitches; readonly topicConfigs?: Readonly<Record<string, string>> } = {},
 ): TestCluster {
   const brokers = brokerIds.map((id) => newTestBroker(id, configs, { features }));
   return {
@@ -72,7 +85,12 @@ export function brokerOf(cluster: TestCluster, id: number): TestBroker {
 }
 
 /** The controller makes `leader` leader of partition 0 with this ISR, in the next epoch, and tells these brokers. */
-export function elect(cluster: TestCluster, leader: number, isr: readonly number[], tell: readonly number[] = cluster.znode.replicas): void {
+export function elect(
+  cluster: TestCluster,
+  leader: number,
+  isr: readonly number[],
+  tell: readonly number[] = cluster.znode.replicas,
+): void {
   const { replicas, leaderEpoch, version } = cluster.znode;
   cluster.znode = { leader, leaderEpoch: leaderEpoch + 1, isr, version: version + 1, replicas };
   tellState(cluster, tell);
@@ -120,12 +138,17 @@ export function takeDown(cluster: TestCluster, id: number): void {
     const ids = [link.from, link.to].map((broker) => broker.state.identity.brokerId);
     if (!ids.includes(id)) continue;
     cluster.links.delete(key);
-    for (const [requestId, asked] of Array.from(cluster.asked)) if (asked.link === link) cluster.asked.delete(requestId);
+    for (const [requestId, asked] of Array.from(cluster.asked))
+      if (asked.link === link) cluster.asked.delete(requestId);
     if (link.from.state.identity.brokerId === id) {
       cluster.lost.push(link);
       continue;
     }
-    route(cluster, link.from, step(link.from, { type: 'closed', owner: link.owner, connection: link.connection, reason: 'reset' }));
+    route(
+      cluster,
+      link.from,
+      step(link.from, { type: 'closed', owner: link.owner, connection: link.connection, reason: 'reset' }),
+    );
   }
   pump(cluster);
 }
@@ -137,7 +160,12 @@ export function bringUp(cluster: TestCluster, id: number): void {
   broker.nowUs = now;
   for (const [key, atUs] of Array.from(broker.timers)) if (atUs < now) broker.timers.set(key, now);
   for (const link of cluster.lost.splice(0)) {
-    if (link.from === broker) route(cluster, broker, step(broker, { type: 'closed', owner: link.owner, connection: link.connection, reason: 'reset' }));
+    if (link.from === broker)
+      route(
+        cluster,
+        broker,
+        step(broker, { type: 'closed', owner: link.owner, connection: link.connection, reason: 'reset' }),
+      );
     else cluster.lost.push(link);
   }
   pump(cluster);
@@ -153,7 +181,8 @@ function pump(cluster: TestCluster): void {
 function route(cluster: TestCluster, broker: TestBroker, effects: readonly BrokerEffect[]): void {
   for (const effect of effects) {
     if (effect.type === 'connect') cluster.queue.push(() => connect(cluster, broker, effect));
-    else if (effect.type === 'send') cluster.queue.push(() => deliver(cluster, broker, effect.connection, effect.message));
+    else if (effect.type === 'send')
+      cluster.queue.push(() => deliver(cluster, broker, effect.connection, effect.message));
     else if (effect.type === 'close') cluster.links.delete(linkKey(broker, effect.connection));
     else if (effect.type === 'respond') cluster.queue.push(() => respond(cluster, effect.requestId, effect.body));
   }
@@ -166,10 +195,19 @@ function linkKey(broker: TestBroker, connection: number): string {
 function connect(cluster: TestCluster, from: TestBroker, effect: Extract<BrokerEffect, { type: 'connect' }>): void {
   const id = Number(effect.host.slice(1));
   if (cluster.down.has(id)) {
-    route(cluster, from, step(from, { type: 'closed', owner: effect.owner, connection: effect.connection, reason: 'refused' }));
+    route(
+      cluster,
+      from,
+      step(from, { type: 'closed', owner: effect.owner, connection: effect.connection, reason: 'refused' }),
+    );
     return;
   }
-  cluster.links.set(linkKey(from, effect.connection), { from, owner: effect.owner, connection: effect.connection, to: brokerOf(cluster, id) });
+  cluster.links.set(linkKey(from, effect.connection), {
+    from,
+    owner: effect.owner,
+    connection: effect.connection,
+    to: brokerOf(cluster, id),
+  });
   route(cluster, from, step(from, { type: 'connected', owner: effect.owner, connection: effect.connection }));
 }
 
@@ -180,17 +218,31 @@ function deliver(cluster: TestCluster, from: TestBroker, connection: number, mes
   if (message.api === 'AlterPartition') return reply(cluster, { link, frame: message }, grant(cluster, message));
   const requestId = cluster.nextRequestId++;
   cluster.asked.set(requestId, { link, frame: message });
-  route(cluster, link.to, step(link.to, { type: 'request', requestId, frame: message, clientHost: link.from.state.identity.host }));
+  route(
+    cluster,
+    link.to,
+    step(link.to, { type: 'request', requestId, frame: message, clientHost: link.from.state.identity.host }),
+  );
 }
 
-function grant(cluster: TestCluster, frame: Extract<RequestFrame, { api: 'AlterPartition' }>): ResponseBodies['AlterPartition'] {
+function grant(
+  cluster: TestCluster,
+  frame: Extract<RequestFrame, { api: 'AlterPartition' }>,
+): ResponseBodies['AlterPartition'] {
   const asked = frame.body.topics[0]?.partitions[0];
   if (asked === undefined) return alterPartitionResponse();
   const isr = asked.newIsrWithEpochs.map((each) => each.brokerId);
   cluster.znode = { ...cluster.znode, isr, version: cluster.znode.version + 1 };
   const { leader, leaderEpoch, version } = cluster.znode;
-  const partition = alterPartitionResponsePartitionData({ leaderId: leader, leaderEpoch, isr, partitionEpoch: version });
-  return alterPartitionResponse({ topics: [alterPartitionResponseTopicData({ topicId: TOPIC_ID, partitions: [partition] })] });
+  const partition = alterPartitionResponsePartitionData({
+    leaderId: leader,
+    leaderEpoch,
+    isr,
+    partitionEpoch: version,
+  });
+  return alterPartitionResponse({
+    topics: [alterPartitionResponseTopicData({ topicId: TOPIC_ID, partitions: [partition] })],
+  });
 }
 
 function respond(cluster: TestCluster, requestId: number, body: ResponseBodies[ApiName]): void {
@@ -203,7 +255,11 @@ function respond(cluster: TestCluster, requestId: number, body: ResponseBodies[A
 function reply(cluster: TestCluster, { link, frame }: Asked, body: ResponseBodies[ApiName]): void {
   if (cluster.links.get(linkKey(link.from, link.connection)) !== link) return;
   const message = makeResponse(frame as { api: ApiName; version: number; correlationId: number }, body) as WireMessage;
-  route(cluster, link.from, step(link.from, { type: 'received', owner: link.owner, connection: link.connection, message }));
+  route(
+    cluster,
+    link.from,
+    step(link.from, { type: 'received', owner: link.owner, connection: link.connection, message }),
+  );
 }
 
 /** The values in a replica's log, with the epoch of each: `a/0`. */
@@ -216,7 +272,8 @@ export function valuesOf(log: LogState): readonly string[] {
   for (const batch of batchesBetween(log, log.logStartOffset, log.logEndOffset)) {
     const read = readRecords(batch, NO_CODECS);
     const epoch = new DataView(batch.buffer, batch.byteOffset).getInt32(12);
-    if (read.ok) for (const record of read.records) found.push(`${utf8Decode(record.value ?? new Uint8Array(0))}/${epoch}`);
+    if (read.ok)
+      for (const record of read.records) found.push(`${utf8Decode(record.value ?? new Uint8Array(0))}/${epoch}`);
   }
   return found;
 }

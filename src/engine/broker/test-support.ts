@@ -6,7 +6,12 @@ import { SOUND_DISK, type StepContext } from '../kernel/machine-contract.ts';
 import type { DiskEffect, SystemEffect } from '../kernel/system.ts';
 import { performEffect } from '../kernel/perform-effect.ts';
 import { LATEST_VERSIONS, type ApiName, type RequestBodies, type ResponseBodies } from '../protocol/generated/apis.ts';
-import { fetchRequest, fetchRequestFetchPartition, type FetchRequest, type FetchRequestFetchPartition } from '../protocol/generated/fetch-request.ts';
+import {
+  fetchRequest,
+  fetchRequestFetchPartition,
+  type FetchRequest,
+  type FetchRequestFetchPartition,
+} from '../protocol/generated/fetch-request.ts';
 import {
   leaderAndIsrRequest,
   leaderAndIsrRequestLeaderAndIsrPartitionState,
@@ -54,16 +59,36 @@ export const CONTROLLER_EPOCH = 5;
 export function newTestBroker(
   brokerId: number,
   configs: Readonly<Record<string, string>> = {},
-  { files = emptyTree(), rack = null, features = {} }: { readonly files?: FileTree; readonly rack?: string | null; readonly features?: FeatureSwitches } = {},
+  {
+    files = emptyTree(),
+    rack = null,
+    features = {},
+  }: { readonly files?: FileTree; readonly rack?: string | null; readonly features?: FeatureSwitches } = {},
 ): TestBroker {
   const config = resolveBrokerConfig(configs);
   const scope = scopeOf({ nowUs: 0, nextConnection: 1, nextMember: 1 });
   const logDirs = { online: config.logDirs, offline: [] };
-  const outcome = loadLogs(files, { logDirs, cleanDirs: logDirs.online, brokerConfigs: configs, topicConfigs: emptyMap() }, scope);
+  const outcome = loadLogs(
+    files,
+    { logDirs, cleanDirs: logDirs.online, brokerConfigs: configs, topicConfigs: emptyMap() },
+    scope,
+  );
   if (!outcome.ok) throw new Error(outcome.message);
   const identity = { brokerId, rack, host: `b${brokerId}`, port: 9092, clusterId: 'test' };
-  const state = startBroker({ identity, config, features: resolveFeatures(features), loaded: outcome.loaded, topicConfigs: emptyMap() }, scope);
-  const broker: TestBroker = { state, nowUs: 0, effects: [], traces: [], nextRequestId: 1, nextConnection: 1, nextMember: 1, timers: new Map() };
+  const state = startBroker(
+    { identity, config, features: resolveFeatures(features), loaded: outcome.loaded, topicConfigs: emptyMap() },
+    scope,
+  );
+  const broker: TestBroker = {
+    state,
+    nowUs: 0,
+    effects: [],
+    traces: [],
+    nextRequestId: 1,
+    nextConnection: 1,
+    nextMember: 1,
+    timers: new Map(),
+  };
   collect(broker, scope);
   step(broker, { type: 'registered', brokerEpoch: 100 + brokerId });
   return broker;
@@ -89,7 +114,10 @@ export function step(broker: TestBroker, input: BrokerInput): readonly BrokerEff
 }
 
 /** Runs one function of the broker part, as if it were called within a step; notes for the coordinators stay where they are. */
-export function runInStep(broker: TestBroker, change: (state: BrokerState, scope: BrokerScope) => BrokerState): readonly BrokerEffect[] {
+export function runInStep(
+  broker: TestBroker,
+  change: (state: BrokerState, scope: BrokerScope) => BrokerState,
+): readonly BrokerEffect[] {
   const scope = scopeOf(broker);
   broker.state = change(broker.state, scope);
   return collect(broker, scope);
@@ -119,7 +147,9 @@ export function advance(broker: TestBroker, ms: number): readonly BrokerEffect[]
   const untilUs = broker.nowUs + ms * 1000;
   const effects: BrokerEffect[] = [];
   for (;;) {
-    const due = [...broker.timers].filter(([, atUs]) => atUs <= untilUs).sort((a, b) => a[1] - b[1] || (a[0] < b[0] ? -1 : 1))[0];
+    const due = [...broker.timers]
+      .filter(([, atUs]) => atUs <= untilUs)
+      .sort((a, b) => a[1] - b[1] || (a[0] < b[0] ? -1 : 1))[0];
     if (due === undefined) break;
     const [key, atUs] = due;
     broker.timers.delete(key);
@@ -146,9 +176,14 @@ export function request<Api extends ApiName>(
 }
 
 /** The answer to a request among these effects, or null while it is parked. */
-export function responseTo<Api extends ApiName>(effects: readonly BrokerEffect[], requestId: number, api: Api): ResponseBodies[Api] | null {
+export function responseTo<Api extends ApiName>(
+  effects: readonly BrokerEffect[],
+  requestId: number,
+  api: Api,
+): ResponseBodies[Api] | null {
   for (const effect of effects)
-    if (effect.type === 'respond' && effect.requestId === requestId && effect.api === api) return effect.body as ResponseBodies[Api];
+    if (effect.type === 'respond' && effect.requestId === requestId && effect.api === api)
+      return effect.body as ResponseBodies[Api];
   return null;
 }
 
@@ -164,9 +199,14 @@ export function tellMetadata(
   partition: Partial<UpdateMetadataRequestUpdateMetadataPartitionState> | null = null,
   controllerEpoch = CONTROLLER_EPOCH,
 ): void {
-  const partitionStates = partition === null ? [] : [updateMetadataRequestUpdateMetadataPartitionState({ controllerEpoch, ...partition })];
+  const partitionStates =
+    partition === null ? [] : [updateMetadataRequestUpdateMetadataPartitionState({ controllerEpoch, ...partition })];
   const liveBrokers = brokers.map((id) =>
-    updateMetadataRequestUpdateMetadataBroker({ id, rack: null, endpoints: [{ port: 9092, host: `b${id}`, listener: 'PLAINTEXT', securityProtocol: 0 }] }),
+    updateMetadataRequestUpdateMetadataBroker({
+      id,
+      rack: null,
+      endpoints: [{ port: 9092, host: `b${id}`, listener: 'PLAINTEXT', securityProtocol: 0 }],
+    }),
   );
   request(
     broker,
@@ -191,7 +231,11 @@ export function tellLeader(
   const id = request(
     broker,
     'LeaderAndIsr',
-    leaderAndIsrRequest({ controllerId: 1, controllerEpoch, topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [state] }] }),
+    leaderAndIsrRequest({
+      controllerId: 1,
+      controllerEpoch,
+      topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [state] }],
+    }),
     'controller',
   );
   const asked = broker.effects.find((effect) => effect.type === 'zk');
@@ -209,7 +253,11 @@ export function tellLeader(
       dataLength: data.length,
       numChildren: 0,
     };
-    step(broker, { type: 'zkAnswer', tag: asked.tag, results: asked.operations.map(() => ({ ok: true, op: 'getData', data, stat })) });
+    step(broker, {
+      type: 'zkAnswer',
+      tag: asked.tag,
+      results: asked.operations.map(() => ({ ok: true, op: 'getData', data, stat })),
+    });
   }
   const body = responseTo(broker.effects, id, 'LeaderAndIsr');
   return body?.topics[0]?.partitionErrors[0]?.errorCode ?? body?.errorCode ?? -99;
@@ -223,12 +271,22 @@ export function makeLeader(
   topicConfigs: Readonly<Record<string, string>> = {},
 ): void {
   const brokerId = broker.state.identity.brokerId;
-  tellMetadata(broker, replicas, { leader: brokerId, leaderEpoch: told.leaderEpoch ?? 0, isr: told.isr ?? replicas, replicas });
+  tellMetadata(broker, replicas, {
+    leader: brokerId,
+    leaderEpoch: told.leaderEpoch ?? 0,
+    isr: told.isr ?? replicas,
+    replicas,
+  });
   tellLeader(broker, { leader: brokerId, replicas, leaderEpoch: 0, ...told }, topicConfigs);
 }
 
 /** The same for a follower of `leader`. */
-export function makeFollower(broker: TestBroker, leader: number, replicas: readonly number[], told: Partial<ToldState> = {}): void {
+export function makeFollower(
+  broker: TestBroker,
+  leader: number,
+  replicas: readonly number[],
+  told: Partial<ToldState> = {},
+): void {
   tellMetadata(broker, replicas, { leader, leaderEpoch: told.leaderEpoch ?? 0, isr: told.isr ?? replicas, replicas });
   tellLeader(broker, { leader, replicas, leaderEpoch: 0, ...told });
 }
@@ -248,17 +306,30 @@ export function offsets(broker: TestBroker): { leo: number; hw: number } {
   return { leo: log.logEndOffset, hw: log.highWatermark };
 }
 
-export function testBatch(values: readonly string[], fields: { baseOffset?: number; partitionLeaderEpoch?: number } = {}): Uint8Array {
+export function testBatch(
+  values: readonly string[],
+  fields: { baseOffset?: number; partitionLeaderEpoch?: number } = {},
+): Uint8Array {
   const records = values.map((value) => ({ timestamp: EPOCH_MS, key: null, value: utf8Encode(value), headers: [] }));
   return buildBatch(records, fields, (sizeBytes) => new Uint8Array(sizeBytes));
 }
 
 /** Produces one batch to partition 0; returns the request id. */
-export function produce(broker: TestBroker, acks: number, values: readonly string[] = ['m'], timeoutMs = 30_000): number {
+export function produce(
+  broker: TestBroker,
+  acks: number,
+  values: readonly string[] = ['m'],
+  timeoutMs = 30_000,
+): number {
   return request(
     broker,
     'Produce',
-    { transactionalId: null, acks, timeoutMs, topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: [testBatch(values)] }] }] },
+    {
+      transactionalId: null,
+      acks,
+      timeoutMs,
+      topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: [testBatch(values)] }] }],
+    },
     'producer',
   );
 }
@@ -312,7 +383,13 @@ export function consumerFetch(
   return request(
     broker,
     'Fetch',
-    fetchRequest({ maxWaitMs, minBytes, maxBytes: 10_485_760, sessionEpoch: -1, topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions: [partition] }] }),
+    fetchRequest({
+      maxWaitMs,
+      minBytes,
+      maxBytes: 10_485_760,
+      sessionEpoch: -1,
+      topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions: [partition] }],
+    }),
     'consumer',
   );
 }
@@ -324,14 +401,20 @@ export function fetched(
 ): { error: number; records: number; hw: number; diverging: { epoch: number; endOffset: number } } | null {
   const data = responseTo(effects, requestId, 'Fetch')?.responses[0]?.partitions[0];
   if (data === undefined) return null;
-  return { error: data.errorCode, records: data.records?.length ?? 0, hw: data.highWatermark, diverging: data.divergingEpoch };
+  return {
+    error: data.errorCode,
+    records: data.records?.length ?? 0,
+    hw: data.highWatermark,
+    diverging: data.divergingEpoch,
+  };
 }
 
 /** What the broker sent to others in these effects. */
 export function sentRequests(effects: readonly BrokerEffect[]): readonly { connection: number; frame: RequestFrame }[] {
   const sent: { connection: number; frame: RequestFrame }[] = [];
   for (const effect of effects)
-    if (effect.type === 'send' && effect.message.kind === 'request') sent.push({ connection: effect.connection, frame: effect.message });
+    if (effect.type === 'send' && effect.message.kind === 'request')
+      sent.push({ connection: effect.connection, frame: effect.message });
   return sent;
 }
 
@@ -343,7 +426,8 @@ export interface OpenConnection {
 export function connects(effects: readonly BrokerEffect[]): readonly (OpenConnection & { host: string })[] {
   const opened: (OpenConnection & { host: string })[] = [];
   for (const effect of effects as readonly SystemEffect<WireMessage, BrokerTrace>[])
-    if (effect.type === 'connect') opened.push({ owner: effect.owner, connection: effect.connection, host: effect.host });
+    if (effect.type === 'connect')
+      opened.push({ owner: effect.owner, connection: effect.connection, host: effect.host });
   return opened;
 }
 

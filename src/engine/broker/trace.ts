@@ -1,6 +1,14 @@
 import type { EndTxnResult } from '../protocol/control-batch.ts';
 import type { DiskError } from '../kernel/system.ts';
-import type { BrokerEpoch, BrokerId, ControllerEpoch, LeaderEpoch, Offset, PartitionEpoch, PartitionId } from '../kernel/units.ts';
+import type {
+  BrokerEpoch,
+  BrokerId,
+  ControllerEpoch,
+  LeaderEpoch,
+  Offset,
+  PartitionEpoch,
+  PartitionId,
+} from '../kernel/units.ts';
 import type { DeletionReason } from '../log/retention.ts';
 import type { CutReason } from '../log/recovery.ts';
 import type { CoordinatorTrace } from './coordinators/trace.ts';
@@ -18,7 +26,12 @@ export type BrokerTrace =
   | CoordinatorTrace
   | GroupTrace
   | TransactionTrace
-  | { readonly type: 'BrokerStarting'; readonly brokerId: BrokerId; readonly cleanShutdownFound: boolean; readonly logCount: number }
+  | {
+      readonly type: 'BrokerStarting';
+      readonly brokerId: BrokerId;
+      readonly cleanShutdownFound: boolean;
+      readonly logCount: number;
+    }
   | { readonly type: 'BrokerRegistered'; readonly brokerId: BrokerId; readonly brokerEpoch: BrokerEpoch }
   | { readonly type: 'ZooKeeperSessionLost'; readonly brokerId: BrokerId; readonly state: 'disconnected' | 'expired' }
   | { readonly type: 'ZooKeeperSessionBack'; readonly brokerId: BrokerId; readonly state: 'established' | 'connected' }
@@ -89,7 +102,11 @@ export type BrokerTrace =
       readonly logStartOffset: Offset;
       readonly reason: 'clientRecordDeletion' | 'leaderOffsetIncremented';
     })
-  | (OnReplica & { readonly type: 'LogCleaningStarted'; readonly firstDirtyOffset: Offset; readonly firstUncleanableOffset: Offset })
+  | (OnReplica & {
+      readonly type: 'LogCleaningStarted';
+      readonly firstDirtyOffset: Offset;
+      readonly firstUncleanableOffset: Offset;
+    })
   /** The cleaner has gone through a log: records and bytes that it read and kept, and the segments, by base offset, before and after. */
   | (OnReplica & {
       readonly type: 'LogCleaned';
@@ -144,8 +161,18 @@ export type BrokerTrace =
     })
   /** The broker obeys other overrides of a topic: `retention.ms=60000` for what is set, `-retention.ms` for what was taken away. */
   /** Values that the whole cluster (`forAll`) or this broker alone was given while it runs. */
-  | { readonly type: 'BrokerConfigChanged'; readonly brokerId: BrokerId; readonly forAll: boolean; readonly changes: readonly string[] }
-  | { readonly type: 'TopicConfigChanged'; readonly brokerId: BrokerId; readonly topic: string; readonly changes: readonly string[] }
+  | {
+      readonly type: 'BrokerConfigChanged';
+      readonly brokerId: BrokerId;
+      readonly forAll: boolean;
+      readonly changes: readonly string[];
+    }
+  | {
+      readonly type: 'TopicConfigChanged';
+      readonly brokerId: BrokerId;
+      readonly topic: string;
+      readonly changes: readonly string[];
+    }
   /** An error in answer to a client's or follower's request, by partition. */
   | (OnReplica & {
       readonly type: 'RequestRefused';

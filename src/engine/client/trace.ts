@@ -23,7 +23,12 @@ export type CommitTime = 'auto' | 'beforeProcessing' | 'afterProcessing';
 export type MemberTrace =
   | ({ readonly type: 'CoordinatorFound'; readonly host: string } & ByMember)
   | ({ readonly type: 'GroupJoining'; readonly reason: string } & ByMember)
-  | ({ readonly type: 'GenerationJoined'; readonly isLeader: boolean; readonly protocol: string; readonly memberCount: number } & ByMember)
+  | ({
+      readonly type: 'GenerationJoined';
+      readonly isLeader: boolean;
+      readonly protocol: string;
+      readonly memberCount: number;
+    } & ByMember)
   /** `added` are those that it did not have before. */
   | ({
       readonly type: 'PartitionsAssigned';
@@ -166,15 +171,32 @@ export type ClientTrace =
       readonly replica: BrokerId;
       readonly reason: 'closest' | 'expired' | 'offsetOutOfRange' | 'unavailable';
     }
-  | { readonly type: 'FetchFailed'; readonly client: string; readonly topic: string; readonly partition: PartitionId; readonly error: string }
+  | {
+      readonly type: 'FetchFailed';
+      readonly client: string;
+      readonly topic: string;
+      readonly partition: PartitionId;
+      readonly error: string;
+    }
   | {
       readonly type: 'MetadataUpdated';
       readonly client: string;
-      readonly partitions: readonly { readonly topic: string; readonly partition: PartitionId; readonly leader: number; readonly leaderEpoch: LeaderEpoch }[];
+      readonly partitions: readonly {
+        readonly topic: string;
+        readonly partition: PartitionId;
+        readonly leader: number;
+        readonly leaderEpoch: LeaderEpoch;
+      }[];
     }
   | { readonly type: 'CommandDone'; readonly client: string; readonly commandId: number; readonly text: string }
   /** Kafka's error name and message, as its tools print them. Nothing was changed. */
-  | { readonly type: 'CommandRefused'; readonly client: string; readonly commandId: number; readonly error: string; readonly message: string };
+  | {
+      readonly type: 'CommandRefused';
+      readonly client: string;
+      readonly commandId: number;
+      readonly error: string;
+      readonly message: string;
+    };
 
 /** A transaction as its producer sees it; `partitions` are those that the coordinator was told of. */
 export interface ClientTransaction {

@@ -25,11 +25,16 @@ export function valueProblem(table: readonly ConfigDef[], texts: ConfigTexts): C
 /** Why a broker would not start with these configs, each of which is sound by itself (KafkaConfig.validateValues). */
 export function brokerConflict(texts: ConfigTexts): ConfigProblem | null {
   const number = (name: string): number => numberConfig('broker', name, texts);
-  const time = (topicConfig: string): number => Number(standInFor(required(findConfig('topic', topicConfig), topicConfig), texts).text);
+  const time = (topicConfig: string): number =>
+    Number(standInFor(required(findConfig('topic', topicConfig), topicConfig), texts).text);
   const demands: readonly (readonly [string, boolean, string])[] = [
     ['log.roll.ms', time('segment.ms') >= 1, 'log.roll.ms must be greater than or equal to 1'],
     ['log.roll.jitter.ms', time('segment.jitter.ms') >= 0, 'log.roll.jitter.ms must be greater than or equal to 0'],
-    ['log.retention.ms', time('retention.ms') >= 1 || time('retention.ms') === -1, 'log.retention.ms must be unlimited (-1) or, greater than or equal to 1'],
+    [
+      'log.retention.ms',
+      time('retention.ms') >= 1 || time('retention.ms') === -1,
+      'log.retention.ms must be unlimited (-1) or, greater than or equal to 1',
+    ],
     ['log.dirs', hasLogDir(texts), 'At least one log directory must be defined via log.dirs or log.dir.'],
     [
       'log.cleaner.dedupe.buffer.size',
@@ -59,7 +64,8 @@ function hasLogDir(texts: ConfigTexts): boolean {
 /** Thread pools that a running broker resizes (DynamicThreadPool). */
 const POOLS = ['num.io.threads', 'num.replica.fetchers', 'num.recovery.threads.per.data.dir', 'background.threads'];
 /** SslConfigs.RECONFIGURABLE_CONFIGS. */
-const SSL_STORES = /^ssl\.(key(store\.(type|location|password|certificate\.chain|key)|\.password)|truststore\.(type|location|password|certificates))$/;
+const SSL_STORES =
+  /^ssl\.(key(store\.(type|location|password|certificate\.chain|key)|\.password)|truststore\.(type|location|password|certificates))$/;
 
 /**
  * Why a running broker does not take these configs, for itself alone or for the whole cluster (DynamicBrokerConfig.validate); null when it does.
@@ -73,15 +79,19 @@ export function dynamicConfigProblem(
   const fixed = names.filter((name) => findConfig('broker', name)?.update === 'read-only');
   if (fixed.length > 0) return `Cannot update these configs dynamically: ${printSet(fixed)}`;
   const stores = names.filter((name) => SSL_STORES.test(name));
-  if (stores.length > 0) return `These security configs can be dynamically updated only per-listener using the listener prefix: HashSet(${stores.join(', ')})`;
+  if (stores.length > 0)
+    return `These security configs can be dynamically updated only per-listener using the listener prefix: HashSet(${stores.join(', ')})`;
   const invalid = valueProblem(CONFIG_TABLES.broker, props);
   if (invalid !== null) return invalid.reason;
   const ownOnly = names.filter((name) => findConfig('broker', name)?.update === 'per-broker');
-  if (!change.perBroker && ownOnly.length > 0) return `Cannot update these configs at default cluster level, broker id must be specified: ${printSet(ownOnly)}`;
+  if (!change.perBroker && ownOnly.length > 0)
+    return `Cannot update these configs at default cluster level, broker id must be specified: ${printSet(ownOnly)}`;
   const conflict = brokerConflict(change.after);
   if (conflict !== null) return conflict.reason;
   const reason = reconfigurationProblem(change.before, change.after);
-  return reason === null ? null : `Invalid value org.apache.kafka.common.config.ConfigException: ${reason} for configuration Invalid dynamic configuration`;
+  return reason === null
+    ? null
+    : `Invalid value org.apache.kafka.common.config.ConfigException: ${reason} for configuration Invalid dynamic configuration`;
 }
 
 /** As Scala prints a set of keys of java.util.Properties, which come in the order of their hashes (exact for up to twelve configs). */
@@ -105,8 +115,12 @@ function reconfigurationProblem(before: ConfigTexts, after: ConfigTexts): string
     if (will < Math.trunc(was / 2)) return `${refused} be at least half the current value ${was}`;
     if (will > was * 2) return `${refused} not be greater than double the current value ${was}`;
   }
-  const [was, will] = [numberConfig('broker', 'log.cleaner.threads', before), numberConfig('broker', 'log.cleaner.threads', after)];
-  if (will < Math.trunc(was / 2)) return `Log cleaner threads cannot be reduced to less than half the current value ${was}`;
+  const [was, will] = [
+    numberConfig('broker', 'log.cleaner.threads', before),
+    numberConfig('broker', 'log.cleaner.threads', after),
+  ];
+  if (will < Math.trunc(was / 2))
+    return `Log cleaner threads cannot be reduced to less than half the current value ${was}`;
   if (will > was * 2) return `Log cleaner threads cannot be increased to more than double the current value ${was}`;
   return localRetentionProblem(after);
 }
@@ -117,11 +131,17 @@ function localRetentionProblem(texts: ConfigTexts): string | null {
   const problem = (local: string, all: { readonly name: string; readonly value: number }): string | null => {
     const value = numberConfig('broker', local, texts);
     if (all.value < 0 || value === -2) return null;
-    if (value === -1) return invalidValue(local, '-1', `Value must not be -1 as ${all.name} value is set as ${all.value}.`);
-    return value > all.value ? invalidValue(local, String(value), `Value must not be more than ${all.name} property value: ${all.value}`) : null;
+    if (value === -1)
+      return invalidValue(local, '-1', `Value must not be -1 as ${all.name} value is set as ${all.value}.`);
+    return value > all.value
+      ? invalidValue(local, String(value), `Value must not be more than ${all.name} property value: ${all.value}`)
+      : null;
   };
   return (
     problem('log.local.retention.ms', { name: 'log.retention.ms', value: retentionMs }) ??
-    problem('log.local.retention.bytes', { name: 'log.retention.bytes', value: numberConfig('broker', 'log.retention.bytes', texts) })
+    problem('log.local.retention.bytes', {
+      name: 'log.retention.bytes',
+      value: numberConfig('broker', 'log.retention.bytes', texts),
+    })
   );
 }

@@ -12,7 +12,12 @@ export interface BrokerConfigSources {
 }
 
 /** ConfigEntry.ConfigSource; as numbers in DescribeConfigs. */
-export type ConfigSource = 'DYNAMIC_TOPIC_CONFIG' | 'DYNAMIC_BROKER_CONFIG' | 'DYNAMIC_DEFAULT_BROKER_CONFIG' | 'STATIC_BROKER_CONFIG' | 'DEFAULT_CONFIG';
+export type ConfigSource =
+  | 'DYNAMIC_TOPIC_CONFIG'
+  | 'DYNAMIC_BROKER_CONFIG'
+  | 'DYNAMIC_DEFAULT_BROKER_CONFIG'
+  | 'STATIC_BROKER_CONFIG'
+  | 'DEFAULT_CONFIG';
 
 export interface ConfigSynonym {
   readonly name: string;
@@ -34,7 +39,11 @@ export function brokerConfigSynonyms(name: string): readonly string[] {
 }
 
 /** What is in force over Kafka's defaults. A value given while the broker runs takes the place of all its synonyms, whatever their unit. */
-export function effectiveBrokerConfigs({ staticConfigs, dynamicDefaultConfigs, dynamicBrokerConfigs }: BrokerConfigSources): ConfigTexts {
+export function effectiveBrokerConfigs({
+  staticConfigs,
+  dynamicDefaultConfigs,
+  dynamicBrokerConfigs,
+}: BrokerConfigSources): ConfigTexts {
   return overridden(overridden(staticConfigs, dynamicDefaultConfigs), dynamicBrokerConfigs);
 }
 
@@ -52,7 +61,8 @@ export function configSynonyms(sources: BrokerConfigSources, name: string): read
   const add = (source: ConfigSource, textOf: (synonym: string) => string | null | undefined): void => {
     for (const synonym of names) {
       const value = textOf(synonym);
-      if (value !== undefined && value !== null) found.push({ name: synonym, value: isSensitive(synonym) ? null : value, source });
+      if (value !== undefined && value !== null)
+        found.push({ name: synonym, value: isSensitive(synonym) ? null : value, source });
     }
   };
   add('DYNAMIC_BROKER_CONFIG', (synonym) => sources.dynamicBrokerConfigs[synonym]);

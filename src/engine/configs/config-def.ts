@@ -33,7 +33,8 @@ export interface ServerSynonym {
   readonly factor: number;
 }
 
-export type ParsedValue = { readonly ok: true; readonly value: ConfigValue } | { readonly ok: false; readonly message: string };
+export type ParsedValue =
+  { readonly ok: true; readonly value: ConfigValue } | { readonly ok: false; readonly message: string };
 
 /** Parses one value as ConfigDef.parseType does; the message is ConfigException's. `Simplified:` any text names a class. */
 export function parseConfigValue(name: string, type: ConfigType, text: string): ParsedValue {
@@ -91,7 +92,10 @@ function doubleText(value: number): string {
 
 const MAX_SHORT = 32_767;
 
-function parsedNumber(value: number | null, source: { readonly name: string; readonly text: string; readonly type: ConfigType }): ParsedValue {
+function parsedNumber(
+  value: number | null,
+  source: { readonly name: string; readonly text: string; readonly type: ConfigType },
+): ParsedValue {
   if (value !== null) return { ok: true, value };
   return { ok: false, message: invalidValue(source.name, source.text, `Not a number of type ${source.type}`) };
 }

@@ -1,5 +1,10 @@
 import type { ConfigDef } from './config-def.ts';
-import { BROKER_DEFINITIONS, CONSUMER_DEFINITIONS, PRODUCER_DEFINITIONS, TOPIC_DEFINITIONS } from './generated/kafka-configs.ts';
+import {
+  BROKER_DEFINITIONS,
+  CONSUMER_DEFINITIONS,
+  PRODUCER_DEFINITIONS,
+  TOPIC_DEFINITIONS,
+} from './generated/kafka-configs.ts';
 
 /** Whom a config is for. A name may mean something else for another: `request.timeout.ms`, `compression.type`. */
 export type ConfigOwner = 'broker' | 'topic' | 'producer' | 'consumer';
@@ -12,7 +17,8 @@ export const CONFIG_TABLES: Readonly<Record<ConfigOwner, readonly ConfigDef[]>> 
   consumer: CONSUMER_DEFINITIONS,
 };
 
-const byName = (table: readonly ConfigDef[]): ReadonlyMap<string, ConfigDef> => new Map(table.map((def) => [def.name, def]));
+const byName = (table: readonly ConfigDef[]): ReadonlyMap<string, ConfigDef> =>
+  new Map(table.map((def) => [def.name, def]));
 
 const NAMED: Readonly<Record<ConfigOwner, ReadonlyMap<string, ConfigDef>>> = {
   broker: byName(BROKER_DEFINITIONS),

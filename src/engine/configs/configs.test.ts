@@ -16,7 +16,12 @@ const judged = (owner: ConfigOwner, name: string, text: string): string | null =
 describe('a value', () => {
   test.each<[ConfigOwner, string, string, string | null]>([
     ['broker', 'log.message.format.version', '2.8.1', null],
-    ['broker', 'log.message.format.version', '9', 'Invalid value 9 for configuration log.message.format.version: Version 9 is not a valid version'],
+    [
+      'broker',
+      'log.message.format.version',
+      '9',
+      'Invalid value 9 for configuration log.message.format.version: Version 9 is not a valid version',
+    ],
     [
       'broker',
       'offsets.topic.replication.factor',
@@ -24,7 +29,12 @@ describe('a value', () => {
       'Invalid value 40000 for configuration offsets.topic.replication.factor: Not a number of type SHORT',
     ],
     ['consumer', 'group.protocol', 'classic', null],
-    ['consumer', 'group.protocol', 'old', 'Invalid value old for configuration group.protocol: String must be one of (case insensitive): CONSUMER, CLASSIC'],
+    [
+      'consumer',
+      'group.protocol',
+      'old',
+      'Invalid value old for configuration group.protocol: String must be one of (case insensitive): CONSUMER, CLASSIC',
+    ],
     [
       'consumer',
       'sasl.login.refresh.window.factor',
@@ -39,7 +49,9 @@ describe('a value', () => {
 
   test('[R1] every default is valid, and a broker starts with all of them', () => {
     const owners: readonly ConfigOwner[] = ['broker', 'topic', 'producer', 'consumer'];
-    for (const owner of owners) for (const def of CONFIG_TABLES[owner]) if (def.defaultText !== null) expect(judgeConfig(def, def.defaultText)).toBeNull();
+    for (const owner of owners)
+      for (const def of CONFIG_TABLES[owner])
+        if (def.defaultText !== null) expect(judgeConfig(def, def.defaultText)).toBeNull();
     expect(brokerConflict({})).toBeNull();
     expect(CONFIG_TABLES.broker.length).toBeGreaterThan(300);
   });
@@ -50,7 +62,8 @@ describe('a value', () => {
       name: 'log.retention.ms',
       reason: 'requirement failed: log.retention.ms must be unlimited (-1) or, greater than or equal to 1',
     });
-    const change = (props: Readonly<Record<string, string>>): string | null => dynamicConfigProblem(props, { perBroker: true, before: {}, after: props });
+    const change = (props: Readonly<Record<string, string>>): string | null =>
+      dynamicConfigProblem(props, { perBroker: true, before: {}, after: props });
     expect(change({ 'num.replica.fetchers': '2' })).toBeNull();
     expect(change({ 'num.replica.fetchers': '3' })).toContain('should not be greater than double the current value 1');
   });
@@ -63,7 +76,11 @@ describe('what is in force', () => {
       dynamicDefaultConfigs: { 'log.segment.bytes': '88', 'log.roll.ms': '5' },
       dynamicBrokerConfigs: { 'log.segment.bytes': '77' },
     };
-    expect(effectiveBrokerConfigs(sources)).toEqual({ 'log.retention.ms': '1', 'log.roll.ms': '5', 'log.segment.bytes': '77' });
+    expect(effectiveBrokerConfigs(sources)).toEqual({
+      'log.retention.ms': '1',
+      'log.roll.ms': '5',
+      'log.segment.bytes': '77',
+    });
   });
 
   test("[R2] without any, it is Kafka's default", () => {
@@ -79,7 +96,8 @@ function sourcesBelow(folder: string): readonly { readonly path: string; readonl
     .toSorted()
     .flatMap((name) => {
       const path = `${folder}/${name}`;
-      if (statSync(path).isDirectory()) return /generate|\/configs$|\/world$/.test(path) && !path.endsWith('broker/configs') ? [] : sourcesBelow(path);
+      if (statSync(path).isDirectory())
+        return /generate|\/configs$|\/world$/.test(path) && !path.endsWith('broker/configs') ? [] : sourcesBelow(path);
       return path.endsWith('.ts') && !/test/.test(name) ? [{ path, text: readFileSync(path, 'utf8') }] : [];
     });
 }
@@ -93,19 +111,27 @@ describe('the list of obeyed configs', () => {
     consumer: /\/client\/(consumer|shared)\//,
   };
   const isRead = (owner: ConfigOwner, name: string): boolean =>
-    engine.some(({ path, text }) => readersOf[owner].test(path) && (text.includes(`'${name}'`) || text.includes(`${name}:`)));
+    engine.some(
+      ({ path, text }) => readersOf[owner].test(path) && (text.includes(`'${name}'`) || text.includes(`${name}:`)),
+    );
   /** Read to be refused, or to be known without an effect; or by a name that is put together. */
   const NOT_OBEYED = ['remote.storage.enable', 'remote.log.copy.disable', 'remote.log.delete.on.disable'];
   const BY_OTHER_NAME = ['compression.gzip.level', 'compression.lz4.level', 'compression.zstd.level'];
 
-  test.each<ConfigOwner>(['broker', 'topic', 'producer', 'consumer'])('[R3] names what the engine reads for a %s, and nothing else', (owner) => {
-    expect(engine.length).toBeGreaterThan(100);
-    expect(obeyedConfigs(owner).length).toBeGreaterThan(10);
-    const missing = CONFIG_TABLES[owner].filter(({ name }) => isRead(owner, name) && !isObeyed(owner, name) && !NOT_OBEYED.includes(name));
-    expect(missing.map((def) => def.name)).toEqual([]);
-    const unread = obeyedConfigs(owner).filter(
-      (name) => !isRead(owner, name) && !BY_OTHER_NAME.includes(name) && (owner !== 'broker' || topicConfigOf(name) === null),
-    );
-    expect(unread).toEqual([]);
-  });
+  test.each<ConfigOwner>(['broker', 'topic', 'producer', 'consumer'])(
+    '[R3] names what the engine reads for a %s, and nothing else',
+    (owner) => {
+      expect(engine.length).toBeGreaterThan(100);
+      expect(obeyedConfigs(owner).length).toBeGreaterThan(10);
+      const missing = CONFIG_TABLES[owner].filter(
+        ({ name }) => isRead(owner, name) && !isObeyed(owner, name) && !NOT_OBEYED.includes(name),
+      );
+      expect(missing.map((def) => def.name)).toEqual([]);
+      const unread = obeyedConfigs(owner).filter(
+        (name) =>
+          !isRead(owner, name) && !BY_OTHER_NAME.includes(name) && (owner !== 'broker' || topicConfigOf(name) === null),
+      );
+      expect(unread).toEqual([]);
+    },
+  );
 });

@@ -30,7 +30,9 @@ export interface DescribedConfig {
 /** All configs of a broker, sorted by name (ConfigHelper.describeConfigs). */
 export function describeBrokerConfigs(sources: BrokerConfigSources): readonly DescribedConfig[] {
   const texts = effectiveBrokerConfigs(sources);
-  const known = CONFIG_TABLES.broker.filter((def) => texts[def.name] !== undefined || (def.internal !== true && !isThrottle(def.name))).map((def) => def.name);
+  const known = CONFIG_TABLES.broker
+    .filter((def) => texts[def.name] !== undefined || (def.internal !== true && !isThrottle(def.name)))
+    .map((def) => def.name);
   const others = Object.keys(texts).filter((name) => findConfig('broker', name) === undefined);
   return [...known, ...others].sort(compareTexts).map((name) => entryOf(name, texts, configSynonyms(sources, name)));
 }
@@ -41,8 +43,13 @@ export function describeClusterConfigs(sources: BrokerConfigSources): readonly D
   return Object.keys(dynamicDefaultConfigs)
     .sort(compareTexts)
     .map((name) => {
-      const synonyms = configSynonyms(sources, name).filter((synonym) => synonym.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG');
-      return { ...entryOf(name, {}, synonyms), value: isSensitive(name) ? null : (dynamicDefaultConfigs[name] ?? null) };
+      const synonyms = configSynonyms(sources, name).filter(
+        (synonym) => synonym.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG',
+      );
+      return {
+        ...entryOf(name, {}, synonyms),
+        value: isSensitive(name) ? null : (dynamicDefaultConfigs[name] ?? null),
+      };
     });
 }
 
@@ -64,17 +71,32 @@ function entryOf(name: string, texts: ConfigTexts, synonyms: readonly ConfigSyno
 /** All configs of a topic, sorted by name: its own, else what stands in for them at the broker that is asked. */
 export function describeTopicConfigs(overrides: ConfigTexts, sources: BrokerConfigSources): readonly DescribedConfig[] {
   const texts = effectiveBrokerConfigs(sources);
-  return CONFIG_TABLES.topic.map((def) => topicEntry(def, overrides, { texts, sources })).sort((a, b) => compareTexts(a.name, b.name));
+  return CONFIG_TABLES.topic
+    .map((def) => topicEntry(def, overrides, { texts, sources }))
+    .sort((a, b) => compareTexts(a.name, b.name));
 }
 
-function topicEntry(def: ConfigDef, overrides: ConfigTexts, broker: { readonly texts: ConfigTexts; readonly sources: BrokerConfigSources }): DescribedConfig {
+function topicEntry(
+  def: ConfigDef,
+  overrides: ConfigTexts,
+  broker: { readonly texts: ConfigTexts; readonly sources: BrokerConfigSources },
+): DescribedConfig {
   const { name, type } = def;
   const own = overrides[name];
   const value = normalized(def, own ?? standInFor(def, broker.texts).text);
   const synonym = def.synonyms?.[0]?.name;
   const standIns = synonym === undefined ? [] : configSynonyms(broker.sources, synonym);
-  const synonyms: readonly ConfigSynonym[] = own === undefined ? standIns : [{ name, value, source: 'DYNAMIC_TOPIC_CONFIG' }, ...standIns];
-  return { name, value, source: synonyms[0]?.source ?? 'DEFAULT_CONFIG', readOnly: false, sensitive: false, type, synonyms };
+  const synonyms: readonly ConfigSynonym[] =
+    own === undefined ? standIns : [{ name, value, source: 'DYNAMIC_TOPIC_CONFIG' }, ...standIns];
+  return {
+    name,
+    value,
+    source: synonyms[0]?.source ?? 'DEFAULT_CONFIG',
+    readOnly: false,
+    sensitive: false,
+    type,
+    synonyms,
+  };
 }
 
 /** Numbers of `config_source` in DescribeConfigs, by DescribeConfigsResponse.ConfigSource. */
@@ -88,4 +110,15 @@ export const CONFIG_SOURCES: readonly (ConfigSource | null)[] = [
 ];
 
 /** Numbers of `config_type` in DescribeConfigs, by DescribeConfigsResponse.ConfigType. */
-export const CONFIG_TYPES: readonly (ConfigType | null)[] = [null, 'BOOLEAN', 'STRING', 'INT', 'SHORT', 'LONG', 'DOUBLE', 'LIST', 'CLASS', 'PASSWORD'];
+export const CONFIG_TYPES: readonly (ConfigType | null)[] = [
+  null,
+  'BOOLEAN',
+  'STRING',
+  'INT',
+  'SHORT',
+  'LONG',
+  'DOUBLE',
+  'LIST',
+  'CLASS',
+  'PASSWORD',
+];

@@ -21,7 +21,10 @@ export function flagConfig(owner: ConfigOwner, name: string, texts: ConfigTexts)
 }
 
 /** What a topic config is without an override: the strongest broker config that stands for it (`log.roll.ms`, `log.roll.hours`), else Kafka's default. */
-export function standInFor(def: ConfigDef, brokerTexts: ConfigTexts): { readonly text: string; readonly source: 'broker' | 'default' } {
+export function standInFor(
+  def: ConfigDef,
+  brokerTexts: ConfigTexts,
+): { readonly text: string; readonly source: 'broker' | 'default' } {
   for (const { name, factor } of def.synonyms ?? []) {
     const text = brokerTexts[name];
     if (text === undefined) continue;

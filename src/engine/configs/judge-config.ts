@@ -22,19 +22,34 @@ const WORDS = /^(\(case insensitive\) )?\[([\w.-]+(?:, [\w.-]+)*)\]$/;
 /** The versions of the protocol between brokers, of which short forms are valid too. */
 const FIRST_VERSION = '0.8.0, ';
 
-function outOfRange(def: ConfigDef, value: ConfigValue, range: { readonly least: string; readonly most: string | undefined }): string | null {
+function outOfRange(
+  def: ConfigDef,
+  value: ConfigValue,
+  range: { readonly least: string; readonly most: string | undefined },
+): string | null {
   const { least, most } = range;
   const printed = printConfigValue(value, def.type);
   if (Number(value) < Number(least)) return invalidValue(def.name, printed, `Value must be at least ${least}`);
-  return most !== undefined && Number(value) > Number(most) ? invalidValue(def.name, printed, `Value must be no more than ${most}`) : null;
+  return most !== undefined && Number(value) > Number(most)
+    ? invalidValue(def.name, printed, `Value must be no more than ${most}`)
+    : null;
 }
 
-function notAmong(def: ConfigDef, value: ConfigValue, choice: { readonly words: string; readonly anyCase: boolean }): string | null {
+function notAmong(
+  def: ConfigDef,
+  value: ConfigValue,
+  choice: { readonly words: string; readonly anyCase: boolean },
+): string | null {
   const allowed = choice.words.split(', ');
-  if (choice.words.startsWith(FIRST_VERSION)) return isVersion(String(value), allowed) ? null : wrongVersion(def, String(value));
+  if (choice.words.startsWith(FIRST_VERSION))
+    return isVersion(String(value), allowed) ? null : wrongVersion(def, String(value));
   for (const element of typeof value === 'object' ? value : [String(value)]) {
     if (allowed.includes(choice.anyCase ? element.toUpperCase() : element)) continue;
-    return invalidValue(def.name, element, `String must be one of${choice.anyCase ? ' (case insensitive)' : ''}: ${choice.words}`);
+    return invalidValue(
+      def.name,
+      element,
+      `String must be one of${choice.anyCase ? ' (case insensitive)' : ''}: ${choice.words}`,
+    );
   }
   return null;
 }
@@ -55,7 +70,8 @@ type Special = (value: ConfigValue, name: string) => string | null;
 
 /** Validators that are code in Kafka, by the words in which they describe themselves. */
 const SPECIAL: Readonly<Record<string, Special>> = {
-  '[1,...,9] or -1': (value) => (value === -1 || (Number(value) >= 1 && Number(value) <= 9) ? null : 'Value must be between 1 and 9 or equal to -1'),
+  '[1,...,9] or -1': (value) =>
+    value === -1 || (Number(value) >= 1 && Number(value) <= 9) ? null : 'Value must be between 1 and 9 or equal to -1',
   '[partitionId]:[brokerId],[partitionId]:[brokerId],...': (value, name) => {
     const words = typeof value === 'object' ? value.map((word) => word.trim()) : [];
     const valid = words.join('') === '*' || words.every((word) => /^(\d+:\d+)?$/.test(word));

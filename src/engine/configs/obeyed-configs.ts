@@ -185,5 +185,8 @@ export function obeyedConfigs(owner: ConfigOwner): readonly string[] {
 /** The topic config that a broker's config stands in for: `log.retention.hours` for `retention.ms`. */
 export function topicConfigOf(brokerConfig: string): string | null {
   if (findConfig('broker', brokerConfig) === undefined) return null;
-  return CONFIG_TABLES.topic.find((def) => def.synonyms?.some((synonym) => synonym.name === brokerConfig) === true)?.name ?? null;
+  return (
+    CONFIG_TABLES.topic.find((def) => def.synonyms?.some((synonym) => synonym.name === brokerConfig) === true)?.name ??
+    null
+  );
 }

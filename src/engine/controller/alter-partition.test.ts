@@ -6,13 +6,25 @@ import {
   alterPartitionRequestTopicData,
   type AlterPartitionRequestPartitionData,
 } from '../protocol/generated/alter-partition-request.ts';
-import { answerOf, ask, killBrokers, newTestController, stateOf, toldTo, type TestController } from './controller.test-support.ts';
+import {
+  answerOf,
+  ask,
+  killBrokers,
+  newTestController,
+  stateOf,
+  toldTo,
+  type TestController,
+} from './controller.test-support.ts';
 
 const EPOCH = 5;
 
 /** Broker 2 leads orders-0 in epoch 5 with 3 in the ISR; 1, the controller's own broker, is not in it. */
 function newController(state: object = {}): TestController {
-  return newTestController([1, 2, 3], { orders: [[2, 3, 1]] }, { 'orders-0': { leader: 2, leader_epoch: EPOCH, isr: [2, 3], ...state } });
+  return newTestController(
+    [1, 2, 3],
+    { orders: [[2, 3, 1]] },
+    { 'orders-0': { leader: 2, leader_epoch: EPOCH, isr: [2, 3], ...state } },
+  );
 }
 
 interface Wish extends Partial<AlterPartitionRequestPartitionData> {
@@ -27,9 +39,19 @@ let requestId = 100;
 const ORDERS_ID = '000102030405060708090a0b0c0d0e0f';
 
 /** A leader asks for an ISR; the error of the whole request, or of the partition, or NONE. */
-function alter(controller: TestController, isr: readonly number[], { by = 2, brokerEpoch, topicId = ORDERS_ID, ...fields }: Wish = {}): string {
+function alter(
+  controller: TestController,
+  isr: readonly number[],
+  { by = 2, brokerEpoch, topicId = ORDERS_ID, ...fields }: Wish = {},
+): string {
   const newIsrWithEpochs = isr.map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
-  const partition = alterPartitionRequestPartitionData({ partitionIndex: 0, leaderEpoch: EPOCH, partitionEpoch: 0, newIsrWithEpochs, ...fields });
+  const partition = alterPartitionRequestPartitionData({
+    partitionIndex: 0,
+    leaderEpoch: EPOCH,
+    partitionEpoch: 0,
+    newIsrWithEpochs,
+    ...fields,
+  });
   const epoch = brokerEpoch ?? controller.znodes[`/brokers/ids/${by}`]?.czxid ?? 0;
   requestId += 1;
   const topics = [alterPartitionRequestTopicData({ topicId, partitions: [partition] })];
@@ -37,7 +59,9 @@ function alter(controller: TestController, isr: readonly number[], { by = 2, bro
   const answer = answerOf(controller, requestId, 'AlterPartition');
   // The leader finds the answer by the id that it named.
   if (answer?.errorCode === 0) expect(answer.topics.map((topic) => topic.topicId)).toEqual([topicId]);
-  return errorName(answer?.errorCode === 0 ? (answer.topics[0]?.partitions[0]?.errorCode ?? -99) : (answer?.errorCode ?? -99));
+  return errorName(
+    answer?.errorCode === 0 ? (answer.topics[0]?.partitions[0]?.errorCode ?? -99) : (answer?.errorCode ?? -99),
+  );
 }
 
 describe('an ISR that a leader asks for', () => {
@@ -50,7 +74,9 @@ describe('an ISR that a leader asks for', () => {
       leaderEpoch: EPOCH,
       partitionEpoch: 1,
     });
-    expect([1, 2, 3].map((id) => toldTo(controller, id))).toEqual([1, 2, 3].map(() => ['UpdateMetadata brokers 1,2,3 orders-0 offline none']));
+    expect([1, 2, 3].map((id) => toldTo(controller, id))).toEqual(
+      [1, 2, 3].map(() => ['UpdateMetadata brokers 1,2,3 orders-0 offline none']),
+    );
   });
 
   test('[R8] a broker that the controller does not know, or knows with another epoch, is stale', () => {
@@ -65,7 +91,11 @@ describe('an ISR that a leader asks for', () => {
     ['a newer leader epoch: somebody else is the controller', { leaderEpoch: EPOCH + 1 }, 'NOT_CONTROLLER'],
     ['a newer partition epoch', { partitionEpoch: 1 }, 'NOT_CONTROLLER'],
     ['a topic that is not there any more', { topicId: 'f'.repeat(32) }, 'UNKNOWN_TOPIC_ID'],
-    ['a leader that would recover again', { leaderRecoveryState: 1, newIsrWithEpochs: [{ brokerId: 2, brokerEpoch: -1 }] }, 'INVALID_REQUEST'],
+    [
+      'a leader that would recover again',
+      { leaderRecoveryState: 1, newIsrWithEpochs: [{ brokerId: 2, brokerEpoch: -1 }] },
+      'INVALID_REQUEST',
+    ],
   ])('[R8] with %s it is refused and nothing is written', (_, wish, error) => {
     const controller = newController();
     expect(alter(controller, [2], wish)).toBe(error);

@@ -38,7 +38,8 @@ export function startAlterPartition(work: Work, requestId: number, frame: Reques
   const { active } = work.state;
   if (active === null) return;
   const sender = mapGet(active.brokers, String(frame.body.brokerId));
-  if (sender === undefined || sender.epoch !== frame.body.brokerEpoch) return answerTopLevel(work, requestId, 'STALE_BROKER_EPOCH');
+  if (sender === undefined || sender.epoch !== frame.body.brokerEpoch)
+    return answerTopLevel(work, requestId, 'STALE_BROKER_EPOCH');
   const writes: PlannedWrite[] = [];
   const outcomes: Outcome[] = [];
   for (const topic of frame.body.topics) {
@@ -46,7 +47,12 @@ export function startAlterPartition(work: Work, requestId: number, frame: Reques
     for (const data of topic.partitions) {
       const key = partitionKey(name ?? topic.topicId, data.partitionIndex);
       const part = name === null ? undefined : partitionOf(active, key);
-      const verdict = name === null ? 'UNKNOWN_TOPIC_ID' : part === undefined ? 'UNKNOWN_TOPIC_OR_PARTITION' : judge(active, part, data, frame.body.brokerId);
+      const verdict =
+        name === null
+          ? 'UNKNOWN_TOPIC_ID'
+          : part === undefined
+            ? 'UNKNOWN_TOPIC_OR_PARTITION'
+            : judge(active, part, data, frame.body.brokerId);
       if (verdict === 'change') writes.push(writeOf(active, key, data, frame.body.brokerId));
       outcomes.push({ key, error: verdict === 'change' || verdict === 'done' ? 'NONE' : verdict, message: null });
     }
@@ -68,7 +74,12 @@ function newIsrOf(data: AlterPartitionRequestPartitionData): readonly BrokerId[]
 }
 
 /** The checks of tryProcessAlterPartition, in order. */
-function judge(active: ActiveController, part: ControlledPartition, data: AlterPartitionRequestPartitionData, sender: BrokerId): ErrorName | 'change' | 'done' {
+function judge(
+  active: ActiveController,
+  part: ControlledPartition,
+  data: AlterPartitionRequestPartitionData,
+  sender: BrokerId,
+): ErrorName | 'change' | 'done' {
   const current = part.leaderAndIsr;
   if (current === null) return 'UNKNOWN_TOPIC_OR_PARTITION';
   const isr = newIsrOf(data);
@@ -76,14 +87,20 @@ function judge(active: ActiveController, part: ControlledPartition, data: AlterP
   // A leader that knows more than this controller: it is likely that another one leads.
   if (data.leaderEpoch > current.leaderEpoch || data.partitionEpoch > part.version) return 'NOT_CONTROLLER';
   if (data.leaderEpoch < current.leaderEpoch) return 'FENCED_LEADER_EPOCH';
-  if (current.leader === sender && isr.join() === current.isr.join() && recovering === current.recovering) return 'done';
+  if (current.leader === sender && isr.join() === current.isr.join() && recovering === current.recovering)
+    return 'done';
   if (data.partitionEpoch < part.version) return 'INVALID_UPDATE_VERSION';
   if (recovering && isr.length > 1) return 'INVALID_REQUEST';
   if (!current.recovering && recovering) return 'INVALID_REQUEST';
   return isr.every((id) => isLive(active, id)) ? 'change' : 'INELIGIBLE_REPLICA';
 }
 
-function writeOf(active: ActiveController, key: string, data: AlterPartitionRequestPartitionData, leader: BrokerId): PlannedWrite {
+function writeOf(
+  active: ActiveController,
+  key: string,
+  data: AlterPartitionRequestPartitionData,
+  leader: BrokerId,
+): PlannedWrite {
   const next: LeaderAndIsr = {
     leader,
     leaderEpoch: data.leaderEpoch,
@@ -94,7 +111,11 @@ function writeOf(active: ActiveController, key: string, data: AlterPartitionRequ
   return { key, next, version: data.partitionEpoch, recipients: [], strategy: null };
 }
 
-export function onIsrAltered(work: Work, step: Extract<ReadStep, { type: 'isrAltered' }>, results: readonly ZkResult[]): void {
+export function onIsrAltered(
+  work: Work,
+  step: Extract<ReadStep, { type: 'isrAltered' }>,
+  results: readonly ZkResult[],
+): void {
   const failed = new Set<string>();
   const doubtful: PlannedWrite[] = [];
   for (const [i, write] of step.writes.entries()) {
@@ -103,25 +124,34 @@ export function onIsrAltered(work: Work, step: Extract<ReadStep, { type: 'isrAlt
     else if (result?.error === 'BADVERSION') doubtful.push(write);
     else failed.add(write.key);
   }
-  const outcomes = step.outcomes.map((outcome): Outcome => (failed.has(outcome.key) ? { ...outcome, error: 'UNKNOWN_SERVER_ERROR' } : outcome));
+  const outcomes = step.outcomes.map((outcome): Outcome =>
+    failed.has(outcome.key) ? { ...outcome, error: 'UNKNOWN_SERVER_ERROR' } : outcome,
+  );
   if (doubtful.length === 0) return finish(work, step.requestId, outcomes);
   const operations = doubtful.map(({ key }) => read(statePath(splitKey(key).topic, splitKey(key).partition)));
   awaitZooKeeper(work, operations, { type: 'isrReread', writes: doubtful, requestId: step.requestId, outcomes });
 }
 
 /** A write that was repeated after a lost connection may have succeeded the first time: then the znode says just what was wanted. */
-export function onIsrReread(work: Work, step: Extract<ReadStep, { type: 'isrReread' }>, results: readonly ZkResult[]): void {
+export function onIsrReread(
+  work: Work,
+  step: Extract<ReadStep, { type: 'isrReread' }>,
+  results: readonly ZkResult[],
+): void {
   const refused = new Set<string>();
   for (const [i, write] of step.writes.entries()) {
     const stored = found(results[i]);
     const state = stored === null ? null : decodeLeaderAndIsr(stored.data);
-    if (stored !== null && state !== null && encodeLeaderAndIsr(state) === encodeLeaderAndIsr(write.next)) altered(work, write, stored.stat.version);
+    if (stored !== null && state !== null && encodeLeaderAndIsr(state) === encodeLeaderAndIsr(write.next))
+      altered(work, write, stored.stat.version);
     else refused.add(write.key);
   }
   finish(
     work,
     step.requestId,
-    step.outcomes.map((outcome): Outcome => (refused.has(outcome.key) ? { ...outcome, error: 'INVALID_UPDATE_VERSION' } : outcome)),
+    step.outcomes.map((outcome): Outcome =>
+      refused.has(outcome.key) ? { ...outcome, error: 'INVALID_UPDATE_VERSION' } : outcome,
+    ),
   );
 }
 
@@ -141,11 +171,18 @@ function finish(work: Work, requestId: number, outcomes: readonly Outcome[]): vo
   addMetadata(work, registeredIds(active), parts);
   sendBatch(work);
   answer(work, active, requestId, outcomes);
-  runFirst(work, [{ type: 'completeReassignments', keys: outcomes.flatMap(({ key, error }) => (error === 'NONE' ? [key] : [])) }]);
+  runFirst(work, [
+    { type: 'completeReassignments', keys: outcomes.flatMap(({ key, error }) => (error === 'NONE' ? [key] : [])) },
+  ]);
 }
 
 function answerTopLevel(work: Work, requestId: number, error: ErrorName): void {
-  work.scope.effects.push({ type: 'respond', requestId, api: 'AlterPartition', body: alterPartitionResponse({ errorCode: errorCode(error) }) });
+  work.scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'AlterPartition',
+    body: alterPartitionResponse({ errorCode: errorCode(error) }),
+  });
 }
 
 /** What each partition's state is now, or why it was not changed. */
@@ -157,7 +194,10 @@ function answer(work: Work, active: ActiveController, requestId: number, outcome
     const state = part?.leaderAndIsr ?? null;
     const data =
       error !== 'NONE' || part === undefined || state === null
-        ? alterPartitionResponsePartitionData({ partitionIndex, errorCode: errorCode(error === 'NONE' ? 'UNKNOWN_TOPIC_OR_PARTITION' : error) })
+        ? alterPartitionResponsePartitionData({
+            partitionIndex,
+            errorCode: errorCode(error === 'NONE' ? 'UNKNOWN_TOPIC_OR_PARTITION' : error),
+          })
         : alterPartitionResponsePartitionData({
             partitionIndex,
             leaderId: state.leader,
@@ -173,5 +213,10 @@ function answer(work: Work, active: ActiveController, requestId: number, outcome
     // One that is not there stands under its id.
     return alterPartitionResponseTopicData({ topicId: topicId ?? topicName, partitions });
   });
-  work.scope.effects.push({ type: 'respond', requestId, api: 'AlterPartition', body: alterPartitionResponse({ topics: answers }) });
+  work.scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'AlterPartition',
+    body: alterPartitionResponse({ topics: answers }),
+  });
 }

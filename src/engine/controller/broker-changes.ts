@@ -4,7 +4,16 @@ import { BROKER_IDS_PATH, brokerPath, decodeBroker, type LiveBroker } from '../p
 import type { ZkResult } from '../zookeeper-client/contract.ts';
 import { closeChannel, openChannel } from './channels.ts';
 import { addMetadata, partitionsWithLeaders, sendBatch } from './request-batch.ts';
-import { awaitZooKeeper, partitionOf, registeredIds, replicasOn, runFirst, updateActive, updateCurrent, type Work } from './state.ts';
+import {
+  awaitZooKeeper,
+  partitionOf,
+  registeredIds,
+  replicasOn,
+  runFirst,
+  updateActive,
+  updateCurrent,
+  type Work,
+} from './state.ts';
 import type { Task } from './steps.ts';
 import { childrenOf, found, listen, read } from './zookeeper-calls.ts';
 
@@ -28,7 +37,8 @@ export function decodedBrokers(work: Work, ids: readonly BrokerId[], results: re
   const { fencesBrokerEpochs } = work.state.config.features;
   return ids.flatMap((id, i) => {
     const stored = found(results[i]);
-    const broker = stored === null ? null : decodeBroker(id, fencesBrokerEpochs ? Number(stored.stat.czxid) : NO_EPOCH, stored.data);
+    const broker =
+      stored === null ? null : decodeBroker(id, fencesBrokerEpochs ? Number(stored.stat.czxid) : NO_EPOCH, stored.data);
     return broker === null ? [] : [broker];
   });
 }
@@ -80,13 +90,20 @@ function failure(brokers: readonly BrokerId[]): Task[] {
 export function brokersGone(work: Work, brokers: readonly BrokerId[]): void {
   const { active } = work.state;
   if (active === null) return;
-  work.scope.effects.push({ type: 'trace', event: { type: 'BrokerFailureHandled', brokerIds: brokers, controllerEpoch: active.epoch } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'BrokerFailureHandled', brokerIds: brokers, controllerEpoch: active.epoch },
+  });
   let { brokers: left, offlineDirReplicas } = active;
   for (const id of brokers) {
     left = mapDelete(left, String(id));
     offlineDirReplicas = mapDelete(offlineDirReplicas, String(id));
   }
-  updateActive(work, { brokers: left, offlineDirReplicas, shuttingDown: active.shuttingDown.filter((id) => !brokers.includes(id)) });
+  updateActive(work, {
+    brokers: left,
+    offlineDirReplicas,
+    shuttingDown: active.shuttingDown.filter((id) => !brokers.includes(id)),
+  });
   for (const id of brokers) closeChannel(work, id);
   updateCurrent(work, { elected: 0 });
 }
@@ -94,7 +111,10 @@ export function brokersGone(work: Work, brokers: readonly BrokerId[]): void {
 export function brokersCame(work: Work, came: readonly LiveBroker[]): void {
   const { active } = work.state;
   if (active === null) return;
-  work.scope.effects.push({ type: 'trace', event: { type: 'BrokerStartupHandled', brokerIds: came.map((one) => one.id), controllerEpoch: active.epoch } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'BrokerStartupHandled', brokerIds: came.map((one) => one.id), controllerEpoch: active.epoch },
+  });
   let { brokers, offlineDirReplicas } = active;
   for (const broker of came) {
     brokers = mapSet(brokers, String(broker.id), broker);
@@ -108,7 +128,10 @@ export function sendMetadata(work: Work, task: Extract<Task, { type: 'sendMetada
   const { active } = work.state;
   if (active === null) return;
   const brokers = task.brokers === 'all' ? registeredIds(active).filter((id) => !task.than.includes(id)) : task.brokers;
-  const parts = task.partitions === 'withLeaders' ? partitionsWithLeaders(active) : task.partitions.flatMap((key) => partitionOf(active, key) ?? []);
+  const parts =
+    task.partitions === 'withLeaders'
+      ? partitionsWithLeaders(active)
+      : task.partitions.flatMap((key) => partitionOf(active, key) ?? []);
   addMetadata(work, brokers, parts);
   sendBatch(work);
 }
@@ -117,6 +140,8 @@ export function sendMetadata(work: Work, task: Extract<Task, { type: 'sendMetada
 export function metadataUnlessTold(work: Work, brokers: readonly BrokerId[]): void {
   const { active, current } = work.state;
   if (active === null || (current?.elected ?? 0) > 0) return;
-  const hosted = replicasOn(active, brokers).some((replica) => !active.deleting.includes(partitionOf(active, replica.key)?.topic ?? ''));
+  const hosted = replicasOn(active, brokers).some(
+    (replica) => !active.deleting.includes(partitionOf(active, replica.key)?.topic ?? ''),
+  );
   if (!hosted) sendMetadata(work, { type: 'sendMetadata', brokers: 'all', than: [], partitions: [] });
 }

@@ -59,7 +59,8 @@ export function closeChannel(work: Work, brokerId: BrokerId): void {
 }
 
 export function closeAllChannels(work: Work): void {
-  for (const channel of mapValues(work.state.active?.channels ?? emptyMap<BrokerChannel>())) closeChannel(work, channel.brokerId);
+  for (const channel of mapValues(work.state.active?.channels ?? emptyMap<BrokerChannel>()))
+    closeChannel(work, channel.brokerId);
 }
 
 /** Sends the head of every queue that has nothing under way. Returns network events that came at once. */
@@ -104,7 +105,12 @@ function onChannelEvent(work: Work, event: NetworkEvent): void {
   }
   if (event.type !== 'failed') return;
   // The same request goes out again after a pause; the order of the queue never changes.
-  work.scope.effects.push({ type: 'setTimer', owner: CONTROLLER_OWNER, name: `retry-${event.nodeId}`, atUs: work.scope.context.nowUs + msToUs(RETRY_MS) });
+  work.scope.effects.push({
+    type: 'setTimer',
+    owner: CONTROLLER_OWNER,
+    name: `retry-${event.nodeId}`,
+    atUs: work.scope.context.nowUs + msToUs(RETRY_MS),
+  });
 }
 
 /** What a broker says of the replicas it was told of is an event, unless it is no news: no replica of its is offline, now or before. */
@@ -114,7 +120,9 @@ function noteReplicas(work: Work, brokerId: BrokerId, body: LeaderAndIsrResponse
   const names = new Map(mapEntries(active.topics).map(([topic, id]) => [uuidFromBase64(id), topic]));
   const withError = (code: number): string[] =>
     body.topics.flatMap(({ topicId, partitionErrors }) =>
-      partitionErrors.filter((one) => one.errorCode === code).map((one) => partitionKey(names.get(topicId) ?? '', one.partitionIndex)),
+      partitionErrors
+        .filter((one) => one.errorCode === code)
+        .map((one) => partitionKey(names.get(topicId) ?? '', one.partitionIndex)),
     );
   const offline = withError(errorCode('KAFKA_STORAGE_ERROR'));
   if (offline.length === 0 && mapGet(active.offlineDirReplicas, String(brokerId)) === undefined) return;
@@ -122,18 +130,30 @@ function noteReplicas(work: Work, brokerId: BrokerId, body: LeaderAndIsrResponse
 }
 
 /** What became of replicas of topics that are being deleted is an event. An error of the whole request is one of each replica. */
-function noteDeletions(work: Work, brokerId: BrokerId, told: { readonly orders: readonly StopOrder[]; readonly body: StopReplicaResponse }): void {
+function noteDeletions(
+  work: Work,
+  brokerId: BrokerId,
+  told: { readonly orders: readonly StopOrder[]; readonly body: StopReplicaResponse },
+): void {
   const { active } = work.state;
   const { orders, body } = told;
   if (active === null) return;
   const answers = body.partitionErrors.filter(
     ({ topicName, partitionIndex }) =>
-      active.deletionStarted.includes(topicName) && orders.some((order) => order.topic === topicName && order.partition === partitionIndex && order.deletes),
+      active.deletionStarted.includes(topicName) &&
+      orders.some((order) => order.topic === topicName && order.partition === partitionIndex && order.deletes),
   );
   if (answers.length === 0) return;
   const keysWith = (fine: boolean): string[] =>
-    answers.filter((one) => (body.errorCode === 0 && one.errorCode === 0) === fine).map((one) => partitionKey(one.topicName, one.partitionIndex));
-  enqueue(work, { type: 'TopicDeletionStopReplicaResponseReceived', brokerId, deleted: keysWith(true), failed: keysWith(false) });
+    answers
+      .filter((one) => (body.errorCode === 0 && one.errorCode === 0) === fine)
+      .map((one) => partitionKey(one.topicName, one.partitionIndex));
+  enqueue(work, {
+    type: 'TopicDeletionStopReplicaResponseReceived',
+    brokerId,
+    deleted: keysWith(true),
+    failed: keysWith(false),
+  });
 }
 
 export function onRetryTimer(work: Work, brokerId: BrokerId): void {
@@ -152,7 +172,9 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
       const leaders = new Set(request.partitions.map((part) => part.leaderAndIsr.leader));
       const liveLeaders = mapValues(active.brokers)
         .filter((one) => leaders.has(one.id))
-        .map((one) => leaderAndIsrRequestLeaderAndIsrLiveLeader({ brokerId: one.id, hostName: one.host, port: one.port }));
+        .map((one) =>
+          leaderAndIsrRequestLeaderAndIsrLiveLeader({ brokerId: one.id, hostName: one.host, port: one.port }),
+        );
       const topicStates = byTopic(request.partitions).map((parts) =>
         leaderAndIsrRequestLeaderAndIsrTopicState({
           topicName: parts[0]?.topic ?? '',
@@ -160,7 +182,12 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
           partitionStates: parts.map(leaderAndIsrPartition),
         }),
       );
-      return { ...common, api: 'LeaderAndIsr', version: LATEST_VERSIONS.LeaderAndIsr, body: leaderAndIsrRequest({ ...facts, topicStates, liveLeaders }) };
+      return {
+        ...common,
+        api: 'LeaderAndIsr',
+        version: LATEST_VERSIONS.LeaderAndIsr,
+        body: leaderAndIsrRequest({ ...facts, topicStates, liveLeaders }),
+      };
     }
     case 'UpdateMetadata': {
       const topicStates = byTopic(request.partitions).map((parts) =>
@@ -174,10 +201,22 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
         updateMetadataRequestUpdateMetadataBroker({
           id: one.id,
           rack: one.rack,
-          endpoints: [updateMetadataRequestUpdateMetadataEndpoint({ host: one.host, port: one.port, listener: 'PLAINTEXT', securityProtocol: 0 })],
+          endpoints: [
+            updateMetadataRequestUpdateMetadataEndpoint({
+              host: one.host,
+              port: one.port,
+              listener: 'PLAINTEXT',
+              securityProtocol: 0,
+            }),
+          ],
         }),
       );
-      return { ...common, api: 'UpdateMetadata', version: LATEST_VERSIONS.UpdateMetadata, body: updateMetadataRequest({ ...facts, topicStates, liveBrokers }) };
+      return {
+        ...common,
+        api: 'UpdateMetadata',
+        version: LATEST_VERSIONS.UpdateMetadata,
+        body: updateMetadataRequest({ ...facts, topicStates, liveBrokers }),
+      };
     }
     case 'StopReplica': {
       const topics = new Map<string, (typeof request.partitions)[number][]>();
@@ -186,11 +225,20 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
         stopReplicaRequestStopReplicaTopicState({
           topicName,
           partitionStates: parts.map((part) =>
-            stopReplicaRequestStopReplicaPartitionState({ partitionIndex: part.partition, leaderEpoch: part.leaderEpoch, deletePartition: part.deletes }),
+            stopReplicaRequestStopReplicaPartitionState({
+              partitionIndex: part.partition,
+              leaderEpoch: part.leaderEpoch,
+              deletePartition: part.deletes,
+            }),
           ),
         }),
       );
-      return { ...common, api: 'StopReplica', version: LATEST_VERSIONS.StopReplica, body: stopReplicaRequest({ ...facts, topicStates }) };
+      return {
+        ...common,
+        api: 'StopReplica',
+        version: LATEST_VERSIONS.StopReplica,
+        body: stopReplicaRequest({ ...facts, topicStates }),
+      };
     }
   }
 }
@@ -209,7 +257,9 @@ function byTopic(partitions: readonly PartitionForBroker[]): PartitionForBroker[
   return [...topics.values()];
 }
 
-function leaderAndIsrPartition(part: PartitionForBroker): ReturnType<typeof leaderAndIsrRequestLeaderAndIsrPartitionState> {
+function leaderAndIsrPartition(
+  part: PartitionForBroker,
+): ReturnType<typeof leaderAndIsrRequestLeaderAndIsrPartitionState> {
   const { leaderAndIsr } = part;
   return leaderAndIsrRequestLeaderAndIsrPartitionState({
     topicName: part.topic,
@@ -227,7 +277,9 @@ function leaderAndIsrPartition(part: PartitionForBroker): ReturnType<typeof lead
   });
 }
 
-function metadataPartition(part: PartitionForBroker): ReturnType<typeof updateMetadataRequestUpdateMetadataPartitionState> {
+function metadataPartition(
+  part: PartitionForBroker,
+): ReturnType<typeof updateMetadataRequestUpdateMetadataPartitionState> {
   const { leaderAndIsr } = part;
   return updateMetadataRequestUpdateMetadataPartitionState({
     topicName: part.topic,

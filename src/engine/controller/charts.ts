@@ -17,7 +17,9 @@ export const PARTITION_CHART: Chart<PartitionState> = {
     NonExistentPartition: { on: { NEW: 'NewPartition' } },
     NewPartition: { on: { ONLINE: 'OnlinePartition', OFFLINE: 'OfflinePartition' } },
     OnlinePartition: { on: { ONLINE: 'OnlinePartition', OFFLINE: 'OfflinePartition' } },
-    OfflinePartition: { on: { ONLINE: 'OnlinePartition', OFFLINE: 'OfflinePartition', NON_EXISTENT: 'NonExistentPartition' } },
+    OfflinePartition: {
+      on: { ONLINE: 'OnlinePartition', OFFLINE: 'OfflinePartition', NON_EXISTENT: 'NonExistentPartition' },
+    },
   },
 };
 
@@ -29,9 +31,16 @@ export const REPLICA_CHART: Chart<ReplicaState> = {
     NewReplica: { on: { ONLINE: 'OnlineReplica', OFFLINE: 'OfflineReplica' } },
     OnlineReplica: { on: { ONLINE: 'OnlineReplica', OFFLINE: 'OfflineReplica' } },
     OfflineReplica: {
-      on: { ONLINE: 'OnlineReplica', OFFLINE: 'OfflineReplica', DELETION_STARTED: 'ReplicaDeletionStarted', DELETION_INELIGIBLE: 'ReplicaDeletionIneligible' },
+      on: {
+        ONLINE: 'OnlineReplica',
+        OFFLINE: 'OfflineReplica',
+        DELETION_STARTED: 'ReplicaDeletionStarted',
+        DELETION_INELIGIBLE: 'ReplicaDeletionIneligible',
+      },
     },
-    ReplicaDeletionStarted: { on: { DELETION_SUCCESSFUL: 'ReplicaDeletionSuccessful', DELETION_INELIGIBLE: 'ReplicaDeletionIneligible' } },
+    ReplicaDeletionStarted: {
+      on: { DELETION_SUCCESSFUL: 'ReplicaDeletionSuccessful', DELETION_INELIGIBLE: 'ReplicaDeletionIneligible' },
+    },
     ReplicaDeletionSuccessful: { on: { NON_EXISTENT: 'NonExistentReplica' } },
     ReplicaDeletionIneligible: { on: { ONLINE: 'OnlineReplica', OFFLINE: 'OfflineReplica' } },
   },

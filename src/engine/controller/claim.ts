@@ -10,7 +10,9 @@ import { read } from './zookeeper-calls.ts';
 
 /** The watch is set on the znode whether it is there or not. */
 export function readController(work: Work): void {
-  awaitZooKeeper(work, [{ op: 'exists', path: CONTROLLER_PATH, watch: true }, read(CONTROLLER_PATH)], { type: 'readController' });
+  awaitZooKeeper(work, [{ op: 'exists', path: CONTROLLER_PATH, watch: true }, read(CONTROLLER_PATH)], {
+    type: 'readController',
+  });
 }
 
 export function onController(work: Work, results: readonly ZkResult[]): void {
@@ -36,7 +38,11 @@ function readEpochAsOwner(work: Work): void {
 
 export function onEpoch(work: Work, result: ZkResult | undefined): void {
   if (result?.ok === true && result.op === 'getData') return claim(work, Number(result.data), result.stat.version);
-  awaitZooKeeper(work, [{ op: 'create', path: CONTROLLER_EPOCH_PATH, data: '0', ephemeral: false, sequential: false }], { type: 'createEpoch' });
+  awaitZooKeeper(
+    work,
+    [{ op: 'create', path: CONTROLLER_EPOCH_PATH, data: '0', ephemeral: false, sequential: false }],
+    { type: 'createEpoch' },
+  );
 }
 
 /** It is there now, whoever made it. */
@@ -63,7 +69,8 @@ function claim(work: Work, epoch: number, version: number): void {
 }
 
 export function onClaim(work: Work, step: Extract<ReadStep, { type: 'claim' }>, result: ZkResult | undefined): void {
-  if (result?.ok === true && result.op === 'getData') return startFailover(work, { epoch: Number(result.data), epochVersion: result.stat.version });
+  if (result?.ok === true && result.op === 'getData')
+    return startFailover(work, { epoch: Number(result.data), epochVersion: result.stat.version });
   if (result?.ok === true) return startFailover(work, { epoch: step.epoch, epochVersion: step.version });
   // Somebody was faster, or the same claim succeeded before: the znode tells.
   readController(work);

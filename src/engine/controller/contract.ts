@@ -35,7 +35,14 @@ export type ControllerInput =
 export type ControllerEffect =
   | SystemEffect<WireMessage, ControllerTrace>
   | ZkCall
-  | { readonly [Api in ApiName]: { readonly type: 'respond'; readonly requestId: number; readonly api: Api; readonly body: ResponseBodies[Api] } }[ApiName];
+  | {
+      readonly [Api in ApiName]: {
+        readonly type: 'respond';
+        readonly requestId: number;
+        readonly api: Api;
+        readonly body: ResponseBodies[Api];
+      };
+    }[ApiName];
 
 /** APIs that the process hands to this part. CreateTopics, CreatePartitions and DeleteTopics are served by the broker part on the active controller's process (ZkAdminManager). */
 export const CONTROLLER_APIS = [
@@ -53,10 +60,22 @@ export type ElectionStrategy = 'offline' | 'reassign' | 'preferred' | 'controlle
 export type ControllerTrace =
   | { readonly type: 'ControllerElected'; readonly brokerId: BrokerId; readonly controllerEpoch: ControllerEpoch }
   | { readonly type: 'ControllerResigned'; readonly brokerId: BrokerId; readonly controllerEpoch: ControllerEpoch }
-  | { readonly type: 'BrokerFailureHandled'; readonly brokerIds: readonly BrokerId[]; readonly controllerEpoch: ControllerEpoch }
-  | { readonly type: 'BrokerStartupHandled'; readonly brokerIds: readonly BrokerId[]; readonly controllerEpoch: ControllerEpoch }
+  | {
+      readonly type: 'BrokerFailureHandled';
+      readonly brokerIds: readonly BrokerId[];
+      readonly controllerEpoch: ControllerEpoch;
+    }
+  | {
+      readonly type: 'BrokerStartupHandled';
+      readonly brokerIds: readonly BrokerId[];
+      readonly controllerEpoch: ControllerEpoch;
+    }
   /** A broker said that a log dir of its failed; it is asked which replicas went with it. */
-  | { readonly type: 'LogDirFailureHandled'; readonly brokerIds: readonly BrokerId[]; readonly controllerEpoch: ControllerEpoch }
+  | {
+      readonly type: 'LogDirFailureHandled';
+      readonly brokerIds: readonly BrokerId[];
+      readonly controllerEpoch: ControllerEpoch;
+    }
   | {
       readonly type: 'LeaderElected';
       readonly topic: string;
@@ -101,11 +120,26 @@ export type ControllerTrace =
       readonly removing: readonly BrokerId[];
       readonly controllerEpoch: ControllerEpoch;
     }
-  | { readonly type: 'TopicCreated'; readonly topic: string; readonly partitionCount: number; readonly controllerEpoch: ControllerEpoch }
-  | { readonly type: 'PartitionsAdded'; readonly topic: string; readonly partitionCount: number; readonly controllerEpoch: ControllerEpoch }
+  | {
+      readonly type: 'TopicCreated';
+      readonly topic: string;
+      readonly partitionCount: number;
+      readonly controllerEpoch: ControllerEpoch;
+    }
+  | {
+      readonly type: 'PartitionsAdded';
+      readonly topic: string;
+      readonly partitionCount: number;
+      readonly controllerEpoch: ControllerEpoch;
+    }
   | { readonly type: 'TopicDeletionQueued'; readonly topic: string; readonly controllerEpoch: ControllerEpoch }
   /** The deletion waits: for these brokers, or, where there is none, for a reassignment. */
-  | { readonly type: 'TopicDeletionHalted'; readonly topic: string; readonly waitsFor: readonly BrokerId[]; readonly controllerEpoch: ControllerEpoch }
+  | {
+      readonly type: 'TopicDeletionHalted';
+      readonly topic: string;
+      readonly waitsFor: readonly BrokerId[];
+      readonly controllerEpoch: ControllerEpoch;
+    }
   | { readonly type: 'TopicDeleted'; readonly topic: string; readonly controllerEpoch: ControllerEpoch }
   | {
       readonly type: 'ReassignmentStarted';

@@ -73,10 +73,17 @@ export function newTestController(
     put(
       test,
       `/brokers/topics/${topic}`,
-      JSON.stringify({ version: 3, topic_id: 'AAECAwQFBgcICQoLDA0ODw', partitions, adding_replicas: {}, removing_replicas: {} }),
+      JSON.stringify({
+        version: 3,
+        topic_id: 'AAECAwQFBgcICQoLDA0ODw',
+        partitions,
+        adding_replicas: {},
+        removing_replicas: {},
+      }),
     );
   }
-  for (const [key, state] of Object.entries(states)) put(test, statePath(key), JSON.stringify({ version: 1, controller_epoch: 1, ...state }));
+  for (const [key, state] of Object.entries(states))
+    put(test, statePath(key), JSON.stringify({ version: 1, controller_epoch: 1, ...state }));
   step(test, { type: 'zkSession', state: 'established', sessionId: SESSION });
   step(test, { type: 'registered', brokerEpoch: test.znodes['/brokers/ids/1']?.czxid ?? 0 });
   return test;
@@ -88,7 +95,11 @@ function statePath(key: string): string {
 }
 
 function put(test: TestController, path: string, data: string): void {
-  test.znodes[path] = { data, version: (test.znodes[path]?.version ?? -1) + 1, czxid: test.znodes[path]?.czxid ?? ++test.zxid };
+  test.znodes[path] = {
+    data,
+    version: (test.znodes[path]?.version ?? -1) + 1,
+    czxid: test.znodes[path]?.czxid ?? ++test.zxid,
+  };
 }
 
 export function putBroker(test: TestController, id: number): void {
@@ -125,17 +136,35 @@ export function forget(test: TestController): void {
 
 /** Asks the controller; the answer stands in `responses`. */
 export function ask<
-  Api extends 'ControlledShutdown' | 'ElectLeaders' | 'AllocateProducerIds' | 'AlterPartitionReassignments' | 'ListPartitionReassignments' | 'AlterPartition',
+  Api extends
+    | 'ControlledShutdown'
+    | 'ElectLeaders'
+    | 'AllocateProducerIds'
+    | 'AlterPartitionReassignments'
+    | 'ListPartitionReassignments'
+    | 'AlterPartition',
 >(test: TestController, requestId: number, api: Api, body: RequestBodies[Api]): void {
   forget(test);
   step(test, {
     type: 'request',
     requestId,
-    frame: { kind: 'request', api, version: 0, correlationId: 1, clientId: 'test', sizeBytes: 0, body } as unknown as RequestFrame,
+    frame: {
+      kind: 'request',
+      api,
+      version: 0,
+      correlationId: 1,
+      clientId: 'test',
+      sizeBytes: 0,
+      body,
+    } as unknown as RequestFrame,
   });
 }
 
-export function answerOf<Api extends ApiName>(test: TestController, requestId: number, _api: Api): ResponseBodies[Api] | null {
+export function answerOf<Api extends ApiName>(
+  test: TestController,
+  requestId: number,
+  _api: Api,
+): ResponseBodies[Api] | null {
   const found = test.responses.find((one) => one.requestId === requestId);
   return found === undefined ? null : (found.body as ResponseBodies[Api]);
 }
@@ -152,7 +181,9 @@ function textOf(frame: RequestFrame): string {
     return `StopReplica ${frame.body.topicStates.flatMap((topic) => topic.partitionStates.map((part) => `${topic.topicName}-${part.partitionIndex} epoch ${part.leaderEpoch}${part.deletePartition ? ' delete' : ''}`)).join(', ')}`;
   if (frame.api !== 'UpdateMetadata') return frame.api;
   const partitions = frame.body.topicStates.flatMap((topic) =>
-    topic.partitionStates.map((part) => ` ${topic.topicName}-${part.partitionIndex} offline ${part.offlineReplicas.join() || 'none'}`),
+    topic.partitionStates.map(
+      (part) => ` ${topic.topicName}-${part.partitionIndex} offline ${part.offlineReplicas.join() || 'none'}`,
+    ),
   );
   return `UpdateMetadata brokers ${frame.body.liveBrokers.map((one) => one.id).join()}${partitions.join(',')}`;
 }
@@ -195,7 +226,11 @@ export function fire(test: TestController, name: string): void {
 function perform(test: TestController, effect: ControllerEffect): ControllerInput[] {
   switch (effect.type) {
     case 'zk': {
-      const answer: ControllerInput = { type: 'zkAnswer', tag: effect.tag, results: effect.operations.map((operation) => serve(test, operation)) };
+      const answer: ControllerInput = {
+        type: 'zkAnswer',
+        tag: effect.tag,
+        results: effect.operations.map((operation) => serve(test, operation)),
+      };
       if (test.held === null) return [answer];
       test.held.push(answer);
       return [];
@@ -232,7 +267,10 @@ const ANSWERS: { readonly [Api in ApiName]?: object } = {
 function deliver(test: TestController, connection: number, message: WireMessage): ControllerInput[] {
   if (message.kind !== 'request') return [];
   test.sent.push({ to: test.hosts[connection] ?? 0, frame: message });
-  const body = message.api === 'StopReplica' ? stopped(message.body, test.cannotDelete.has(test.hosts[connection] ?? 0)) : (ANSWERS[message.api] ?? {});
+  const body =
+    message.api === 'StopReplica'
+      ? stopped(message.body, test.cannotDelete.has(test.hosts[connection] ?? 0))
+      : (ANSWERS[message.api] ?? {});
   const response = makeResponse<ApiName>(message, body as ResponseBodies[ApiName]) as WireMessage;
   return [{ type: 'received', owner: 'controller', connection, message: response }];
 }
@@ -269,7 +307,8 @@ function serve(test: TestController, operation: ZkOperation | ZkMultiOperation):
   if (operation.op === 'multi') {
     const failedIndex = operation.operations.findIndex((inner) => refusal(test, inner) !== null);
     const failed = operation.operations[failedIndex];
-    if (failed !== undefined) return { ok: false, op: 'multi', error: refusal(test, failed) ?? 'BADARGUMENTS', failedIndex };
+    if (failed !== undefined)
+      return { ok: false, op: 'multi', error: refusal(test, failed) ?? 'BADARGUMENTS', failedIndex };
     return { ok: true, op: 'multi', results: operation.operations.map((inner) => serve(test, inner)) };
   }
   const error = refusal(test, operation);
@@ -282,20 +321,30 @@ function serve(test: TestController, operation: ZkOperation | ZkMultiOperation):
   const znode = test.znodes[operation.path] ?? { data: '', version: 0, czxid: 0 };
   const stat = statOf(znode);
   if (operation.op === 'create') return { ok: true, op: 'create', path: operation.path, stat };
-  if (operation.op === 'getChildren') return { ok: true, op: 'getChildren', children: childrenOf(test, operation.path), stat };
+  if (operation.op === 'getChildren')
+    return { ok: true, op: 'getChildren', children: childrenOf(test, operation.path), stat };
   if (operation.op === 'getData') return { ok: true, op: 'getData', data: znode.data, stat };
-  return operation.op === 'setData' || operation.op === 'exists' ? { ok: true, op: operation.op, stat } : { ok: true, op: operation.op };
+  return operation.op === 'setData' || operation.op === 'exists'
+    ? { ok: true, op: operation.op, stat }
+    : { ok: true, op: operation.op };
 }
 
-function refusal(test: TestController, operation: ZkOperation | ZkMultiOperation): 'NONODE' | 'BADVERSION' | 'NODEEXISTS' | null {
+function refusal(
+  test: TestController,
+  operation: ZkOperation | ZkMultiOperation,
+): 'NONODE' | 'BADVERSION' | 'NODEEXISTS' | null {
   if (operation.op === 'multi' || operation.op === 'getChildren' || operation.op === 'sync') return null;
   const known = test.znodes[operation.path];
   if (operation.op === 'create') return known === undefined ? null : 'NODEEXISTS';
   if (known === undefined) return 'NONODE';
-  return 'version' in operation && operation.version !== -1 && operation.version !== known.version ? 'BADVERSION' : null;
+  return 'version' in operation && operation.version !== -1 && operation.version !== known.version
+    ? 'BADVERSION'
+    : null;
 }
 
 function childrenOf(test: TestController, path: string): string[] {
-  const names = Object.keys(test.znodes).flatMap((other) => (other.startsWith(`${path}/`) ? [other.slice(path.length + 1).split('/')[0] ?? ''] : []));
+  const names = Object.keys(test.znodes).flatMap((other) =>
+    other.startsWith(`${path}/`) ? [other.slice(path.length + 1).split('/')[0] ?? ''] : [],
+  );
   return [...new Set(names)].sort((a, b) => (a < b ? -1 : 1));
 }

@@ -32,7 +32,13 @@ import {
 } from './notifications.ts';
 import { triggerOnline } from './partition-states.ts';
 import { allocateProducerIds, onProducerIdsRead, onProducerIdsWritten } from './producer-ids.ts';
-import { onAssignmentWritten, onReassignmentState, onZkReassignment, onZkReassignmentToTrim, readZkReassignment } from './reassignment.ts';
+import {
+  onAssignmentWritten,
+  onReassignmentState,
+  onZkReassignment,
+  onZkReassignmentToTrim,
+  readZkReassignment,
+} from './reassignment.ts';
 import { beginReassignments, listReassignments } from './reassignment-requests.ts';
 import { rebalance } from './rebalance.ts';
 import { deposed, refuseAll, resign } from './resignation.ts';
@@ -59,7 +65,11 @@ export { newController };
 export type { ControllerState };
 
 /** kafka.controller.KafkaController: one event at a time; an event that waits for ZooKeeper keeps all others waiting. */
-export function stepController(state: ControllerState, input: ControllerInput, scope: ControllerScope): ControllerState {
+export function stepController(
+  state: ControllerState,
+  input: ControllerInput,
+  scope: ControllerScope,
+): ControllerState {
   const work: Work = { state, scope };
   onInput(work, input);
   runEvents(work);
@@ -78,7 +88,9 @@ function onInput(work: Work, input: ControllerInput): void {
     case 'configured':
       return onConfigured(work, input);
     case 'topicConfigured':
-      return input.uncleanElection ? enqueueIfActive(work, { type: 'TopicUncleanLeaderElectionEnable', topic: input.topic }) : undefined;
+      return input.uncleanElection
+        ? enqueueIfActive(work, { type: 'TopicUncleanLeaderElectionEnable', topic: input.topic })
+        : undefined;
     case 'shutdown':
       return resign(work);
     case 'zkAnswer':
@@ -113,18 +125,21 @@ function enqueueIfActive(work: Work, event: ControllerEvent): void {
 function onConfigured(work: Work, input: Extract<ControllerInput, { type: 'configured' }>): void {
   const before = work.state.settings;
   work.state = { ...work.state, settings: controllerSettings(input.configs) };
-  if (work.state.settings.uncleanElection && !before.uncleanElection) enqueueIfActive(work, { type: 'UncleanLeaderElectionEnable' });
+  if (work.state.settings.uncleanElection && !before.uncleanElection)
+    enqueueIfActive(work, { type: 'UncleanLeaderElectionEnable' });
 }
 
 function onWatch(work: Work, { path, kind }: Extract<ZkTold, { type: 'zkWatch' }>): void {
-  if (path === CONTROLLER_PATH) return enqueue(work, kind === 'deleted' ? { type: 'Elect' } : { type: 'ControllerChange' });
+  if (path === CONTROLLER_PATH)
+    return enqueue(work, kind === 'deleted' ? { type: 'Elect' } : { type: 'ControllerChange' });
   if (work.state.active === null) return;
   const event = LISTENERS[path];
   if (event !== undefined) return enqueue(work, event);
   if (!path.startsWith(`${TOPICS_PATH}/`) || kind !== 'dataChanged') return;
   const [topic = '', , partition, state] = path.slice(TOPICS_PATH.length + 1).split('/');
   if (partition === undefined) enqueue(work, { type: 'PartitionModifications', topic });
-  else if (state === 'state') enqueue(work, { type: 'PartitionReassignmentIsrChange', key: partitionKey(topic, Number(partition)) });
+  else if (state === 'state')
+    enqueue(work, { type: 'PartitionReassignmentIsrChange', key: partitionKey(topic, Number(partition)) });
 }
 
 const LISTENERS: Readonly<Record<string, ControllerEvent>> = {
@@ -140,7 +155,14 @@ const LISTENERS: Readonly<Record<string, ControllerEvent>> = {
 function onSession(work: Work, told: Extract<ZkTold, { type: 'zkSession' }>): void {
   if (told.state === 'expired') {
     resign(work);
-    work.state = { ...work.state, brokerEpoch: null, sessionId: null, activeControllerId: -1, queue: [], current: null };
+    work.state = {
+      ...work.state,
+      brokerEpoch: null,
+      sessionId: null,
+      activeControllerId: -1,
+      queue: [],
+      current: null,
+    };
   } else if (told.sessionId !== null) work.state = { ...work.state, sessionId: told.sessionId };
 }
 
@@ -174,7 +196,8 @@ function runEvents(work: Work): void {
 }
 
 function begin(work: Work, event: ControllerEvent): void {
-  if (event.type === 'Elect' || event.type === 'ControllerChange') return work.state.brokerEpoch === null ? undefined : readController(work);
+  if (event.type === 'Elect' || event.type === 'ControllerChange')
+    return work.state.brokerEpoch === null ? undefined : readController(work);
   if (event.type === 'Request') return beginRequest(work, event);
   if (work.state.active === null) return;
   switch (event.type) {

@@ -1,7 +1,15 @@
 import { mapDelete, mapKeys } from '../kernel/persistent-map.ts';
 import type { BrokerId } from '../kernel/units.ts';
 import { isBeingReassigned } from '../protocol/assignment.ts';
-import { deletionPath, DELETIONS_PATH, partitionPath, partitionsPath, statePath, topicConfigPath, topicPath } from '../protocol/znodes.ts';
+import {
+  deletionPath,
+  DELETIONS_PATH,
+  partitionPath,
+  partitionsPath,
+  statePath,
+  topicConfigPath,
+  topicPath,
+} from '../protocol/znodes.ts';
 import type { ZkResult } from '../zookeeper-client/contract.ts';
 import { replicaStateOf } from './replica-states.ts';
 import {
@@ -58,11 +66,16 @@ function isTopicReassigned(active: ActiveController, topic: string): boolean {
 export function initDeletions(work: Work, asked: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
-  if (!work.state.settings.deletesTopics) return runFirst(work, [{ type: 'deleteZnodes', paths: asked.map(deletionPath) }]);
+  if (!work.state.settings.deletesTopics)
+    return runFirst(work, [{ type: 'deleteZnodes', paths: asked.map(deletionPath) }]);
   queueDeletions(work, asked);
   markIneligible(
     work,
-    asked.filter((topic) => replicasOfTopic(active, topic).some((replica) => !isReplicaOnline(active, replica)) || isTopicReassigned(active, topic)),
+    asked.filter(
+      (topic) =>
+        replicasOfTopic(active, topic).some((replica) => !isReplicaOnline(active, replica)) ||
+        isTopicReassigned(active, topic),
+    ),
   );
 }
 
@@ -71,7 +84,10 @@ function queueDeletions(work: Work, topics: readonly string[]): void {
   if (active === null) return;
   for (const topic of topics)
     if (!isBeingDeleted(active, topic))
-      work.scope.effects.push({ type: 'trace', event: { type: 'TopicDeletionQueued', topic, controllerEpoch: active.epoch } });
+      work.scope.effects.push({
+        type: 'trace',
+        event: { type: 'TopicDeletionQueued', topic, controllerEpoch: active.epoch },
+      });
   updateActive(work, { deleting: union(active.deleting, topics) });
 }
 
@@ -86,10 +102,21 @@ export function markIneligible(work: Work, topics: readonly string[]): void {
   const halted = topics.filter((topic) => isBeingDeleted(active, topic) && !active.deletionIneligible.includes(topic));
   if (halted.length === 0) return;
   for (const topic of halted) {
-    const missing = [...new Set(replicasOfTopic(active, topic).flatMap((replica) => (isReplicaOnline(active, replica) ? [] : [replica.brokerId])))];
+    const missing = [
+      ...new Set(
+        replicasOfTopic(active, topic).flatMap((replica) =>
+          isReplicaOnline(active, replica) ? [] : [replica.brokerId],
+        ),
+      ),
+    ];
     work.scope.effects.push({
       type: 'trace',
-      event: { type: 'TopicDeletionHalted', topic, waitsFor: missing.sort((a, b) => a - b), controllerEpoch: active.epoch },
+      event: {
+        type: 'TopicDeletionHalted',
+        topic,
+        waitsFor: missing.sort((a, b) => a - b),
+        controllerEpoch: active.epoch,
+      },
     });
   }
   updateActive(work, { deletionIneligible: union(active.deletionIneligible, halted) });
@@ -106,7 +133,9 @@ export function resumeDeletionOf(work: Work, topics: readonly string[]): void {
 export function resumeDeletionOn(work: Work, brokers: readonly BrokerId[]): void {
   const { active } = work.state;
   if (active === null) return;
-  resumeDeletionOf(work, [...new Set(replicasOn(active, brokers).map((replica) => partitionOf(active, replica.key)?.topic ?? ''))]);
+  resumeDeletionOf(work, [
+    ...new Set(replicasOn(active, brokers).map((replica) => partitionOf(active, replica.key)?.topic ?? '')),
+  ]);
 }
 
 /** What was to be deleted on brokers that are gone cannot be deleted now. */
@@ -121,13 +150,20 @@ export function failDeletion(work: Work, replicas: readonly ReplicaOf[]): void {
   if (active === null || failed.length === 0) return;
   const topics = [...new Set(failed.map((replica) => partitionOf(active, replica.key)?.topic ?? ''))];
   markIneligible(work, topics);
-  runFirst(work, [{ type: 'replicasTo', replicas: failed, state: 'ReplicaDeletionIneligible' }, { type: 'resumeDeletions' }]);
+  runFirst(work, [
+    { type: 'replicasTo', replicas: failed, state: 'ReplicaDeletionIneligible' },
+    { type: 'resumeDeletions' },
+  ]);
 }
 
 /** A broker has answered StopReplica: some of its replicas are deleted, some could not be. */
 export function onStopReplicaResponse(
   work: Work,
-  { brokerId, deleted, failed }: { readonly brokerId: BrokerId; readonly deleted: readonly string[]; readonly failed: readonly string[] },
+  {
+    brokerId,
+    deleted,
+    failed,
+  }: { readonly brokerId: BrokerId; readonly deleted: readonly string[]; readonly failed: readonly string[] },
 ): void {
   const { active } = work.state;
   if (active === null) return;
@@ -135,7 +171,12 @@ export function onStopReplicaResponse(
   const done = ofDeletedTopics(active, deleted.map(replica));
   runFirst(work, [
     { type: 'failDeletion', replicas: failed.map(replica) },
-    ...(deleted.length > 0 ? [{ type: 'replicasTo', replicas: done, state: 'ReplicaDeletionSuccessful' } as const, { type: 'resumeDeletions' } as const] : []),
+    ...(deleted.length > 0
+      ? [
+          { type: 'replicasTo', replicas: done, state: 'ReplicaDeletionSuccessful' } as const,
+          { type: 'resumeDeletions' } as const,
+        ]
+      : []),
   ]);
 }
 
@@ -144,7 +185,9 @@ function ofDeletedTopics(active: ActiveController, replicas: readonly ReplicaOf[
 }
 
 function replicasOfTopic(active: ActiveController, topic: string): readonly ReplicaOf[] {
-  return partitionsOfTopic(active, topic).flatMap((part) => part.replicas.map((brokerId) => ({ key: keyOf(part), brokerId })));
+  return partitionsOfTopic(active, topic).flatMap((part) =>
+    part.replicas.map((brokerId) => ({ key: keyOf(part), brokerId })),
+  );
 }
 
 /** Whatever can go on: topics whose replicas are all deleted are done with, others begin, or begin again. */
@@ -172,7 +215,8 @@ export function resumeDeletions(work: Work): void {
 
 /** onTopicDeletion: brokers hear that the topics go, and their replicas go offline and are deleted. */
 function beginDeletion(active: ActiveController, topics: readonly string[]): Task[] {
-  const keysOf = (names: readonly string[]): readonly string[] => names.flatMap((topic) => partitionsOfTopic(active, topic).map(keyOf));
+  const keysOf = (names: readonly string[]): readonly string[] =>
+    names.flatMap((topic) => partitionsOfTopic(active, topic).map(keyOf));
   const unseen = keysOf(topics.filter((topic) => !active.deletionStarted.includes(topic)));
   return [
     { type: 'partitionsTo', keys: unseen, state: 'OfflinePartition' },
@@ -194,7 +238,9 @@ export function deleteReplicas(work: Work, topics: readonly string[]): void {
   if (active === null) return;
   const all = topics.flatMap((topic) => replicasOfTopic(active, topic));
   const dead = all.filter((replica) => !isReplicaOnline(active, replica));
-  const alive = all.filter((replica) => isReplicaOnline(active, replica) && replicaStateOf(active, replica) !== 'ReplicaDeletionSuccessful');
+  const alive = all.filter(
+    (replica) => isReplicaOnline(active, replica) && replicaStateOf(active, replica) !== 'ReplicaDeletionSuccessful',
+  );
   markIneligible(work, [...new Set(dead.map((replica) => partitionOf(active, replica.key)?.topic ?? ''))]);
   runFirst(work, [
     { type: 'replicasTo', replicas: dead, state: 'ReplicaDeletionIneligible' },

@@ -51,7 +51,8 @@ export function beginElection(work: Work, requestId: number, frame: RequestFrame
   for (const key of asked) {
     const part = partitionOf(active, key);
     if (part === undefined) preset.push({ key, error: 'UNKNOWN_TOPIC_OR_PARTITION', message: UNKNOWN_PARTITION });
-    else if (isBeingDeleted(active, part.topic)) preset.push({ key, error: 'INVALID_TOPIC_EXCEPTION', message: 'The topic is being deleted' });
+    else if (isBeingDeleted(active, part.topic))
+      preset.push({ key, error: 'INVALID_TOPIC_EXCEPTION', message: 'The topic is being deleted' });
     else if (needsElection(active, part, preferred)) keys.push(key);
     // Whoever asks for all partitions does not hear of those that were right already.
     else if (topicPartitions !== null) preset.push({ key, error: 'ELECTION_NOT_NEEDED', message: NOT_NEEDED });
@@ -72,17 +73,25 @@ function needsElection(active: ActiveController, part: ControlledPartition, pref
 
 /** `/admin/preferred_replica_election`, the way of tools before KIP-460: held, and deleted whatever came of it. */
 export function readZkElection(work: Work): void {
-  awaitZooKeeper(work, [{ op: 'exists', path: PREFERRED_ELECTION_PATH, watch: true }, read(PREFERRED_ELECTION_PATH)], { type: 'zkElection' });
+  awaitZooKeeper(work, [{ op: 'exists', path: PREFERRED_ELECTION_PATH, watch: true }, read(PREFERRED_ELECTION_PATH)], {
+    type: 'zkElection',
+  });
 }
 
 export function onZkElection(work: Work, results: readonly ZkResult[]): void {
   const { active } = work.state;
   const stored = found(results[1]);
   if (active === null || stored === null) return;
-  const parts = decodePartitions(stored.data).flatMap(({ topic, partition }) => partitionOf(active, partitionKey(topic, partition)) ?? []);
-  const keys = parts.filter((part) => !isBeingDeleted(active, part.topic) && needsElection(active, part, true)).map(keyOf);
+  const parts = decodePartitions(stored.data).flatMap(
+    ({ topic, partition }) => partitionOf(active, partitionKey(topic, partition)) ?? [],
+  );
+  const keys = parts
+    .filter((part) => !isBeingDeleted(active, part.topic) && needsElection(active, part, true))
+    .map(keyOf);
   runFirst(work, [
-    ...(keys.length > 0 ? [{ type: 'partitionsOnline', keys, strategy: 'preferred', allowUnclean: false } as const] : []),
+    ...(keys.length > 0
+      ? [{ type: 'partitionsOnline', keys, strategy: 'preferred', allowUnclean: false } as const]
+      : []),
     { type: 'deleteZnodes', paths: [PREFERRED_ELECTION_PATH] },
   ]);
   // The watch is set anew, so that the next one is seen.
@@ -101,7 +110,12 @@ export function answerElection(work: Work, task: Extract<Task, { type: 'answerEl
   const election: DelayedElection = { requestId, outcomes: [...task.preset, ...failures], expected };
   if (expected.length === 0) return respond(work, election);
   work.state = { ...work.state, delayedElections: [...work.state.delayedElections, election] };
-  work.scope.effects.push({ type: 'setTimer', owner: CONTROLLER_OWNER, name: `${TIMER}${requestId}`, atUs: deadlineUs });
+  work.scope.effects.push({
+    type: 'setTimer',
+    owner: CONTROLLER_OWNER,
+    name: `${TIMER}${requestId}`,
+    atUs: deadlineUs,
+  });
 }
 
 /** The metadata cache may have changed: elections whose leaders it shows are answered. */
@@ -120,7 +134,8 @@ export function onMetadataUpdated(work: Work, leaderOf: (topic: string, partitio
     const others = work.state.delayedElections.filter((other) => other !== election);
     work.state = {
       ...work.state,
-      delayedElections: waiting.length === 0 ? others : work.state.delayedElections.map((other) => (other === election ? next : other)),
+      delayedElections:
+        waiting.length === 0 ? others : work.state.delayedElections.map((other) => (other === election ? next : other)),
     };
     if (waiting.length > 0) continue;
     work.scope.effects.push({ type: 'cancelTimer', owner: CONTROLLER_OWNER, name: `${TIMER}${election.requestId}` });
@@ -143,9 +158,20 @@ function respond(work: Work, election: DelayedElection): void {
   const topics = new Map<string, ReturnType<typeof electLeadersResponsePartitionResult>[]>();
   for (const { key, error, message } of election.outcomes) {
     const { topic, partition } = splitKey(key);
-    const result = electLeadersResponsePartitionResult({ partitionId: partition, errorCode: errorCode(error), errorMessage: message });
+    const result = electLeadersResponsePartitionResult({
+      partitionId: partition,
+      errorCode: errorCode(error),
+      errorMessage: message,
+    });
     topics.set(topic, [...(topics.get(topic) ?? []), result]);
   }
-  const replicaElectionResults = [...topics].map(([topic, partitionResult]) => electLeadersResponseReplicaElectionResult({ topic, partitionResult }));
-  work.scope.effects.push({ type: 'respond', requestId: election.requestId, api: 'ElectLeaders', body: electLeadersResponse({ replicaElectionResults }) });
+  const replicaElectionResults = [...topics].map(([topic, partitionResult]) =>
+    electLeadersResponseReplicaElectionResult({ topic, partitionResult }),
+  );
+  work.scope.effects.push({
+    type: 'respond',
+    requestId: election.requestId,
+    api: 'ElectLeaders',
+    body: electLeadersResponse({ replicaElectionResults }),
+  });
 }

@@ -1,9 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import { answerOf, ask, killBrokers, newTestController, stateOf, toldTo, type TestController } from './controller.test-support.ts';
+import {
+  answerOf,
+  ask,
+  killBrokers,
+  newTestController,
+  stateOf,
+  toldTo,
+  type TestController,
+} from './controller.test-support.ts';
 
 /** Three replicas, preferred 1; 3 is not in sync. */
-function newController(leader: number, isr: readonly number[], configs: Readonly<Record<string, string>> = {}): TestController {
-  return newTestController([1, 2, 3, 4], { orders: [[1, 2, 3]] }, { 'orders-0': { leader, leader_epoch: 5, isr } }, { configs });
+function newController(
+  leader: number,
+  isr: readonly number[],
+  configs: Readonly<Record<string, string>> = {},
+): TestController {
+  return newTestController(
+    [1, 2, 3, 4],
+    { orders: [[1, 2, 3]] },
+    { 'orders-0': { leader, leader_epoch: 5, isr } },
+    { configs },
+  );
 }
 
 function lastElection(controller: TestController): object | undefined {
@@ -22,8 +39,17 @@ describe('the five strategies', () => {
     const controller = newController(2, [2]);
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
-    ask(controller, 7, 'ElectLeaders', { electionType: 1, timeoutMs: 5000, topicPartitions: [{ topic: 'orders', partitions: [0] }] });
-    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 7, isr: [1], leader_recovery_state: 1 });
+    ask(controller, 7, 'ElectLeaders', {
+      electionType: 1,
+      timeoutMs: 5000,
+      topicPartitions: [{ topic: 'orders', partitions: [0] }],
+    });
+    expect(stateOf(controller, 'orders-0')).toMatchObject({
+      leader: 1,
+      leader_epoch: 7,
+      isr: [1],
+      leader_recovery_state: 1,
+    });
     expect(lastElection(controller)).toMatchObject({ strategy: 'unclean' });
   });
 
@@ -34,19 +60,32 @@ describe('the five strategies', () => {
     const controller = newController(2, [2], configs);
     if (topicConfig !== null) controller.znodes['/config/topics/orders'] = { data: topicConfig, version: 0, czxid: 1 };
     killBrokers(controller, [2]);
-    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 6, isr: [1], leader_recovery_state: 1 });
+    expect(stateOf(controller, 'orders-0')).toMatchObject({
+      leader: 1,
+      leader_epoch: 6,
+      isr: [1],
+      leader_recovery_state: 1,
+    });
   });
 
   test('[R5] unclean: what a topic forbids, its brokers do not allow', () => {
     const controller = newController(2, [2], { 'unclean.leader.election.enable': 'true' });
-    controller.znodes['/config/topics/orders'] = { data: '{"version":1,"config":{"unclean.leader.election.enable":"false"}}', version: 0, czxid: 1 };
+    controller.znodes['/config/topics/orders'] = {
+      data: '{"version":1,"config":{"unclean.leader.election.enable":"false"}}',
+      version: 0,
+      czxid: 1,
+    };
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
   });
 
   test('[R5] preferred: the first replica if it is in sync, and the ISR stays as it is', () => {
     const controller = newController(2, [2, 1]);
-    ask(controller, 7, 'ElectLeaders', { electionType: 0, timeoutMs: 5000, topicPartitions: [{ topic: 'orders', partitions: [0] }] });
+    ask(controller, 7, 'ElectLeaders', {
+      electionType: 0,
+      timeoutMs: 5000,
+      topicPartitions: [{ topic: 'orders', partitions: [0] }],
+    });
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 6, isr: [2, 1] });
     expect(lastElection(controller)).toMatchObject({ strategy: 'preferred' });
   });
@@ -64,14 +103,18 @@ describe('the five strategies', () => {
     const controller = newController(1, [1]);
     ask(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
     expect(controller.written).toEqual([]);
-    expect(answerOf(controller, 7, 'ControlledShutdown')?.remainingPartitions).toEqual([{ topicName: 'orders', partitionIndex: 0 }]);
+    expect(answerOf(controller, 7, 'ControlledShutdown')?.remainingPartitions).toEqual([
+      { topicName: 'orders', partitionIndex: 0 },
+    ]);
   });
 
   test('[R5] reassignment: the first in-sync replica of those that are wanted, and the ISR stays until the others leave', () => {
     const controller = newController(1, [1, 2, 3]);
     const partitions = [{ partitionIndex: 0, replicas: [3, 2] }];
     ask(controller, 7, 'AlterPartitionReassignments', { timeoutMs: 60_000, topics: [{ name: 'orders', partitions }] });
-    expect(controller.traces.filter((event) => event.type === 'LeaderElected')).toMatchObject([{ leader: 3, isr: [1, 2, 3], strategy: 'reassign' }]);
+    expect(controller.traces.filter((event) => event.type === 'LeaderElected')).toMatchObject([
+      { leader: 3, isr: [1, 2, 3], strategy: 'reassign' },
+    ]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 3, leader_epoch: 7, isr: [2, 3] });
   });
 });

@@ -26,7 +26,10 @@ describe('the queue of events', () => {
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/topics' });
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/topics' });
     ask(controller, 7, 'ListPartitionReassignments', { timeoutMs: 1000, topics: null });
-    expect(controller.state.current).toMatchObject({ event: { type: 'BrokerChange' }, awaiting: { step: { type: 'brokerList' } } });
+    expect(controller.state.current).toMatchObject({
+      event: { type: 'BrokerChange' },
+      awaiting: { step: { type: 'brokerList' } },
+    });
     expect(controller.state.queue.map((event) => event.type)).toEqual(['TopicChange', 'Request']);
     release(controller);
     expect(controller.state).toMatchObject({ current: null, queue: [] });
@@ -62,11 +65,21 @@ describe('the balance of leaders', () => {
   /** Broker 1 is preferred for ten partitions and does not lead the first `others` of them. */
   const unbalanced = (others: number, configs: Readonly<Record<string, string>> = {}): TestController => {
     const partitions = Array.from({ length: 10 }, (_, i) => i);
-    const states = partitions.map((i) => [`orders-${i}`, { leader: i < others ? 2 : 1, leader_epoch: 3, isr: i === 0 ? [2] : [1, 2] }]);
-    return newTestController([1, 2], { orders: partitions.map(() => [1, 2]) }, Object.fromEntries(states) as Record<string, object>, { configs });
+    const states = partitions.map((i) => [
+      `orders-${i}`,
+      { leader: i < others ? 2 : 1, leader_epoch: 3, isr: i === 0 ? [2] : [1, 2] },
+    ]);
+    return newTestController(
+      [1, 2],
+      { orders: partitions.map(() => [1, 2]) },
+      Object.fromEntries(states) as Record<string, object>,
+      { configs },
+    );
   };
   const moved = (controller: TestController): readonly number[] =>
-    controller.traces.flatMap((event) => (event.type === 'LeaderElected' && event.strategy === 'preferred' ? [event.partition] : []));
+    controller.traces.flatMap((event) =>
+      event.type === 'LeaderElected' && event.strategy === 'preferred' ? [event.partition] : [],
+    );
 
   test('[R15] is looked at five seconds after taking over and then every leader.imbalance.check.interval.seconds', () => {
     const controller = unbalanced(0);
@@ -102,13 +115,18 @@ describe('the way to a broker', () => {
     killBrokers(controller, [2]);
     controller.unreachable.delete(3);
     fire(controller, 'retry-3');
-    expect(toldTo(controller, 3)).toEqual(['UpdateMetadata brokers 1,3 orders-0 offline none', 'UpdateMetadata brokers 1,3 orders-0 offline 2']);
+    expect(toldTo(controller, 3)).toEqual([
+      'UpdateMetadata brokers 1,3 orders-0 offline none',
+      'UpdateMetadata brokers 1,3 orders-0 offline 2',
+    ]);
   });
 
   test('[R7] every request names the epochs of the controller and of the broker it is for', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     const epochs = controller.sent.flatMap(({ to, frame }) =>
-      'controllerEpoch' in frame.body && 'brokerEpoch' in frame.body ? [[to, frame.body.controllerEpoch, frame.body.brokerEpoch]] : [],
+      'controllerEpoch' in frame.body && 'brokerEpoch' in frame.body
+        ? [[to, frame.body.controllerEpoch, frame.body.brokerEpoch]]
+        : [],
     );
     expect(epochs.length).toBe(controller.sent.length);
     for (const [to, controllerEpoch, brokerEpoch] of epochs)
@@ -124,7 +142,11 @@ describe('brokers that come and go', () => {
   };
 
   test('[R6] each loss is an epoch: the last in sync keeps its place, and leads again when it returns', () => {
-    const controller = newTestController([1, 2, 3, 4], { orders: [[1, 2, 3]] }, { 'orders-0': { leader: 1, leader_epoch: 5, isr: [1, 2, 3] } });
+    const controller = newTestController(
+      [1, 2, 3, 4],
+      { orders: [[1, 2, 3]] },
+      { 'orders-0': { leader: 1, leader_epoch: 5, isr: [1, 2, 3] } },
+    );
     const states = [3, 2, 1].map((id) => {
       killBrokers(controller, [id]);
       return stateOf(controller, 'orders-0');
@@ -169,7 +191,8 @@ describe('topics', () => {
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 3, leader_epoch: 0, isr: [3] });
   });
 
-  const grown = '{"version":3,"topic_id":"AAECAwQFBgcICQoLDA0ODw","partitions":{"0":[1,2],"1":[2,1]},"adding_replicas":{},"removing_replicas":{}}';
+  const grown =
+    '{"version":3,"topic_id":"AAECAwQFBgcICQoLDA0ODw","partitions":{"0":[1,2],"1":[2,1]},"adding_replicas":{},"removing_replicas":{}}';
 
   test('[R16] one that grows gets its new partitions, and the old ones hear nothing', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
@@ -183,16 +206,24 @@ describe('topics', () => {
   test('[R13] one that is being deleted does not grow', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]] });
     killBrokers(controller, [2]);
-    writeZnode(controller, '/admin/delete_topics/orders', '', { path: '/admin/delete_topics', kind: 'childrenChanged' });
+    writeZnode(controller, '/admin/delete_topics/orders', '', {
+      path: '/admin/delete_topics',
+      kind: 'childrenChanged',
+    });
     writeZnode(controller, '/brokers/topics/orders', grown, { path: '/brokers/topics/orders', kind: 'dataChanged' });
-    expect(JSON.parse(controller.znodes['/brokers/topics/orders']?.data ?? 'null')).toMatchObject({ partitions: { 0: [1, 2] } });
+    expect(JSON.parse(controller.znodes['/brokers/topics/orders']?.data ?? 'null')).toMatchObject({
+      partitions: { 0: [1, 2] },
+    });
     expect(stateOf(controller, 'orders-1')).toBeNull();
   });
 
   test('[R13] a broker that cannot delete its replica halts the deletion; it is tried again when that broker comes back', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     controller.cannotDelete.add(2);
-    writeZnode(controller, '/admin/delete_topics/orders', '', { path: '/admin/delete_topics', kind: 'childrenChanged' });
+    writeZnode(controller, '/admin/delete_topics/orders', '', {
+      path: '/admin/delete_topics',
+      kind: 'childrenChanged',
+    });
     expect(controller.traces).toContainEqual(expect.objectContaining({ type: 'TopicDeletionHalted', topic: 'orders' }));
     expect(controller.znodes['/brokers/topics/orders']).toBeDefined();
     controller.cannotDelete.clear();

@@ -40,9 +40,16 @@ import { childrenOf, found, guarded, listen, read } from './zookeeper-calls.ts';
 export function startFailover(work: Work, claim: { readonly epoch: number; readonly epochVersion: number }): void {
   const { brokerId } = work.state.config;
   work.state = { ...work.state, active: newActive(claim.epoch, claim.epochVersion), activeControllerId: brokerId };
-  work.scope.effects.push({ type: 'trace', event: { type: 'ControllerElected', brokerId, controllerEpoch: claim.epoch } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'ControllerElected', brokerId, controllerEpoch: claim.epoch },
+  });
   // The first controller of all says that features are on (maybeSetupFeatureVersioning).
-  awaitZooKeeper(work, [{ op: 'create', path: FEATURE_PATH, data: FEATURE_DATA, ephemeral: false, sequential: false }], { type: 'feature' });
+  awaitZooKeeper(
+    work,
+    [{ op: 'create', path: FEATURE_PATH, data: FEATURE_DATA, ephemeral: false, sequential: false }],
+    { type: 'feature' },
+  );
 }
 
 export function onFeature(work: Work): void {
@@ -51,8 +58,13 @@ export function onFeature(work: Work): void {
 }
 
 export function onFailoverLists(work: Work, results: readonly ZkResult[]): void {
-  const lists: FailoverLists = { brokers: childrenOf(results[0]).map(Number), topics: childrenOf(results[1]), deletions: childrenOf(results[2]) };
-  const below = (path: string, result: ZkResult | undefined): readonly string[] => childrenOf(result).map((name) => `${path}/${name}`);
+  const lists: FailoverLists = {
+    brokers: childrenOf(results[0]).map(Number),
+    topics: childrenOf(results[1]),
+    deletions: childrenOf(results[2]),
+  };
+  const below = (path: string, result: ZkResult | undefined): readonly string[] =>
+    childrenOf(result).map((name) => `${path}/${name}`);
   // Whatever they tell, reading it all will find out.
   const stale = [...below(LOG_DIR_EVENTS_PATH, results[3]), ...below(ISR_CHANGES_PATH, results[4])];
   if (stale.length === 0) return readCluster(work, lists);
@@ -64,14 +76,22 @@ export function onFailoverLists(work: Work, results: readonly ZkResult[]): void 
 }
 
 export function readCluster(work: Work, { brokers, topics, deletions }: FailoverLists): void {
-  const operations = [...brokers.map((id) => read(brokerPath(id))), ...topics.map((topic) => read(topicPath(topic), true))];
+  const operations = [
+    ...brokers.map((id) => read(brokerPath(id))),
+    ...topics.map((topic) => read(topicPath(topic), true)),
+  ];
   if (operations.length === 0) return finishFailover(work, deletions);
   awaitZooKeeper(work, operations, { type: 'failoverData', brokers, topics, deletions });
 }
 
-export function onFailoverData(work: Work, step: Extract<ReadStep, { type: 'failoverData' }>, results: readonly ZkResult[]): void {
+export function onFailoverData(
+  work: Work,
+  step: Extract<ReadStep, { type: 'failoverData' }>,
+  results: readonly ZkResult[],
+): void {
   let brokers: PersistentMap<LiveBroker> = emptyMap();
-  for (const broker of decodedBrokers(work, step.brokers, results)) brokers = mapSet(brokers, String(broker.id), broker);
+  for (const broker of decodedBrokers(work, step.brokers, results))
+    brokers = mapSet(brokers, String(broker.id), broker);
   updateActive(work, { brokers });
   const keys = step.topics.flatMap((topic, i) => takeTopic(work, topic, results[step.brokers.length + i]));
   if (keys.length === 0) return finishFailover(work, step.deletions);
@@ -82,7 +102,11 @@ export function onFailoverData(work: Work, step: Extract<ReadStep, { type: 'fail
   );
 }
 
-export function onFailoverStates(work: Work, step: Extract<ReadStep, { type: 'failoverStates' }>, results: readonly ZkResult[]): void {
+export function onFailoverStates(
+  work: Work,
+  step: Extract<ReadStep, { type: 'failoverStates' }>,
+  results: readonly ZkResult[],
+): void {
   step.keys.forEach((key, i) => {
     const { active } = work.state;
     const part = active === null ? undefined : partitionOf(active, key);
@@ -90,7 +114,12 @@ export function onFailoverStates(work: Work, step: Extract<ReadStep, { type: 'fa
     const leaderAndIsr = stored === null ? null : decodeLeaderAndIsr(stored.data);
     if (active === null || part === undefined || leaderAndIsr === null || stored === null) return;
     const leads = isReplicaOnline(active, { key, brokerId: leaderAndIsr.leader });
-    putPartition(work, { ...part, leaderAndIsr, version: stored.stat.version, state: leads ? 'OnlinePartition' : 'OfflinePartition' });
+    putPartition(work, {
+      ...part,
+      leaderAndIsr,
+      version: stored.stat.version,
+      state: leads ? 'OnlinePartition' : 'OfflinePartition',
+    });
   });
   finishFailover(work, step.deletions);
 }
@@ -100,7 +129,11 @@ function finishFailover(work: Work, deletions: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
   for (const broker of mapValues(active.brokers)) openChannel(work, broker.id);
-  runFirst(work, [{ type: 'sendMetadata', brokers: 'all', than: [], partitions: [] }, ...startReplicas(work), ...GO_ON]);
+  runFirst(work, [
+    { type: 'sendMetadata', brokers: 'all', than: [], partitions: [] },
+    ...startReplicas(work),
+    ...GO_ON,
+  ]);
   initDeletions(work, deletions);
   scheduleRebalance(work, 5000);
 }
@@ -117,7 +150,9 @@ const GO_ON: readonly Task[] = [
 function startReplicas(work: Work): readonly Task[] {
   const { active } = work.state;
   if (active === null) return [];
-  const all = allPartitions(active).flatMap((part) => part.replicas.map((brokerId): ReplicaOf => ({ key: keyOf(part), brokerId })));
+  const all = allPartitions(active).flatMap((part) =>
+    part.replicas.map((brokerId): ReplicaOf => ({ key: keyOf(part), brokerId })),
+  );
   const online = all.filter((replica) => isReplicaOnline(active, replica));
   const offline = all.filter((replica) => !isReplicaOnline(active, replica));
   let { replicas } = active;

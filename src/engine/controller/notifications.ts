@@ -2,10 +2,27 @@ import { mapDelete, mapGet, mapSet } from '../kernel/persistent-map.ts';
 import { compareTexts } from '../kernel/order.ts';
 import type { BrokerId } from '../kernel/units.ts';
 import { isBeingReassigned } from '../protocol/assignment.ts';
-import { decodeLeaderAndIsr, decodeLogDirEvent, decodePartitions, ISR_CHANGES_PATH, LOG_DIR_EVENTS_PATH, statePath } from '../protocol/znodes.ts';
+import {
+  decodeLeaderAndIsr,
+  decodeLogDirEvent,
+  decodePartitions,
+  ISR_CHANGES_PATH,
+  LOG_DIR_EVENTS_PATH,
+  statePath,
+} from '../protocol/znodes.ts';
 import type { ZkResult } from '../zookeeper-client/contract.ts';
 import { traceIsr } from './state-writes.ts';
-import { awaitZooKeeper, isRegistered, partitionKey, partitionOf, putPartition, runFirst, splitKey, updateActive, type Work } from './state.ts';
+import {
+  awaitZooKeeper,
+  isRegistered,
+  partitionKey,
+  partitionOf,
+  putPartition,
+  runFirst,
+  splitKey,
+  updateActive,
+  type Work,
+} from './state.ts';
 import type { ReadStep } from './steps.ts';
 import { childrenOf, found, listen, read } from './zookeeper-calls.ts';
 
@@ -32,7 +49,10 @@ export function onLogDirEventData(work: Work, paths: readonly string[], results:
   if (active === null) return;
   const named = new Set(results.flatMap((result) => decodeLogDirEvent(found(result)?.data ?? '') ?? []));
   const brokers = [...named].filter((id) => isRegistered(active, id)).sort((a, b) => a - b);
-  work.scope.effects.push({ type: 'trace', event: { type: 'LogDirFailureHandled', brokerIds: brokers, controllerEpoch: active.epoch } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'LogDirFailureHandled', brokerIds: brokers, controllerEpoch: active.epoch },
+  });
   runFirst(work, [
     { type: 'hostedTo', brokers, state: 'OnlineReplica' },
     { type: 'deleteZnodes', paths },
@@ -45,7 +65,11 @@ export function onLogDirEventData(work: Work, paths: readonly string[], results:
  */
 export function onLeaderAndIsrResponse(
   work: Work,
-  { brokerId, offline, online }: { readonly brokerId: BrokerId; readonly offline: readonly string[]; readonly online: readonly string[] },
+  {
+    brokerId,
+    offline,
+    online,
+  }: { readonly brokerId: BrokerId; readonly offline: readonly string[]; readonly online: readonly string[] },
 ): void {
   const { active } = work.state;
   if (active === null) return;
@@ -53,7 +77,10 @@ export function onLeaderAndIsrResponse(
   const fresh = offline.filter((key) => !before.includes(key));
   const now = [...before.filter((key) => !online.includes(key)), ...fresh].sort(compareTexts);
   const id = String(brokerId);
-  updateActive(work, { offlineDirReplicas: now.length === 0 ? mapDelete(active.offlineDirReplicas, id) : mapSet(active.offlineDirReplicas, id, now) });
+  updateActive(work, {
+    offlineDirReplicas:
+      now.length === 0 ? mapDelete(active.offlineDirReplicas, id) : mapSet(active.offlineDirReplicas, id, now),
+  });
   if (fresh.length === 0) return;
   const replicas = fresh.map((key) => ({ key, brokerId }));
   const kept = replicas.filter(({ key }) => !active.deleting.includes(splitKey(key).topic));
@@ -83,7 +110,9 @@ export function onIsrChanges(work: Work, results: readonly ZkResult[]): void {
 export function onIsrChangeData(work: Work, paths: readonly string[], results: readonly ZkResult[]): void {
   const { active } = work.state;
   if (active === null) return;
-  const named = results.flatMap((result) => decodePartitions(found(result)?.data ?? '').map(({ topic, partition }) => partitionKey(topic, partition)));
+  const named = results.flatMap((result) =>
+    decodePartitions(found(result)?.data ?? '').map(({ topic, partition }) => partitionKey(topic, partition)),
+  );
   const keys = [...new Set(named)].filter((key) => partitionOf(active, key) !== undefined);
   if (keys.length === 0) return runFirst(work, [{ type: 'deleteZnodes', paths }]);
   awaitZooKeeper(
@@ -101,7 +130,11 @@ export function readWatchedState(work: Work, key: string): void {
   awaitZooKeeper(work, [read(statePath(topic, partition), true)], { type: 'isrChangeStates', keys: [key], paths: [] });
 }
 
-export function onIsrChangeStates(work: Work, step: Extract<ReadStep, { type: 'isrChangeStates' }>, results: readonly ZkResult[]): void {
+export function onIsrChangeStates(
+  work: Work,
+  step: Extract<ReadStep, { type: 'isrChangeStates' }>,
+  results: readonly ZkResult[],
+): void {
   step.keys.forEach((key, i) => {
     const { active } = work.state;
     const part = active === null ? undefined : partitionOf(active, key);
@@ -114,7 +147,9 @@ export function onIsrChangeStates(work: Work, step: Extract<ReadStep, { type: 'i
     if (state.isr.join() !== previousIsr.join()) traceIsr(work, { part: fresh, previousIsr, by: 'leader' });
   });
   runFirst(work, [
-    ...(step.paths.length > 0 ? [{ type: 'sendMetadata', brokers: 'all', than: [], partitions: step.keys } as const] : []),
+    ...(step.paths.length > 0
+      ? [{ type: 'sendMetadata', brokers: 'all', than: [], partitions: step.keys } as const]
+      : []),
     { type: 'completeReassignments', keys: step.keys },
     { type: 'deleteZnodes', paths: step.paths },
   ]);

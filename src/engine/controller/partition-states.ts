@@ -35,7 +35,9 @@ export function offlineLeaders(work: Work): void {
   if (active === null) return;
   const parts = allPartitions(active).filter(
     (part) =>
-      part.leaderAndIsr !== null && !isBeingDeleted(active, part.topic) && !isReplicaOnline(active, { key: keyOf(part), brokerId: part.leaderAndIsr.leader }),
+      part.leaderAndIsr !== null &&
+      !isBeingDeleted(active, part.topic) &&
+      !isReplicaOnline(active, { key: keyOf(part), brokerId: part.leaderAndIsr.leader }),
   );
   partitionsTo(work, { type: 'partitionsTo', keys: parts.map(keyOf), state: 'OfflinePartition' });
 }
@@ -46,19 +48,37 @@ export function triggerOnline(work: Work, topic: string | null): void {
   if (active === null) return;
   const parts = allPartitions(active).filter(
     (part) =>
-      (part.state === 'OfflinePartition' || part.state === 'NewPartition') && !isBeingDeleted(active, part.topic) && (topic === null || part.topic === topic),
+      (part.state === 'OfflinePartition' || part.state === 'NewPartition') &&
+      !isBeingDeleted(active, part.topic) &&
+      (topic === null || part.topic === topic),
   );
-  if (parts.length > 0) partitionsOnline(work, { type: 'partitionsOnline', keys: parts.map(keyOf), strategy: 'offline', allowUnclean: false });
+  if (parts.length > 0)
+    partitionsOnline(work, {
+      type: 'partitionsOnline',
+      keys: parts.map(keyOf),
+      strategy: 'offline',
+      allowUnclean: false,
+    });
 }
 
 /** To OnlinePartition: a first state for what is new, an election for the rest; then the brokers hear of both. */
-export function partitionsOnline(work: Work, { keys, strategy, allowUnclean }: Extract<Task, { type: 'partitionsOnline' }>): void {
+export function partitionsOnline(
+  work: Work,
+  { keys, strategy, allowUnclean }: Extract<Task, { type: 'partitionsOnline' }>,
+): void {
   const { active } = work.state;
-  const parts = active === null ? [] : keys.flatMap((key) => partitionOf(active, key) ?? []).filter((part) => canStep(PARTITION_CHART, part.state, 'ONLINE'));
+  const parts =
+    active === null
+      ? []
+      : keys
+          .flatMap((key) => partitionOf(active, key) ?? [])
+          .filter((part) => canStep(PARTITION_CHART, part.state, 'ONLINE'));
   const fresh = parts.filter((part) => part.state === 'NewPartition');
   const others = parts.filter((part) => part.state !== 'NewPartition').map(keyOf);
   runFirst(work, [
-    ...(others.length > 0 ? [{ type: 'changeStates', keys: others, change: { type: 'elect', strategy, allowUnclean } } as const] : []),
+    ...(others.length > 0
+      ? [{ type: 'changeStates', keys: others, change: { type: 'elect', strategy, allowUnclean } } as const]
+      : []),
     { type: 'sendBatch' },
   ]);
   if (fresh.length > 0) initialize(work, fresh);
@@ -77,11 +97,14 @@ function initialize(work: Work, parts: readonly ControlledPartition[]): void {
   });
   if (writes.length === 0) return;
   const written = parts.filter((part) => writes.some((write) => write.key === keyOf(part)));
-  const make = (path: string, data = ''): ReturnType<typeof guarded> => guarded(work, { op: 'create', path, data, ephemeral: false, sequential: false });
+  const make = (path: string, data = ''): ReturnType<typeof guarded> =>
+    guarded(work, { op: 'create', path, data, ephemeral: false, sequential: false });
   const topics = [...new Set(written.map((part) => part.topic))];
   createStates(work, writes, [
     ...topics.map((topic) => make(partitionsPath(topic))),
     ...written.map((part) => make(partitionPath(part.topic, part.partition))),
-    ...written.map((part, i) => make(statePath(part.topic, part.partition), encodeLeaderAndIsr((writes[i] as PlannedWrite).next))),
+    ...written.map((part, i) =>
+      make(statePath(part.topic, part.partition), encodeLeaderAndIsr((writes[i] as PlannedWrite).next)),
+    ),
   ]);
 }

@@ -11,7 +11,11 @@ import { awaitZooKeeper, type ReadStep, type Work } from './state.ts';
 const BLOCK_SIZE = 1000;
 
 /** AllocateProducerIds (KafkaController.processAllocateProducerIds): the next block of ids for a broker that is registered. */
-export function allocateProducerIds(work: Work, requestId: number, frame: Extract<RequestFrame, { api: 'AllocateProducerIds' }>): void {
+export function allocateProducerIds(
+  work: Work,
+  requestId: number,
+  frame: Extract<RequestFrame, { api: 'AllocateProducerIds' }>,
+): void {
   const { brokerId, brokerEpoch } = frame.body;
   const broker = work.state.active === null ? undefined : mapGet(work.state.active.brokers, String(brokerId));
   if (broker === undefined) return refuse(work, requestId, 'BROKER_ID_NOT_REGISTERED');
@@ -36,11 +40,18 @@ interface Allocation {
 }
 
 function readBlock(work: Work, allocation: Allocation): void {
-  awaitZooKeeper(work, [{ op: 'getData', path: PRODUCER_ID_BLOCK_PATH, watch: false }], { type: 'readProducerIds', ...allocation });
+  awaitZooKeeper(work, [{ op: 'getData', path: PRODUCER_ID_BLOCK_PATH, watch: false }], {
+    type: 'readProducerIds',
+    ...allocation,
+  });
 }
 
 /** The block after the last one is written over it; a write that was repeated after a lost connection is known by its content. */
-export function onProducerIdsRead(work: Work, step: Extract<ReadStep, { type: 'readProducerIds' }>, results: readonly ZkResult[]): void {
+export function onProducerIdsRead(
+  work: Work,
+  step: Extract<ReadStep, { type: 'readProducerIds' }>,
+  results: readonly ZkResult[],
+): void {
   const { requestId, brokerId, written } = step;
   const result = results[0];
   if (result?.ok !== true || result.op !== 'getData') return refuse(work, requestId, 'UNKNOWN_SERVER_ERROR');
@@ -56,7 +67,11 @@ export function onProducerIdsRead(work: Work, step: Extract<ReadStep, { type: 'r
   });
 }
 
-export function onProducerIdsWritten(work: Work, step: Extract<ReadStep, { type: 'writeProducerIds' }>, results: readonly ZkResult[]): void {
+export function onProducerIdsWritten(
+  work: Work,
+  step: Extract<ReadStep, { type: 'writeProducerIds' }>,
+  results: readonly ZkResult[],
+): void {
   if (results[0]?.ok === true) answer(work, step.requestId, step.written);
   else readBlock(work, step);
 }

@@ -1,7 +1,23 @@
 import { mapGet } from '../kernel/persistent-map.ts';
 import type { BrokerId } from '../kernel/units.ts';
-import { assigned, isBeingReassigned, originReplicas, reassignTo, sameAssignment, targetReplicas, type Assignment } from '../protocol/assignment.ts';
-import { decodeLeaderAndIsr, decodeReassignment, encodeReassignment, encodeTopic, REASSIGNMENT_PATH, statePath, topicPath } from '../protocol/znodes.ts';
+import {
+  assigned,
+  isBeingReassigned,
+  originReplicas,
+  reassignTo,
+  sameAssignment,
+  targetReplicas,
+  type Assignment,
+} from '../protocol/assignment.ts';
+import {
+  decodeLeaderAndIsr,
+  decodeReassignment,
+  encodeReassignment,
+  encodeTopic,
+  REASSIGNMENT_PATH,
+  statePath,
+  topicPath,
+} from '../protocol/znodes.ts';
 import type { ZkResult } from '../zookeeper-client/contract.ts';
 import { markIneligible } from './deletion.ts';
 import {
@@ -54,12 +70,22 @@ export function writeAssignment(work: Work, { key, assignment }: Extract<Task, {
   const { active } = work.state;
   const part = active === null ? undefined : partitionOf(active, key);
   if (active === null || part === undefined) return;
-  const partitions = partitionsOfTopic(active, part.topic).map((one): ControlledPartition => (keyOf(one) === key ? { ...one, ...assignment } : one));
+  const partitions = partitionsOfTopic(active, part.topic).map((one): ControlledPartition =>
+    keyOf(one) === key ? { ...one, ...assignment } : one,
+  );
   const data = encodeTopic(mapGet(active.topics, part.topic) ?? '', partitions);
-  awaitZooKeeper(work, [guarded(work, { op: 'setData', path: topicPath(part.topic), data, version: -1 })], { type: 'assignmentWritten', key, assignment });
+  awaitZooKeeper(work, [guarded(work, { op: 'setData', path: topicPath(part.topic), data, version: -1 })], {
+    type: 'assignmentWritten',
+    key,
+    assignment,
+  });
 }
 
-export function onAssignmentWritten(work: Work, step: Extract<ReadStep, { type: 'assignmentWritten' }>, results: readonly ZkResult[]): void {
+export function onAssignmentWritten(
+  work: Work,
+  step: Extract<ReadStep, { type: 'assignmentWritten' }>,
+  results: readonly ZkResult[],
+): void {
   if (results[0]?.ok === true) assignInMemory(work, step.key, step.assignment);
 }
 
@@ -74,7 +100,12 @@ export function assignInMemory(work: Work, key: string, assignment: Assignment):
 function stopRemoved(key: string, brokers: readonly BrokerId[]): Task[] {
   if (brokers.length === 0) return [];
   const replicas = brokers.map((brokerId) => ({ key, brokerId }));
-  const states = ['OfflineReplica', 'ReplicaDeletionStarted', 'ReplicaDeletionSuccessful', 'NonExistentReplica'] as const;
+  const states = [
+    'OfflineReplica',
+    'ReplicaDeletionStarted',
+    'ReplicaDeletionSuccessful',
+    'NonExistentReplica',
+  ] as const;
   return states.map((state) => ({ type: 'replicasTo', replicas, state }));
 }
 
@@ -100,7 +131,9 @@ export function onReassignmentState(work: Work, key: string, results: readonly Z
   runFirst(work, [
     { type: 'changeStates', keys: [key], change: { type: 'raiseEpoch' } },
     { type: 'sendBatch' },
-    ...part.adding.map((brokerId) => ({ type: 'replicasTo', replicas: [{ key, brokerId }], state: 'NewReplica' }) as const),
+    ...part.adding.map(
+      (brokerId) => ({ type: 'replicasTo', replicas: [{ key, brokerId }], state: 'NewReplica' }) as const,
+    ),
   ]);
 }
 
@@ -140,15 +173,22 @@ export function finishReassignment(work: Work, key: string): void {
   const part = active === null ? undefined : partitionOf(active, key);
   if (active === null || part === undefined) return;
   const { topic, partition, replicas } = part;
-  work.scope.effects.push({ type: 'trace', event: { type: 'ReassignmentCompleted', topic, partition, replicas, controllerEpoch: active.epoch } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'ReassignmentCompleted', topic, partition, replicas, controllerEpoch: active.epoch },
+  });
 }
 
 /** maybeResumeReassignments. */
-export function resumeReassignments(work: Work, { except, brokers }: Extract<Task, { type: 'resumeReassignments' }>): void {
+export function resumeReassignments(
+  work: Work,
+  { except, brokers }: Extract<Task, { type: 'resumeReassignments' }>,
+): void {
   const { active } = work.state;
   if (active === null) return;
   const parts = allPartitions(active).filter((part) => isBeingReassigned(part) && !except.includes(keyOf(part)));
-  const wanted = brokers === null ? parts : parts.filter((part) => targetReplicas(part).some((id) => brokers.includes(id)));
+  const wanted =
+    brokers === null ? parts : parts.filter((part) => targetReplicas(part).some((id) => brokers.includes(id)));
   runFirst(
     work,
     wanted.map((part) => ({ type: 'reassign', key: keyOf(part), assignment: part })),
@@ -162,7 +202,9 @@ export function completeReassignments(work: Work, keys: readonly string[]): void
   const done = keys.flatMap((key) => {
     const part = partitionOf(active, key);
     const isr = part?.leaderAndIsr?.isr ?? [];
-    return part !== undefined && isBeingReassigned(part) && targetReplicas(part).every((id) => isr.includes(id)) ? [part] : [];
+    return part !== undefined && isBeingReassigned(part) && targetReplicas(part).every((id) => isr.includes(id))
+      ? [part]
+      : [];
   });
   runFirst(
     work,
@@ -186,7 +228,11 @@ export function planReassignments(
   for (const { key, target } of wishes) {
     const part = partitionOf(active, key);
     if (target === null && (part === undefined || !isBeingReassigned(part))) {
-      refusals.push({ key, error: 'NO_REASSIGNMENT_IN_PROGRESS', message: 'No partition reassignment is in progress.' });
+      refusals.push({
+        key,
+        error: 'NO_REASSIGNMENT_IN_PROGRESS',
+        message: 'No partition reassignment is in progress.',
+      });
     } else if (part === undefined || isBeingDeleted(active, part.topic)) {
       refusals.push({ key, error: 'UNKNOWN_TOPIC_OR_PARTITION', message: 'The partition does not exist.' });
     } else tasks.push({ type: 'reassign', key, assignment: reassignTo(part, target ?? originReplicas(part)) });
@@ -196,7 +242,9 @@ export function planReassignments(
 
 /** `/admin/reassign_partitions`, the way of tools before KIP-455: what stands in it is done, and taken out of it when it is done or cannot be. */
 export function readZkReassignment(work: Work): void {
-  awaitZooKeeper(work, [{ op: 'exists', path: REASSIGNMENT_PATH, watch: true }, read(REASSIGNMENT_PATH)], { type: 'zkReassignment' });
+  awaitZooKeeper(work, [{ op: 'exists', path: REASSIGNMENT_PATH, watch: true }, read(REASSIGNMENT_PATH)], {
+    type: 'zkReassignment',
+  });
 }
 
 export function onZkReassignment(work: Work, results: readonly ZkResult[]): void {
@@ -204,9 +252,17 @@ export function onZkReassignment(work: Work, results: readonly ZkResult[]): void
   const stored = found(results[1]);
   if (active === null) return;
   const wishes =
-    stored === null ? [] : decodeReassignment(stored.data).map(({ topic, partition, replicas }) => ({ key: partitionKey(topic, partition), target: replicas }));
+    stored === null
+      ? []
+      : decodeReassignment(stored.data).map(({ topic, partition, replicas }) => ({
+          key: partitionKey(topic, partition),
+          target: replicas,
+        }));
   const { tasks, refusals } = planReassignments(active, wishes);
-  runFirst(work, [...tasks, ...(refusals.length > 0 ? [{ type: 'trimZkReassignment', keys: refusals.map((one) => one.key) } as const] : [])]);
+  runFirst(work, [
+    ...tasks,
+    ...(refusals.length > 0 ? [{ type: 'trimZkReassignment', keys: refusals.map((one) => one.key) } as const] : []),
+  ]);
 }
 
 export function trimZkReassignment(work: Work, keys: readonly string[]): void {
@@ -216,7 +272,9 @@ export function trimZkReassignment(work: Work, keys: readonly string[]): void {
 export function onZkReassignmentToTrim(work: Work, keys: readonly string[], results: readonly ZkResult[]): void {
   const stored = found(results[0]);
   if (stored === null) return;
-  const left = decodeReassignment(stored.data).filter(({ topic, partition }) => !keys.includes(partitionKey(topic, partition)));
+  const left = decodeReassignment(stored.data).filter(
+    ({ topic, partition }) => !keys.includes(partitionKey(topic, partition)),
+  );
   const write =
     left.length === 0
       ? guarded(work, { op: 'delete', path: REASSIGNMENT_PATH, version: -1 })

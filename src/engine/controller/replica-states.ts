@@ -27,7 +27,8 @@ export function replicasTo(work: Work, { replicas, state }: Extract<Task, { type
   if (active === null || replicas.length === 0) return;
   if (state === 'OfflineReplica') return runFirst(work, [...brokerByBroker(replicas), { type: 'sendBatch' }]);
   for (const replica of replicas) {
-    if (work.state.active !== null && mayGo(work.state.active, replica, state)) replicaTo(work, work.state.active, replica, state);
+    if (work.state.active !== null && mayGo(work.state.active, replica, state))
+      replicaTo(work, work.state.active, replica, state);
   }
   sendBatch(work);
 }
@@ -36,7 +37,9 @@ export function replicasTo(work: Work, { replicas, state }: Extract<Task, { type
 export function hostedTo(work: Work, { brokers, state }: Extract<Task, { type: 'hostedTo' }>): void {
   const { active } = work.state;
   if (active === null) return;
-  const replicas = replicasOn(active, brokers).filter((replica) => state === 'OnlineReplica' || !active.deleting.includes(topicOf(active, replica)));
+  const replicas = replicasOn(active, brokers).filter(
+    (replica) => state === 'OnlineReplica' || !active.deleting.includes(topicOf(active, replica)),
+  );
   replicasTo(work, { type: 'replicasTo', replicas, state });
 }
 
@@ -68,7 +71,8 @@ function replicaTo(work: Work, active: ActiveController, replica: ReplicaOf, sta
       if (part.leaderAndIsr !== null) addLeaderAndIsr(work, part, { brokers: [brokerId], isNew: true });
       return put(work, replica, state);
     case 'OnlineReplica':
-      if (replicaStateOf(active, replica) !== 'NewReplica') addLeaderAndIsr(work, part, { brokers: [brokerId], isNew: false });
+      if (replicaStateOf(active, replica) !== 'NewReplica')
+        addLeaderAndIsr(work, part, { brokers: [brokerId], isNew: false });
       return put(work, replica, state);
     case 'ReplicaDeletionStarted':
       addStop(work, brokerId, part, true);
@@ -99,11 +103,14 @@ function brokerByBroker(replicas: readonly ReplicaOf[]): Task[] {
 export function takeOffline(work: Work, brokerId: BrokerId, keys: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
-  const parts = keys.flatMap((key) => (mayGo(active, { key, brokerId }, 'OfflineReplica') ? (partitionOf(active, key) ?? []) : []));
+  const parts = keys.flatMap((key) =>
+    mayGo(active, { key, brokerId }, 'OfflineReplica') ? (partitionOf(active, key) ?? []) : [],
+  );
   for (const part of parts) addStop(work, brokerId, part, false);
   const stateless = parts.filter((part) => part.leaderAndIsr === null);
   addMetadata(work, stateless.length > 0 ? registeredIds(active) : [], stateless);
   for (const part of stateless) put(work, { key: `${part.topic}-${part.partition}`, brokerId }, 'OfflineReplica');
   const others = parts.filter((part) => part.leaderAndIsr !== null).map((part) => `${part.topic}-${part.partition}`);
-  if (others.length > 0) runFirst(work, [{ type: 'changeStates', keys: others, change: { type: 'removeReplica', brokerId } }]);
+  if (others.length > 0)
+    runFirst(work, [{ type: 'changeStates', keys: others, change: { type: 'removeReplica', brokerId } }]);
 }

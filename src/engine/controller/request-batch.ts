@@ -55,7 +55,11 @@ function batchOf(work: Work): RequestBatch {
 }
 
 /** LeaderAndIsr for one partition to some brokers; it also goes to everybody as UpdateMetadata. */
-export function addLeaderAndIsr(work: Work, part: ControlledPartition, to: { readonly brokers: readonly BrokerId[]; readonly isNew: boolean }): void {
+export function addLeaderAndIsr(
+  work: Work,
+  part: ControlledPartition,
+  to: { readonly brokers: readonly BrokerId[]; readonly isNew: boolean },
+): void {
   const { active } = work.state;
   const entry = active === null ? null : forBroker(active, part, to.isNew);
   if (active === null || entry === null) return;
@@ -64,7 +68,11 @@ export function addLeaderAndIsr(work: Work, part: ControlledPartition, to: { rea
   for (const id of to.brokers) {
     const sofar = mapGet(leaderAndIsr, String(id)) ?? emptyMap<PartitionForBroker>();
     const alreadyNew = mapGet(sofar, keyOf(part))?.isNew === true;
-    leaderAndIsr = mapSet(leaderAndIsr, String(id), mapSet(sofar, keyOf(part), alreadyNew ? { ...entry, isNew: true } : entry));
+    leaderAndIsr = mapSet(
+      leaderAndIsr,
+      String(id),
+      mapSet(sofar, keyOf(part), alreadyNew ? { ...entry, isNew: true } : entry),
+    );
   }
   updateCurrent(work, { batch: { ...batch, leaderAndIsr } });
   addMetadata(work, registeredIds(active), [part]);
@@ -85,7 +93,9 @@ export function addMetadata(work: Work, brokers: readonly BrokerId[], parts: rea
   for (const part of parts) {
     const entry = forBroker(active, part, false);
     if (entry === null) continue;
-    const told = isBeingDeleted(active, part.topic) ? { ...entry, version: 0, leaderAndIsr: duringDelete(entry.leaderAndIsr) } : entry;
+    const told = isBeingDeleted(active, part.topic)
+      ? { ...entry, version: 0, leaderAndIsr: duringDelete(entry.leaderAndIsr) }
+      : entry;
     metadata = mapSet(metadata, keyOf(part), told);
   }
   const metadataBrokers = [...batch.metadataBrokers, ...brokers.filter((id) => !batch.metadataBrokers.includes(id))];
@@ -100,21 +110,33 @@ export function addStop(work: Work, brokerId: BrokerId, part: ControlledPartitio
   const { active } = work.state;
   if (active === null) return;
   const batch = batchOf(work);
-  const leaderEpoch = isBeingDeleted(active, part.topic) ? EPOCH_DURING_DELETE : (part.leaderAndIsr?.leaderEpoch ?? NO_EPOCH);
+  const leaderEpoch = isBeingDeleted(active, part.topic)
+    ? EPOCH_DURING_DELETE
+    : (part.leaderAndIsr?.leaderEpoch ?? NO_EPOCH);
   const sofar = mapGet(batch.stops, String(brokerId)) ?? emptyMap<StopOrder>();
   const alreadyDeletes = mapGet(sofar, keyOf(part))?.deletes === true;
-  const order: StopOrder = { topic: part.topic, partition: part.partition, leaderEpoch, deletes: deletes || alreadyDeletes };
-  updateCurrent(work, { batch: { ...batch, stops: mapSet(batch.stops, String(brokerId), mapSet(sofar, keyOf(part), order)) } });
+  const order: StopOrder = {
+    topic: part.topic,
+    partition: part.partition,
+    leaderEpoch,
+    deletes: deletes || alreadyDeletes,
+  };
+  updateCurrent(work, {
+    batch: { ...batch, stops: mapSet(batch.stops, String(brokerId), mapSet(sofar, keyOf(part), order)) },
+  });
 }
 
 /** Puts the batch into the channels' queues (sendRequestsToBrokers); what is for a broker that is gone is dropped. */
 export function sendBatch(work: Work): void {
   const batch = batchOf(work);
   updateCurrent(work, { batch: EMPTY_BATCH });
-  for (const [id, partitions] of byBroker(batch.leaderAndIsr)) queueFor(work, id, { api: 'LeaderAndIsr', partitions: mapValues(partitions) });
+  for (const [id, partitions] of byBroker(batch.leaderAndIsr))
+    queueFor(work, id, { api: 'LeaderAndIsr', partitions: mapValues(partitions) });
   const partitions = mapValues(batch.metadata);
-  for (const id of [...batch.metadataBrokers].sort((a, b) => a - b)) queueFor(work, id, { api: 'UpdateMetadata', partitions });
-  for (const [id, orders] of byBroker(batch.stops)) queueFor(work, id, { api: 'StopReplica', partitions: mapValues(orders) });
+  for (const id of [...batch.metadataBrokers].sort((a, b) => a - b))
+    queueFor(work, id, { api: 'UpdateMetadata', partitions });
+  for (const [id, orders] of byBroker(batch.stops))
+    queueFor(work, id, { api: 'StopReplica', partitions: mapValues(orders) });
 }
 
 function byBroker<Value>(map: PersistentMap<Value>): (readonly [BrokerId, Value])[] {

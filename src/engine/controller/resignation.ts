@@ -13,12 +13,21 @@ import { CONTROLLER_OWNER, enqueue, type Work } from './state.ts';
 export function resign(work: Work): void {
   const { active, queue, current } = work.state;
   if (active !== null) {
-    work.scope.effects.push({ type: 'trace', event: { type: 'ControllerResigned', brokerId: work.state.config.brokerId, controllerEpoch: active.epoch } });
+    work.scope.effects.push({
+      type: 'trace',
+      event: { type: 'ControllerResigned', brokerId: work.state.config.brokerId, controllerEpoch: active.epoch },
+    });
     work.scope.effects.push({ type: 'cancelTimer', owner: CONTROLLER_OWNER, name: 'rebalance' });
     closeAllChannels(work);
   }
-  for (const event of [...(current === null ? [] : [current.event]), ...queue]) if (event.type === 'Request') refuseAll(work, event.requestId, event.frame);
-  work.state = { ...work.state, active: null, current: null, queue: queue.filter((event) => event.type === 'Elect' || event.type === 'ControllerChange') };
+  for (const event of [...(current === null ? [] : [current.event]), ...queue])
+    if (event.type === 'Request') refuseAll(work, event.requestId, event.frame);
+  work.state = {
+    ...work.state,
+    active: null,
+    current: null,
+    queue: queue.filter((event) => event.type === 'Elect' || event.type === 'ControllerChange'),
+  };
 }
 
 /** A write was refused, as another has become the controller: what we know is stale, and who it is has to be found out (ControllerMovedException). */
@@ -33,21 +42,51 @@ export function refuseAll(work: Work, requestId: number, frame: RequestFrame): v
   const { effects } = work.scope;
   switch (frame.api) {
     case 'AlterPartition':
-      effects.push({ type: 'respond', requestId, api: 'AlterPartition', body: alterPartitionResponse({ errorCode: code }) });
+      effects.push({
+        type: 'respond',
+        requestId,
+        api: 'AlterPartition',
+        body: alterPartitionResponse({ errorCode: code }),
+      });
       return;
     case 'ControlledShutdown':
-      effects.push({ type: 'respond', requestId, api: 'ControlledShutdown', body: controlledShutdownResponse({ errorCode: code }) });
+      effects.push({
+        type: 'respond',
+        requestId,
+        api: 'ControlledShutdown',
+        body: controlledShutdownResponse({ errorCode: code }),
+      });
       return;
     case 'ElectLeaders':
-      effects.push({ type: 'respond', requestId, api: 'ElectLeaders', body: electLeadersResponse({ errorCode: code }) });
+      effects.push({
+        type: 'respond',
+        requestId,
+        api: 'ElectLeaders',
+        body: electLeadersResponse({ errorCode: code }),
+      });
       return;
     case 'AlterPartitionReassignments':
-      effects.push({ type: 'respond', requestId, api: 'AlterPartitionReassignments', body: alterPartitionReassignmentsResponse({ errorCode: code }) });
+      effects.push({
+        type: 'respond',
+        requestId,
+        api: 'AlterPartitionReassignments',
+        body: alterPartitionReassignmentsResponse({ errorCode: code }),
+      });
       return;
     case 'ListPartitionReassignments':
-      effects.push({ type: 'respond', requestId, api: 'ListPartitionReassignments', body: listPartitionReassignmentsResponse({ errorCode: code }) });
+      effects.push({
+        type: 'respond',
+        requestId,
+        api: 'ListPartitionReassignments',
+        body: listPartitionReassignmentsResponse({ errorCode: code }),
+      });
       return;
     default:
-      effects.push({ type: 'respond', requestId, api: 'AllocateProducerIds', body: allocateProducerIdsResponse({ errorCode: code }) });
+      effects.push({
+        type: 'respond',
+        requestId,
+        api: 'AllocateProducerIds',
+        body: allocateProducerIdsResponse({ errorCode: code }),
+      });
   }
 }

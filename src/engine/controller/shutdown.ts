@@ -1,6 +1,9 @@
 import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode, type ErrorName } from '../protocol/errors.ts';
-import { controlledShutdownResponse, controlledShutdownResponseRemainingPartition } from '../protocol/generated/controlled-shutdown-response.ts';
+import {
+  controlledShutdownResponse,
+  controlledShutdownResponseRemainingPartition,
+} from '../protocol/generated/controlled-shutdown-response.ts';
 import type { RequestFrameOf } from '../protocol/wire.ts';
 import { addStop, sendBatch } from './request-batch.ts';
 import { allPartitions, isBeingDeleted, keyOf, partitionOf, runFirst, updateActive, type Work } from './state.ts';
@@ -17,16 +20,26 @@ export function beginShutdown(work: Work, requestId: number, frame: RequestFrame
   if (brokerEpoch !== -1 && brokerEpoch < broker.epoch) return refuse(work, requestId, 'STALE_BROKER_EPOCH');
   if (!active.shuttingDown.includes(brokerId)) updateActive(work, { shuttingDown: [...active.shuttingDown, brokerId] });
   const hosted = allPartitions(active).filter(
-    (part) => part.replicas.length > 1 && part.replicas.includes(brokerId) && part.leaderAndIsr !== null && !isBeingDeleted(active, part.topic),
+    (part) =>
+      part.replicas.length > 1 &&
+      part.replicas.includes(brokerId) &&
+      part.leaderAndIsr !== null &&
+      !isBeingDeleted(active, part.topic),
   );
   const led = hosted.filter((part) => part.leaderAndIsr?.leader === brokerId).map(keyOf);
   const followed = hosted.filter((part) => part.leaderAndIsr?.leader !== brokerId).map(keyOf);
   runFirst(work, [
-    ...(led.length > 0 ? [{ type: 'partitionsOnline', keys: led, strategy: 'controlledShutdown', allowUnclean: false } as const] : []),
+    ...(led.length > 0
+      ? [{ type: 'partitionsOnline', keys: led, strategy: 'controlledShutdown', allowUnclean: false } as const]
+      : []),
     ...(followed.length > 0
       ? [
           { type: 'stopFollowers', brokerId, keys: followed } as const,
-          { type: 'replicasTo', replicas: followed.map((key) => ({ key, brokerId })), state: 'OfflineReplica' } as const,
+          {
+            type: 'replicasTo',
+            replicas: followed.map((key) => ({ key, brokerId })),
+            state: 'OfflineReplica',
+          } as const,
         ]
       : []),
     { type: 'answerShutdown', requestId, brokerId },
@@ -34,7 +47,12 @@ export function beginShutdown(work: Work, requestId: number, frame: RequestFrame
 }
 
 function refuse(work: Work, requestId: number, error: ErrorName): void {
-  work.scope.effects.push({ type: 'respond', requestId, api: 'ControlledShutdown', body: controlledShutdownResponse({ errorCode: errorCode(error) }) });
+  work.scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'ControlledShutdown',
+    body: controlledShutdownResponse({ errorCode: errorCode(error) }),
+  });
 }
 
 /** What it follows it is told to stop, before it leaves the ISRs and is told once more. */
@@ -49,7 +67,16 @@ export function stopFollowers(work: Work, { brokerId, keys }: Extract<Task, { ty
 export function answerShutdown(work: Work, { requestId, brokerId }: Extract<Task, { type: 'answerShutdown' }>): void {
   const { active } = work.state;
   if (active === null) return;
-  const led = allPartitions(active).filter((part) => part.leaderAndIsr?.leader === brokerId && part.replicas.length > 1 && !isBeingDeleted(active, part.topic));
-  const remainingPartitions = led.map((part) => controlledShutdownResponseRemainingPartition({ topicName: part.topic, partitionIndex: part.partition }));
-  work.scope.effects.push({ type: 'respond', requestId, api: 'ControlledShutdown', body: controlledShutdownResponse({ remainingPartitions }) });
+  const led = allPartitions(active).filter(
+    (part) => part.leaderAndIsr?.leader === brokerId && part.replicas.length > 1 && !isBeingDeleted(active, part.topic),
+  );
+  const remainingPartitions = led.map((part) =>
+    controlledShutdownResponseRemainingPartition({ topicName: part.topic, partitionIndex: part.partition }),
+  );
+  work.scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'ControlledShutdown',
+    body: controlledShutdownResponse({ remainingPartitions }),
+  });
 }

@@ -1,7 +1,14 @@
 import { assert, required, unreachable } from '../kernel/assert.ts';
 import { mapGet, mapHas, mapSet } from '../kernel/persistent-map.ts';
 import type { BrokerId } from '../kernel/units.ts';
-import { decodeLeaderAndIsr, decodeConfigs, encodeLeaderAndIsr, statePath, topicConfigPath, type LeaderAndIsr } from '../protocol/znodes.ts';
+import {
+  decodeLeaderAndIsr,
+  decodeConfigs,
+  encodeLeaderAndIsr,
+  statePath,
+  topicConfigPath,
+  type LeaderAndIsr,
+} from '../protocol/znodes.ts';
 import type { ZkOperation, ZkResult } from '../zookeeper-client/contract.ts';
 import { stepChart } from '../kernel/chart.ts';
 import { PARTITION_CHART } from './charts.ts';
@@ -32,20 +39,33 @@ export function changeStates(work: Work, keys: readonly string[], change: StateC
   const { active } = work.state;
   const parts = active === null ? [] : keys.flatMap((key) => partitionOf(active, key) ?? []);
   if (active === null || parts.length === 0) return;
-  const topics = change.type === 'elect' && change.strategy === 'offline' && !change.allowUnclean ? topicsWithoutInSync(active, parts) : [];
-  const operations = [...parts.map((part) => read(statePath(part.topic, part.partition))), ...topics.map((topic) => read(topicConfigPath(topic)))];
+  const topics =
+    change.type === 'elect' && change.strategy === 'offline' && !change.allowUnclean
+      ? topicsWithoutInSync(active, parts)
+      : [];
+  const operations = [
+    ...parts.map((part) => read(statePath(part.topic, part.partition))),
+    ...topics.map((topic) => read(topicConfigPath(topic))),
+  ];
   awaitZooKeeper(work, operations, { type: 'statesRead', keys, topics, change });
 }
 
 /** Whether a replica outside the ISR may lead is asked only where no member is there to be elected (collectUncleanLeaderElectionState). */
 function topicsWithoutInSync(active: ActiveController, parts: readonly ControlledPartition[]): readonly string[] {
   const without = parts.filter(
-    (part) => part.leaderAndIsr?.isr.some((brokerId) => isReplicaOnline(active, { key: `${part.topic}-${part.partition}`, brokerId })) !== true,
+    (part) =>
+      part.leaderAndIsr?.isr.some((brokerId) =>
+        isReplicaOnline(active, { key: `${part.topic}-${part.partition}`, brokerId }),
+      ) !== true,
   );
   return [...new Set(without.map((part) => part.topic))];
 }
 
-export function onStatesRead(work: Work, step: Extract<ReadStep, { type: 'statesRead' }>, results: readonly ZkResult[]): void {
+export function onStatesRead(
+  work: Work,
+  step: Extract<ReadStep, { type: 'statesRead' }>,
+  results: readonly ZkResult[],
+): void {
   const { keys, topics, change } = step;
   const unclean = new Set(topics.filter((_, i) => allowsUnclean(work, results[keys.length + i])));
   const writes: PlannedWrite[] = [];
@@ -81,7 +101,10 @@ function allowsUnclean(work: Work, result: ZkResult | undefined): boolean {
 
 function missing(part: ControlledPartition, change: StateChange): Outcome {
   const key = `${part.topic}-${part.partition}`;
-  const error = change.type === 'elect' && change.strategy === 'preferred' ? 'PREFERRED_LEADER_NOT_AVAILABLE' : 'ELIGIBLE_LEADERS_NOT_AVAILABLE';
+  const error =
+    change.type === 'elect' && change.strategy === 'preferred'
+      ? 'PREFERRED_LEADER_NOT_AVAILABLE'
+      : 'ELIGIBLE_LEADERS_NOT_AVAILABLE';
   return { key, error, message: `LeaderAndIsr information doesn't exist for partition ${key} in ${part.state} state` };
 }
 
@@ -101,7 +124,11 @@ export function overwrite(work: Work, { key, next, version }: PlannedWrite): ZkO
 }
 
 /** What is to be written, or null where nothing is: then whatever follows is done here. */
-function plan(work: Work, part: ControlledPartition, how: { readonly change: StateChange; readonly allowUnclean: boolean }): PlannedWrite | null {
+function plan(
+  work: Work,
+  part: ControlledPartition,
+  how: { readonly change: StateChange; readonly allowUnclean: boolean },
+): PlannedWrite | null {
   const { active } = work.state;
   const current = part.leaderAndIsr;
   if (active === null || current === null) return null;
@@ -111,13 +138,27 @@ function plan(work: Work, part: ControlledPartition, how: { readonly change: Sta
   const newest = { controllerEpoch: active.epoch, leaderEpoch };
   switch (change.type) {
     case 'elect': {
-      const chosen = elect(active, part, { current, strategy: change.strategy, allowUnclean: change.allowUnclean || how.allowUnclean });
+      const chosen = elect(active, part, {
+        current,
+        strategy: change.strategy,
+        allowUnclean: change.allowUnclean || how.allowUnclean,
+      });
       if (chosen === null) {
         fail(work, electionFailure(key, change.strategy));
         return null;
       }
-      const next: LeaderAndIsr = { ...newest, leader: chosen.leader, isr: chosen.isr, recovering: chosen.unclean || current.recovering };
-      const strategy = change.strategy === 'offline' || change.strategy === 'unclean' ? (chosen.unclean ? 'unclean' : 'offline') : change.strategy;
+      const next: LeaderAndIsr = {
+        ...newest,
+        leader: chosen.leader,
+        isr: chosen.isr,
+        recovering: chosen.unclean || current.recovering,
+      };
+      const strategy =
+        change.strategy === 'offline' || change.strategy === 'unclean'
+          ? chosen.unclean
+            ? 'unclean'
+            : 'offline'
+          : change.strategy;
       return { key, next, version: part.version, recipients: chosen.recipients, strategy };
     }
     case 'removeReplica': {
@@ -129,7 +170,13 @@ function plan(work: Work, part: ControlledPartition, how: { readonly change: Sta
       const leader = current.leader === brokerId ? -1 : current.leader;
       const isr = current.isr.length === 1 ? current.isr : current.isr.filter((id) => id !== brokerId);
       const next: LeaderAndIsr = { ...newest, leader, isr, recovering: current.recovering };
-      return { key, next, version: part.version, recipients: [], strategy: leader === current.leader ? null : 'offline' };
+      return {
+        key,
+        next,
+        version: part.version,
+        recipients: [],
+        strategy: leader === current.leader ? null : 'offline',
+      };
     }
     case 'raiseEpoch':
       return { key, next: { ...current, ...newest }, version: part.version, recipients: [], strategy: null };
@@ -139,19 +186,32 @@ function plan(work: Work, part: ControlledPartition, how: { readonly change: Sta
 }
 
 /** Written, or not: a version that was no longer the newest means that all of it is done again for that partition. */
-export function onStatesWritten(work: Work, step: Extract<ReadStep, { type: 'statesWritten' }>, results: readonly ZkResult[]): void {
+export function onStatesWritten(
+  work: Work,
+  step: Extract<ReadStep, { type: 'statesWritten' }>,
+  results: readonly ZkResult[],
+): void {
   const again: string[] = [];
   for (const [i, write] of step.writes.entries()) {
     const result = results[i];
     const stat = statOfWrite(result);
     if (stat !== null) written(work, write, { change: step.change, version: stat.version });
     else if (result?.ok === false && result.error === 'BADVERSION') again.push(write.key);
-    else fail(work, { key: write.key, error: 'UNKNOWN_SERVER_ERROR', message: result?.ok === false ? `KeeperErrorCode = ${result.error}` : null });
+    else
+      fail(work, {
+        key: write.key,
+        error: 'UNKNOWN_SERVER_ERROR',
+        message: result?.ok === false ? `KeeperErrorCode = ${result.error}` : null,
+      });
   }
   if (again.length > 0) runFirst(work, [{ type: 'changeStates', keys: again, change: step.change }]);
 }
 
-function written(work: Work, write: PlannedWrite, facts: { readonly change: StateChange; readonly version: number }): void {
+function written(
+  work: Work,
+  write: PlannedWrite,
+  facts: { readonly change: StateChange; readonly version: number },
+): void {
   const { change, version } = facts;
   const before = work.state.active === null ? undefined : partitionOf(work.state.active, write.key);
   if (before === undefined) return;
@@ -169,7 +229,10 @@ function written(work: Work, write: PlannedWrite, facts: { readonly change: Stat
       return replicaRemoved(work, part, change.brokerId);
     case 'raiseEpoch': {
       putPartition(work, part);
-      work.scope.effects.push({ type: 'trace', event: { type: 'LeaderEpochRaised', ...factsOf(work, part), adding: part.adding, removing: part.removing } });
+      work.scope.effects.push({
+        type: 'trace',
+        event: { type: 'LeaderEpochRaised', ...factsOf(work, part), adding: part.adding, removing: part.removing },
+      });
       return addLeaderAndIsrForReassignment(work, part);
     }
     default:
@@ -181,7 +244,8 @@ function written(work: Work, write: PlannedWrite, facts: { readonly change: Stat
 function replicaRemoved(work: Work, part: ControlledPartition, brokerId: BrokerId): void {
   const { active } = work.state;
   if (active === null) return;
-  if (!isBeingDeleted(active, part.topic)) addLeaderAndIsr(work, part, { brokers: part.replicas.filter((id) => id !== brokerId), isNew: false });
+  if (!isBeingDeleted(active, part.topic))
+    addLeaderAndIsr(work, part, { brokers: part.replicas.filter((id) => id !== brokerId), isNew: false });
   const replica = { key: `${part.topic}-${part.partition}`, brokerId };
   updateActive(work, { replicas: mapSet(active.replicas, replicaKey(replica), 'OfflineReplica') });
 }
@@ -203,7 +267,10 @@ export function onStatesCreated(work: Work, writes: readonly PlannedWrite[], res
   }
   if (there.length === 0) return;
   const operations = there.map((write) => {
-    const part = required(work.state.active === null ? undefined : partitionOf(work.state.active, write.key), 'a partition that is being created');
+    const part = required(
+      work.state.active === null ? undefined : partitionOf(work.state.active, write.key),
+      'a partition that is being created',
+    );
     return read(statePath(part.topic, part.partition));
   });
   awaitZooKeeper(work, operations, { type: 'createdBefore', writes: there });
@@ -214,14 +281,20 @@ export function onCreatedBefore(work: Work, writes: readonly PlannedWrite[], res
   for (const [i, write] of writes.entries()) {
     const stored = found(results[i]);
     const state = stored === null ? null : decodeLeaderAndIsr(stored.data);
-    if (stored !== null && state !== null && encodeLeaderAndIsr(state) === encodeLeaderAndIsr(write.next)) created(work, write, stored.stat.version);
+    if (stored !== null && state !== null && encodeLeaderAndIsr(state) === encodeLeaderAndIsr(write.next))
+      created(work, write, stored.stat.version);
   }
 }
 
 function created(work: Work, write: PlannedWrite, version: number): void {
   const before = work.state.active === null ? undefined : partitionOf(work.state.active, write.key);
   if (before === undefined) return;
-  const part: ControlledPartition = { ...before, leaderAndIsr: write.next, version, state: stepChart(PARTITION_CHART, before.state, 'ONLINE') };
+  const part: ControlledPartition = {
+    ...before,
+    leaderAndIsr: write.next,
+    version,
+    state: stepChart(PARTITION_CHART, before.state, 'ONLINE'),
+  };
   putPartition(work, part);
   traceElection(work, part, 'newPartition');
   updateCurrent(work, { elected: (work.state.current?.elected ?? 0) + 1 });
@@ -247,7 +320,9 @@ function factsOf(work: Work, part: ControlledPartition): StateFacts {
   const { topic, partition } = part;
   const { leader, leaderEpoch, isr } = state;
   const key = `${topic}-${partition}`;
-  const leaving = isr.filter((brokerId) => !part.replicas.includes(brokerId) && mapHas(active.replicas, replicaKey({ key, brokerId })));
+  const leaving = isr.filter(
+    (brokerId) => !part.replicas.includes(brokerId) && mapHas(active.replicas, replicaKey({ key, brokerId })),
+  );
   const replicas = [...part.replicas, ...leaving];
   const topicId = mapGet(active.topics, topic) ?? '';
   return { topic, topicId, partition, leader, leaderEpoch, isr, replicas, controllerEpoch: active.epoch };
@@ -259,7 +334,11 @@ function traceElection(work: Work, part: ControlledPartition, strategy: NonNulla
 
 export function traceIsr(
   work: Work,
-  change: { readonly part: ControlledPartition; readonly previousIsr: readonly BrokerId[]; readonly by: 'leader' | 'controller' },
+  change: {
+    readonly part: ControlledPartition;
+    readonly previousIsr: readonly BrokerId[];
+    readonly by: 'leader' | 'controller';
+  },
 ): void {
   const { part, previousIsr, by } = change;
   work.scope.effects.push({ type: 'trace', event: { type: 'IsrChanged', ...factsOf(work, part), previousIsr, by } });

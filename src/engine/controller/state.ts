@@ -119,7 +119,12 @@ export interface RequestBatch {
   readonly stops: PersistentMap<PersistentMap<StopOrder>>;
 }
 
-export const EMPTY_BATCH: RequestBatch = { leaderAndIsr: emptyMap(), metadataBrokers: [], metadata: emptyMap(), stops: emptyMap() };
+export const EMPTY_BATCH: RequestBatch = {
+  leaderAndIsr: emptyMap(),
+  metadataBrokers: [],
+  metadata: emptyMap(),
+  stops: emptyMap(),
+};
 
 export type ControllerEvent =
   /** Reelect: who leads is looked up, and where nobody does this broker tries. */
@@ -140,7 +145,12 @@ export type ControllerEvent =
   | { readonly type: 'LogDirEventNotification' }
   | { readonly type: 'TopicUncleanLeaderElectionEnable'; readonly topic: string }
   | { readonly type: 'UncleanLeaderElectionEnable' }
-  | { readonly type: 'LeaderAndIsrResponseReceived'; readonly brokerId: BrokerId; readonly offline: readonly string[]; readonly online: readonly string[] }
+  | {
+      readonly type: 'LeaderAndIsrResponseReceived';
+      readonly brokerId: BrokerId;
+      readonly offline: readonly string[];
+      readonly online: readonly string[];
+    }
   | {
       readonly type: 'TopicDeletionStopReplicaResponseReceived';
       readonly brokerId: BrokerId;
@@ -279,13 +289,21 @@ export function registeredIds(active: ActiveController): readonly BrokerId[] {
 }
 
 /** Whether a broker's replica is there: the broker lives, and the replica's log dir has not failed (ControllerContext.isReplicaOnline). */
-export function isReplicaOnline(active: ActiveController, { key, brokerId }: ReplicaOf, orShuttingDown = false): boolean {
+export function isReplicaOnline(
+  active: ActiveController,
+  { key, brokerId }: ReplicaOf,
+  orShuttingDown = false,
+): boolean {
   const alive = orShuttingDown ? isRegistered(active, brokerId) : isLive(active, brokerId);
   return alive && mapGet(active.offlineDirReplicas, String(brokerId))?.includes(key) !== true;
 }
 
 /** Assigned replicas that are online, in order of assignment. */
-export function onlineReplicas(active: ActiveController, part: ControlledPartition, orShuttingDown = false): readonly BrokerId[] {
+export function onlineReplicas(
+  active: ActiveController,
+  part: ControlledPartition,
+  orShuttingDown = false,
+): readonly BrokerId[] {
   const key = keyOf(part);
   return part.replicas.filter((brokerId) => isReplicaOnline(active, { key, brokerId }, orShuttingDown));
 }
@@ -315,7 +333,9 @@ export function runFirst(work: Work, tasks: readonly Task[]): void {
 /** Puts an event at the end of the queue; one that means reading a list anew need not wait there twice. */
 export function enqueue(work: Work, event: ControllerEvent): void {
   const { queue } = work.state;
-  const repeats = event.type !== 'Request' && queue.some((other) => other.type === event.type && JSON.stringify(other) === JSON.stringify(event));
+  const repeats =
+    event.type !== 'Request' &&
+    queue.some((other) => other.type === event.type && JSON.stringify(other) === JSON.stringify(event));
   if (!repeats) work.state = { ...work.state, queue: [...queue, event] };
 }
 

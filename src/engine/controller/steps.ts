@@ -43,11 +43,24 @@ export type Task =
   | { readonly type: 'offlineLeaders' }
   /** New and offline partitions, of one topic or of all, try to come online. */
   | { readonly type: 'triggerOnline'; readonly topic: string | null }
-  | { readonly type: 'partitionsTo'; readonly keys: readonly string[]; readonly state: Exclude<PartitionState, 'OnlinePartition'> }
-  | { readonly type: 'partitionsOnline'; readonly keys: readonly string[]; readonly strategy: ElectionStrategy; readonly allowUnclean: boolean }
+  | {
+      readonly type: 'partitionsTo';
+      readonly keys: readonly string[];
+      readonly state: Exclude<PartitionState, 'OnlinePartition'>;
+    }
+  | {
+      readonly type: 'partitionsOnline';
+      readonly keys: readonly string[];
+      readonly strategy: ElectionStrategy;
+      readonly allowUnclean: boolean;
+    }
   | { readonly type: 'replicasTo'; readonly replicas: readonly ReplicaOf[]; readonly state: ReplicaState }
   /** Every replica that these brokers host, at the time of the task. */
-  | { readonly type: 'hostedTo'; readonly brokers: readonly BrokerId[]; readonly state: 'OnlineReplica' | 'OfflineReplica' }
+  | {
+      readonly type: 'hostedTo';
+      readonly brokers: readonly BrokerId[];
+      readonly state: 'OnlineReplica' | 'OfflineReplica';
+    }
   /** One broker's share of going to OfflineReplica. */
   | { readonly type: 'takeOffline'; readonly brokerId: BrokerId; readonly keys: readonly string[] }
   | { readonly type: 'changeStates'; readonly keys: readonly string[]; readonly change: StateChange }
@@ -82,7 +95,11 @@ export type Task =
   | { readonly type: 'assignInMemory'; readonly key: string; readonly assignment: Assignment }
   | { readonly type: 'finishReassignment'; readonly key: string }
   /** Reassignments under way go on, all but these, or those that have one of these brokers as a target. */
-  | { readonly type: 'resumeReassignments'; readonly except: readonly string[]; readonly brokers: readonly BrokerId[] | null }
+  | {
+      readonly type: 'resumeReassignments';
+      readonly except: readonly string[];
+      readonly brokers: readonly BrokerId[] | null;
+    }
   | { readonly type: 'readZkReassignment' }
   | { readonly type: 'trimZkReassignment'; readonly keys: readonly string[] }
   | { readonly type: 'answerReassignments'; readonly requestId: number; readonly outcomes: readonly Outcome[] }
@@ -124,14 +141,29 @@ export type ReadStep =
   /** Nothing is made of the answers, unless they say that another is controller. */
   | { readonly type: 'ignored' }
   /** `written`: first id of the block that may have been written already. */
-  | { readonly type: 'readProducerIds'; readonly requestId: number; readonly brokerId: BrokerId; readonly written: number | null }
-  | { readonly type: 'writeProducerIds'; readonly requestId: number; readonly brokerId: BrokerId; readonly written: number }
+  | {
+      readonly type: 'readProducerIds';
+      readonly requestId: number;
+      readonly brokerId: BrokerId;
+      readonly written: number | null;
+    }
+  | {
+      readonly type: 'writeProducerIds';
+      readonly requestId: number;
+      readonly brokerId: BrokerId;
+      readonly written: number;
+    }
   | { readonly type: 'topicList' }
   | { readonly type: 'topicData'; readonly topics: readonly string[] }
   | { readonly type: 'topicDeletions' }
   | { readonly type: 'completedDeletion'; readonly topic: string }
   /** `topics`: those whose configs were read behind the states. */
-  | { readonly type: 'statesRead'; readonly keys: readonly string[]; readonly topics: readonly string[]; readonly change: StateChange }
+  | {
+      readonly type: 'statesRead';
+      readonly keys: readonly string[];
+      readonly topics: readonly string[];
+      readonly change: StateChange;
+    }
   | { readonly type: 'statesWritten'; readonly writes: readonly PlannedWrite[]; readonly change: StateChange }
   | { readonly type: 'statesCreated'; readonly writes: readonly PlannedWrite[] }
   /** What was there already may be what was written before a connection was lost. */

@@ -58,7 +58,11 @@ export function takeTopic(work: Work, topic: string, data: ZkResult | undefined)
 }
 
 /** onNewPartitionCreation: New, then Online, and so their replicas. */
-export function onTopicData(work: Work, step: Extract<ReadStep, { type: 'topicData' }>, results: readonly ZkResult[]): void {
+export function onTopicData(
+  work: Work,
+  step: Extract<ReadStep, { type: 'topicData' }>,
+  results: readonly ZkResult[],
+): void {
   const keys: string[] = [];
   step.topics.forEach((topic, i) => {
     const { active } = work.state;
@@ -69,7 +73,10 @@ export function onTopicData(work: Work, step: Extract<ReadStep, { type: 'topicDa
     keys.push(...added);
     if (added.length === 0) return;
     const facts = { topic, partitionCount: added.length, controllerEpoch: active.epoch };
-    work.scope.effects.push({ type: 'trace', event: isNew ? { type: 'TopicCreated', ...facts } : { type: 'PartitionsAdded', ...facts } });
+    work.scope.effects.push({
+      type: 'trace',
+      event: isNew ? { type: 'TopicCreated', ...facts } : { type: 'PartitionsAdded', ...facts },
+    });
   });
   const replicas = keys.flatMap((key): ReplicaOf[] => {
     const part = work.state.active === null ? undefined : mapGet(work.state.active.partitions, key);
@@ -92,5 +99,7 @@ function restore(work: Work, topic: string, data: ZkResult | undefined): void {
   const parts: readonly ControlledPartition[] = partitionsOfTopic(active, topic);
   if (assignment.partitions.length <= parts.length) return;
   const before = encodeTopic(mapGet(active.topics, topic) ?? '', parts);
-  awaitZooKeeper(work, [guarded(work, { op: 'setData', path: topicPath(topic), data: before, version: -1 })], { type: 'ignored' });
+  awaitZooKeeper(work, [guarded(work, { op: 'setData', path: topicPath(topic), data: before, version: -1 })], {
+    type: 'ignored',
+  });
 }

@@ -40,11 +40,17 @@ interface Replica {
   readonly partition: number;
 }
 
-function remember(ghosts: Ghosts, event: { topic: string; partition: number; baseOffset: number }, record: TraceRecord): void {
+function remember(
+  ghosts: Ghosts,
+  event: { topic: string; partition: number; baseOffset: number },
+  record: TraceRecord,
+): void {
   const key = partitionKey(event);
   const batch =
     batchAt(ghosts.committed.get(key) ?? [], event.baseOffset) ??
-    ghosts.committedLate.get(key)?.find((one) => one.baseOffset <= event.baseOffset && event.baseOffset < one.endOffset);
+    ghosts.committedLate
+      .get(key)
+      ?.find((one) => one.baseOffset <= event.baseOffset && event.baseOffset < one.endOffset);
   if (batch !== undefined) {
     const list = ghosts.acknowledged.get(key);
     if (list === undefined) ghosts.acknowledged.set(key, [batch]);
@@ -67,7 +73,8 @@ function dropMissing(
   const key = partitionKey(leader);
   const log = shadowLog(ghosts.logs, leader.brokerId, leader.topic, leader.partition);
   const from = cleanedBelow(ghosts, key);
-  const isHeld = (batch: ShadowBatch): boolean => batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc;
+  const isHeld = (batch: ShadowBatch): boolean =>
+    batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc;
   const promised = ghosts.acknowledged.get(key) ?? [];
   const missing = promised.filter((batch) => !isHeld(batch));
   const lost = new Map<Loss['kind'], Loss>();
@@ -82,7 +89,13 @@ function dropMissing(
       break;
     }
     const { fromOffset, recordCount } = lost.get(kind) ?? { fromOffset: batch.baseOffset, recordCount: 0 };
-    lost.set(kind, { at: cause.record.id, kind, partition: key, fromOffset, recordCount: recordCount + batch.endOffset - batch.baseOffset });
+    lost.set(kind, {
+      at: cause.record.id,
+      kind,
+      partition: key,
+      fromOffset,
+      recordCount: recordCount + batch.endOffset - batch.baseOffset,
+    });
   }
   ghosts.losses.push(...lost.values());
   if (missing.length > 0) ghosts.acknowledged.set(key, promised.filter(isHeld));
@@ -105,6 +118,8 @@ function explain(ghosts: Ghosts, leader: Replica, batch: ShadowBatch): Loss['kin
   if (cause === null) return null;
   if (cause === 'corruption') return 'corruption on disk';
   const others = (ghosts.isr.get(key)?.isr ?? []).filter((id) => id !== leader.brokerId);
-  const held = others.some((id) => batchAt(shadowLog(ghosts.logs, id, leader.topic, leader.partition), batch.baseOffset)?.crc === batch.crc);
+  const held = others.some(
+    (id) => batchAt(shadowLog(ghosts.logs, id, leader.topic, leader.partition), batch.baseOffset)?.crc === batch.crc,
+  );
   return held ? 'power cut of a replica counted in sync' : 'power cut of every in-sync copy';
 }

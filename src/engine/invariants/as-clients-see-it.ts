@@ -6,7 +6,10 @@ export function nameOf({ topic, partition }: { readonly topic: string; readonly 
 }
 
 /** Other records may stand at offsets that were read before: after a loss, or in a topic that was made anew. */
-export function isWrittenAnew(ghosts: Ghosts, { topic, partition }: { readonly topic: string; readonly partition: number }): boolean {
+export function isWrittenAnew(
+  ghosts: Ghosts,
+  { topic, partition }: { readonly topic: string; readonly partition: number },
+): boolean {
   const key = `${topic}-${partition}`;
   return (
     ghosts.unclean.has(key) ||

@@ -81,7 +81,8 @@ export function observe(checker: Checker, told: TraceRecord): void {
   noteForfeits(checker.ghosts, record);
   if ('brokerId' in event) {
     if (event.type === 'BrokerStarting') checker.ghosts.brokerOfHost.set(record.host, event.brokerId);
-    if (event.type !== 'ControllerElected' && event.type !== 'ControllerResigned') applyToShadowLogs(checker.ghosts.logs, event);
+    if (event.type !== 'ControllerElected' && event.type !== 'ControllerResigned')
+      applyToShadowLogs(checker.ghosts.logs, event);
   }
   noteCleaning(checker.ghosts, record);
   for (const invariant of checker.invariants) invariant.onTrace(record, checker.ghosts);

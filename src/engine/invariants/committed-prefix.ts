@@ -17,7 +17,8 @@ export function committedPrefix(): Invariant {
       const log = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition);
       const committed = ghosts.committed.get(key) ?? [];
       const from = cleanedBelow(ghosts, key);
-      const mayDiffer = (batch: ShadowBatch): boolean => batch.baseOffset < from || ghosts.diverged.has(key) || isRewritten(ghosts.lostTails, key, batch);
+      const mayDiffer = (batch: ShadowBatch): boolean =>
+        batch.baseOffset < from || ghosts.diverged.has(key) || isRewritten(ghosts.lostTails, key, batch);
       const difference = firstDifference(log, committed, { from: event.previous, to: event.highWatermark, mayDiffer });
       if (difference !== null) {
         ghosts.breaches.push({
@@ -27,7 +28,8 @@ export function committedPrefix(): Invariant {
         });
       }
       if (event.role !== 'leader') return;
-      if (isStale(ghosts, key, event.leaderEpoch)) noteLate(ghosts, key, { log, from: event.previous, to: event.highWatermark });
+      if (isStale(ghosts, key, event.leaderEpoch))
+        noteLate(ghosts, key, { log, from: event.previous, to: event.highWatermark });
       else extend(ghosts, key, log, event.highWatermark);
     },
   };
@@ -69,7 +71,14 @@ function extend(ghosts: Ghosts, key: string, log: readonly ShadowBatch[], highWa
   ghosts.committed.set(key, committed);
 }
 
-function noteLate(ghosts: Ghosts, key: string, range: { readonly log: readonly ShadowBatch[]; readonly from: number; readonly to: number }): void {
+function noteLate(
+  ghosts: Ghosts,
+  key: string,
+  range: { readonly log: readonly ShadowBatch[]; readonly from: number; readonly to: number },
+): void {
   const late = ghosts.committedLate.get(key) ?? [];
-  ghosts.committedLate.set(key, [...range.log.filter((batch) => batch.endOffset > range.from && batch.endOffset <= range.to), ...late]);
+  ghosts.committedLate.set(key, [
+    ...range.log.filter((batch) => batch.endOffset > range.from && batch.endOffset <= range.to),
+    ...late,
+  ]);
 }

@@ -6,13 +6,41 @@ type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
 
 const elected = (leader: number, leaderEpoch: number, strategy: 'newPartition' | 'unclean'): Event[] => [
-  { type: 'LeaderElected', ...ORDERS, topicId: 't', leader, leaderEpoch, isr: [leader], replicas: [1, 2], controllerEpoch: 1, strategy },
-  { type: 'BecameLeader', brokerId: leader, ...ORDERS, topicId: 't', leaderEpoch, isr: [leader], logEndOffset: 0, highWatermark: 0 },
+  {
+    type: 'LeaderElected',
+    ...ORDERS,
+    topicId: 't',
+    leader,
+    leaderEpoch,
+    isr: [leader],
+    replicas: [1, 2],
+    controllerEpoch: 1,
+    strategy,
+  },
+  {
+    type: 'BecameLeader',
+    brokerId: leader,
+    ...ORDERS,
+    topicId: 't',
+    leaderEpoch,
+    isr: [leader],
+    logEndOffset: 0,
+    highWatermark: 0,
+  },
 ];
 const LEADER = { brokerId: 1, ...ORDERS, role: 'leader', leaderEpoch: 0 } as const;
 const FOUR_RECORDS: readonly Event[] = [
   ...elected(1, 0, 'newPartition'),
-  { type: 'RecordsAppended', ...LEADER, baseOffset: 0, logEndOffset: 4, sizeBytes: 70, batchCrc: 1, sentCrc: 1, producer: null },
+  {
+    type: 'RecordsAppended',
+    ...LEADER,
+    baseOffset: 0,
+    logEndOffset: 4,
+    sizeBytes: 70,
+    batchCrc: 1,
+    sentCrc: 1,
+    producer: null,
+  },
   { type: 'HighWatermarkAdvanced', ...LEADER, highWatermark: 4, previous: 0 },
 ];
 const READ_TWO: Event = {
@@ -25,12 +53,20 @@ const READ_TWO: Event = {
   values: ['a', 'b'],
   isolation: 'read_uncommitted',
 };
-const put = (offset: number, reason: string): Event => ({ type: 'PositionReset', client: 'c', ...ORDERS, offset, reason });
+const put = (offset: number, reason: string): Event => ({
+  type: 'PositionReset',
+  client: 'c',
+  ...ORDERS,
+  offset,
+  reason,
+});
 const BY_POLICY = put(4, 'auto.offset.reset=latest');
 
 function isBreach(...events: readonly Event[]): boolean {
   const checker = newChecker();
-  [...FOUR_RECORDS, ...events].forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
+  [...FOUR_RECORDS, ...events].forEach((event, i) =>
+    observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }),
+  );
   return breachesOf(checker).some((breach) => breach.invariant === 'consumed-in-order');
 }
 
@@ -42,8 +78,20 @@ test('[R16] auto.offset.reset may not move a consumer whose position the log has
 
 test('[R16] it is for one that has no position, or one beyond the end, lost or deleted', () => {
   const member = { client: 'c', group: 'g', memberId: 'm', generation: 2 };
-  const assigned: Event = { type: 'PartitionsAssigned', ...member, partitions: ['orders-0'], added: ['orders-0'], works: false };
-  const deleted: Event = { type: 'LogStartOffsetIncremented', brokerId: 1, ...ORDERS, logStartOffset: 3, reason: 'clientRecordDeletion' };
+  const assigned: Event = {
+    type: 'PartitionsAssigned',
+    ...member,
+    partitions: ['orders-0'],
+    added: ['orders-0'],
+    works: false,
+  };
+  const deleted: Event = {
+    type: 'LogStartOffsetIncremented',
+    brokerId: 1,
+    ...ORDERS,
+    logStartOffset: 3,
+    reason: 'clientRecordDeletion',
+  };
   expect(isBreach(BY_POLICY)).toBe(false);
   expect(isBreach(READ_TWO, assigned, BY_POLICY)).toBe(false);
   expect(isBreach(put(9, 'committed offset'), BY_POLICY)).toBe(false);

@@ -59,7 +59,11 @@ function onAssigned(consumer: Consumer, { works, added }: Extract<ClientTrace, {
   for (const key of added) consumer.places.delete(key);
 }
 
-function onReset(consumer: Consumer, event: Extract<ClientTrace, { type: 'PositionReset' }>, ghosts: Ghosts): string | null {
+function onReset(
+  consumer: Consumer,
+  event: Extract<ClientTrace, { type: 'PositionReset' }>,
+  ghosts: Ghosts,
+): string | null {
   const { client, offset, reason } = event;
   const key = nameOf(event);
   const before = consumer.readings.get(key);
@@ -99,7 +103,9 @@ function onGiven(consumer: Consumer, event: Extract<ClientTrace, { type: 'Record
   consumer.places.set(key, baseOffset);
   if (before === undefined || before === null) return null;
   if (!isUnfinished(consumer, before))
-    return baseOffset === before.position ? null : `${client} read ${key} on from ${baseOffset}, and stood at ${before.position}`;
+    return baseOffset === before.position
+      ? null
+      : `${client} read ${key} on from ${baseOffset}, and stood at ${before.position}`;
   // Markers and cleaned offsets may lie in between, so the first record that waits is only known to be in this range.
   const latest = before.position - (before.values.length - before.doneCount);
   return before.doneBelow <= baseOffset && baseOffset <= latest
@@ -115,6 +121,7 @@ function onProcessed(consumer: Consumer, event: OneRecord): string | null {
   // Of a poll() before it was put somewhere else.
   if (reading === null || reading.values.length === 0) return null;
   consumer.readings.set(key, { ...reading, doneBelow: offset + 1, doneCount: reading.doneCount + 1 });
-  const isNext = value === reading.values[reading.doneCount] && reading.doneBelow <= offset && offset < reading.position;
+  const isNext =
+    value === reading.values[reading.doneCount] && reading.doneBelow <= offset && offset < reading.position;
   return isNext ? null : `${client} processed offset ${offset} of ${key} out of turn`;
 }

@@ -29,17 +29,36 @@ export function deliveryAsConfigured(): Invariant {
   const members = new Map<string, Member>();
   /** By group and partition, where processing has come to, for groups that commit beforehand. */
   const processed = new Map<string, number>();
-  const breach = (ghosts: Ghosts, at: EventId, detail: string): void => void ghosts.breaches.push({ invariant: 'delivery-as-configured', at, detail });
+  const breach = (ghosts: Ghosts, at: EventId, detail: string): void =>
+    void ghosts.breaches.push({ invariant: 'delivery-as-configured', at, detail });
   const givenTo = (client: string, key: string): Given | undefined => members.get(client)?.given.get(key);
-  const checkCommit = (ghosts: Ghosts, at: EventId, event: Extract<MemberTrace, { type: 'PositionsCommitted' }>): void => {
+  const checkCommit = (
+    ghosts: Ghosts,
+    at: EventId,
+    event: Extract<MemberTrace, { type: 'PositionsCommitted' }>,
+  ): void => {
     const { client, offsets, when } = event;
     for (const committed of offsets) {
       const key = nameOf(committed);
       const given = givenTo(client, key);
       if (given === undefined) continue;
-      if (committed.offset > given.position) breach(ghosts, at, `${client} committed ${key} at ${committed.offset}, and was given it up to ${given.position}`);
-      else if (when !== 'beforeProcessing' && members.get(client)?.works === true && given.waiting > 0 && committed.offset > given.from)
-        breach(ghosts, at, `${client} committed ${key} at ${committed.offset} with ${given.waiting} records still to process`);
+      if (committed.offset > given.position)
+        breach(
+          ghosts,
+          at,
+          `${client} committed ${key} at ${committed.offset}, and was given it up to ${given.position}`,
+        );
+      else if (
+        when !== 'beforeProcessing' &&
+        members.get(client)?.works === true &&
+        given.waiting > 0 &&
+        committed.offset > given.from
+      )
+        breach(
+          ghosts,
+          at,
+          `${client} committed ${key} at ${committed.offset} with ${given.waiting} records still to process`,
+        );
     }
   };
   return {
@@ -49,7 +68,11 @@ export function deliveryAsConfigured(): Invariant {
       if (forgetsGroups(ghosts, event)) processed.clear();
       switch (event.type) {
         case 'PartitionsAssigned': {
-          const member = members.get(event.client) ?? { group: event.group, works: false, given: new Map<string, Given>() };
+          const member = members.get(event.client) ?? {
+            group: event.group,
+            works: false,
+            given: new Map<string, Given>(),
+          };
           members.set(event.client, member);
           for (const key of event.added) member.given.set(key, { position: 0, from: 0, waiting: 0 });
           return;
@@ -74,7 +97,8 @@ export function deliveryAsConfigured(): Invariant {
         }
         case 'RecordsConsumed': {
           const given = givenTo(event.client, nameOf(event));
-          if (given !== undefined) Object.assign(given, { position: event.nextOffset, from: event.baseOffset, waiting: event.values.length });
+          if (given !== undefined)
+            Object.assign(given, { position: event.nextOffset, from: event.baseOffset, waiting: event.values.length });
           return;
         }
         case 'RecordProcessed': {
@@ -86,7 +110,11 @@ export function deliveryAsConfigured(): Invariant {
           if (event.commit !== 'beforeProcessing') return;
           const key = `${member.group} ${nameOf(event)}`;
           if (event.offset < (processed.get(key) ?? 0) && !isWrittenAnew(ghosts, event))
-            breach(ghosts, id, `${event.client} processed offset ${event.offset} of ${nameOf(event)} again, though group ${member.group} commits beforehand`);
+            breach(
+              ghosts,
+              id,
+              `${event.client} processed offset ${event.offset} of ${nameOf(event)} again, though group ${member.group} commits beforehand`,
+            );
           processed.set(key, event.offset + 1);
           return;
         }

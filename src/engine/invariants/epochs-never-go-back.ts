@@ -30,7 +30,9 @@ export function epochsNeverGoBack(): Invariant {
           const newest = elections.get(partitionKey(event));
           if (newest !== undefined && event.controllerEpoch < newest.controllerEpoch) {
             if (event.leaderEpoch > newest.leaderEpoch)
-              breach(`leader epoch of ${partitionKey(event)} is ${event.leaderEpoch} by a controller before the one of ${newest.leaderEpoch}`);
+              breach(
+                `leader epoch of ${partitionKey(event)} is ${event.leaderEpoch} by a controller before the one of ${newest.leaderEpoch}`,
+              );
             return;
           }
           elections.set(partitionKey(event), event);
@@ -46,7 +48,9 @@ export function epochsNeverGoBack(): Invariant {
           return;
         case 'BecameLeader':
           // A restarted broker may lead the same epoch again from an older checkpoint of its high watermark.
-          highest.delete(`high watermark of ${partitionKey(event)} led by ${event.brokerId} in epoch ${event.leaderEpoch} since ${record.host}`);
+          highest.delete(
+            `high watermark of ${partitionKey(event)} led by ${event.brokerId} in epoch ${event.leaderEpoch} since ${record.host}`,
+          );
           return;
         case 'ProcessStarted':
           // A server that lost its page cache applies its log again from the start.

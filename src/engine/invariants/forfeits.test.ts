@@ -44,7 +44,15 @@ const acknowledges = (nodeId: number, writtenInEpoch: number): Event => ({
   sentCrc: 10 * nodeId + writtenInEpoch,
 });
 
-const cuts = (brokerId: number): Event => ({ type: 'LogTruncated', ...ORDERS, brokerId, from: 1, to: 0, leaderEpoch: 1, reason: 'divergingEpoch' });
+const cuts = (brokerId: number): Event => ({
+  type: 'LogTruncated',
+  ...ORDERS,
+  brokerId,
+  from: 1,
+  to: 0,
+  leaderEpoch: 1,
+  reason: 'divergingEpoch',
+});
 
 function forfeitsOf(events: readonly Event[]): number {
   const checker = newChecker();
@@ -54,7 +62,8 @@ function forfeitsOf(events: readonly Event[]): number {
 
 test('[R5] a broker that has written anew at an offset answers twice for it, and one of the two is lost', () => {
   const again = [leads(1, 0), appends(1, 0), leads(2, 1), cuts(1), leads(1, 2), appends(1, 2)];
-  const answered = (...epochs: readonly number[]): number => forfeitsOf([...again, ...epochs.map((epoch) => acknowledges(1, epoch))]);
+  const answered = (...epochs: readonly number[]): number =>
+    forfeitsOf([...again, ...epochs.map((epoch) => acknowledges(1, epoch))]);
   expect([answered(2), answered(0), answered(2, 0), answered(0, 2)]).toEqual([0, 1, 1, 1]);
 });
 
@@ -66,7 +75,11 @@ test('[R5] what a deposed leader acknowledges with acks=1 is forfeited, and no l
 });
 
 const byHand = (acks: string) => ({
-  configs: { acks, 'linger.ms': '0', ...(acks === '1' ? { 'request.timeout.ms': '30000', 'delivery.timeout.ms': '60000' } : {}) },
+  configs: {
+    acks,
+    'linger.ms': '0',
+    ...(acks === '1' ? { 'request.timeout.ms': '30000', 'delivery.timeout.ms': '60000' } : {}),
+  },
   topic: 'orders',
   recordsPerSecond: 0,
   keyCount: 0,
@@ -101,7 +114,10 @@ const SUCCESSOR_WRITES: Timed = [
 ];
 
 /** Broker 1 is cut off from all but one producer, and meanwhile broker 2 writes offsets 1 and 2 for the other; then come these commands, by their second. */
-function afterZombie(commands: Timed, meanwhile = SUCCESSOR_WRITES): { readonly acknowledged: readonly string[]; readonly forfeited: number } {
+function afterZombie(
+  commands: Timed,
+  meanwhile = SUCCESSOR_WRITES,
+): { readonly acknowledged: readonly string[]; readonly forfeited: number } {
   const world = newWorld(ZOMBIE);
   const checker = newChecker();
   const acknowledged: string[] = [];
@@ -110,7 +126,10 @@ function afterZombie(commands: Timed, meanwhile = SUCCESSOR_WRITES): { readonly 
     const { event } = record;
     if (event.type === 'RecordsAcknowledged') acknowledged.push(`${event.baseOffset} ${event.values.join()}`);
   };
-  const before: typeof commands = [[20, send('stale', 'kept')], ...OTHERS.map((to) => [25, { type: 'cutLink', from: 'b1', to }] as const)];
+  const before: typeof commands = [
+    [20, send('stale', 'kept')],
+    ...OTHERS.map((to) => [25, { type: 'cutLink', from: 'b1', to }] as const),
+  ];
   for (const [atS, command] of [...before, ...meanwhile, ...commands].toSorted(([a], [b]) => a - b)) {
     runUntil(world, atS * 1_000_000, { trace });
     expect(issueCommand(world, command)).toMatchObject({ ok: true });
@@ -142,19 +161,30 @@ test('[R5] the word of a zombie arrives when it has cut the record off and copie
 });
 
 test('[R5] the word of a zombie arrives when its successor has deleted past the record', () => {
-  const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), [70, { type: 'deleteRecords', ...ORDERS, beforeOffset: 3 }], arrives]);
+  const { acknowledged, forfeited } = afterZombie([
+    ...heldBack,
+    ...healed(57),
+    [70, { type: 'deleteRecords', ...ORDERS, beforeOffset: 3 }],
+    arrives,
+  ]);
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });
 
 test('[R5] the word of a zombie arrives when it leads again', () => {
-  const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), [74, { type: 'electLeaders', electionType: 'PREFERRED', ...ORDERS }], arrives]);
+  const { acknowledged, forfeited } = afterZombie([
+    ...heldBack,
+    ...healed(57),
+    [74, { type: 'electLeaders', electionType: 'PREFERRED', ...ORDERS }],
+    arrives,
+  ]);
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });
 
 test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
   '[R5] the word of a zombie arrives when it leads again and has written another record at that offset: %o',
   (set) => {
-    const configured: Timed = Object.keys(set).length === 0 ? [] : [[21, { type: 'alterConfig', topic: 'orders', set }]];
+    const configured: Timed =
+      Object.keys(set).length === 0 ? [] : [[21, { type: 'alterConfig', topic: 'orders', set }]];
     const leadsAgain: Timed = [
       [68, { type: 'electLeaders', electionType: 'PREFERRED', ...ORDERS }],
       [74, send('careful', 'other')],

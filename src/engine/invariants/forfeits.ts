@@ -34,7 +34,13 @@ export function noteForfeits(ghosts: Ghosts, record: TraceRecord): void {
 function onLeader(ghosts: Ghosts, event: EventOf<'BecameLeader'>, record: TraceRecord): void {
   const { brokerId: leader, leaderEpoch } = event;
   const key = partitionKey(event);
-  const before: LeaderOnly = ghosts.leaderOnly.get(key) ?? { leader, leaderEpoch: 0, reigns: new Map(), kept: new Set(), cutOff: new Map() };
+  const before: LeaderOnly = ghosts.leaderOnly.get(key) ?? {
+    leader,
+    leaderEpoch: 0,
+    reigns: new Map(),
+    kept: new Set(),
+    cutOff: new Map(),
+  };
   if (!before.reigns.has(leaderEpoch)) before.reigns.set(leaderEpoch, { leader, startOffset: event.logEndOffset });
   if (leaderEpoch < before.leaderEpoch) return;
   ghosts.leaderOnly.set(key, { ...before, leader, leaderEpoch });
@@ -58,12 +64,21 @@ function onAcknowledged(ghosts: Ghosts, told: EventOf<'RecordsAcknowledged'>, re
   const batch = known === undefined ? null : takeAcknowledged(ghosts, known, event);
   if (known === undefined || batch === null) return;
   if (isMissing(ghosts, { part: event, known }, batch))
-    ghosts.forfeits.push({ at: record.id, partition: partitionKey(event), fromOffset: batch.baseOffset, recordCount: sizeOf(batch) });
+    ghosts.forfeits.push({
+      at: record.id,
+      partition: partitionKey(event),
+      fromOffset: batch.baseOffset,
+      recordCount: sizeOf(batch),
+    });
   else known.kept.add(batch);
 }
 
 /** The batch that an answer is for: one that its broker wrote as the leader, and that no other answer was for. It may have written another at that offset since. */
-function takeAcknowledged(ghosts: Ghosts, known: LeaderOnly, event: EventOf<'RecordsAcknowledged'>): ShadowBatch | null {
+function takeAcknowledged(
+  ghosts: Ghosts,
+  known: LeaderOnly,
+  event: EventOf<'RecordsAcknowledged'>,
+): ShadowBatch | null {
   const { nodeId, baseOffset, sentCrc } = event;
   const inLog = batchAt(shadowLog(ghosts.logs, nodeId, event.topic, event.partition), baseOffset);
   if (inLog?.baseOffset === baseOffset && inLog.sentCrc === sentCrc && isOpen(known, inLog, nodeId)) return inLog;
@@ -78,12 +93,18 @@ function cutName(brokerId: number, { baseOffset, sentCrc }: Pick<ShadowBatch, 'b
 }
 
 /** Where logs are cleaned or deleted, batches cannot be compared; but one is missing all the same if a later leader began before it. */
-function isMissing(ghosts: Ghosts, { part, known }: { readonly part: Part; readonly known: LeaderOnly }, batch: ShadowBatch): boolean {
+function isMissing(
+  ghosts: Ghosts,
+  { part, known }: { readonly part: Part; readonly known: LeaderOnly },
+  batch: ShadowBatch,
+): boolean {
   const there = batchAt(shadowLog(ghosts.logs, known.leader, part.topic, part.partition), batch.baseOffset);
   if (there?.crc === batch.crc) return false;
   if (batch.baseOffset >= cleanedBelow(ghosts, partitionKey(part))) return true;
   if (there?.leaderEpoch === batch.leaderEpoch) return false;
-  return Array.from(known.reigns).some(([leaderEpoch, { startOffset }]) => leaderEpoch > batch.leaderEpoch && startOffset <= batch.baseOffset);
+  return Array.from(known.reigns).some(
+    ([leaderEpoch, { startOffset }]) => leaderEpoch > batch.leaderEpoch && startOffset <= batch.baseOffset,
+  );
 }
 
 function keepCutOff(ghosts: Ghosts, replica: Part & { readonly brokerId: number }, endOffset: number): void {
@@ -91,7 +112,8 @@ function keepCutOff(ghosts: Ghosts, replica: Part & { readonly brokerId: number 
   if (known === undefined) return;
   const { brokerId, topic, partition } = replica;
   const log = shadowLog(ghosts.logs, brokerId, topic, partition);
-  for (const batch of log.slice(firstWithin(log, endOffset))) if (isOpen(known, batch, brokerId)) known.cutOff.set(cutName(brokerId, batch), batch);
+  for (const batch of log.slice(firstWithin(log, endOffset)))
+    if (isOpen(known, batch, brokerId)) known.cutOff.set(cutName(brokerId, batch), batch);
 }
 
 /** Records that go with their topic are not lost. */

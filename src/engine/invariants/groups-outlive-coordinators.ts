@@ -28,7 +28,8 @@ export function groupsOutliveCoordinators(): Invariant {
           known(event.groupId).generationId = event.generationId;
           return;
         case 'OffsetsCommitted':
-          for (const { topic, partition } of event.offsets) known(event.groupId).partitions.add(`${topic}-${partition}`);
+          for (const { topic, partition } of event.offsets)
+            known(event.groupId).partitions.add(`${topic}-${partition}`);
           return;
         case 'OffsetsRemoved':
           for (const key of event.partitions) known(event.groupId).partitions.delete(key);
@@ -40,7 +41,10 @@ export function groupsOutliveCoordinators(): Invariant {
           const group = known(event.groupId);
           const missing = [...group.partitions].filter((key) => event.offsets[key] === undefined);
           if (missing.length === 0 && event.generationId >= group.generationId) return;
-          const lost = missing.length > 0 ? `without offsets of ${missing.join(', ')}` : `in generation ${event.generationId}, after ${group.generationId}`;
+          const lost =
+            missing.length > 0
+              ? `without offsets of ${missing.join(', ')}`
+              : `in generation ${event.generationId}, after ${group.generationId}`;
           ghosts.breaches.push({
             invariant: 'groups-outlive-coordinators',
             at: record.id,

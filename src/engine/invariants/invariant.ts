@@ -108,7 +108,11 @@ export interface Breach {
 }
 
 export type LossKind =
-  'unclean election' | 'power cut of every in-sync copy' | 'power cut of a replica counted in sync' | 'corruption on disk' | 'truncation by an older rule';
+  | 'unclean election'
+  | 'power cut of every in-sync copy'
+  | 'power cut of a replica counted in sync'
+  | 'corruption on disk'
+  | 'truncation by an older rule';
 
 /** A loss that faults explain: told to the reader as such, and no breach. */
 export interface Loss {

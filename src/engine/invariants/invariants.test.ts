@@ -7,22 +7,47 @@ type Event = TraceRecord['event'];
 type Told = readonly [host: string, event: Event];
 
 /** Reads a made-up trace; each line one microsecond after the one before. */
-function watch(lines: readonly Told[], features: FeatureSwitches = {}): { readonly breaches: string[]; readonly losses: string[] } {
+function watch(
+  lines: readonly Told[],
+  features: FeatureSwitches = {},
+): { readonly breaches: string[]; readonly losses: string[] } {
   const checker = newChecker(features);
-  lines.forEach(([host, event], i) => observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }));
-  return { breaches: breachesOf(checker).map((one) => one.invariant), losses: lossesOf(checker).map((one) => `${one.kind} from ${one.fromOffset}`) };
+  lines.forEach(([host, event], i) =>
+    observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }),
+  );
+  return {
+    breaches: breachesOf(checker).map((one) => one.invariant),
+    losses: lossesOf(checker).map((one) => `${one.kind} from ${one.fromOffset}`),
+  };
 }
 
 const on = (brokerId: number) => ({ brokerId, topic: 'orders', partition: 0 });
-const starting = (brokerId: number): Told => [`b${brokerId}`, { type: 'BrokerStarting', brokerId, cleanShutdownFound: true, logCount: 1 }];
+const starting = (brokerId: number): Told => [
+  `b${brokerId}`,
+  { type: 'BrokerStarting', brokerId, cleanShutdownFound: true, logCount: 1 },
+];
 const registered = (brokerId: number): Told => [`b${brokerId}`, { type: 'BrokerRegistered', brokerId, brokerEpoch: 1 }];
 const poweredOff = (brokerId: number): Told => [
   `b${brokerId}`,
-  { type: 'PoweredOff', lostBytes: 9, lostFiles: ['orders-0/00000000000000000000.log'], lostFileBytes: [9], tornFiles: [] },
+  {
+    type: 'PoweredOff',
+    lostBytes: 9,
+    lostFiles: ['orders-0/00000000000000000000.log'],
+    lostFileBytes: [9],
+    tornFiles: [],
+  },
 ];
 const recovered = (brokerId: number, logEndOffset: number): Told => [
   `b${brokerId}`,
-  { type: 'LogRecovered', ...on(brokerId), logEndOffset, discardedBytes: 0, segments: [0], cutReason: 'none', indexProblems: [] },
+  {
+    type: 'LogRecovered',
+    ...on(brokerId),
+    logEndOffset,
+    discardedBytes: 0,
+    segments: [0],
+    cutReason: 'none',
+    indexProblems: [],
+  },
 ];
 const elected = (
   leader: number,
@@ -30,16 +55,57 @@ const elected = (
   isr: number[],
   strategy: 'offline' | 'unclean' | 'newPartition' = 'offline',
   replicas = [1, 2, 3],
-): Told => ['b9', { type: 'LeaderElected', topic: 'orders', topicId: 'first', partition: 0, leader, leaderEpoch, isr, replicas, controllerEpoch: 1, strategy }];
+): Told => [
+  'b9',
+  {
+    type: 'LeaderElected',
+    topic: 'orders',
+    topicId: 'first',
+    partition: 0,
+    leader,
+    leaderEpoch,
+    isr,
+    replicas,
+    controllerEpoch: 1,
+    strategy,
+  },
+];
 const leads = (brokerId: number, leaderEpoch: number, logEndOffset = 0): Told => [
   `b${brokerId}`,
-  { type: 'BecameLeader', ...on(brokerId), topicId: 'first', leaderEpoch, isr: [1, 2, 3], logEndOffset, highWatermark: 0 },
+  {
+    type: 'BecameLeader',
+    ...on(brokerId),
+    topicId: 'first',
+    leaderEpoch,
+    isr: [1, 2, 3],
+    logEndOffset,
+    highWatermark: 0,
+  },
 ];
-const appends = (brokerId: number, leaderEpoch: number, baseOffset: number, batchCrc = 100 + baseOffset, role: 'leader' | 'follower' = 'leader'): Told => {
-  const batch = { baseOffset, logEndOffset: baseOffset + 1, sizeBytes: 70, batchCrc, sentCrc: batchCrc, producer: null };
+const appends = (
+  brokerId: number,
+  leaderEpoch: number,
+  baseOffset: number,
+  batchCrc = 100 + baseOffset,
+  role: 'leader' | 'follower' = 'leader',
+): Told => {
+  const batch = {
+    baseOffset,
+    logEndOffset: baseOffset + 1,
+    sizeBytes: 70,
+    batchCrc,
+    sentCrc: batchCrc,
+    producer: null,
+  };
   return [`b${brokerId}`, { type: 'RecordsAppended', ...on(brokerId), role, leaderEpoch, ...batch }];
 };
-const highWatermark = (brokerId: number, leaderEpoch: number, to: number, role: 'leader' | 'follower' = 'leader', previous = to - 1): Told => [
+const highWatermark = (
+  brokerId: number,
+  leaderEpoch: number,
+  to: number,
+  role: 'leader' | 'follower' = 'leader',
+  previous = to - 1,
+): Told => [
   `b${brokerId}`,
   { type: 'HighWatermarkAdvanced', ...on(brokerId), role, leaderEpoch, highWatermark: to, previous },
 ];
@@ -90,12 +156,17 @@ describe('acknowledged records', () => {
   });
 
   test('[R5] recovery after a kill may lose nothing: a record gone then is a breach', () => {
-    expect(watch([...ONE_RECORD, recovered(2, 0), elected(2, 1, [2, 3]), leads(2, 1, 0)]).breaches).toEqual(['acknowledged-records']);
+    expect(watch([...ONE_RECORD, recovered(2, 0), elected(2, 1, [2, 3]), leads(2, 1, 0)]).breaches).toEqual([
+      'acknowledged-records',
+    ]);
   });
 
   test('[R5] an unclean election is a loss of that kind', () => {
     const behind = ONE_RECORD.filter(([host, event]) => !(host === 'b3' && event.type === 'RecordsAppended'));
-    expect(watch([...behind, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)])).toEqual({ breaches: [], losses: ['unclean election from 0'] });
+    expect(watch([...behind, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)])).toEqual({
+      breaches: [],
+      losses: ['unclean election from 0'],
+    });
   });
 
   test('[R5] a loss says how many acknowledged records are gone', () => {
@@ -107,12 +178,22 @@ describe('acknowledged records', () => {
       elected(3, 1, [3], 'unclean'),
       leads(3, 1, 0),
     ];
-    lines.forEach(([host, event], i) => observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }));
+    lines.forEach(([host, event], i) =>
+      observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }),
+    );
     expect(lossesOf(checker)).toMatchObject([{ fromOffset: 0, recordCount: 2 }]);
   });
 
   test('[R5] power cuts that took every copy in sync are a loss of that kind', () => {
-    const lines = [...ONE_RECORD, elected(-1, 1, [1]), poweredOff(1), recovered(1, 0), registered(1), elected(1, 2, [1]), leads(1, 2, 0)];
+    const lines = [
+      ...ONE_RECORD,
+      elected(-1, 1, [1]),
+      poweredOff(1),
+      recovered(1, 0),
+      registered(1),
+      elected(1, 2, [1]),
+      leads(1, 2, 0),
+    ];
     expect(watch(lines)).toEqual({ breaches: [], losses: ['power cut of every in-sync copy from 0'] });
   });
 
@@ -128,7 +209,14 @@ describe('acknowledged records', () => {
   });
 
   test('[R5] what a leader commits with its ISR before it hears of its successor is promised too', () => {
-    const late = [...ONE_RECORD, elected(2, 1, [1, 2, 3]), appends(1, 0, 1), appends(2, 0, 1, 101, 'follower'), highWatermark(1, 0, 2), acknowledged(1)];
+    const late = [
+      ...ONE_RECORD,
+      elected(2, 1, [1, 2, 3]),
+      appends(1, 0, 1),
+      appends(2, 0, 1, 101, 'follower'),
+      highWatermark(1, 0, 2),
+      acknowledged(1),
+    ];
     expect(watch([...late, leads(2, 1, 2)]).breaches).toEqual([]);
     expect(watch([...late, elected(3, 2, [3]), leads(3, 2, 1)]).breaches).toEqual(['acknowledged-records']);
   });
@@ -136,7 +224,9 @@ describe('acknowledged records', () => {
 
 describe('logs that match', () => {
   const parted = [
-    ...ONE_RECORD.map((line): Told => (line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line)),
+    ...ONE_RECORD.map((line): Told =>
+      line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
+    ),
     appends(1, 0, 1),
   ];
 
@@ -147,28 +237,50 @@ describe('logs that match', () => {
 
   test('[R9] under the rules of an older Kafka that is a loss, told once', () => {
     const lines = [...parted, appends(3, 0, 1, 101, 'follower'), appends(1, 0, 2), appends(3, 0, 2, 102, 'follower')];
-    expect(watch(lines, { truncation: 'highWatermark' })).toEqual({ breaches: [], losses: ['truncation by an older rule from 0'] });
+    expect(watch(lines, { truncation: 'highWatermark' })).toEqual({
+      breaches: [],
+      losses: ['truncation by an older rule from 0'],
+    });
     expect(watch(lines, { truncation: 'commonEpoch' }).breaches).toEqual(['log-matching']);
   });
 
   test('[R5] what a replica cut by such a rule explains what it lacks as a leader', () => {
-    const cut: Told = ['b2', { type: 'LogTruncated', ...on(2), from: 1, to: 0, leaderEpoch: 1, reason: 'highWatermark' }];
+    const cut: Told = [
+      'b2',
+      { type: 'LogTruncated', ...on(2), from: 1, to: 0, leaderEpoch: 1, reason: 'highWatermark' },
+    ];
     const lines = [...ONE_RECORD, elected(3, 1, [2, 3]), cut, elected(2, 2, [2]), leads(2, 2, 0)];
-    expect(watch(lines, { truncation: 'highWatermark' })).toEqual({ breaches: [], losses: ['truncation by an older rule from 0'] });
+    expect(watch(lines, { truncation: 'highWatermark' })).toEqual({
+      breaches: [],
+      losses: ['truncation by an older rule from 0'],
+    });
     expect(watch(lines).breaches).toEqual(['acknowledged-records']);
   });
 });
 
 describe('logs below the high watermark', () => {
   test('[R4] a follower with another record below its high watermark is a breach', () => {
-    const other = ONE_RECORD.map((line): Told => (line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line));
+    const other = ONE_RECORD.map((line): Told =>
+      line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
+    );
     expect(watch([...other, highWatermark(3, 0, 1, 'follower')]).breaches).toEqual(['committed-prefix']);
     expect(watch([...ONE_RECORD, highWatermark(3, 0, 1, 'follower')]).breaches).toEqual([]);
   });
 
   test('[R4] an epoch written twice around a power cut explains a difference there, and nowhere else', () => {
-    const again = [...ONE_RECORD, poweredOff(1), recovered(1, 0), registered(1), leads(1, 0, 0), appends(1, 0, 0, 777), highWatermark(1, 0, 1)];
-    expect(watch([...again, highWatermark(3, 0, 1, 'follower')])).toEqual({ breaches: [], losses: ['power cut of a replica counted in sync from 0'] });
+    const again = [
+      ...ONE_RECORD,
+      poweredOff(1),
+      recovered(1, 0),
+      registered(1),
+      leads(1, 0, 0),
+      appends(1, 0, 0, 777),
+      highWatermark(1, 0, 1),
+    ];
+    expect(watch([...again, highWatermark(3, 0, 1, 'follower')])).toEqual({
+      breaches: [],
+      losses: ['power cut of a replica counted in sync from 0'],
+    });
     const later = [
       ...again,
       elected(2, 1, [2, 3]),
@@ -185,7 +297,18 @@ describe('logs below the high watermark', () => {
 describe('logs that were cleaned', () => {
   const cleaned = (endOffset: number): Told => [
     'b1',
-    { type: 'LogCleaned', ...on(1), endOffset, records: 1, kept: 1, tombstones: 0, bytesBefore: 70, bytesAfter: 70, segments: [0], cleanedSegments: [0] },
+    {
+      type: 'LogCleaned',
+      ...on(1),
+      endOffset,
+      records: 1,
+      kept: 1,
+      tombstones: 0,
+      bytesBefore: 70,
+      bytesAfter: 70,
+      segments: [0],
+      cleanedSegments: [0],
+    },
   ];
 
   test('[R4] what the cleaner has been through may come to a replica in other batches; what it has not may not', () => {
@@ -196,7 +319,11 @@ describe('logs that were cleaned', () => {
   });
 
   test('[R5] an acknowledged record that was compacted or deleted away is no loss of a later leader', () => {
-    const without = [...ONE_RECORD.filter(([host, event]) => host !== 'b3' || event.type !== 'RecordsAppended'), cleaned(1), acknowledged(0)];
+    const without = [
+      ...ONE_RECORD.filter(([host, event]) => host !== 'b3' || event.type !== 'RecordsAppended'),
+      cleaned(1),
+      acknowledged(0),
+    ];
     expect(watch([...without, elected(3, 1, [3]), leads(3, 1, 1)]).breaches).toEqual([]);
   });
 });
@@ -229,7 +356,8 @@ describe('leaders and epochs', () => {
   });
 
   test('[R3] an ISR that is empty, doubled, without its leader or beyond the replicas is a breach', () => {
-    for (const isr of [[], [1, 1], [2, 3]]) expect(watch([elected(1, 0, isr)]).breaches).toContain('isr-within-replicas');
+    for (const isr of [[], [1, 1], [2, 3]])
+      expect(watch([elected(1, 0, isr)]).breaches).toContain('isr-within-replicas');
     expect(watch([elected(1, 0, [1, 4])]).breaches).toEqual(['isr-within-replicas']);
     expect(watch([elected(1, 0, [1, 3])]).breaches).toEqual([]);
   });
@@ -237,23 +365,50 @@ describe('leaders and epochs', () => {
 
 describe('a topic made anew under its old name', () => {
   const anew = ([host, event]: Told): Told => [host, 'topicId' in event ? { ...event, topicId: 'second' } : event];
-  const deleted = (brokerId: number): Told => [`b${brokerId}`, { type: 'ReplicaStopped', ...on(brokerId), deleted: true }];
+  const deleted = (brokerId: number): Told => [
+    `b${brokerId}`,
+    { type: 'ReplicaStopped', ...on(brokerId), deleted: true },
+  ];
   const follows = (brokerId: number, topicId: string): Told => [
     `b${brokerId}`,
     { type: 'BecameFollower', ...on(brokerId), topicId, leader: 1, leaderEpoch: 0, logEndOffset: 0 },
   ];
-  const second = [anew(elected(2, 0, [1, 2, 3], 'newPartition')), anew(leads(2, 0)), follows(3, 'second'), follows(1, 'second')];
+  const second = [
+    anew(elected(2, 0, [1, 2, 3], 'newPartition')),
+    anew(leads(2, 0)),
+    follows(3, 'second'),
+    follows(1, 'second'),
+  ];
 
   test('[R10] has its own leaders, epochs and records', () => {
-    const remade = [...ONE_RECORD, elected(2, 4, [2, 3]), leads(2, 4, 1), deleted(1), deleted(2), deleted(3), ...second];
-    const written = [appends(2, 0, 0, 555), appends(3, 0, 0, 555, 'follower'), highWatermark(2, 0, 1), acknowledged(0), highWatermark(3, 0, 1, 'follower')];
+    const remade = [
+      ...ONE_RECORD,
+      elected(2, 4, [2, 3]),
+      leads(2, 4, 1),
+      deleted(1),
+      deleted(2),
+      deleted(3),
+      ...second,
+    ];
+    const written = [
+      appends(2, 0, 0, 555),
+      appends(3, 0, 0, 555, 'follower'),
+      highWatermark(2, 0, 1),
+      acknowledged(0),
+      highWatermark(3, 0, 1, 'follower'),
+    ];
     expect(watch([...remade, ...written])).toEqual({ breaches: [], losses: [] });
-    expect(watch([...remade, ...written, anew(elected(1, 1, [1, 3])), anew(leads(1, 1))]).breaches).toEqual(['acknowledged-records']);
+    expect(watch([...remade, ...written, anew(elected(1, 1, [1, 3])), anew(leads(1, 1))]).breaches).toEqual([
+      'acknowledged-records',
+    ]);
   });
 
   test('[R10] and the old one keeps its promises where its log still is', () => {
     expect(watch([...ONE_RECORD, ...second, elected(3, 1, [3]), leads(3, 1)]).breaches).toEqual([]);
-    const cut: Told = ['b3', { type: 'LogTruncated', ...on(3), from: 1, to: 0, leaderEpoch: 0, reason: 'divergingEpoch' }];
+    const cut: Told = [
+      'b3',
+      { type: 'LogTruncated', ...on(3), from: 1, to: 0, leaderEpoch: 0, reason: 'divergingEpoch' },
+    ];
     const before = [...ONE_RECORD, follows(3, 'first'), anew(elected(2, 0, [1, 2, 3], 'newPartition'))];
     expect(watch([...before, cut, elected(3, 1, [3]), leads(3, 1)]).breaches).toEqual(['acknowledged-records']);
   });
@@ -275,7 +430,9 @@ describe('consumers and ZooKeeper', () => {
 
   test('[R7] different trees at one zxid, two leaders of an epoch, and a zxid that falls are breaches', () => {
     expect(watch([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 7 })]).breaches).toEqual([]);
-    expect(watch([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 8 })]).breaches).toEqual(['zookeeper-agreement']);
+    expect(watch([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 8 })]).breaches).toEqual([
+      'zookeeper-agreement',
+    ]);
     expect(watch([established(1), established(2)]).breaches).toEqual(['zookeeper-agreement']);
     expect(watch([applied(1, 5), applied(1, 4)]).breaches).toEqual(['epochs-never-go-back']);
   });
@@ -291,7 +448,10 @@ describe('consumers and ZooKeeper', () => {
 
   test('[R8] an ephemeral that outlives its session or comes after it is a breach', () => {
     const e = { path: '/e', version: 0, owner: 's' } as const;
-    const closed: Told = ['zk1', { type: 'ZooKeeperSessionClosed', server: 1, sessionId: 's', expired: false, ephemerals: [] }];
+    const closed: Told = [
+      'zk1',
+      { type: 'ZooKeeperSessionClosed', server: 1, sessionId: 's', expired: false, ephemerals: [] },
+    ];
     const made = applied(1, 1, { changes: [{ event: 'created', ...e }] });
     expect(watch([made, applied(1, 2, { changes: [{ event: 'deleted', ...e }] }), closed]).breaches).toEqual([]);
     expect(watch([made, applied(1, 2), closed]).breaches).toEqual(['znodes-keep-their-rules']);
@@ -299,18 +459,31 @@ describe('consumers and ZooKeeper', () => {
   });
 
   test('[R8] a session that expires in an epoch without a leader is a breach', () => {
-    const expired: Told = ['zk1', { type: 'ZooKeeperSessionClosed', server: 1, sessionId: 's', expired: true, ephemerals: [] }];
+    const expired: Told = [
+      'zk1',
+      { type: 'ZooKeeperSessionClosed', server: 1, sessionId: 's', expired: true, ephemerals: [] },
+    ];
     expect(watch([established(1), applied(1, 2 * 4294967296 + 1), expired]).breaches).toEqual([]);
-    expect(watch([established(1), applied(1, 3 * 4294967296 + 1), expired]).breaches).toEqual(['znodes-keep-their-rules']);
+    expect(watch([established(1), applied(1, 3 * 4294967296 + 1), expired]).breaches).toEqual([
+      'znodes-keep-their-rules',
+    ]);
   });
 
   test('[R8] a version that leaps and a controller epoch that rises by itself are breaches', () => {
     const set = (path: string, version: number) => ({ event: 'dataChanged', path, version, owner: null }) as const;
     const create = (path: string) => ({ event: 'created', path, version: 0, owner: null }) as const;
-    expect(watch([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 1)] })]).breaches).toEqual([]);
-    expect(watch([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 2)] })]).breaches).toEqual(['znodes-keep-their-rules']);
-    expect(watch([applied(1, 1, { changes: [create('/controller'), set('/controller_epoch', 1)] })]).breaches).toEqual([]);
-    expect(watch([applied(1, 1, { changes: [set('/controller_epoch', 1)] })]).breaches).toEqual(['znodes-keep-their-rules']);
+    expect(
+      watch([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 1)] })]).breaches,
+    ).toEqual([]);
+    expect(
+      watch([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 2)] })]).breaches,
+    ).toEqual(['znodes-keep-their-rules']);
+    expect(watch([applied(1, 1, { changes: [create('/controller'), set('/controller_epoch', 1)] })]).breaches).toEqual(
+      [],
+    );
+    expect(watch([applied(1, 1, { changes: [set('/controller_epoch', 1)] })]).breaches).toEqual([
+      'znodes-keep-their-rules',
+    ]);
   });
 });
 
@@ -318,18 +491,30 @@ type Applied = Extract<Event, { type: 'ZooKeeperTransactionApplied' }>;
 type Established = Extract<Event, { type: 'ZooKeeperLeaderEstablished' }>;
 
 function applied(server: number, zxid: number, facts: Partial<Applied> = {}): Told {
-  return [`zk${server}`, { type: 'ZooKeeperTransactionApplied', server, zxid, kind: 'create', path: '/a', digest: 7, changes: [], ...facts }];
+  return [
+    `zk${server}`,
+    { type: 'ZooKeeperTransactionApplied', server, zxid, kind: 'create', path: '/a', digest: 7, changes: [], ...facts },
+  ];
 }
 
 function established(server: number, facts: Partial<Established> = {}): Told {
-  return [`zk${server}`, { type: 'ZooKeeperLeaderEstablished', server, epoch: 2, followers: [], zxid: 0, digest: 0, ...facts }];
+  return [
+    `zk${server}`,
+    { type: 'ZooKeeperLeaderEstablished', server, epoch: 2, followers: [], zxid: 0, digest: 0, ...facts },
+  ];
 }
 
 describe('groups outlive their coordinators', () => {
   const billing = { brokerId: 1, groupId: 'billing' } as const;
   const committed: Told = [
     'b1',
-    { type: 'OffsetsCommitted', ...billing, memberId: '', generationId: 2, offsets: [{ topic: 'orders', partition: 0, offset: 7 }] },
+    {
+      type: 'OffsetsCommitted',
+      ...billing,
+      memberId: '',
+      generationId: 2,
+      offsets: [{ topic: 'orders', partition: 0, offset: 7 }],
+    },
   ];
   const assigned: Told = ['b1', { type: 'GroupAssigned', ...billing, generationId: 2, assignment: [] }];
   const loaded = (generationId: number, offsets: Readonly<Record<string, number>>): Told => [
@@ -340,24 +525,43 @@ describe('groups outlive their coordinators', () => {
   test('[R20] a new coordinator has all that was committed', () => {
     expect(watch([assigned, committed, loaded(2, { 'orders-0': 7 })]).breaches).toEqual([]);
     expect(watch([assigned, committed, loaded(2, {})]).breaches).toEqual(['groups-outlive-coordinators']);
-    expect(watch([assigned, committed, loaded(1, { 'orders-0': 7 })]).breaches).toEqual(['groups-outlive-coordinators']);
+    expect(watch([assigned, committed, loaded(1, { 'orders-0': 7 })]).breaches).toEqual([
+      'groups-outlive-coordinators',
+    ]);
   });
 
   test('[R20] but for what was removed, or lost with the log', () => {
     const removed: Told = ['b1', { type: 'OffsetsRemoved', ...billing, reason: 'expired', partitions: ['orders-0'] }];
     expect(watch([committed, removed, loaded(0, {})]).breaches).toEqual([]);
     const consumerOffsets = { topic: '__consumer_offsets', partition: 0, leaderEpoch: 1 } as const;
-    const advanced: Told = ['b1', { type: 'HighWatermarkAdvanced', brokerId: 1, ...consumerOffsets, role: 'leader', highWatermark: 5, previous: 4 }];
+    const advanced: Told = [
+      'b1',
+      { type: 'HighWatermarkAdvanced', brokerId: 1, ...consumerOffsets, role: 'leader', highWatermark: 5, previous: 4 },
+    ];
     const behind: Told = [
       'b2',
-      { type: 'BecameLeader', brokerId: 2, ...consumerOffsets, leaderEpoch: 2, topicId: 'first', isr: [2], logEndOffset: 3, highWatermark: 3 },
+      {
+        type: 'BecameLeader',
+        brokerId: 2,
+        ...consumerOffsets,
+        leaderEpoch: 2,
+        topicId: 'first',
+        isr: [2],
+        logEndOffset: 3,
+        highWatermark: 3,
+      },
     ];
     expect(watch([advanced, committed, behind, loaded(0, {})]).breaches).toEqual([]);
   });
 });
 
 describe('groups', () => {
-  const by = (client: string, generation: number) => ({ client, group: 'billing', memberId: `${client}-6f9619ff-8b86-4011-b42d-00c04fc964ff`, generation });
+  const by = (client: string, generation: number) => ({
+    client,
+    group: 'billing',
+    memberId: `${client}-6f9619ff-8b86-4011-b42d-00c04fc964ff`,
+    generation,
+  });
   const assigned = (client: string, generation: number, partitions: string[]): Told => [
     client,
     { type: 'PartitionsAssigned', ...by(client, generation), partitions, added: partitions, works: true },
@@ -376,16 +580,25 @@ describe('groups', () => {
       isolation: 'read_uncommitted',
     },
   ];
-  const processes = (client: string, offset: number, commit: 'auto' | 'beforeProcessing' | 'afterProcessing' = 'auto'): Told => [
+  const processes = (
+    client: string,
+    offset: number,
+    commit: 'auto' | 'beforeProcessing' | 'afterProcessing' = 'auto',
+  ): Told => [
     client,
     { type: 'RecordProcessed', commit, client, topic: 'orders', partition: 0, offset, value: `v${offset}` },
   ];
-  const commits = (client: string, offset: number, when: 'auto' | 'beforeProcessing' | 'afterProcessing' = 'auto'): Told => [
+  const commits = (
+    client: string,
+    offset: number,
+    when: 'auto' | 'beforeProcessing' | 'afterProcessing' = 'auto',
+  ): Told => [
     client,
     { type: 'PositionsCommitted', when, ...by(client, 1), offsets: [{ topic: 'orders', partition: 0, offset }] },
   ];
   const committed = [leads(1, 0, 9), highWatermark(1, 0, 9)] as const;
-  const groupBreaches = (lines: readonly Told[]): string[] => watch([...committed, ...lines]).breaches.filter((id) => id === 'delivery-as-configured');
+  const groupBreaches = (lines: readonly Told[]): string[] =>
+    watch([...committed, ...lines]).breaches.filter((id) => id === 'delivery-as-configured');
 
   test('[R11] two owners of a partition in one generation are a breach; in the next one, or with a member that came back, they are not', () => {
     const first = assigned('c1', 1, ['orders-0']);
@@ -418,7 +631,10 @@ describe('groups', () => {
   const isOutOfOrder = (...lines: readonly Told[]): boolean => watch(lines).breaches.includes('consumed-in-order');
 
   test('[R16] a consumer reads on where it stands, unless it was put somewhere else', () => {
-    const seek: Told = ['c', { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' }];
+    const seek: Told = [
+      'c',
+      { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
+    ];
     expect(isOutOfOrder(given('c', 0, 2), given('c', 2, 3))).toBe(false);
     expect(isOutOfOrder(given('c', 0, 2), given('c', 50, 51))).toBe(true);
     expect(isOutOfOrder(given('c', 0, 2), given('c', 1, 3))).toBe(true);
@@ -434,7 +650,10 @@ describe('groups', () => {
   });
 
   test('[R16] an application that is at work may go back to what it holds, however often it was put somewhere else', () => {
-    const seek: Told = ['c', { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' }];
+    const seek: Told = [
+      'c',
+      { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
+    ];
     const twice = [assigned('c', 1, ['orders-0']), given('c', 0, 3), processes('c', 0), seek, seek, given('c', 1, 3)];
     expect(isOutOfOrder(...twice)).toBe(false);
     expect(isOutOfOrder(...twice, given('c', 9, 10))).toBe(true);

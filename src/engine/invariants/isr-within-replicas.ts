@@ -13,9 +13,11 @@ export function isrWithinReplicas(): Invariant {
       };
       if (event.isr.length === 0) fail('the ISR is empty');
       if (new Set(event.isr).size !== event.isr.length) fail(`the ISR ${event.isr.join(',')} names a replica twice`);
-      if (event.leader >= 0 && !event.isr.includes(event.leader)) fail(`leader ${event.leader} is not in the ISR ${event.isr.join(',')}`);
+      if (event.leader >= 0 && !event.isr.includes(event.leader))
+        fail(`leader ${event.leader} is not in the ISR ${event.isr.join(',')}`);
       const stranger = event.isr.find((id) => !event.replicas.includes(id));
-      if (stranger !== undefined) fail(`${stranger} is in the ISR but not among the replicas ${event.replicas.join(',')}`);
+      if (stranger !== undefined)
+        fail(`${stranger} is in the ISR but not among the replicas ${event.replicas.join(',')}`);
       ghosts.isr.set(key, { leader: event.leader, leaderEpoch: event.leaderEpoch, isr: event.isr });
     },
   };

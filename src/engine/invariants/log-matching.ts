@@ -24,8 +24,15 @@ export function logMatching(): Invariant {
         return;
       }
       const expected = predecessors.get(written);
-      if (previous === undefined || expected === undefined || isSame(previous, expected) || mayDiffer(ghosts, key, [previous, expected])) return;
-      if (goesByOlderRules(ghosts.features)) return noteDivergence(ghosts, { at: record.id, key, fromOffset: previous.baseOffset });
+      if (
+        previous === undefined ||
+        expected === undefined ||
+        isSame(previous, expected) ||
+        mayDiffer(ghosts, key, [previous, expected])
+      )
+        return;
+      if (goesByOlderRules(ghosts.features))
+        return noteDivergence(ghosts, { at: record.id, key, fromOffset: previous.baseOffset });
       ghosts.breaches.push({
         invariant: 'log-matching',
         at: record.id,
@@ -46,7 +53,10 @@ function mayDiffer(ghosts: Ghosts, key: string, batches: readonly ShadowBatch[])
 }
 
 /** The older rules explain it; it is told once. */
-function noteDivergence(ghosts: Ghosts, found: { readonly at: Ghosts['losses'][number]['at']; readonly key: string; readonly fromOffset: number }): void {
+function noteDivergence(
+  ghosts: Ghosts,
+  found: { readonly at: Ghosts['losses'][number]['at']; readonly key: string; readonly fromOffset: number },
+): void {
   const { at, key, fromOffset } = found;
   if (ghosts.diverged.has(key)) return;
   ghosts.diverged.add(key);

@@ -12,7 +12,15 @@ const POWERED_OFF: Told = ['b1', { type: 'PoweredOff', lostBytes: 0, lostFiles: 
 const corrupted = (path = SEGMENT, host = 'b1'): Told => [host, { type: 'PageCorrupted', path, page: 0, position: 65 }];
 const recovered = (logEndOffset: number, cutReason: 'crc' | 'none'): Told => [
   'b1',
-  { type: 'LogRecovered', ...REPLICA, logEndOffset, discardedBytes: cutReason === 'none' ? 0 : 70, segments: [0], cutReason, indexProblems: [] },
+  {
+    type: 'LogRecovered',
+    ...REPLICA,
+    logEndOffset,
+    discardedBytes: cutReason === 'none' ? 0 : 70,
+    segments: [0],
+    cutReason,
+    indexProblems: [],
+  },
 ];
 const leads = (leaderEpoch: number): Told => [
   'b1',
@@ -24,17 +32,53 @@ const CUT_AT_BAD_BATCH = recovered(0, 'crc');
 function verdictAfter(faults: readonly Told[]): { readonly breaches: string[]; readonly losses: string[] } {
   const batch = { baseOffset: 0, sentCrc: 100 };
   const lines: readonly Told[] = [
-    ...[1, 2].map((brokerId): Told => [`b${brokerId}`, { type: 'BrokerStarting', brokerId, cleanShutdownFound: true, logCount: 1 }]),
+    ...[1, 2].map((brokerId): Told => [
+      `b${brokerId}`,
+      { type: 'BrokerStarting', brokerId, cleanShutdownFound: true, logCount: 1 },
+    ]),
     leads(0),
-    ['b1', { type: 'RecordsAppended', ...REPLICA, ...batch, role: 'leader', leaderEpoch: 0, logEndOffset: 1, sizeBytes: 70, batchCrc: 100, producer: null }],
-    ['b1', { type: 'HighWatermarkAdvanced', ...REPLICA, role: 'leader', leaderEpoch: 0, highWatermark: 1, previous: 0 }],
-    ['p', { type: 'RecordsAcknowledged', client: 'p', ...PART, ...batch, acks: -1, recordCount: 1, values: ['v'], nodeId: 1 }],
+    [
+      'b1',
+      {
+        type: 'RecordsAppended',
+        ...REPLICA,
+        ...batch,
+        role: 'leader',
+        leaderEpoch: 0,
+        logEndOffset: 1,
+        sizeBytes: 70,
+        batchCrc: 100,
+        producer: null,
+      },
+    ],
+    [
+      'b1',
+      { type: 'HighWatermarkAdvanced', ...REPLICA, role: 'leader', leaderEpoch: 0, highWatermark: 1, previous: 0 },
+    ],
+    [
+      'p',
+      {
+        type: 'RecordsAcknowledged',
+        client: 'p',
+        ...PART,
+        ...batch,
+        acks: -1,
+        recordCount: 1,
+        values: ['v'],
+        nodeId: 1,
+      },
+    ],
     ...faults,
     leads(1),
   ];
   const checker = newChecker();
-  lines.forEach(([host, event], i) => observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }));
-  return { breaches: breachesOf(checker).map((one) => one.invariant), losses: lossesOf(checker).map((one) => one.kind) };
+  lines.forEach(([host, event], i) =>
+    observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }),
+  );
+  return {
+    breaches: breachesOf(checker).map((one) => one.invariant),
+    losses: lossesOf(checker).map((one) => one.kind),
+  };
 }
 
 test.each<[string, readonly Told[]]>([

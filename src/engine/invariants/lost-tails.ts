@@ -44,7 +44,11 @@ export function newLostTails(): LostTails {
 }
 
 /** Must see each event before the shadow logs change. */
-export function noteLostTails(tails: LostTails, ghosts: Pick<Ghosts, 'logs' | 'brokerOfHost'>, record: TraceRecord): void {
+export function noteLostTails(
+  tails: LostTails,
+  ghosts: Pick<Ghosts, 'logs' | 'brokerOfHost'>,
+  record: TraceRecord,
+): void {
   const { event } = record;
   switch (event.type) {
     case 'PoweredOff': {
@@ -63,12 +67,16 @@ export function noteLostTails(tails: LostTails, ghosts: Pick<Ghosts, 'logs' | 'b
     case 'LogRecovered': {
       const cause = takeCause(tails, event);
       if (cause === null) return;
-      const batches = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition).filter((batch) => batch.endOffset > event.logEndOffset);
+      const batches = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition).filter(
+        (batch) => batch.endOffset > event.logEndOffset,
+      );
       if (batches.length > 0) push(tails.lost, partitionKey(event), { brokerId: event.brokerId, batches, cause });
       return;
     }
     case 'LogTruncated': {
-      const batches = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition).filter((batch) => batch.endOffset > event.to);
+      const batches = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition).filter(
+        (batch) => batch.endOffset > event.to,
+      );
       if (batches.length > 0) push(tails.cut, partitionKey(event), { brokerId: event.brokerId, batches });
       return;
     }
@@ -103,13 +111,21 @@ function segmentOf(recovery: Recovery, path: string): number | null {
   return folder === plainName(partitionKey(recovery)) ? Number(baseOffset) : null;
 }
 
-function noteRewritten(tails: LostTails, event: { brokerId: number; topic: string; partition: number; leaderEpoch: number }): void {
+function noteRewritten(
+  tails: LostTails,
+  event: { brokerId: number; topic: string; partition: number; leaderEpoch: number },
+): void {
   const key = partitionKey(event);
   for (const tail of tails.lost.get(key) ?? []) {
     if (tail.brokerId !== event.brokerId) continue;
     const first = tail.batches.find((batch) => batch.leaderEpoch === event.leaderEpoch);
     if (first !== undefined)
-      push(tails.rewritten, key, { leaderEpoch: event.leaderEpoch, fromOffset: first.baseOffset, leader: event.brokerId, cause: tail.cause });
+      push(tails.rewritten, key, {
+        leaderEpoch: event.leaderEpoch,
+        fromOffset: first.baseOffset,
+        leader: event.brokerId,
+        cause: tail.cause,
+      });
   }
 }
 
@@ -131,7 +147,10 @@ export function wasCut(tails: LostTails, key: string, brokerId: number, batch: S
 }
 
 function isIn(tail: Tail, brokerId: number, batch: ShadowBatch): boolean {
-  return tail.brokerId === brokerId && tail.batches.some((one) => one.crc === batch.crc && one.baseOffset === batch.baseOffset);
+  return (
+    tail.brokerId === brokerId &&
+    tail.batches.some((one) => one.crc === batch.crc && one.baseOffset === batch.baseOffset)
+  );
 }
 
 /** True when the batch belongs to the part of an epoch that its leader wrote twice, differently. */
@@ -140,5 +159,7 @@ export function isRewritten(tails: LostTails, key: string, batch: ShadowBatch): 
 }
 
 function rewrittenEpochOf(tails: LostTails, key: string, batch: ShadowBatch): RewrittenEpoch | undefined {
-  return tails.rewritten.get(key)?.find((one) => one.leaderEpoch === batch.leaderEpoch && batch.endOffset > one.fromOffset);
+  return tails.rewritten
+    .get(key)
+    ?.find((one) => one.leaderEpoch === batch.leaderEpoch && batch.endOffset > one.fromOffset);
 }

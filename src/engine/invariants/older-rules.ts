@@ -13,5 +13,7 @@ export function goesByOlderRules({ truncation, fencesLeaderEpochs }: Features): 
 
 /** Whether a broker lacks the batch because it cut its log by such a rule, or because logs had parted by one before. */
 export function lostToOlderRule(ghosts: Ghosts, key: string, brokerId: number, batch: ShadowBatch): boolean {
-  return goesByOlderRules(ghosts.features) && (ghosts.diverged.has(key) || wasCut(ghosts.lostTails, key, brokerId, batch));
+  return (
+    goesByOlderRules(ghosts.features) && (ghosts.diverged.has(key) || wasCut(ghosts.lostTails, key, brokerId, batch))
+  );
 }

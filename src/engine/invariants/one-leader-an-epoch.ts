@@ -15,7 +15,11 @@ export function oneLeaderAnEpoch(): Invariant {
       const key = `${partitionKey(event)}@${event.leaderEpoch}`;
       const other = table.get(key);
       if (other !== undefined && other !== leader) {
-        ghosts.breaches.push({ invariant: 'one-leader-an-epoch', at: record.id, detail: `${key} is led by ${other} and by ${leader}` });
+        ghosts.breaches.push({
+          invariant: 'one-leader-an-epoch',
+          at: record.id,
+          detail: `${key} is led by ${other} and by ${leader}`,
+        });
       }
       table.set(key, leader);
     },

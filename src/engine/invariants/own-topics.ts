@@ -31,7 +31,10 @@ export function withOwnTopic(ghosts: Ghosts, record: TraceRecord): TraceRecord {
 }
 
 /** The key in the ghosts of the partition that exists now; `partitionKey` where the topic was made once. */
-export function presentKey(ghosts: Ghosts, { topic, partition }: { readonly topic: string; readonly partition: number }): string {
+export function presentKey(
+  ghosts: Ghosts,
+  { topic, partition }: { readonly topic: string; readonly partition: number },
+): string {
   return partitionKey({ topic: presentTopic(ghosts, topic), partition });
 }
 
@@ -64,18 +67,24 @@ function idOf(ghosts: Ghosts, event: OfTopic): string | undefined {
   if ('topicId' in event) return event.topicId;
   const ids = ghosts.topics.ids.get(event.topic) ?? [];
   const newest = ids.at(-1);
-  if ('brokerId' in event && 'partition' in event) return ghosts.topics.held.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? newest;
+  if ('brokerId' in event && 'partition' in event)
+    return ghosts.topics.held.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? newest;
   if (event.type !== 'RecordsAcknowledged' && event.type !== 'RecordsConsumed') return newest;
   // A client may hear late of a topic that is gone: the newest one is meant that has come so far.
   const upTo = event.type === 'RecordsConsumed' ? event.nextOffset : event.baseOffset + 1;
   for (let at = ids.length - 1; at >= 0; at--) {
     const id = ids[at];
-    if (hasReached(ghosts, { topic: ownName(ghosts.topics, event.topic, id), partition: event.partition }, upTo)) return id;
+    if (hasReached(ghosts, { topic: ownName(ghosts.topics, event.topic, id), partition: event.partition }, upTo))
+      return id;
   }
   return newest;
 }
 
-function hasReached(ghosts: Ghosts, part: { readonly topic: string; readonly partition: number }, offset: number): boolean {
+function hasReached(
+  ghosts: Ghosts,
+  part: { readonly topic: string; readonly partition: number },
+  offset: number,
+): boolean {
   const key = partitionKey(part);
   return (
     (ghosts.highWatermarks.get(key) ?? 0) >= offset ||

@@ -38,7 +38,11 @@ export function producedInOrder(): Invariant {
       for (const [i, value] of event.values.entries()) {
         const found = NUMBERED.exec(value);
         if (found === null) continue;
-        const wrong = insert(order, Number(found[1] === '' ? 1 : found[1]) * 1e9 + Number(found[2]), event.baseOffset + i);
+        const wrong = insert(
+          order,
+          Number(found[1] === '' ? 1 : found[1]) * 1e9 + Number(found[2]),
+          event.baseOffset + i,
+        );
         if (wrong) {
           const detail = `${partitionKey(event)}: ${event.client} was told offset ${event.baseOffset + i} for ${value}, which does not fit its other records`;
           ghosts.breaches.push({ invariant: 'produced-in-order', at: record.id, detail });
@@ -54,7 +58,8 @@ function insert(order: Acknowledged, number: number, offset: number): boolean {
   const { numbers, offsets } = order;
   let at = numbers.length;
   while (at > 0 && (numbers[at - 1] ?? 0) > number) at--;
-  const wrong = (at > 0 && (offsets[at - 1] ?? -1) >= offset) || (at < offsets.length && (offsets[at] ?? Infinity) <= offset);
+  const wrong =
+    (at > 0 && (offsets[at - 1] ?? -1) >= offset) || (at < offsets.length && (offsets[at] ?? Infinity) <= offset);
   numbers.splice(at, 0, number);
   offsets.splice(at, 0, offset);
   if (numbers.length > MOST_KEPT) {

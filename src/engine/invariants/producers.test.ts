@@ -9,12 +9,17 @@ const ORDERS = { topic: 'orders', partition: 0 } as const;
 /** Breaches of these events, in their order; a microsecond apart unless `timeOf` says otherwise. */
 function breaches(events: readonly Event[], timeOf = (i: number): number => i): readonly string[] {
   const checker = newChecker();
-  events.forEach((event, i) => observe(checker, { id: { atUs: timeOf(i), rank: 0, step: i }, host: 'b1', event } as unknown as TraceRecord));
+  events.forEach((event, i) =>
+    observe(checker, { id: { atUs: timeOf(i), rank: 0, step: i }, host: 'b1', event } as unknown as TraceRecord),
+  );
   return breachesOf(checker).map((breach) => breach.invariant);
 }
 
 function appended(baseOffset: number, producer: Partial<BatchProducer> | null, count = 1): Event {
-  const full = producer === null ? null : { producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: false, marker: null, ...producer };
+  const full =
+    producer === null
+      ? null
+      : { producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: false, marker: null, ...producer };
   const offsets = { leaderEpoch: 0, baseOffset, logEndOffset: baseOffset + count };
   return {
     type: 'RecordsAppended',
@@ -30,7 +35,17 @@ function appended(baseOffset: number, producer: Partial<BatchProducer> | null, c
 }
 
 function acknowledged(baseOffset: number, ...values: readonly string[]): Event {
-  return { type: 'RecordsAcknowledged', client: 'p', ...ORDERS, acks: 1, baseOffset, recordCount: values.length, values, nodeId: 1, sentCrc: 0 };
+  return {
+    type: 'RecordsAcknowledged',
+    client: 'p',
+    ...ORDERS,
+    acks: 1,
+    baseOffset,
+    recordCount: values.length,
+    values,
+    nodeId: 1,
+    sentCrc: 0,
+  };
 }
 
 const ID: Event = { type: 'ProducerIdAssigned', client: 'p', transactionalId: null, producerId: 7, producerEpoch: 0 };
@@ -39,14 +54,23 @@ describe('sequences-without-gaps', () => {
   const found = (...events: readonly Event[]): boolean => breaches(events).includes('sequences-without-gaps');
 
   test('[R14] sequences go on where the last batch ended, and a new epoch begins at 0', () => {
-    expect(found(appended(0, { baseSequence: 0 }, 3), appended(3, { baseSequence: 3 }), appended(4, { producerEpoch: 1, baseSequence: 0 }))).toBe(false);
+    expect(
+      found(
+        appended(0, { baseSequence: 0 }, 3),
+        appended(3, { baseSequence: 3 }),
+        appended(4, { producerEpoch: 1, baseSequence: 0 }),
+      ),
+    ).toBe(false);
     expect(found(appended(0, { baseSequence: 0 }, 3), appended(3, { baseSequence: 0 }, 3))).toBe(true);
     expect(found(appended(0, { baseSequence: 0 }), appended(1, { baseSequence: 5 }))).toBe(true);
     expect(found(appended(0, { baseSequence: 0 }), appended(1, { producerEpoch: 1, baseSequence: 1 }))).toBe(true);
   });
 
   test('[R14] offsets that are sent twice in one transaction have no sequences to keep', () => {
-    const sent = [0, 1].map((offset) => ({ ...appended(offset, { isTransactional: true }), topic: '__consumer_offsets' }));
+    const sent = [0, 1].map((offset) => ({
+      ...appended(offset, { isTransactional: true }),
+      topic: '__consumer_offsets',
+    }));
     expect(found(...sent)).toBe(false);
   });
 
@@ -79,7 +103,16 @@ describe('read-committed', () => {
     highWatermark,
     previous: 0,
   });
-  const leads: Event = { type: 'BecameLeader', brokerId: 1, ...ORDERS, topicId: 't', leaderEpoch: 0, isr: [1], logEndOffset: 0, highWatermark: 0 };
+  const leads: Event = {
+    type: 'BecameLeader',
+    brokerId: 1,
+    ...ORDERS,
+    topicId: 't',
+    leaderEpoch: 0,
+    isr: [1],
+    logEndOffset: 0,
+    highWatermark: 0,
+  };
   const elected: Event = {
     type: 'LeaderElected',
     ...ORDERS,
@@ -118,11 +151,18 @@ describe('read-committed', () => {
   });
 
   test('[R13] those of an open one are not given either', () => {
-    expect(found(elected, leads, appended(0, { isTransactional: true }, 2), committedUpTo(2), read(['a', 'b'], 2))).toBe(true);
+    expect(
+      found(elected, leads, appended(0, { isTransactional: true }, 2), committedUpTo(2), read(['a', 'b'], 2)),
+    ).toBe(true);
   });
 
   test('[R13] a marker above the high watermark counts where a broker started with it, and only there', () => {
-    const ended = [elected, leads, appended(0, { isTransactional: true }, 2), appended(2, { isTransactional: true, baseSequence: -1, marker: 'COMMIT' })];
+    const ended = [
+      elected,
+      leads,
+      appended(0, { isTransactional: true }, 2),
+      appended(2, { isTransactional: true, baseSequence: -1, marker: 'COMMIT' }),
+    ];
     const restarted: Event = { type: 'BrokerStarting', brokerId: 1, cleanShutdownFound: true, logCount: 1 };
     expect(found(...ended, committedUpTo(2), read(['a', 'b'], 2))).toBe(true);
     expect(found(...ended, restarted, committedUpTo(2), read(['a', 'b'], 2))).toBe(false);
@@ -136,7 +176,11 @@ describe('read-committed', () => {
     producerEpoch: 0,
     partitions: [],
   });
-  const [begun, committed, aborted] = [told('TransactionBegun'), told('TransactionCommitted'), told('TransactionAborted')];
+  const [begun, committed, aborted] = [
+    told('TransactionBegun'),
+    told('TransactionCommitted'),
+    told('TransactionAborted'),
+  ];
 
   test('[R13] markers say what the application was told, whichever comes first', () => {
     const sent = [begun, acknowledged(0, 'a', 'b')];
@@ -149,21 +193,36 @@ describe('read-committed', () => {
 
   test('[R13] markers say the same in all partitions, also of a producer that is told nothing', () => {
     const here = [acknowledged(0, 'a', 'b'), ...transaction('COMMIT')];
-    const there = (marker: 'COMMIT' | 'ABORT'): Event[] => [acknowledged(0, 'c', 'd'), ...transaction(marker)].map((event) => ({ ...event, partition: 1 }));
+    const there = (marker: 'COMMIT' | 'ABORT'): Event[] =>
+      [acknowledged(0, 'c', 'd'), ...transaction(marker)].map((event) => ({ ...event, partition: 1 }));
     expect(found(begun, ...here, ...there('COMMIT'))).toBe(false);
     expect(found(begun, ...here, ...there('ABORT'))).toBe(true);
   });
 
   test('[R13] a commit ends the records of its transaction, and no others', () => {
-    expect(found(begun, acknowledged(0, 'a', 'b'), acknowledged(3, 'c'), committed, ...transaction('COMMIT'))).toBe(true);
+    expect(found(begun, acknowledged(0, 'a', 'b'), acknowledged(3, 'c'), committed, ...transaction('COMMIT'))).toBe(
+      true,
+    );
     expect(found(begun, aborted, begun, acknowledged(1, 'b'), committed, ...transaction('COMMIT'))).toBe(true);
   });
 
   test('[R13] no transaction is committed without a record that was sent in it', () => {
-    const failed = (error: string): Event => ({ type: 'RecordsFailed', client: 'p', ...ORDERS, recordCount: 1, values: ['a'], error, message: '' });
+    const failed = (error: string): Event => ({
+      type: 'RecordsFailed',
+      client: 'p',
+      ...ORDERS,
+      recordCount: 1,
+      values: ['a'],
+      error,
+      message: '',
+    });
     expect(found(begun, failed('TimeoutException'), committed)).toBe(true);
     expect(found(begun, failed('TimeoutException'), aborted, begun, committed)).toBe(false);
-    const metadata: Event = { type: 'MetadataUpdated', client: 'p', partitions: [{ ...ORDERS, leader: 1, leaderEpoch: 0 }] };
+    const metadata: Event = {
+      type: 'MetadataUpdated',
+      client: 'p',
+      partitions: [{ ...ORDERS, leader: 1, leaderEpoch: 0 }],
+    };
     const overtaken = [begun, metadata, failed('IllegalStateException'), committed];
     expect(breaches(overtaken, () => 0)).toEqual(['read-committed']);
     expect(breaches(overtaken)).toEqual([]);
@@ -193,7 +252,13 @@ describe('read-committed', () => {
 
     test('[R13] or are loaded by a new coordinator, before it takes the next ones', () => {
       const moved = [begun, sent, { ...leads, topic: '__consumer_offsets' }, committed, begun, complete];
-      const loaded = (offset: number): Event => ({ type: 'GroupLoaded', ...ofGroup, generationId: 0, memberCount: 0, offsets: { 'orders-0': offset } });
+      const loaded = (offset: number): Event => ({
+        type: 'GroupLoaded',
+        ...ofGroup,
+        generationId: 0,
+        memberCount: 0,
+        offsets: { 'orders-0': offset },
+      });
       expect(found(...moved, loaded(5), sent)).toBe(false);
       expect(found(...moved, loaded(4), sent)).toBe(true);
     });

@@ -39,11 +39,16 @@ export function readCommitted(): Invariant {
 }
 
 function noteStart(endAtStart: Map<string, number>, brokerId: number, ghosts: Ghosts): void {
-  for (const [key, log] of ghosts.logs.replicas) if (key.startsWith(`${brokerId}/`)) endAtStart.set(key, log.at(-1)?.endOffset ?? 0);
+  for (const [key, log] of ghosts.logs.replicas)
+    if (key.startsWith(`${brokerId}/`)) endAtStart.set(key, log.at(-1)?.endOffset ?? 0);
 }
 
 /** What any replica's log had when its broker started, and has still. */
-function loadedAtStart(endAtStart: ReadonlyMap<string, number>, partition: string, { logs }: Ghosts): readonly ShadowBatch[] {
+function loadedAtStart(
+  endAtStart: ReadonlyMap<string, number>,
+  partition: string,
+  { logs }: Ghosts,
+): readonly ShadowBatch[] {
   return [...endAtStart].flatMap(([key, end]) =>
     key.endsWith(`/${partition}`) ? (logs.replicas.get(key) ?? []).filter((batch) => batch.endOffset <= end) : [],
   );
@@ -68,7 +73,8 @@ function visibleCount(
       !isMarker &&
       (batch.producer === null ||
         !batch.producer.isTransactional ||
-        (outcomeOf(log, i) ?? outcomeOf([batch, ...loaded().filter((other) => other.baseOffset >= batch.endOffset)], 0)) === 'COMMIT')
+        (outcomeOf(log, i) ??
+          outcomeOf([batch, ...loaded().filter((other) => other.baseOffset >= batch.endOffset)], 0)) === 'COMMIT')
     )
       count += end - covered;
     covered = end;

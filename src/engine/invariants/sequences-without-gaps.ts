@@ -11,7 +11,13 @@ export function sequencesWithoutGaps(): Invariant {
     id: 'sequences-without-gaps',
     onTrace(record, ghosts) {
       const { event } = record;
-      if (event.type !== 'RecordsAppended' || event.role !== 'leader' || event.producer === null || event.producer.marker !== null) return;
+      if (
+        event.type !== 'RecordsAppended' ||
+        event.role !== 'leader' ||
+        event.producer === null ||
+        event.producer.marker !== null
+      )
+        return;
       const { producerId, producerEpoch, baseSequence } = event.producer;
       // Offsets of a transaction are written by the coordinator, always with sequence 0, and nobody checks it (AppendOrigin.COORDINATOR).
       if (baseSequence < 0 || event.topic === '__consumer_offsets') return;
@@ -22,7 +28,9 @@ export function sequencesWithoutGaps(): Invariant {
       if (last === null || last.producer === null || last.baseOffset < (ghosts.cleanedBelow.get(key) ?? 0)) return;
       const count = last.endOffset - last.baseOffset;
       const expected =
-        last.producer.producerEpoch === producerEpoch && last.producer.marker === null ? incrementSequence(last.producer.baseSequence, count) : 0;
+        last.producer.producerEpoch === producerEpoch && last.producer.marker === null
+          ? incrementSequence(last.producer.baseSequence, count)
+          : 0;
       const isAfterMarker = last.producer.marker !== null && last.producer.producerEpoch === producerEpoch;
       if (baseSequence === expected || isAfterMarker) return;
       const detail = `${key}: producer ${producerId} in epoch ${producerEpoch} wrote sequence ${baseSequence} at offset ${event.baseOffset}, expected ${expected}`;

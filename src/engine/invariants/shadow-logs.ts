@@ -24,7 +24,12 @@ export function replicaKey(brokerId: number, topic: string, partition: number): 
   return `${brokerId}/${topic}-${partition}`;
 }
 
-export function shadowLog(logs: ShadowLogs, brokerId: number, topic: string, partition: number): readonly ShadowBatch[] {
+export function shadowLog(
+  logs: ShadowLogs,
+  brokerId: number,
+  topic: string,
+  partition: number,
+): readonly ShadowBatch[] {
   return logs.replicas.get(replicaKey(brokerId, topic, partition)) ?? [];
 }
 

@@ -32,12 +32,20 @@ export function newTransactionOffsets(): TransactionOffsets {
  */
 export function uncountedOffset(offsets: TransactionOffsets, event: Event, ghosts: Ghosts): string | null {
   if (event.type === 'TransactionOffsetsSent') return onSent(offsets, event);
-  if (event.type === 'TransactionBegun' && !offsets.sent.some((sent) => sent.isCommitted && sent.transactionalId === event.transactionalId))
+  if (
+    event.type === 'TransactionBegun' &&
+    !offsets.sent.some((sent) => sent.isCommitted && sent.transactionalId === event.transactionalId)
+  )
     offsets.undisturbed.add(event.transactionalId);
   if (event.type === 'BecameLeader' && event.topic === '__consumer_offsets') offsets.undisturbed.clear();
   if (offsets.sent.length === 0) return null;
-  if (event.type === 'TransactionCommitted') for (const sent of offsets.sent) if (sent.transactionalId === event.transactionalId) sent.isCommitted = true;
-  if (event.type === 'TransactionStateChanged' && event.state === 'CompleteCommit' && offsets.undisturbed.has(event.transactionalId))
+  if (event.type === 'TransactionCommitted')
+    for (const sent of offsets.sent) if (sent.transactionalId === event.transactionalId) sent.isCommitted = true;
+  if (
+    event.type === 'TransactionStateChanged' &&
+    event.state === 'CompleteCommit' &&
+    offsets.undisturbed.has(event.transactionalId)
+  )
     return demand(offsets, (sent) => sent.transactionalId === event.transactionalId);
   offsets.sent = losesGroups(ghosts, event) ? [] : offsets.sent.filter((sent) => !settles(event, sent));
   return null;
@@ -47,8 +55,17 @@ function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'Tran
   const { transactionalId, group } = event;
   const isOwn = (sent: SentOffset): boolean => sent.transactionalId === transactionalId && sent.group === group;
   const wrong = demand(offsets, isOwn);
-  const added = event.offsets.map((one) => ({ transactionalId, group, partition: partitionKey(one), offset: one.offset, isCommitted: false }));
-  offsets.sent = [...offsets.sent.filter((sent) => !isOwn(sent) || added.every(({ partition }) => partition !== sent.partition)), ...added];
+  const added = event.offsets.map((one) => ({
+    transactionalId,
+    group,
+    partition: partitionKey(one),
+    offset: one.offset,
+    isCommitted: false,
+  }));
+  offsets.sent = [
+    ...offsets.sent.filter((sent) => !isOwn(sent) || added.every(({ partition }) => partition !== sent.partition)),
+    ...added,
+  ];
   return wrong;
 }
 
@@ -68,7 +85,9 @@ function settles(event: Event, sent: SentOffset): boolean {
     case 'OffsetsCommitted':
       return (
         event.groupId === sent.group &&
-        event.offsets.some((one) => partitionKey(one) === sent.partition && (one.offset === sent.offset || event.memberId !== ''))
+        event.offsets.some(
+          (one) => partitionKey(one) === sent.partition && (one.offset === sent.offset || event.memberId !== ''),
+        )
       );
     case 'GroupLoaded':
       return event.groupId === sent.group && event.offsets[sent.partition] === sent.offset;

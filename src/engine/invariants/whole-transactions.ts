@@ -40,14 +40,24 @@ export interface WholeTransactions {
 }
 
 export function newWholeTransactions(): WholeTransactions {
-  return { open: new Map(), unended: new Map(), markerEnds: new Map(), knownSinceUs: new Map(), hasLostDecisions: false };
+  return {
+    open: new Map(),
+    unended: new Map(),
+    markerEnds: new Map(),
+    knownSinceUs: new Map(),
+    hasLostDecisions: false,
+  };
 }
 
 /**
  * All or nothing: no transaction is committed of which a record failed; its markers say the same in every partition, and what its application was told; and a
  * commit marker ends just those records that were acknowledged in it. Returns what is wrong, or null.
  */
-export function tornTransaction(whole: WholeTransactions, { event, id, host }: TraceRecord, ghosts: Ghosts): string | null {
+export function tornTransaction(
+  whole: WholeTransactions,
+  { event, id, host }: TraceRecord,
+  ghosts: Ghosts,
+): string | null {
   switch (event.type) {
     case 'ProcessStarting':
       whole.open.delete(host);
@@ -57,10 +67,17 @@ export function tornTransaction(whole: WholeTransactions, { event, id, host }: T
       return null;
     case 'MetadataUpdated':
       for (const { topic } of event.partitions)
-        if (!whole.knownSinceUs.has(`${event.client} ${topic}`)) whole.knownSinceUs.set(`${event.client} ${topic}`, id.atUs);
+        if (!whole.knownSinceUs.has(`${event.client} ${topic}`))
+          whole.knownSinceUs.set(`${event.client} ${topic}`, id.atUs);
       return null;
     case 'TransactionBegun':
-      whole.open.set(event.client, { client: event.client, producerId: event.producerId, shares: new Map(), failed: null, outcome: null });
+      whole.open.set(event.client, {
+        client: event.client,
+        producerId: event.producerId,
+        shares: new Map(),
+        failed: null,
+        outcome: null,
+      });
       return null;
     case 'RecordsAcknowledged':
       onAcknowledged(whole, event);
@@ -73,10 +90,15 @@ export function tornTransaction(whole: WholeTransactions, { event, id, host }: T
     case 'TransactionAborted':
       return onEnded(whole, event, 'ABORT');
     case 'BecameLeader':
-      if (event.topic === '__transaction_state' && event.logEndOffset < (ghosts.highWatermarks.get(partitionKey(event)) ?? 0)) whole.hasLostDecisions = true;
+      if (
+        event.topic === '__transaction_state' &&
+        event.logEndOffset < (ghosts.highWatermarks.get(partitionKey(event)) ?? 0)
+      )
+        whole.hasLostDecisions = true;
       return null;
     case 'RecordsAppended':
-      if (event.role === 'leader' && event.producer !== null && event.producer.marker !== null) whole.markerEnds.set(partitionKey(event), event.logEndOffset);
+      if (event.role === 'leader' && event.producer !== null && event.producer.marker !== null)
+        whole.markerEnds.set(partitionKey(event), event.logEndOffset);
       return null;
     case 'HighWatermarkAdvanced':
       return whole.markerEnds.size > 0 && event.role === 'leader' ? onMarkersCommitted(whole, event, ghosts) : null;
@@ -103,9 +125,14 @@ function onAcknowledged(whole: WholeTransactions, event: Extract<ClientTrace, { 
  * A send() that is refused because the commit has begun is in no transaction. The trace does not tell when it was called: one that is refused just as the
  * metadata of its topic comes has waited for that, and is taken to have been called before the commit.
  */
-function onFailed(whole: WholeTransactions, event: Extract<ClientTrace, { type: 'RecordsFailed' }>, atUs: number): void {
+function onFailed(
+  whole: WholeTransactions,
+  event: Extract<ClientTrace, { type: 'RecordsFailed' }>,
+  atUs: number,
+): void {
   const transaction = whole.open.get(event.client);
-  const cameTooLate = event.error === 'IllegalStateException' && whole.knownSinceUs.get(`${event.client} ${event.topic}`) !== atUs;
+  const cameTooLate =
+    event.error === 'IllegalStateException' && whole.knownSinceUs.get(`${event.client} ${event.topic}`) !== atUs;
   if (transaction !== undefined && !cameTooLate) transaction.failed ??= event.values[0] ?? '';
 }
 
@@ -113,8 +140,11 @@ function onEnded(whole: WholeTransactions, { client }: ClientTransaction, outcom
   const transaction = whole.open.get(client);
   if (transaction === undefined) return null;
   whole.open.delete(client);
-  if (outcome === 'COMMIT' && transaction.failed !== null) return `${client} committed a transaction without its record ${transaction.failed}`;
-  return agrees(whole, transaction, outcome) ? null : `${client} was told of the ${outcome} of a transaction whose markers say otherwise`;
+  if (outcome === 'COMMIT' && transaction.failed !== null)
+    return `${client} committed a transaction without its record ${transaction.failed}`;
+  return agrees(whole, transaction, outcome)
+    ? null
+    : `${client} was told of the ${outcome} of a transaction whose markers say otherwise`;
 }
 
 /** The first word on how a transaction ended stands. */
@@ -123,7 +153,11 @@ function agrees(whole: WholeTransactions, transaction: Transaction, outcome: Out
   return transaction.outcome === outcome || whole.hasLostDecisions;
 }
 
-function onMarkersCommitted(whole: WholeTransactions, part: { readonly topic: string; readonly partition: number }, ghosts: Ghosts): string | null {
+function onMarkersCommitted(
+  whole: WholeTransactions,
+  part: { readonly topic: string; readonly partition: number },
+  ghosts: Ghosts,
+): string | null {
   const key = partitionKey(part);
   const log = ghosts.committed.get(key) ?? [];
   if ((log.at(-1)?.endOffset ?? 0) < (whole.markerEnds.get(key) ?? Infinity)) return null;
@@ -137,7 +171,8 @@ function onMarkersCommitted(whole: WholeTransactions, part: { readonly topic: st
     const logged = loggedAround(log, share);
     const what = `the transaction of ${transaction.client} at offset ${firstOffset} of ${key}`;
     if (logged === null) unended.push(share);
-    else if (!agrees(whole, transaction, logged.outcome)) wrong ??= `${what} has a marker of ${logged.outcome}, and ended otherwise`;
+    else if (!agrees(whole, transaction, logged.outcome))
+      wrong ??= `${what} has a marker of ${logged.outcome}, and ended otherwise`;
     else if (logged.outcome === 'COMMIT' && logged.recordCount !== recordCount && !whole.hasLostDecisions)
       wrong ??= `${what} is committed with ${logged.recordCount} records, and ${recordCount} were acknowledged`;
   }
@@ -145,7 +180,10 @@ function onMarkersCommitted(whole: WholeTransactions, part: { readonly topic: st
 }
 
 /** The transaction that the log has there, from one marker of its producer to the next; null while it has no end. */
-function loggedAround(log: readonly ShadowBatch[], { transaction, firstOffset }: Share): { readonly outcome: Outcome; readonly recordCount: number } | null {
+function loggedAround(
+  log: readonly ShadowBatch[],
+  { transaction, firstOffset }: Share,
+): { readonly outcome: Outcome; readonly recordCount: number } | null {
   const markerAt = (i: number): Outcome | null => {
     const producer = log[i]?.producer;
     return producer?.producerId === transaction.producerId ? producer.marker : null;

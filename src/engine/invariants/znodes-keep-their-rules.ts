@@ -58,16 +58,23 @@ export function znodesKeepTheirRules(): Invariant {
             else if (owned === undefined) sessions.set(owner, new Set([path]));
             else owned.add(path);
           }
-          const isElection = event.changes.some((change) => change.path === '/controller_epoch' && change.event === 'dataChanged');
-          if (isElection && !event.changes.some((change) => change.path === '/controller' && change.event === 'created'))
+          const isElection = event.changes.some(
+            (change) => change.path === '/controller_epoch' && change.event === 'dataChanged',
+          );
+          if (
+            isElection &&
+            !event.changes.some((change) => change.path === '/controller' && change.event === 'created')
+          )
             fail('/controller_epoch rises without a new /controller');
           return;
         }
         case 'ZooKeeperSessionClosed': {
           const owned = sessions.get(event.sessionId);
-          if (owned !== undefined && owned !== null && owned.size > 0) fail(`session ${event.sessionId} is over, ${[...owned].join(' ')} is not`);
+          if (owned !== undefined && owned !== null && owned.size > 0)
+            fail(`session ${event.sessionId} is over, ${[...owned].join(' ')} is not`);
           sessions.set(event.sessionId, null);
-          if (event.expired && !leaderEpochs.has(Math.floor(lastZxid / EPOCH_SPAN))) fail(`session ${event.sessionId} expires without a leader`);
+          if (event.expired && !leaderEpochs.has(Math.floor(lastZxid / EPOCH_SPAN)))
+            fail(`session ${event.sessionId} expires without a leader`);
           return;
         }
         case 'ControllerElected': {

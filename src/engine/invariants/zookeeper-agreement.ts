@@ -17,10 +17,19 @@ export function zooKeeperAgreement(): Invariant {
       const fail = (detail: string): void => {
         ghosts.breaches.push({ invariant: 'zookeeper-agreement', at: record.id, detail });
       };
-      const agree = ({ zxid, digest, server }: { readonly zxid: number; readonly digest: number; readonly server: number }): void => {
+      const agree = ({
+        zxid,
+        digest,
+        server,
+      }: {
+        readonly zxid: number;
+        readonly digest: number;
+        readonly server: number;
+      }): void => {
         const known = digests.get(zxid);
         if (known === undefined) digests.set(zxid, { digest, server });
-        else if (known.digest !== digest) fail(`servers ${known.server} and ${server} have different trees at zxid 0x${zxid.toString(16)}`);
+        else if (known.digest !== digest)
+          fail(`servers ${known.server} and ${server} have different trees at zxid 0x${zxid.toString(16)}`);
         lastZxid = Math.max(lastZxid, zxid);
       };
       switch (event.type) {
@@ -32,11 +41,15 @@ export function zooKeeperAgreement(): Invariant {
           return agree(event);
         case 'ZooKeeperLeaderEstablished': {
           const known = leaders.get(event.epoch);
-          if (known !== undefined && known !== event.server) fail(`servers ${known} and ${event.server} both lead ZooKeeper epoch ${event.epoch}`);
+          if (known !== undefined && known !== event.server)
+            fail(`servers ${known} and ${event.server} both lead ZooKeeper epoch ${event.epoch}`);
           leaders.set(event.epoch, event.server);
           if (2 * (event.followers.length + 1) <= servers.size)
             fail(`server ${event.server} of ${servers.size} leads with followers ${event.followers.join(' ')}`);
-          if (event.zxid < lastZxid) fail(`server ${event.server} leads with zxid 0x${event.zxid.toString(16)}, 0x${lastZxid.toString(16)} is committed`);
+          if (event.zxid < lastZxid)
+            fail(
+              `server ${event.server} leads with zxid 0x${event.zxid.toString(16)}, 0x${lastZxid.toString(16)} is committed`,
+            );
           return agree(event);
         }
         default:

@@ -100,7 +100,16 @@ export function utf8Decode(bytes: Uint8Array): string {
   let at = ascii;
   while (at < bytes.length) {
     const lead = bytes[at] ?? 0;
-    const need = lead < 0x80 ? 0 : lead >= 0xc2 && lead < 0xe0 ? 1 : lead >= 0xe0 && lead < 0xf0 ? 2 : lead >= 0xf0 && lead < 0xf5 ? 3 : -1;
+    const need =
+      lead < 0x80
+        ? 0
+        : lead >= 0xc2 && lead < 0xe0
+          ? 1
+          : lead >= 0xe0 && lead < 0xf0
+            ? 2
+            : lead >= 0xf0 && lead < 0xf5
+              ? 3
+              : -1;
     const code = need < 0 ? -1 : decodeSequence(bytes, { at, need, lead });
     if (code < 0) {
       text += '\ufffd';
@@ -179,7 +188,11 @@ export function bytesEqual(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 /** Pieces of a file that begin at `position`, with the bits that flipped in it since they were written. */
-export function withFlippedBits(pieces: readonly Uint8Array[], position: number, flipped: readonly FlippedBit[]): readonly Uint8Array[] {
+export function withFlippedBits(
+  pieces: readonly Uint8Array[],
+  position: number,
+  flipped: readonly FlippedBit[],
+): readonly Uint8Array[] {
   let start = position;
   return pieces.map((piece) => {
     const here = flipped.filter((bit) => bit.position >= start && bit.position < start + piece.length);

@@ -1,6 +1,14 @@
 import { assert, required } from './assert.ts';
 import { concatBytes } from './bytes.ts';
-import { arrayFrom, arrayGet, arrayPush, arrayToList, arrayTruncate, emptyArray, type PersistentArray } from './persistent-array.ts';
+import {
+  arrayFrom,
+  arrayGet,
+  arrayPush,
+  arrayToList,
+  arrayTruncate,
+  emptyArray,
+  type PersistentArray,
+} from './persistent-array.ts';
 import { emptyMap, mapDelete, mapGet, mapKeys, mapSet, type PersistentMap } from './persistent-map.ts';
 import type { EpochMs } from './units.ts';
 
@@ -28,7 +36,14 @@ export interface FileOrigin {
 /** Path relative to the machine's disk, `orders-0/00000000000000000000.log`, to file. */
 export type FileTree = PersistentMap<FileImage>;
 
-export const EMPTY_FILE: FileImage = { sizeBytes: 0, dataEnd: 0, extents: emptyArray(), generation: 0, origin: null, modifiedMs: 0 };
+export const EMPTY_FILE: FileImage = {
+  sizeBytes: 0,
+  dataEnd: 0,
+  extents: emptyArray(),
+  generation: 0,
+  origin: null,
+  modifiedMs: 0,
+};
 
 export function emptyTree(): FileTree {
   return emptyMap();
@@ -87,15 +102,36 @@ export function appendToFile(tree: FileTree, path: string, bytes: Uint8Array): F
 export function grownFile(file: FileImage, bytes: Uint8Array, modifiedMs: EpochMs = file.modifiedMs): FileImage {
   const dataEnd = file.dataEnd + bytes.length;
   const extents = bytes.length === 0 ? file.extents : arrayPush(file.extents, bytes);
-  return { sizeBytes: Math.max(file.sizeBytes, dataEnd), dataEnd, extents, generation: file.generation, origin: file.origin, modifiedMs };
+  return {
+    sizeBytes: Math.max(file.sizeBytes, dataEnd),
+    dataEnd,
+    extents,
+    generation: file.generation,
+    origin: file.origin,
+    modifiedMs,
+  };
 }
 
 export function withGeneration(file: FileImage, generation: number): FileImage {
-  return { sizeBytes: file.sizeBytes, dataEnd: file.dataEnd, extents: file.extents, generation, origin: file.origin, modifiedMs: file.modifiedMs };
+  return {
+    sizeBytes: file.sizeBytes,
+    dataEnd: file.dataEnd,
+    extents: file.extents,
+    generation,
+    origin: file.origin,
+    modifiedMs: file.modifiedMs,
+  };
 }
 
 export function modifiedAt(file: FileImage, modifiedMs: EpochMs): FileImage {
-  return { sizeBytes: file.sizeBytes, dataEnd: file.dataEnd, extents: file.extents, generation: file.generation, origin: file.origin, modifiedMs };
+  return {
+    sizeBytes: file.sizeBytes,
+    dataEnd: file.dataEnd,
+    extents: file.extents,
+    generation: file.generation,
+    origin: file.origin,
+    modifiedMs,
+  };
 }
 
 /** The whole content becomes `bytes`. */
@@ -116,7 +152,11 @@ export function resizeFile(tree: FileTree, path: string, sizeBytes: number): Fil
   assert(sizeBytes >= 0, 'a file size of 0 or more');
   const file = mapGet(tree, path) ?? EMPTY_FILE;
   const { dataEnd, extents, generation, origin, modifiedMs } = file;
-  return mapSet(tree, path, sizeBytes >= dataEnd ? { sizeBytes, dataEnd, extents, generation, origin, modifiedMs } : cutFile(file, sizeBytes));
+  return mapSet(
+    tree,
+    path,
+    sizeBytes >= dataEnd ? { sizeBytes, dataEnd, extents, generation, origin, modifiedMs } : cutFile(file, sizeBytes),
+  );
 }
 
 /** The first `sizeBytes` of a file's data. */
@@ -129,7 +169,14 @@ export function cutFile(file: FileImage, sizeBytes: number): FileImage {
     left -= extent.length;
   }
   const { generation, origin, modifiedMs } = file;
-  return { sizeBytes, dataEnd: Math.min(sizeBytes, file.dataEnd), extents: arrayFrom(kept), generation: generation + 1, origin, modifiedMs };
+  return {
+    sizeBytes,
+    dataEnd: Math.min(sizeBytes, file.dataEnd),
+    extents: arrayFrom(kept),
+    generation: generation + 1,
+    origin,
+    modifiedMs,
+  };
 }
 
 /** Bytes that take the place of as many others, at a position within the data. */
@@ -161,7 +208,14 @@ function writtenOver(file: FileImage, { position, bytes }: WriteInPlace): FileIm
   const [only] = tail;
   if (only !== undefined) extents = arrayPush(extents, tail.length === 1 ? only : concatBytes(tail.reverse()));
   const origin = { generation: file.generation, sharedBytes: position };
-  return { sizeBytes: file.sizeBytes, dataEnd: file.dataEnd, extents, generation: file.generation + 1, origin, modifiedMs: file.modifiedMs };
+  return {
+    sizeBytes: file.sizeBytes,
+    dataEnd: file.dataEnd,
+    extents,
+    generation: file.generation + 1,
+    origin,
+    modifiedMs: file.modifiedMs,
+  };
 }
 
 function extentAt(file: FileImage, index: number): Uint8Array {

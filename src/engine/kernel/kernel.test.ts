@@ -1,8 +1,27 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { allocateFrom, ARENA_BYTES, newArena, utf8Decode, utf8Encode, utf8Length } from './bytes.ts';
-import { appendToFile, cutFile, deleteFile, emptyTree, listPaths, namesInFolder, readFile, renameFile, replaceFile, resizeFile } from './files.ts';
-import { arrayFrom, arrayGet, arrayPush, arraySet, arrayToList, arrayTruncate, emptyArray } from './persistent-array.ts';
+import {
+  appendToFile,
+  cutFile,
+  deleteFile,
+  emptyTree,
+  listPaths,
+  namesInFolder,
+  readFile,
+  renameFile,
+  replaceFile,
+  resizeFile,
+} from './files.ts';
+import {
+  arrayFrom,
+  arrayGet,
+  arrayPush,
+  arraySet,
+  arrayToList,
+  arrayTruncate,
+  emptyArray,
+} from './persistent-array.ts';
 import { emptyMap, mapDelete, mapEntries, mapForEach, mapGet, mapSet, type PersistentMap } from './persistent-map.ts';
 import { changedKeys } from './map-changes.ts';
 import { below, drawAt, streamKey } from './random.ts';
@@ -12,7 +31,9 @@ describe('chance', () => {
   test('[R2] draw n of a stream depends on seed, owner, purpose and n alone', () => {
     const key = streamKey({ seed: 7, owner: 'b1', purpose: 'jitter' });
     const first = [0, 1, 2, 3].map((n) => drawAt(key, n));
-    expect([3, 2, 1, 0].map((n) => drawAt(streamKey({ seed: 7, owner: 'b1', purpose: 'jitter' }), n)).reverse()).toEqual(first);
+    expect(
+      [3, 2, 1, 0].map((n) => drawAt(streamKey({ seed: 7, owner: 'b1', purpose: 'jitter' }), n)).reverse(),
+    ).toEqual(first);
     for (const other of [
       { seed: 8, owner: 'b1', purpose: 'jitter' },
       { seed: 7, owner: 'b2', purpose: 'jitter' },
@@ -85,11 +106,16 @@ describe('persistent collections', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.array(operation, { maxLength: 60 }), (first, second) => {
         const play = (map: PersistentMap<number>, operations: typeof first): PersistentMap<number> =>
-          operations.reduce((now, [key, value]) => (value === null ? mapDelete(now, `k${key}`) : mapSet(now, `k${key}`, value)), map);
+          operations.reduce(
+            (now, [key, value]) => (value === null ? mapDelete(now, `k${key}`) : mapSet(now, `k${key}`, value)),
+            map,
+          );
         const before = play(emptyMap(), first);
         const after = play(before, second);
         const keys = Array.from({ length: 71 }, (_, i) => `k${i}`);
-        expect(changedKeys(before, after).toSorted()).toEqual(keys.filter((key) => mapGet(before, key) !== mapGet(after, key)).toSorted());
+        expect(changedKeys(before, after).toSorted()).toEqual(
+          keys.filter((key) => mapGet(before, key) !== mapGet(after, key)).toSorted(),
+        );
         expect(changedKeys(before, before)).toEqual([]);
       }),
       { numRuns: 200 },
@@ -98,27 +124,30 @@ describe('persistent collections', () => {
 
   test('[R3] a map behaves like a dictionary, in order of its keys, and never changes an earlier version', () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(fc.string({ maxLength: 3 }), fc.integer(), fc.boolean()), { maxLength: 150 }), (operations) => {
-        let map: PersistentMap<number> = emptyMap();
-        let model = new Map<string, number>();
-        const versions: [PersistentMap<number>, Map<string, number>][] = [];
-        for (const [key, value, remove] of operations) {
-          model = new Map(model);
-          if (remove) model.delete(key);
-          else model.set(key, value);
-          map = remove ? mapDelete(map, key) : mapSet(map, key, value);
-          versions.push([map, model]);
-        }
-        for (const [version, expected] of versions) {
-          expect(version.size).toBe(expected.size);
-          const sorted = [...expected.entries()].sort((a, b) => (a[0] < b[0] ? -1 : 1));
-          expect(mapEntries(version)).toEqual(sorted);
-          const visited: [string, unknown][] = [];
-          mapForEach(version, (value, key) => visited.push([key, value]));
-          expect(visited).toEqual(sorted);
-          for (const [key, value] of expected) expect(mapGet(version, key)).toBe(value);
-        }
-      }),
+      fc.property(
+        fc.array(fc.tuple(fc.string({ maxLength: 3 }), fc.integer(), fc.boolean()), { maxLength: 150 }),
+        (operations) => {
+          let map: PersistentMap<number> = emptyMap();
+          let model = new Map<string, number>();
+          const versions: [PersistentMap<number>, Map<string, number>][] = [];
+          for (const [key, value, remove] of operations) {
+            model = new Map(model);
+            if (remove) model.delete(key);
+            else model.set(key, value);
+            map = remove ? mapDelete(map, key) : mapSet(map, key, value);
+            versions.push([map, model]);
+          }
+          for (const [version, expected] of versions) {
+            expect(version.size).toBe(expected.size);
+            const sorted = [...expected.entries()].sort((a, b) => (a[0] < b[0] ? -1 : 1));
+            expect(mapEntries(version)).toEqual(sorted);
+            const visited: [string, unknown][] = [];
+            mapForEach(version, (value, key) => visited.push([key, value]));
+            expect(visited).toEqual(sorted);
+            for (const [key, value] of expected) expect(mapGet(version, key)).toBe(value);
+          }
+        },
+      ),
       { numRuns: 60 },
     );
   });
@@ -127,7 +156,12 @@ describe('persistent collections', () => {
 describe('bytes', () => {
   test('[R4] an arena hands out zeroed regions that never overlap, and moves to a fresh buffer when full', () => {
     const arena = newArena();
-    const regions = [allocateFrom(arena, 100), allocateFrom(arena, 200), allocateFrom(arena, ARENA_BYTES), allocateFrom(arena, 16_000)];
+    const regions = [
+      allocateFrom(arena, 100),
+      allocateFrom(arena, 200),
+      allocateFrom(arena, ARENA_BYTES),
+      allocateFrom(arena, 16_000),
+    ];
     regions.forEach((region, i) => region.fill(i + 1));
     regions.forEach((region, i) => expect(region.every((byte) => byte === i + 1)).toBe(true));
     expect(allocateFrom(arena, 16_384).length).toBe(16_384);
@@ -152,7 +186,10 @@ describe('bytes', () => {
 describe('files', () => {
   test('[R6] a folder lists what is right in it, sorted, as its tree has it', () => {
     const one = new Uint8Array([1]);
-    const before = ['d/orders-0/b', 'd/orders-0/a', 'd/orders-01/c', 'top'].reduce((tree, path) => replaceFile(tree, path, one), emptyTree());
+    const before = ['d/orders-0/b', 'd/orders-0/a', 'd/orders-01/c', 'top'].reduce(
+      (tree, path) => replaceFile(tree, path, one),
+      emptyTree(),
+    );
     expect(namesInFolder(before, 'd/orders-0')).toEqual(['a', 'b']);
     expect(namesInFolder(before, 'd')).toEqual([]);
     expect(namesInFolder(deleteFile(before, 'd/orders-0/a'), 'd/orders-0')).toEqual(['b']);
@@ -191,6 +228,18 @@ describe('files', () => {
 });
 
 test('[R1] a number that is unboxed is the same number, whole or not, small or not', () => {
-  const numbers = [0, -1, 600_000_000, 2 ** 31 - 1, 2 ** 31, -(2 ** 31) - 1, 2 ** 32 + 5, 2 ** 53 - 1, 0.5, Infinity, Number.NaN];
+  const numbers = [
+    0,
+    -1,
+    600_000_000,
+    2 ** 31 - 1,
+    2 ** 31,
+    -(2 ** 31) - 1,
+    2 ** 32 + 5,
+    2 ** 53 - 1,
+    0.5,
+    Infinity,
+    Number.NaN,
+  ];
   expect(numbers.map(unboxed)).toEqual(numbers);
 });

@@ -26,7 +26,10 @@ export interface StepContext {
 }
 
 /** The part of a context that a disk without faults gives. */
-export const SOUND_DISK: Pick<StepContext, 'diskFailure' | 'flippedBits'> = { diskFailure: () => null, flippedBits: () => null };
+export const SOUND_DISK: Pick<StepContext, 'diskFailure' | 'flippedBits'> = {
+  diskFailure: () => null,
+  flippedBits: () => null,
+};
 
 /** The next state and what must be done, in this order. */
 export interface Step<State, Effect> {

@@ -20,7 +20,8 @@ export function changedKeys<V>(before: PersistentMap<V>, after: PersistentMap<V>
 function collect<V>(before: Node<V> | null, after: Node<V> | null, keys: string[]): void {
   if (before === after) return;
   if (before?.kind === 'branch' && after?.kind === 'branch') {
-    for (let slot = 0; slot < before.slots.length; slot++) collect(before.slots[slot] ?? null, after.slots[slot] ?? null, keys);
+    for (let slot = 0; slot < before.slots.length; slot++)
+      collect(before.slots[slot] ?? null, after.slots[slot] ?? null, keys);
     return;
   }
   const then = valuesIn(before);
@@ -31,7 +32,8 @@ function collect<V>(before: Node<V> | null, after: Node<V> | null, keys: string[
 
 function valuesIn<V>(node: Node<V> | null, values: Map<string, V> = new Map()): Map<string, V> {
   if (node === null) return values;
-  if (node.kind === 'leaf') for (let leaf: typeof node | null = node; leaf !== null; leaf = leaf.others) values.set(leaf.key, leaf.value);
+  if (node.kind === 'leaf')
+    for (let leaf: typeof node | null = node; leaf !== null; leaf = leaf.others) values.set(leaf.key, leaf.value);
   else for (const slot of node.slots) valuesIn(slot, values);
   return values;
 }

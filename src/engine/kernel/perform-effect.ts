@@ -1,5 +1,14 @@
 import { unreachable } from './assert.ts';
-import { appendToFile, deleteFile, renameFile, replaceFile, resizeFile, touchFile, writeIntoFile, type FileTree } from './files.ts';
+import {
+  appendToFile,
+  deleteFile,
+  renameFile,
+  replaceFile,
+  resizeFile,
+  touchFile,
+  writeIntoFile,
+  type FileTree,
+} from './files.ts';
 import type { DiskEffect } from './system.ts';
 
 /** The files after an operation, on a disk that does everything at once. */

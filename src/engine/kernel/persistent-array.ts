@@ -53,7 +53,11 @@ export function arraySet<T>(array: PersistentArray<T>, index: number, value: T):
   return { length: index === array.length ? array.length + 1 : array.length, shift, root };
 }
 
-function withItem<T>(node: TreeNode<T> | undefined, shift: number, item: { readonly index: number; readonly value: T }): TreeNode<T> {
+function withItem<T>(
+  node: TreeNode<T> | undefined,
+  shift: number,
+  item: { readonly index: number; readonly value: T },
+): TreeNode<T> {
   const copy = node === undefined ? [] : node.slice();
   const slot = (item.index >> shift) & MASK;
   copy[slot] = shift === 0 ? item.value : withItem(copy[slot] as TreeNode<T> | undefined, shift - BITS, item);
@@ -87,7 +91,11 @@ export function arrayForEach<T>(array: PersistentArray<T>, visit: (item: T, inde
   walk(array.root, { shift: array.shift, from: 0 }, visit);
 }
 
-function walk<T>(node: TreeNode<T>, place: { readonly shift: number; readonly from: number }, visit: (item: T, index: number) => void): void {
+function walk<T>(
+  node: TreeNode<T>,
+  place: { readonly shift: number; readonly from: number },
+  visit: (item: T, index: number) => void,
+): void {
   const { shift, from } = place;
   for (let slot = 0; slot < node.length; slot++) {
     const index = from + (slot << shift);

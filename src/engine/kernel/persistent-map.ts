@@ -127,7 +127,11 @@ export function mapDelete<V>(map: PersistentMap<V>, key: string): PersistentMap<
   return { size: map.size - 1, root: null, keys: removed(map.keys, at), values: removed(map.values, at) };
 }
 
-function deleteInTrie<V>(map: PersistentMap<V>, root: Node<V>, target: { readonly hash: number; readonly key: string }): PersistentMap<V> {
+function deleteInTrie<V>(
+  map: PersistentMap<V>,
+  root: Node<V>,
+  target: { readonly hash: number; readonly key: string },
+): PersistentMap<V> {
   if (find(root, target.key, target.hash) === null) return map;
   const smaller = trie(map.size - 1, remove(root, target, 0));
   return smaller.size > FLAT_AGAIN_SIZE ? smaller : mapFrom(mapEntries(smaller));
@@ -161,13 +165,16 @@ export function mapForEach<V>(map: PersistentMap<V>, visit: (value: V, key: stri
 export function mapLeast<V>(map: PersistentMap<V>, measure: (value: V, key: string) => number): number {
   if (map.root !== null) return leastIn(map.root, measure);
   let least = Infinity;
-  for (let i = 0; i < map.values.length; i++) least = Math.min(least, measure(map.values[i] as V, map.keys[i] as string));
+  for (let i = 0; i < map.values.length; i++)
+    least = Math.min(least, measure(map.values[i] as V, map.keys[i] as string));
   return least;
 }
 
 function leastIn<V>(node: Node<V>, measure: (value: V, key: string) => number): number {
   let least = Infinity;
-  if (node.kind === 'leaf') for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others) least = Math.min(least, measure(leaf.value, leaf.key));
+  if (node.kind === 'leaf')
+    for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others)
+      least = Math.min(least, measure(leaf.value, leaf.key));
   else for (const slot of node.slots) if (slot !== null) least = Math.min(least, leastIn(slot, measure));
   return least;
 }
@@ -192,7 +199,8 @@ function insert<V>(node: Node<V> | null, pair: Pair<V>, shift: number): Node<V> 
     slots[slot] = insert(slots[slot] ?? null, pair, shift + BITS);
     return { kind: 'branch', slots };
   }
-  if (node.hash === pair.hash) return { kind: 'leaf', hash: pair.hash, key: pair.key, value: pair.value, others: withoutKey(node, pair.key) };
+  if (node.hash === pair.hash)
+    return { kind: 'leaf', hash: pair.hash, key: pair.key, value: pair.value, others: withoutKey(node, pair.key) };
   const slots: (Node<V> | null)[] = [];
   for (let i = 0; i < WIDTH; i++) slots.push(null);
   slots[(node.hash >>> shift) & MASK] = node;
@@ -224,6 +232,7 @@ function remove<V>(node: Node<V> | null, target: { hash: number; key: string }, 
 
 function collect<V>(node: Node<V> | null, entries: (readonly [string, V])[]): void {
   if (node === null) return;
-  if (node.kind === 'leaf') for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others) entries.push([leaf.key, leaf.value]);
+  if (node.kind === 'leaf')
+    for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others) entries.push([leaf.key, leaf.value]);
   else for (const slot of node.slots) collect(slot, entries);
 }

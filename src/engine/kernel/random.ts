@@ -11,7 +11,9 @@ export interface Stream {
 /** The key of a stream, computed once and then used with `drawAt`. */
 export function streamKey(stream: Stream): number {
   const seeded = avalanche((stream.seed | 0) ^ 0x2545f491);
-  return avalanche(seeded ^ Math.imul(hashString(stream.owner), 0x9e3779b1) ^ Math.imul(hashString(stream.purpose), 0x7feb352d));
+  return avalanche(
+    seeded ^ Math.imul(hashString(stream.owner), 0x9e3779b1) ^ Math.imul(hashString(stream.purpose), 0x7feb352d),
+  );
 }
 
 /** Draw n of a stream, a uint32: a hash of key and n, so that no draw shifts another. */

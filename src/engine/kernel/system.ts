@@ -8,7 +8,13 @@ import type { FileTree } from './files.ts';
  * several parts can hand the input to the right one. A (owner, name) pair names one timer: setting it again replaces it.
  */
 export type SystemEffect<Message, Event> =
-  | { readonly type: 'connect'; readonly owner: string; readonly connection: ConnectionId; readonly host: HostName; readonly port: number }
+  | {
+      readonly type: 'connect';
+      readonly owner: string;
+      readonly connection: ConnectionId;
+      readonly host: HostName;
+      readonly port: number;
+    }
   | { readonly type: 'listen'; readonly port: number }
   | { readonly type: 'send'; readonly connection: ConnectionId; readonly message: Message }
   | { readonly type: 'close'; readonly connection: ConnectionId }
@@ -72,7 +78,13 @@ export type SystemInput<Message, Command> =
   | { readonly type: 'accepted'; readonly connection: ConnectionId; readonly port: number; readonly peer: HostName }
   | { readonly type: 'received'; readonly owner: string; readonly connection: ConnectionId; readonly message: Message }
   | { readonly type: 'closed'; readonly owner: string; readonly connection: ConnectionId; readonly reason: CloseReason }
-  | { readonly type: 'diskDone'; readonly owner: string; readonly operation: number; readonly path: string; readonly error: DiskError | null }
+  | {
+      readonly type: 'diskDone';
+      readonly owner: string;
+      readonly operation: number;
+      readonly path: string;
+      readonly error: DiskError | null;
+    }
   | { readonly type: 'command'; readonly command: Command };
 
 /** The owner of connections that a process accepted. */

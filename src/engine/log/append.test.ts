@@ -1,10 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { baseOffset, isLogAppendTime, batchError, maxTimestamp, partitionLeaderEpoch } from '../protocol/record-batch.ts';
+import {
+  baseOffset,
+  isLogAppendTime,
+  batchError,
+  maxTimestamp,
+  partitionLeaderEpoch,
+} from '../protocol/record-batch.ts';
 import { appendAsFollower, appendAsLeader } from './append.ts';
 import { flushAwaiting, flushLog, logIdOfOperation, onFlushDone } from './flush.ts';
 import { arrayToList } from '../kernel/persistent-array.ts';
 import { segmentList, type LogState } from './log-state.ts';
-import { appended, copied, fileBytes, fileSize, newTestDisk, newTestLog, perform, testBatch, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  copied,
+  fileBytes,
+  fileSize,
+  newTestDisk,
+  newTestLog,
+  perform,
+  testBatch,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 
 function refusalOf(log: LogState, batches: readonly Uint8Array[], disk: TestDisk): string {
   const result = appendAsLeader(log, batches, { leaderEpoch: 0 }, disk.scope);
@@ -18,7 +35,13 @@ describe('a leader appends', () => {
     const first = appendAsLeader(newTestLog(disk), [testBatch()], { leaderEpoch: 4 }, disk.scope);
     const second = appendAsLeader(first.log, [sent], { leaderEpoch: 5 }, disk.scope);
     if (second.error !== null) throw new Error(second.error);
-    expect(second.info).toMatchObject({ firstOffset: 1, lastOffset: 3, logAppendTimeMs: -1, duplicate: false, rolledTo: null });
+    expect(second.info).toMatchObject({
+      firstOffset: 1,
+      lastOffset: 3,
+      logAppendTimeMs: -1,
+      duplicate: false,
+      rolledTo: null,
+    });
     const stored = second.info.batches[0] ?? sent;
     expect([baseOffset(stored), partitionLeaderEpoch(stored), batchError(stored)]).toEqual([1, 5, null]);
     expect(second.log.logEndOffset).toBe(4);
@@ -43,9 +66,15 @@ describe('a leader appends', () => {
     expect(refusalOf(log, [testBatch({ value: 'x'.repeat(200) })], disk)).toMatch(
       /^MESSAGE_TOO_LARGE: The record batch size in the append to orders-0 is \d+ bytes which exceeds the maximum configured value of 200\.$/,
     );
-    expect(refusalOf(log, [corrupt], disk)).toMatch(/^CORRUPT_MESSAGE: Record is corrupt \(stored crc = \d+\) in topic partition orders-0\.$/);
-    expect(refusalOf(log, [wrongCount, testBatch()], disk)).toBe('INVALID_RECORD: Compressed outer record has more than one batch');
-    expect(refusalOf(log, [testBatch({ isControl: true })], disk)).toMatch(/^INVALID_RECORD: Clients are not allowed to write control records/);
+    expect(refusalOf(log, [corrupt], disk)).toMatch(
+      /^CORRUPT_MESSAGE: Record is corrupt \(stored crc = \d+\) in topic partition orders-0\.$/,
+    );
+    expect(refusalOf(log, [wrongCount, testBatch()], disk)).toBe(
+      'INVALID_RECORD: Compressed outer record has more than one batch',
+    );
+    expect(refusalOf(log, [testBatch({ isControl: true })], disk)).toMatch(
+      /^INVALID_RECORD: Clients are not allowed to write control records/,
+    );
     expect(refusalOf(log, [testBatch({ producerId: 5, producerEpoch: 0 })], disk)).toMatch(
       /^INVALID_RECORD: Invalid sequence number -1 in record batch with producerId 5/,
     );
@@ -71,9 +100,18 @@ describe('a leader appends', () => {
 
   test('[R3] with LogAppendTime the batch carries the time of the append, and its CRC is made anew', () => {
     const disk = newTestDisk();
-    const { info } = appended(newTestLog(disk, { 'message.timestamp.type': 'LogAppendTime' }), { timestampMs: 5 }, disk);
+    const { info } = appended(
+      newTestLog(disk, { 'message.timestamp.type': 'LogAppendTime' }),
+      { timestampMs: 5 },
+      disk,
+    );
     const stored = info.batches[0] ?? new Uint8Array(0);
-    expect([isLogAppendTime(stored), maxTimestamp(stored), batchError(stored), info.logAppendTimeMs]).toEqual([true, TEST_NOW_MS, null, TEST_NOW_MS]);
+    expect([isLogAppendTime(stored), maxTimestamp(stored), batchError(stored), info.logAppendTimeMs]).toEqual([
+      true,
+      TEST_NOW_MS,
+      null,
+      TEST_NOW_MS,
+    ]);
   });
 
   test('[R3] an empty request appends nothing', () => {
@@ -89,7 +127,8 @@ describe('index entries', () => {
     const disk = newTestDisk();
     const size = testBatch({ count: 2 }).length;
     let log = newTestLog(disk, { 'index.interval.bytes': String(size) });
-    for (let i = 0; i < 6; i++) log = appended(log, { count: 2, timestampMs: TEST_NOW_MS + (i === 4 ? 50 : i) }, disk).log;
+    for (let i = 0; i < 6; i++)
+      log = appended(log, { count: 2, timestampMs: TEST_NOW_MS + (i === 4 ? 50 : i) }, disk).log;
     // Two sets are more than the interval, one is not: the third and fifth set are indexed, at where they start.
     expect(arrayToList(log.active.offsetIndex)).toEqual([
       { offset: 5, position: 2 * size },
@@ -107,10 +146,14 @@ describe('index entries', () => {
     log = copied(log, [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
     log = copied(
       log,
-      [1, 2, 3].map((offset) => testBatch({ baseOffset: offset, partitionLeaderEpoch: 0, timestampMs: TEST_NOW_MS - offset })),
+      [1, 2, 3].map((offset) =>
+        testBatch({ baseOffset: offset, partitionLeaderEpoch: 0, timestampMs: TEST_NOW_MS - offset }),
+      ),
       disk,
     );
-    expect(arrayToList(log.active.offsetIndex)).toEqual([1, 2, 3].map((offset) => ({ offset, position: offset * testBatch().length })));
+    expect(arrayToList(log.active.offsetIndex)).toEqual(
+      [1, 2, 3].map((offset) => ({ offset, position: offset * testBatch().length })),
+    );
     expect(arrayToList(log.active.timeIndex)).toEqual([{ timestampMs: TEST_NOW_MS, offset: 0 }]);
   });
 
@@ -119,11 +162,17 @@ describe('index entries', () => {
     const size = testBatch().length;
     let log = newTestLog(disk, { 'segment.bytes': String(size) });
     perform(disk);
-    expect([fileSize(disk, 'orders-0/00000000000000000000.index'), fileSize(disk, 'orders-0/00000000000000000000.timeindex')]).toEqual([10485760, 10485756]);
+    expect([
+      fileSize(disk, 'orders-0/00000000000000000000.index'),
+      fileSize(disk, 'orders-0/00000000000000000000.timeindex'),
+    ]).toEqual([10485760, 10485756]);
     log = appended(log, {}, disk).log;
     log = appended(log, {}, disk).log;
     perform(disk);
-    expect([fileSize(disk, 'orders-0/00000000000000000000.index'), fileSize(disk, 'orders-0/00000000000000000000.timeindex')]).toEqual([0, 12]);
+    expect([
+      fileSize(disk, 'orders-0/00000000000000000000.index'),
+      fileSize(disk, 'orders-0/00000000000000000000.timeindex'),
+    ]).toEqual([0, 12]);
     expect(fileSize(disk, 'orders-0/00000000000000000001.index')).toBe(10485760);
     expect(fileBytes(disk, 'orders-0/00000000000000000001.snapshot')?.length).toBe(10);
     expect(segmentList(log).map((segment) => segment.baseOffset)).toEqual([0, 1]);
@@ -175,7 +224,10 @@ describe('a segment rolls', () => {
     expect(bases(copied(log, [testBatch({ baseOffset: far - 1, partitionLeaderEpoch: 0 })], disk))).toEqual([0]);
     expect(bases(copied(log, [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([0, far]);
     // In an empty segment the same makes it anew under the name of the set.
-    expect(bases(copied(newTestLog(disk), [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([0, far]);
+    expect(bases(copied(newTestLog(disk), [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([
+      0,
+      far,
+    ]);
   });
 
   test('[R13] the rolled segment is flushed in the background, then the recovery point is the new base', () => {
@@ -184,8 +236,14 @@ describe('a segment rolls', () => {
     log = appended(log, {}, disk).log;
     perform(disk);
     log = appended(log, {}, disk).log;
-    const flushes = perform(disk).flatMap((effect) => (effect.type === 'flush' && effect.operation !== 0 ? [effect] : []));
-    expect(flushes.map((flush) => flush.path.slice(-14))).toEqual(['0000000000.log', '00000000.index', '0000.timeindex']);
+    const flushes = perform(disk).flatMap((effect) =>
+      effect.type === 'flush' && effect.operation !== 0 ? [effect] : [],
+    );
+    expect(flushes.map((flush) => flush.path.slice(-14))).toEqual([
+      '0000000000.log',
+      '00000000.index',
+      '0000.timeindex',
+    ]);
     expect(log.recoveryPoint).toBe(0);
     const recoveryPoints = flushes.map((flush) => {
       expect([logIdOfOperation(flush.operation), flush.owner]).toEqual([1, 'log']);
@@ -241,8 +299,17 @@ describe('a follower appends', () => {
   });
 });
 
-function produce(log: LogState, disk: TestDisk, batch: { epoch?: number; sequence: number; count?: number; id?: number }): ReturnType<typeof appendAsLeader> {
-  const sent = testBatch({ producerId: batch.id ?? 7, producerEpoch: batch.epoch ?? 0, baseSequence: batch.sequence, count: batch.count ?? 1 });
+function produce(
+  log: LogState,
+  disk: TestDisk,
+  batch: { epoch?: number; sequence: number; count?: number; id?: number },
+): ReturnType<typeof appendAsLeader> {
+  const sent = testBatch({
+    producerId: batch.id ?? 7,
+    producerEpoch: batch.epoch ?? 0,
+    baseSequence: batch.sequence,
+    count: batch.count ?? 1,
+  });
   return appendAsLeader(log, [sent], { leaderEpoch: 0 }, disk.scope);
 }
 
@@ -279,6 +346,8 @@ describe('an idempotent producer', () => {
     const log = produce(newTestLog(disk), disk, { id: 9, epoch: 4, sequence: 2147483647 }).log;
     const next = produce(log, disk, { id: 9, epoch: 4, sequence: 0 });
     expect(next.error).toBeNull();
-    expect(produce(next.log, disk, { id: 9, epoch: 4, sequence: 2147483647 })).toMatchObject({ info: { duplicate: true, firstOffset: 0 } });
+    expect(produce(next.log, disk, { id: 9, epoch: 4, sequence: 2147483647 })).toMatchObject({
+      info: { duplicate: true, firstOffset: 0 },
+    });
   });
 });

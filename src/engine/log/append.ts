@@ -5,7 +5,14 @@ import { batchError, partitionLeaderEpoch, producerId } from '../protocol/record
 import { batchEntry, producerHeader, stampForAppend } from './batch-header.ts';
 import type { BatchEntry } from './batch-list.ts';
 import { flushLog, unflushedCount } from './flush.ts';
-import { corruptMessage, recodeForTopic, validateClientBatches, type AppendError, type AppendOrigin, type RecordError } from './log-validator.ts';
+import {
+  corruptMessage,
+  recodeForTopic,
+  validateClientBatches,
+  type AppendError,
+  type AppendOrigin,
+  type RecordError,
+} from './log-validator.ts';
 import type { LogScope } from './log-scope.ts';
 import { assignEpoch, copyLog, logName, type LogState } from './log-state.ts';
 import {
@@ -44,7 +51,12 @@ export interface AppendInfo {
 export type AppendResult =
   | { readonly log: LogState; readonly error: null; readonly info: AppendInfo }
   /** The log may have changed all the same: Kafka notes the epoch and rolls before it refuses a batch. */
-  | { readonly log: LogState; readonly error: AppendError; readonly message: string; readonly recordErrors: readonly RecordError[] };
+  | {
+      readonly log: LogState;
+      readonly error: AppendError;
+      readonly message: string;
+      readonly recordErrors: readonly RecordError[];
+    };
 
 const NO_RECORD_ERRORS: readonly RecordError[] = [];
 
@@ -68,7 +80,11 @@ export function appendAsLeader(
   const logAppendTimeMs = log.config.messageTimestampType === 'LogAppendTime' ? scope.context.nowMs : NO_TIMESTAMP;
   const recoded = recodeForTopic(only, rules, (sizeBytes) => context.allocate(sizeBytes));
   if (!recoded.ok) return { log, error: recoded.error, message: recoded.message, recordErrors: recoded.recordErrors };
-  const stamped = stampForAppend(recoded.batch, { baseOffset: log.logEndOffset, leaderEpoch: options.leaderEpoch, logAppendTimeMs }, scope.context);
+  const stamped = stampForAppend(
+    recoded.batch,
+    { baseOffset: log.logEndOffset, leaderEpoch: options.leaderEpoch, logAppendTimeMs },
+    scope.context,
+  );
   return appendSet(log, batchSet([stamped]), { origin, logAppendTimeMs }, scope);
 }
 
@@ -76,7 +92,12 @@ export function appendAsLeader(
  * Appends what the leader sent, byte for byte (UnifiedLog.appendAsFollower). Offsets below logEndOffset are refused. From a batch on whose epoch is
  * above that of the leader who was asked nothing is taken: it is another leader's (KAFKA-18723).
  */
-export function appendAsFollower(log: LogState, batches: readonly Uint8Array[], scope: LogScope, leaderEpoch: LeaderEpoch = MAX_INT): AppendResult {
+export function appendAsFollower(
+  log: LogState,
+  batches: readonly Uint8Array[],
+  scope: LogScope,
+  leaderEpoch: LeaderEpoch = MAX_INT,
+): AppendResult {
   const beyond = batches.findIndex((batch) => partitionLeaderEpoch(batch) > leaderEpoch);
   const set = batchSet(beyond < 0 ? batches : batches.slice(0, beyond));
   const first = set.batches[0];
@@ -88,9 +109,11 @@ export function appendAsFollower(log: LogState, batches: readonly Uint8Array[], 
 function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: BatchEntry): AppendResult | null {
   let lastOffset = -1;
   for (const entry of batches) {
-    if (lastOffset >= entry.lastOffset) return refuse(log, 'OFFSETS_OUT_OF_ORDER', `Out of order offsets found in append to ${logName(log)}`);
+    if (lastOffset >= entry.lastOffset)
+      return refuse(log, 'OFFSETS_OUT_OF_ORDER', `Out of order offsets found in append to ${logName(log)}`);
     lastOffset = entry.lastOffset;
-    if (batchError(entry.bytes) !== null) return refuse(log, 'CORRUPT_MESSAGE', corruptMessage(entry.bytes, logName(log)));
+    if (batchError(entry.bytes) !== null)
+      return refuse(log, 'CORRUPT_MESSAGE', corruptMessage(entry.bytes, logName(log)));
   }
   if (first.baseOffset >= log.logEndOffset) return null;
   const message =
@@ -100,7 +123,12 @@ function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: 
 }
 
 /** What leader and follower share, in Kafka's order: epochs, segment.bytes, roll, producers, write, flush.messages. */
-function appendSet(log: LogState, set: BatchSet, how: { readonly origin: AppendOrigin; readonly logAppendTimeMs: EpochMs }, scope: LogScope): AppendResult {
+function appendSet(
+  log: LogState,
+  set: BatchSet,
+  how: { readonly origin: AppendOrigin; readonly logAppendTimeMs: EpochMs },
+  scope: LogScope,
+): AppendResult {
   const { config } = log;
   let next = log;
   for (const entry of set.batches) next = assignEpoch(next, entry.leaderEpoch, entry.baseOffset, scope);
@@ -120,7 +148,11 @@ function appendSet(log: LogState, set: BatchSet, how: { readonly origin: AppendO
       return { log: next, error: null, info: duplicateInfo(log, produced.batch, rolledTo) };
     case 'new':
       next = write(next, { set, noted: produced.noted }, scope);
-      return { log: next, error: null, info: appendInfo(next, set, { firstOffset, logAppendTimeMs: how.logAppendTimeMs, rolledTo }) };
+      return {
+        log: next,
+        error: null,
+        info: appendInfo(next, set, { firstOffset, logAppendTimeMs: how.logAppendTimeMs, rolledTo }),
+      };
     default:
       return unreachable(produced);
   }
@@ -132,7 +164,11 @@ function openIndexes(log: LogState, scope: LogScope): LogState {
   return active === log.active ? log : changed(copyLog(log), { active });
 }
 
-function write(log: LogState, what: { readonly set: BatchSet; readonly noted: NotedBatches }, scope: LogScope): LogState {
+function write(
+  log: LogState,
+  what: { readonly set: BatchSet; readonly noted: NotedBatches },
+  scope: LogScope,
+): LogState {
   const { set, noted } = what;
   const appended = copyLog(log);
   appended.active = appendToTxnIndex(appendToSegment(log.active, set, log.config, scope), noted.aborted, scope);
@@ -152,11 +188,16 @@ const NONE_ABORTED: readonly AbortedTxn[] = [];
  * UnifiedLog.analyzeAndValidateProducerState: only a client's batches can be duplicates or out of sequence, only a follower takes an
  * older epoch. Whether a partition belongs to a transaction its leader has asked before (`transaction.partition.verification.enable`).
  */
-function noteProducers(before: ProducerStore, set: BatchSet, how: { readonly origin: AppendOrigin; readonly partition: string }): ProducerOutcome {
+function noteProducers(
+  before: ProducerStore,
+  set: BatchSet,
+  how: { readonly origin: AppendOrigin; readonly partition: string },
+): ProducerOutcome {
   const headers: ProducerBatchHeader[] = [];
   for (const entry of set.batches) if (producerId(entry.bytes) >= 0) headers.push(producerHeader(entry.bytes));
   const endOffset = set.lastOffset + 1;
-  if (headers.length === 0) return { outcome: 'new', noted: { store: atMapEnd(before, endOffset), aborted: NONE_ABORTED } };
+  if (headers.length === 0)
+    return { outcome: 'new', noted: { store: atMapEnd(before, endOffset), aborted: NONE_ABORTED } };
   for (const header of headers) {
     const answer = answerWithoutAppend(before, header, how);
     if (answer !== null) return answer;
@@ -175,7 +216,9 @@ function answerWithoutAppend(
   if (how.origin === 'replication') return null;
   const refusal: ProducerRefusal | null =
     checkProducerEpoch(producers, header, how.partition) ??
-    (how.origin === 'client' ? checkProducer(producers, header, how.partition) : checkCoordinatorEpoch(producers, header, how.partition)) ??
+    (how.origin === 'client'
+      ? checkProducer(producers, header, how.partition)
+      : checkCoordinatorEpoch(producers, header, how.partition)) ??
     checkTransaction(producers, header, how.partition);
   return refusal === null ? null : { outcome: 'refused', ...refusal };
 }
@@ -196,7 +239,11 @@ function batchSet(batches: readonly Uint8Array[]): BatchSet {
   return { batches: entries, sizeBytes, lastOffset, maxTimestampMs };
 }
 
-function appendInfo(log: LogState, set: BatchSet, how: Pick<AppendInfo, 'firstOffset' | 'logAppendTimeMs' | 'rolledTo'>): AppendInfo {
+function appendInfo(
+  log: LogState,
+  set: BatchSet,
+  how: Pick<AppendInfo, 'firstOffset' | 'logAppendTimeMs' | 'rolledTo'>,
+): AppendInfo {
   return {
     firstOffset: how.firstOffset,
     lastOffset: set.lastOffset,

@@ -60,7 +60,11 @@ function markerOf(bytes: Uint8Array): ProducerMarker | null {
   const control = readControlRecord(bytes);
   if (!control.ok || (control.type !== 'ABORT' && control.type !== 'COMMIT')) return null;
   // A marker has one record, so the batch's largest timestamp is its own.
-  return { isAbort: control.type === 'ABORT', coordinatorEpoch: control.coordinatorEpoch, timestampMs: maxTimestamp(bytes) };
+  return {
+    isAbort: control.type === 'ABORT',
+    coordinatorEpoch: control.coordinatorEpoch,
+    timestampMs: maxTimestamp(bytes),
+  };
 }
 
 /** A copy with the leader's offset and epoch and, for LogAppendTime (not -1), the time of the append, which changes the CRC. */

@@ -1,5 +1,12 @@
 import { assert, required } from '../kernel/assert.ts';
-import { arrayFrom, arrayGet, arrayPush, arrayTruncate, emptyArray, type PersistentArray } from '../kernel/persistent-array.ts';
+import {
+  arrayFrom,
+  arrayGet,
+  arrayPush,
+  arrayTruncate,
+  emptyArray,
+  type PersistentArray,
+} from '../kernel/persistent-array.ts';
 import { unboxed, type EpochMs, type LeaderEpoch, type Offset } from '../kernel/units.ts';
 
 /** One record batch in a segment: what is asked often of its header, and its bytes (shared, never rewritten). */
@@ -49,7 +56,8 @@ export function emptyBatches(): BatchList {
 export function batchesFrom(entries: readonly BatchEntry[]): BatchList {
   const sealed: SealedChunk[] = [];
   let from = 0;
-  for (; from + CHUNK_BATCHES <= entries.length; from += CHUNK_BATCHES) sealed.push(sealChunk(entries.slice(from, from + CHUNK_BATCHES)));
+  for (; from + CHUNK_BATCHES <= entries.length; from += CHUNK_BATCHES)
+    sealed.push(sealChunk(entries.slice(from, from + CHUNK_BATCHES)));
   return { length: entries.length, sealed: arrayFrom(sealed), open: entries.slice(from) };
 }
 
@@ -162,7 +170,11 @@ function sealChunk(entries: readonly BatchEntry[]): SealedChunk {
   const first = required(entries[0], 'a batch to seal').bytes;
   const known = SEALED.get(first);
   // The other columns are what the bytes say.
-  if (known !== undefined && entries.every((entry, at) => entry.bytes === known.bytes[at] && entry.position === known.positions[at])) return known;
+  if (
+    known !== undefined &&
+    entries.every((entry, at) => entry.bytes === known.bytes[at] && entry.position === known.positions[at])
+  )
+    return known;
   const chunk = newChunk(entries);
   SEALED.set(first, chunk);
   return chunk;

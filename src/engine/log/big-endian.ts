@@ -28,7 +28,13 @@ export function readInt32(source: Uint8Array, at: number): number {
 }
 
 export function readUint32(source: Uint8Array, at: number): number {
-  return (((source[at] ?? 0) << 24) | ((source[at + 1] ?? 0) << 16) | ((source[at + 2] ?? 0) << 8) | (source[at + 3] ?? 0)) >>> 0;
+  return (
+    (((source[at] ?? 0) << 24) |
+      ((source[at + 1] ?? 0) << 16) |
+      ((source[at + 2] ?? 0) << 8) |
+      (source[at + 3] ?? 0)) >>>
+    0
+  );
 }
 
 export function readInt64(source: Uint8Array, at: number): number {

@@ -34,7 +34,10 @@ describe('offset checkpoints', () => {
     ];
     const encoded = encodeOffsetCheckpoint(entries);
     expect(encoded).toBe('0\n3\nOrders 0 0\norders 2 1042\norders 10 998\n');
-    expect(decodeOffsetCheckpoint(encoded, PATH)).toMatchObject({ ok: true, entries: [{ topic: 'Orders' }, { partition: 2 }, { offset: 998 }] });
+    expect(decodeOffsetCheckpoint(encoded, PATH)).toMatchObject({
+      ok: true,
+      entries: [{ topic: 'Orders' }, { partition: 2 }, { offset: 998 }],
+    });
     expect(encodeOffsetCheckpoint([])).toBe('0\n0\n');
   });
 
@@ -43,14 +46,20 @@ describe('offset checkpoints', () => {
     ['zero\n0\n', 'Malformed line in checkpoint file [replication-offset-checkpoint]: zero'],
     ['0\n1\norders 0\n', 'Malformed line in checkpoint file [replication-offset-checkpoint]: orders 0'],
     ['0\n1\norders x 5\n', 'Malformed line in checkpoint file [replication-offset-checkpoint]: orders x 5'],
-    ['0\n2\norders 0 5\n', 'Expected [2] entries in checkpoint file [replication-offset-checkpoint], but found only [1]'],
+    [
+      '0\n2\norders 0 5\n',
+      'Expected [2] entries in checkpoint file [replication-offset-checkpoint], but found only [1]',
+    ],
   ])('[R15] %j is refused', (content, message) => {
     expect(decodeOffsetCheckpoint(content, PATH)).toEqual({ ok: false, message });
   });
 
   test('[R15] a missing or an empty file has no entries', () => {
     expect(readOffsetCheckpoint(emptyTree(), PATH)).toEqual({ ok: true, entries: [] });
-    expect(readOffsetCheckpoint(replaceFile(emptyTree(), PATH, new Uint8Array(0)), PATH)).toEqual({ ok: true, entries: [] });
+    expect(readOffsetCheckpoint(replaceFile(emptyTree(), PATH, new Uint8Array(0)), PATH)).toEqual({
+      ok: true,
+      entries: [],
+    });
   });
 
   test('[R15] a file is written beside itself, flushed, and put in place', () => {
@@ -80,18 +89,24 @@ describe('other files', () => {
     expect(encodePartitionMetadata(uuid)).toBe('version: 0\ntopic_id: cvXMsO8qR52gAHeD9V7_cw');
     const files = replaceFile(emptyTree(), 't-0/partition.metadata', utf8Encode(encodePartitionMetadata(uuid)));
     expect(readPartitionMetadata(files, 't-0')).toEqual({ ok: true, topicId: uuid });
-    expect(readPartitionMetadata(replaceFile(files, 't-0/partition.metadata', utf8Encode('version: 0\ntopic_id: x')), 't-0')).toMatchObject({ ok: false });
+    expect(
+      readPartitionMetadata(replaceFile(files, 't-0/partition.metadata', utf8Encode('version: 0\ntopic_id: x')), 't-0'),
+    ).toMatchObject({ ok: false });
   });
 
   test('[R15] meta.properties of version 0, and what a foreign one is told', () => {
     const properties = { brokerId: 1, clusterId: 'cvXMsO8qR52gAHeD9V7_cw' };
     const encoded = encodeMetaProperties(properties, 1_700_000_000_000);
-    expect(encoded).toBe('#\n#Tue Nov 14 22:13:20 UTC 2023\nbroker.id=1\nversion=0\ncluster.id=cvXMsO8qR52gAHeD9V7_cw\n');
+    expect(encoded).toBe(
+      '#\n#Tue Nov 14 22:13:20 UTC 2023\nbroker.id=1\nversion=0\ncluster.id=cvXMsO8qR52gAHeD9V7_cw\n',
+    );
     const files = replaceFile(emptyTree(), 'meta.properties', utf8Encode(encoded));
     expect(readMetaProperties(files)).toEqual({ ok: true, properties });
     expect(readMetaProperties(emptyTree())).toEqual({ ok: true, properties: null });
     expect(verifyMetaProperties(properties, properties)).toBeNull();
-    expect(verifyMetaProperties(properties, { ...properties, brokerId: 2 })).toMatch(/^Stored node id 1 doesn't match previous node id 2 in meta.properties\./);
+    expect(verifyMetaProperties(properties, { ...properties, brokerId: 2 })).toMatch(
+      /^Stored node id 1 doesn't match previous node id 2 in meta.properties\./,
+    );
     expect(verifyMetaProperties(properties, { ...properties, clusterId: 'other' })).toBe(
       'Invalid cluster.id in: meta.properties. Expected other, but read cvXMsO8qR52gAHeD9V7_cw',
     );

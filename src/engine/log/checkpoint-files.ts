@@ -14,7 +14,8 @@ export interface PartitionOffset {
 }
 
 /** Entries of a checkpoint, or what Kafka says of a file it cannot read (IOException's message). */
-export type CheckpointRead<Entry> = { readonly ok: true; readonly entries: readonly Entry[] } | { readonly ok: false; readonly message: string };
+export type CheckpointRead<Entry> =
+  { readonly ok: true; readonly entries: readonly Entry[] } | { readonly ok: false; readonly message: string };
 
 /**
  * Text of `replication-offset-checkpoint`, `recovery-point-offset-checkpoint`, `log-start-offset-checkpoint` and
@@ -69,7 +70,11 @@ export function writeTextAtomically(path: string, text: string, scope: Pick<LogS
   scope.effects.push({ type: 'rename', from: temporary, to: path });
 }
 
-export function writeOffsetCheckpoint(path: string, entries: readonly PartitionOffset[], scope: Pick<LogScope, 'effects'>): void {
+export function writeOffsetCheckpoint(
+  path: string,
+  entries: readonly PartitionOffset[],
+  scope: Pick<LogScope, 'effects'>,
+): void {
   writeTextAtomically(path, encodeOffsetCheckpoint(entries), scope);
 }
 
@@ -88,14 +93,22 @@ function encodeLines(lines: readonly string[]): string {
   return text;
 }
 
-function decodeLines<Entry>(text: string, path: string, parse: (words: readonly string[]) => Entry | null): CheckpointRead<Entry> {
+function decodeLines<Entry>(
+  text: string,
+  path: string,
+  parse: (words: readonly string[]) => Entry | null,
+): CheckpointRead<Entry> {
   const lines = text.split('\n');
   if (lines[lines.length - 1] === '') lines.pop();
   const [versionLine, countLine] = lines;
   if (versionLine === undefined) return { ok: true, entries: [] };
   const version = parseInteger(versionLine);
   if (version === null) return malformed(path, versionLine);
-  if (version !== VERSION) return { ok: false, message: `Unrecognised version:${version}, expected version: ${VERSION} in checkpoint file at: ${path}` };
+  if (version !== VERSION)
+    return {
+      ok: false,
+      message: `Unrecognised version:${version}, expected version: ${VERSION} in checkpoint file at: ${path}`,
+    };
   if (countLine === undefined) return { ok: true, entries: [] };
   const count = parseInteger(countLine);
   if (count === null) return malformed(path, countLine);
@@ -106,7 +119,10 @@ function decodeLines<Entry>(text: string, path: string, parse: (words: readonly 
     entries.push(entry);
   }
   if (entries.length === count) return { ok: true, entries };
-  return { ok: false, message: `Expected [${count}] entries in checkpoint file [${path}], but found only [${entries.length}]` };
+  return {
+    ok: false,
+    message: `Expected [${count}] entries in checkpoint file [${path}], but found only [${entries.length}]`,
+  };
 }
 
 function malformed(path: string, line: string): { readonly ok: false; readonly message: string } {
@@ -114,7 +130,10 @@ function malformed(path: string, line: string): { readonly ok: false; readonly m
 }
 
 /** As Java parses an int or a long: anything beyond its range is no number. `Simplified:` longs end at 2^53. */
-function parseInteger(text: string | undefined, range: { readonly from: number; readonly to: number } = INT_RANGE): number | null {
+function parseInteger(
+  text: string | undefined,
+  range: { readonly from: number; readonly to: number } = INT_RANGE,
+): number | null {
   if (text === undefined || !/^[+-]?\d+$/.test(text)) return null;
   const value = Number(text);
   return value >= range.from && value <= range.to ? value : null;

@@ -27,7 +27,8 @@ export function closeLog(log: LogState, scope: LogScope): LogState {
 }
 
 export type TopicIdAssignment =
-  { readonly log: LogState; readonly error: null } | { readonly log: LogState; readonly error: 'INCONSISTENT_TOPIC_ID'; readonly message: string };
+  | { readonly log: LogState; readonly error: null }
+  | { readonly log: LogState; readonly error: 'INCONSISTENT_TOPIC_ID'; readonly message: string };
 
 /** Gives the log its topic id and writes `partition.metadata`; another id than the one it has is refused (UnifiedLog.assignTopicId). */
 export function assignTopicId(log: LogState, topicId: Uuid, scope: Pick<LogScope, 'effects'>): TopicIdAssignment {
@@ -60,7 +61,9 @@ export function recoveryPointEntry(log: LogState): PartitionOffset {
 /** The log's line in `log-start-offset-checkpoint`, or null: only a start above the first segment's base is noted. */
 export function logStartEntry(log: LogState): PartitionOffset | null {
   const first = segmentAt(log, 0) ?? log.active;
-  return log.logStartOffset > first.baseOffset ? { topic: log.topic, partition: log.partition, offset: log.logStartOffset } : null;
+  return log.logStartOffset > first.baseOffset
+    ? { topic: log.topic, partition: log.partition, offset: log.logStartOffset }
+    : null;
 }
 
 /** The log's line in `replication-offset-checkpoint`. */

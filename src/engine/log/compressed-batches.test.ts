@@ -24,11 +24,22 @@ function countingDisk(): { readonly disk: TestDisk; readonly calls: { compress: 
     },
   };
   const disk = newTestDisk();
-  return { disk: { scope: { context: { ...disk.scope.context, codecs: counting }, effects: disk.scope.effects }, files: disk.files }, calls };
+  return {
+    disk: {
+      scope: { context: { ...disk.scope.context, codecs: counting }, effects: disk.scope.effects },
+      files: disk.files,
+    },
+    calls,
+  };
 }
 
 function readAll(log: LogState): readonly Uint8Array[] {
-  const read = readLog(updateHighWatermark(log, log.logEndOffset), { startOffset: 0, maxBytes: 100_000, upperBound: log.logEndOffset, minOneMessage: true });
+  const read = readLog(updateHighWatermark(log, log.logEndOffset), {
+    startOffset: 0,
+    maxBytes: 100_000,
+    upperBound: log.logEndOffset,
+    minOneMessage: true,
+  });
   return read.error === null ? read.batches : [];
 }
 
@@ -53,7 +64,12 @@ test('[R20] a leader opens a compressed batch once, to look at its records; foll
 test('[R20] a topic that asks for another codec has each batch compressed once, by its leader', () => {
   const sent = compressBatch(testBatch({ count: 50 }), { codec: 'gzip', level: null }, { codecs, allocate });
   const { disk, calls } = countingDisk();
-  const written = appendAsLeader(newTestLog(disk, { 'compression.type': 'zstd' }), [sent], { leaderEpoch: 0 }, disk.scope);
+  const written = appendAsLeader(
+    newTestLog(disk, { 'compression.type': 'zstd' }),
+    [sent],
+    { leaderEpoch: 0 },
+    disk.scope,
+  );
   const [stored] = readAll(written.log);
   expect([calls.compress, stored === undefined ? null : codecOf(stored)]).toEqual([1, 'zstd']);
 });

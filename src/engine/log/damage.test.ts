@@ -9,7 +9,18 @@ import { closeLog } from './close.ts';
 import { offsetForTimestamp } from './list-offsets.ts';
 import { segmentList, updateHighWatermark, type LogState } from './log-state.ts';
 import { readLog } from './read.ts';
-import { appended, fileBytes, fileSize, newTestDisk, newTestLog, perform, reload, testBatch, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  fileBytes,
+  fileSize,
+  newTestDisk,
+  newTestLog,
+  perform,
+  reload,
+  testBatch,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 import { truncateTo } from './truncate.ts';
 
 const SEGMENT_0 = 'orders-0/00000000000000000000.log';
@@ -43,14 +54,24 @@ function damagedLog(
 function read(log: LogState, startOffset: number): string {
   const result = readLog(log, { startOffset, maxBytes: 100 * SIZE, upperBound: log.logEndOffset, minOneMessage: true });
   const [first, last] = result.error === null ? [result.batches[0], result.batches.at(-1)] : [];
-  return result.error ?? (first === undefined || last === undefined ? 'nothing' : `${baseOffset(first)}-${lastOffset(last)}`);
+  return (
+    result.error ?? (first === undefined || last === undefined ? 'nothing' : `${baseOffset(first)}-${lastOffset(last)}`)
+  );
 }
 
 describe('a batch whose header is damaged, below the recovery point', () => {
   test('[R19] by its length: the file stays, reads end before it, and go on at the next entry of the index', () => {
     const [log, disk] = damagedLog({ batch: 4, byte: LENGTH_AT });
     expect([log.logEndOffset, fileSize(disk, SEGMENT_0)]).toEqual([16, 8 * SIZE]);
-    expect([0, 3, 4, 5, 6, 7, 8].map((offset) => read(log, offset))).toEqual(['0-3', '3-3', 'CORRUPT_MESSAGE', 'CORRUPT_MESSAGE', '6-7', '7-7', '8-15']);
+    expect([0, 3, 4, 5, 6, 7, 8].map((offset) => read(log, offset))).toEqual([
+      '0-3',
+      '3-3',
+      'CORRUPT_MESSAGE',
+      'CORRUPT_MESSAGE',
+      '6-7',
+      '7-7',
+      '8-15',
+    ]);
   });
 
   test.each([
@@ -74,7 +95,13 @@ describe('a batch whose header is damaged, below the recovery point', () => {
   test('[R19] a search by time that comes to it is answered likewise', () => {
     const [log] = damagedLog({ batch: 4, byte: LENGTH_AT });
     const searched = [3, 4, 5, 7, 9].map((ms) => offsetForTimestamp(log, TEST_NOW_MS + ms, NO_CODECS));
-    expect(searched.map((found) => (typeof found === 'object' ? found?.offset : found))).toEqual([3, 'CORRUPT_MESSAGE', 'CORRUPT_MESSAGE', 7, 9]);
+    expect(searched.map((found) => (typeof found === 'object' ? found?.offset : found))).toEqual([
+      3,
+      'CORRUPT_MESSAGE',
+      'CORRUPT_MESSAGE',
+      7,
+      9,
+    ]);
   });
 
   test('[R19] a cut at it takes it away; the cleaner leaves such a log alone', () => {
@@ -83,7 +110,9 @@ describe('a batch whose header is damaged, below the recovery point', () => {
     perform(disk);
     expect([cut.logEndOffset, fileSize(disk, SEGMENT_0), segmentList(cut)[0]?.damaged]).toEqual([4, 4 * SIZE, []]);
     expect(read(appended(cut, {}, disk).log, 0)).toBe('0-4');
-    expect(planCleaning(log, cleanableOf(log, null, TEST_NOW_MS), CLEANER_DEFAULTS, disk.scope).map.unreadable).toBe(true);
+    expect(planCleaning(log, cleanableOf(log, null, TEST_NOW_MS), CLEANER_DEFAULTS, disk.scope).map.unreadable).toBe(
+      true,
+    );
   });
 });
 
@@ -97,5 +126,8 @@ test('[R10] at the end of the log it is cut after a clean stop too: nothing coul
   bytes[2 * SIZE + LENGTH_AT] = 128;
   disk.files = replaceFile(disk.files, SEGMENT_0, bytes);
   const { log: loaded, recovered } = reload(disk, { cleanShutdown: true });
-  expect([loaded.logEndOffset, recovered.cut]).toEqual([2, { reason: 'recordSize', segmentBaseOffset: 0, position: 2 * SIZE }]);
+  expect([loaded.logEndOffset, recovered.cut]).toEqual([
+    2,
+    { reason: 'recordSize', segmentBaseOffset: 0, position: 2 * SIZE },
+  ]);
 });

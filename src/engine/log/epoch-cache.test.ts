@@ -1,9 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { assignEpochStart, endOffsetFor, epochForOffset, truncateEpochsFromEnd, truncateEpochsFromStart, type EpochCache } from './epoch-cache.ts';
+import {
+  assignEpochStart,
+  endOffsetFor,
+  epochForOffset,
+  truncateEpochsFromEnd,
+  truncateEpochsFromStart,
+  type EpochCache,
+} from './epoch-cache.ts';
 
 const cacheOf = (...pairs: readonly (readonly [number, number])[]): EpochCache =>
   pairs.reduce<EpochCache>((cache, [epoch, startOffset]) => assignEpochStart(cache, { epoch, startOffset }), []);
-const pairsOf = (cache: EpochCache): (readonly [number, number])[] => cache.map((entry) => [entry.epoch, entry.startOffset]);
+const pairsOf = (cache: EpochCache): (readonly [number, number])[] =>
+  cache.map((entry) => [entry.epoch, entry.startOffset]);
 
 describe('the epoch cache', () => {
   test('[R11] of several epochs without a record only the last stays', () => {

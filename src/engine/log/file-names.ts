@@ -50,7 +50,9 @@ export function parseLogDirName(name: string): { readonly topic: string; readonl
   const match = /^(.+)-(\d+)$/.exec(name);
   const topic = match?.[1];
   const partition = match?.[2];
-  return topic === undefined || partition === undefined || Number(partition) > MAX_INT ? null : { topic, partition: Number(partition) };
+  return topic === undefined || partition === undefined || Number(partition) > MAX_INT
+    ? null
+    : { topic, partition: Number(partition) };
 }
 
 const DELETE_DIR_SUFFIX = '-delete';
@@ -93,7 +95,12 @@ export interface SegmentPaths {
 
 export function segmentPaths(dir: string, baseOffset: Offset): SegmentPaths {
   const stem = `${dir}/${filenamePrefix(baseOffset)}`;
-  return { log: stem + LOG_SUFFIX, index: stem + INDEX_SUFFIX, timeIndex: stem + TIME_INDEX_SUFFIX, txnIndex: stem + TXN_INDEX_SUFFIX };
+  return {
+    log: stem + LOG_SUFFIX,
+    index: stem + INDEX_SUFFIX,
+    timeIndex: stem + TIME_INDEX_SUFFIX,
+    txnIndex: stem + TXN_INDEX_SUFFIX,
+  };
 }
 
 export function snapshotPath(dir: string, offset: Offset): string {

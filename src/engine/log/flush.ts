@@ -33,7 +33,10 @@ export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: Pe
     filesLeft += flushSegment(segment, operation, scope);
   }
   const pending = { operation, recoveryPoint: offset, filesLeft, by };
-  return changed(copyLog(log), { pendingFlushes: [...log.pendingFlushes, pending], nextOperation: (log.nextOperation + 1) % OPERATIONS_PER_LOG });
+  return changed(copyLog(log), {
+    pendingFlushes: [...log.pendingFlushes, pending],
+    nextOperation: (log.nextOperation + 1) % OPERATIONS_PER_LOG,
+  });
 }
 
 /** The recovery point once all flushes under way are done. */
@@ -46,7 +49,8 @@ export function requestedRecoveryPoint(log: LogState): Offset {
 /** Messages that are neither on the device nor on their way there by an append (LocalLog.unflushedMessages). */
 export function unflushedCount(log: LogState): number {
   let offset = log.recoveryPoint;
-  for (const pending of log.pendingFlushes) if (pending.by === 'append') offset = Math.max(offset, pending.recoveryPoint);
+  for (const pending of log.pendingFlushes)
+    if (pending.by === 'append') offset = Math.max(offset, pending.recoveryPoint);
   return log.logEndOffset - offset;
 }
 
@@ -60,12 +64,19 @@ export function flushAwaiting(log: LogState, offset: Offset): number | null {
 export function onFlushDone(log: LogState, operation: number, error: DiskError | null, scope: LogScope): LogState {
   const done = log.pendingFlushes.find((pending) => pending.operation === operation);
   if (done === undefined) return log;
-  if (error !== null) return changed(copyLog(log), { pendingFlushes: log.pendingFlushes.filter((pending) => pending !== done) });
+  if (error !== null)
+    return changed(copyLog(log), { pendingFlushes: log.pendingFlushes.filter((pending) => pending !== done) });
   if (done.filesLeft > 1) {
-    const pendingFlushes = log.pendingFlushes.map((pending) => (pending === done ? { ...pending, filesLeft: pending.filesLeft - 1 } : pending));
+    const pendingFlushes = log.pendingFlushes.map((pending) =>
+      pending === done ? { ...pending, filesLeft: pending.filesLeft - 1 } : pending,
+    );
     return changed(copyLog(log), { pendingFlushes });
   }
   const pendingFlushes = log.pendingFlushes.filter((pending) => pending !== done);
   if (done.recoveryPoint <= log.recoveryPoint) return changed(copyLog(log), { pendingFlushes });
-  return changed(copyLog(log), { pendingFlushes, recoveryPoint: done.recoveryPoint, lastFlushedMs: scope.context.nowMs });
+  return changed(copyLog(log), {
+    pendingFlushes,
+    recoveryPoint: done.recoveryPoint,
+    lastFlushedMs: scope.context.nowMs,
+  });
 }

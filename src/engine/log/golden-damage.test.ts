@@ -9,7 +9,14 @@ import { loadLog, type LoadResult } from './load.ts';
 import type { LogConfig } from './log-config.ts';
 import { lastStableOffset, segmentList, updateHighWatermark, type LogState } from './log-state.ts';
 import { batchesBetween, readLog } from './read.ts';
-import { goldenBatches, goldenConfig, goldenNames, goldenTree, GOLDEN_DIR, GOLDEN_FOLDERS } from '../../testing/golden-segments.ts';
+import {
+  goldenBatches,
+  goldenConfig,
+  goldenNames,
+  goldenTree,
+  GOLDEN_DIR,
+  GOLDEN_FOLDERS,
+} from '../../testing/golden-segments.ts';
 import { appended, fileBytes, newTestDisk, perform, type TestDisk } from './test-support.ts';
 
 /** `npm run test:fuzz` damages every byte; the suite a sample of them. */
@@ -33,7 +40,15 @@ function damaged(bytes: Uint8Array, { at, flip }: Damage): Uint8Array {
 }
 
 function load(disk: TestDisk, config: LogConfig, cleanShutdown: boolean): LoadResult {
-  const options = { topic: 'orders', partition: 0, logId: 1, config, cleanShutdown, recoveryPoint: 0, logStartOffset: 0 };
+  const options = {
+    topic: 'orders',
+    partition: 0,
+    logId: 1,
+    config,
+    cleanShutdown,
+    recoveryPoint: 0,
+    logStartOffset: 0,
+  };
   const loaded = loadLog(disk.files, options, disk.scope);
   perform(disk);
   return loaded;
@@ -48,15 +63,25 @@ function body(batch: Uint8Array): string {
  * What must hold of a log whatever its files went through. By `assert`, as an `expect` takes ten times as long as what it looks at, and there are
  * millions of them.
  */
-function checkSound(log: LogState, disk: TestDisk, whole: { readonly bodies: ReadonlySet<string>; readonly crcsWereChecked: boolean }): void {
-  assert(log.logStartOffset <= log.highWatermark && log.highWatermark <= log.logEndOffset, 'log start, high watermark and log end in order');
+function checkSound(
+  log: LogState,
+  disk: TestDisk,
+  whole: { readonly bodies: ReadonlySet<string>; readonly crcsWereChecked: boolean },
+): void {
+  assert(
+    log.logStartOffset <= log.highWatermark && log.highWatermark <= log.logEndOffset,
+    'log start, high watermark and log end in order',
+  );
   let end = 0;
   for (const batch of batchesBetween(log, 0, Infinity)) {
     assert(baseOffset(batch) >= end, `a batch at ${end} or behind it, got ${baseOffset(batch)}`);
     end = lastOffset(batch) + 1;
     // A wrong record never comes back as a right one: it is one that was recorded, or its checksum tells.
     const isKnown = whole.bodies.has(body(batch));
-    assert(isKnown || (!whole.crcsWereChecked && batchError(batch) === 'CORRUPT_MESSAGE'), `the batch that was recorded at ${baseOffset(batch)}`);
+    assert(
+      isKnown || (!whole.crcsWereChecked && batchError(batch) === 'CORRUPT_MESSAGE'),
+      `the batch that was recorded at ${baseOffset(batch)}`,
+    );
   }
   assert(log.logEndOffset >= end, `a log end of ${end} or more, got ${log.logEndOffset}`);
   for (const segment of segmentList(log)) {
@@ -75,7 +100,10 @@ function readThrough(log: LogState): void {
   for (let offset = log.logStartOffset; offset < log.logEndOffset;) {
     const read = readLog(log, { startOffset: offset, maxBytes: 1, upperBound: log.logEndOffset, minOneMessage: true });
     const damage = damageAt(stretches, offset);
-    assert(read.error === (damage === undefined ? null : 'CORRUPT_MESSAGE'), `CORRUPT_MESSAGE where there is damage alone, got ${read.error} at ${offset}`);
+    assert(
+      read.error === (damage === undefined ? null : 'CORRUPT_MESSAGE'),
+      `CORRUPT_MESSAGE where there is damage alone, got ${read.error} at ${offset}`,
+    );
     const last = read.error === null ? read.batches[read.batches.length - 1] : undefined;
     if (damage === undefined && last === undefined) return;
     const next = last === undefined ? (damage?.to ?? Infinity) : lastOffset(last) + 1;
@@ -85,7 +113,11 @@ function readThrough(log: LogState): void {
 }
 
 /** Loads the damaged folder, looks at what came of it, writes on, stops in order and starts again. */
-function live(config: LogConfig, files: FileTree, how: { readonly cleanShutdown: boolean; readonly bodies: ReadonlySet<string> }): string {
+function live(
+  config: LogConfig,
+  files: FileTree,
+  how: { readonly cleanShutdown: boolean; readonly bodies: ReadonlySet<string> },
+): string {
   const disk = newTestDisk(files);
   const loaded = load(disk, config, how.cleanShutdown);
   if (!loaded.ok) {
@@ -97,7 +129,10 @@ function live(config: LogConfig, files: FileTree, how: { readonly cleanShutdown:
   closeLog(log, disk.scope);
   perform(disk);
   const again = load(disk, config, true);
-  assert(again.ok && again.log.logEndOffset === log.logEndOffset, `a log that ends at ${log.logEndOffset} after another start`);
+  assert(
+    again.ok && again.log.logEndOffset === log.logEndOffset,
+    `a log that ends at ${log.logEndOffset} after another start`,
+  );
   return loaded.recovered.cut?.reason ?? 'sound';
 }
 
@@ -126,9 +161,12 @@ describe('recorded folders with one byte wrong, or a file cut', () => {
             try {
               outcomes.add(live(config, tree, { cleanShutdown, bodies }));
             } catch (error) {
-              throw new Error(`${folder}/${name}, byte ${damage.at}, ${damage.flip === null ? 'cut' : `xor ${damage.flip}`}, clean stop: ${cleanShutdown}`, {
-                cause: error,
-              });
+              throw new Error(
+                `${folder}/${name}, byte ${damage.at}, ${damage.flip === null ? 'cut' : `xor ${damage.flip}`}, clean stop: ${cleanShutdown}`,
+                {
+                  cause: error,
+                },
+              );
             }
           }
         }

@@ -1,5 +1,12 @@
 import { arrayGet } from '../kernel/persistent-array.ts';
-import { indexOfOffset, indexOfPosition, lastOffsetAt, maxTimestampAt, positionAt, type BatchList } from './batch-list.ts';
+import {
+  indexOfOffset,
+  indexOfPosition,
+  lastOffsetAt,
+  maxTimestampAt,
+  positionAt,
+  type BatchList,
+} from './batch-list.ts';
 import { damageAt, isDamagedPosition } from './damage.ts';
 import { lastTimeEntry, OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES } from './segment-index.ts';
 import type { Segment } from './segment.ts';
@@ -15,31 +22,51 @@ export interface IndexSizes {
  * agrees with the batches. `Simplified:` Kafka 3.9 does not check them when it starts and reads through a corrupt one.
  */
 export function indexProblem(segment: Segment, sizes: IndexSizes): string | null {
-  return offsetIndexSanity(segment, sizes.index) ?? timeIndexSanity(segment, sizes.timeIndex) ?? offsetIndexMismatch(segment) ?? timeIndexMismatch(segment);
+  return (
+    offsetIndexSanity(segment, sizes.index) ??
+    timeIndexSanity(segment, sizes.timeIndex) ??
+    offsetIndexMismatch(segment) ??
+    timeIndexMismatch(segment)
+  );
 }
 
 /** OffsetIndex.sanityCheck: the message of its CorruptIndexException, or null. */
-export function offsetIndexSanity(segment: Pick<Segment, 'offsetIndex' | 'baseOffset' | 'paths'>, sizeBytes: number): string | null {
+export function offsetIndexSanity(
+  segment: Pick<Segment, 'offsetIndex' | 'baseOffset' | 'paths'>,
+  sizeBytes: number,
+): string | null {
   const { offsetIndex, baseOffset, paths } = segment;
   const lastOffset = arrayGet(offsetIndex, offsetIndex.length - 1)?.offset ?? baseOffset;
   if (lastOffset < baseOffset) {
     return `Corrupt index found, index file ${paths.index} has non-zero size but the last offset is ${lastOffset} which is less than the base offset ${baseOffset}`;
   }
-  return sizeBytes % OFFSET_ENTRY_BYTES === 0 ? null : oddSize('Index', { path: paths.index, sizeBytes, entryBytes: OFFSET_ENTRY_BYTES });
+  return sizeBytes % OFFSET_ENTRY_BYTES === 0
+    ? null
+    : oddSize('Index', { path: paths.index, sizeBytes, entryBytes: OFFSET_ENTRY_BYTES });
 }
 
 /** TimeIndex.sanityCheck: the message of its CorruptIndexException, or null. */
-export function timeIndexSanity(segment: Pick<Segment, 'timeIndex' | 'baseOffset' | 'paths'>, sizeBytes: number): string | null {
+export function timeIndexSanity(
+  segment: Pick<Segment, 'timeIndex' | 'baseOffset' | 'paths'>,
+  sizeBytes: number,
+): string | null {
   const { timeIndex, baseOffset, paths } = segment;
   const last = lastTimeEntry(timeIndex, baseOffset);
   const first = arrayGet(timeIndex, 0) ?? last;
   const found = `Corrupt time index found, time index file (${paths.timeIndex}) has non-zero size but the last`;
-  if (last.timestampMs < first.timestampMs) return `${found} timestamp is ${last.timestampMs} which is less than the first timestamp ${first.timestampMs}`;
-  if (last.offset < baseOffset) return `${found} offset is ${last.offset} which is less than the first offset ${baseOffset}`;
-  return sizeBytes % TIME_ENTRY_BYTES === 0 ? null : oddSize('Time index', { path: paths.timeIndex, sizeBytes, entryBytes: TIME_ENTRY_BYTES });
+  if (last.timestampMs < first.timestampMs)
+    return `${found} timestamp is ${last.timestampMs} which is less than the first timestamp ${first.timestampMs}`;
+  if (last.offset < baseOffset)
+    return `${found} offset is ${last.offset} which is less than the first offset ${baseOffset}`;
+  return sizeBytes % TIME_ENTRY_BYTES === 0
+    ? null
+    : oddSize('Time index', { path: paths.timeIndex, sizeBytes, entryBytes: TIME_ENTRY_BYTES });
 }
 
-function oddSize(kind: string, file: { readonly path: string; readonly sizeBytes: number; readonly entryBytes: number }): string {
+function oddSize(
+  kind: string,
+  file: { readonly path: string; readonly sizeBytes: number; readonly entryBytes: number },
+): string {
   return `${kind} file ${file.path} is corrupt, found ${file.sizeBytes} bytes which is neither positive nor a multiple of ${file.entryBytes}`;
 }
 
@@ -71,7 +98,10 @@ function timeIndexMismatch({ timeIndex, batches, damaged, paths }: Segment): str
     if (entry === undefined || damageAt(damaged, entry.offset) !== undefined) continue;
     const ascends = entry.timestampMs > (arrayGet(timeIndex, i - 1)?.timestampMs ?? -1);
     const holder = indexOfOffset(batches, entry.offset);
-    const agrees = holder < batches.length && lastOffsetAt(batches, holder) === entry.offset && maxTimestampAt(batches, holder) === entry.timestampMs;
+    const agrees =
+      holder < batches.length &&
+      lastOffsetAt(batches, holder) === entry.offset &&
+      maxTimestampAt(batches, holder) === entry.timestampMs;
     if (!ascends || !agrees) {
       return `Time index file ${paths.timeIndex} is corrupt, entry ${i} (timestamp ${entry.timestampMs}, offset ${entry.offset}) does not agree with the batches of its segment`;
     }

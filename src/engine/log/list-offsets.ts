@@ -26,7 +26,11 @@ export interface TimestampAndOffset {
  * watermark), largest timestamp, or the first record at or after `timestampMs` and not below logStartOffset. Null when there is none,
  * CORRUPT_MESSAGE when the search ends at a damaged batch.
  */
-export function offsetForTimestamp(log: LogState, timestampMs: number, codecs: Codecs): TimestampAndOffset | 'CORRUPT_MESSAGE' | null {
+export function offsetForTimestamp(
+  log: LogState,
+  timestampMs: number,
+  codecs: Codecs,
+): TimestampAndOffset | 'CORRUPT_MESSAGE' | null {
   switch (timestampMs) {
     case EARLIEST_TIMESTAMP:
     case EARLIEST_LOCAL_TIMESTAMP:
@@ -60,7 +64,11 @@ function offsetOfMaxTimestamp(log: LogState, codecs: Codecs): TimestampAndOffset
   return null;
 }
 
-function searchTimestamp(log: LogState, timestampMs: EpochMs, codecs: Codecs): TimestampAndOffset | 'CORRUPT_MESSAGE' | null {
+function searchTimestamp(
+  log: LogState,
+  timestampMs: EpochMs,
+  codecs: Codecs,
+): TimestampAndOffset | 'CORRUPT_MESSAGE' | null {
   const segment = segmentList(log).find((each) => retentionTimestampMs(each) >= timestampMs);
   if (segment === undefined) return null;
   const { position, first } = scanStart(segment, timestampMs, log.logStartOffset);
@@ -68,14 +76,22 @@ function searchTimestamp(log: LogState, timestampMs: EpochMs, codecs: Codecs): T
   for (let i = first; i < segment.batches.length; i++) {
     if (positionAt(segment.batches, i) > damagedAt) return 'CORRUPT_MESSAGE';
     if (maxTimestampAt(segment.batches, i) < timestampMs) continue;
-    const found = firstRecord(batchAt(segment.batches, i), codecs, (record) => record.timestamp >= timestampMs && record.offset >= log.logStartOffset);
+    const found = firstRecord(
+      batchAt(segment.batches, i),
+      codecs,
+      (record) => record.timestamp >= timestampMs && record.offset >= log.logStartOffset,
+    );
     if (found !== null) return found;
   }
   return damagedAt === Infinity ? null : 'CORRUPT_MESSAGE';
 }
 
 /** Where a search begins: all batches before it are older, by the time index, or below the log's start (LogSegment.findOffsetByTimestamp). */
-function scanStart(segment: Segment, timestampMs: EpochMs, startOffset: Offset): { readonly position: number; readonly first: number } {
+function scanStart(
+  segment: Segment,
+  timestampMs: EpochMs,
+  startOffset: Offset,
+): { readonly position: number; readonly first: number } {
   const { timeIndex, offsetIndex, batches, baseOffset } = segment;
   const older = lookupTimestamp(timeIndex, baseOffset, timestampMs);
   const { position } = lookupOffset(offsetIndex, baseOffset, Math.max(older.offset, startOffset));
@@ -83,9 +99,15 @@ function scanStart(segment: Segment, timestampMs: EpochMs, startOffset: Offset):
 }
 
 /** In a batch that cannot be opened the last offset stands for the record, as the header tells the largest timestamp only. */
-function firstRecord(batch: BatchEntry, codecs: Codecs, matches: (record: BatchRecord) => boolean): TimestampAndOffset | null {
+function firstRecord(
+  batch: BatchEntry,
+  codecs: Codecs,
+  matches: (record: BatchRecord) => boolean,
+): TimestampAndOffset | null {
   const read = readRecords(batch.bytes, codecs);
   if (!read.ok) return { timestampMs: batch.maxTimestampMs, offset: batch.lastOffset, leaderEpoch: batch.leaderEpoch };
   const record = read.records.find(matches);
-  return record === undefined ? null : { timestampMs: record.timestamp, offset: record.offset, leaderEpoch: batch.leaderEpoch };
+  return record === undefined
+    ? null
+    : { timestampMs: record.timestamp, offset: record.offset, leaderEpoch: batch.leaderEpoch };
 }

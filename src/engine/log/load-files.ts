@@ -2,7 +2,16 @@ import { deleteFile, fileExists, namesInFolder, readFile, renameFile, type FileT
 import { EMPTY_BYTES } from '../kernel/bytes.ts';
 import { MAX_LONG, type Offset } from '../kernel/units.ts';
 import { lastOffsetAt } from './batch-list.ts';
-import { CLEANED_SUFFIX, DELETED_SUFFIX, INDEX_SUFFIX, LOG_SUFFIX, offsetOfFileName, SWAP_SUFFIX, TIME_INDEX_SUFFIX, TXN_INDEX_SUFFIX } from './file-names.ts';
+import {
+  CLEANED_SUFFIX,
+  DELETED_SUFFIX,
+  INDEX_SUFFIX,
+  LOG_SUFFIX,
+  offsetOfFileName,
+  SWAP_SUFFIX,
+  TIME_INDEX_SUFFIX,
+  TXN_INDEX_SUFFIX,
+} from './file-names.ts';
 import type { LogScope } from './log-scope.ts';
 import { scanBatches } from './scan.ts';
 import { emptyIndex } from './segment-index.ts';
@@ -24,7 +33,11 @@ export function settleTemporaryFiles(folder: Folder, scope: Pick<LogScope, 'effe
   const cleaned = names.filter((name) => name.endsWith(CLEANED_SUFFIX));
   const leastCleaned = cleaned.reduce((least, name) => Math.min(least, offsetOfFileName(name) ?? MAX_LONG), MAX_LONG);
   const isUnfinishedSplit = (name: string): boolean => (offsetOfFileName(name) ?? 0) >= leastCleaned;
-  const useful = removeFiles(folder, (name) => isTemporary(name) && (!name.endsWith(SWAP_SUFFIX) || isUnfinishedSplit(name)), scope);
+  const useful = removeFiles(
+    folder,
+    (name) => isTemporary(name) && (!name.endsWith(SWAP_SUFFIX) || isUnfinishedSplit(name)),
+    scope,
+  );
   const swaps = useful.names.filter((name) => name.endsWith(SWAP_SUFFIX));
   const range = swapRange(useful, swaps);
   const isReplaced = (name: string): boolean => {
@@ -62,7 +75,11 @@ function swapRange(folder: Folder, swaps: readonly string[]): { readonly from: O
   for (const name of swaps) {
     const offset = offsetOfFileName(name);
     if (offset === null || !name.endsWith(LOG_SUFFIX + SWAP_SUFFIX)) continue;
-    const { batches } = scanBatches(readFile(folder.files, `${folder.dir}/${name}`) ?? EMPTY_BYTES, { from: offset, below: Infinity }, emptyIndex());
+    const { batches } = scanBatches(
+      readFile(folder.files, `${folder.dir}/${name}`) ?? EMPTY_BYTES,
+      { from: offset, below: Infinity },
+      emptyIndex(),
+    );
     from = Math.min(from, offset);
     to = Math.max(to, batches.length === 0 ? offset : lastOffsetAt(batches, batches.length - 1) + 1);
   }
@@ -75,6 +92,7 @@ export function deleteOrphanedIndexes(folder: Folder, scope: Pick<LogScope, 'eff
     const suffix = [INDEX_SUFFIX, TIME_INDEX_SUFFIX, TXN_INDEX_SUFFIX].find((index) => name.endsWith(index));
     if (suffix === undefined) continue;
     const path = `${folder.dir}/${name}`;
-    if (!fileExists(folder.files, path.slice(0, -suffix.length) + LOG_SUFFIX)) scope.effects.push({ type: 'delete', path });
+    if (!fileExists(folder.files, path.slice(0, -suffix.length) + LOG_SUFFIX))
+      scope.effects.push({ type: 'delete', path });
   }
 }

@@ -8,7 +8,14 @@ import { assert, required } from '../kernel/assert.ts';
 import { batchAt, emptyBatches } from './batch-list.ts';
 import { decodeEpochCheckpoint, readText } from './checkpoint-files.ts';
 import { assignEpochStart, truncateEpochsFromEnd, truncateEpochsFromStart, type EpochCache } from './epoch-cache.ts';
-import { LEADER_EPOCH_CHECKPOINT, LOG_SUFFIX, logDirName, offsetOfFileName, PARTITION_METADATA, SNAPSHOT_SUFFIX } from './file-names.ts';
+import {
+  LEADER_EPOCH_CHECKPOINT,
+  LOG_SUFFIX,
+  logDirName,
+  offsetOfFileName,
+  PARTITION_METADATA,
+  SNAPSHOT_SUFFIX,
+} from './file-names.ts';
 import { indexProblem } from './index-check.ts';
 import { deleteOrphanedIndexes, settleTemporaryFiles, type Folder } from './load-files.ts';
 import type { LogConfig } from './log-config.ts';
@@ -74,7 +81,10 @@ export interface LoadRefusal {
 }
 
 /** A log without files yet: as `loadLog` of an empty folder (LogManager.getOrCreateLog). */
-export function createLog(options: Pick<LoadOptions, 'topic' | 'partition' | 'parent' | 'logId' | 'config'>, scope: LogScope): LogState {
+export function createLog(
+  options: Pick<LoadOptions, 'topic' | 'partition' | 'parent' | 'logId' | 'config'>,
+  scope: LogScope,
+): LogState {
   const loaded = loadLog(emptyTree(), { ...options, cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0 }, scope);
   assert(loaded.ok, 'an empty folder to load');
   return loaded.log;
@@ -97,7 +107,11 @@ export function loadLog(files: FileTree, options: LoadOptions, scope: LogScope):
   const loading = openSegments(folder, { ...options, leaderEpochs: epochs.entries }, scope);
   if (typeof loading === 'string') return { ok: false, exception: 'KafkaException', message: loading };
   const recovered = options.cleanShutdown ? loading : recoverUnflushed(loading, folder.files, scope);
-  return { ok: true, log: finish(recovered, { topicId: metadata.topicId, storedEpochs: epochs.entries }, scope), recovered: recovered.recovered };
+  return {
+    ok: true,
+    log: finish(recovered, { topicId: metadata.topicId, storedEpochs: epochs.entries }, scope),
+    recovered: recovered.recovered,
+  };
 }
 
 interface Loading extends LoadOptions {
@@ -110,7 +124,11 @@ interface Loading extends LoadOptions {
   readonly doomed: readonly Segment[];
 }
 
-function readEpochs(files: FileTree, dir: string, scope: LogScope): { readonly ok: true; readonly entries: EpochCache } | LoadRefusal {
+function readEpochs(
+  files: FileTree,
+  dir: string,
+  scope: LogScope,
+): { readonly ok: true; readonly entries: EpochCache } | LoadRefusal {
   const path = `${dir}/${LEADER_EPOCH_CHECKPOINT}`;
   const text = readText(files, path);
   // Kafka creates the file empty as soon as it looks for it.
@@ -121,7 +139,11 @@ function readEpochs(files: FileTree, dir: string, scope: LogScope): { readonly o
   const impossible = read.entries.find((entry) => entry.epoch < 0 || entry.startOffset < 0);
   if (impossible !== undefined) {
     const shown = `EpochEntry(epoch=${impossible.epoch}, startOffset=${impossible.startOffset})`;
-    return { ok: false, exception: 'KafkaException', message: `Received invalid partition leader epoch entry ${shown}` };
+    return {
+      ok: false,
+      exception: 'KafkaException',
+      message: `Received invalid partition leader epoch entry ${shown}`,
+    };
   }
   let entries: EpochCache = [];
   for (const entry of read.entries) entries = assignEpochStart(entries, entry);
@@ -129,15 +151,31 @@ function readEpochs(files: FileTree, dir: string, scope: LogScope): { readonly o
 }
 
 /** All segments in order of their names; a message where Kafka gives up. */
-function openSegments(folder: Folder, options: LoadOptions & { readonly leaderEpochs: EpochCache }, scope: LogScope): Loading | string {
+function openSegments(
+  folder: Folder,
+  options: LoadOptions & { readonly leaderEpochs: EpochCache },
+  scope: LogScope,
+): Loading | string {
   const { dir, files } = folder;
-  let loading: Loading = { ...options, dir, segments: [], snapshots: snapshotsOf(folder), recovered: NOTHING_RECOVERED, doomed: [] };
+  let loading: Loading = {
+    ...options,
+    dir,
+    segments: [],
+    snapshots: snapshotsOf(folder),
+    recovered: NOTHING_RECOVERED,
+    doomed: [],
+  };
   const bases = segmentBases(folder);
   const recoverFrom = options.cleanShutdown ? Infinity : floorBase(bases, options.recoveryPoint);
   for (const [index, base] of bases.entries()) {
     const nextBaseOffset = bases[index + 1] ?? Infinity;
     const segment = emptySegment(dir, base, options.config, scope.context);
-    const opened = openSegment(files, segment, { cleanShutdown: options.cleanShutdown, recoveredLater: base >= recoverFrom, nextBaseOffset }, scope);
+    const opened = openSegment(
+      files,
+      segment,
+      { cleanShutdown: options.cleanShutdown, recoveredLater: base >= recoverFrom, nextBaseOffset },
+      scope,
+    );
     if (opened.how === 'refused') return opened.message;
     if (opened.how === 'asItIs') loading = { ...loading, segments: [...loading.segments, opened.segment] };
     else
@@ -169,14 +207,18 @@ function segmentBases({ names }: Folder): readonly Offset[] {
 
 function withIndexProblem(loading: Loading, problem: string | null): Loading {
   if (problem === null) return loading;
-  return { ...loading, recovered: { ...loading.recovered, indexProblems: [...loading.recovered.indexProblems, problem] } };
+  return {
+    ...loading,
+    recovered: { ...loading.recovered, indexProblems: [...loading.recovered.indexProblems, problem] },
+  };
 }
 
 function snapshotsOf({ dir, files, names }: Folder): readonly Snapshot[] {
   const snapshots: Snapshot[] = [];
   for (const name of names) {
     const offset = offsetOfFileName(name);
-    if (offset !== null && name.endsWith(SNAPSHOT_SUFFIX)) snapshots.push({ offset, bytes: readFile(files, `${dir}/${name}`) ?? EMPTY_BYTES });
+    if (offset !== null && name.endsWith(SNAPSHOT_SUFFIX))
+      snapshots.push({ offset, bytes: readFile(files, `${dir}/${name}`) ?? EMPTY_BYTES });
   }
   return snapshots;
 }
@@ -199,10 +241,14 @@ function openSegment(
   const lastModifiedMs = mapGet(files, paths.log)?.modifiedMs ?? empty.lastModifiedMs;
   const segment: Segment = changed(copySegment(empty), { txnIndex: txnBytes === null ? null : [], lastModifiedMs });
   const indexBytes = readFile(files, paths.index);
-  if (indexBytes === null) return { how: 'toRecover', segment, problem: `Offset index file ${paths.index} does not exist` };
+  if (indexBytes === null)
+    return { how: 'toRecover', segment, problem: `Offset index file ${paths.index} does not exist` };
   readWhole(files, paths.txnIndex, scope);
   const txns = decodeTxnIndex(txnBytes ?? EMPTY_BYTES, { path: paths.txnIndex, baseOffset });
-  if (!txns.ok) return txns.reason === 'corrupt' ? { how: 'toRecover', segment, problem: txns.message } : { how: 'refused', message: txns.message };
+  if (!txns.ok)
+    return txns.reason === 'corrupt'
+      ? { how: 'toRecover', segment, problem: txns.message }
+      : { how: 'refused', message: txns.message };
   const timeIndexBytes = readFile(files, paths.timeIndex);
   if (timeIndexBytes === null) scope.effects.push({ type: 'resize', path: paths.timeIndex, sizeBytes: 0 });
   const file = readFile(files, paths.log) ?? EMPTY_BYTES;
@@ -226,7 +272,10 @@ function openSegment(
     rollingTimestampMs: batches.length === 0 ? null : batchAt(batches, 0).maxTimestampMs,
   });
   if (start.recoveredLater) return { how: 'asItIs', segment: opened };
-  const problem = indexProblem(opened, { index: fileSizeBytes(files, paths.index), timeIndex: fileSizeBytes(files, paths.timeIndex) });
+  const problem = indexProblem(opened, {
+    index: fileSizeBytes(files, paths.index),
+    timeIndex: fileSizeBytes(files, paths.timeIndex),
+  });
   if (problem !== null) return { how: 'toRecover', segment, problem };
   // The next append must not land behind garbage, as it would in Kafka.
   if (sizeBytes < file.length) return { how: 'toRecover', segment, problem: null };
@@ -247,15 +296,28 @@ function recoverOne(
   const { dir, config, logStartOffset } = loading;
   const { segment, position } = at;
   const before = sourceOfSegments(loading.segments, logStartOffset);
-  const goal = { dir, lastOffset: segment.baseOffset, expirationMs: config.producerIdExpirationMs, reloadFromCleanShutdown: false, source: before };
+  const goal = {
+    dir,
+    lastOffset: segment.baseOffset,
+    expirationMs: config.producerIdExpirationMs,
+    reloadFromCleanShutdown: false,
+    source: before,
+  };
   const producers = rebuildProducers(emptyProducerStore(loading.snapshots), goal, scope);
   const seenBefore = loading.recovered.segments.includes(segment.baseOffset);
   const whole = readFile(files, segment.paths.log) ?? EMPTY_BYTES;
   const file = seenBefore ? whole.subarray(0, segment.sizeBytes) : whole;
-  if (file.length > 0) scope.effects.push({ type: 'read', path: segment.paths.log, position: 0, sizeBytes: file.length, by: 'read' });
-  const outcome = recoverSegment(segment, { file, nextBaseOffset: at.nextBaseOffset, leaderEpochs: loading.leaderEpochs, producers, config }, scope);
+  if (file.length > 0)
+    scope.effects.push({ type: 'read', path: segment.paths.log, position: 0, sizeBytes: file.length, by: 'read' });
+  const outcome = recoverSegment(
+    segment,
+    { file, nextBaseOffset: at.nextBaseOffset, leaderEpochs: loading.leaderEpochs, producers, config },
+    scope,
+  );
   const { leaderEpochs, truncatedBytes, cut } = outcome;
-  const sound: Segment = changed(copySegment(outcome.segment), { batches: sharedWithFile(outcome.segment.batches, mapGet(files, segment.paths.log)) });
+  const sound: Segment = changed(copySegment(outcome.segment), {
+    batches: sharedWithFile(outcome.segment.batches, mapGet(files, segment.paths.log)),
+  });
   const { snapshots } = takeSnapshot(outcome.producers, dir, scope).store;
   return {
     ...loading,
@@ -265,7 +327,9 @@ function recoverOne(
     recovered: {
       segments: seenBefore ? loading.recovered.segments : [...loading.recovered.segments, segment.baseOffset],
       discardedBytes: loading.recovered.discardedBytes + truncatedBytes,
-      cut: loading.recovered.cut ?? (cut === null ? null : { reason: cut, segmentBaseOffset: segment.baseOffset, position: sound.sizeBytes }),
+      cut:
+        loading.recovered.cut ??
+        (cut === null ? null : { reason: cut, segmentBaseOffset: segment.baseOffset, position: sound.sizeBytes }),
       indexProblems: loading.recovered.indexProblems,
     },
   };
@@ -296,7 +360,11 @@ function discardAfter(loading: Loading, position: number): Loading {
   };
 }
 
-function finish(loading: Loading, found: { readonly topicId: Uuid | null; readonly storedEpochs: EpochCache }, scope: LogScope): LogState {
+function finish(
+  loading: Loading,
+  found: { readonly topicId: Uuid | null; readonly storedEpochs: EpochCache },
+  scope: LogScope,
+): LogState {
   const last = loading.segments[loading.segments.length - 1];
   const keep = last !== undefined && nextOffset(last) >= loading.logStartOffset;
   if (last !== undefined) readEnd(last, scope);
@@ -305,7 +373,10 @@ function finish(loading: Loading, found: { readonly topicId: Uuid | null; readon
   const doomed = keep ? loading.doomed : [...loading.segments, ...loading.doomed];
   const log = initialState(loading, { segments, topicId: found.topicId }, scope);
   const retired = retireSegments(log, doomed, scope);
-  const active = preallocateIndexes(keep ? log.active : createSegment(loading.dir, loading.logStartOffset, loading.config, scope), scope);
+  const active = preallocateIndexes(
+    keep ? log.active : createSegment(loading.dir, loading.logStartOffset, loading.config, scope),
+    scope,
+  );
   const settled = retireSegmentSnapshots(
     { ...retired, active },
     doomed.map((segment) => segment.baseOffset),
@@ -313,16 +384,26 @@ function finish(loading: Loading, found: { readonly topicId: Uuid | null; readon
   );
   const leaderEpochs = settleEpochs(settled, loading.logStartOffset, keep);
   if (!sameEpochs(leaderEpochs, found.storedEpochs)) writeEpochCheckpoint(loading.dir, leaderEpochs, scope);
-  const producers = loadProducers(settled, { cleanShutdown: loading.cleanShutdown, restart: last !== undefined && !keep }, scope);
+  const producers = loadProducers(
+    settled,
+    { cleanShutdown: loading.cleanShutdown, restart: last !== undefined && !keep },
+    scope,
+  );
   return { ...settled, leaderEpochs, producers };
 }
 
-function initialState(loading: Loading, found: { readonly segments: readonly Segment[]; readonly topicId: Uuid | null }, scope: LogScope): LogState {
+function initialState(
+  loading: Loading,
+  found: { readonly segments: readonly Segment[]; readonly topicId: Uuid | null },
+  scope: LogScope,
+): LogState {
   const { topic, partition, logId, config, dir } = loading;
-  const active = found.segments[found.segments.length - 1] ?? emptySegment(dir, loading.logStartOffset, config, scope.context);
+  const active =
+    found.segments[found.segments.length - 1] ?? emptySegment(dir, loading.logStartOffset, config, scope.context);
   const logEndOffset = nextOffset(active);
   const logStartOffset = Math.max(loading.logStartOffset, found.segments[0]?.baseOffset ?? active.baseOffset);
-  const flushed = loading.cleanShutdown && found.segments.length > 0 ? logEndOffset : Math.min(loading.recoveryPoint, logEndOffset);
+  const flushed =
+    loading.cleanShutdown && found.segments.length > 0 ? logEndOffset : Math.min(loading.recoveryPoint, logEndOffset);
   return {
     dir,
     topic,
@@ -352,10 +433,17 @@ function settleEpochs(log: LogState, logStartOffsetCheckpoint: Offset, keep: boo
 }
 
 function sameEpochs(a: EpochCache, b: EpochCache): boolean {
-  return a.length === b.length && a.every((entry, i) => entry.epoch === b[i]?.epoch && entry.startOffset === b[i]?.startOffset);
+  return (
+    a.length === b.length &&
+    a.every((entry, i) => entry.epoch === b[i]?.epoch && entry.startOffset === b[i]?.startOffset)
+  );
 }
 
-function loadProducers(log: LogState, how: { readonly cleanShutdown: boolean; readonly restart: boolean }, scope: LogScope): ProducerStore {
+function loadProducers(
+  log: LogState,
+  how: { readonly cleanShutdown: boolean; readonly restart: boolean },
+  scope: LogScope,
+): ProducerStore {
   const segments = [...arrayToList(log.rolled), log.active];
   const bases = segments.map((segment) => segment.baseOffset);
   const known = how.restart ? restartProducers(log.producers, log.dir, log.logStartOffset, scope) : log.producers;

@@ -1,6 +1,12 @@
 import { required } from '../kernel/assert.ts';
 import { MAX_LONG } from '../kernel/units.ts';
-import { parseConfigValue, printConfigValue, type ConfigDef, type ConfigTexts, type ConfigValue } from '../configs/config-def.ts';
+import {
+  parseConfigValue,
+  printConfigValue,
+  type ConfigDef,
+  type ConfigTexts,
+  type ConfigValue,
+} from '../configs/config-def.ts';
 import { CONFIG_TABLES, findConfig } from '../configs/config-tables.ts';
 import { numberConfig, standInFor } from '../configs/effective-configs.ts';
 import { judgeConfig } from '../configs/judge-config.ts';
@@ -55,7 +61,8 @@ export interface ConfigRefusal {
  */
 export function validateTopicConfigs(overrides: ConfigTexts, brokerConfigs: ConfigTexts = {}): ConfigRefusal | null {
   for (const name of Object.keys(overrides)) {
-    if (findConfig('topic', name) === undefined) return refusal('InvalidConfigurationException', `Unknown topic config name: ${name}`);
+    if (findConfig('topic', name) === undefined)
+      return refusal('InvalidConfigurationException', `Unknown topic config name: ${name}`);
   }
   for (const def of CONFIG_TABLES.topic) {
     const text = overrides[def.name];
@@ -69,7 +76,10 @@ export function validateTopicConfigs(overrides: ConfigTexts, brokerConfigs: Conf
 function conflictOf(valueOf: (name: string) => ConfigValue): ConfigRefusal | null {
   const [minLag, maxLag] = [valueOf('min.compaction.lag.ms'), valueOf('max.compaction.lag.ms')];
   if (Number(minLag) > Number(maxLag)) {
-    const lags = [`min.compaction.lag.ms (${printConfigValue(minLag, 'LONG')})`, `max.compaction.lag.ms (${printConfigValue(maxLag, 'LONG')})`];
+    const lags = [
+      `min.compaction.lag.ms (${printConfigValue(minLag, 'LONG')})`,
+      `max.compaction.lag.ms (${printConfigValue(maxLag, 'LONG')})`,
+    ];
     return refusal('InvalidConfigurationException', `conflict topic config setting ${lags.join(' > ')}`);
   }
   if (valueOf('remote.log.delete.on.disable') === true || valueOf('remote.log.copy.disable') === true) {
@@ -77,7 +87,10 @@ function conflictOf(valueOf: (name: string) => ConfigValue): ConfigRefusal | nul
     return refusal('InvalidConfigurationException', `It is invalid to set ${names} under Zookeeper's mode.`);
   }
   if (valueOf('remote.storage.enable') !== true) return null;
-  return refusal('ConfigException', 'Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage.');
+  return refusal(
+    'ConfigException',
+    'Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage.',
+  );
 }
 
 /**
@@ -141,7 +154,9 @@ export function resolveLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTe
 
 /** The age at which a segment rolls: for compacted topics also max.compaction.lag.ms (LogConfig.maxSegmentMs). */
 export function maxSegmentMs(config: LogConfig): number {
-  return config.compact && config.maxCompactionLagMs > 0 ? Math.min(config.maxCompactionLagMs, config.segmentMs) : config.segmentMs;
+  return config.compact && config.maxCompactionLagMs > 0
+    ? Math.min(config.maxCompactionLagMs, config.segmentMs)
+    : config.segmentMs;
 }
 
 function unlessNever(value: number, standIn: number): number {

@@ -14,14 +14,31 @@ import { lastStableOffset, segmentList, updateHighWatermark, type LogState } fro
 import { abortedTransactions, batchesBetween, readLog } from './read.ts';
 import { deleteOldSegments, incrementLogStartOffset } from './retention.ts';
 import { encodeOffsetIndex, encodeTimeIndex } from './segment-index.ts';
-import { appended, copied, fileBytes, fileSize, newTestDisk, newTestLog, perform, reload, testBatch, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  copied,
+  fileBytes,
+  fileSize,
+  newTestDisk,
+  newTestLog,
+  perform,
+  reload,
+  testBatch,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 import { truncateFully, truncateTo } from './truncate.ts';
 import { encodeTxnIndex } from './txn-index.ts';
 
 /** `npm run test:fuzz`: ten thousand cases by chance; the suite plays the same few each time. */
 const FUZZ = import.meta.env.MODE === 'fuzz';
 
-const CONFIGS = { 'segment.bytes': '700', 'index.interval.bytes': '150', 'retention.bytes': '2500', 'retention.ms': '-1' };
+const CONFIGS = {
+  'segment.bytes': '700',
+  'index.interval.bytes': '150',
+  'retention.bytes': '2500',
+  'retention.ms': '-1',
+};
 
 type TxnEnd = 'COMMIT' | 'ABORT';
 
@@ -36,7 +53,14 @@ type Action =
   | { readonly do: 'rot'; readonly at: number };
 
 const action: fc.Arbitrary<Action> = fc.oneof(
-  { weight: 6, arbitrary: fc.record({ do: fc.constant('lead' as const), count: fc.integer({ min: 1, max: 4 }), newEpoch: fc.boolean() }) },
+  {
+    weight: 6,
+    arbitrary: fc.record({
+      do: fc.constant('lead' as const),
+      count: fc.integer({ min: 1, max: 4 }),
+      newEpoch: fc.boolean(),
+    }),
+  },
   {
     weight: 3,
     arbitrary: fc.record({
@@ -53,7 +77,10 @@ const action: fc.Arbitrary<Action> = fc.oneof(
     }),
   },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('wipe' as const), at: fc.integer({ min: 0, max: 60 }) }) },
-  { weight: 1, arbitrary: fc.record({ do: fc.constantFrom('retain' as const, 'flush' as const, 'cleanRestart' as const) }) },
+  {
+    weight: 1,
+    arbitrary: fc.record({ do: fc.constantFrom('retain' as const, 'flush' as const, 'cleanRestart' as const) }),
+  },
   {
     weight: 5,
     arbitrary: fc.record({
@@ -63,7 +90,10 @@ const action: fc.Arbitrary<Action> = fc.oneof(
     }),
   },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('crash' as const), tornBytes: fc.constantFrom(0, 1, 30, 80) }) },
-  { weight: 1, arbitrary: fc.record({ do: fc.constant('rot' as const), at: fc.double({ min: 0, max: 1, noNaN: true }) }) },
+  {
+    weight: 1,
+    arbitrary: fc.record({ do: fc.constant('rot' as const), at: fc.double({ min: 0, max: 1, noNaN: true }) }),
+  },
 );
 
 /** A batch as [first, last, epoch], and what it is to which producer's transactions. */
@@ -98,7 +128,12 @@ function perform1(world: World, act: Action): void {
   switch (act.do) {
     case 'lead': {
       if (act.newEpoch) model.epoch += 1;
-      world.log = appended(world.log, { count: act.count, timestampMs: TEST_NOW_MS + model.end }, disk, model.epoch).log;
+      world.log = appended(
+        world.log,
+        { count: act.count, timestampMs: TEST_NOW_MS + model.end },
+        disk,
+        model.epoch,
+      ).log;
       write(world, act.count, model.end);
       return;
     }
@@ -133,7 +168,8 @@ function perform1(world: World, act: Action): void {
       return;
     case 'flush': {
       world.log = flushLog(world.log, disk.scope);
-      for (const effect of perform(disk)) if (effect.type === 'flush') world.log = onFlushDone(world.log, effect.operation, null, disk.scope);
+      for (const effect of perform(disk))
+        if (effect.type === 'flush') world.log = onFlushDone(world.log, effect.operation, null, disk.scope);
       return;
     }
     case 'retain': {
@@ -150,7 +186,10 @@ function perform1(world: World, act: Action): void {
       return;
     case 'crash':
       // Power can only take what was not flushed.
-      return restart(world, { cleanShutdown: false, tornBytes: world.log.recoveryPoint <= world.log.active.baseOffset ? act.tornBytes : 0 });
+      return restart(world, {
+        cleanShutdown: false,
+        tornBytes: world.log.recoveryPoint <= world.log.active.baseOffset ? act.tornBytes : 0,
+      });
   }
 }
 
@@ -162,7 +201,10 @@ function transact(world: World, act: { readonly producerId: number; readonly wha
   const batch =
     what === 'data'
       ? testBatch({ ...producer, baseSequence: 0, isTransactional: true, timestampMs: TEST_NOW_MS + model.end })
-      : buildEndTxnMarker({ ...producer, result: what, coordinatorEpoch: 0, timestampMs: TEST_NOW_MS + model.end }, (sizeBytes) => new Uint8Array(sizeBytes));
+      : buildEndTxnMarker(
+          { ...producer, result: what, coordinatorEpoch: 0, timestampMs: TEST_NOW_MS + model.end },
+          (sizeBytes) => new Uint8Array(sizeBytes),
+        );
   const written = appendAsLeader(world.log, [batch], { leaderEpoch: model.epoch, origin: 'coordinator' }, disk.scope);
   expect(written.error).toBeNull();
   world.log = written.log;
@@ -197,7 +239,10 @@ function truncate(world: World, to: number): void {
   model.start = Math.min(model.start, to);
 }
 
-function restart(world: World, stop: { readonly cleanShutdown: boolean; readonly tornBytes: number; readonly leaveTorn?: boolean }): void {
+function restart(
+  world: World,
+  stop: { readonly cleanShutdown: boolean; readonly tornBytes: number; readonly leaveTorn?: boolean },
+): void {
   const { disk, model } = world;
   perform(disk);
   const { recoveryPoint, logStartOffset, active } = world.log;
@@ -222,14 +267,20 @@ function checkAgainstModel(world: World): void {
     model.end,
     Math.min(Math.max(model.watermark, model.start), model.end),
   ]);
-  expect(batchesBetween(log, 0, Infinity).map((batch) => [baseOffset(batch), lastOffset(batch), partitionLeaderEpoch(batch)])).toEqual(
-    model.batches.map((batch) => batch.span),
-  );
+  expect(
+    batchesBetween(log, 0, Infinity).map((batch) => [
+      baseOffset(batch),
+      lastOffset(batch),
+      partitionLeaderEpoch(batch),
+    ]),
+  ).toEqual(model.batches.map((batch) => batch.span));
   expect(log.recoveryPoint).toBeLessThanOrEqual(log.logEndOffset);
   for (let offset = model.start; offset < model.end; offset += 3) {
     const read = readLog(log, { startOffset: offset, maxBytes: 1, upperBound: model.end, minOneMessage: true });
     const expected = model.batches.find((batch) => batch.span[1] >= offset);
-    expect(read.error === null && read.batches.map(baseOffset)).toEqual(expected === undefined ? [] : [expected.span[0]]);
+    expect(read.error === null && read.batches.map(baseOffset)).toEqual(
+      expected === undefined ? [] : [expected.span[0]],
+    );
   }
   for (let i = 1; i < log.leaderEpochs.length; i++) {
     expect(log.leaderEpochs[i]?.epoch).toBeGreaterThan(log.leaderEpochs[i - 1]?.epoch ?? 0);
@@ -253,7 +304,8 @@ function transactionsOf(batches: readonly ModelBatch[]): readonly ModelTxn[] {
     if (txn === null) continue;
     const first = open.get(txn.producerId);
     if (txn.what === 'data') open.set(txn.producerId, first ?? span[0]);
-    else if (first !== undefined) done.push({ producerId: txn.producerId, first, end: { what: txn.what, at: span[0] } });
+    else if (first !== undefined)
+      done.push({ producerId: txn.producerId, first, end: { what: txn.what, at: span[0] } });
     if (txn.what !== 'data') open.delete(txn.producerId);
   }
   return [...done, ...[...open].map(([producerId, first]) => ({ producerId, first, end: null }))];
@@ -274,7 +326,8 @@ function checkTransactions({ log, model }: World): void {
   if (read.error !== null || read.batches.length === 0) return;
   const readEnd = lastOffset(read.batches[read.batches.length - 1] ?? new Uint8Array(0));
   const told = abortedTransactions(log, read, model.start).map((txn) => [txn.producerId, txn.firstOffset]);
-  for (const txn of known) if (txn.end?.what === 'ABORT' && txn.first <= readEnd) expect(told).toContainEqual([txn.producerId, txn.first]);
+  for (const txn of known)
+    if (txn.end?.what === 'ABORT' && txn.first <= readEnd) expect(told).toContainEqual([txn.producerId, txn.first]);
   const aborted = known.filter((txn) => txn.end?.what === 'ABORT').map((txn) => [txn.producerId, txn.first]);
   for (const txn of told) if ((txn[1] ?? 0) >= model.start) expect(aborted).toContainEqual(txn);
 }
@@ -288,9 +341,19 @@ function checkFiles(log: LogState, disk: TestDisk): void {
     expect(Buffer.from(fileBytes(disk, paths.log) ?? []).equals(whole)).toBe(true);
     expect(fileSize(disk, paths.log)).toBe(segment.sizeBytes);
     if (segment.indexFiles === 'absent' || segment.indexFiles === 'timeIndexOnly') continue;
-    checkIndexFile(fileBytes(disk, paths.index), encodeOffsetIndex(segment.offsetIndex, segment.baseOffset), segment.leftovers.offsets * 8);
-    checkIndexFile(fileBytes(disk, paths.timeIndex), encodeTimeIndex(segment.timeIndex, segment.baseOffset), segment.leftovers.times * 12);
-    expect(fileBytes(disk, paths.txnIndex)).toEqual(segment.txnIndex === null ? null : encodeTxnIndex(segment.txnIndex));
+    checkIndexFile(
+      fileBytes(disk, paths.index),
+      encodeOffsetIndex(segment.offsetIndex, segment.baseOffset),
+      segment.leftovers.offsets * 8,
+    );
+    checkIndexFile(
+      fileBytes(disk, paths.timeIndex),
+      encodeTimeIndex(segment.timeIndex, segment.baseOffset),
+      segment.leftovers.times * 12,
+    );
+    expect(fileBytes(disk, paths.txnIndex)).toEqual(
+      segment.txnIndex === null ? null : encodeTxnIndex(segment.txnIndex),
+    );
     const starts = Array.from({ length: segment.batches.length }, (_, i) => batchAt(segment.batches, i).position);
     for (const entry of arrayToList(segment.offsetIndex)) {
       expect(starts).toContain(entry.position);
@@ -300,12 +363,16 @@ function checkFiles(log: LogState, disk: TestDisk): void {
     expect(fileSize(disk, paths.index)).toBe(trimmed ? arrayToList(segment.offsetIndex).length * 8 : 10485760);
   }
   expect(Buffer.from(fileBytes(disk, 'orders-0/leader-epoch-checkpoint') ?? []).toString()).toBe(
-    log.leaderEpochs.length === 0 && fileSize(disk, 'orders-0/leader-epoch-checkpoint') === 0 ? '' : encodeEpochCheckpoint(log.leaderEpochs),
+    log.leaderEpochs.length === 0 && fileSize(disk, 'orders-0/leader-epoch-checkpoint') === 0
+      ? ''
+      : encodeEpochCheckpoint(log.leaderEpochs),
   );
   const known = segmentList(log).map((segment) => segmentPaths('orders-0', segment.baseOffset).log);
   expect(listPaths(disk.files, 'orders-0/').filter((path) => path.endsWith('.log'))).toEqual(known);
   const snapshots = listPaths(disk.files, 'orders-0/').filter((path) => path.endsWith('.snapshot'));
-  expect(snapshots).toEqual(log.producers.snapshots.map((snapshot) => `orders-0/${filenamePrefix(snapshot.offset)}.snapshot`));
+  expect(snapshots).toEqual(
+    log.producers.snapshots.map((snapshot) => `orders-0/${filenamePrefix(snapshot.offset)}.snapshot`),
+  );
 }
 
 /** The entries, and behind them so many bytes of old ones. */
@@ -328,7 +395,11 @@ describe('any sequence of operations', () => {
       fc.assert(
         fc.property(fc.array(action, { minLength: 1, maxLength: 40 }), (actions) => {
           const disk = newTestDisk();
-          const world: World = { disk, log: newTestLog(disk, CONFIGS), model: { batches: [], start: 0, end: 0, watermark: 0, epoch: 0 } };
+          const world: World = {
+            disk,
+            log: newTestLog(disk, CONFIGS),
+            model: { batches: [], start: 0, end: 0, watermark: 0, epoch: 0 },
+          };
           const kept: { readonly log: LogState; readonly batches: readonly Uint8Array[] }[] = [];
           for (const act of actions) {
             if (kept.length < 5) kept.push({ log: world.log, batches: batchesBetween(world.log, 0, Infinity) });

@@ -3,7 +3,15 @@ import { arrayForEach, arrayGet, type PersistentArray } from '../kernel/persiste
 import type { EpochMs, LeaderEpoch, Offset, PartitionId, Uuid } from '../kernel/units.ts';
 import { indexOfOffset, positionAt } from './batch-list.ts';
 import { encodeEpochCheckpoint, writeTextAtomically } from './checkpoint-files.ts';
-import { assignEpochStart, endOffsetFor, epochForOffset, latestEpoch, truncateEpochsFromEnd, type EpochCache, type EpochEnd } from './epoch-cache.ts';
+import {
+  assignEpochStart,
+  endOffsetFor,
+  epochForOffset,
+  latestEpoch,
+  truncateEpochsFromEnd,
+  type EpochCache,
+  type EpochEnd,
+} from './epoch-cache.ts';
 import { LEADER_EPOCH_CHECKPOINT, logDirName } from './file-names.ts';
 import type { LogConfig } from './log-config.ts';
 import type { LogScope } from './log-scope.ts';
@@ -108,7 +116,8 @@ export function positionOf(log: LogState, offset: Offset): OffsetPosition {
   for (let i = first; i < segmentCount(log); i++) {
     const segment = segmentAt(log, i) ?? log.active;
     const at = indexOfOffset(segment.batches, offset);
-    if (at < segment.batches.length) return { offset, segmentBaseOffset: segment.baseOffset, positionInSegment: positionAt(segment.batches, at) };
+    if (at < segment.batches.length)
+      return { offset, segmentBaseOffset: segment.baseOffset, positionInSegment: positionAt(segment.batches, at) };
   }
   return { offset, segmentBaseOffset: log.active.baseOffset, positionInSegment: log.active.sizeBytes };
 }
@@ -122,7 +131,8 @@ export function updateHighWatermark(log: LogState, offset: Offset): LogState {
   if (highWatermark === log.highWatermark) return log;
   const next = copyLog(log);
   next.highWatermark = highWatermark;
-  if (log.producers.transactions !== NO_TRANSACTIONS) next.producers = onHighWatermarkUpdated(log.producers, highWatermark);
+  if (log.producers.transactions !== NO_TRANSACTIONS)
+    next.producers = onHighWatermarkUpdated(log.producers, highWatermark);
   return next;
 }
 
@@ -181,7 +191,12 @@ function endOfRecords(log: LogState): Offset {
 }
 
 /** Notes that `epoch` starts at `startOffset` and flushes the checkpoint if that is news (UnifiedLog.maybeAssignEpochStartOffset). */
-export function assignEpoch(log: LogState, epoch: LeaderEpoch, startOffset: Offset, scope: Pick<LogScope, 'effects'>): LogState {
+export function assignEpoch(
+  log: LogState,
+  epoch: LeaderEpoch,
+  startOffset: Offset,
+  scope: Pick<LogScope, 'effects'>,
+): LogState {
   return withEpochs(log, assignEpochStart(log.leaderEpochs, { epoch, startOffset }), scope);
 }
 

@@ -83,13 +83,32 @@ export function corruptMessage(batch: Uint8Array, partition: string): string {
 
 function validateBatch(batch: Uint8Array, partition: string): AppendRefusal | null {
   const [first, last, count] = [baseOffset(batch), lastOffset(batch), recordCount(batch)];
-  if (first !== 0) return refusal('INVALID_RECORD', `The baseOffset of the record batch in the append to ${partition} should be 0, but it is ${first}`);
-  if (last < first) return refusal('INVALID_RECORD', `Batch has an invalid offset range: [${first}, ${last}] in topic partition ${partition}`);
-  if (count <= 0) return refusal('INVALID_RECORD', `Invalid reported count for record batch: ${count} in topic partition ${partition}`);
+  if (first !== 0)
+    return refusal(
+      'INVALID_RECORD',
+      `The baseOffset of the record batch in the append to ${partition} should be 0, but it is ${first}`,
+    );
+  if (last < first)
+    return refusal(
+      'INVALID_RECORD',
+      `Batch has an invalid offset range: [${first}, ${last}] in topic partition ${partition}`,
+    );
+  if (count <= 0)
+    return refusal(
+      'INVALID_RECORD',
+      `Invalid reported count for record batch: ${count} in topic partition ${partition}`,
+    );
   if (last - first + 1 !== count) {
-    return refusal('INVALID_RECORD', `Inconsistent batch offset range [${first}, ${last}] and count of records ${count} in topic partition ${partition}`);
+    return refusal(
+      'INVALID_RECORD',
+      `Inconsistent batch offset range [${first}, ${last}] and count of records ${count} in topic partition ${partition}`,
+    );
   }
-  if (isControlBatch(batch)) return refusal('INVALID_RECORD', `Clients are not allowed to write control records in topic partition ${partition}`);
+  if (isControlBatch(batch))
+    return refusal(
+      'INVALID_RECORD',
+      `Clients are not allowed to write control records in topic partition ${partition}`,
+    );
   if (producerId(batch) < 0 || baseSequence(batch) >= 0) return null;
   return refusal(
     'INVALID_RECORD',
@@ -100,18 +119,26 @@ function validateBatch(batch: Uint8Array, partition: string): AppendRefusal | nu
 function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRefusal | null {
   const { config, partition } = rules;
   const limitsTime =
-    config.messageTimestampType === 'CreateTime' && (config.messageTimestampBeforeMaxMs < MAX_LONG || config.messageTimestampAfterMaxMs < MAX_LONG);
+    config.messageTimestampType === 'CreateTime' &&
+    (config.messageTimestampBeforeMaxMs < MAX_LONG || config.messageTimestampAfterMaxMs < MAX_LONG);
   if (codecOf(batch) === 'none' && !config.compact && !limitsTime && !isLogAppendTime(batch)) return null;
   const read = readRecords(batch, rules.codecs);
-  if (!read.ok) return refusal('INVALID_RECORD', `Found invalid record structure in topic partition ${partition}: ${read.detail}`);
+  if (!read.ok)
+    return refusal('INVALID_RECORD', `Found invalid record structure in topic partition ${partition}: ${read.detail}`);
   if (read.records.some((record, i) => record.offset !== baseOffset(batch) + i))
-    return refusal('INVALID_RECORD', `Inner record offsets of a batch are not consecutive in topic partition ${partition}`);
+    return refusal(
+      'INVALID_RECORD',
+      `Inner record offsets of a batch are not consecutive in topic partition ${partition}`,
+    );
   const keyErrors: RecordError[] = [];
   const timestampErrors: RecordError[] = [];
   read.records.forEach((record, batchIndex) => {
     const timestampMessage = timestampError(record, batch, rules);
     if (config.compact && record.key === null) {
-      keyErrors.push({ batchIndex, message: `Compacted topic cannot accept message without key in topic partition ${partition}` });
+      keyErrors.push({
+        batchIndex,
+        message: `Compacted topic cannot accept message without key in topic partition ${partition}`,
+      });
     } else if (timestampMessage !== null) timestampErrors.push({ batchIndex, message: timestampMessage });
   });
   return recordRefusal(keyErrors, timestampErrors);
@@ -147,12 +174,20 @@ export type Recoded = { readonly ok: true; readonly batch: Uint8Array } | ({ rea
  * The batch by the topic's `compression.type`: the very same bytes where that asks for nothing, else a batch with the same records and header
  * fields by another codec, whose size is judged once more. The batch has been validated.
  */
-export function recodeForTopic(batch: Uint8Array, rules: ValidationRules, allocate: (sizeBytes: number) => Uint8Array): Recoded {
+export function recodeForTopic(
+  batch: Uint8Array,
+  rules: ValidationRules,
+  allocate: (sizeBytes: number) => Uint8Array,
+): Recoded {
   const { config, partition, codecs } = rules;
   const target = targetCompression(config, batch);
   if (target.codec === codecOf(batch) || isControlBatch(batch)) return { ok: true, batch };
   const read = readRecords(batch, codecs);
-  if (!read.ok) return { ok: false, ...refusal('INVALID_RECORD', `Found invalid record structure in topic partition ${partition}: ${read.detail}`) };
+  if (!read.ok)
+    return {
+      ok: false,
+      ...refusal('INVALID_RECORD', `Found invalid record structure in topic partition ${partition}: ${read.detail}`),
+    };
   const recoded = buildCompressedBatch(read.records, identityOf(batch), target, { codecs, allocate });
   if (recoded.length <= config.maxMessageBytes) return { ok: true, batch: recoded };
   const message = `Message batch size is ${recoded.length} bytes in append to partition ${partition} which exceeds the maximum configured size of ${config.maxMessageBytes}.`;
@@ -170,7 +205,8 @@ function identityOf(batch: Uint8Array): BatchFields {
 }
 
 function timestampError(record: BatchRecord, batch: Uint8Array, rules: ValidationRules): string | null {
-  if (isLogAppendTime(batch)) return 'Invalid timestamp type in message. Producer should not set timestamp type to LogAppendTime.';
+  if (isLogAppendTime(batch))
+    return 'Invalid timestamp type in message. Producer should not set timestamp type to LogAppendTime.';
   const { messageTimestampType, messageTimestampBeforeMaxMs, messageTimestampAfterMaxMs } = rules.config;
   if (messageTimestampType === 'LogAppendTime' || record.timestamp === -1) return null;
   const ageMs = rules.nowMs - record.timestamp;
@@ -180,12 +216,21 @@ function timestampError(record: BatchRecord, batch: Uint8Array, rules: Validatio
 }
 
 /** One wrong timestamp makes the whole refusal INVALID_TIMESTAMP (LogValidator.processRecordErrors). */
-function recordRefusal(keyErrors: readonly RecordError[], timestampErrors: readonly RecordError[]): AppendRefusal | null {
+function recordRefusal(
+  keyErrors: readonly RecordError[],
+  timestampErrors: readonly RecordError[],
+): AppendRefusal | null {
   const recordErrors = [...keyErrors, ...timestampErrors].sort((a, b) => a.batchIndex - b.batchIndex);
   if (recordErrors.length === 0) return null;
   if (timestampErrors.length > 0)
-    return { error: 'INVALID_TIMESTAMP', message: 'One or more records have been rejected due to invalid timestamp', recordErrors };
-  const shown = recordErrors.slice(0, 3).map((each) => `RecordError(batchIndex=${each.batchIndex}, message='${each.message}')`);
+    return {
+      error: 'INVALID_TIMESTAMP',
+      message: 'One or more records have been rejected due to invalid timestamp',
+      recordErrors,
+    };
+  const shown = recordErrors
+    .slice(0, 3)
+    .map((each) => `RecordError(batchIndex=${each.batchIndex}, message='${each.message}')`);
   const message = `One or more records have been rejected due to ${recordErrors.length} record errors in total, and only showing the first three errors at most: [${shown.join(', ')}]`;
   return { error: 'INVALID_RECORD', message, recordErrors };
 }

@@ -12,7 +12,8 @@ export interface MetaProperties {
   readonly clusterId: string;
 }
 
-export type MetaPropertiesRead = { readonly ok: true; readonly properties: MetaProperties | null } | { readonly ok: false; readonly message: string };
+export type MetaPropertiesRead =
+  { readonly ok: true; readonly properties: MetaProperties | null } | { readonly ok: false; readonly message: string };
 
 /** The text as java.util.Properties stores it, in the recorded order of keys. */
 export function encodeMetaProperties(properties: MetaProperties, nowMs: EpochMs): string {
@@ -42,7 +43,8 @@ export function readMetaProperties(files: FileTree, prefix = ''): MetaProperties
       '(which is implicit when the `version` field is missing).';
     return { ok: false, message };
   }
-  if (brokerId === null || !/^\d+$/.test(brokerId)) return { ok: false, message: 'Unable to read broker.id as a base-10 number.' };
+  if (brokerId === null || !/^\d+$/.test(brokerId))
+    return { ok: false, message: 'Unable to read broker.id as a base-10 number.' };
   return { ok: true, properties: { brokerId: Number(brokerId), clusterId: clusterId ?? '' } };
 }
 

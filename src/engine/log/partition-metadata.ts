@@ -47,7 +47,8 @@ export function encodePartitionMetadata(topicId: Uuid): string {
   return `version: 0\ntopic_id: ${uuidToBase64(topicId)}`;
 }
 
-export type PartitionMetadataRead = { readonly ok: true; readonly topicId: Uuid | null } | { readonly ok: false; readonly message: string };
+export type PartitionMetadataRead =
+  { readonly ok: true; readonly topicId: Uuid | null } | { readonly ok: false; readonly message: string };
 
 /** The topic id of a partition's folder, null if it has no `partition.metadata` yet. */
 export function readPartitionMetadata(files: FileTree, dir: string): PartitionMetadataRead {
@@ -57,7 +58,8 @@ export function readPartitionMetadata(files: FileTree, dir: string): PartitionMe
   const [versionLine = '', idLine = ''] = text.split('\n');
   const version = /^\S+\s+([+-]?\d+)$/.exec(versionLine)?.[1];
   if (version === undefined) return malformed(path, versionLine);
-  if (Number(version) < 0) return { ok: false, message: `Unrecognized version of partition metadata file + (${path}): ${version}` };
+  if (Number(version) < 0)
+    return { ok: false, message: `Unrecognized version of partition metadata file + (${path}): ${version}` };
   const topicId = uuidFromBase64(/^\S+\s+(\S+)$/.exec(idLine)?.[1] ?? '');
   if (topicId === null) return malformed(path, idLine);
   if (/^0+$/.test(topicId)) return { ok: false, message: `Invalid topic ID in partition metadata file (${path})` };

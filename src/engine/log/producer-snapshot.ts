@@ -46,7 +46,12 @@ function encodeEntry(bytes: Uint8Array, at: number, entry: ProducerEntry): void 
 function decodeEntry(bytes: Uint8Array, at: number): ProducerEntry {
   const lastOffset: Offset = readInt64(bytes, at + 14);
   const timestampMs = readInt64(bytes, at + 26);
-  const batch = { lastSequence: readInt32(bytes, at + 10), lastOffset, offsetDelta: readInt32(bytes, at + 22), timestampMs };
+  const batch = {
+    lastSequence: readInt32(bytes, at + 10),
+    lastOffset,
+    offsetDelta: readInt32(bytes, at + 22),
+    timestampMs,
+  };
   return {
     producerId: readInt64(bytes, at),
     producerEpoch: readInt16(bytes, at + 8),

@@ -20,7 +20,11 @@ export function sourceOfSegments(segments: readonly Segment[], logStartOffset: n
   };
 }
 
-function headersOf(segment: Segment, { from, to }: { readonly from: Offset; readonly to: Offset }, scope: LogScope): readonly ProducerBatchHeader[] {
+function headersOf(
+  segment: Segment,
+  { from, to }: { readonly from: Offset; readonly to: Offset },
+  scope: LogScope,
+): readonly ProducerBatchHeader[] {
   const headers: ProducerBatchHeader[] = [];
   const first = indexOfOffset(segment.batches, from);
   let sizeBytes = 0;
@@ -30,6 +34,13 @@ function headersOf(segment: Segment, { from, to }: { readonly from: Offset; read
     headers.push(producerHeader(entry.bytes));
     sizeBytes += entry.sizeBytes;
   }
-  if (sizeBytes > 0) scope.effects.push({ type: 'read', path: segment.paths.log, position: positionAt(segment.batches, first), sizeBytes, by: 'read' });
+  if (sizeBytes > 0)
+    scope.effects.push({
+      type: 'read',
+      path: segment.paths.log,
+      position: positionAt(segment.batches, first),
+      sizeBytes,
+      by: 'read',
+    });
   return headers;
 }

@@ -44,7 +44,8 @@ export interface ProducerMarker {
   readonly timestampMs: EpochMs;
 }
 
-export type ProducerError = 'INVALID_PRODUCER_EPOCH' | 'OUT_OF_ORDER_SEQUENCE_NUMBER' | 'TRANSACTION_COORDINATOR_FENCED' | 'INVALID_TXN_STATE';
+export type ProducerError =
+  'INVALID_PRODUCER_EPOCH' | 'OUT_OF_ORDER_SEQUENCE_NUMBER' | 'TRANSACTION_COORDINATOR_FENCED' | 'INVALID_TXN_STATE';
 
 export interface ProducerRefusal {
   readonly error: ProducerError;
@@ -66,11 +67,17 @@ export function findDuplicate(producers: Producers, batch: ProducerBatchHeader):
   const entry = findProducer(producers, batch.producerId);
   if (entry === undefined || entry.producerEpoch !== batch.producerEpoch) return null;
   const last = lastSequenceOf(batch);
-  return entry.batches.find((known) => known.lastSequence === last && firstSequence(known) === batch.baseSequence) ?? null;
+  return (
+    entry.batches.find((known) => known.lastSequence === last && firstSequence(known) === batch.baseSequence) ?? null
+  );
 }
 
 /** Whether the batch carries the producer's latest epoch at least; asked of clients and coordinators (ProducerAppendInfo.checkProducerEpoch). */
-export function checkProducerEpoch(producers: Producers, batch: ProducerBatchHeader, partition: string): ProducerRefusal | null {
+export function checkProducerEpoch(
+  producers: Producers,
+  batch: ProducerBatchHeader,
+  partition: string,
+): ProducerRefusal | null {
   const entry = findProducer(producers, batch.producerId);
   const { producerId, baseOffset, producerEpoch } = batch;
   if (entry === undefined || producerEpoch >= entry.producerEpoch) return null;
@@ -81,7 +88,11 @@ export function checkProducerEpoch(producers: Producers, batch: ProducerBatchHea
 }
 
 /** A marker of a transaction coordinator that was replaced is refused (ProducerAppendInfo.checkCoordinatorEpoch). */
-export function checkCoordinatorEpoch(producers: Producers, batch: ProducerBatchHeader, partition: string): ProducerRefusal | null {
+export function checkCoordinatorEpoch(
+  producers: Producers,
+  batch: ProducerBatchHeader,
+  partition: string,
+): ProducerRefusal | null {
   const known = findProducer(producers, batch.producerId)?.coordinatorEpoch ?? NO_COORDINATOR_EPOCH;
   if (batch.marker === null || known <= batch.marker.coordinatorEpoch) return null;
   return {
@@ -93,8 +104,17 @@ export function checkCoordinatorEpoch(producers: Producers, batch: ProducerBatch
 }
 
 /** While its transaction is open a producer writes nothing outside of it (ProducerAppendInfo.appendDataBatch). */
-export function checkTransaction(producers: Producers, batch: ProducerBatchHeader, partition: string): ProducerRefusal | null {
-  if (batch.isTransactional || batch.isControl || (findProducer(producers, batch.producerId)?.currentTxnFirstOffset ?? -1) < 0) return null;
+export function checkTransaction(
+  producers: Producers,
+  batch: ProducerBatchHeader,
+  partition: string,
+): ProducerRefusal | null {
+  if (
+    batch.isTransactional ||
+    batch.isControl ||
+    (findProducer(producers, batch.producerId)?.currentTxnFirstOffset ?? -1) < 0
+  )
+    return null;
   return {
     error: 'INVALID_TXN_STATE',
     // The offset is shown as a LogOffsetMetadata without a place in the files.
@@ -107,7 +127,11 @@ export function checkTransaction(producers: Producers, batch: ProducerBatchHeade
  * older one. An unknown
  * producer may start with any epoch and sequence. `partition` (`orders-0`) is for the message only. Null when it may.
  */
-export function checkProducer(producers: Producers, batch: ProducerBatchHeader, partition: string): ProducerRefusal | null {
+export function checkProducer(
+  producers: Producers,
+  batch: ProducerBatchHeader,
+  partition: string,
+): ProducerRefusal | null {
   const entry = findProducer(producers, batch.producerId);
   if (entry === undefined || entry.producerEpoch === NO_PRODUCER_EPOCH) return null;
   const { producerId, baseOffset, producerEpoch, baseSequence } = batch;
@@ -134,10 +158,12 @@ export function checkProducer(producers: Producers, batch: ProducerBatchHeader, 
 /** The state after a batch that was appended, by leader and follower alike (ProducerAppendInfo.append). */
 export function updateProducers(producers: Producers, batch: ProducerBatchHeader): Producers {
   const entry = findProducer(producers, batch.producerId) ?? newEntry(batch.producerId);
-  if (batch.isControl) return putProducer(producers, batch.marker === null ? entry : afterMarker(entry, batch, batch.marker));
+  if (batch.isControl)
+    return putProducer(producers, batch.marker === null ? entry : afterMarker(entry, batch, batch.marker));
   const epochChanged = entry.producerEpoch !== batch.producerEpoch;
   const known = epochChanged ? [] : entry.batches;
-  const txnFirst = batch.isTransactional && entry.currentTxnFirstOffset < 0 ? batch.baseOffset : entry.currentTxnFirstOffset;
+  const txnFirst =
+    batch.isTransactional && entry.currentTxnFirstOffset < 0 ? batch.baseOffset : entry.currentTxnFirstOffset;
   const updated: ProducerEntry = {
     producerId: entry.producerId,
     producerEpoch: batch.producerEpoch,
@@ -171,7 +197,9 @@ export function putProducer(producers: Producers, entry: ProducerEntry): Produce
 
 /** Without producers that wrote nothing for `producer.id.expiration.ms` and have no transaction open. */
 export function withoutExpired(producers: Producers, nowMs: EpochMs, expirationMs: number): Producers {
-  const kept = producers.filter((entry) => entry.currentTxnFirstOffset >= 0 || nowMs - entry.lastTimestampMs < expirationMs);
+  const kept = producers.filter(
+    (entry) => entry.currentTxnFirstOffset >= 0 || nowMs - entry.lastTimestampMs < expirationMs,
+  );
   return kept.length === producers.length ? producers : kept;
 }
 
@@ -180,7 +208,14 @@ export function lastSequence(entry: ProducerEntry): number {
 }
 
 function newEntry(producerId: number): ProducerEntry {
-  return { producerId, producerEpoch: NO_PRODUCER_EPOCH, coordinatorEpoch: NO_COORDINATOR_EPOCH, lastTimestampMs: -1, currentTxnFirstOffset: -1, batches: [] };
+  return {
+    producerId,
+    producerEpoch: NO_PRODUCER_EPOCH,
+    coordinatorEpoch: NO_COORDINATOR_EPOCH,
+    lastTimestampMs: -1,
+    currentTxnFirstOffset: -1,
+    batches: [],
+  };
 }
 
 function batchOf(batch: ProducerBatchHeader): ProducerBatch {
@@ -193,7 +228,9 @@ function batchOf(batch: ProducerBatchHeader): ProducerBatch {
 }
 
 function lastSequenceOf(batch: ProducerBatchHeader): number {
-  return batch.baseSequence === NO_SEQUENCE ? NO_SEQUENCE : incrementSequence(batch.baseSequence, batch.lastOffset - batch.baseOffset);
+  return batch.baseSequence === NO_SEQUENCE
+    ? NO_SEQUENCE
+    : incrementSequence(batch.baseSequence, batch.lastOffset - batch.baseOffset);
 }
 
 function firstSequence(batch: ProducerBatch): number {

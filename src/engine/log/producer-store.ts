@@ -2,8 +2,22 @@ import type { EpochMs, Offset } from '../kernel/units.ts';
 import { DELETED_SUFFIX, snapshotPath } from './file-names.ts';
 import type { LogScope } from './log-scope.ts';
 import { decodeSnapshot, encodeSnapshot } from './producer-snapshot.ts';
-import { findProducer, updateProducers, withoutExpired, type ProducerBatchHeader, type Producers } from './producer-state.ts';
-import { abortedTxn, completeTransaction, dropReplicated, NO_TRANSACTIONS, startTransaction, type CompletedTxn, type Transactions } from './transactions.ts';
+import {
+  findProducer,
+  updateProducers,
+  withoutExpired,
+  type ProducerBatchHeader,
+  type Producers,
+} from './producer-state.ts';
+import {
+  abortedTxn,
+  completeTransaction,
+  dropReplicated,
+  NO_TRANSACTIONS,
+  startTransaction,
+  type CompletedTxn,
+  type Transactions,
+} from './transactions.ts';
 import type { AbortedTxn } from './txn-index.ts';
 
 /** ProducerStateManager: the producers as of `mapEndOffset`, and the snapshot files on disk. */
@@ -45,7 +59,11 @@ const NONE_ABORTED: readonly AbortedTxn[] = [];
  * Notes batches appended in one go, of producers all. As in Kafka all transactions of the set begin before the first of them is
  * decided, so the last stable offset of an index entry can be that of a transaction that comes after it in the set.
  */
-export function noteBatches(before: ProducerStore, batches: readonly ProducerBatchHeader[], endOffset: Offset): NotedBatches {
+export function noteBatches(
+  before: ProducerStore,
+  batches: readonly ProducerBatchHeader[],
+  endOffset: Offset,
+): NotedBatches {
   let { producers, transactions } = before;
   const completed: CompletedTxn[] = [];
   for (const batch of batches) {
@@ -53,7 +71,12 @@ export function noteBatches(before: ProducerStore, batches: readonly ProducerBat
     producers = updateProducers(producers, batch);
     if (batch.isControl) {
       if (openedAt < 0 || batch.marker === null) continue;
-      completed.push({ producerId: batch.producerId, firstOffset: openedAt, lastOffset: batch.baseOffset, isAborted: batch.marker.isAbort });
+      completed.push({
+        producerId: batch.producerId,
+        firstOffset: openedAt,
+        lastOffset: batch.baseOffset,
+        isAborted: batch.marker.isAbort,
+      });
     } else if (batch.isTransactional && openedAt < 0) {
       transactions = startTransaction(transactions, { producerId: batch.producerId, firstOffset: batch.baseOffset });
     }
@@ -79,7 +102,10 @@ export function atMapEnd(store: ProducerStore, endOffset: Offset): ProducerStore
 }
 
 /** Field by field, as this is done at every append. */
-function storeAt(store: ProducerStore, to: Pick<ProducerStore, 'producers' | 'transactions' | 'mapEndOffset'>): ProducerStore {
+function storeAt(
+  store: ProducerStore,
+  to: Pick<ProducerStore, 'producers' | 'transactions' | 'mapEndOffset'>,
+): ProducerStore {
   return {
     producers: to.producers,
     transactions: to.transactions,
@@ -96,7 +122,11 @@ export function onHighWatermarkUpdated(store: ProducerStore, highWatermark: Offs
 }
 
 /** Writes `<mapEndOffset>.snapshot`, unless there is one at or above it already. Path of the written file, or null. */
-export function takeSnapshot(store: ProducerStore, dir: string, scope: LogScope): { readonly store: ProducerStore; readonly path: string | null } {
+export function takeSnapshot(
+  store: ProducerStore,
+  dir: string,
+  scope: LogScope,
+): { readonly store: ProducerStore; readonly path: string | null } {
   if (store.mapEndOffset <= store.lastSnapshotOffset) return { store, path: null };
   const offset = store.mapEndOffset;
   const bytes = encodeSnapshot(store.producers);
@@ -111,7 +141,12 @@ export function takeSnapshot(store: ProducerStore, dir: string, scope: LogScope)
 }
 
 /** Deletes the snapshots that `doomed` names, at once. */
-export function deleteSnapshots(store: ProducerStore, dir: string, doomed: (offset: Offset) => boolean, scope: LogScope): ProducerStore {
+export function deleteSnapshots(
+  store: ProducerStore,
+  dir: string,
+  doomed: (offset: Offset) => boolean,
+  scope: LogScope,
+): ProducerStore {
   const kept = store.snapshots.filter((snapshot) => !doomed(snapshot.offset));
   if (kept.length === store.snapshots.length) return store;
   for (const snapshot of store.snapshots) {
@@ -134,15 +169,28 @@ export function retireSnapshots(
     return from + DELETED_SUFFIX;
   });
   if (paths.length === 0) return { store, paths };
-  return { store: { ...store, snapshots: store.snapshots.filter((snapshot) => !bases.includes(snapshot.offset)) }, paths };
+  return {
+    store: { ...store, snapshots: store.snapshots.filter((snapshot) => !bases.includes(snapshot.offset)) },
+    paths,
+  };
 }
 
 /** Without stray snapshots: of those that belong to no segment only the last stays, and only above the last segment's base. */
-export function removeStraySnapshots(store: ProducerStore, dir: string, segmentBases: readonly Offset[], scope: LogScope): ProducerStore {
+export function removeStraySnapshots(
+  store: ProducerStore,
+  dir: string,
+  segmentBases: readonly Offset[],
+  scope: LogScope,
+): ProducerStore {
   const lastBase = segmentBases[segmentBases.length - 1] ?? -1;
   const strays = store.snapshots.map((snapshot) => snapshot.offset).filter((offset) => !segmentBases.includes(offset));
   const latest = strays[strays.length - 1] ?? -1;
-  return deleteSnapshots(store, dir, (offset) => strays.includes(offset) && (offset !== latest || offset < lastBase), scope);
+  return deleteSnapshots(
+    store,
+    dir,
+    (offset) => strays.includes(offset) && (offset !== latest || offset < lastBase),
+    scope,
+  );
 }
 
 /** Nothing is known any more, and the next record will be at `offset`. */
@@ -179,15 +227,21 @@ export function forgetSilentProducers(store: ProducerStore, nowMs: EpochMs, expi
  * Brings the store to the state as of `lastOffset` (UnifiedLog.rebuildProducerState): newest usable snapshot, then the batches
  * above it, with snapshots at the last two segment bases and at the end. After a clean stop without any snapshot nothing is read.
  */
-export function rebuildProducers(store: ProducerStore, target: ReloadTarget & { readonly reloadFromCleanShutdown: boolean }, scope: LogScope): ProducerStore {
+export function rebuildProducers(
+  store: ProducerStore,
+  target: ReloadTarget & { readonly reloadFromCleanShutdown: boolean },
+  scope: LogScope,
+): ProducerStore {
   const { dir, lastOffset, source } = target;
   const bases = source.segmentBases.slice(-2);
   if (store.snapshots.length === 0 && target.reloadFromCleanShutdown) {
     let marked = store;
-    for (const offset of [...bases, lastOffset]) marked = takeSnapshot({ ...marked, mapEndOffset: offset }, dir, scope).store;
+    for (const offset of [...bases, lastOffset])
+      marked = takeSnapshot({ ...marked, mapEndOffset: offset }, dir, scope).store;
     return marked;
   }
-  const wasEmpty = store.producers.length === 0 && store.transactions.unreplicated.length === 0 && store.mapEndOffset >= lastOffset;
+  const wasEmpty =
+    store.producers.length === 0 && store.transactions.unreplicated.length === 0 && store.mapEndOffset >= lastOffset;
   let rebuilt = truncateAndReload(store, target, scope);
   if (lastOffset > rebuilt.mapEndOffset && !wasEmpty) {
     const firstSegment = Math.max(0, lastIndexAtOrBelow(source.segmentBases, rebuilt.mapEndOffset));
@@ -219,9 +273,21 @@ function loadFromSnapshot(store: ProducerStore, target: ReloadTarget, scope: Log
     const newest = left.snapshots[left.snapshots.length - 1];
     if (newest === undefined) {
       const { logStartOffset } = target.source;
-      return { ...left, producers: [], transactions: NO_TRANSACTIONS, mapEndOffset: logStartOffset, lastSnapshotOffset: logStartOffset };
+      return {
+        ...left,
+        producers: [],
+        transactions: NO_TRANSACTIONS,
+        mapEndOffset: logStartOffset,
+        lastSnapshotOffset: logStartOffset,
+      };
     }
-    scope.effects.push({ type: 'read', path: snapshotPath(target.dir, newest.offset), position: 0, sizeBytes: newest.bytes.length, by: 'start' });
+    scope.effects.push({
+      type: 'read',
+      path: snapshotPath(target.dir, newest.offset),
+      position: 0,
+      sizeBytes: newest.bytes.length,
+      by: 'start',
+    });
     const stored = decodeSnapshot(newest.bytes);
     if (stored !== null) {
       const producers = withoutExpired(stored, scope.context.nowMs, target.expirationMs);
@@ -241,7 +307,8 @@ function loadFromSnapshot(store: ProducerStore, target: ReloadTarget, scope: Log
 function openTransactions(producers: Producers): Transactions {
   let transactions = NO_TRANSACTIONS;
   for (const { producerId, currentTxnFirstOffset } of producers) {
-    if (currentTxnFirstOffset >= 0) transactions = startTransaction(transactions, { producerId, firstOffset: currentTxnFirstOffset });
+    if (currentTxnFirstOffset >= 0)
+      transactions = startTransaction(transactions, { producerId, firstOffset: currentTxnFirstOffset });
   }
   return transactions;
 }

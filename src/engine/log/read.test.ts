@@ -17,7 +17,13 @@ function logOf(disk: TestDisk, batchCount: number): LogState {
 }
 
 function basesRead(log: LogState, request: Partial<ReadRequest>): readonly number[] | string {
-  const read = readLog(log, { startOffset: 0, maxBytes: 1_000_000, upperBound: log.logEndOffset, minOneMessage: false, ...request });
+  const read = readLog(log, {
+    startOffset: 0,
+    maxBytes: 1_000_000,
+    upperBound: log.logEndOffset,
+    minOneMessage: false,
+    ...request,
+  });
   return read.error === null ? read.batches.map(baseOffset) : read.error;
 }
 
@@ -50,8 +56,18 @@ describe('reading', () => {
   test('[R7] a first batch larger than the limit comes only when one message is asked for', () => {
     const log = logOf(newTestDisk(), 2);
     const request = { startOffset: 0, maxBytes: SIZE - 1, upperBound: 6, minOneMessage: false };
-    expect(readLog(log, request)).toEqual({ error: null, batches: [], sizeBytes: 0, path: '', position: 0, firstEntryIncomplete: true });
-    expect(readLog(log, { ...request, minOneMessage: true })).toMatchObject({ sizeBytes: SIZE, firstEntryIncomplete: false });
+    expect(readLog(log, request)).toEqual({
+      error: null,
+      batches: [],
+      sizeBytes: 0,
+      path: '',
+      position: 0,
+      firstEntryIncomplete: true,
+    });
+    expect(readLog(log, { ...request, minOneMessage: true })).toMatchObject({
+      sizeBytes: SIZE,
+      firstEntryIncomplete: false,
+    });
     expect(readLog(log, { ...request, maxBytes: 2 * SIZE - 1 })).toMatchObject({ sizeBytes: SIZE });
     expect(readLog(log, { ...request, maxBytes: 2 * SIZE })).toMatchObject({ sizeBytes: 2 * SIZE });
   });
@@ -89,8 +105,16 @@ describe('ListOffsets', () => {
     let log = logOf(disk, 2);
     log = appended(log, { timestampMs: 900 }, disk, 2).log;
     log = assignEpoch(log, 4, 7, disk.scope);
-    expect(offsetForTimestamp(log, EARLIEST_TIMESTAMP, NO_CODECS)).toEqual({ timestampMs: -1, offset: 0, leaderEpoch: 0 });
-    expect(offsetForTimestamp(log, LATEST_TIMESTAMP, NO_CODECS)).toEqual({ timestampMs: -1, offset: 7, leaderEpoch: 4 });
+    expect(offsetForTimestamp(log, EARLIEST_TIMESTAMP, NO_CODECS)).toEqual({
+      timestampMs: -1,
+      offset: 0,
+      leaderEpoch: 0,
+    });
+    expect(offsetForTimestamp(log, LATEST_TIMESTAMP, NO_CODECS)).toEqual({
+      timestampMs: -1,
+      offset: 7,
+      leaderEpoch: 4,
+    });
     expect(offsetForTimestamp(log, MAX_TIMESTAMP, NO_CODECS)).toEqual({ timestampMs: 1001, offset: 3, leaderEpoch: 0 });
     expect(offsetForTimestamp(newTestLog(disk), MAX_TIMESTAMP, NO_CODECS)).toBeNull();
   });

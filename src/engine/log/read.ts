@@ -2,7 +2,15 @@ import type { FlippedBit } from '../kernel/system.ts';
 import type { Offset } from '../kernel/units.ts';
 import { batchAt, bytesAt, indexOfOffset, indexOfPosition, positionAt } from './batch-list.ts';
 import { damageAt, nextDamageFrom } from './damage.ts';
-import { floorSegmentIndex, logName, positionOf, segmentAt, segmentCount, segmentList, type LogState } from './log-state.ts';
+import {
+  floorSegmentIndex,
+  logName,
+  positionOf,
+  segmentAt,
+  segmentCount,
+  segmentList,
+  type LogState,
+} from './log-state.ts';
 import { firstEntryFrom, lookupOffset } from './segment-index.ts';
 import { batchBytes, type Segment } from './segment.ts';
 import { collectAbortedTxns, type AbortedTxn } from './txn-index.ts';
@@ -28,9 +36,17 @@ export interface ReadData {
   readonly firstEntryIncomplete: boolean;
 }
 
-export type ReadResult = ReadData | { readonly error: 'OFFSET_OUT_OF_RANGE' | 'CORRUPT_MESSAGE'; readonly message: string };
+export type ReadResult =
+  ReadData | { readonly error: 'OFFSET_OUT_OF_RANGE' | 'CORRUPT_MESSAGE'; readonly message: string };
 
-const NOTHING: ReadData = { error: null, batches: [], sizeBytes: 0, path: '', position: 0, firstEntryIncomplete: false };
+const NOTHING: ReadData = {
+  error: null,
+  batches: [],
+  sizeBytes: 0,
+  path: '',
+  position: 0,
+  firstEntryIncomplete: false,
+};
 
 /**
  * Reads from one segment, as UnifiedLog.read does. Refused below logStartOffset and above the log's end; empty at or above the bound;
@@ -42,7 +58,8 @@ export function readLog(log: LogState, request: ReadRequest): ReadResult {
   if (startOffset < log.logStartOffset) {
     return outOfRange(log, startOffset, `but we only have log segments starting from offset: ${log.logStartOffset}.`);
   }
-  if (startOffset > log.logEndOffset) return outOfRange(log, startOffset, `but we only have log segments upto ${log.logEndOffset}.`);
+  if (startOffset > log.logEndOffset)
+    return outOfRange(log, startOffset, `but we only have log segments upto ${log.logEndOffset}.`);
   if (startOffset >= upperBound) return NOTHING;
   for (let i = Math.max(0, floorSegmentIndex(log, startOffset)); i < segmentCount(log); i++) {
     const segment = segmentAt(log, i) ?? log.active;
@@ -57,7 +74,8 @@ export function readLog(log: LogState, request: ReadRequest): ReadResult {
 function readSegment(segment: Segment, first: number, request: ReadRequest): ReadResult {
   const startPosition = positionAt(segment.batches, first);
   let end = indexOfOffset(segment.batches, request.upperBound);
-  if (segment.damaged.length > 0) end = Math.min(end, indexOfPosition(segment.batches, nextDamageFrom(segment.damaged, startPosition)));
+  if (segment.damaged.length > 0)
+    end = Math.min(end, indexOfPosition(segment.batches, nextDamageFrom(segment.damaged, startPosition)));
   if (first >= end) return NOTHING;
   const firstSize = bytesAt(segment.batches, first).length;
   const limit = request.minOneMessage ? Math.max(request.maxBytes, firstSize) : request.maxBytes;
@@ -75,7 +93,10 @@ function readSegment(segment: Segment, first: number, request: ReadRequest): Rea
 }
 
 /** The last batch in [first, end) that ends at or below a position; the first one does. */
-function lastWithin(segment: Segment, range: { readonly first: number; readonly end: number; readonly endPosition: number }): number {
+function lastWithin(
+  segment: Segment,
+  range: { readonly first: number; readonly end: number; readonly endPosition: number },
+): number {
   let low = range.first;
   let high = range.end - 1;
   while (low < high) {
@@ -89,11 +110,17 @@ function lastWithin(segment: Segment, range: { readonly first: number; readonly 
 
 /** CorruptRecordException of FileLogInputStream, which ReplicaManager.readFromLog answers with its error. */
 function corrupt(segment: Segment, position: number): ReadResult {
-  return { error: 'CORRUPT_MESSAGE', message: `Found no sound record batch at position ${position} in file ${segment.paths.log}.` };
+  return {
+    error: 'CORRUPT_MESSAGE',
+    message: `Found no sound record batch at position ${position} in file ${segment.paths.log}.`,
+  };
 }
 
 function outOfRange(log: LogState, offset: Offset, rest: string): ReadResult {
-  return { error: 'OFFSET_OUT_OF_RANGE', message: `Received request for offset ${offset} for partition ${logName(log)}, ${rest}` };
+  return {
+    error: 'OFFSET_OUT_OF_RANGE',
+    message: `Received request for offset ${offset} for partition ${logName(log)}, ${rest}`,
+  };
 }
 
 /** Up to the magic byte: what a reader of a `.log` looks at to find the next batch. */
@@ -136,10 +163,17 @@ export function abortedTransactions(log: LogState, read: ReadData, startOffset: 
  * (UnifiedLog.collectAbortedTransactions).
  */
 export function abortedBetween(log: LogState, from: Offset, below: Offset): readonly AbortedTxn[] {
-  return abortedFrom(log, Math.max(0, floorSegmentIndex(log, from)), { fetchOffset: log.logStartOffset, upperBound: below });
+  return abortedFrom(log, Math.max(0, floorSegmentIndex(log, from)), {
+    fetchOffset: log.logStartOffset,
+    upperBound: below,
+  });
 }
 
-function abortedFrom(log: LogState, firstSegment: number, range: { readonly fetchOffset: Offset; readonly upperBound: Offset }): readonly AbortedTxn[] {
+function abortedFrom(
+  log: LogState,
+  firstSegment: number,
+  range: { readonly fetchOffset: Offset; readonly upperBound: Offset },
+): readonly AbortedTxn[] {
   const aborted: AbortedTxn[] = [];
   for (let at = firstSegment; at < segmentCount(log); at++) {
     const found = collectAbortedTxns(segmentAt(log, at)?.txnIndex ?? null, range);
@@ -171,7 +205,11 @@ function baseOffsetAt(segment: Segment, index: number): Offset {
  * Bytes that a fetch from `from` up to `to` would find, for a parked fetch's minBytes. `olderSegment`: the bound lies in a newer
  * segment than the fetch offset, in which case Kafka answers at once (DelayedFetch).
  */
-export function bytesBetween(log: LogState, from: Offset, to: Offset): { readonly sizeBytes: number; readonly olderSegment: boolean } {
+export function bytesBetween(
+  log: LogState,
+  from: Offset,
+  to: Offset,
+): { readonly sizeBytes: number; readonly olderSegment: boolean } {
   if (from >= to) return { sizeBytes: 0, olderSegment: false };
   const start = positionOf(log, from);
   const end = positionOf(log, to);

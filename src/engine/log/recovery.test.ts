@@ -7,7 +7,19 @@ import { loadLog } from './load.ts';
 import { assignEpoch, segmentList, updateHighWatermark, type LogState } from './log-state.ts';
 import { batchesBetween } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
-import { appended, fileBytes, fileSize, newTestDisk, newTestLog, perform, reload, testBatch, testConfig, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  fileBytes,
+  fileSize,
+  newTestDisk,
+  newTestLog,
+  perform,
+  reload,
+  testBatch,
+  testConfig,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 
 const SEGMENT_0 = 'orders-0/00000000000000000000.log';
 const SIZE = testBatch().length;
@@ -31,21 +43,29 @@ describe('after an unclean stop', () => {
     const disk = newTestDisk();
     const before = logOf(disk, 5);
     const { log, recovered } = reload(disk, { cleanShutdown: false });
-    expect([log.logEndOffset, log.recoveryPoint, log.highWatermark, log.leaderEpochs]).toEqual([5, 0, 0, before.leaderEpochs]);
+    expect([log.logEndOffset, log.recoveryPoint, log.highWatermark, log.leaderEpochs]).toEqual([
+      5,
+      0,
+      0,
+      before.leaderEpochs,
+    ]);
     expect(recovered).toEqual({ segments: [0], discardedBytes: 0, cut: null, indexProblems: [] });
     expect(batchesBetween(log, 0, 5)).toEqual(batchesBetween(before, 0, 5));
     expect(fileBytes(disk, 'orders-0/00000000000000000005.snapshot')?.length).toBe(10);
     expect(fileSize(disk, 'orders-0/00000000000000000000.index')).toBe(10485760);
   });
 
-  test.each([1, 11, 12, 16, 17, 60, SIZE - 1])('[R9] a tail torn off after %i bytes of the last batch is cut', (left) => {
-    const disk = newTestDisk();
-    logOf(disk, 3);
-    disk.files = resizeFile(disk.files, SEGMENT_0, 2 * SIZE + left);
-    const { log, recovered } = reload(disk, { cleanShutdown: false });
-    expect([log.logEndOffset, recovered.discardedBytes, fileSize(disk, SEGMENT_0)]).toEqual([2, left, 2 * SIZE]);
-    expect(appended(log, {}, disk).info.firstOffset).toBe(2);
-  });
+  test.each([1, 11, 12, 16, 17, 60, SIZE - 1])(
+    '[R9] a tail torn off after %i bytes of the last batch is cut',
+    (left) => {
+      const disk = newTestDisk();
+      logOf(disk, 3);
+      disk.files = resizeFile(disk.files, SEGMENT_0, 2 * SIZE + left);
+      const { log, recovered } = reload(disk, { cleanShutdown: false });
+      expect([log.logEndOffset, recovered.discardedBytes, fileSize(disk, SEGMENT_0)]).toEqual([2, left, 2 * SIZE]);
+      expect(appended(log, {}, disk).info.firstOffset).toBe(2);
+    },
+  );
 
   test('[R9] a wrong byte inside a batch cuts there, and later segments go', () => {
     const disk = newTestDisk();
@@ -67,7 +87,11 @@ describe('after an unclean stop', () => {
     logOf(disk, 6, SMALL_SEGMENTS);
     damage(disk, SEGMENT_0, 64);
     const { log, recovered } = reload(disk, { cleanShutdown: false, recoveryPoint: 3, configs: SMALL_SEGMENTS });
-    expect([log.logEndOffset, log.recoveryPoint, recovered]).toEqual([6, 3, { segments: [2, 4], discardedBytes: 0, cut: null, indexProblems: [] }]);
+    expect([log.logEndOffset, log.recoveryPoint, recovered]).toEqual([
+      6,
+      3,
+      { segments: [2, 4], discardedBytes: 0, cut: null, indexProblems: [] },
+    ]);
   });
 
   test('[R9] an offset that fits no segment is cut, though the CRC, which does not cover it, is good', () => {
@@ -77,7 +101,10 @@ describe('after an unclean stop', () => {
     damage(disk, SEGMENT_0, 2 * SIZE + 6);
     damage(disk, SEGMENT_0, 2 * SIZE + 3);
     const { log, recovered } = reload(disk, { cleanShutdown: false });
-    expect([log.logEndOffset, recovered.cut]).toEqual([255, { reason: 'offset', segmentBaseOffset: 0, position: 2 * SIZE }]);
+    expect([log.logEndOffset, recovered.cut]).toEqual([
+      255,
+      { reason: 'offset', segmentBaseOffset: 0, position: 2 * SIZE },
+    ]);
   });
 
   test('[R11] epochs beyond the end are dropped from the cache and from the file', () => {
@@ -87,7 +114,9 @@ describe('after an unclean stop', () => {
     disk.files = resizeFile(disk.files, SEGMENT_0, 2 * SIZE + 20);
     const { log } = reload(disk, { cleanShutdown: false });
     expect(log.leaderEpochs).toEqual([{ epoch: 0, startOffset: 0 }]);
-    expect(new TextDecoder().decode(fileBytes(disk, 'orders-0/leader-epoch-checkpoint') ?? undefined)).toBe('0\n1\n0 0\n');
+    expect(new TextDecoder().decode(fileBytes(disk, 'orders-0/leader-epoch-checkpoint') ?? undefined)).toBe(
+      '0\n1\n0 0\n',
+    );
   });
 
   test('[R11] epochs that the file lost are found again in the batches', () => {
@@ -105,10 +134,13 @@ describe('after an unclean stop', () => {
   test('[R12] a producer is remembered by its last batch only', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk);
-    for (let sequence = 0; sequence < 3; sequence++) log = appended(log, { producerId: 7, producerEpoch: 1, baseSequence: sequence }, disk).log;
+    for (let sequence = 0; sequence < 3; sequence++)
+      log = appended(log, { producerId: 7, producerEpoch: 1, baseSequence: sequence }, disk).log;
     perform(disk);
     const loaded = reload(disk, { cleanShutdown: false }).log;
-    expect(loaded.producers.producers).toMatchObject([{ producerId: 7, producerEpoch: 1, batches: [{ lastSequence: 2, lastOffset: 2 }] }]);
+    expect(loaded.producers.producers).toMatchObject([
+      { producerId: 7, producerEpoch: 1, batches: [{ lastSequence: 2, lastOffset: 2 }] },
+    ]);
     expect(fileBytes(disk, 'orders-0/00000000000000000003.snapshot')?.length).toBe(56);
   });
 
@@ -123,25 +155,37 @@ describe('after an unclean stop', () => {
 });
 
 describe('a folder that has no place in a log dir', () => {
-  test.each(['lost+found', 'orders', 'orders-', '-0', 'orders-x', 'orders-0-delete', 'orders-99999999999'])('[R9] %s is refused in Kafka words', (name) => {
-    expect(logDirProblem(name)).toBe(
-      `Found directory ${name}, '${name}' is not in the form of topic-partition or topic-partition.uniqueId-delete (if marked for deletion).\n` +
-        "Kafka's log directories (and children) should only contain Kafka topic data.",
-    );
-  });
+  test.each(['lost+found', 'orders', 'orders-', '-0', 'orders-x', 'orders-0-delete', 'orders-99999999999'])(
+    '[R9] %s is refused in Kafka words',
+    (name) => {
+      expect(logDirProblem(name)).toBe(
+        `Found directory ${name}, '${name}' is not in the form of topic-partition or topic-partition.uniqueId-delete (if marked for deletion).\n` +
+          "Kafka's log directories (and children) should only contain Kafka topic data.",
+      );
+    },
+  );
 
-  test.each(['orders-0', 'a-b-12', 'orders-0.77aa-delete', 'orders-0.77aa-future', 'orders-0.77aa-stray'])('[R9] %s is not', (name) => {
-    expect(logDirProblem(name)).toBeNull();
-  });
+  test.each(['orders-0', 'a-b-12', 'orders-0.77aa-delete', 'orders-0.77aa-future', 'orders-0.77aa-stray'])(
+    '[R9] %s is not',
+    (name) => {
+      expect(logDirProblem(name)).toBeNull();
+    },
+  );
 });
 
 describe('files left half way', () => {
   test('[R9] .deleted and .cleaned files go, a .swap takes the place of what it covers, an index without a log goes', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
-    const all = ['00000000000000000000', '00000000000000000002'].map((stem) => fileBytes(disk, `orders-0/${stem}.log`) ?? new Uint8Array(0));
+    const all = ['00000000000000000000', '00000000000000000002'].map(
+      (stem) => fileBytes(disk, `orders-0/${stem}.log`) ?? new Uint8Array(0),
+    );
     disk.files = replaceFile(disk.files, `${SEGMENT_0}.swap`, Uint8Array.from(all.flatMap((bytes) => [...bytes])));
-    for (const name of ['00000000000000000009.log.deleted', '00000000000000000008.log.cleaned', '00000000000000000077.index']) {
+    for (const name of [
+      '00000000000000000009.log.deleted',
+      '00000000000000000008.log.cleaned',
+      '00000000000000000077.index',
+    ]) {
       disk.files = replaceFile(disk.files, `orders-0/${name}`, new Uint8Array(3));
     }
     const { log } = reload(disk, { cleanShutdown: true, configs: SMALL_SEGMENTS });
@@ -167,7 +211,11 @@ describe('files left half way', () => {
     disk.files = deleteFile(disk.files, 'orders-0/00000000000000000002.index');
     damage(disk, 'orders-0/00000000000000000002.log', SIZE + 64);
     const { log, recovered } = reload(disk, { cleanShutdown: false, configs: SMALL_SEGMENTS });
-    expect([segmentList(log).map((segment) => segment.sizeBytes / SIZE), recovered.segments, recovered.discardedBytes]).toEqual([[2, 1, 2], [2, 0, 4], SIZE]);
+    expect([
+      segmentList(log).map((segment) => segment.sizeBytes / SIZE),
+      recovered.segments,
+      recovered.discardedBytes,
+    ]).toEqual([[2, 1, 2], [2, 0, 4], SIZE]);
     expect(recovered.cut).toEqual({ reason: 'crc', segmentBaseOffset: 2, position: SIZE });
     expect(recovered.indexProblems).toEqual(['Offset index file orders-0/00000000000000000002.index does not exist']);
   });
@@ -176,7 +224,15 @@ describe('files left half way', () => {
     const disk = newTestDisk();
     logOf(disk, 1);
     disk.files = replaceFile(disk.files, 'orders-0/leader-epoch-checkpoint', utf8Encode('0\n1\nzero 0\n'));
-    const options = { topic: 'orders', partition: 0, logId: 1, config: testConfig(), cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0 };
+    const options = {
+      topic: 'orders',
+      partition: 0,
+      logId: 1,
+      config: testConfig(),
+      cleanShutdown: true,
+      recoveryPoint: 0,
+      logStartOffset: 0,
+    };
     expect(loadLog(disk.files, options, disk.scope)).toEqual({
       ok: false,
       exception: 'IOException',
@@ -190,7 +246,10 @@ describe('indexes after a clean stop', () => {
   const TIME_INDEX = 'orders-0/00000000000000000000.timeindex';
 
   /** A closed log with index entries, one of its index files changed, opened again. */
-  function reopened(path: string, change: (bytes: Uint8Array) => Uint8Array): { readonly problems: readonly string[]; readonly rebuilt: boolean } {
+  function reopened(
+    path: string,
+    change: (bytes: Uint8Array) => Uint8Array,
+  ): { readonly problems: readonly string[]; readonly rebuilt: boolean } {
     const disk = newTestDisk();
     const configs = { 'index.interval.bytes': '100' };
     closeLog(logOf(disk, 12, configs), disk.scope);
@@ -198,7 +257,10 @@ describe('indexes after a clean stop', () => {
     const [index, timeIndex] = [fileBytes(disk, INDEX), fileBytes(disk, TIME_INDEX)];
     disk.files = replaceFile(disk.files, path, change(fileBytes(disk, path) ?? new Uint8Array(0)));
     const { recovered } = reload(disk, { cleanShutdown: true, recoveryPoint: 12, configs });
-    return { problems: recovered.indexProblems, rebuilt: sameBytes(fileBytes(disk, INDEX), index) && sameBytes(fileBytes(disk, TIME_INDEX), timeIndex) };
+    return {
+      problems: recovered.indexProblems,
+      rebuilt: sameBytes(fileBytes(disk, INDEX), index) && sameBytes(fileBytes(disk, TIME_INDEX), timeIndex),
+    };
   }
 
   function sameBytes(a: Uint8Array | null, b: Uint8Array | null): boolean {
@@ -212,7 +274,11 @@ describe('indexes after a clean stop', () => {
   }
 
   test.each([
-    [INDEX, (bytes: Uint8Array) => bytes.slice(0, -1), `Index file ${INDEX} is corrupt, found 39 bytes which is neither positive nor a multiple of 8`],
+    [
+      INDEX,
+      (bytes: Uint8Array) => bytes.slice(0, -1),
+      `Index file ${INDEX} is corrupt, found 39 bytes which is neither positive nor a multiple of 8`,
+    ],
     [
       INDEX,
       (bytes: Uint8Array) => withByte(bytes, bytes.length - 8, 255),
@@ -254,11 +320,18 @@ describe('a clean stop', () => {
     const closed = closeLog(before, disk.scope);
     const flushed = perform(disk).flatMap((effect) => (effect.type === 'flush' ? [effect.path.slice(-9)] : []));
     expect([closed.recoveryPoint, flushed]).toEqual([5, ['.snapshot', '00000.log', '000.index', 'timeindex']]);
-    expect([fileSize(disk, 'orders-0/00000000000000000000.index'), fileSize(disk, 'orders-0/00000000000000000000.timeindex')]).toEqual([0, 12]);
+    expect([
+      fileSize(disk, 'orders-0/00000000000000000000.index'),
+      fileSize(disk, 'orders-0/00000000000000000000.timeindex'),
+    ]).toEqual([0, 12]);
     damage(disk, SEGMENT_0, 64);
     const { log, recovered } = reload(disk, { cleanShutdown: true, recoveryPoint: 5 });
     expect([log.logEndOffset, log.recoveryPoint, log.highWatermark, recovered.segments]).toEqual([5, 5, 0, []]);
-    expect([log.active.maxTimestampMs, log.active.offsetOfMaxTimestamp, log.active.rollingTimestampMs]).toEqual([TEST_NOW_MS + 4, 4, TEST_NOW_MS]);
+    expect([log.active.maxTimestampMs, log.active.offsetOfMaxTimestamp, log.active.rollingTimestampMs]).toEqual([
+      TEST_NOW_MS + 4,
+      4,
+      TEST_NOW_MS,
+    ]);
   });
 
   test('[R10] a raised log start survives by its checkpoint', () => {

@@ -2,7 +2,15 @@ import { copySegment } from './segment.ts';
 import { changed } from '../kernel/mutable.ts';
 import { arrayPush } from '../kernel/persistent-array.ts';
 import { MAX_INT, NO_EPOCH, type Offset } from '../kernel/units.ts';
-import { BATCH_OVERHEAD_BYTES, batchError, batchSizeBytes, LOG_OVERHEAD_BYTES, magic, producerId, recordCount } from '../protocol/record-batch.ts';
+import {
+  BATCH_OVERHEAD_BYTES,
+  batchError,
+  batchSizeBytes,
+  LOG_OVERHEAD_BYTES,
+  magic,
+  producerId,
+  recordCount,
+} from '../protocol/record-batch.ts';
 import { batchEntry, MAGIC_AT, producerHeader } from './batch-header.ts';
 import { batchesFrom, type BatchEntry } from './batch-list.ts';
 import { NO_DAMAGE } from './damage.ts';
@@ -80,7 +88,8 @@ export function recoverSegment(segment: Segment, source: RecoverySource, scope: 
   if (truncatedBytes > 0) scope.effects.push({ type: 'resize', path: paths.log, sizeBytes: rebuilt.sizeBytes });
   scope.effects.push({ type: 'replace', path: paths.index, bytes: encodeOffsetIndex(rebuilt.offsetIndex, baseOffset) });
   scope.effects.push({ type: 'replace', path: paths.timeIndex, bytes: encodeTimeIndex(rebuilt.timeIndex, baseOffset) });
-  if (rebuilt.txnIndex !== null) scope.effects.push({ type: 'replace', path: paths.txnIndex, bytes: encodeTxnIndex(rebuilt.txnIndex) });
+  if (rebuilt.txnIndex !== null)
+    scope.effects.push({ type: 'replace', path: paths.txnIndex, bytes: encodeTxnIndex(rebuilt.txnIndex) });
   const recovered: Segment = changed(copySegment(segment), {
     damaged: NO_DAMAGE,
     batches: batchesFrom(rebuilt.entries),
@@ -134,7 +143,10 @@ function rebuild(segment: Segment, source: RecoverySource): Rebuilt {
     rebuilt.entries.push(entry);
     rebuilt.sizeBytes += bytes.length;
     if (entry.leaderEpoch > NO_EPOCH && entry.leaderEpoch > latestEpoch(rebuilt.leaderEpochs)) {
-      rebuilt.leaderEpochs = assignEpochStart(rebuilt.leaderEpochs, { epoch: entry.leaderEpoch, startOffset: entry.baseOffset });
+      rebuilt.leaderEpochs = assignEpochStart(rebuilt.leaderEpochs, {
+        epoch: entry.leaderEpoch,
+        startOffset: entry.baseOffset,
+      });
     }
     noteProducer(rebuilt, entry);
   }
@@ -163,7 +175,9 @@ function nothingRebuilt(segment: Segment, source: RecoverySource): Rebuilt {
 function endReason(file: Uint8Array, position: number): CutReason | null {
   if (position === file.length) return null;
   if (position >= file.length - (MAGIC_AT + 1)) return 'incompleteBatch';
-  return batchSizeBytes(file.subarray(position, position + LOG_OVERHEAD_BYTES)) - LOG_OVERHEAD_BYTES < LEAST_LENGTH ? 'recordSize' : 'incompleteBatch';
+  return batchSizeBytes(file.subarray(position, position + LOG_OVERHEAD_BYTES)) - LOG_OVERHEAD_BYTES < LEAST_LENGTH
+    ? 'recordSize'
+    : 'incompleteBatch';
 }
 
 function batchReason(bytes: Uint8Array): CutReason | null {
@@ -206,5 +220,9 @@ function noteTimestamp(rebuilt: Rebuilt, entry: BatchEntry): void {
 function noteTimeEntry(rebuilt: Rebuilt, baseOffset: Offset): void {
   const last = lastTimeEntry(rebuilt.timeIndex, baseOffset);
   if (rebuilt.maxTimestampMs <= last.timestampMs) return;
-  rebuilt.timeIndex = maybeAppendTime(rebuilt.timeIndex, { timestampMs: rebuilt.maxTimestampMs, offset: rebuilt.offsetOfMaxTimestamp }, baseOffset);
+  rebuilt.timeIndex = maybeAppendTime(
+    rebuilt.timeIndex,
+    { timestampMs: rebuilt.maxTimestampMs, offset: rebuilt.offsetOfMaxTimestamp },
+    baseOffset,
+  );
 }

@@ -3,7 +3,18 @@ import { fileExists, listPaths } from '../kernel/files.ts';
 import { closeLog } from './close.ts';
 import { segmentList, updateHighWatermark, type LogState } from './log-state.ts';
 import { deleteOldSegments, incrementLogStartOffset } from './retention.ts';
-import { appended, fileBytes, fileSize, newTestDisk, newTestLog, perform, reload, testBatch, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  fileBytes,
+  fileSize,
+  newTestDisk,
+  newTestLog,
+  perform,
+  reload,
+  testBatch,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 
 const SIZE = testBatch().length;
 
@@ -23,7 +34,11 @@ describe('retention', () => {
     const log = logOf(disk, 4, { 'retention.ms': '5000' });
     disk.scope.context.nowMs = TEST_NOW_MS + 6001;
     const { log: kept, deleted } = deleteOldSegments(log, disk.scope);
-    expect([bases(kept), kept.logStartOffset, deleted]).toEqual([[2, 3], 2, [{ reason: 'retention.ms', baseOffsets: [0, 1] }]]);
+    expect([bases(kept), kept.logStartOffset, deleted]).toEqual([
+      [2, 3],
+      2,
+      [{ reason: 'retention.ms', baseOffsets: [0, 1] }],
+    ]);
     expect(kept.leaderEpochs).toEqual([{ epoch: 0, startOffset: 2 }]);
     perform(disk);
     expect(listPaths(disk.files, 'orders-0/').filter((path) => path.includes('.log'))).toEqual([
@@ -108,6 +123,10 @@ describe('logStartOffset', () => {
     expect(incrementLogStartOffset(log, 4, disk.scope)).toMatchObject({ error: 'OFFSET_OUT_OF_RANGE', changed: false });
     const raised = incrementLogStartOffset(log, 3, disk.scope);
     expect([raised.changed, raised.log.logStartOffset, raised.log.recoveryPoint]).toEqual([true, 3, 3]);
-    expect(incrementLogStartOffset(raised.log, 1, disk.scope)).toEqual({ log: raised.log, error: null, changed: false });
+    expect(incrementLogStartOffset(raised.log, 1, disk.scope)).toEqual({
+      log: raised.log,
+      error: null,
+      changed: false,
+    });
   });
 });

@@ -21,7 +21,11 @@ export type LogStartIncrement =
   | { readonly log: LogState; readonly error: 'OFFSET_OUT_OF_RANGE'; readonly changed: false };
 
 /** Raises logStartOffset (retention, DeleteRecords, the leader's value); beyond the high watermark it is refused (UnifiedLog.maybeIncrementLogStartOffset). */
-export function incrementLogStartOffset(log: LogState, offset: Offset, scope: Pick<LogScope, 'effects'>): LogStartIncrement {
+export function incrementLogStartOffset(
+  log: LogState,
+  offset: Offset,
+  scope: Pick<LogScope, 'effects'>,
+): LogStartIncrement {
   if (offset > log.highWatermark) return { log, error: 'OFFSET_OUT_OF_RANGE', changed: false };
   if (offset <= log.logStartOffset) return { log, error: null, changed: false };
   const raised: LogState = changed(copyLog(log), {
@@ -29,14 +33,21 @@ export function incrementLogStartOffset(log: LogState, offset: Offset, scope: Pi
     recoveryPoint: Math.max(log.recoveryPoint, offset),
     producers: onLogStartIncremented(log.producers, offset),
   });
-  return { log: withEpochs(raised, truncateEpochsFromStart(log.leaderEpochs, offset), scope), error: null, changed: true };
+  return {
+    log: withEpochs(raised, truncateEpochsFromStart(log.leaderEpochs, offset), scope),
+    error: null,
+    changed: true,
+  };
 }
 
 /**
  * One run of `kafka-log-retention` on this log: segments below logStartOffset, then by size, then by time; the last two only with
  * cleanup.policy delete (UnifiedLog.deleteOldSegments).
  */
-export function deleteOldSegments(log: LogState, scope: LogScope): { readonly log: LogState; readonly deleted: readonly SegmentsDeleted[] } {
+export function deleteOldSegments(
+  log: LogState,
+  scope: LogScope,
+): { readonly log: LogState; readonly deleted: readonly SegmentsDeleted[] } {
   const deleted: SegmentsDeleted[] = [];
   const run = (current: LogState, reason: DeletionReason): LogState => {
     const { doomed, firstKept } = deletableSegments(current, retentionRule(current, reason, scope.context.nowMs));
@@ -59,7 +70,8 @@ type RetentionRule = (segment: Segment, next: Segment | undefined) => boolean;
 function retentionRule(log: LogState, reason: DeletionReason, nowMs: EpochMs): RetentionRule {
   const { retentionBytes, retentionMs } = log.config;
   if (reason === 'logStartOffset') return (_, next) => next !== undefined && next.baseOffset <= log.logStartOffset;
-  if (reason === 'retention.ms') return (segment) => retentionMs >= 0 && nowMs - retentionTimestampMs(segment) > retentionMs;
+  if (reason === 'retention.ms')
+    return (segment) => retentionMs >= 0 && nowMs - retentionTimestampMs(segment) > retentionMs;
   let excessBytes = retentionBytes < 0 ? -1 : logSizeBytes(log) - retentionBytes;
   return (segment) => {
     if (excessBytes - segment.sizeBytes < 0) return false;

@@ -16,7 +16,8 @@ import { createSegment, sealIndexes } from './segment.ts';
  */
 export function rollSegment(log: LogState, expectedOffset: Offset, scope: LogScope): LogState {
   const baseOffset = Math.max(expectedOffset, log.logEndOffset);
-  const rolled = log.active.baseOffset === baseOffset ? replaceEmptyActive(log, scope) : sealActive(log, baseOffset, scope);
+  const rolled =
+    log.active.baseOffset === baseOffset ? replaceEmptyActive(log, scope) : sealActive(log, baseOffset, scope);
   const { store, path } = takeSnapshot({ ...rolled.producers, mapEndOffset: baseOffset }, log.dir, scope);
   if (path !== null) scope.effects.push({ type: 'flush', owner: LOG_OWNER, operation: UNAWAITED_OPERATION, path });
   return flushUpTo({ ...rolled, producers: store }, baseOffset, scope, 'roll');

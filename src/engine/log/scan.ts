@@ -78,5 +78,9 @@ export function scanSegment(file: Uint8Array, range: OffsetRange, offsetIndex: O
   const { batches, sizeBytes, damaged } = scanned;
   if (sizeBytes === file.length || range.below === Infinity) return scanned;
   const from = batches.length === 0 ? range.from : lastOffsetAt(batches, batches.length - 1) + 1;
-  return { batches, sizeBytes: file.length, damaged: [...damaged, { position: sizeBytes, end: file.length, from, to: range.below }] };
+  return {
+    batches,
+    sizeBytes: file.length,
+    damaged: [...damaged, { position: sizeBytes, end: file.length, from, to: range.below }],
+  };
 }

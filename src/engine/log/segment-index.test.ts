@@ -5,7 +5,13 @@ import { arrayFrom, arrayToList } from '../kernel/persistent-array.ts';
 import { batchAt, indexOfOffset, indexOfPosition } from './batch-list.ts';
 import { offsetForTimestamp } from './list-offsets.ts';
 import { segmentList, type LogState } from './log-state.ts';
-import { firstEntryFrom, lookupOffset, lookupTimestamp, type OffsetIndexEntry, type TimeIndexEntry } from './segment-index.ts';
+import {
+  firstEntryFrom,
+  lookupOffset,
+  lookupTimestamp,
+  type OffsetIndexEntry,
+  type TimeIndexEntry,
+} from './segment-index.ts';
 import { appended, newTestDisk, newTestLog, TEST_NOW_MS } from './test-support.ts';
 
 /** Enough entries for the last 8192 bytes, which are looked at first, not to be all of them. */
@@ -13,8 +19,14 @@ const MANY = 3000;
 
 describe('looking up by binary search', () => {
   test('[R4] finds what a walk through the entries finds, in and before the warm section', () => {
-    const offsets: OffsetIndexEntry[] = Array.from({ length: MANY }, (_, i) => ({ offset: 100 + 3 * i, position: 50 * (i + 1) }));
-    const times: TimeIndexEntry[] = Array.from({ length: MANY }, (_, i) => ({ timestampMs: 1000 + 7 * i, offset: 100 + 3 * i }));
+    const offsets: OffsetIndexEntry[] = Array.from({ length: MANY }, (_, i) => ({
+      offset: 100 + 3 * i,
+      position: 50 * (i + 1),
+    }));
+    const times: TimeIndexEntry[] = Array.from({ length: MANY }, (_, i) => ({
+      timestampMs: 1000 + 7 * i,
+      offset: 100 + 3 * i,
+    }));
     const size = fc.integer({ min: 0, max: MANY });
     fc.assert(
       fc.property(
@@ -24,11 +36,15 @@ describe('looking up by binary search', () => {
         (length, offset, timestampMs) => {
           const [known, knownTimes] = [offsets.slice(0, length), times.slice(0, length)];
           const base = { offset: 100, position: 0 };
-          expect(lookupOffset(arrayFrom(known), 100, offset)).toEqual(known.findLast((entry) => entry.offset <= offset) ?? base);
+          expect(lookupOffset(arrayFrom(known), 100, offset)).toEqual(
+            known.findLast((entry) => entry.offset <= offset) ?? base,
+          );
           expect(lookupTimestamp(arrayFrom(knownTimes), 100, timestampMs)).toEqual(
             knownTimes.findLast((entry) => entry.timestampMs <= timestampMs) ?? { timestampMs: -1, offset: 100 },
           );
-          expect(firstEntryFrom(arrayFrom(known), offset)).toEqual(known.find((entry) => entry.position >= offset) ?? null);
+          expect(firstEntryFrom(arrayFrom(known), offset)).toEqual(
+            known.find((entry) => entry.position >= offset) ?? null,
+          );
         },
       ),
       { numRuns: 300 },
@@ -58,7 +74,8 @@ describe('a log looked up by its indexes', () => {
             while (at < segment.batches.length && batchAt(segment.batches, at).lastOffset < offset) at += 1;
             expect(at).toBe(indexOfOffset(segment.batches, offset));
           }
-          for (const entry of arrayToList(segment.offsetIndex)) expect(lookupOffset(segment.offsetIndex, segment.baseOffset, entry.offset)).toEqual(entry);
+          for (const entry of arrayToList(segment.offsetIndex))
+            expect(lookupOffset(segment.offsetIndex, segment.baseOffset, entry.offset)).toEqual(entry);
         }
       }),
       { numRuns: 30 },

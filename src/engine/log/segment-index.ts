@@ -1,5 +1,13 @@
 import { assert } from '../kernel/assert.ts';
-import { arrayForEach, arrayFrom, arrayGet, arrayPush, arrayTruncate, emptyArray, type PersistentArray } from '../kernel/persistent-array.ts';
+import {
+  arrayForEach,
+  arrayFrom,
+  arrayGet,
+  arrayPush,
+  arrayTruncate,
+  emptyArray,
+  type PersistentArray,
+} from '../kernel/persistent-array.ts';
 import { MAX_INT, type EpochMs, type Offset } from '../kernel/units.ts';
 import { readInt32, readInt64, writeInt32, writeInt64 } from './big-endian.ts';
 
@@ -53,7 +61,10 @@ export function maybeAppendTime(index: TimeIndex, entry: TimeIndexEntry, baseOff
 }
 
 /** Entries below `offset`: the largest lower bound stays unless it is `offset` itself. */
-export function truncateIndex<Entry extends { readonly offset: Offset }>(index: PersistentArray<Entry>, offset: Offset): PersistentArray<Entry> {
+export function truncateIndex<Entry extends { readonly offset: Offset }>(
+  index: PersistentArray<Entry>,
+  offset: Offset,
+): PersistentArray<Entry> {
   let kept = index.length;
   while (kept > 0 && (arrayGet(index, kept - 1)?.offset ?? 0) >= offset) kept -= 1;
   return arrayTruncate(index, kept);
@@ -88,7 +99,11 @@ const WARM_OFFSET_ENTRIES = 8192 / OFFSET_ENTRY_BYTES;
 const WARM_TIME_ENTRIES = Math.floor(8192 / TIME_ENTRY_BYTES);
 
 /** Index of the last entry that `isBelow`, which holds for a prefix of them; -1 if for none. */
-function lowerBound<Entry>(index: PersistentArray<Entry>, warmEntries: number, isBelow: (entry: Entry) => boolean): number {
+function lowerBound<Entry>(
+  index: PersistentArray<Entry>,
+  warmEntries: number,
+  isBelow: (entry: Entry) => boolean,
+): number {
   const holds = (at: number): boolean => {
     const entry = arrayGet(index, at);
     return entry !== undefined && isBelow(entry);

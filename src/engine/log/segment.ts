@@ -19,7 +19,14 @@ import { damageAt, NO_DAMAGE, truncateDamage, type DamagedStretch } from './dama
 import { segmentPaths, type SegmentPaths } from './file-names.ts';
 import { maxSegmentMs, type LogConfig } from './log-config.ts';
 import { LOG_OWNER, type LogScope } from './log-scope.ts';
-import { ABORTED_TXN_BYTES, appendAbortedTxn, encodeTxnIndex, truncateTxnIndex, type AbortedTxn, type TxnIndex } from './txn-index.ts';
+import {
+  ABORTED_TXN_BYTES,
+  appendAbortedTxn,
+  encodeTxnIndex,
+  truncateTxnIndex,
+  type AbortedTxn,
+  type TxnIndex,
+} from './txn-index.ts';
 import {
   emptyIndex,
   encodeOffsetEntry,
@@ -84,7 +91,12 @@ export interface BatchSet {
 }
 
 /** The state of an empty segment; no file is touched. */
-export function emptySegment(dir: string, baseOffset: Offset, config: LogConfig, context: LogScope['context']): Segment {
+export function emptySegment(
+  dir: string,
+  baseOffset: Offset,
+  config: LogConfig,
+  context: LogScope['context'],
+): Segment {
   return {
     baseOffset,
     sizeBytes: 0,
@@ -102,7 +114,10 @@ export function emptySegment(dir: string, baseOffset: Offset, config: LogConfig,
     bytesSinceLastIndexEntry: 0,
     createdMs: context.nowMs,
     lastModifiedMs: context.nowMs,
-    rollJitterMs: config.segmentJitterMs === 0 ? 0 : context.draw('segment-jitter') % Math.min(config.segmentJitterMs, config.segmentMs),
+    rollJitterMs:
+      config.segmentJitterMs === 0
+        ? 0
+        : context.draw('segment-jitter') % Math.min(config.segmentJitterMs, config.segmentMs),
     paths: segmentPaths(dir, baseOffset),
   };
 }
@@ -131,8 +146,16 @@ export function openTimeIndex(segment: Segment, scope: LogScope): Segment {
 /** Whether a set must go to a new segment (LogSegment.shouldRoll): size, age by message timestamps, full index, offset too far from the base. */
 export function shouldRoll(segment: Segment, set: BatchSet, config: LogConfig, nowMs: EpochMs): boolean {
   if (segment.sizeBytes > config.segmentBytes - set.sizeBytes) return true;
-  if (segment.sizeBytes > 0 && waitedForRollMs(segment, set.maxTimestampMs, nowMs) > maxSegmentMs(config) - segment.rollJitterMs) return true;
-  if (offsetIndexIsFull(segment.offsetIndex, segment.maxIndexBytes) || timeIndexIsFull(segment.timeIndex, segment.maxIndexBytes)) return true;
+  if (
+    segment.sizeBytes > 0 &&
+    waitedForRollMs(segment, set.maxTimestampMs, nowMs) > maxSegmentMs(config) - segment.rollJitterMs
+  )
+    return true;
+  if (
+    offsetIndexIsFull(segment.offsetIndex, segment.maxIndexBytes) ||
+    timeIndexIsFull(segment.timeIndex, segment.maxIndexBytes)
+  )
+    return true;
   return !fitsIndex(segment.baseOffset, set.lastOffset);
 }
 
@@ -208,7 +231,11 @@ function addIndexEntries(segment: Mutable<Segment>, entry: OffsetIndexEntry, sco
   const { offsets, times } = segment.leftovers;
   const bytes = scope.context.allocate(OFFSET_ENTRY_BYTES);
   encodeOffsetEntry(bytes, 0, entry, segment.baseOffset);
-  writeEntry({ path: segment.paths.index, position: segment.offsetIndex.length * OFFSET_ENTRY_BYTES, bytes }, offsets, scope);
+  writeEntry(
+    { path: segment.paths.index, position: segment.offsetIndex.length * OFFSET_ENTRY_BYTES, bytes },
+    offsets,
+    scope,
+  );
   if (offsets > 0) segment.leftovers = { offsets: offsets - 1, times };
   segment.offsetIndex = arrayPush(segment.offsetIndex, entry);
   addMaxTimestampEntry(segment, scope);
@@ -222,13 +249,21 @@ function addMaxTimestampEntry(segment: Mutable<Segment>, scope: LogScope): void 
   const { offsets, times } = segment.leftovers;
   const bytes = scope.context.allocate(TIME_ENTRY_BYTES);
   encodeTimeEntry(bytes, 0, entry, segment.baseOffset);
-  writeEntry({ path: segment.paths.timeIndex, position: segment.timeIndex.length * TIME_ENTRY_BYTES, bytes }, times, scope);
+  writeEntry(
+    { path: segment.paths.timeIndex, position: segment.timeIndex.length * TIME_ENTRY_BYTES, bytes },
+    times,
+    scope,
+  );
   if (times > 0) segment.leftovers = { offsets, times: times - 1 };
   segment.timeIndex = timeIndex;
 }
 
 /** A new entry stands behind the others, in the place of an old one where a cut left some. */
-function writeEntry(entry: { readonly path: string; readonly position: number; readonly bytes: Uint8Array }, leftovers: number, scope: LogScope): void {
+function writeEntry(
+  entry: { readonly path: string; readonly position: number; readonly bytes: Uint8Array },
+  leftovers: number,
+  scope: LogScope,
+): void {
   const { path, position, bytes } = entry;
   scope.effects.push(leftovers === 0 ? { type: 'append', path, bytes } : { type: 'write', path, position, bytes });
 }
@@ -240,8 +275,14 @@ function fillIndexFiles(segment: Segment, scope: LogScope): void {
 }
 
 /** Sizes of the index files while they can grow. */
-function indexSizes({ maxIndexBytes }: Pick<Segment, 'maxIndexBytes'>): { readonly index: number; readonly timeIndex: number } {
-  return { index: preallocatedBytes(maxIndexBytes, OFFSET_ENTRY_BYTES), timeIndex: preallocatedBytes(maxIndexBytes, TIME_ENTRY_BYTES) };
+function indexSizes({ maxIndexBytes }: Pick<Segment, 'maxIndexBytes'>): {
+  readonly index: number;
+  readonly timeIndex: number;
+} {
+  return {
+    index: preallocatedBytes(maxIndexBytes, OFFSET_ENTRY_BYTES),
+    timeIndex: preallocatedBytes(maxIndexBytes, TIME_ENTRY_BYTES),
+  };
 }
 
 /** Notes aborted transactions; the first one makes the `.txnindex` (LogSegment.updateTxnIndex). */
@@ -255,12 +296,21 @@ export function appendToTxnIndex(segment: Segment, aborted: readonly AbortedTxn[
 
 /** Notes the largest timestamp and trims the indexes to their entries: at a roll and at a close. Index files that never came to be stay absent. */
 export function sealIndexes(before: Segment, scope: LogScope): Segment {
-  if (before.indexFiles === 'timeIndexOnly') scope.effects.push({ type: 'resize', path: before.paths.timeIndex, sizeBytes: 0 });
+  if (before.indexFiles === 'timeIndexOnly')
+    scope.effects.push({ type: 'resize', path: before.paths.timeIndex, sizeBytes: 0 });
   if (before.indexFiles !== 'preallocated') return before;
   const segment = copySegment(before);
   addMaxTimestampEntry(segment, scope);
-  scope.effects.push({ type: 'resize', path: segment.paths.index, sizeBytes: segment.offsetIndex.length * OFFSET_ENTRY_BYTES });
-  scope.effects.push({ type: 'resize', path: segment.paths.timeIndex, sizeBytes: segment.timeIndex.length * TIME_ENTRY_BYTES });
+  scope.effects.push({
+    type: 'resize',
+    path: segment.paths.index,
+    sizeBytes: segment.offsetIndex.length * OFFSET_ENTRY_BYTES,
+  });
+  scope.effects.push({
+    type: 'resize',
+    path: segment.paths.timeIndex,
+    sizeBytes: segment.timeIndex.length * TIME_ENTRY_BYTES,
+  });
   return changed(segment, { indexFiles: 'trimmed', leftovers: NO_LEFTOVERS });
 }
 
@@ -268,7 +318,8 @@ export function sealIndexes(before: Segment, scope: LogScope): Segment {
 export function truncateSegment(segment: Segment, offset: Offset, scope: LogScope): Segment {
   const kept = indexOfOffset(segment.batches, offset);
   const lost = damageAt(segment.damaged, offset);
-  const cutAt = lost?.position ?? (kept === segment.batches.length ? segment.sizeBytes : positionAt(segment.batches, kept));
+  const cutAt =
+    lost?.position ?? (kept === segment.batches.length ? segment.sizeBytes : positionAt(segment.batches, kept));
   const batches = truncateBatches(segment.batches, kept);
   const offsetIndex = truncateIndex(segment.offsetIndex, offset);
   const timeIndex = truncateIndex(segment.timeIndex, offset);
@@ -295,11 +346,19 @@ export function truncateSegment(segment: Segment, offset: Offset, scope: LogScop
 /** The `.txnindex` is cut, the others keep what stood there and get their full size. */
 function cutIndexFiles(segment: Segment, txnIndex: TxnIndex, scope: LogScope): void {
   const { paths } = segment;
-  if (txnIndex !== segment.txnIndex) scope.effects.push({ type: 'resize', path: paths.txnIndex, sizeBytes: (txnIndex?.length ?? 0) * ABORTED_TXN_BYTES });
+  if (txnIndex !== segment.txnIndex)
+    scope.effects.push({
+      type: 'resize',
+      path: paths.txnIndex,
+      sizeBytes: (txnIndex?.length ?? 0) * ABORTED_TXN_BYTES,
+    });
   fillIndexFiles(segment, scope);
 }
 
-function leftoversOf({ offsetIndex, timeIndex, leftovers }: Segment, cut: Pick<Segment, 'offsetIndex' | 'timeIndex'>): IndexLeftovers {
+function leftoversOf(
+  { offsetIndex, timeIndex, leftovers }: Segment,
+  cut: Pick<Segment, 'offsetIndex' | 'timeIndex'>,
+): IndexLeftovers {
   if (cut.offsetIndex.length === offsetIndex.length && cut.timeIndex.length === timeIndex.length) return leftovers;
   return {
     offsets: offsetIndex.length - cut.offsetIndex.length + leftovers.offsets,
@@ -338,7 +397,9 @@ export function flushSegment(segment: Segment, operation: number, scope: LogScop
 
 /** One past the last offset in the segment; its base offset when empty. */
 export function nextOffset(segment: Segment): Offset {
-  return segment.batches.length === 0 ? segment.baseOffset : lastOffsetAt(segment.batches, segment.batches.length - 1) + 1;
+  return segment.batches.length === 0
+    ? segment.baseOffset
+    : lastOffsetAt(segment.batches, segment.batches.length - 1) + 1;
 }
 
 /** Largest record timestamp, or the time of the last write where there is none: what retention goes by. */

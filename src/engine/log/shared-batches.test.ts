@@ -5,7 +5,17 @@ import { batchAt, CHUNK_BATCHES } from './batch-list.ts';
 import { closeLog } from './close.ts';
 import type { LogState } from './log-state.ts';
 import { batchBytes } from './segment.ts';
-import { appended, copied, fileBytes, newTestDisk, newTestLog, perform, reload, testBatch, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  copied,
+  fileBytes,
+  newTestDisk,
+  newTestLog,
+  perform,
+  reload,
+  testBatch,
+  type TestDisk,
+} from './test-support.ts';
 
 const SEGMENT = 'orders-0/00000000000000000000.log';
 const SIZE = testBatch().length;
@@ -38,7 +48,10 @@ describe('what a start reads', () => {
     const before = logOf(disk, 5);
     const whole = fileBytes(disk, SEGMENT) ?? new Uint8Array(0);
     const extents = [whole.slice(0, 2 * SIZE + 5), whole.slice(2 * SIZE + 5, 2 * SIZE + 9), whole.slice(2 * SIZE + 9)];
-    disk.files = extents.reduce((files, extent) => appendToFile(files, SEGMENT, extent), deleteFile(disk.files, SEGMENT));
+    disk.files = extents.reduce(
+      (files, extent) => appendToFile(files, SEGMENT, extent),
+      deleteFile(disk.files, SEGMENT),
+    );
     const read = bytesOf(reload(disk, { cleanShutdown: false }).log);
     expect(read).toEqual(bytesOf(before));
     expect(read.map((bytes) => extents.findIndex(({ buffer }) => buffer === bytes.buffer))).toEqual([0, 0, -1, 2, 2]);
@@ -50,6 +63,9 @@ describe('what a start reads', () => {
     const leader = logOf(disk, CHUNK_BATCHES);
     const other = testBatch({ baseOffset: CHUNK_BATCHES - 1, count: 3 });
     const follower = copied(newTestLog(disk), [...bytesOf(leader).slice(0, -1), other], disk);
-    expect([leader, follower].map((log) => batchAt(log.active.batches, CHUNK_BATCHES - 1).lastOffset)).toEqual([CHUNK_BATCHES - 1, CHUNK_BATCHES + 1]);
+    expect([leader, follower].map((log) => batchAt(log.active.batches, CHUNK_BATCHES - 1).lastOffset)).toEqual([
+      CHUNK_BATCHES - 1,
+      CHUNK_BATCHES + 1,
+    ]);
   });
 });

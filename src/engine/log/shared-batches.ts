@@ -24,6 +24,11 @@ export function sharedWithFile(batches: BatchList, file: FileImage | undefined):
 
 function onExtent(entry: BatchEntry, extent: Uint8Array, from: number): BatchEntry {
   const { baseOffset, lastOffset, position, sizeBytes, maxTimestampMs, leaderEpoch } = entry;
-  const bytes = from + sizeBytes > extent.length ? entry.bytes.slice() : sizeBytes === extent.length ? extent : extent.subarray(from, from + sizeBytes);
+  const bytes =
+    from + sizeBytes > extent.length
+      ? entry.bytes.slice()
+      : sizeBytes === extent.length
+        ? extent
+        : extent.subarray(from, from + sizeBytes);
   return { baseOffset, lastOffset, position, sizeBytes, maxTimestampMs, leaderEpoch, bytes };
 }

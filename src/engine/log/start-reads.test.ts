@@ -6,7 +6,17 @@ import { closeLog } from './close.ts';
 import { loadLog } from './load.ts';
 import { segmentList, type LogState } from './log-state.ts';
 import { rollSegment } from './roll.ts';
-import { appended, fileBytes, newTestDisk, newTestLog, perform, testBatch, testConfig, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  fileBytes,
+  newTestDisk,
+  newTestLog,
+  perform,
+  testBatch,
+  testConfig,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 
 const SIZE = testBatch().length;
 /** An index entry for each batch but the first two. */
@@ -19,7 +29,12 @@ function fourSegments(disk: TestDisk): LogState {
   for (let i = 0; i < 18; i++) {
     if (i > 0 && i % 5 === 0) log = rollSegment(log, 0, disk.scope);
     if (i !== 6 && i !== 7) log = appended(log, { timestampMs: TEST_NOW_MS + i }, disk).log;
-    else if (i === 6) log = appended(log, { timestampMs: TEST_NOW_MS + i, producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: true }, disk).log;
+    else if (i === 6)
+      log = appended(
+        log,
+        { timestampMs: TEST_NOW_MS + i, producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: true },
+        disk,
+      ).log;
     else log = appendAsLeader(log, [abortMarker()], { leaderEpoch: 0, origin: 'coordinator' }, disk.scope).log;
   }
   perform(disk);
@@ -28,13 +43,26 @@ function fourSegments(disk: TestDisk): LogState {
 }
 
 function abortMarker(): Uint8Array {
-  const marker = { producerId: 7, producerEpoch: 0, coordinatorEpoch: 0, result: 'ABORT', timestampMs: TEST_NOW_MS + 7 } as const;
+  const marker = {
+    producerId: 7,
+    producerEpoch: 0,
+    coordinatorEpoch: 0,
+    result: 'ABORT',
+    timestampMs: TEST_NOW_MS + 7,
+  } as const;
   return buildEndTxnMarker(marker, (sizeBytes) => new Uint8Array(sizeBytes));
 }
 
 /** What a start reads of the partition's folder: file, where, how much. */
-function readsOf(disk: TestDisk, start: { readonly cleanShutdown: boolean; readonly recoveryPoint: number }): readonly (readonly [string, number, number])[] {
-  const loaded = loadLog(disk.files, { topic: 'orders', partition: 0, logId: 1, config: testConfig(CONFIGS), logStartOffset: 0, ...start }, disk.scope);
+function readsOf(
+  disk: TestDisk,
+  start: { readonly cleanShutdown: boolean; readonly recoveryPoint: number },
+): readonly (readonly [string, number, number])[] {
+  const loaded = loadLog(
+    disk.files,
+    { topic: 'orders', partition: 0, logId: 1, config: testConfig(CONFIGS), logStartOffset: 0, ...start },
+    disk.scope,
+  );
   expect(loaded.ok).toBe(true);
   return perform(disk).flatMap((effect) =>
     effect.type === 'read' ? [[effect.path.slice('orders-0/'.length), effect.position, effect.sizeBytes] as const] : [],

@@ -13,7 +13,10 @@ export function readWhole(files: FileTree, path: string, scope: Pick<LogScope, '
   readPart({ path, position: 0, sizeBytes: mapGet(files, path)?.dataEnd ?? 0 }, scope);
 }
 
-function readPart(part: { readonly path: string; readonly position: number; readonly sizeBytes: number }, scope: Pick<LogScope, 'effects'>): void {
+function readPart(
+  part: { readonly path: string; readonly position: number; readonly sizeBytes: number },
+  scope: Pick<LogScope, 'effects'>,
+): void {
   const { path, position, sizeBytes } = part;
   if (sizeBytes > 0) scope.effects.push({ type: 'read', path, position, sizeBytes, by: 'start' });
 }
@@ -24,8 +27,16 @@ function readPart(part: { readonly path: string; readonly position: number; read
  */
 export function readEnd({ paths, sizeBytes, offsetIndex, timeIndex }: Segment, scope: Pick<LogScope, 'effects'>): void {
   const lastEntry = arrayGet(offsetIndex, offsetIndex.length - 1);
-  if (lastEntry !== undefined) readPart({ path: paths.index, position: (offsetIndex.length - 1) * OFFSET_ENTRY_BYTES, sizeBytes: OFFSET_ENTRY_BYTES }, scope);
+  if (lastEntry !== undefined)
+    readPart(
+      { path: paths.index, position: (offsetIndex.length - 1) * OFFSET_ENTRY_BYTES, sizeBytes: OFFSET_ENTRY_BYTES },
+      scope,
+    );
   const position = lastEntry?.position ?? 0;
   readPart({ path: paths.log, position, sizeBytes: sizeBytes - position }, scope);
-  if (timeIndex.length > 0) readPart({ path: paths.timeIndex, position: (timeIndex.length - 1) * TIME_ENTRY_BYTES, sizeBytes: TIME_ENTRY_BYTES }, scope);
+  if (timeIndex.length > 0)
+    readPart(
+      { path: paths.timeIndex, position: (timeIndex.length - 1) * TIME_ENTRY_BYTES, sizeBytes: TIME_ENTRY_BYTES },
+      scope,
+    );
 }

@@ -21,7 +21,12 @@ export const TEST_NOW_MS = 1_700_000_100_000;
 
 export function newTestDisk(files: FileTree = emptyTree(), nowMs = TEST_NOW_MS): TestDisk {
   const effects: DiskEffect[] = [];
-  const context = { nowMs, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs: NO_CODECS };
+  const context = {
+    nowMs,
+    draw: () => 0,
+    allocate: (sizeBytes: number) => new Uint8Array(sizeBytes),
+    codecs: NO_CODECS,
+  };
   return { scope: { context, effects }, files };
 }
 
@@ -56,7 +61,12 @@ export function newTestLog(disk: TestDisk, overrides: ConfigTexts = {}): LogStat
 /** The log that a start finds in the disk's files. */
 export function reload(
   disk: TestDisk,
-  start: { readonly cleanShutdown: boolean; readonly recoveryPoint?: number; readonly logStartOffset?: number; readonly configs?: ConfigTexts },
+  start: {
+    readonly cleanShutdown: boolean;
+    readonly recoveryPoint?: number;
+    readonly logStartOffset?: number;
+    readonly configs?: ConfigTexts;
+  },
 ): Extract<LoadResult, { ok: true }> {
   const options = {
     topic: 'orders',
@@ -92,7 +102,12 @@ export function testBatch(batch: TestBatch = {}): Uint8Array {
 }
 
 /** Appends one batch as leader and expects it to be taken. */
-export function appended(log: LogState, batch: TestBatch, disk: TestDisk, leaderEpoch = 0): { readonly log: LogState; readonly info: AppendInfo } {
+export function appended(
+  log: LogState,
+  batch: TestBatch,
+  disk: TestDisk,
+  leaderEpoch = 0,
+): { readonly log: LogState; readonly info: AppendInfo } {
   const result = appendAsLeader(log, [testBatch(batch)], { leaderEpoch }, disk.scope);
   if (result.error !== null) throw new Error(`${result.error}: ${result.message}`);
   return result;

@@ -9,7 +9,19 @@ import { lastStableOffset, updateHighWatermark, type LogState } from './log-stat
 import { abortedBetween, abortedTransactions, readLog } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
 import { rollSegment } from './roll.ts';
-import { appended, copied, fileBytes, fileSize, newTestDisk, newTestLog, perform, reload, testBatch, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  copied,
+  fileBytes,
+  fileSize,
+  newTestDisk,
+  newTestLog,
+  perform,
+  reload,
+  testBatch,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 import { truncateTo } from './truncate.ts';
 import { decodeTxnIndex } from './txn-index.ts';
 
@@ -33,7 +45,11 @@ function data(written: Written, producerId: number, count = 1): void {
   nextSequences.set(written, sequences);
   const baseSequence = sequences.get(producerId) ?? 0;
   sequences.set(producerId, baseSequence + count);
-  written.log = appended(written.log, { count, producerId, producerEpoch: 0, baseSequence, isTransactional: true }, written.disk).log;
+  written.log = appended(
+    written.log,
+    { count, producerId, producerEpoch: 0, baseSequence, isTransactional: true },
+    written.disk,
+  ).log;
 }
 
 function plain(written: Written): void {
@@ -41,12 +57,23 @@ function plain(written: Written): void {
 }
 
 function markerBatch(marker: Partial<EndTxnMarker> & { readonly producerId: number }): Uint8Array {
-  const whole = { result: 'COMMIT', coordinatorEpoch: 0, producerEpoch: 0, timestampMs: TEST_NOW_MS, ...marker } as const;
+  const whole = {
+    result: 'COMMIT',
+    coordinatorEpoch: 0,
+    producerEpoch: 0,
+    timestampMs: TEST_NOW_MS,
+    ...marker,
+  } as const;
   return buildEndTxnMarker(whole, (sizeBytes) => new Uint8Array(sizeBytes));
 }
 
 function end(written: Written, producerId: number, result: 'COMMIT' | 'ABORT'): void {
-  const marked = appendAsLeader(written.log, [markerBatch({ producerId, result })], { leaderEpoch: 0, origin: 'coordinator' }, written.disk.scope);
+  const marked = appendAsLeader(
+    written.log,
+    [markerBatch({ producerId, result })],
+    { leaderEpoch: 0, origin: 'coordinator' },
+    written.disk.scope,
+  );
   expect(marked.error).toBeNull();
   written.log = marked.log;
 }
@@ -63,7 +90,12 @@ function txnIndexOf(disk: TestDisk, path = TXN_INDEX) {
 
 /** Aborted transactions as [producer id, first offset], as a read_committed fetch gets them. */
 function abortedFrom(log: LogState, startOffset: number): readonly (readonly [number, number])[] {
-  const read = readLog(log, { startOffset, maxBytes: 1_000_000, upperBound: lastStableOffset(log), minOneMessage: true });
+  const read = readLog(log, {
+    startOffset,
+    maxBytes: 1_000_000,
+    upperBound: lastStableOffset(log),
+    minOneMessage: true,
+  });
   if (read.error !== null) throw new Error(read.message);
   return abortedTransactions(log, read, startOffset).map((txn) => [txn.producerId, txn.firstOffset]);
 }
@@ -110,7 +142,9 @@ describe('the last stable offset', () => {
     commitAll(written);
     perform(written.disk);
     expect([lastStableOffset(written.log), fileSize(written.disk, TXN_INDEX)]).toEqual([1, -1]);
-    expect(written.log.producers.producers).toMatchObject([{ producerId: 7, producerEpoch: 0, coordinatorEpoch: 0, batches: [] }]);
+    expect(written.log.producers.producers).toMatchObject([
+      { producerId: 7, producerEpoch: 0, coordinatorEpoch: 0, batches: [] },
+    ]);
   });
 });
 
@@ -182,7 +216,10 @@ describe('the transaction index', () => {
     }
     commitAll(written);
     const raised = incrementLogStartOffset(written.log, 2, written.disk.scope).log;
-    expect([written.log, raised].map((log) => abortedBetween(log, 0, 4).map((txn) => txn.producerId))).toEqual([[7, 8], [8]]);
+    expect([written.log, raised].map((log) => abortedBetween(log, 0, 4).map((txn) => txn.producerId))).toEqual([
+      [7, 8],
+      [8],
+    ]);
   });
 
   test('[R5] [R14] goes with its segment', () => {
@@ -212,15 +249,25 @@ describe('what a leader refuses of transactions', () => {
       written.disk.scope,
     );
     written.log = marked.log;
-    expect(refusal(written, markerBatch({ producerId: 7, producerEpoch: 3, coordinatorEpoch: 4 }), 'coordinator')).toEqual([
+    expect(
+      refusal(written, markerBatch({ producerId: 7, producerEpoch: 3, coordinatorEpoch: 4 }), 'coordinator'),
+    ).toEqual([
       'TRANSACTION_COORDINATOR_FENCED',
       'Invalid coordinator epoch for producerId 7 at offset 3 in partition orders-0: 4 (zombie), 5 (current)',
     ]);
-    expect(refusal(written, markerBatch({ producerId: 7, producerEpoch: 2, coordinatorEpoch: 6 }), 'coordinator')?.[0]).toBe('INVALID_PRODUCER_EPOCH');
-    expect(refusal(written, testBatch({ producerId: 7, producerEpoch: 2, baseSequence: 1 }), 'client')?.[0]).toBe('INVALID_PRODUCER_EPOCH');
-    expect(refusal(written, testBatch({ producerId: 7, producerEpoch: 3, baseSequence: 1, isTransactional: true }), 'client')?.[0]).toBe(
-      'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    expect(
+      refusal(written, markerBatch({ producerId: 7, producerEpoch: 2, coordinatorEpoch: 6 }), 'coordinator')?.[0],
+    ).toBe('INVALID_PRODUCER_EPOCH');
+    expect(refusal(written, testBatch({ producerId: 7, producerEpoch: 2, baseSequence: 1 }), 'client')?.[0]).toBe(
+      'INVALID_PRODUCER_EPOCH',
     );
+    expect(
+      refusal(
+        written,
+        testBatch({ producerId: 7, producerEpoch: 3, baseSequence: 1, isTransactional: true }),
+        'client',
+      )?.[0],
+    ).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
     data(written, 8);
     expect(refusal(written, testBatch({ producerId: 8, producerEpoch: 0, baseSequence: 1 }), 'client')).toEqual([
       'INVALID_TXN_STATE',
@@ -231,25 +278,32 @@ describe('what a leader refuses of transactions', () => {
   test('[R17] a follower takes what its leader took', () => {
     const written = newWritten();
     data(written, 7);
-    const old = appendAsFollower(written.log, [markerBatch({ producerId: 7, producerEpoch: -1, baseOffset: 1 })], written.disk.scope);
+    const old = appendAsFollower(
+      written.log,
+      [markerBatch({ producerId: 7, producerEpoch: -1, baseOffset: 1 })],
+      written.disk.scope,
+    );
     expect(old.error).toBeNull();
   });
 });
 
 describe('after a restart', () => {
-  test.each([true, false])('[R9] [R10] [R17] open transactions are open again and decided ones stay decided (clean stop: %s)', (cleanShutdown) => {
-    const written = newWritten();
-    data(written, 7);
-    end(written, 7, 'ABORT');
-    data(written, 8);
-    if (cleanShutdown) closeLog(written.log, written.disk.scope);
-    perform(written.disk);
-    const { log } = reload(written.disk, { cleanShutdown, recoveryPoint: cleanShutdown ? 3 : 0 });
-    expect(log.producers.transactions.ongoing).toEqual([{ producerId: 8, firstOffset: 2, lastOffset: null }]);
-    expect(lastStableOffset(updateHighWatermark(log, 3))).toBe(2);
-    expect(log.active.txnIndex).toEqual([{ producerId: 7, firstOffset: 0, lastOffset: 1, lastStableOffset: 2 }]);
-    expect(log.producers.producers.find((entry) => entry.producerId === 8)?.currentTxnFirstOffset).toBe(2);
-  });
+  test.each([true, false])(
+    '[R9] [R10] [R17] open transactions are open again and decided ones stay decided (clean stop: %s)',
+    (cleanShutdown) => {
+      const written = newWritten();
+      data(written, 7);
+      end(written, 7, 'ABORT');
+      data(written, 8);
+      if (cleanShutdown) closeLog(written.log, written.disk.scope);
+      perform(written.disk);
+      const { log } = reload(written.disk, { cleanShutdown, recoveryPoint: cleanShutdown ? 3 : 0 });
+      expect(log.producers.transactions.ongoing).toEqual([{ producerId: 8, firstOffset: 2, lastOffset: null }]);
+      expect(lastStableOffset(updateHighWatermark(log, 3))).toBe(2);
+      expect(log.active.txnIndex).toEqual([{ producerId: 7, firstOffset: 0, lastOffset: 1, lastStableOffset: 2 }]);
+      expect(log.producers.producers.find((entry) => entry.producerId === 8)?.currentTxnFirstOffset).toBe(2);
+    },
+  );
 
   test('[R9] a transaction index of another version keeps the broker from starting, one below its base is made anew', () => {
     const written = newWritten();
@@ -259,17 +313,27 @@ describe('after a restart', () => {
     perform(written.disk);
     const whole = written.disk.files;
     const bytes = fileBytes(written.disk, TXN_INDEX) ?? new Uint8Array(0);
-    written.disk.scope.effects.push({ type: 'replace', path: TXN_INDEX, bytes: bytes.map((byte, at) => (at === 1 ? 1 : byte)) });
+    written.disk.scope.effects.push({
+      type: 'replace',
+      path: TXN_INDEX,
+      bytes: bytes.map((byte, at) => (at === 1 ? 1 : byte)),
+    });
     perform(written.disk);
     expect(() => reload(written.disk, { cleanShutdown: true })).toThrow(
       `Unexpected aborted transaction version 1 in transaction index ${TXN_INDEX}, current version is 0`,
     );
     written.disk.files = whole;
-    written.disk.scope.effects.push({ type: 'replace', path: TXN_INDEX, bytes: bytes.map((byte, at) => (at === 18 ? 255 : byte)) });
+    written.disk.scope.effects.push({
+      type: 'replace',
+      path: TXN_INDEX,
+      bytes: bytes.map((byte, at) => (at === 18 ? 255 : byte)),
+    });
     perform(written.disk);
     const { log, recovered } = reload(written.disk, { cleanShutdown: true });
     expect(recovered.segments).toEqual([0]);
-    expect(recovered.indexProblems[0]).toMatch(/^Last offset of aborted transaction AbortedTxn\(version=0, producerId=7, .* is less than start offset 0$/);
+    expect(recovered.indexProblems[0]).toMatch(
+      /^Last offset of aborted transaction AbortedTxn\(version=0, producerId=7, .* is less than start offset 0$/,
+    );
     expect(log.active.txnIndex).toEqual([{ producerId: 7, firstOffset: 0, lastOffset: 1, lastStableOffset: 2 }]);
   });
 });
@@ -298,9 +362,17 @@ test('[R17] a transaction that a cut left open holds nothing back when the clean
   plain(written);
   written.log = rollSegment(written.log, 0, disk.scope);
   commitAll(written);
-  const { log: cleaned } = cleanLog(written.log, cleanableOf(written.log, null, TEST_NOW_MS), CLEANER_DEFAULTS, disk.scope);
+  const { log: cleaned } = cleanLog(
+    written.log,
+    cleanableOf(written.log, null, TEST_NOW_MS),
+    CLEANER_DEFAULTS,
+    disk.scope,
+  );
   const cut = truncateTo(cleaned, 2, disk.scope).log;
-  expect([cut.producers.transactions.ongoing.map((txn) => txn.firstOffset), cut.active.batches.length]).toEqual([[1], 0]);
+  expect([cut.producers.transactions.ongoing.map((txn) => txn.firstOffset), cut.active.batches.length]).toEqual([
+    [1],
+    0,
+  ]);
   expect([cut.highWatermark, lastStableOffset(cut)]).toEqual([2, 2]);
   const behind = updateHighWatermark(appended(cut, {}, disk).log, 3);
   expect(lastStableOffset(behind)).toBe(1);

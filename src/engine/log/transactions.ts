@@ -33,9 +33,15 @@ export function firstUnstableOffset(transactions: Transactions): Offset | null {
   return Math.min(open, unreplicated);
 }
 
-export function startTransaction(transactions: Transactions, started: { readonly producerId: number; readonly firstOffset: Offset }): Transactions {
+export function startTransaction(
+  transactions: Transactions,
+  started: { readonly producerId: number; readonly firstOffset: Offset },
+): Transactions {
   const { producerId, firstOffset } = started;
-  return { ongoing: insert(transactions.ongoing, { producerId, firstOffset, lastOffset: null }), unreplicated: transactions.unreplicated };
+  return {
+    ongoing: insert(transactions.ongoing, { producerId, firstOffset, lastOffset: null }),
+    unreplicated: transactions.unreplicated,
+  };
 }
 
 /** The transaction is decided; it is unreplicated until `dropReplicated` of an offset above its marker. */
@@ -50,7 +56,9 @@ export function dropReplicated(transactions: Transactions, offset: Offset): Tran
   if (transactions.unreplicated.length === 0) return transactions;
   const unreplicated = transactions.unreplicated.filter((txn) => txn.lastOffset === null || txn.lastOffset >= offset);
   if (unreplicated.length === transactions.unreplicated.length) return transactions;
-  return unreplicated.length + transactions.ongoing.length === 0 ? NO_TRANSACTIONS : { ongoing: transactions.ongoing, unreplicated };
+  return unreplicated.length + transactions.ongoing.length === 0
+    ? NO_TRANSACTIONS
+    : { ongoing: transactions.ongoing, unreplicated };
 }
 
 /** What the transaction index notes of an aborted transaction, while it still counts as open (ProducerStateManager.lastStableOffset). */

@@ -7,10 +7,24 @@ import { assignEpoch, segmentList, updateHighWatermark, type LogState } from './
 import { deleteDueFiles, nextDeletionMs } from './retire.ts';
 import { readLog } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
-import { appended, fileBytes, fileSize, newTestDisk, newTestLog, perform, testBatch, TEST_NOW_MS, type TestDisk } from './test-support.ts';
+import {
+  appended,
+  fileBytes,
+  fileSize,
+  newTestDisk,
+  newTestLog,
+  perform,
+  testBatch,
+  TEST_NOW_MS,
+  type TestDisk,
+} from './test-support.ts';
 import { truncateFully, truncateTo } from './truncate.ts';
 
-function logOf(disk: TestDisk, batchCounts: readonly number[], configs: Readonly<Record<string, string>> = {}): LogState {
+function logOf(
+  disk: TestDisk,
+  batchCounts: readonly number[],
+  configs: Readonly<Record<string, string>> = {},
+): LogState {
   let log = newTestLog(disk, configs);
   for (const count of batchCounts) log = appended(log, { count }, disk).log;
   log = updateHighWatermark(log, log.logEndOffset);
@@ -18,7 +32,8 @@ function logOf(disk: TestDisk, batchCounts: readonly number[], configs: Readonly
   return log;
 }
 
-const names = (disk: TestDisk): string[] => listPaths(disk.files, 'orders-0/').map((path) => path.slice('orders-0/'.length));
+const names = (disk: TestDisk): string[] =>
+  listPaths(disk.files, 'orders-0/').map((path) => path.slice('orders-0/'.length));
 
 describe('truncateTo', () => {
   test('[R8] at a batch boundary the log ends there, in memory and on disk', () => {
@@ -30,7 +45,9 @@ describe('truncateTo', () => {
     expect(fileSize(disk, 'orders-0/00000000000000000000.log')).toBe(cut.active.sizeBytes);
     expect(fileBytes(disk, 'orders-0/00000000000000000010.snapshot')?.length).toBe(10);
     // A longer log, which shares what is left, is as it was.
-    expect(readLog(log, { startOffset: 12, maxBytes: 9999, upperBound: 15, minOneMessage: true })).toMatchObject({ error: null });
+    expect(readLog(log, { startOffset: 12, maxBytes: 9999, upperBound: 15, minOneMessage: true })).toMatchObject({
+      error: null,
+    });
   });
 
   test('[R8] inside a batch the whole batch goes, yet the end is exactly the target', () => {
@@ -53,7 +70,9 @@ describe('truncateTo', () => {
     const { log, truncated } = truncateTo(led, 2, disk.scope);
     perform(disk);
     expect([truncated, log.logEndOffset, log.leaderEpochs]).toEqual([false, 2, [{ epoch: 0, startOffset: 0 }]]);
-    expect(new TextDecoder().decode(fileBytes(disk, 'orders-0/leader-epoch-checkpoint') ?? undefined)).toBe('0\n1\n0 0\n');
+    expect(new TextDecoder().decode(fileBytes(disk, 'orders-0/leader-epoch-checkpoint') ?? undefined)).toBe(
+      '0\n1\n0 0\n',
+    );
   });
 
   test('[R8] segments above the target go to .deleted, the one that holds it becomes active at full index size', () => {
@@ -80,7 +99,12 @@ describe('truncateTo', () => {
   test('[R8] below the first segment the log is wiped and restarts at the target', () => {
     const disk = newTestDisk();
     const wiped = truncateTo(truncateFully(logOf(disk, [3]), { startAt: 20 }, disk.scope), 10, disk.scope).log;
-    expect([wiped.logStartOffset, wiped.logEndOffset, wiped.highWatermark, wiped.leaderEpochs]).toEqual([10, 10, 10, []]);
+    expect([wiped.logStartOffset, wiped.logEndOffset, wiped.highWatermark, wiped.leaderEpochs]).toEqual([
+      10,
+      10,
+      10,
+      [],
+    ]);
   });
 
   test('[R8] index entries at or above the target go, and the largest timestamp is found again', () => {
@@ -92,7 +116,11 @@ describe('truncateTo', () => {
     expect(arrayToList(cut.active.timeIndex)).toEqual([{ timestampMs: 40, offset: 1 }]);
     expect([cut.active.maxTimestampMs, cut.active.offsetOfMaxTimestamp]).toEqual([40, 1]);
     const emptied = truncateTo(cut, 0, disk.scope).log;
-    expect([emptied.active.maxTimestampMs, emptied.active.rollingTimestampMs, emptied.active.sizeBytes]).toEqual([-1, null, 0]);
+    expect([emptied.active.maxTimestampMs, emptied.active.rollingTimestampMs, emptied.active.sizeBytes]).toEqual([
+      -1,
+      null,
+      0,
+    ]);
   });
 
   test('[R4] bytes since the last index entry are counted anew after a cut', () => {
@@ -125,11 +153,19 @@ describe('truncateTo', () => {
 
   test('[R12] producers go back to what they were at the target', () => {
     const disk = newTestDisk();
-    let log = newTestLog(disk, { 'segment.bytes': String(2 * testBatch({ producerId: 7, producerEpoch: 0, baseSequence: 0 }).length) });
-    for (let sequence = 0; sequence < 5; sequence++) log = appended(log, { producerId: 7, producerEpoch: 0, baseSequence: sequence }, disk).log;
+    let log = newTestLog(disk, {
+      'segment.bytes': String(2 * testBatch({ producerId: 7, producerEpoch: 0, baseSequence: 0 }).length),
+    });
+    for (let sequence = 0; sequence < 5; sequence++)
+      log = appended(log, { producerId: 7, producerEpoch: 0, baseSequence: sequence }, disk).log;
     const cut = truncateTo(log, 3, disk.scope).log;
-    expect(cut.producers.producers).toMatchObject([{ producerId: 7, batches: [{ lastSequence: 1 }, { lastSequence: 2 }] }]);
-    expect(appended(cut, { producerId: 7, producerEpoch: 0, baseSequence: 3 }, disk).info).toMatchObject({ duplicate: false, firstOffset: 3 });
+    expect(cut.producers.producers).toMatchObject([
+      { producerId: 7, batches: [{ lastSequence: 1 }, { lastSequence: 2 }] },
+    ]);
+    expect(appended(cut, { producerId: 7, producerEpoch: 0, baseSequence: 3 }, disk).info).toMatchObject({
+      duplicate: false,
+      firstOffset: 3,
+    });
   });
 });
 
@@ -139,7 +175,10 @@ describe('truncateFully', () => {
     const log = truncateFully(logOf(disk, [3, 3]), { startAt: 100 }, disk.scope);
     perform(disk);
     expect([log.logStartOffset, log.highWatermark, log.logEndOffset, log.recoveryPoint]).toEqual([100, 100, 100, 0]);
-    expect(names(disk).filter((name) => !name.endsWith('.deleted'))).toEqual(['00000000000000000100.log', 'leader-epoch-checkpoint']);
+    expect(names(disk).filter((name) => !name.endsWith('.deleted'))).toEqual([
+      '00000000000000000100.log',
+      'leader-epoch-checkpoint',
+    ]);
     expect(appended(log, {}, disk).info.firstOffset).toBe(100);
   });
 });

@@ -4,7 +4,16 @@ import { arrayGet, arrayToList, arrayTruncate, emptyArray } from '../kernel/pers
 import type { Offset } from '../kernel/units.ts';
 import { truncateEpochsFromEnd } from './epoch-cache.ts';
 import type { LogScope } from './log-scope.ts';
-import { copyLog, dropEpochsBeyondEnd, segmentAt, segmentCount, segmentList, updateHighWatermark, withEpochs, type LogState } from './log-state.ts';
+import {
+  copyLog,
+  dropEpochsBeyondEnd,
+  segmentAt,
+  segmentCount,
+  segmentList,
+  updateHighWatermark,
+  withEpochs,
+  type LogState,
+} from './log-state.ts';
 import { onHighWatermarkUpdated, rebuildProducers, restartProducers } from './producer-store.ts';
 import { producerSource } from './producer-source.ts';
 import { retireSegments, retireSegmentSnapshots } from './retire.ts';
@@ -42,15 +51,28 @@ export function truncateTo(log: LogState, target: Offset, scope: LogScope): Trun
   );
   const started: LogState = { ...cut, logStartOffset: Math.min(target, log.logStartOffset) };
   const { producerIdExpirationMs: expirationMs } = log.config;
-  const goal = { dir: log.dir, lastOffset: target, expirationMs, reloadFromCleanShutdown: false, source: producerSource(started) };
+  const goal = {
+    dir: log.dir,
+    lastOffset: target,
+    expirationMs,
+    reloadFromCleanShutdown: false,
+    source: producerSource(started),
+  };
   const producers = rebuildProducers(started.producers, goal, scope);
   const settled = updateHighWatermark({ ...started, producers }, log.highWatermark);
   // What was rebuilt has to hear of the high watermark, also where that is the old one: Kafka says it with the next append or fetch.
   const hears = producers.transactions !== NO_TRANSACTIONS;
-  return { log: hears ? { ...settled, producers: onHighWatermarkUpdated(settled.producers, settled.highWatermark) } : settled, truncated: true };
+  return {
+    log: hears ? { ...settled, producers: onHighWatermarkUpdated(settled.producers, settled.highWatermark) } : settled,
+    truncated: true,
+  };
 }
 
-function cutSegments(log: LogState, cut: { readonly target: Offset; readonly keptCount: number }, scope: LogScope): LogState {
+function cutSegments(
+  log: LogState,
+  cut: { readonly target: Offset; readonly keptCount: number },
+  scope: LogScope,
+): LogState {
   const last = required(segmentAt(log, cut.keptCount - 1), 'a segment at or below the target');
   return changed(copyLog(log), {
     ...endAt(log, cut.target),
@@ -64,12 +86,19 @@ function endAt(log: LogState, target: Offset): Pick<LogState, 'logEndOffset' | '
   return {
     logEndOffset: target,
     recoveryPoint: Math.min(log.recoveryPoint, target),
-    pendingFlushes: log.pendingFlushes.map((pending) => ({ ...pending, recoveryPoint: Math.min(pending.recoveryPoint, target) })),
+    pendingFlushes: log.pendingFlushes.map((pending) => ({
+      ...pending,
+      recoveryPoint: Math.min(pending.recoveryPoint, target),
+    })),
   };
 }
 
 /** Deletes all segments and starts an empty one at `startAt` (UnifiedLog.truncateFullyAndStartAt); `logStartOffset` is the same unless given. */
-export function truncateFully(log: LogState, target: { readonly startAt: Offset; readonly logStartOffset?: Offset }, scope: LogScope): LogState {
+export function truncateFully(
+  log: LogState,
+  target: { readonly startAt: Offset; readonly logStartOffset?: Offset },
+  scope: LogScope,
+): LogState {
   const { startAt } = target;
   const logStartOffset = target.logStartOffset ?? startAt;
   const retired = retireSegments(log, [...arrayToList(log.rolled), log.active], scope);
@@ -84,6 +113,12 @@ export function truncateFully(log: LogState, target: { readonly startAt: Offset;
   const cleared = withEpochs(emptied, [], scope);
   const restarted = restartProducers(cleared.producers, log.dir, startAt, scope);
   const { producerIdExpirationMs: expirationMs } = log.config;
-  const goal = { dir: log.dir, lastOffset: startAt, expirationMs, reloadFromCleanShutdown: false, source: producerSource(cleared) };
+  const goal = {
+    dir: log.dir,
+    lastOffset: startAt,
+    expirationMs,
+    reloadFromCleanShutdown: false,
+    source: producerSource(cleared),
+  };
   return { ...cleared, producers: rebuildProducers(restarted, goal, scope) };
 }

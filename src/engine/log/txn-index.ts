@@ -19,7 +19,10 @@ const VERSION = 0;
 /** A version with the entry at its end (TransactionIndex.append). */
 export function appendAbortedTxn(index: TxnIndex, txn: AbortedTxn): readonly AbortedTxn[] {
   const entries = index ?? [];
-  assert((entries[entries.length - 1]?.lastOffset ?? -1) < txn.lastOffset, 'last offsets of aborted transactions that ascend');
+  assert(
+    (entries[entries.length - 1]?.lastOffset ?? -1) < txn.lastOffset,
+    'last offsets of aborted transactions that ascend',
+  );
   return [...entries, txn];
 }
 
@@ -65,7 +68,10 @@ export type TxnIndexRead =
   | { readonly ok: false; readonly reason: 'corrupt' | 'unknown version'; readonly message: string };
 
 /** Reads a `.txnindex` and checks it as a start does (TransactionIndex.sanityCheck). An entry cut short at the end is left out. */
-export function decodeTxnIndex(bytes: Uint8Array, file: { readonly path: string; readonly baseOffset: Offset }): TxnIndexRead {
+export function decodeTxnIndex(
+  bytes: Uint8Array,
+  file: { readonly path: string; readonly baseOffset: Offset },
+): TxnIndexRead {
   const entries: AbortedTxn[] = [];
   for (let at = 0; at + ABORTED_TXN_BYTES <= bytes.length; at += ABORTED_TXN_BYTES) {
     const version = readInt16(bytes, at);
@@ -79,13 +85,18 @@ export function decodeTxnIndex(bytes: Uint8Array, file: { readonly path: string;
       lastOffset: readInt64(bytes, at + 18),
       lastStableOffset: readInt64(bytes, at + 26),
     };
-    if (txn.lastOffset < file.baseOffset) return { ok: false, reason: 'corrupt', message: lessThanStart(txn, version, file) };
+    if (txn.lastOffset < file.baseOffset)
+      return { ok: false, reason: 'corrupt', message: lessThanStart(txn, version, file) };
     entries.push(txn);
   }
   return { ok: true, entries };
 }
 
-function lessThanStart(txn: AbortedTxn, version: number, file: { readonly path: string; readonly baseOffset: Offset }): string {
+function lessThanStart(
+  txn: AbortedTxn,
+  version: number,
+  file: { readonly path: string; readonly baseOffset: Offset },
+): string {
   const shown =
     `AbortedTxn(version=${version}, producerId=${txn.producerId}, firstOffset=${txn.firstOffset}, ` +
     `lastOffset=${txn.lastOffset}, lastStableOffset=${txn.lastStableOffset})`;

@@ -18,13 +18,26 @@ export function rottableEnd(disk: DiskState, path: string, page: number): number
 /** The file with a bit flipped. */
 export function flipped(file: FileImage, bit: FlippedBit): FileImage {
   const extents = arrayFrom(withFlippedBits(arrayToList(file.extents), 0, [bit]));
-  return { sizeBytes: file.sizeBytes, dataEnd: file.dataEnd, extents, generation: file.generation, origin: file.origin, modifiedMs: file.modifiedMs };
+  return {
+    sizeBytes: file.sizeBytes,
+    dataEnd: file.dataEnd,
+    extents,
+    generation: file.generation,
+    origin: file.origin,
+    modifiedMs: file.modifiedMs,
+  };
 }
 
 /** A flush that began before a bit of the file flipped: what it was to make durable, as it reads now. */
 export function imageWithRot(disk: DiskState, path: string, image: FileImage): FileImage {
   const current = mapGet(disk.cache, path);
-  if (disk.faults === null || current === undefined || current.generation <= image.generation || mapGet(disk.faults.rot, path) === undefined) return image;
+  if (
+    disk.faults === null ||
+    current === undefined ||
+    current.generation <= image.generation ||
+    mapGet(disk.faults.rot, path) === undefined
+  )
+    return image;
   return image.dataEnd > current.dataEnd ? image : withGeneration(cutFile(current, image.dataEnd), current.generation);
 }
 

@@ -13,7 +13,8 @@ const FIRST_WINDOW_PAGES = 4;
 /** After a power cut: every page of every file is on the device only. */
 export function allCold(device: FileTree): ColdPages {
   let ranges: ColdPages['ranges'] = emptyMap();
-  for (const [path, file] of mapEntries(device)) if (file.dataEnd > 0) ranges = mapSet(ranges, path, [{ from: 0, to: Math.ceil(file.dataEnd / PAGE_BYTES) }]);
+  for (const [path, file] of mapEntries(device))
+    if (file.dataEnd > 0) ranges = mapSet(ranges, path, [{ from: 0, to: Math.ceil(file.dataEnd / PAGE_BYTES) }]);
   return { ranges, readers: emptyMap() };
 }
 
@@ -109,11 +110,15 @@ export function renameCold(draft: Draft, from: string, to: string): void {
   const { ranges, readers } = draft.state.disk.coldPages;
   if (ranges.size === 0) return;
   const moved = mapGet(ranges, from) ?? [];
-  changeDisk(draft, { coldPages: { ranges: mapDelete(ranges, from), readers: mapDelete(mapDelete(readers, from), to) } });
+  changeDisk(draft, {
+    coldPages: { ranges: mapDelete(ranges, from), readers: mapDelete(mapDelete(readers, from), to) },
+  });
   setRanges(draft, to, moved);
 }
 
 function setRanges(draft: Draft, path: string, kept: readonly PageRange[]): void {
   const { ranges, readers } = draft.state.disk.coldPages;
-  changeDisk(draft, { coldPages: { ranges: kept.length === 0 ? mapDelete(ranges, path) : mapSet(ranges, path, kept), readers } });
+  changeDisk(draft, {
+    coldPages: { ranges: kept.length === 0 ? mapDelete(ranges, path) : mapSet(ranges, path, kept), readers },
+  });
 }

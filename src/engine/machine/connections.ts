@@ -9,17 +9,32 @@ import { newSocket, removeSocket, sendOnSocket, socketOfConnection } from './net
 const NO_SOCKET = -1;
 
 /** connect(2): a SYN goes out; `connected` or `closed` comes back, or nothing if the peer is off or cut off. */
-export function openConnection(draft: Draft, effect: { owner: string; connection: ConnectionId; host: HostName; port: number }): void {
+export function openConnection(
+  draft: Draft,
+  effect: { owner: string; connection: ConnectionId; host: HostName; port: number },
+): void {
   const peer = mapGet(draft.environment.surroundings.ranks, effect.host);
   if (peer === undefined) return refuseUnknownHost(draft, effect);
-  const socket = newSocket(draft, { connection: effect.connection, owner: effect.owner, peer, peerSocket: NO_SOCKET, status: 'connecting' });
+  const socket = newSocket(draft, {
+    connection: effect.connection,
+    owner: effect.owner,
+    peer,
+    peerSocket: NO_SOCKET,
+    status: 'connecting',
+  });
   sendOnSocket(draft, socket, { kind: 'syn', message: null, port: effect.port });
 }
 
 /** An unknown host is refused at once, but never inside the step that asked. */
 function refuseUnknownHost(draft: Draft, effect: { owner: string; connection: ConnectionId }): void {
   const { rank, profile } = draft.environment.spec;
-  const socket = newSocket(draft, { connection: effect.connection, owner: effect.owner, peer: rank, peerSocket: NO_SOCKET, status: 'connecting' });
+  const socket = newSocket(draft, {
+    connection: effect.connection,
+    owner: effect.owner,
+    peer: rank,
+    peerSocket: NO_SOCKET,
+    status: 'connecting',
+  });
   const arrivesUs = draft.nowUs + profile.loopbackUs;
   const packet: Packet = {
     kind: 'rst',
@@ -36,7 +51,13 @@ function refuseUnknownHost(draft: Draft, effect: { owner: string; connection: Co
   };
   draft.effects.push({
     type: 'schedule',
-    event: { atUs: arrivesUs, class: EVENT_CLASS.message, source: rank, sequence: packet.sequence, input: { type: 'packet', packet } },
+    event: {
+      atUs: arrivesUs,
+      class: EVENT_CLASS.message,
+      source: rank,
+      sequence: packet.sequence,
+      input: { type: 'packet', packet },
+    },
   });
 }
 

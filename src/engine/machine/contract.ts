@@ -295,7 +295,13 @@ export interface MachineEvent {
 export type MachineInput =
   | { readonly type: 'packet'; readonly packet: Packet }
   | { readonly type: 'command'; readonly command: MachineCommand }
-  | { readonly type: 'processTimer'; readonly owner: string; readonly name: string; readonly generation: number; readonly incarnation: number }
+  | {
+      readonly type: 'processTimer';
+      readonly owner: string;
+      readonly name: string;
+      readonly generation: number;
+      readonly incarnation: number;
+    }
   | {
       readonly type: 'flushDone';
       readonly owner: string;
@@ -319,7 +325,12 @@ export type MachineCommand =
   | { readonly type: 'resume' }
   /** With a flush sequence the survivors are just what the device held then (a reload of the page); null lets chance decide, or tears pages. */
   | { readonly type: 'powerOff'; readonly exactDevice: number | null; readonly torn: boolean }
-  | { readonly type: 'setLink'; readonly to: MachineRank; readonly cut: boolean | null; readonly settings: LinkSettings | null }
+  | {
+      readonly type: 'setLink';
+      readonly to: MachineRank;
+      readonly cut: boolean | null;
+      readonly settings: LinkSettings | null;
+    }
   | DiskCommand
   /** From its next start on the machine runs this program. */
   | { readonly type: 'install'; readonly program: ProcessSpec }

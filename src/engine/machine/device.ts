@@ -17,8 +17,12 @@ export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'fl
   const image = mapGet(disk.cache, effect.path) ?? null;
   const unflushedBytes = unstoredBytes(disk, effect.path);
   const startsUs = Math.max(draft.nowUs, disk.deviceFreeUs);
-  const doneUs = startsUs + draft.environment.spec.profile.deviceFlushUs * slowness(draft) + transferUs(draft, unflushedBytes);
-  changeDisk(draft, { deviceFreeUs: doneUs, flushing: mapSet(disk.flushing, effect.path, (mapGet(disk.flushing, effect.path) ?? 0) + 1) });
+  const doneUs =
+    startsUs + draft.environment.spec.profile.deviceFlushUs * slowness(draft) + transferUs(draft, unflushedBytes);
+  changeDisk(draft, {
+    deviceFreeUs: doneUs,
+    flushing: mapSet(disk.flushing, effect.path, (mapGet(disk.flushing, effect.path) ?? 0) + 1),
+  });
   schedule(draft, {
     atUs: doneUs,
     class: EVENT_CLASS.disk,
@@ -63,7 +67,11 @@ export function isNewer(a: FileImage, b: FileImage): boolean {
 /** Puts a file's content on the device under a name that is there. */
 export function writeDevice(draft: Draft, path: string, image: FileImage): void {
   const before = mapGet(draft.state.disk.device, path);
-  const same = before !== undefined && before.generation === image.generation && before.dataEnd === image.dataEnd && before.sizeBytes === image.sizeBytes;
+  const same =
+    before !== undefined &&
+    before.generation === image.generation &&
+    before.dataEnd === image.dataEnd &&
+    before.sizeBytes === image.sizeBytes;
   if (!same) changeDevice(draft, path, image);
   markClean(draft, path);
 }
@@ -74,9 +82,14 @@ function markClean(draft: Draft, path: string): void {
   const stored = mapGet(disk.device, path);
   const clean =
     cached === undefined ||
-    (stored !== undefined && cached.generation === stored.generation && cached.dataEnd === stored.dataEnd && cached.sizeBytes === stored.sizeBytes);
+    (stored !== undefined &&
+      cached.generation === stored.generation &&
+      cached.dataEnd === stored.dataEnd &&
+      cached.sizeBytes === stored.sizeBytes);
   // What came after the write began stays dirty, from now on.
-  changeDisk(draft, { dirtySinceUs: clean ? mapDelete(disk.dirtySinceUs, path) : mapSet(disk.dirtySinceUs, path, draft.nowUs) });
+  changeDisk(draft, {
+    dirtySinceUs: clean ? mapDelete(disk.dirtySinceUs, path) : mapSet(disk.dirtySinceUs, path, draft.nowUs),
+  });
 }
 
 /** Creations, renames, deletions and cuts so far are on the device, in order. */
@@ -107,7 +120,8 @@ function commitEntry(draft: Draft, entry: JournalEntry): void {
   const { disk } = draft.state;
   switch (entry.op) {
     case 'create':
-      if (mapGet(disk.device, entry.path) === undefined) changeDevice(draft, entry.path, modifiedAt(EMPTY_FILE, entry.modifiedMs));
+      if (mapGet(disk.device, entry.path) === undefined)
+        changeDevice(draft, entry.path, modifiedAt(EMPTY_FILE, entry.modifiedMs));
       return;
     case 'delete':
       if (mapGet(disk.device, entry.path) !== undefined) changeDevice(draft, entry.path, null);
@@ -115,7 +129,14 @@ function commitEntry(draft: Draft, entry: JournalEntry): void {
     case 'cut': {
       const stored = mapGet(disk.device, entry.path);
       if (stored === undefined || stored.generation !== entry.from) return;
-      changeDevice(draft, entry.path, modifiedAt(withGeneration(cutFile(stored, Math.min(entry.sizeBytes, stored.dataEnd)), entry.to), entry.modifiedMs));
+      changeDevice(
+        draft,
+        entry.path,
+        modifiedAt(
+          withGeneration(cutFile(stored, Math.min(entry.sizeBytes, stored.dataEnd)), entry.to),
+          entry.modifiedMs,
+        ),
+      );
       return;
     }
     case 'rename': {
@@ -147,6 +168,7 @@ export function changeDevice(draft: Draft, path: string, after: FileImage | null
 
 /** The list of latest device versions with one more, in the place of one that the same step made. */
 function withVersion({ recentDevices }: DiskState, version: DeviceVersion): readonly DeviceVersion[] {
-  const end = recentDevices[recentDevices.length - 1]?.step === version.step ? recentDevices.length - 1 : recentDevices.length;
+  const end =
+    recentDevices[recentDevices.length - 1]?.step === version.step ? recentDevices.length - 1 : recentDevices.length;
   return [...recentDevices.slice(Math.max(0, end - (RECENT_DEVICES - 1)), end), version];
 }

@@ -8,7 +8,11 @@ import { onDiskCommand } from './disk-faults.ts';
 import { reckonedDirtyBytes, TestMachineDisk } from './disk.test-support.ts';
 
 const PAGE = 4096;
-const append = (path: string, sizeBytes: number): DiskEffect => ({ type: 'append', path, bytes: new Uint8Array(sizeBytes) });
+const append = (path: string, sizeBytes: number): DiskEffect => ({
+  type: 'append',
+  path,
+  bytes: new Uint8Array(sizeBytes),
+});
 const flush = (path: string, operation = 1): DiskEffect => ({ type: 'flush', owner: 'me', operation, path });
 const command = (disk: TestMachineDisk, what: DiskCommand): void => disk.step((draft) => onDiskCommand(draft, what));
 
@@ -59,7 +63,10 @@ describe('a disk that fails', () => {
     const read: DiskEffect = { type: 'read', path: 'data1/log', position: 0, sizeBytes: 10, by: 'sendfile' };
     expect(firstFailure(disk.disk, [read])).toBeNull();
     disk.wait(20_000_000);
-    expect([mapGet(disk.disk.device, 'data1/log')?.dataEnd, mapGet(disk.disk.device, 'data2/log')?.dataEnd]).toEqual([PAGE + 100, 50]);
+    expect([mapGet(disk.disk.device, 'data1/log')?.dataEnd, mapGet(disk.disk.device, 'data2/log')?.dataEnd]).toEqual([
+      PAGE + 100,
+      50,
+    ]);
     command(disk, { type: 'failDisk', dir: 'data1', fails: false });
     disk.wait(40_000_000);
     expect(mapGet(disk.disk.device, 'data1/log')?.dataEnd).toBe(PAGE + 150);
@@ -76,7 +83,9 @@ describe('bit rot', () => {
     expect(bytes[7]).not.toBe(0);
     expect(disk.disk.dirtyBytes).toBe(10);
     expect(disk.disk.dirtyBytes).toBe(reckonedDirtyBytes(disk.disk));
-    expect(disk.perform({ type: 'read', path: 'data1/log', position: 0, sizeBytes: 10, by: 'read' })).toBeGreaterThan(0);
+    expect(disk.perform({ type: 'read', path: 'data1/log', position: 0, sizeBytes: 10, by: 'read' })).toBeGreaterThan(
+      0,
+    );
     disk.wait(9_000_000);
     expect(mapGet(disk.disk.device, 'data1/log')?.dataEnd).toBe(PAGE + 110);
   });

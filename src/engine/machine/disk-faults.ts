@@ -18,9 +18,17 @@ export function onDiskCommand(draft: Draft, command: DiskCommand): void {
   switch (command.type) {
     case 'fillDisk':
       setFaults(draft, { ...faults, freeBytes: command.freeBytes });
-      return trace(draft, command.freeBytes === null ? { type: 'DiskFreed' } : { type: 'DiskFilled', freeBytes: command.freeBytes });
+      return trace(
+        draft,
+        command.freeBytes === null ? { type: 'DiskFreed' } : { type: 'DiskFilled', freeBytes: command.freeBytes },
+      );
     case 'failDisk':
-      setFaults(draft, { ...faults, failedDirs: command.fails ? [...faults.failedDirs, command.dir] : faults.failedDirs.filter((dir) => dir !== command.dir) });
+      setFaults(draft, {
+        ...faults,
+        failedDirs: command.fails
+          ? [...faults.failedDirs, command.dir]
+          : faults.failedDirs.filter((dir) => dir !== command.dir),
+      });
       return trace(draft, { type: command.fails ? 'DiskBroken' : 'DiskHealed', dir: command.dir });
     case 'slowDisk':
       setFaults(draft, { ...faults, slowFactor: command.factor });
@@ -32,7 +40,8 @@ export function onDiskCommand(draft: Draft, command: DiskCommand): void {
 
 /** A disk without any fault has none, so that a plain run pays nothing for them. */
 function setFaults(draft: Draft, faults: DiskFaults): void {
-  const none = faults.freeBytes === null && faults.failedDirs.length === 0 && faults.slowFactor === 1 && faults.rot.size === 0;
+  const none =
+    faults.freeBytes === null && faults.failedDirs.length === 0 && faults.slowFactor === 1 && faults.rot.size === 0;
   changeDisk(draft, { faults: none ? null : faults });
 }
 
@@ -64,10 +73,15 @@ function corruptPage(draft: Draft, command: Extract<DiskCommand, { type: 'corrup
   const end = rottableEnd(disk, path, page);
   if (cached === undefined || stored === undefined || end === null) return;
   const start = page * PAGE_BYTES;
-  const position = command.byte === null ? start + (draw(draft, 'bit-rot') % (end - start)) : Math.min(end - 1, start + command.byte);
+  const position =
+    command.byte === null ? start + (draw(draft, 'bit-rot') % (end - start)) : Math.min(end - 1, start + command.byte);
   const { status, incarnation } = draft.state.process;
   const readBefore = status === 'running' || status === 'paused';
-  const bit: RottenBit = { position, mask: 1 << (draw(draft, 'bit-rot') & 7), incarnation: readBefore ? incarnation : 0 };
+  const bit: RottenBit = {
+    position,
+    mask: 1 << (draw(draft, 'bit-rot') & 7),
+    incarnation: readBefore ? incarnation : 0,
+  };
   const generation = disk.nextGeneration;
   const faults = disk.faults ?? NO_FAULTS;
   changeDisk(draft, {

@@ -135,15 +135,22 @@ export function storedContent(disk: DiskState, path: string): Content | undefine
   return stored === undefined ? undefined : contentAfter(stored, cuts);
 }
 
-function contentAfter(stored: FileImage, cuts: readonly { readonly sizeBytes: number; readonly from: number; readonly to: number }[]): Content {
+function contentAfter(
+  stored: FileImage,
+  cuts: readonly { readonly sizeBytes: number; readonly from: number; readonly to: number }[],
+): Content {
   let content: Content = stored;
-  for (const cut of cuts) if (cut.from === content.generation) content = { generation: cut.to, dataEnd: Math.min(cut.sizeBytes, content.dataEnd) };
+  for (const cut of cuts)
+    if (cut.from === content.generation)
+      content = { generation: cut.to, dataEnd: Math.min(cut.sizeBytes, content.dataEnd) };
   return content;
 }
 
 /** Above so many dirty bytes write-back starts at once: vm.dirty_background_bytes, or its ratio of the memory where that is 0. */
 export function backgroundLimit(profile: MachineProfile): number {
-  return profile.dirtyBackgroundBytes > 0 ? profile.dirtyBackgroundBytes : Math.floor((profile.memoryBytes * profile.dirtyBackgroundRatio) / 100);
+  return profile.dirtyBackgroundBytes > 0
+    ? profile.dirtyBackgroundBytes
+    : Math.floor((profile.memoryBytes * profile.dirtyBackgroundRatio) / 100);
 }
 
 /** Above so many dirty bytes who writes must wait: vm.dirty_bytes, or its ratio. */

@@ -47,9 +47,24 @@ export class TestMachineDisk {
     const surroundings = { ranks: emptyMap<number>(), hosts: ['a'], kinds: ['broker' as const], links };
     const process = {
       kind: 'zooKeeper',
-      config: { myid: 1, servers: [], tickTime: 1, initLimit: 1, syncLimit: 1, finalizeWaitMs: 1, minNotificationMs: 1, maxNotificationMs: 1 },
+      config: {
+        myid: 1,
+        servers: [],
+        tickTime: 1,
+        initLimit: 1,
+        syncLimit: 1,
+        finalizeWaitMs: 1,
+        minNotificationMs: 1,
+        maxNotificationMs: 1,
+      },
     } as const;
-    this.runner = newRunner({ spec: { rank: 0, host: 'a', process, profile }, programs: ZOOKEEPER_PROGRAMS, seed, epochMs: 0, surroundings });
+    this.runner = newRunner({
+      spec: { rank: 0, host: 'a', process, profile },
+      programs: ZOOKEEPER_PROGRAMS,
+      seed,
+      epochMs: 0,
+      surroundings,
+    });
     this.runner.state = { ...this.runner.state, power: 'on' };
   }
 

@@ -29,7 +29,8 @@ import { armWriteBack, heedDirtyLimits } from './write-back.ts';
 /** Performs one disk operation on the page cache; a flush also occupies the device and answers later. */
 export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
   const { disk } = draft.state;
-  if (effect.type === 'rename' && !fileExists(disk.cache, effect.from)) return renameFolder(draft, effect.from, effect.to);
+  if (effect.type === 'rename' && !fileExists(disk.cache, effect.from))
+    return renameFolder(draft, effect.from, effect.to);
   if (effect.type === 'delete' && !fileExists(disk.cache, effect.path)) return deleteFolder(draft, effect.path);
   if (disk.faults !== null && !isAllowed(draft, disk.faults, effect)) return;
   switch (effect.type) {
@@ -56,7 +57,8 @@ export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
 
 /** One system call: the journal has the folder under one name or the other, never files of it under both (`isOneRename`). */
 function renameFolder(draft: Draft, from: string, to: string): void {
-  for (const path of filesInFolder(draft.state.disk.cache, from)) performDiskEffect(draft, { type: 'rename', from: path, to: to + path.slice(from.length) });
+  for (const path of filesInFolder(draft.state.disk.cache, from))
+    performDiskEffect(draft, { type: 'rename', from: path, to: to + path.slice(from.length) });
 }
 
 function deleteFolder(draft: Draft, folder: string): void {
@@ -92,15 +94,21 @@ function appendToCache(draft: Draft, path: string, bytes: Uint8Array): void {
 /** A page that is not in the cache is fetched first; the file's other pages stay where they are, and what the device has before the position stays good. */
 function writeInPlace(draft: Draft, effect: Extract<DiskEffect, { type: 'write' }>): void {
   const { path, position, bytes } = effect;
-  if (draft.state.disk.coldPages.ranges.size > 0) readPages(draft, { type: 'read', path, position, sizeBytes: bytes.length, by: 'read' });
+  if (draft.state.disk.coldPages.ranges.size > 0)
+    readPages(draft, { type: 'read', path, position, sizeBytes: bytes.length, by: 'read' });
   const { disk } = draft.state;
   const origin = mapGet(disk.cache, path)?.origin ?? null;
   const cache = writeIntoFile(disk.cache, path, effect);
   const written = mapGet(cache, path);
   // Written over once more before the first time reached the device: that still has the content from before both.
   const isStored = origin !== null && storedContent(disk, path)?.generation === origin.generation;
-  const sharedWithStored = isStored ? { generation: origin.generation, sharedBytes: Math.min(origin.sharedBytes, position) } : null;
-  const settled = written === undefined || sharedWithStored === null ? cache : mapSet(cache, path, { ...written, origin: sharedWithStored });
+  const sharedWithStored = isStored
+    ? { generation: origin.generation, sharedBytes: Math.min(origin.sharedBytes, position) }
+    : null;
+  const settled =
+    written === undefined || sharedWithStored === null
+      ? cache
+      : mapSet(cache, path, { ...written, origin: sharedWithStored });
   writeCache(draft, path, settled, bytes.length);
 }
 
@@ -111,7 +119,10 @@ function writeCache(draft: Draft, path: string, cache: FileTree, writtenBytes: n
   let after = mapGet(cache, path);
   let written = cache;
   let nextGeneration = disk.nextGeneration;
-  if (after !== undefined && (created || before.generation !== after.generation || before.sizeBytes !== after.sizeBytes)) {
+  if (
+    after !== undefined &&
+    (created || before.generation !== after.generation || before.sizeBytes !== after.sizeBytes)
+  ) {
     const isNewContent = created || before.generation !== after.generation;
     after = modifiedAt(isNewContent ? withGeneration(after, nextGeneration) : after, clockMs(draft));
     written = mapSet(cache, path, after);
@@ -122,7 +133,8 @@ function writeCache(draft: Draft, path: string, cache: FileTree, writtenBytes: n
   changeDisk(draft, {
     cache: written,
     nextGeneration,
-    dirtySinceUs: mapGet(disk.dirtySinceUs, path) === undefined ? mapSet(disk.dirtySinceUs, path, draft.nowUs) : disk.dirtySinceUs,
+    dirtySinceUs:
+      mapGet(disk.dirtySinceUs, path) === undefined ? mapSet(disk.dirtySinceUs, path, draft.nowUs) : disk.dirtySinceUs,
     journal: entry === null ? disk.journal : arrayPush(disk.journal, entry),
     writtenBytes: disk.writtenBytes + writtenBytes,
   });
@@ -140,17 +152,36 @@ function isWrittenOver(before: FileImage, after: FileImage): boolean {
 }
 
 /** What a write means for the journal: a new name, or data cut off at the end. */
-function journalEntryOf(path: string, before: FileImage | undefined, after: FileImage | undefined): JournalEntry | null {
+function journalEntryOf(
+  path: string,
+  before: FileImage | undefined,
+  after: FileImage | undefined,
+): JournalEntry | null {
   if (before === undefined) return { op: 'create', path, modifiedMs: after?.modifiedMs ?? 0 };
-  const cut = after !== undefined && after.dataEnd < before.dataEnd && after.generation !== before.generation && isCutOf(after, before);
-  return cut ? { op: 'cut', path, sizeBytes: after.dataEnd, from: before.generation, to: after.generation, modifiedMs: after.modifiedMs } : null;
+  const cut =
+    after !== undefined &&
+    after.dataEnd < before.dataEnd &&
+    after.generation !== before.generation &&
+    isCutOf(after, before);
+  return cut
+    ? {
+        op: 'cut',
+        path,
+        sizeBytes: after.dataEnd,
+        from: before.generation,
+        to: after.generation,
+        modifiedMs: after.modifiedMs,
+      }
+    : null;
 }
 
 /** True when the extents are the first ones of `before`: a cut, not other content. */
 function isCutOf(after: FileImage, before: FileImage): boolean {
   const first = arrayGet(after.extents, 0);
   const original = arrayGet(before.extents, 0);
-  return first === undefined ? after.dataEnd === 0 : original !== undefined && first.buffer === original.buffer && first.byteOffset === original.byteOffset;
+  return first === undefined
+    ? after.dataEnd === 0
+    : original !== undefined && first.buffer === original.buffer && first.byteOffset === original.byteOffset;
 }
 
 function renameInCache(draft: Draft, from: string, to: string): void {
@@ -162,7 +193,11 @@ function renameInCache(draft: Draft, from: string, to: string): void {
   let dirtySinceUs = mapDelete(mapDelete(disk.dirtySinceUs, from), to);
   if (since !== undefined) dirtySinceUs = mapSet(dirtySinceUs, to, since);
   const missing = unstoredBytes(disk, from) + unstoredBytes(disk, to);
-  changeDisk(draft, { cache: renameFile(disk.cache, from, to), dirtySinceUs, journal: arrayPush(disk.journal, { op: 'rename', from, to, image }) });
+  changeDisk(draft, {
+    cache: renameFile(disk.cache, from, to),
+    dirtySinceUs,
+    journal: arrayPush(disk.journal, { op: 'rename', from, to, image }),
+  });
   changeDisk(draft, { dirtyBytes: disk.dirtyBytes - missing + unstoredBytes(draft.state.disk, to) });
   renameCold(draft, from, to);
   armWriteBack(draft);

@@ -6,7 +6,15 @@ import type { StepContext } from '../kernel/machine-contract.ts';
 import { mapGet, mapSet } from '../kernel/persistent-map.ts';
 import { drawAt, streamKey } from '../kernel/random.ts';
 import type { EpochMs, InstantUs } from '../kernel/units.ts';
-import type { MachineEffect, MachineEvent, MachineSpec, MachineState, MachineTrace, ProcessSlot, Surroundings } from './contract.ts';
+import type {
+  MachineEffect,
+  MachineEvent,
+  MachineSpec,
+  MachineState,
+  MachineTrace,
+  ProcessSlot,
+  Surroundings,
+} from './contract.ts';
 import { firstFailure } from './disk-failures.ts';
 import type { Mutable } from '../kernel/mutable.ts';
 import type { ProcessTrace, Programs } from './process-kinds.ts';
@@ -49,7 +57,16 @@ export interface Draft {
 type DraftState = Mutable<Omit<MachineState, 'process'>> & { process: Mutable<ProcessSlot> };
 
 export function beginDraft(environment: MachineEnvironment, state: MachineState, nowUs: InstantUs): Draft {
-  return { environment, nowUs, effects: [], state: copyState(state), laneA: state.lanes.a, laneB: state.lanes.b, stallUs: 0, flushing: false };
+  return {
+    environment,
+    nowUs,
+    effects: [],
+    state: copyState(state),
+    laneA: state.lanes.a,
+    laneB: state.lanes.b,
+    stallUs: 0,
+    flushing: false,
+  };
 }
 
 /** A copy that its one owner changes before anybody else sees it. */
@@ -166,7 +183,13 @@ export function nextSequence(draft: Draft): number {
 }
 
 export function schedule(draft: Draft, event: Pick<MachineEvent, 'atUs' | 'class' | 'input'>): void {
-  const full: MachineEvent = { atUs: event.atUs, class: event.class, source: draft.environment.spec.rank, sequence: nextSequence(draft), input: event.input };
+  const full: MachineEvent = {
+    atUs: event.atUs,
+    class: event.class,
+    source: draft.environment.spec.rank,
+    sequence: nextSequence(draft),
+    input: event.input,
+  };
   draft.effects.push({ type: 'schedule', event: full });
 }
 

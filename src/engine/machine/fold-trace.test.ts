@@ -14,7 +14,11 @@ function wordsOf(event: ProcessTrace): number[] {
     return value > 2147483647 || value < -2147483648 ? [value | 0, Math.floor(value / 4294967296) | 0] : [value | 0];
   };
   const wordsOfField = ([name, value]: [string, unknown]): number[] =>
-    name === 'nodeId' || name === 'sentCrc' ? [] : name === 'values' ? (value as string[]).map((text) => text.length) : wordsOfValue(value);
+    name === 'nodeId' || name === 'sentCrc'
+      ? []
+      : name === 'values'
+        ? (value as string[]).map((text) => text.length)
+        : wordsOfValue(value);
   return [hashString(event.type), ...Object.entries(event).flatMap(wordsOfField)];
 }
 
@@ -55,7 +59,14 @@ describe('trace hash', () => {
       sentCrc: 9,
       producer: { producerId: 7, producerEpoch: 0, baseSequence: 3, isTransactional: false, marker: null },
     },
-    { type: 'HighWatermarkAdvanced', ...replica, role: 'follower', leaderEpoch: 3, highWatermark: 4_294_967_296, previous: 17 },
+    {
+      type: 'HighWatermarkAdvanced',
+      ...replica,
+      role: 'follower',
+      leaderEpoch: 3,
+      highWatermark: 4_294_967_296,
+      previous: 17,
+    },
     {
       type: 'RecordsAcknowledged',
       client: 'p',
@@ -82,7 +93,10 @@ describe('trace hash', () => {
     { type: 'SegmentRolled', ...replica, baseOffset: 12 },
   ];
 
-  test.each(EVENTS.map((event) => [event.type, event] as const))('[R8] every field of %s counts, in order', (_type, event) => {
-    expect(folded(event)).toEqual(foldedByRule(event));
-  });
+  test.each(EVENTS.map((event) => [event.type, event] as const))(
+    '[R8] every field of %s counts, in order',
+    (_type, event) => {
+      expect(folded(event)).toEqual(foldedByRule(event));
+    },
+  );
 });

@@ -73,7 +73,8 @@ function foldPacket(draft: Draft, packet: Packet): void {
 export function foldMessage(draft: Draft, message: WireMessage | null): void {
   if (message === null) return;
   fold(draft, message.sizeBytes);
-  if (message.kind === 'request' || message.kind === 'response') fold(draft, nameHash(message.api) ^ Math.imul(message.correlationId, 0x9e3779b1));
+  if (message.kind === 'request' || message.kind === 'response')
+    fold(draft, nameHash(message.api) ^ Math.imul(message.correlationId, 0x9e3779b1));
   else fold(draft, nameHash(message.kind));
 }
 

@@ -8,7 +8,9 @@ beforeEach(forgetPrograms);
 describe('disk', () => {
   const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
   const files = (net: Net): string[] =>
-    ['log', 'checkpoint', 'checkpoint.tmp'].map((path) => `${path}:${[...(readFile((net.runners[0] as Runner).state.disk.cache, path) ?? ['none'])].join('')}`);
+    ['log', 'checkpoint', 'checkpoint.tmp'].map(
+      (path) => `${path}:${[...(readFile((net.runners[0] as Runner).state.disk.cache, path) ?? ['none'])].join('')}`,
+    );
 
   test('[R4] SIGKILL keeps the page cache; [R5] a power cut keeps what was flushed and at most a prefix of the rest', () => {
     programs.set('a', (input) =>
@@ -33,7 +35,12 @@ describe('disk', () => {
     expect(files(net)[0]).toMatch(/^log:12(34?)?$/);
     const exact = newNet();
     run(exact, 200_000);
-    command(exact, 0, { type: 'powerOff', exactDevice: (exact.runners[0] as Runner).state.disk.flushSequence, torn: false }, 300_000);
+    command(
+      exact,
+      0,
+      { type: 'powerOff', exactDevice: (exact.runners[0] as Runner).state.disk.flushSequence, torn: false },
+      300_000,
+    );
     run(exact, 400_000);
     expect(files(exact)[0]).toBe('log:12');
   });
@@ -50,7 +57,9 @@ describe('disk', () => {
       let value = 0;
       programs.set('a', (input, context) =>
         input.type === 'init' || input.type === 'timer'
-          ? replaceCheckpoint(++value).map((effect) => (effect.type === 'setTimer' ? { ...effect, atUs: context.nowUs + 3000 } : effect))
+          ? replaceCheckpoint(++value).map((effect) =>
+              effect.type === 'setTimer' ? { ...effect, atUs: context.nowUs + 3000 } : effect,
+            )
           : [],
       );
       const net = newNet();

@@ -14,15 +14,22 @@ interface Told {
 export type Program = (input: Input | { type: 'init' }, context: StepContext) => Effect[];
 export const programs = new Map<string, Program>();
 
-function runProgram(host: string, before: readonly Told[], input: Input | { type: 'init' }, context: StepContext): object {
+function runProgram(
+  host: string,
+  before: readonly Told[],
+  input: Input | { type: 'init' },
+  context: StepContext,
+): object {
   const state = { host, told: [...before, { atUs: context.nowUs, what: describeInput(input) }] };
   return { state, effects: programs.get(host)?.(input, context) ?? [] };
 }
 
 /** Runs `programs` in place of Kafka. */
 const TEST_PROGRAMS = {
-  initProcess: (_spec: unknown, start: { host: string }, context: StepContext) => runProgram(start.host, [], { type: 'init' }, context),
-  stepProcess: (state: { host: string; told: Told[] }, input: Input, context: StepContext) => runProgram(state.host, state.told, input, context),
+  initProcess: (_spec: unknown, start: { host: string }, context: StepContext) =>
+    runProgram(start.host, [], { type: 'init' }, context),
+  stepProcess: (state: { host: string; told: Told[] }, input: Input, context: StepContext) =>
+    runProgram(state.host, state.told, input, context),
 } as never;
 
 function describeInput(input: Input | { type: 'init' }): string {
@@ -58,7 +65,13 @@ export interface Net {
 export function newNet(link: LinkSettings = LINK): Net {
   const surroundings = surroundingsOf(HOSTS, () => 'broker', link);
   const runners = HOSTS.map((host, rank) =>
-    newRunner({ spec: { rank, host, process: { kind: 'zooKeeper' } as never, profile: PROFILE }, programs: TEST_PROGRAMS, seed: 5, epochMs: 0, surroundings }),
+    newRunner({
+      spec: { rank, host, process: { kind: 'zooKeeper' } as never, profile: PROFILE },
+      programs: TEST_PROGRAMS,
+      seed: 5,
+      epochMs: 0,
+      surroundings,
+    }),
   );
   const net = { runners, traces: [] };
   HOSTS.forEach((_, rank) => command(net, rank, { type: 'start' }, 0));
@@ -67,7 +80,13 @@ export function newNet(link: LinkSettings = LINK): Net {
 
 let commandCount = 0;
 export function command(net: Net, rank: number, what: MachineCommand, atUs: number): void {
-  acceptEvent(net.runners[rank] as Runner, { atUs, class: 0, source: -1, sequence: commandCount++, input: { type: 'command', command: what } });
+  acceptEvent(net.runners[rank] as Runner, {
+    atUs,
+    class: 0,
+    source: -1,
+    sequence: commandCount++,
+    input: { type: 'command', command: what },
+  });
 }
 
 /** One event at a time in the order (time, rank). */
@@ -110,6 +129,10 @@ export function helloPrograms(): void {
           : [],
   );
   programs.set('b', (input) =>
-    input.type === 'init' ? [listen] : input.type === 'received' ? [{ type: 'send', connection: input.connection, message: data('welcome') }] : [],
+    input.type === 'init'
+      ? [listen]
+      : input.type === 'received'
+        ? [{ type: 'send', connection: input.connection, message: data('welcome') }]
+        : [],
   );
 }

@@ -63,7 +63,10 @@ describe('connections', () => {
           ? Array.from({ length: 10 }, (_, i): Effect => ({ type: 'send', connection: 100, message: data(`m${i}`) }))
           : [];
     const hello = programs.get('a') as Program;
-    programs.set('a', (input, context) => [...hello(input, context).filter((effect) => effect.type !== 'send'), ...sendTen(input, context)]);
+    programs.set('a', (input, context) => [
+      ...hello(input, context).filter((effect) => effect.type !== 'send'),
+      ...sendTen(input, context),
+    ]);
     const net = newNet();
     command(net, 0, { type: 'setLink', to: 1, cut: true, settings: null }, 20_000);
     command(net, 0, { type: 'setLink', to: 1, cut: false, settings: null }, 700_000);
@@ -84,7 +87,9 @@ describe('connections', () => {
     command(net, 1, { type: 'powerOff', exactDevice: null, torn: false }, 50_000);
     run(net, 500_000);
     expect(told(net, 0).at(-1)).toBe('received welcome');
-    programs.set('a', (input) => (input.type === 'diskDone' ? [{ type: 'send', connection: 100, message: data('anyone?') }] : []));
+    programs.set('a', (input) =>
+      input.type === 'diskDone' ? [{ type: 'send', connection: 100, message: data('anyone?') }] : [],
+    );
     acceptEvent(net.runners[0] as Runner, {
       atUs: 600_000,
       class: 2,
@@ -116,7 +121,13 @@ describe('connections', () => {
 describe('timers and order', () => {
   test('[R7] timers that ended while the process was stopped: one that an earlier one cancels or sets anew is not heard at SIGCONT', () => {
     programs.set('a', (input) => {
-      if (input.type === 'init') return ['first', 'second', 'third'].map((name, i) => ({ type: 'setTimer', owner: 'me', name, atUs: 10_000 + i }));
+      if (input.type === 'init')
+        return ['first', 'second', 'third'].map((name, i) => ({
+          type: 'setTimer',
+          owner: 'me',
+          name,
+          atUs: 10_000 + i,
+        }));
       if (input.type !== 'timer' || input.name !== 'first') return [];
       return [
         { type: 'cancelTimer', owner: 'me', name: 'second' },
@@ -197,7 +208,13 @@ describe('timers and order', () => {
           input.type === 'init'
             ? [listen]
             : input.type === 'received'
-              ? [{ type: 'send', connection: input.connection, message: { kind: 'test', text: 'welcome', sizeBytes: 101 } as never }]
+              ? [
+                  {
+                    type: 'send',
+                    connection: input.connection,
+                    message: { kind: 'test', text: 'welcome', sizeBytes: 101 } as never,
+                  },
+                ]
               : [],
         );
       const net = newNet(lossy);
@@ -214,9 +231,14 @@ describe('timers and order', () => {
     run(net, 6500);
     const { programs: ofMachines, surroundings } = (net.runners[0] as Runner).environment;
     const options = { programs: ofMachines, seed: 5, epochMs: 0, surroundings };
-    const copy: Net = { runners: net.runners.map((runner) => restoreRunner(options, structuredClone(checkpointRunner(runner)))), traces: [] };
+    const copy: Net = {
+      runners: net.runners.map((runner) => restoreRunner(options, structuredClone(checkpointRunner(runner)))),
+      traces: [],
+    };
     run(net, 1_000_000);
     run(copy, 1_000_000);
-    expect(copy.runners.map((runner) => stateDigest(runner.state))).toEqual(net.runners.map((runner) => stateDigest(runner.state)));
+    expect(copy.runners.map((runner) => stateDigest(runner.state))).toEqual(
+      net.runners.map((runner) => stateDigest(runner.state)),
+    );
   });
 });

@@ -59,7 +59,12 @@ export interface MachineStep {
 }
 
 /** One input of the operating system: a packet, a command, a timer, a disk completion. */
-export function stepMachine(environment: MachineEnvironment, state: MachineState, input: MachineInput, nowUs: InstantUs): MachineStep {
+export function stepMachine(
+  environment: MachineEnvironment,
+  state: MachineState,
+  input: MachineInput,
+  nowUs: InstantUs,
+): MachineStep {
   if (input.type === 'processTimer' && !isDue(state, input)) return passOver(environment, state, input);
   const draft = beginDraft(environment, state, nowUs);
   foldInput(draft, input);
@@ -109,7 +114,11 @@ function onInput(draft: Draft, input: MachineInput): void {
 /** Nobody answers; what was sent is met by a reset once the machine is up again and the peer retransmits. */
 function keepUnanswered(draft: Draft, input: Extract<MachineInput, { type: 'packet' }>): void {
   const { packet } = input;
-  if (packet.kind === 'rst' || draft.state.unanswered.some((other) => other.from === packet.from && other.fromSocket === packet.fromSocket)) return;
+  if (
+    packet.kind === 'rst' ||
+    draft.state.unanswered.some((other) => other.from === packet.from && other.fromSocket === packet.fromSocket)
+  )
+    return;
   draft.state.unanswered = [...draft.state.unanswered, packet];
 }
 
@@ -120,7 +129,13 @@ function onFlushDone(draft: Draft, input: Extract<MachineInput, { type: 'flushDo
   if (failed) abandonFlush(draft, input.path);
   else completeFlush(draft, input.path, input.image);
   if (input.incarnation !== draft.state.process.incarnation) return;
-  deliver(draft, { type: 'diskDone', owner: input.owner, operation: input.operation, path: input.path, error: failed ? 'EIO' : null });
+  deliver(draft, {
+    type: 'diskDone',
+    owner: input.owner,
+    operation: input.operation,
+    path: input.path,
+    error: failed ? 'EIO' : null,
+  });
 }
 
 function onTcpTimeout(draft: Draft, peer: number): void {
@@ -226,7 +241,9 @@ function setLink(draft: Draft, command: Extract<MachineCommand, { type: 'setLink
 
 /** A hash of the whole state, for tests that compare hosts at checkpoints; arena places do not count. */
 export function stateDigest(state: MachineState): number {
-  return hashString(JSON.stringify(state, (_key, value: unknown) => (value instanceof Uint8Array ? bytesDigest(value) : value)));
+  return hashString(
+    JSON.stringify(state, (_key, value: unknown) => (value instanceof Uint8Array ? bytesDigest(value) : value)),
+  );
 }
 
 function bytesDigest(bytes: Uint8Array): string {

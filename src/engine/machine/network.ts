@@ -5,7 +5,14 @@ import { drawAt, streamKey } from '../kernel/random.ts';
 import type { CloseReason } from '../kernel/system.ts';
 import type { ConnectionId, InstantUs, MachineRank } from '../kernel/units.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import { EVENT_CLASS, type LinkSettings, type LinkState, type Packet, type Socket, type Surroundings } from './contract.ts';
+import {
+  EVENT_CLASS,
+  type LinkSettings,
+  type LinkState,
+  type Packet,
+  type Socket,
+  type Surroundings,
+} from './contract.ts';
 import { nextSequence, schedule, trace, type Draft } from './draft.ts';
 
 /** Bytes that TCP and IP add to a segment. */
@@ -43,7 +50,11 @@ export function newSocket(draft: Draft, socket: Omit<Socket, 'id' | 'lastArrival
 }
 
 /** Sends one segment of a socket's connection; the socket is still among the machine's. */
-export function sendOnSocket(draft: Draft, socket: Socket, segment: { kind: Packet['kind']; message: WireMessage | null; port?: number }): void {
+export function sendOnSocket(
+  draft: Draft,
+  socket: Socket,
+  segment: { kind: Packet['kind']; message: WireMessage | null; port?: number },
+): void {
   const packet = transmit(draft, {
     kind: segment.kind,
     to: socket.peer,
@@ -76,7 +87,15 @@ export function copyLink(link: LinkState): Mutable<LinkState> {
 /** Answers a packet that no socket here knows. */
 export function sendReset(draft: Draft, packet: Packet): void {
   if (packet.kind === 'rst') return;
-  transmit(draft, { kind: 'rst', to: packet.from, fromSocket: packet.toSocket, toSocket: packet.fromSocket, port: 0, message: null, notBeforeUs: 0 });
+  transmit(draft, {
+    kind: 'rst',
+    to: packet.from,
+    fromSocket: packet.toSocket,
+    toSocket: packet.fromSocket,
+    port: 0,
+    message: null,
+    notBeforeUs: 0,
+  });
 }
 
 interface Outgoing {
@@ -121,7 +140,11 @@ function transmit(draft: Draft, outgoing: Outgoing): Packet {
 }
 
 /** Loss is delay: each lost try waits one retransmission time-out, doubling. */
-function passLink(draft: Draft, link: LinkState, segment: { to: MachineRank; sizeBytes: number }): { link: LinkState; arrivesUs: InstantUs } {
+function passLink(
+  draft: Draft,
+  link: LinkState,
+  segment: { to: MachineRank; sizeBytes: number },
+): { link: LinkState; arrivesUs: InstantUs } {
   const { settings } = link;
   const { profile } = draft.environment.spec;
   const departsUs = Math.max(draft.nowUs, link.nextFreeUs);
@@ -132,7 +155,11 @@ function passLink(draft: Draft, link: LinkState, segment: { to: MachineRank; siz
   if (settings.jitterUs > 0) delayUs += Math.floor((drawAt(key, draws++) / 4294967296) * (settings.jitterUs + 1));
   if (settings.lossPerMillion > 0) {
     let waitUs = profile.tcpRetransmitUs;
-    for (let lost = 0; lost < GREATEST_RETRANSMISSIONS && drawAt(key, draws++) % 1_000_000 < settings.lossPerMillion; lost++) {
+    for (
+      let lost = 0;
+      lost < GREATEST_RETRANSMISSIONS && drawAt(key, draws++) % 1_000_000 < settings.lossPerMillion;
+      lost++
+    ) {
       delayUs += waitUs;
       waitUs = Math.min(waitUs * 2, profile.tcpGreatestRetransmitUs);
     }
@@ -184,14 +211,23 @@ function armTcpTimeout(draft: Draft, peer: MachineRank, sentUs: InstantUs): void
 }
 
 /** Cuts, heals or changes the link towards `to`. Healing retransmits what was held, each at its next try. */
-export function changeLink(draft: Draft, to: MachineRank, change: { cut: boolean | null; settings: LinkSettings | null }): void {
+export function changeLink(
+  draft: Draft,
+  to: MachineRank,
+  change: { cut: boolean | null; settings: LinkSettings | null },
+): void {
   const link = linkTo(draft, to);
   const cut = change.cut ?? link.cut;
-  setLink(draft, to, changed(copyLink(link), { cut, settings: change.settings ?? link.settings, held: cut ? link.held : [] }));
+  setLink(
+    draft,
+    to,
+    changed(copyLink(link), { cut, settings: change.settings ?? link.settings, held: cut ? link.held : [] }),
+  );
   if (cut) return;
   // Order holds in a connection also when its socket is closed by now and only its last segments are still to go out.
   const lastArrivals = new Map<number, InstantUs>();
-  for (const packet of link.held) lastArrivals.set(packet.fromSocket, retransmit(draft, packet, lastArrivals.get(packet.fromSocket) ?? 0));
+  for (const packet of link.held)
+    lastArrivals.set(packet.fromSocket, retransmit(draft, packet, lastArrivals.get(packet.fromSocket) ?? 0));
 }
 
 /** Sends a held packet at its next try; returns when it arrives. */

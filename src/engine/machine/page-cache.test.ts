@@ -7,7 +7,11 @@ import { fileStatus } from './disk-view.ts';
 import { reckonedDirtyBytes, TEST_DISK_PROFILE, TestMachineDisk } from './disk.test-support.ts';
 
 const PAGE = 4096;
-const append = (path: string, sizeBytes: number, fill = 1): DiskEffect => ({ type: 'append', path, bytes: new Uint8Array(sizeBytes).fill(fill) });
+const append = (path: string, sizeBytes: number, fill = 1): DiskEffect => ({
+  type: 'append',
+  path,
+  bytes: new Uint8Array(sizeBytes).fill(fill),
+});
 const flush = (path: string, operation = 1): DiskEffect => ({ type: 'flush', owner: 'me', operation, path });
 const read = (path: string, position: number, sizeBytes: number, by: 'sendfile' | 'read' = 'sendfile'): DiskEffect => ({
   type: 'read',
@@ -93,7 +97,12 @@ describe('reads', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('log', 9000));
     expect(disk.perform(read('log', 0, 5000), read('log', 5000, 4000, 'read'))).toBe(0);
-    expect(disk.disk.counters).toMatchObject({ cacheReadBytes: 9000, deviceReadBytes: 0, sendfileBytes: 5000, randomReadCount: 0 });
+    expect(disk.disk.counters).toMatchObject({
+      cacheReadBytes: 9000,
+      deviceReadBytes: 0,
+      sendfileBytes: 5000,
+      randomReadCount: 0,
+    });
   });
 
   test('[R11] after a power cut a first read seeks; the next one goes on behind the read-ahead without a seek', () => {
@@ -102,7 +111,12 @@ describe('reads', () => {
     disk.wait(2_000_000);
     // The four pages behind the first were read ahead.
     expect(disk.perform(read('log', PAGE, 4 * PAGE))).toBe(0);
-    expect(disk.disk.counters).toMatchObject({ cacheReadBytes: 4 * PAGE, deviceReadBytes: PAGE, randomReadCount: 1, sequentialReadCount: 0 });
+    expect(disk.disk.counters).toMatchObject({
+      cacheReadBytes: 4 * PAGE,
+      deviceReadBytes: PAGE,
+      randomReadCount: 1,
+      sequentialReadCount: 0,
+    });
     expect(disk.perform(read('log', 5 * PAGE, PAGE))).toBe(9 * PAGE);
     expect(disk.disk.counters).toMatchObject({ randomReadCount: 1, sequentialReadCount: 1 });
     disk.wait(3_000_000);
@@ -121,7 +135,12 @@ describe('reads', () => {
 });
 
 describe('a write in place', () => {
-  const write = (path: string, position: number, bytes: readonly number[]): DiskEffect => ({ type: 'write', path, position, bytes: Uint8Array.from(bytes) });
+  const write = (path: string, position: number, bytes: readonly number[]): DiskEffect => ({
+    type: 'write',
+    path,
+    position,
+    bytes: Uint8Array.from(bytes),
+  });
   const flushed = (sizeBytes: number, seed = 1): TestMachineDisk => {
     const disk = new TestMachineDisk(seed);
     disk.perform(append('index', sizeBytes), flush('index'));
@@ -192,7 +211,9 @@ test('[R5] a folder that was renamed has one name after a power cut, the old or 
     disk.cutPower();
     left.add(listPaths(disk.disk.device).join());
   }
-  expect([...left].sort()).toEqual(['orders-0', 'orders-0.1f-delete'].map((folder) => names.map((name) => `${folder}/${name}`).join()).sort());
+  expect([...left].sort()).toEqual(
+    ['orders-0', 'orders-0.1f-delete'].map((folder) => names.map((name) => `${folder}/${name}`).join()).sort(),
+  );
 });
 
 test('[R16] a file has the time of its last write or cut, under any name, also after a power cut', () => {
@@ -215,7 +236,14 @@ test('[R16] a file has the time of its last write or cut, under any name, also a
 
 /** Any operation on a handful of names. */
 const operation = fc.oneof(
-  { weight: 5, arbitrary: fc.record({ op: fc.constant('append' as const), path: fc.nat(3), size: fc.integer({ min: 0, max: 3 * PAGE }) }) },
+  {
+    weight: 5,
+    arbitrary: fc.record({
+      op: fc.constant('append' as const),
+      path: fc.nat(3),
+      size: fc.integer({ min: 0, max: 3 * PAGE }),
+    }),
+  },
   fc.record({ op: fc.constant('replace' as const), path: fc.nat(3), size: fc.integer({ min: 0, max: 2 * PAGE }) }),
   { weight: 2, arbitrary: fc.record({ op: fc.constant('write' as const), path: fc.nat(3), size: fc.nat(3 * PAGE) }) },
   fc.record({ op: fc.constant('resize' as const), path: fc.nat(3), size: fc.integer({ min: 0, max: 4 * PAGE }) }),
@@ -224,10 +252,14 @@ const operation = fc.oneof(
   fc.record({ op: fc.constant('moveFolder' as const), path: fc.nat(2), size: fc.nat(2) }),
   { weight: 2, arbitrary: fc.record({ op: fc.constant('flush' as const), path: fc.nat(3), size: fc.constant(0) }) },
   fc.record({ op: fc.constant('read' as const), path: fc.nat(3), size: fc.nat(8 * PAGE) }),
-  { weight: 3, arbitrary: fc.record({ op: fc.constant('wait' as const), path: fc.constant(0), size: fc.nat(1_500_000) }) },
+  {
+    weight: 3,
+    arbitrary: fc.record({ op: fc.constant('wait' as const), path: fc.constant(0), size: fc.nat(1_500_000) }),
+  },
 );
 type Operation = {
-  readonly op: 'append' | 'write' | 'replace' | 'resize' | 'rename' | 'delete' | 'moveFolder' | 'flush' | 'read' | 'wait';
+  readonly op:
+    'append' | 'write' | 'replace' | 'resize' | 'rename' | 'delete' | 'moveFolder' | 'flush' | 'read' | 'wait';
   readonly path: number;
   readonly size: number;
 };
@@ -278,7 +310,11 @@ class Watcher {
     this.disk.perform({ type: 'rename', from, to });
   }
 
-  private effectOf(op: 'append' | 'write' | 'replace' | 'resize' | 'rename' | 'delete' | 'read', path: string, size: number): DiskEffect {
+  private effectOf(
+    op: 'append' | 'write' | 'replace' | 'resize' | 'rename' | 'delete' | 'read',
+    path: string,
+    size: number,
+  ): DiskEffect {
     this.fill = (this.fill + 1) % 256;
     switch (op) {
       case 'append':
@@ -287,7 +323,9 @@ class Watcher {
       case 'write': {
         const dataEnd = mapGet(this.disk.disk.cache, path)?.dataEnd ?? 0;
         const position = dataEnd === 0 ? 0 : size % dataEnd;
-        return dataEnd === 0 ? read(path, 0, 0) : { type: 'write', path, position, bytes: new Uint8Array(Math.min(100, dataEnd - position)).fill(this.fill) };
+        return dataEnd === 0
+          ? read(path, 0, 0)
+          : { type: 'write', path, position, bytes: new Uint8Array(Math.min(100, dataEnd - position)).fill(this.fill) };
       }
       case 'resize':
         return { type: 'resize', path, sizeBytes: size };
@@ -334,7 +372,8 @@ describe('any operations', () => {
         watcher.disk.wait(watcher.disk.nowUs + 20_000_000);
         expect(watcher.disk.disk.dirtyBytes).toBe(0);
         expect(listPaths(watcher.disk.disk.device)).toEqual(listPaths(watcher.disk.disk.cache));
-        for (const path of listPaths(watcher.disk.disk.cache)) expect(textOf(watcher.disk.disk.device, path)).toBe(textOf(watcher.disk.disk.cache, path));
+        for (const path of listPaths(watcher.disk.disk.cache))
+          expect(textOf(watcher.disk.disk.device, path)).toBe(textOf(watcher.disk.disk.cache, path));
       }),
       { numRuns: 150 },
     );
@@ -353,7 +392,8 @@ describe('any operations', () => {
           const text = textOf(device, path);
           expect([...watcher.contents].some((content) => content.startsWith(text))).toBe(true);
         }
-        for (const [path, bytes] of watcher.promised) expect(textOf(device, path).startsWith(String.fromCharCode(...bytes))).toBe(true);
+        for (const [path, bytes] of watcher.promised)
+          expect(textOf(device, path).startsWith(String.fromCharCode(...bytes))).toBe(true);
       }),
       { numRuns: 150 },
     );

@@ -39,7 +39,11 @@ export function losePower(draft: Draft, cut: Cut): PowerLoss {
   if (cut.exactDevice !== null) takeDeviceOf(draft, cut.exactDevice);
   else {
     const journal = arrayToList(draft.state.disk.journal);
-    let reached = cut.torn ? journal.length : journal.length === 0 ? 0 : draw(draft, 'power-journal') % (journal.length + 1);
+    let reached = cut.torn
+      ? journal.length
+      : journal.length === 0
+        ? 0
+        : draw(draft, 'power-journal') % (journal.length + 1);
     while (isOneRename(journal[reached - 1], journal[reached])) reached += 1;
     commitEntries(draft, journal.slice(0, reached), []);
     for (const path of mapKeys(draft.state.disk.dirtySinceUs)) if (survive(draft, path, cut.torn)) tornFiles.push(path);
@@ -61,7 +65,11 @@ export function losePower(draft: Draft, cut: Cut): PowerLoss {
 /** Whether two entries are files that went to another folder with the folder they are in: the device has both renames or none. */
 function isOneRename(one: JournalEntry | undefined, next: JournalEntry | undefined): boolean {
   if (one?.op !== 'rename' || next?.op !== 'rename') return false;
-  return folderOf(one.from) !== folderOf(one.to) && folderOf(one.from) === folderOf(next.from) && folderOf(one.to) === folderOf(next.to);
+  return (
+    folderOf(one.from) !== folderOf(one.to) &&
+    folderOf(one.from) === folderOf(next.from) &&
+    folderOf(one.to) === folderOf(next.to)
+  );
 }
 
 function folderOf(path: string): string {
@@ -72,7 +80,10 @@ function folderOf(path: string): string {
 function takeDeviceOf(draft: Draft, flushSequence: number): void {
   const { disk } = draft.state;
   const version = disk.recentDevices.find((recent) => recent.flushSequence === flushSequence);
-  assert(version !== undefined, `the device at flush ${flushSequence} among the latest ${disk.recentDevices.length}, now at ${disk.flushSequence}`);
+  assert(
+    version !== undefined,
+    `the device at flush ${flushSequence} among the latest ${disk.recentDevices.length}, now at ${disk.flushSequence}`,
+  );
   changeDisk(draft, { device: version.device, flushSequence });
 }
 

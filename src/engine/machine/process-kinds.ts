@@ -52,7 +52,10 @@ export interface Programs {
   readonly stepProcess: (process: ProcessState, input: Input, context: StepContext) => ProcessStep;
 }
 
-export function lift<Kind extends ProcessState['kind'], State>(kind: Kind, step: Step<State, Effect>): Step<{ kind: Kind; state: State }, Effect> {
+export function lift<Kind extends ProcessState['kind'], State>(
+  kind: Kind,
+  step: Step<State, Effect>,
+): Step<{ kind: Kind; state: State }, Effect> {
   return { state: { kind, state: step.state }, effects: step.effects };
 }
 

@@ -178,7 +178,15 @@ export function killProcess(draft: Draft): void {
 function exitProcess(draft: Draft, exit: { code: number; reason: string }): void {
   closeAllSockets(draft);
   const { incarnation, restartsLeft, startsAgain } = draft.state.process;
-  setSlot(draft, changed(stoppedSlot('exited', incarnation), { exitCode: exit.code, exitReason: exit.reason, statusSinceUs: draft.nowUs, restartsLeft }));
+  setSlot(
+    draft,
+    changed(stoppedSlot('exited', incarnation), {
+      exitCode: exit.code,
+      exitReason: exit.reason,
+      statusSinceUs: draft.nowUs,
+      restartsLeft,
+    }),
+  );
   trace(draft, { type: 'ProcessExited', code: exit.code, reason: exit.reason });
   if (startsAgain) return startProcess(draft, RESTARTS);
   if (!isFailure(exit.code) || restartsLeft === 0) return;
@@ -189,7 +197,8 @@ function exitProcess(draft: Draft, exit: { code: number; reason: string }): void
 /** The supervisor starts what failed, unless somebody has acted meanwhile. */
 export function restartProcess(draft: Draft, incarnation: number): void {
   const { process, power } = draft.state;
-  if (power === 'on' && process.status === 'exited' && process.incarnation === incarnation) startProcess(draft, process.restartsLeft - 1);
+  if (power === 'on' && process.status === 'exited' && process.incarnation === incarnation)
+    startProcess(draft, process.restartsLeft - 1);
 }
 
 function closeAllSockets(draft: Draft): void {

@@ -67,7 +67,17 @@ export function newRunner(options: RunnerOptions, files?: FileTree): Runner {
 
 function newEnvironment(options: RunnerOptions): MachineEnvironment {
   const { spec, programs, seed, epochMs, surroundings, folds = true, codecs = NO_CODECS } = options;
-  return { spec, programs, seed, epochMs, surroundings, folds, context: newContext(newArena(), codecs), streamKeys: {}, linkKeys: [] };
+  return {
+    spec,
+    programs,
+    seed,
+    epochMs,
+    surroundings,
+    folds,
+    context: newContext(newArena(), codecs),
+    streamKeys: {},
+    linkKeys: [],
+  };
 }
 
 export function checkpointRunner(runner: Runner): RunnerCheckpoint {

@@ -3,7 +3,17 @@ import { assert } from '../kernel/assert.ts';
 import { ACCEPTED } from '../kernel/system.ts';
 import type { Packet, Socket } from './contract.ts';
 import type { Draft } from './draft.ts';
-import { copySocket, hostOf, newSocket, putSocket, removeSocket, sendOnSocket, sendReset, socketById, traceClosed } from './network.ts';
+import {
+  copySocket,
+  hostOf,
+  newSocket,
+  putSocket,
+  removeSocket,
+  sendOnSocket,
+  sendReset,
+  socketById,
+  traceClosed,
+} from './network.ts';
 import { deliver } from './process-slot.ts';
 
 export function onPacket(draft: Draft, packet: Packet): void {
@@ -16,7 +26,12 @@ export function onPacket(draft: Draft, packet: Packet): void {
       return deliver(draft, { type: 'connected', owner: socket.owner, connection: socket.connection });
     case 'data':
       assert(packet.message !== null, 'a data segment to carry a message');
-      return deliver(draft, { type: 'received', owner: socket.owner, connection: socket.connection, message: packet.message });
+      return deliver(draft, {
+        type: 'received',
+        owner: socket.owner,
+        connection: socket.connection,
+        message: packet.message,
+      });
     case 'fin':
       removeSocket(draft, socket);
       return deliver(draft, { type: 'closed', owner: socket.owner, connection: socket.connection, reason: 'closed' });
@@ -38,11 +53,18 @@ function belongsTo(packet: Packet, socket: Socket): boolean {
 /** The kernel completes the handshake for whoever listens, also for a process stopped by SIGSTOP. */
 function onSyn(draft: Draft, packet: Packet): void {
   const { process } = draft.state;
-  const listens = (process.status === 'running' || process.status === 'paused') && process.listening.includes(packet.port);
+  const listens =
+    (process.status === 'running' || process.status === 'paused') && process.listening.includes(packet.port);
   if (!listens) return sendReset(draft, packet);
   const connection = process.nextConnection;
   process.nextConnection = connection + 1;
-  const socket = newSocket(draft, { connection, owner: ACCEPTED, peer: packet.from, peerSocket: packet.fromSocket, status: 'open' });
+  const socket = newSocket(draft, {
+    connection,
+    owner: ACCEPTED,
+    peer: packet.from,
+    peerSocket: packet.fromSocket,
+    status: 'open',
+  });
   sendOnSocket(draft, socket, { kind: 'synAck', message: null });
   deliver(draft, { type: 'accepted', connection, port: packet.port, peer: hostOf(draft, packet.from) });
 }

@@ -24,7 +24,11 @@ export const TEST_PROFILE: MachineProfile = {
 };
 
 /** Machines that know one another by their places in the list, with the same link between any two. */
-export function surroundingsOf(hosts: readonly HostName[], kindOf: (host: HostName, rank: number) => MachineKind, link: LinkSettings): Surroundings {
+export function surroundingsOf(
+  hosts: readonly HostName[],
+  kindOf: (host: HostName, rank: number) => MachineKind,
+  link: LinkSettings,
+): Surroundings {
   let ranks = emptyMap<number>();
   hosts.forEach((host, rank) => (ranks = mapSet(ranks, host, rank)));
   const links = { zookeeperToZookeeper: link, brokerToZookeeper: link, brokerToBroker: link, clientToBroker: link };

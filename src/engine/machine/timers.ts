@@ -1,5 +1,12 @@
 import { unboxed } from '../kernel/units.ts';
-import { EVENT_CLASS, type MachineEvent, type MachineInput, type MachineState, type ProcessSlot, type TimerState } from './contract.ts';
+import {
+  EVENT_CLASS,
+  type MachineEvent,
+  type MachineInput,
+  type MachineState,
+  type ProcessSlot,
+  type TimerState,
+} from './contract.ts';
 import { nextSequence, type Draft } from './draft.ts';
 
 export type TimerInput = Extract<MachineInput, { type: 'processTimer' }>;
@@ -32,7 +39,10 @@ export function setTimer(draft: Draft, timer: TimerName & { readonly atUs: numbe
   const generation = nextSequence(draft);
   if (known === undefined || known.armed.atUs > atUs) {
     const armed = { atUs, generation };
-    draft.effects.push({ type: 'schedule', event: timerEvent(draft.environment.spec.rank, process, { owner, name, generation, atUs, armed }) });
+    draft.effects.push({
+      type: 'schedule',
+      event: timerEvent(draft.environment.spec.rank, process, { owner, name, generation, atUs, armed }),
+    });
     putTimer(draft, at, { owner, name, generation, atUs, armed });
   } else putTimer(draft, at, { owner, name, generation, atUs, armed: known.armed });
 }
@@ -48,7 +58,13 @@ export function cancelTimer(draft: Draft, timer: TimerName): void {
   const at = indexOfTimer(timers, timer);
   const known = timerAt(timers, at);
   if (known === undefined || known.atUs === Infinity) return;
-  putTimer(draft, at, { owner: known.owner, name: known.name, generation: known.generation, atUs: Infinity, armed: known.armed });
+  putTimer(draft, at, {
+    owner: known.owner,
+    name: known.name,
+    generation: known.generation,
+    atUs: Infinity,
+    armed: known.armed,
+  });
 }
 
 function timerEvent(rank: number, process: Pick<ProcessSlot, 'incarnation'>, timer: TimerState): MachineEvent {

@@ -3,7 +3,16 @@ import { US_PER_MS } from '../kernel/units.ts';
 import { EVENT_CLASS, type PathImage } from './contract.ts';
 import { isFailed } from './disk-failures.ts';
 import { commitJournal, isNewer, writeDevice } from './device.ts';
-import { backgroundLimit, bootOf, changeDisk, count, missingBytes, slowness, throttleLimit, transferUs } from './disk-state.ts';
+import {
+  backgroundLimit,
+  bootOf,
+  changeDisk,
+  count,
+  missingBytes,
+  slowness,
+  throttleLimit,
+  transferUs,
+} from './disk-state.ts';
 import { schedule, type Draft } from './draft.ts';
 
 const US_PER_CENTISEC = 10 * US_PER_MS;
@@ -46,7 +55,9 @@ export function heedDirtyLimits(draft: Draft): void {
 function writeBackAmount(draft: Draft, limitBytes: number): void {
   commitJournal(draft);
   const { disk } = draft.state;
-  const oldest = mapEntries(disk.dirtySinceUs).sort(([pathA, sinceA], [pathB, sinceB]) => sinceA - sinceB || (pathA < pathB ? -1 : 1));
+  const oldest = mapEntries(disk.dirtySinceUs).sort(
+    ([pathA, sinceA], [pathB, sinceB]) => sinceA - sinceB || (pathA < pathB ? -1 : 1),
+  );
   const chosen: PathImage[] = [];
   let leftBytes = disk.dirtyBytes;
   for (const one of imagesOf(draft, oldest)) {
@@ -91,7 +102,8 @@ export function finishWriteBack(draft: Draft): void {
   for (const { path, image } of writingBack) {
     const { disk } = draft.state;
     const stored = mapGet(disk.device, path);
-    if (mapGet(disk.cache, path)?.generation !== image.generation || (stored !== undefined && isNewer(stored, image))) continue;
+    if (mapGet(disk.cache, path)?.generation !== image.generation || (stored !== undefined && isNewer(stored, image)))
+      continue;
     writtenBackBytes += missingBytes(image, stored);
     writeDevice(draft, path, image);
   }

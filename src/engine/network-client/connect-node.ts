@@ -39,7 +39,11 @@ export function connectNode(client: NetworkClientState, address: NodeAddress, sc
 /** True if a request queued now would go out at once (NetworkClient.canSendRequest). */
 export function canSend(client: NetworkClientState, nodeId: number): boolean {
   const node = nodeOf(client, nodeId);
-  return node !== undefined && node.status === 'ready' && node.waiting.length + node.inFlight.length < client.config.maxInFlightPerConnection;
+  return (
+    node !== undefined &&
+    node.status === 'ready' &&
+    node.waiting.length + node.inFlight.length < client.config.maxInFlightPerConnection
+  );
 }
 
 /** When a disconnected node may be tried again; 0 for one that is not held back by a back-off. */

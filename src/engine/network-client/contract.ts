@@ -48,7 +48,13 @@ export interface QueuedRequestOf<Api extends ApiName> {
 export type NetworkEvent =
   | { readonly type: 'response'; readonly nodeId: number; readonly tag: string; readonly frame: ResponseFrame }
   /** One per request that was in flight or waiting when the connection failed. */
-  | { readonly type: 'failed'; readonly nodeId: number; readonly tag: string; readonly api: ApiName; readonly reason: 'disconnected' | 'timeout' | 'refused' }
+  | {
+      readonly type: 'failed';
+      readonly nodeId: number;
+      readonly tag: string;
+      readonly api: ApiName;
+      readonly reason: 'disconnected' | 'timeout' | 'refused';
+    }
   | { readonly type: 'sent'; readonly nodeId: number; readonly tag: string }
   | { readonly type: 'nodeReady'; readonly nodeId: number; readonly connection: ConnectionId }
   | { readonly type: 'nodeLost'; readonly nodeId: number };

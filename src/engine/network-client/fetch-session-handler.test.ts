@@ -2,27 +2,63 @@ import { describe, expect, test } from 'vitest';
 import { errorCode } from '../protocol/errors.ts';
 import { fetchRequestFetchPartition } from '../protocol/generated/fetch-request.ts';
 import { fetchResponse, fetchResponsePartitionData } from '../protocol/generated/fetch-response.ts';
-import { buildFetch, NEW_FETCH_SESSION, onSessionAnswer, renewSession, type FetchSessionHandler, type SessionPartition } from './fetch-session-handler.ts';
+import {
+  buildFetch,
+  NEW_FETCH_SESSION,
+  onSessionAnswer,
+  renewSession,
+  type FetchSessionHandler,
+  type SessionPartition,
+} from './fetch-session-handler.ts';
 
 const ID = { orders: 'a'.repeat(32), payments: 'b'.repeat(32) };
 
-function ask(topic: keyof typeof ID, partition: number, fetchOffset = 0, topicId: string = ID[topic]): SessionPartition {
-  return { key: `${topic}-${partition}`, topic, topicId, fetch: fetchRequestFetchPartition({ partition, fetchOffset }) };
+function ask(
+  topic: keyof typeof ID,
+  partition: number,
+  fetchOffset = 0,
+  topicId: string = ID[topic],
+): SessionPartition {
+  return {
+    key: `${topic}-${partition}`,
+    topic,
+    topicId,
+    fetch: fetchRequestFetchPartition({ partition, fetchOffset }),
+  };
 }
 
 /** What a request names: `orders-0@5` for partitions, `-orders-0` for forgotten ones. */
-function named(built: ReturnType<typeof buildFetch>): { readonly handler: FetchSessionHandler; readonly names: readonly string[]; readonly epoch: number } {
+function named(built: ReturnType<typeof buildFetch>): {
+  readonly handler: FetchSessionHandler;
+  readonly names: readonly string[];
+  readonly epoch: number;
+} {
   if (built === null) throw new Error('a request expected');
   const { topics, forgottenTopicsData, sessionEpoch } = built.fields;
-  const asked = topics.flatMap((topic) => topic.partitions.map((each) => `${topic.topic}-${each.partition}@${each.fetchOffset}`));
-  const forgotten = forgottenTopicsData.flatMap((topic) => topic.partitions.map((partition) => `-${topic.topic}-${partition}`));
+  const asked = topics.flatMap((topic) =>
+    topic.partitions.map((each) => `${topic.topic}-${each.partition}@${each.fetchOffset}`),
+  );
+  const forgotten = forgottenTopicsData.flatMap((topic) =>
+    topic.partitions.map((partition) => `-${topic.topic}-${partition}`),
+  );
   return { handler: built.handler, names: [...asked, ...forgotten], epoch: sessionEpoch };
 }
 
-function answerTo(handler: FetchSessionHandler, sessionId: number, errorName: Parameters<typeof errorCode>[0] = 'NONE') {
-  const all = handler.partitions.map((each) => ({ topic: '', topicId: each.topicId, partitions: [fetchResponsePartitionData()] }));
+function answerTo(
+  handler: FetchSessionHandler,
+  sessionId: number,
+  errorName: Parameters<typeof errorCode>[0] = 'NONE',
+) {
+  const all = handler.partitions.map((each) => ({
+    topic: '',
+    topicId: each.topicId,
+    partitions: [fetchResponsePartitionData()],
+  }));
   const isFull = handler.epoch === 0;
-  return onSessionAnswer(handler, fetchResponse({ errorCode: errorCode(errorName), sessionId, responses: isFull && errorName === 'NONE' ? all : [] }));
+  return onSessionAnswer(
+    handler,
+    fetchResponse({ errorCode: errorCode(errorName), sessionId, responses: isFull && errorName === 'NONE' ? all : [] }),
+  );
 }
 
 /** A session of these partitions, one answer old. */
@@ -41,9 +77,16 @@ describe('requests', () => {
 
   test('[R8] new partitions come first, altered ones in the order of the session, and what is not wanted is forgotten', () => {
     const session = established([ask('orders', 0), ask('orders', 1), ask('payments', 0), ask('payments', 1)]);
-    const next = named(buildFetch(session, [ask('payments', 1, 9), ask('orders', 2), ask('payments', 0), ask('orders', 0, 5)]));
+    const next = named(
+      buildFetch(session, [ask('payments', 1, 9), ask('orders', 2), ask('payments', 0), ask('orders', 0, 5)]),
+    );
     expect(next.names).toEqual(['orders-2@0', 'orders-0@5', 'payments-1@9', '-orders-1']);
-    expect(next.handler.partitions.map((each) => each.key)).toEqual(['orders-0', 'payments-0', 'payments-1', 'orders-2']);
+    expect(next.handler.partitions.map((each) => each.key)).toEqual([
+      'orders-0',
+      'payments-0',
+      'payments-1',
+      'orders-2',
+    ]);
   });
 
   test('[R8] another order alone is no news', () => {
@@ -75,17 +118,29 @@ describe('answers', () => {
   });
 
   test('[R8] a node that keeps no session is asked for everything each time', () => {
-    expect(answerTo(named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler, 0)).toMatchObject({ usable: true, handler: { sessionId: 0, epoch: 0 } });
+    expect(answerTo(named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler, 0)).toMatchObject({
+      usable: true,
+      handler: { sessionId: 0, epoch: 0 },
+    });
   });
 
   test('[R8] a lost session begins anew; any other error closes it first', () => {
-    expect(answerTo(session, 0, 'FETCH_SESSION_ID_NOT_FOUND')).toMatchObject({ usable: false, handler: { sessionId: 0, epoch: 0 } });
-    expect(answerTo(session, 0, 'INVALID_FETCH_SESSION_EPOCH')).toMatchObject({ usable: false, handler: { sessionId: 77, epoch: 0 } });
+    expect(answerTo(session, 0, 'FETCH_SESSION_ID_NOT_FOUND')).toMatchObject({
+      usable: false,
+      handler: { sessionId: 0, epoch: 0 },
+    });
+    expect(answerTo(session, 0, 'INVALID_FETCH_SESSION_EPOCH')).toMatchObject({
+      usable: false,
+      handler: { sessionId: 77, epoch: 0 },
+    });
     expect(renewSession(session)).toMatchObject({ sessionId: 77, epoch: 0 });
   });
 
   test('[R8] a full answer without its partitions, as a throttling node gives it, is not used', () => {
     const full = named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler;
-    expect(onSessionAnswer(full, fetchResponse({ sessionId: 0, throttleTimeMs: 100 }))).toMatchObject({ usable: false, handler: { epoch: 0 } });
+    expect(onSessionAnswer(full, fetchResponse({ sessionId: 0, throttleTimeMs: 100 }))).toMatchObject({
+      usable: false,
+      handler: { epoch: 0 },
+    });
   });
 });

@@ -1,8 +1,19 @@
 import type { Uuid } from '../kernel/units.ts';
 import { ZERO_UUID } from '../protocol/codec.ts';
 import { errorName } from '../protocol/errors.ts';
-import { FINAL_SESSION_EPOCH, INITIAL_SESSION_EPOCH, isFullFetch, NO_SESSION, nextSessionEpoch } from '../protocol/fetch-metadata.ts';
-import type { FetchRequest, FetchRequestFetchPartition, FetchRequestFetchTopic, FetchRequestForgottenTopic } from '../protocol/generated/fetch-request.ts';
+import {
+  FINAL_SESSION_EPOCH,
+  INITIAL_SESSION_EPOCH,
+  isFullFetch,
+  NO_SESSION,
+  nextSessionEpoch,
+} from '../protocol/fetch-metadata.ts';
+import type {
+  FetchRequest,
+  FetchRequestFetchPartition,
+  FetchRequestFetchTopic,
+  FetchRequestForgottenTopic,
+} from '../protocol/generated/fetch-request.ts';
 import type { FetchResponse } from '../protocol/generated/fetch-response.ts';
 
 /**
@@ -51,11 +62,21 @@ export function buildFetch(
   const { sessionId, epoch } = handler;
   if (isFullFetch(epoch)) {
     if (wanted.length === 0) return null;
-    const fields = { sessionId, sessionEpoch: epoch, topics: groupByTopic(wanted), forgottenTopicsData: NOTHING_FORGOTTEN };
+    const fields = {
+      sessionId,
+      sessionEpoch: epoch,
+      topics: groupByTopic(wanted),
+      forgottenTopicsData: NOTHING_FORGOTTEN,
+    };
     return { handler: { sessionId, epoch, partitions: wanted, wanted }, fields };
   }
   if (!isSameList(handler.wanted, wanted)) return buildChanges(handler, wanted);
-  return wanted.length === 0 ? null : { handler, fields: { sessionId, sessionEpoch: epoch, topics: NO_TOPICS, forgottenTopicsData: NOTHING_FORGOTTEN } };
+  return wanted.length === 0
+    ? null
+    : {
+        handler,
+        fields: { sessionId, sessionEpoch: epoch, topics: NO_TOPICS, forgottenTopicsData: NOTHING_FORGOTTEN },
+      };
 }
 
 function isSameList(before: readonly SessionPartition[], wanted: readonly SessionPartition[]): boolean {
@@ -152,15 +173,26 @@ function groupForgotten(partitions: readonly SessionPartition[]): readonly Fetch
  * The session after an answer, and whether the answer may be used. An error of the session, or a full answer that leaves partitions out
  * (the node throttles, KIP-219), says nothing about partitions: the next request is a full one.
  */
-export function onSessionAnswer(handler: FetchSessionHandler, response: FetchResponse): { readonly handler: FetchSessionHandler; readonly usable: boolean } {
+export function onSessionAnswer(
+  handler: FetchSessionHandler,
+  response: FetchResponse,
+): { readonly handler: FetchSessionHandler; readonly usable: boolean } {
   if (response.errorCode !== 0) {
     const isGone = errorName(response.errorCode) === 'FETCH_SESSION_ID_NOT_FOUND';
-    return { handler: isGone ? inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH) : renewSession(handler), usable: false };
+    return {
+      handler: isGone ? inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH) : renewSession(handler),
+      usable: false,
+    };
   }
   const isFull = isFullFetch(handler.epoch);
-  if (isFull && countPartitions(response) !== handler.partitions.length) return { handler: inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: false };
-  if (response.sessionId === NO_SESSION) return { handler: inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: true };
-  return { handler: inEpoch(handler, response.sessionId, nextSessionEpoch(isFull ? INITIAL_SESSION_EPOCH : handler.epoch)), usable: true };
+  if (isFull && countPartitions(response) !== handler.partitions.length)
+    return { handler: inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: false };
+  if (response.sessionId === NO_SESSION)
+    return { handler: inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: true };
+  return {
+    handler: inEpoch(handler, response.sessionId, nextSessionEpoch(isFull ? INITIAL_SESSION_EPOCH : handler.epoch)),
+    usable: true,
+  };
 }
 
 function countPartitions(response: FetchResponse): number {

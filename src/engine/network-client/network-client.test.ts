@@ -61,21 +61,35 @@ function newHarness(config: Partial<NetworkClientConfig> = {}) {
     atMs: (ms: number) => void (nowUs = ms * 1000),
     connect: () => void (client = connectNode(client, NODE, scope())),
     queue: (tag: string, expectsResponse = true) => {
-      const request: QueuedRequest = { node: NODE, api: 'Metadata', version: 12, body: metadataRequest(), tag, expectsResponse };
+      const request: QueuedRequest = {
+        node: NODE,
+        api: 'Metadata',
+        version: 12,
+        body: metadataRequest(),
+        tag,
+        expectsResponse,
+      };
       take(queueRequest(client, request, scope()));
     },
     input: (input: SystemInput<WireMessage, never>) => take(onNetworkInput(client, input, scope())),
     connected: () => take(onNetworkInput(client, { type: 'connected', owner: 'o', connection: connections }, scope())),
-    closed: (reason: 'refused' | 'closed') => take(onNetworkInput(client, { type: 'closed', owner: 'o', connection: connections, reason }, scope())),
+    closed: (reason: 'refused' | 'closed') =>
+      take(onNetworkInput(client, { type: 'closed', owner: 'o', connection: connections, reason }, scope())),
     timer: () => take(onNetworkInput(client, { type: 'timer', owner: 'o', name: 'network' }, scope())),
     answer: (request: RequestFrame) => {
       const message =
-        request.api === 'ApiVersions' ? makeResponse(request, apiVersionsResponse()) : makeResponse({ ...request, api: 'Metadata' }, metadataResponse());
+        request.api === 'ApiVersions'
+          ? makeResponse(request, apiVersionsResponse())
+          : makeResponse({ ...request, api: 'Metadata' }, metadataResponse());
       take(onNetworkInput(client, { type: 'received', owner: 'o', connection: connections, message }, scope()));
     },
-    sent: (): RequestFrame[] => effects.flatMap((effect) => (effect.type === 'send' && effect.message.kind === 'request' ? [effect.message] : [])),
+    sent: (): RequestFrame[] =>
+      effects.flatMap((effect) =>
+        effect.type === 'send' && effect.message.kind === 'request' ? [effect.message] : [],
+      ),
     effects,
-    tags: (type: NetworkEvent['type']) => events.flatMap((event) => (event.type === type && 'tag' in event ? [event.tag] : [])),
+    tags: (type: NetworkEvent['type']) =>
+      events.flatMap((event) => (event.type === type && 'tag' in event ? [event.tag] : [])),
     events,
   };
 }
@@ -148,7 +162,11 @@ describe('failures', () => {
     net.timer();
     expect(net.effects.some((effect) => effect.type === 'close')).toBe(true);
     expect(net.tags('failed')).toEqual(['a', 'b', 'c']);
-    expect(net.events.filter((event) => event.type === 'failed').map((event) => event.reason)).toEqual(['timeout', 'timeout', 'timeout']);
+    expect(net.events.filter((event) => event.type === 'failed').map((event) => event.reason)).toEqual([
+      'timeout',
+      'timeout',
+      'timeout',
+    ]);
   });
 
   test('[R4] the timer is set for the request that is sent first, not anew for each', () => {
@@ -159,7 +177,9 @@ describe('failures', () => {
     net.queue('a');
     net.atMs(1);
     net.queue('b');
-    expect(net.effects.filter((effect) => effect.type === 'setTimer').map((effect) => effect.atUs)).toEqual([5_000_000]);
+    expect(net.effects.filter((effect) => effect.type === 'setTimer').map((effect) => effect.atUs)).toEqual([
+      5_000_000,
+    ]);
   });
 
   test('[R5] refused again and again, the wait doubles to its bound and not beyond', () => {

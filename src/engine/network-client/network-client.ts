@@ -119,7 +119,8 @@ function flushNode(client: NetworkClientState, nodeId: number, scope: NetworkSco
   const node = nodeOf(client, nodeId);
   if (node === undefined) return { client, events: [] };
   if (node.status === 'disconnected') {
-    if (node.waiting.length > 0 && node.deadlineUs <= scope.context.nowUs) return { client: connect(client, node, scope), events: [] };
+    if (node.waiting.length > 0 && node.deadlineUs <= scope.context.nowUs)
+      return { client: connect(client, node, scope), events: [] };
     return { client: armTimer(client, scope), events: [] };
   }
   if (node.status !== 'ready') return { client, events: [] };
@@ -129,10 +130,19 @@ function flushNode(client: NetworkClientState, nodeId: number, scope: NetworkSco
 function connect(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkClientState {
   const { config } = client;
   const connection = scope.context.nextConnection();
-  scope.effects.push({ type: 'connect', owner: config.owner, connection, host: node.address.host, port: node.address.port });
+  scope.effects.push({
+    type: 'connect',
+    owner: config.owner,
+    connection,
+    host: node.address.host,
+    port: node.address.port,
+  });
   const deadlineUs = scope.context.nowUs + msToUs(config.connectionSetupTimeoutMs);
   const next = putNode(client, changed(copyNode(node), { status: 'connecting', connection, deadlineUs }));
-  return armTimer(changed(copyClient(next), { connections: mapSet(next.connections, String(connection), node.address.nodeId) }), scope);
+  return armTimer(
+    changed(copyClient(next), { connections: mapSet(next.connections, String(connection), node.address.nodeId) }),
+    scope,
+  );
 }
 
 function sendWaiting(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkResult {
@@ -148,11 +158,20 @@ function sendWaiting(client: NetworkClientState, node: NodeState, scope: Network
     send(
       node,
       scope,
-      makeRequest({ api: request.api, version: request.version, correlationId, clientId: client.config.clientId, body: request.body }) as WireMessage,
+      makeRequest({
+        api: request.api,
+        version: request.version,
+        correlationId,
+        clientId: client.config.clientId,
+        body: request.body,
+      }) as WireMessage,
     );
     if (request.expectsResponse) {
       const timeoutMs = request.timeoutMs ?? client.config.requestTimeoutMs;
-      inFlight = [...inFlight, { correlationId, api: request.api, tag: request.tag, sentUs: scope.context.nowUs, timeoutMs, internal: false }];
+      inFlight = [
+        ...inFlight,
+        { correlationId, api: request.api, tag: request.tag, sentUs: scope.context.nowUs, timeoutMs, internal: false },
+      ];
     }
     if (!request.expectsResponse) events.push({ type: 'sent', nodeId: node.address.nodeId, tag: request.tag });
   }
@@ -175,16 +194,25 @@ function send(node: NodeState, scope: NetworkScope, message: WireMessage): void 
 }
 
 /** Handles an input addressed to this client's owner. */
-export function onNetworkInput(client: NetworkClientState, input: SystemInput<WireMessage, unknown>, scope: NetworkScope): NetworkResult {
+export function onNetworkInput(
+  client: NetworkClientState,
+  input: SystemInput<WireMessage, unknown>,
+  scope: NetworkScope,
+): NetworkResult {
   switch (input.type) {
     case 'connected':
       return onConnected(client, input.connection, scope);
     case 'received':
       return onReceived(client, input.connection, input.message, scope);
     case 'closed':
-      return onClosed(client, input.connection, { reason: input.reason === 'refused' ? 'refused' : 'disconnected', scope });
+      return onClosed(client, input.connection, {
+        reason: input.reason === 'refused' ? 'refused' : 'disconnected',
+        scope,
+      });
     case 'timer':
-      return input.name === TIMER ? onTimer(changed(copyClient(client), { timerUs: null }), scope) : { client, events: [] };
+      return input.name === TIMER
+        ? onTimer(changed(copyClient(client), { timerUs: null }), scope)
+        : { client, events: [] };
     default:
       return { client, events: [] };
   }
@@ -202,7 +230,17 @@ function onConnected(client: NetworkClientState, connection: ConnectionId, scope
   if (!client.config.discoverApiVersions) return becomeReady(client, node, scope);
   const correlationId = client.nextCorrelationId;
   const body = apiVersionsRequest({ clientSoftwareName: 'highwater', clientSoftwareVersion: '3.9.1' });
-  send(node, scope, makeRequest({ api: 'ApiVersions', version: LATEST_VERSIONS.ApiVersions, correlationId, clientId: client.config.clientId, body }));
+  send(
+    node,
+    scope,
+    makeRequest({
+      api: 'ApiVersions',
+      version: LATEST_VERSIONS.ApiVersions,
+      correlationId,
+      clientId: client.config.clientId,
+      body,
+    }),
+  );
   const inFlight: InFlight = {
     correlationId,
     api: 'ApiVersions',
@@ -228,18 +266,31 @@ function becomeReady(client: NetworkClientState, node: NodeState, scope: Network
   };
 }
 
-function onReceived(client: NetworkClientState, connection: ConnectionId, message: WireMessage, scope: NetworkScope): NetworkResult {
+function onReceived(
+  client: NetworkClientState,
+  connection: ConnectionId,
+  message: WireMessage,
+  scope: NetworkScope,
+): NetworkResult {
   const node = nodeOfConnection(client, connection);
   if (node === undefined || message.kind !== 'response') return { client, events: [] };
   const first = node.inFlight[0];
   // The message is made only when it is needed: this is every answer's way.
   if (first === undefined || first.correlationId !== message.correlationId)
-    throw new AssertionError(`expected an answer to request ${first?.correlationId ?? 'none'}, got ${message.correlationId}`);
+    throw new AssertionError(
+      `expected an answer to request ${first?.correlationId ?? 'none'}, got ${message.correlationId}`,
+    );
   const answered = copyNode(node);
   answered.inFlight = node.inFlight.slice(1);
   if (first.internal) return becomeReady(putNode(client, answered), answered, scope);
   const flushed = flushNode(putNode(client, answered), node.address.nodeId, scope);
-  return { client: flushed.client, events: withFirst({ type: 'response', nodeId: node.address.nodeId, tag: first.tag, frame: message }, flushed.events) };
+  return {
+    client: flushed.client,
+    events: withFirst(
+      { type: 'response', nodeId: node.address.nodeId, tag: first.tag, frame: message },
+      flushed.events,
+    ),
+  };
 }
 
 function withFirst(event: NetworkEvent, events: readonly NetworkEvent[]): readonly NetworkEvent[] {
@@ -254,7 +305,9 @@ interface Closing {
 /** Everything sent or waiting on the connection has failed; the next try waits its back-off. */
 function onClosed(client: NetworkClientState, connection: ConnectionId, closing: Closing): NetworkResult {
   const node = nodeOfConnection(client, connection);
-  const without: NetworkClientState = changed(copyClient(client), { connections: mapDelete(client.connections, String(connection)) });
+  const without: NetworkClientState = changed(copyClient(client), {
+    connections: mapDelete(client.connections, String(connection)),
+  });
   return node === undefined ? { client: without, events: [] } : failNode(without, node, closing);
 }
 
@@ -262,11 +315,23 @@ function failNode(client: NetworkClientState, node: NodeState, closing: Closing)
   const { nodeId } = node.address;
   const events: NetworkEvent[] = [{ type: 'nodeLost', nodeId }];
   for (const request of node.inFlight)
-    if (!request.internal) events.push({ type: 'failed', nodeId, tag: request.tag, api: request.api, reason: closing.reason });
-  for (const request of node.waiting) events.push({ type: 'failed', nodeId, tag: request.tag, api: request.api, reason: closing.reason });
+    if (!request.internal)
+      events.push({ type: 'failed', nodeId, tag: request.tag, api: request.api, reason: closing.reason });
+  for (const request of node.waiting)
+    events.push({ type: 'failed', nodeId, tag: request.tag, api: request.api, reason: closing.reason });
   const failures = node.failures + 1;
   const deadlineUs = closing.scope.context.nowUs + backOffUs(client.config, failures, closing.scope);
-  const next = putNode(client, changed(copyNode(node), { status: 'disconnected', connection: null, failures, deadlineUs, waiting: [], inFlight: [] }));
+  const next = putNode(
+    client,
+    changed(copyNode(node), {
+      status: 'disconnected',
+      connection: null,
+      failures,
+      deadlineUs,
+      waiting: [],
+      inFlight: [],
+    }),
+  );
   return { client: armTimer(next, closing.scope), events };
 }
 
@@ -282,7 +347,8 @@ function onTimer(client: NetworkClientState, scope: NetworkScope): NetworkResult
   let current = client;
   for (const node of mapValues(client.nodes)) {
     if (deadlineOf(client, node) > scope.context.nowUs) continue;
-    const result = node.status === 'disconnected' ? flushNode(current, node.address.nodeId, scope) : timeOut(current, node, scope);
+    const result =
+      node.status === 'disconnected' ? flushNode(current, node.address.nodeId, scope) : timeOut(current, node, scope);
     current = result.client;
     for (const event of result.events) events.push(event);
   }
@@ -304,7 +370,10 @@ function deadlineOf(client: NetworkClientState, node: NodeState): InstantUs {
   if (oldest === undefined) return Infinity;
   // One that may take longer than the rest does not let them wait as long.
   if (oldest.timeoutMs !== client.config.requestTimeoutMs)
-    return node.inFlight.reduce((least, request) => Math.min(least, request.sentUs + msToUs(request.timeoutMs)), Infinity);
+    return node.inFlight.reduce(
+      (least, request) => Math.min(least, request.sentUs + msToUs(request.timeoutMs)),
+      Infinity,
+    );
   return oldest.sentUs + msToUs(oldest.timeoutMs);
 }
 
@@ -335,6 +404,7 @@ export function forgetNode(client: NetworkClientState, nodeId: number, scope: Ne
   const node = nodeOf(client, nodeId);
   if (node === undefined) return client;
   if (node.connection !== null) scope.effects.push({ type: 'close', connection: node.connection });
-  const connections = node.connection === null ? client.connections : mapDelete(client.connections, String(node.connection));
+  const connections =
+    node.connection === null ? client.connections : mapDelete(client.connections, String(node.connection));
   return changed(copyClient(client), { connections, nodes: mapDelete(client.nodes, String(nodeId)) });
 }

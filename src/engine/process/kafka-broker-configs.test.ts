@@ -24,15 +24,29 @@ const BROKER = 4;
 const TOPIC = 2;
 
 /** Sets a config of the broker called `name`, or of all when it has none; what is null is taken back. Kafka's message, null when it is done. */
-function alter(kafka: TestKafka, asked: number, name: string, configs: Readonly<Record<string, string | null>>): string | null {
-  const operations = Object.entries(configs).map(([config, value]) => ({ name: config, configOperation: value === null ? 1 : 0, value }));
+function alter(
+  kafka: TestKafka,
+  asked: number,
+  name: string,
+  configs: Readonly<Record<string, string | null>>,
+): string | null {
+  const operations = Object.entries(configs).map(([config, value]) => ({
+    name: config,
+    configOperation: value === null ? 1 : 0,
+    value,
+  }));
   const resources = [{ resourceType: BROKER, resourceName: name, configs: operations }];
   const tag = ask(kafka, asked, 'IncrementalAlterConfigs', incrementalAlterConfigsRequest({ resources }));
   run(kafka, 1);
   return answerTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0]?.errorMessage ?? null;
 }
 
-function described(kafka: TestKafka, asked: number, resource: { readonly type: number; readonly name: string }, config: string): string {
+function described(
+  kafka: TestKafka,
+  asked: number,
+  resource: { readonly type: number; readonly name: string },
+  config: string,
+): string {
   const resources = [{ resourceType: resource.type, resourceName: resource.name, configurationKeys: [config] }];
   const tag = ask(kafka, asked, 'DescribeConfigs', describeConfigsRequest({ resources, includeSynonyms: false }));
   run(kafka, 1);
@@ -40,20 +54,25 @@ function described(kafka: TestKafka, asked: number, resource: { readonly type: n
   return `${entry?.value} ${CONFIG_SOURCES[entry?.configSource ?? 0]}`;
 }
 
-const retentionOf = (kafka: TestKafka, broker: number): number | undefined => mapGet(brokerPart(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
+const retentionOf = (kafka: TestKafka, broker: number): number | undefined =>
+  mapGet(brokerPart(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
 
 describe('configs of brokers', () => {
   test("[R10] set for the whole cluster at one broker, all obey at once; a broker's own value is stronger, a topic's is strongest", () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 2, '', { 'log.retention.ms': '60000' })).toBeNull();
     expect(znode(kafka, '/config/brokers/<default>')).toBe('{"version":1,"config":{"log.retention.ms":"60000"}}');
-    expect(znode(kafka, '/config/changes/config_change_0000000000')).toBe('{"version":2,"entity_path":"brokers/<default>"}');
+    expect(znode(kafka, '/config/changes/config_change_0000000000')).toBe(
+      '{"version":2,"entity_path":"brokers/<default>"}',
+    );
     expect([retentionOf(kafka, 1), retentionOf(kafka, 2)]).toEqual([60_000, 60_000]);
     expect(alter(kafka, 1, '1', { 'log.retention.ms': '7000' })).toBeNull();
     expect(znode(kafka, '/config/brokers/1')).toBe('{"version":1,"config":{"log.retention.ms":"7000"}}');
     expect([retentionOf(kafka, 1), retentionOf(kafka, 2)]).toEqual([7000, 60_000]);
     expect(described(kafka, 1, { type: BROKER, name: '1' }, 'log.retention.ms')).toBe('7000 DYNAMIC_BROKER_CONFIG');
-    expect(described(kafka, 2, { type: TOPIC, name: 'orders' }, 'retention.ms')).toBe('60000 DYNAMIC_DEFAULT_BROKER_CONFIG');
+    expect(described(kafka, 2, { type: TOPIC, name: 'orders' }, 'retention.ms')).toBe(
+      '60000 DYNAMIC_DEFAULT_BROKER_CONFIG',
+    );
     expect(tracesOf(kafka, 'BrokerConfigChanged').map(({ event }) => event)).toEqual([
       { type: 'BrokerConfigChanged', brokerId: 2, forAll: true, changes: ['log.retention.ms=60000'] },
       { type: 'BrokerConfigChanged', brokerId: 1, forAll: true, changes: ['log.retention.ms=60000'] },
@@ -67,7 +86,10 @@ describe('configs of brokers', () => {
     const kafka = kafkaWithOrders([2, 1]);
     for (const topic of ['a', 'b', 'c', 'd']) createTopic(kafka, topic, { '0': [2, 1] });
     run(kafka, 3);
-    const copied = () => mapValues(brokerPart(kafka, 1).fetchers).map((fetcher) => fetcher.partitions.map((partition) => partition.key).toSorted());
+    const copied = () =>
+      mapValues(brokerPart(kafka, 1).fetchers).map((fetcher) =>
+        fetcher.partitions.map((partition) => partition.key).toSorted(),
+      );
     expect(copied().flat()).toHaveLength(5);
     expect(copied()).toHaveLength(1);
     expect(alter(kafka, 1, '1', { 'num.replica.fetchers': '2' })).toBeNull();
@@ -79,8 +101,12 @@ describe('configs of brokers', () => {
 
   test('[R10] what a file alone may say is refused, and nothing is written', () => {
     const kafka = kafkaWithOrders([2, 1]);
-    expect(alter(kafka, 1, '1', { 'log.retention.ms': '1000', 'num.partitions': '3' })).toBe('Cannot update these configs dynamically: Set(num.partitions)');
-    expect(alter(kafka, 1, '2', { 'log.retention.ms': '1000' })).toBe('Unexpected broker id, expected 1, but received 2');
+    expect(alter(kafka, 1, '1', { 'log.retention.ms': '1000', 'num.partitions': '3' })).toBe(
+      'Cannot update these configs dynamically: Set(num.partitions)',
+    );
+    expect(alter(kafka, 1, '2', { 'log.retention.ms': '1000' })).toBe(
+      'Unexpected broker id, expected 1, but received 2',
+    );
     expect(znode(kafka, '/config/brokers/1')).toBeNull();
     expect(retentionOf(kafka, 1)).toBe(604_800_000);
   });
@@ -95,7 +121,8 @@ describe('configs of brokers', () => {
     expect(runUntil(kafka, 60, () => serverOf(kafka, 2)?.phase.name === 'running')).toBe(true);
     expect(brokerPart(kafka, 2).config.cleaner.backoffMs).toBe(100);
     expect(
-      mapGet(brokerPart(kafka, 2).idleLogs, 'orders-0')?.config.segmentBytes ?? mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.log.config.segmentBytes,
+      mapGet(brokerPart(kafka, 2).idleLogs, 'orders-0')?.config.segmentBytes ??
+        mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.log.config.segmentBytes,
     ).toBe(2048);
     expect(serverOf(kafka, 2)?.controller.settings.uncleanElection).toBe(false);
   });
@@ -105,13 +132,23 @@ describe('configs of brokers', () => {
     ['the topic', alterTopic],
   ])('[R10] a partition without a leader gets one when unclean elections are allowed for %s', (_, allow) => {
     const kafka = kafkaWithOrders([2, 1], { 'replica.lag.time.max.ms': '1000' });
-    const state = () => JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null') as { leader: number; isr: number[] } | null;
+    const state = () =>
+      JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null') as {
+        leader: number;
+        isr: number[];
+      } | null;
     command(kafka, 'b1', { type: 'kill' });
     expect(runUntil(kafka, 40, () => state()?.isr.join() === '2')).toBe(true);
     command(kafka, 'b2', { type: 'kill' });
     run(kafka, 30);
     command(kafka, 'b1', { type: 'start' });
-    expect(runUntil(kafka, 60, () => serverOf(kafka, 1)?.controller.active?.partitions !== undefined && state()?.leader === -1)).toBe(true);
+    expect(
+      runUntil(
+        kafka,
+        60,
+        () => serverOf(kafka, 1)?.controller.active?.partitions !== undefined && state()?.leader === -1,
+      ),
+    ).toBe(true);
     run(kafka, 3);
     expect(allow(kafka)).toBeNull();
     expect(state()).toMatchObject({ leader: 1, isr: [1] });
@@ -120,7 +157,9 @@ describe('configs of brokers', () => {
   test('[R10] AlterConfigs replaces all that was set', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 1, '', { 'log.retention.ms': '60000' })).toBeNull();
-    const resources = [{ resourceType: BROKER, resourceName: '', configs: [{ name: 'log.segment.bytes', value: '5000' }] }];
+    const resources = [
+      { resourceType: BROKER, resourceName: '', configs: [{ name: 'log.segment.bytes', value: '5000' }] },
+    ];
     const tag = ask(kafka, 1, 'AlterConfigs', alterConfigsRequest({ resources }));
     run(kafka, 1);
     expect(errorName(answerTo(kafka, tag, 'AlterConfigs')?.responses[0]?.errorCode ?? -1)).toBe('NONE');

@@ -6,16 +6,35 @@ import { mapGet } from '../kernel/persistent-map.ts';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
 import type { BrokerState } from '../broker/broker-state.ts';
 import type { LinkSettings, MachineCommand, MachineKind, TraceRecord } from '../machine/contract.ts';
-import { acceptEvent, acceptPacket, newOutput, newRunner, nextEventUs, runEvent, type Runner } from '../machine/runner.ts';
+import {
+  acceptEvent,
+  acceptPacket,
+  newOutput,
+  newRunner,
+  nextEventUs,
+  runEvent,
+  type Runner,
+} from '../machine/runner.ts';
 import { surroundingsOf, TEST_PROFILE } from '../machine/surroundings.test-support.ts';
 import type { NetworkEvent } from '../network-client/contract.ts';
-import { newNetworkClient, onNetworkInput, queueRequest, type NetworkClientState } from '../network-client/network-client.ts';
+import {
+  newNetworkClient,
+  onNetworkInput,
+  queueRequest,
+  type NetworkClientState,
+} from '../network-client/network-client.ts';
 import { LATEST_VERSIONS, type ApiName, type RequestBodies, type ResponseBodies } from '../protocol/generated/apis.ts';
 import { resolveFeatures, type Features, type FeatureSwitches } from '../protocol/features.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import { zooKeeperServer, type ZooKeeperServerConfig, type ZooKeeperState } from '../zookeeper/server.ts';
 import type { ZkOperation, ZkTold } from '../zookeeper-client/contract.ts';
-import { callZooKeeper, newZooKeeperSession, onZooKeeperInput, startSession, type ZooKeeperSession } from '../zookeeper-client/session.ts';
+import {
+  callZooKeeper,
+  newZooKeeperSession,
+  onZooKeeperInput,
+  startSession,
+  type ZooKeeperSession,
+} from '../zookeeper-client/session.ts';
 import { kafkaServer, type KafkaServerConfig, type KafkaServerState } from './kafka-server.ts';
 
 /** Brokers and an ensemble on real machines, with one client that asks both by hand. */
@@ -37,7 +56,11 @@ const TEST_PROGRAMS = {
     const step = machine.init({ ...start, config: spec.config } as never, context);
     return { state: { kind: spec.kind, state: step.state }, effects: step.effects };
   },
-  stepProcess: (process: { kind: string; state: never }, input: SystemInput<WireMessage, ClientCommand>, context: StepContext) => {
+  stepProcess: (
+    process: { kind: string; state: never },
+    input: SystemInput<WireMessage, ClientCommand>,
+    context: StepContext,
+  ) => {
     if (process.kind === 'client') return stepClient(process.state, input, context);
     const machine = process.kind === 'kafka' ? kafkaServer : zooKeeperServer;
     const step = machine.step(process.state, input as never, context);
@@ -47,10 +70,17 @@ const TEST_PROGRAMS = {
 
 function startClient(servers: readonly string[], context: StepContext): object {
   const effects: SystemEffect<WireMessage, never>[] = [];
-  const session = startSession(newZooKeeperSession({ owner: 'zk', servers: servers.map((host) => ({ host, port: 2181 })), sessionTimeoutMs: 18_000 }), {
-    context,
-    effects,
-  });
+  const session = startSession(
+    newZooKeeperSession({
+      owner: 'zk',
+      servers: servers.map((host) => ({ host, port: 2181 })),
+      sessionTimeoutMs: 18_000,
+    }),
+    {
+      context,
+      effects,
+    },
+  );
   const network = newNetworkClient({
     owner: 'network',
     clientId: 'client',
@@ -78,11 +108,22 @@ function nextClient(
 ): ClientState {
   if (input.type === 'command') {
     const asked = input.command;
-    if ('zk' in asked) return { ...state, session: callZooKeeper(state.session, { type: 'zk', tag: asked.tag, operations: asked.zk }, scope) };
+    if ('zk' in asked)
+      return {
+        ...state,
+        session: callZooKeeper(state.session, { type: 'zk', tag: asked.tag, operations: asked.zk }, scope),
+      };
     const node = { nodeId: asked.broker, host: `b${asked.broker}`, port: 9092 };
     const result = queueRequest(
       state.network,
-      { node, api: asked.api, version: LATEST_VERSIONS[asked.api], body: asked.body, tag: asked.tag, expectsResponse: true } as never,
+      {
+        node,
+        api: asked.api,
+        version: LATEST_VERSIONS[asked.api],
+        body: asked.body,
+        tag: asked.tag,
+        expectsResponse: true,
+      } as never,
       scope,
     );
     return { ...state, network: result.client, events: [...state.events, ...result.events] };
@@ -119,14 +160,27 @@ export function newTestKafka(
     seed = 1,
     features = {},
     racks = {},
-  }: { readonly seed?: number; readonly features?: FeatureSwitches; readonly racks?: Readonly<Record<string, string>> } = {},
+  }: {
+    readonly seed?: number;
+    readonly features?: FeatureSwitches;
+    readonly racks?: Readonly<Record<string, string>>;
+  } = {},
 ): TestKafka {
-  const hosts = [...Array.from({ length: zookeepers }, (_, i) => `zk${i + 1}`), ...brokerIds.map((id) => `b${id}`), 'client'];
+  const hosts = [
+    ...Array.from({ length: zookeepers }, (_, i) => `zk${i + 1}`),
+    ...brokerIds.map((id) => `b${id}`),
+    'client',
+  ];
   const surroundings = surroundingsOf(hosts, kindOf, LINK);
   const servers = hosts.slice(0, zookeepers);
   const runners = hosts.map((host, rank) =>
     newRunner({
-      spec: { rank, host, process: processOf(host, rank, { servers, configs, features: resolveFeatures(features), racks }) as never, profile: TEST_PROFILE },
+      spec: {
+        rank,
+        host,
+        process: processOf(host, rank, { servers, configs, features: resolveFeatures(features), racks }) as never,
+        profile: TEST_PROFILE,
+      },
       programs: TEST_PROGRAMS,
       seed,
       epochMs: 1_700_000_000_000,
@@ -180,7 +234,13 @@ export function runnerOf(kafka: TestKafka, host: string): Runner {
 }
 
 export function command(kafka: TestKafka, host: string, what: MachineCommand): void {
-  acceptEvent(runnerOf(kafka, host), { atUs: kafka.nowUs, class: 0, source: -1, sequence: kafka.commands++, input: { type: 'command', command: what } });
+  acceptEvent(runnerOf(kafka, host), {
+    atUs: kafka.nowUs,
+    class: 0,
+    source: -1,
+    sequence: kafka.commands++,
+    input: { type: 'command', command: what },
+  });
 }
 
 export function cut(kafka: TestKafka, a: string, b: string, isCut: boolean): void {
@@ -253,10 +313,22 @@ export function createTopic(
   assignment: Readonly<Record<string, readonly number[]>>,
   configs: Readonly<Record<string, string>> = {},
 ): void {
-  const node = (path: string, data: object): ZkOperation => ({ op: 'create', path, data: JSON.stringify(data), ephemeral: false, sequential: false });
+  const node = (path: string, data: object): ZkOperation => ({
+    op: 'create',
+    path,
+    data: JSON.stringify(data),
+    ephemeral: false,
+    sequential: false,
+  });
   askZooKeeper(kafka, [
     node(`/config/topics/${topic}`, { version: 1, config: configs }),
-    node(`/brokers/topics/${topic}`, { version: 3, topic_id: 'AAECAwQFBgcICQoLDA0ODw', partitions: assignment, adding_replicas: {}, removing_replicas: {} }),
+    node(`/brokers/topics/${topic}`, {
+      version: 3,
+      topic_id: 'AAECAwQFBgcICQoLDA0ODw',
+      partitions: assignment,
+      adding_replicas: {},
+      removing_replicas: {},
+    }),
   ]);
 }
 
@@ -269,7 +341,9 @@ export function ask<Api extends ApiName>(kafka: TestKafka, broker: number, api: 
 
 export function answerTo<Api extends ApiName>(kafka: TestKafka, tag: string, api: Api): ResponseBodies[Api] | null {
   const events = processState<ClientState>(kafka, 'client')?.events ?? [];
-  for (const event of events) if (event.type === 'response' && event.tag === tag && event.frame.api === api) return event.frame.body as ResponseBodies[Api];
+  for (const event of events)
+    if (event.type === 'response' && event.tag === tag && event.frame.api === api)
+      return event.frame.body as ResponseBodies[Api];
   return null;
 }
 
@@ -278,12 +352,17 @@ export function tracesOf(kafka: TestKafka, type: TraceRecord['event']['type']): 
 }
 
 /** Brokers 1 and 2 with the partition orders-0, whose replicas are in this order. */
-export function kafkaWithOrders(replicas: readonly number[], configs: Readonly<Record<string, string>> = {}): TestKafka {
+export function kafkaWithOrders(
+  replicas: readonly number[],
+  configs: Readonly<Record<string, string>> = {},
+): TestKafka {
   const kafka = newTestKafka(1, [1, 2], configs);
   run(kafka, 3);
   for (const id of [1, 2]) command(kafka, `b${id}`, { type: 'start' });
   expect(runUntil(kafka, 10, () => [1, 2].every((id) => serverOf(kafka, id)?.phase.name === 'running'))).toBe(true);
   createTopic(kafka, 'orders', { '0': replicas });
-  expect(runUntil(kafka, 10, () => [1, 2].every((id) => mapGet(brokerPart(kafka, id).partitions, 'orders-0') !== undefined))).toBe(true);
+  expect(
+    runUntil(kafka, 10, () => [1, 2].every((id) => mapGet(brokerPart(kafka, id).partitions, 'orders-0') !== undefined)),
+  ).toBe(true);
   return kafka;
 }

@@ -6,7 +6,14 @@ import { BROKER_APIS } from '../broker/broker.ts';
 import { makeResponse } from '../protocol/frames.ts';
 import type { ApiName, ResponseBodies } from '../protocol/generated/apis.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
-import { setConnections, tellBroker, tellController, tellTopicAdmin, type AcceptedConnection, type Work } from './kafka-server-state.ts';
+import {
+  setConnections,
+  tellBroker,
+  tellController,
+  tellTopicAdmin,
+  type AcceptedConnection,
+  type Work,
+} from './kafka-server-state.ts';
 
 /** SocketServer: a connection has one request under way, whose id is the connection's. Answers so keep the order of requests. */
 export function onAccepted(work: Work, connection: ConnectionId, peer: HostName): void {
@@ -26,7 +33,13 @@ export function onAcceptedMessage(work: Work, connection: ConnectionId, message:
   const accepted = mapGet(work.state.connections, String(connection));
   if (accepted === undefined || message.kind !== 'request') return;
   if (accepted.current === null && servesRequests(work)) begin(work, accepted, message);
-  else putConnection(work, { connection: accepted.connection, peer: accepted.peer, current: accepted.current, waiting: [...accepted.waiting, message] });
+  else
+    putConnection(work, {
+      connection: accepted.connection,
+      peer: accepted.peer,
+      current: accepted.current,
+      waiting: [...accepted.waiting, message],
+    });
 }
 
 /** Requests that come before the start is complete wait in their connections. */
@@ -49,11 +62,17 @@ function beginNext(work: Work, accepted: AcceptedConnection): void {
 
 /** Hands a request to the part that serves its API; one that nobody serves ends the connection, as in Kafka. */
 function begin(work: Work, accepted: AcceptedConnection, frame: RequestFrame): void {
-  putConnection(work, { connection: accepted.connection, peer: accepted.peer, current: frame, waiting: accepted.waiting });
+  putConnection(work, {
+    connection: accepted.connection,
+    peer: accepted.peer,
+    current: frame,
+    waiting: accepted.waiting,
+  });
   const requestId = accepted.connection;
   if (isOneOf(CONTROLLER_APIS, frame.api)) tellController(work, { type: 'request', requestId, frame });
   else if (isOneOf(TOPIC_ADMIN_APIS, frame.api)) tellTopicAdmin(work, { type: 'request', requestId, frame });
-  else if (isOneOf(BROKER_APIS, frame.api)) tellBroker(work, { type: 'request', requestId, frame, clientHost: accepted.peer });
+  else if (isOneOf(BROKER_APIS, frame.api))
+    tellBroker(work, { type: 'request', requestId, frame, clientHost: accepted.peer });
   else closeAccepted(work, requestId);
 }
 

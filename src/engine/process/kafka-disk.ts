@@ -11,7 +11,10 @@ import { logName } from '../log/log-state.ts';
 import { setBroker, traceBroker, updateState, type KafkaServerState, type Work } from './kafka-server-state.ts';
 
 /** Which log dirs a start can use: what it does to each first is to lock it (LogManager.createAndValidateLogDirs). */
-export function openLogDirs(dirs: readonly LogDir[], context: StepContext): { readonly dirs: LogDirs; readonly failures: readonly DirFailure[] } {
+export function openLogDirs(
+  dirs: readonly LogDir[],
+  context: StepContext,
+): { readonly dirs: LogDirs; readonly failures: readonly DirFailure[] } {
   const failures = dirs.flatMap((dir): DirFailure[] => {
     const lock: DiskEffect = { type: 'append', path: dir.prefix + LOCK_FILE, bytes: EMPTY_BYTES };
     const failure = context.diskFailure([lock]);
@@ -56,7 +59,8 @@ export function survivesWithout(work: Work, failure: DirFailure, perform: (effec
   }
   const { phase, broker } = work.state;
   if (phase.name === 'starting') updateState(work, { phase: { ...phase, logDirs: withoutDir(dirs, failure.dir) } });
-  else if (phase.name === 'recovering') updateState(work, { phase: { ...phase, loaded: withoutLoadedDir(phase.loaded, failure.dir) } });
+  else if (phase.name === 'recovering')
+    updateState(work, { phase: { ...phase, loaded: withoutLoadedDir(phase.loaded, failure.dir) } });
   else if (broker !== null) {
     const scope: BrokerScope = { context: work.scope.context, effects: [] };
     setBroker(work, takeLogDirOffline(broker, failure.dir, scope));
@@ -66,7 +70,10 @@ export function survivesWithout(work: Work, failure: DirFailure, perform: (effec
 }
 
 /** What the start learned of the log dirs that it cannot use. */
-export function traceFailure(work: Work, failure: { readonly dir: LogDir; readonly error: DiskError | 'IOException'; readonly reason: string }): void {
+export function traceFailure(
+  work: Work,
+  failure: { readonly dir: LogDir; readonly error: DiskError | 'IOException'; readonly reason: string },
+): void {
   const { broker, config } = work.state;
   const { dir, error, reason } = failure;
   const partitions = broker === null ? [] : logsInDir(broker, dir).hosted;

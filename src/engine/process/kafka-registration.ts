@@ -38,7 +38,10 @@ export function onRegistrationAnswer(work: Work, answer: ZkAnswer): void {
   if (!result.ok)
     return result.error === 'NODEEXISTS'
       ? inspect(work)
-      : refuse(work, `Error while creating ephemeral at ${brokerPath(work.state.config.brokerId)} with return code: ${result.error}`);
+      : refuse(
+          work,
+          `Error while creating ephemeral at ${brokerPath(work.state.config.brokerId)} with return code: ${result.error}`,
+        );
   const created = result.op === 'multi' ? result.results[0] : undefined;
   if (created !== undefined && created.ok && created.op === 'create') onRegistered(work, created.stat.czxid);
 }

@@ -54,7 +54,12 @@ export interface KafkaServerState {
 export type KafkaServerPhase =
   | StartingPhase
   /** Logs are being read through; the requests of a first client wait. */
-  | { readonly name: 'recovering'; readonly clusterId: string; readonly topicConfigs: TopicConfigs; readonly loaded: LoadedLogs }
+  | {
+      readonly name: 'recovering';
+      readonly clusterId: string;
+      readonly topicConfigs: TopicConfigs;
+      readonly loaded: LoadedLogs;
+    }
   | { readonly name: 'registering' }
   | { readonly name: 'running' }
   | ControlledShutdownPhase

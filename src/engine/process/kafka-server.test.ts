@@ -45,7 +45,9 @@ function startedKafka(brokerIds: readonly number[] = [1, 2, 3]): TestKafka {
 function withTopic(): TestKafka {
   const kafka = startedKafka();
   createTopic(kafka, 'orders', { '0': [1, 2, 3] });
-  expect(runUntil(kafka, 10, () => mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.role.kind === 'leader')).toBe(true);
+  expect(runUntil(kafka, 10, () => mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.role.kind === 'leader')).toBe(
+    true,
+  );
   run(kafka, 2);
   return kafka;
 }
@@ -69,13 +71,20 @@ describe('start', () => {
     const clusterId = /"id":"([^"]{22})"/.exec(znode(kafka, '/cluster/id') ?? '')?.[1];
     expect(clusterId).toBeDefined();
     expect(znode(kafka, '/log_dir_event_notification')).toBe('');
-    expect(JSON.parse(znode(kafka, '/brokers/ids/2') ?? 'null')).toMatchObject({ version: 5, host: 'b2', port: 9092, endpoints: ['PLAINTEXT://b2:9092'] });
+    expect(JSON.parse(znode(kafka, '/brokers/ids/2') ?? 'null')).toMatchObject({
+      version: 5,
+      host: 'b2',
+      port: 9092,
+      endpoints: ['PLAINTEXT://b2:9092'],
+    });
     for (const id of [1, 2, 3]) {
       expect(fileText(kafka, id, 'meta.properties')).toContain(`broker.id=${id}\nversion=0\ncluster.id=${clusterId}`);
       expect(brokerPart(kafka, id).metadata.brokers.map((each) => each.brokerId)).toEqual([1, 2, 3]);
       expect(brokerPart(kafka, id).metadata.controllerId).toBe(1);
     }
-    const epochs = tracesOf(kafka, 'BrokerRegistered').map((record) => (record.event.type === 'BrokerRegistered' ? record.event.brokerEpoch : 0));
+    const epochs = tracesOf(kafka, 'BrokerRegistered').map((record) =>
+      record.event.type === 'BrokerRegistered' ? record.event.brokerEpoch : 0,
+    );
     expect(epochs).toEqual([1, 2, 3].map((id) => brokerPart(kafka, id).brokerEpoch));
   });
 
@@ -123,7 +132,11 @@ describe('serving', () => {
     expect(runUntil(kafka, 3, () => errorOf(kafka, tag) !== null)).toBe(true);
     expect(errorOf(kafka, tag)).toBe(0);
     run(kafka, 1);
-    for (const id of [1, 2, 3]) expect(mapGet(brokerPart(kafka, id).partitions, 'orders-0')?.log).toMatchObject({ logEndOffset: 1, highWatermark: 1 });
+    for (const id of [1, 2, 3])
+      expect(mapGet(brokerPart(kafka, id).partitions, 'orders-0')?.log).toMatchObject({
+        logEndOffset: 1,
+        highWatermark: 1,
+      });
   });
 
   test('[R4] answers come in the order of requests: a parked produce holds up what follows on its connection', () => {
@@ -149,7 +162,9 @@ describe('serving', () => {
     run(kafka, 1);
     expect(errorOf(kafka, before)).toBe(0);
     command(kafka, 'b1', { type: 'kill' });
-    expect(runUntil(kafka, 30, () => mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.role.kind === 'leader')).toBe(true);
+    expect(runUntil(kafka, 30, () => mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.role.kind === 'leader')).toBe(
+      true,
+    );
     run(kafka, 3);
     const after = send(kafka, 2, 'b');
     run(kafka, 3);
@@ -159,7 +174,10 @@ describe('serving', () => {
     expect(serverOf(kafka, 1)?.phase.name).toBe('running');
     const role = mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.role;
     expect(role?.kind === 'leader' ? role.committedIsr : null).toEqual([2, 3, 1]);
-    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({ leader: 2, isr: [2, 3, 1] });
+    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
+      leader: 2,
+      isr: [2, 3, 1],
+    });
     expect(mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.log.logEndOffset).toBe(2);
   });
 });
@@ -203,7 +221,11 @@ describe('connections', () => {
     expect(answerTo(kafka, elsewhere, 'CreateTopics')?.topics[0]?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
     const tag = ask(kafka, 1, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
     run(kafka, 3);
-    expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({ name: 'made', errorCode: 0, numPartitions: 2 });
+    expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({
+      name: 'made',
+      errorCode: 0,
+      numPartitions: 2,
+    });
     expect(mapGet(brokerPart(kafka, 1).metadata.topics, 'made')?.partitionCount).toBe(2);
   });
 
@@ -226,7 +248,11 @@ describe('connections', () => {
     for (const host of ['zk1', 'zk2', 'zk3']) cut(kafka, 'b1', host, true);
     const topic = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
     const create = (name: string, fields: object = {}): string =>
-      ask(kafka, 1, 'CreateTopics', { topics: [{ ...topic, name, ...fields }], timeoutMs: 60_000, validateOnly: false });
+      ask(kafka, 1, 'CreateTopics', {
+        topics: [{ ...topic, name, ...fields }],
+        timeoutMs: 60_000,
+        validateOnly: false,
+      });
     const tags = [create('two words'), create('orders'), create('wide', { replicationFactor: 4 }), create('later')];
     run(kafka, 1);
     expect(tags.map((tag) => answerTo(kafka, tag, 'CreateTopics')?.topics[0]?.errorMessage)).toEqual([
@@ -266,7 +292,10 @@ describe('stop', () => {
     expect(mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.role).toEqual({ kind: 'follower', leader: 2 });
     expect(tracesOf(kafka, 'ZooKeeperSessionLost').map((record) => record.host)).toContain('b1');
     run(kafka, 5);
-    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({ leader: 2, isr: [2, 3, 1] });
+    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
+      leader: 2,
+      isr: [2, 3, 1],
+    });
   });
 
   test('[R6] a leader without any other member of the ISR stops uncontrolled after its retries', () => {
@@ -281,7 +310,10 @@ describe('stop', () => {
     expect(serverOf(kafka, 1)?.phase.name).toBe('controlledShutdown');
     run(kafka, 5);
     expect(runnerOf(kafka, 'b1').state.process).toMatchObject({ status: 'exited', exitCode: 143 });
-    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({ leader: 1, isr: [1] });
+    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
+      leader: 1,
+      isr: [1],
+    });
   });
 
   test('[R5] after a power cut of a follower its log is recovered, and what it lost is fetched again', () => {
@@ -292,8 +324,14 @@ describe('stop', () => {
     run(kafka, 25);
     command(kafka, 'b3', { type: 'start' });
     run(kafka, 8);
-    expect(mapGet(brokerPart(kafka, 3).partitions, 'orders-0')?.log).toMatchObject({ logEndOffset: 3, highWatermark: 3 });
-    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({ leader: 1, isr: [1, 2, 3] });
+    expect(mapGet(brokerPart(kafka, 3).partitions, 'orders-0')?.log).toMatchObject({
+      logEndOffset: 3,
+      highWatermark: 3,
+    });
+    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
+      leader: 1,
+      isr: [1, 2, 3],
+    });
   });
 });
 

@@ -19,8 +19,22 @@ import { uuidToBase64 } from '../log/partition-metadata.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ZkAnswer, ZkSessionChanged, ZkTold } from '../zookeeper-client/contract.ts';
 import { newZooKeeperSession, onZooKeeperInput, startSession } from '../zookeeper-client/session.ts';
-import { closeAccepted, finishRequest, onAccepted, onAcceptedClosed, onAcceptedMessage, respond } from './kafka-connections.ts';
-import { failedDirOf, noUsableLogDir, openLogDirs, survivesWithout, traceFailure, type DirFailure } from './kafka-disk.ts';
+import {
+  closeAccepted,
+  finishRequest,
+  onAccepted,
+  onAcceptedClosed,
+  onAcceptedMessage,
+  respond,
+} from './kafka-connections.ts';
+import {
+  failedDirOf,
+  noUsableLogDir,
+  openLogDirs,
+  survivesWithout,
+  traceFailure,
+  type DirFailure,
+} from './kafka-disk.ts';
 import { isRegistrationAnswer, onRegistrationAnswer, register } from './kafka-registration.ts';
 import {
   KAFKA_SERVER,
@@ -84,7 +98,8 @@ export const kafkaServer: Machine<ProcessStart<KafkaServerConfig>, KafkaServerSt
 
   step(state, input, context) {
     // What a flush could not write is a failure of an earlier step; its log dir is gone before the answer is looked at.
-    let failure: DiskFailure | null = input.type === 'diskDone' && input.error !== null ? { path: input.path, error: input.error } : null;
+    let failure: DiskFailure | null =
+      input.type === 'diskDone' && input.error !== null ? { path: input.path, error: input.error } : null;
     const before: Work = { state, scope: { context, effects: [] }, inbox: [] };
     for (;;) {
       const failed = failure === null ? null : failedDirOf(before.state, failure);
@@ -92,7 +107,11 @@ export const kafkaServer: Machine<ProcessStart<KafkaServerConfig>, KafkaServerSt
       const work = runInput(before.state, input, context);
       failure = context.diskFailure(work.scope.effects);
       if (failure === null)
-        return { state: work.state, effects: before.scope.effects.length === 0 ? work.scope.effects : [...before.scope.effects, ...work.scope.effects] };
+        return {
+          state: work.state,
+          effects:
+            before.scope.effects.length === 0 ? work.scope.effects : [...before.scope.effects, ...work.scope.effects],
+        };
       assert(failedDirOf(before.state, failure) !== null, `a file in a log dir that serves, got ${failure.path}`);
     }
     return { state: before.state, effects: before.scope.effects };
@@ -153,7 +172,14 @@ function initialState(start: ProcessStart<KafkaServerConfig>, context: StepConte
 }
 
 /** The configs that a server's file would have, beside those that were given: who and where it is. */
-export function serverProperties({ brokerId, rack, host, port, zookeeperServers, configs }: KafkaServerConfig): ConfigTexts {
+export function serverProperties({
+  brokerId,
+  rack,
+  host,
+  port,
+  zookeeperServers,
+  configs,
+}: KafkaServerConfig): ConfigTexts {
   return {
     ...configs,
     'broker.id': String(brokerId),
@@ -256,7 +282,8 @@ function onSession(work: Work, change: ZkSessionChanged): void {
     return;
   }
   const { brokerId } = config;
-  if (change.state === 'disconnected' || change.state === 'expired') traceBroker(work, { type: 'ZooKeeperSessionLost', brokerId, state: change.state });
+  if (change.state === 'disconnected' || change.state === 'expired')
+    traceBroker(work, { type: 'ZooKeeperSessionLost', brokerId, state: change.state });
   else traceBroker(work, { type: 'ZooKeeperSessionBack', brokerId, state: change.state });
   if (change.state === 'established' && phase.name !== 'recovering' && phase.name !== 'stopping') register(work);
 }
@@ -284,12 +311,17 @@ function runBroker(work: Work, input: BrokerInput): void {
   if (next.metadata === broker.metadata) return;
   checkTopicAdmin(work, (effect) => perform(work, effect));
   if (work.state.controller.delayedElections.length === 0) return;
-  tellController(work, { type: 'metadataUpdated', leaderOf: (topic, partition) => findPartition(next.metadata, topic, partition)?.leader ?? -1 });
+  tellController(work, {
+    type: 'metadataUpdated',
+    leaderOf: (topic, partition) => findPartition(next.metadata, topic, partition)?.leader ?? -1,
+  });
 }
 
 function runController(work: Work, input: ControllerInput): void {
   const effects: ControllerEffect[] = [];
-  updateState(work, { controller: stepController(work.state.controller, input, { context: work.scope.context, effects }) });
+  updateState(work, {
+    controller: stepController(work.state.controller, input, { context: work.scope.context, effects }),
+  });
   performAll(work, effects);
 }
 

@@ -69,7 +69,14 @@ function attempt(work: Work, phase: ControlledShutdownPhase): void {
   const controller: NodeAddress | null = broker === null ? null : nodeOf(broker.metadata, broker.metadata.controllerId);
   if (controller === null || broker === null) return onAttemptFailed(work, next);
   const body = { brokerId: config.brokerId, brokerEpoch: broker.brokerEpoch };
-  const request = { node: controller, api: 'ControlledShutdown', version: LATEST_VERSIONS.ControlledShutdown, body, tag: '', expectsResponse: true } as const;
+  const request = {
+    node: controller,
+    api: 'ControlledShutdown',
+    version: LATEST_VERSIONS.ControlledShutdown,
+    body,
+    tag: '',
+    expectsResponse: true,
+  } as const;
   const { client } = queueRequest(next.client, request, sessionScope(work));
   updateState(work, { phase: { ...next, client } });
 }

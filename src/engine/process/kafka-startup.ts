@@ -11,7 +11,12 @@ import { loadLogs, type LoadedLogs, type LoadOutcome } from '../broker/logs/log-
 import { noTopicConfigs, withTopicConfig, type TopicConfigs } from '../broker/metadata/topic-configs.ts';
 import type { BrokerConfigSources } from '../configs/broker-sources.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
-import { hasCleanShutdownFile, takeCleanShutdownFile, verifyMetaProperties, writeMetaProperties } from '../log/meta-properties.ts';
+import {
+  hasCleanShutdownFile,
+  takeCleanShutdownFile,
+  verifyMetaProperties,
+  writeMetaProperties,
+} from '../log/meta-properties.ts';
 import { brokerConfigPath, decodeConfigs, topicConfigPath, TOPICS_PATH } from '../protocol/znodes.ts';
 import type { ZkAnswer, ZkResult } from '../zookeeper-client/contract.ts';
 import {
@@ -24,10 +29,24 @@ import {
 import type { LogScope } from '../log/log-scope.ts';
 import { traceFailure } from './kafka-disk.ts';
 import { register } from './kafka-registration.ts';
-import { KAFKA_SERVER, tellController, traceBroker, updateState, type StartingPhase, type Work } from './kafka-server-state.ts';
+import {
+  KAFKA_SERVER,
+  tellController,
+  traceBroker,
+  updateState,
+  type StartingPhase,
+  type Work,
+} from './kafka-server-state.ts';
 import { askZooKeeper } from './kafka-session.ts';
 import { fail } from './kafka-shutdown.ts';
-import { clusterIdOperations, CLUSTER_ID_PATH, decodeClusterId, firstPathOperations, newPathOperations, otherPathOperations } from './kafka-znodes.ts';
+import {
+  clusterIdOperations,
+  CLUSTER_ID_PATH,
+  decodeClusterId,
+  firstPathOperations,
+  newPathOperations,
+  otherPathOperations,
+} from './kafka-znodes.ts';
 
 export const CONNECTION_TIMER = 'zookeeper-connection';
 export const RECOVERY_TIMER = 'log-recovery';
@@ -72,7 +91,10 @@ export function onStartAnswer(work: Work, phase: StartingPhase, answer: ZkAnswer
       return onClusterId(work, phase, answer.results);
     case 'topics': {
       const [children, forAll, own] = answer.results;
-      takeDynamicConfigs(work, { dynamicDefaultConfigs: storedConfigs(forAll), dynamicBrokerConfigs: storedConfigs(own) });
+      takeDynamicConfigs(work, {
+        dynamicDefaultConfigs: storedConfigs(forAll),
+        dynamicBrokerConfigs: storedConfigs(own),
+      });
       return askStep(work, {
         ...phase,
         step: 'topicConfigs',
@@ -88,7 +110,8 @@ export function onStartAnswer(work: Work, phase: StartingPhase, answer: ZkAnswer
 function onPaths(work: Work, phase: StartingPhase, results: readonly ZkResult[]): void {
   const others = otherPathOperations();
   const lacksParent = results.some((result) => !result.ok && result.error === 'NONODE');
-  if (results.length === 1) return askZooKeeper(work, phase.step, results[0]?.ok === true ? newPathOperations() : others);
+  if (results.length === 1)
+    return askZooKeeper(work, phase.step, results[0]?.ok === true ? newPathOperations() : others);
   if (results.length === others.length && lacksParent) return askZooKeeper(work, phase.step, newPathOperations());
   askStep(work, { ...phase, step: 'clusterId' });
 }
@@ -96,7 +119,8 @@ function onPaths(work: Work, phase: StartingPhase, results: readonly ZkResult[])
 /** The id as the cluster has it. Without one this broker proposes its own, and then reads what came of it. */
 function onClusterId(work: Work, phase: StartingPhase, results: readonly ZkResult[]): void {
   const read = results[results.length - 1];
-  if (read === undefined || !read.ok || read.op !== 'getData') return askZooKeeper(work, phase.step, clusterIdOperations(phase.proposedClusterId));
+  if (read === undefined || !read.ok || read.op !== 'getData')
+    return askZooKeeper(work, phase.step, clusterIdOperations(phase.proposedClusterId));
   const clusterId = decodeClusterId(read.data);
   if (clusterId === null) return fail(work, `Failed to parse the cluster id json ${read.data}`);
   const expected = { brokerId: work.state.config.brokerId, clusterId };
@@ -105,13 +129,15 @@ function onClusterId(work: Work, phase: StartingPhase, results: readonly ZkResul
     const problem = properties === null ? null : verifyMetaProperties(properties, expected, dir.prefix);
     if (problem !== null) return fail(work, problem);
   }
-  for (const { dir, properties } of stored) if (properties?.clusterId !== clusterId) writeMetaProperties(expected, dir.prefix, work.scope);
+  for (const { dir, properties } of stored)
+    if (properties?.clusterId !== clusterId) writeMetaProperties(expected, dir.prefix, work.scope);
   askStep(work, { ...phase, clusterId, step: 'topics' });
 }
 
 /** What was altered while some broker ran is in force from the start, before any log is opened (DynamicBrokerConfig.initialize). */
 function takeDynamicConfigs(work: Work, dynamic: Omit<BrokerConfigSources, 'staticConfigs'>): void {
-  if (Object.keys(dynamic.dynamicDefaultConfigs).length + Object.keys(dynamic.dynamicBrokerConfigs).length === 0) return;
+  if (Object.keys(dynamic.dynamicDefaultConfigs).length + Object.keys(dynamic.dynamicBrokerConfigs).length === 0)
+    return;
   const brokerConfig = reconfigured(work.state.brokerConfig, dynamic);
   updateState(work, { brokerConfig });
   tellController(work, { type: 'configured', configs: brokerConfig.texts });
@@ -151,18 +177,35 @@ function openLogs(work: Work, phase: StartingPhase, topicConfigs: TopicConfigs):
   work.scope.effects.push(...scope.effects);
   const { loaded } = outcome;
   const cleanShutdownFound = cleanDirs.length === logDirs.online.length;
-  traceBroker(work, { type: 'BrokerStarting', brokerId: config.brokerId, cleanShutdownFound, logCount: loaded.recoveries.length });
+  traceBroker(work, {
+    type: 'BrokerStarting',
+    brokerId: config.brokerId,
+    cleanShutdownFound,
+    logCount: loaded.recoveries.length,
+  });
   traceRecoveries(work, loaded);
   updateState(work, { phase: { name: 'recovering', clusterId: phase.clusterId, topicConfigs, loaded } });
   const waitUs = Math.ceil((loaded.recoveredBytes / RECOVERY_BYTES_PER_SECOND) * MICROSECONDS_PER_SECOND);
   if (waitUs === 0) return onLogsRecovered(work);
-  work.scope.effects.push({ type: 'setTimer', owner: KAFKA_SERVER, name: RECOVERY_TIMER, atUs: work.scope.context.nowUs + waitUs });
+  work.scope.effects.push({
+    type: 'setTimer',
+    owner: KAFKA_SERVER,
+    name: RECOVERY_TIMER,
+    atUs: work.scope.context.nowUs + waitUs,
+  });
 }
 
 /** What a log dir has from the first start on: its lock, and checkpoints without entries (FileLock, CheckpointFile). */
 function createDirFiles(files: FileTree, prefix: string, scope: Work['scope']): void {
-  for (const name of [LOCK_FILE, RECOVERY_POINT_CHECKPOINT, LOG_START_OFFSET_CHECKPOINT, REPLICATION_OFFSET_CHECKPOINT, CLEANER_OFFSET_CHECKPOINT])
-    if (!fileExists(files, prefix + name)) scope.effects.push({ type: 'append', path: prefix + name, bytes: EMPTY_BYTES });
+  for (const name of [
+    LOCK_FILE,
+    RECOVERY_POINT_CHECKPOINT,
+    LOG_START_OFFSET_CHECKPOINT,
+    REPLICATION_OFFSET_CHECKPOINT,
+    CLEANER_OFFSET_CHECKPOINT,
+  ])
+    if (!fileExists(files, prefix + name))
+      scope.effects.push({ type: 'append', path: prefix + name, bytes: EMPTY_BYTES });
 }
 
 interface LoadRefused {
@@ -186,7 +229,13 @@ function traceRecoveries(work: Work, loaded: LoadedLogs): void {
     const { topic, partition, logEndOffset } = log;
     const { segments, discardedBytes, cut, indexProblems } = recovered;
     if (cleanShutdown && segments.length === 0) continue;
-    const facts = { logEndOffset, discardedBytes, segments, cutReason: cut?.reason ?? ('none' as const), indexProblems };
+    const facts = {
+      logEndOffset,
+      discardedBytes,
+      segments,
+      cutReason: cut?.reason ?? ('none' as const),
+      indexProblems,
+    };
     traceBroker(work, { type: 'LogRecovered', brokerId: work.state.config.brokerId, topic, partition, ...facts });
   }
 }
@@ -198,7 +247,10 @@ export function onLogsRecovered(work: Work): void {
   const { brokerId, rack, host, port } = config;
   const identity = { brokerId, rack, host, port, clusterId: phase.clusterId };
   const { loaded, topicConfigs } = phase;
-  const broker = startBroker({ identity, config: brokerConfig, features: config.features, loaded, topicConfigs }, work.scope as BrokerScope);
+  const broker = startBroker(
+    { identity, config: brokerConfig, features: config.features, loaded, topicConfigs },
+    work.scope as BrokerScope,
+  );
   updateState(work, { broker, phase: { name: 'registering' } });
   work.scope.effects.push({ type: 'listen', port });
   register(work);
@@ -207,7 +259,8 @@ export function onLogsRecovered(work: Work): void {
 /** KafkaZkClient gives up when there is no session in time, and the start fails. */
 export function onConnectionTimeout(work: Work): void {
   const { phase } = work.state;
-  if (phase.name === 'starting' && phase.step === 'connecting') fail(work, 'Timed out waiting for connection while in state: CONNECTING');
+  if (phase.name === 'starting' && phase.step === 'connecting')
+    fail(work, 'Timed out waiting for connection while in state: CONNECTING');
 }
 
 export function armConnectionTimeout(work: Work): void {

@@ -11,7 +11,10 @@ import {
   createTopicsRequestCreatableReplicaAssignment,
   createTopicsRequestCreatableTopic,
 } from '../protocol/generated/create-topics-request.ts';
-import { deleteTopicsRequest, deleteTopicsRequestDeleteTopicState } from '../protocol/generated/delete-topics-request.ts';
+import {
+  deleteTopicsRequest,
+  deleteTopicsRequestDeleteTopicState,
+} from '../protocol/generated/delete-topics-request.ts';
 import { metadataRequest, metadataRequestMetadataRequestTopic } from '../protocol/generated/metadata-request.ts';
 import {
   answerTo,
@@ -31,7 +34,10 @@ import {
 type Verdict = readonly [string, string | null];
 
 /** Broker 1 is the controller. */
-function startedKafka(racks: Readonly<Record<string, string>> = {}, configs: Readonly<Record<string, string>> = {}): TestKafka {
+function startedKafka(
+  racks: Readonly<Record<string, string>> = {},
+  configs: Readonly<Record<string, string>> = {},
+): TestKafka {
   const kafka = newTestKafka(1, [1, 2, 3], configs, { racks });
   run(kafka, 3);
   for (const id of [1, 2, 3]) {
@@ -43,27 +49,45 @@ function startedKafka(racks: Readonly<Record<string, string>> = {}, configs: Rea
   return kafka;
 }
 
-function create(kafka: TestKafka, ...wanted: readonly { name: string; replicationFactor?: number; replicas?: Readonly<Record<string, readonly number[]>> }[]) {
+function create(
+  kafka: TestKafka,
+  ...wanted: readonly {
+    name: string;
+    replicationFactor?: number;
+    replicas?: Readonly<Record<string, readonly number[]>>;
+  }[]
+) {
   const topics = wanted.map(({ name, replicationFactor = 1, replicas }) => {
     const assignments = Object.entries(replicas ?? {}).map(([partition, brokerIds]) =>
       createTopicsRequestCreatableReplicaAssignment({ partitionIndex: Number(partition), brokerIds }),
     );
-    const counts = replicas === undefined ? { numPartitions: 1, replicationFactor } : { numPartitions: -1, replicationFactor: -1 };
+    const counts =
+      replicas === undefined ? { numPartitions: 1, replicationFactor } : { numPartitions: -1, replicationFactor: -1 };
     return createTopicsRequestCreatableTopic({ name, assignments, configs: [], ...counts });
   });
   const tag = ask(kafka, 1, 'CreateTopics', createTopicsRequest({ topics, timeoutMs: 1000 }));
   run(kafka, 2);
-  return answerTo(kafka, tag, 'CreateTopics')?.topics.map(({ errorCode, errorMessage }): Verdict => [errorName(errorCode), errorMessage]);
+  return answerTo(kafka, tag, 'CreateTopics')?.topics.map(({ errorCode, errorMessage }): Verdict => [
+    errorName(errorCode),
+    errorMessage,
+  ]);
 }
 
-function grow(kafka: TestKafka, ...wanted: readonly { name: string; count: number; replicas?: readonly (readonly number[])[] }[]) {
+function grow(
+  kafka: TestKafka,
+  ...wanted: readonly { name: string; count: number; replicas?: readonly (readonly number[])[] }[]
+) {
   const topics = wanted.map(({ name, count, replicas }) => {
-    const assignments = replicas?.map((brokerIds) => createPartitionsRequestCreatePartitionsAssignment({ brokerIds })) ?? null;
+    const assignments =
+      replicas?.map((brokerIds) => createPartitionsRequestCreatePartitionsAssignment({ brokerIds })) ?? null;
     return createPartitionsRequestCreatePartitionsTopic({ name, count, assignments });
   });
   const tag = ask(kafka, 1, 'CreatePartitions', createPartitionsRequest({ topics, timeoutMs: 1000 }));
   run(kafka, 2);
-  return answerTo(kafka, tag, 'CreatePartitions')?.results.map(({ errorCode, errorMessage }): Verdict => [errorName(errorCode), errorMessage]);
+  return answerTo(kafka, tag, 'CreatePartitions')?.results.map(({ errorCode, errorMessage }): Verdict => [
+    errorName(errorCode),
+    errorMessage,
+  ]);
 }
 
 function replicasOf(kafka: TestKafka, topic: string): unknown {
@@ -78,18 +102,30 @@ describe('more partitions', () => {
     expect(create(kafka, { name: 'orders', replicas: { 0: [1, 2, 3] } })).toEqual([FINE]);
     command(kafka, 'b3', { type: 'kill' });
     expect(runUntil(kafka, 30, () => brokerPart(kafka, 1).metadata.brokers.length === 2)).toBe(true);
-    expect(grow(kafka, { name: 'orders', count: 2 })).toEqual([['INVALID_REPLICATION_FACTOR', 'Replication factor: 3 larger than available brokers: 2.']]);
+    expect(grow(kafka, { name: 'orders', count: 2 })).toEqual([
+      ['INVALID_REPLICATION_FACTOR', 'Replication factor: 3 larger than available brokers: 2.'],
+    ]);
     expect(replicasOf(kafka, 'orders')).toEqual({ 0: [1, 2, 3] });
   });
 
   test('[R11] are where the request says, if it says so rightly', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders', replicas: { 0: [1, 2] } })).toEqual([FINE]);
-    const refusal = (count: number, ...replicas: readonly (readonly number[])[]): unknown => grow(kafka, { name: 'orders', count, replicas })?.[0];
+    const refusal = (count: number, ...replicas: readonly (readonly number[])[]): unknown =>
+      grow(kafka, { name: 'orders', count, replicas })?.[0];
     expect(refusal(2, [1, 9])).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'Unknown broker(s) in replica assignment: 9.']);
-    expect(refusal(3, [1, 2])).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'Increasing the number of partitions by 2 but 1 assignments provided.']);
-    expect(refusal(2, [])).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'Cannot have replication factor of 0 for partition id 1.']);
-    expect(refusal(2, [3, 3])).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'Duplicate brokers not allowed in replica assignment: 3, 3 for partition id 1.']);
+    expect(refusal(3, [1, 2])).toEqual([
+      'INVALID_REPLICA_ASSIGNMENT',
+      'Increasing the number of partitions by 2 but 1 assignments provided.',
+    ]);
+    expect(refusal(2, [])).toEqual([
+      'INVALID_REPLICA_ASSIGNMENT',
+      'Cannot have replication factor of 0 for partition id 1.',
+    ]);
+    expect(refusal(2, [3, 3])).toEqual([
+      'INVALID_REPLICA_ASSIGNMENT',
+      'Duplicate brokers not allowed in replica assignment: 3, 3 for partition id 1.',
+    ]);
     expect(refusal(4, [3, 1], [1], [1, 2, 3])).toEqual([
       'INVALID_REPLICA_ASSIGNMENT',
       'Inconsistent replication factor between partitions, partition 0 has 2 while partitions [2, 3] have replication factors [1, 3], respectively.',
@@ -105,7 +141,9 @@ describe('more partitions', () => {
     expect(create(kafka, { name: 'orders' })).toEqual([FINE]);
     askZooKeeper(kafka, [{ op: 'setData', path: '/brokers/topics/orders', data: '{', version: -1 }]);
     run(kafka, 1);
-    expect(grow(kafka, { name: 'orders', count: 2 })).toEqual([['UNKNOWN_TOPIC_OR_PARTITION', "The topic 'orders' does not exist."]]);
+    expect(grow(kafka, { name: 'orders', count: 2 })).toEqual([
+      ['UNKNOWN_TOPIC_OR_PARTITION', "The topic 'orders' does not exist."],
+    ]);
     expect(znode(kafka, '/brokers/topics/orders')).toBe('{');
   });
 
@@ -139,10 +177,20 @@ describe('a new topic', () => {
 
   test('[R11] has its replicas judged in the words of Kafka', () => {
     const kafka = startedKafka();
-    const refusal = (replicas: Readonly<Record<string, readonly number[]>>): unknown => create(kafka, { name: 'orders', replicas })?.[0];
-    expect(refusal({ 0: [1], 2: [1] })).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'partitions should be a consecutive 0-based integer sequence']);
-    expect(refusal({ 0: [1], 1: [1, 2] })).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'All partitions should have the same number of replicas']);
-    expect(refusal({ 0: [1, 1] })).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'Duplicate replica assignment found: HashMap(0 -> ArrayBuffer(1, 1))']);
+    const refusal = (replicas: Readonly<Record<string, readonly number[]>>): unknown =>
+      create(kafka, { name: 'orders', replicas })?.[0];
+    expect(refusal({ 0: [1], 2: [1] })).toEqual([
+      'INVALID_REPLICA_ASSIGNMENT',
+      'partitions should be a consecutive 0-based integer sequence',
+    ]);
+    expect(refusal({ 0: [1], 1: [1, 2] })).toEqual([
+      'INVALID_REPLICA_ASSIGNMENT',
+      'All partitions should have the same number of replicas',
+    ]);
+    expect(refusal({ 0: [1, 1] })).toEqual([
+      'INVALID_REPLICA_ASSIGNMENT',
+      'Duplicate replica assignment found: HashMap(0 -> ArrayBuffer(1, 1))',
+    ]);
   });
 });
 
@@ -160,22 +208,38 @@ test('[R11] a topic that waits for its deletion is neither made anew nor grown',
   expect(create(kafka, { name: 'orders', replicas: { 0: [1, 3] } })).toEqual([FINE]);
   command(kafka, 'b3', { type: 'kill' });
   expect(runUntil(kafka, 30, () => brokerPart(kafka, 1).metadata.brokers.length === 2)).toBe(true);
-  ask(kafka, 1, 'DeleteTopics', deleteTopicsRequest({ topics: [deleteTopicsRequestDeleteTopicState({ name: 'orders' })], timeoutMs: 1000 }));
+  ask(
+    kafka,
+    1,
+    'DeleteTopics',
+    deleteTopicsRequest({ topics: [deleteTopicsRequestDeleteTopicState({ name: 'orders' })], timeoutMs: 1000 }),
+  );
   run(kafka, 2);
-  expect(create(kafka, { name: 'orders' })).toEqual([['TOPIC_ALREADY_EXISTS', "Topic 'orders' is marked for deletion."]]);
-  expect(grow(kafka, { name: 'orders', count: 2 })).toEqual([['INVALID_TOPIC_EXCEPTION', 'The topic is queued for deletion.']]);
+  expect(create(kafka, { name: 'orders' })).toEqual([
+    ['TOPIC_ALREADY_EXISTS', "Topic 'orders' is marked for deletion."],
+  ]);
+  expect(grow(kafka, { name: 'orders', count: 2 })).toEqual([
+    ['INVALID_TOPIC_EXCEPTION', 'The topic is queued for deletion.'],
+  ]);
 });
 
 describe('a topic that somebody asks for', () => {
   function askFor(kafka: TestKafka, broker: number, topic: string): string {
-    return ask(kafka, broker, 'Metadata', metadataRequest({ topics: [metadataRequestMetadataRequestTopic({ name: topic })], allowAutoTopicCreation: true }));
+    return ask(
+      kafka,
+      broker,
+      'Metadata',
+      metadataRequest({ topics: [metadataRequestMetadataRequestTopic({ name: topic })], allowAutoTopicCreation: true }),
+    );
   }
 
   test('[R11] is created by whichever broker is asked, with its counts, once', () => {
     const kafka = startedKafka({}, { 'num.partitions': '2', 'default.replication.factor': '3' });
     const tags = [2, 3].map((broker) => askFor(kafka, broker, 'clicks'));
     run(kafka, 1);
-    const errors = tags.map((tag) => answerTo(kafka, tag, 'Metadata')?.topics.map((topic) => errorName(topic.errorCode)));
+    const errors = tags.map((tag) =>
+      answerTo(kafka, tag, 'Metadata')?.topics.map((topic) => errorName(topic.errorCode)),
+    );
     expect(errors).toEqual([['LEADER_NOT_AVAILABLE'], ['LEADER_NOT_AVAILABLE']]);
     const partitions = Object.values(replicasOf(kafka, 'clicks') as Record<string, readonly number[]>);
     expect(partitions.map((replicas) => replicas.toSorted((a, b) => a - b))).toEqual([
@@ -184,14 +248,19 @@ describe('a topic that somebody asks for', () => {
     ]);
     const again = askFor(kafka, 2, 'clicks');
     run(kafka, 1);
-    expect(answerTo(kafka, again, 'Metadata')?.topics[0]).toMatchObject({ errorCode: 0, partitions: [{ errorCode: 0 }, { errorCode: 0 }] });
+    expect(answerTo(kafka, again, 'Metadata')?.topics[0]).toMatchObject({
+      errorCode: 0,
+      partitions: [{ errorCode: 0 }, { errorCode: 0 }],
+    });
   });
 
   test('[R11] is refused in the words of Kafka', () => {
     const kafka = startedKafka({}, { 'default.replication.factor': '4' });
     const refused = askFor(kafka, 2, 'clicks');
     run(kafka, 1);
-    expect(errorName(answerTo(kafka, refused, 'Metadata')?.topics[0]?.errorCode ?? 0)).toBe('INVALID_REPLICATION_FACTOR');
+    expect(errorName(answerTo(kafka, refused, 'Metadata')?.topics[0]?.errorCode ?? 0)).toBe(
+      'INVALID_REPLICATION_FACTOR',
+    );
     expect(znode(kafka, '/brokers/topics/clicks')).toBeNull();
   });
 

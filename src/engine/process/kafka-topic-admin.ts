@@ -1,5 +1,11 @@
 import type { ClusterFacts, TopicAdminEffect } from '../broker/admin/contract.ts';
-import { beginAdminRequest, beginOwnCreation, checkAdminWaiting, onAdminAnswer, onAdminTimer } from '../broker/admin/topic-admin.ts';
+import {
+  beginAdminRequest,
+  beginOwnCreation,
+  checkAdminWaiting,
+  onAdminAnswer,
+  onAdminTimer,
+} from '../broker/admin/topic-admin.ts';
 import type { Work as AdminWork } from '../broker/admin/admin-work.ts';
 import { findTopic, partitionsOf } from '../broker/metadata/metadata-cache.ts';
 import { flagConfig } from '../configs/effective-configs.ts';

@@ -25,7 +25,11 @@ import {
 const OLDEST: FeatureSwitches = { truncation: 'highWatermark', fencesLeaderEpochs: false };
 
 /** What older versions did between brokers, controller and ZooKeeper, beside what 3.9 does. Broker 1 is the controller. */
-function startedKafka(configs: Readonly<Record<string, string>>, features: FeatureSwitches, replicas: readonly number[]): TestKafka {
+function startedKafka(
+  configs: Readonly<Record<string, string>>,
+  features: FeatureSwitches,
+  replicas: readonly number[],
+): TestKafka {
   const kafka = newTestKafka(3, [1, 2, 3], { 'replica.lag.time.max.ms': '4000', ...configs }, { features });
   run(kafka, 3);
   for (const id of [1, 2, 3]) {
@@ -33,7 +37,13 @@ function startedKafka(configs: Readonly<Record<string, string>>, features: Featu
     run(kafka, 1);
   }
   createTopic(kafka, 'orders', { '0': replicas });
-  expect(runUntil(kafka, 10, () => mapGet(brokerPart(kafka, replicas[0] ?? 0).partitions, 'orders-0')?.role.kind === 'leader')).toBe(true);
+  expect(
+    runUntil(
+      kafka,
+      10,
+      () => mapGet(brokerPart(kafka, replicas[0] ?? 0).partitions, 'orders-0')?.role.kind === 'leader',
+    ),
+  ).toBe(true);
   run(kafka, 2);
   return kafka;
 }
@@ -48,14 +58,21 @@ function errorOf(kafka: TestKafka, tag: string): number | null {
 }
 
 function storedIsr(kafka: TestKafka): readonly number[] {
-  return (JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? '{}') as { isr: readonly number[] }).isr;
+  return (JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? '{}') as { isr: readonly number[] })
+    .isr;
 }
 
 /** What the invariants say of the whole run. */
-function verdictOn(kafka: TestKafka, features: FeatureSwitches): { readonly losses: readonly string[]; readonly breaches: readonly string[] } {
+function verdictOn(
+  kafka: TestKafka,
+  features: FeatureSwitches,
+): { readonly losses: readonly string[]; readonly breaches: readonly string[] } {
   const checker = newChecker(features);
   for (const record of kafka.traces) observe(checker, record);
-  return { losses: lossesOf(checker).map((loss) => loss.kind), breaches: breachesOf(checker).map((breach) => breach.detail) };
+  return {
+    losses: lossesOf(checker).map((loss) => loss.kind),
+    breaches: breachesOf(checker).map((breach) => breach.detail),
+  };
 }
 
 describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
@@ -65,7 +82,11 @@ describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
     return broker !== undefined && broker !== null && getPartition(broker, 'orders-0')?.role.kind === 'leader';
   };
   const restarted = (features: FeatureSwitches): TestKafka => {
-    const kafka = startedKafka({ 'controlled.shutdown.enable': 'false', 'auto.leader.rebalance.enable': 'false' }, features, [2, 1]);
+    const kafka = startedKafka(
+      { 'controlled.shutdown.enable': 'false', 'auto.leader.rebalance.enable': 'false' },
+      features,
+      [2, 1],
+    );
     const sendTo = (broker: number, value: string): void => {
       const tag = send(kafka, broker, -1, value);
       expect(runUntil(kafka, 5, () => errorOf(kafka, tag) === 0)).toBe(true);
@@ -87,7 +108,8 @@ describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
     run(kafka, 2);
     return kafka;
   };
-  const logOf = (kafka: TestKafka, id: number): readonly string[] => valuesOf(requirePartition(brokerPart(kafka, id), 'orders-0').log);
+  const logOf = (kafka: TestKafka, id: number): readonly string[] =>
+    valuesOf(requirePartition(brokerPart(kafka, id), 'orders-0').log);
 
   test('[R30] cut to its high watermark, a log keeps m2 where its leader has m3: they differ for good', () => {
     const kafka = restarted(OLDEST);
@@ -150,7 +172,10 @@ describe('a broker that is back before the controller looks (KIP-380)', () => {
 
   test('[R30] was never away to it, is told nothing, and does not know that it leads', () => {
     const kafka = bounced({ fencesBrokerEpochs: false });
-    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({ leader: 2, leader_epoch: 0 });
+    expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
+      leader: 2,
+      leader_epoch: 0,
+    });
     const tag = send(kafka, 2, 1);
     run(kafka, 1);
     expect(errorOf(kafka, tag)).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));

@@ -29,14 +29,26 @@ export function targetReplicas({ replicas, removing }: Assignment): readonly Bro
 export function reassignTo(assignment: Assignment, target: readonly BrokerId[]): Assignment {
   const origin = originReplicas(assignment);
   const replicas = [...new Set([...target, ...origin])];
-  return { replicas, adding: replicas.filter((id) => !origin.includes(id)), removing: replicas.filter((id) => !target.includes(id)) };
+  return {
+    replicas,
+    adding: replicas.filter((id) => !origin.includes(id)),
+    removing: replicas.filter((id) => !target.includes(id)),
+  };
 }
 
 export function withoutReplica(assignment: Assignment, id: BrokerId): Assignment {
   const others = (list: readonly BrokerId[]): readonly BrokerId[] => list.filter((other) => other !== id);
-  return { replicas: others(assignment.replicas), adding: others(assignment.adding), removing: others(assignment.removing) };
+  return {
+    replicas: others(assignment.replicas),
+    adding: others(assignment.adding),
+    removing: others(assignment.removing),
+  };
 }
 
 export function sameAssignment(a: Assignment, b: Assignment): boolean {
-  return a.replicas.join() === b.replicas.join() && a.adding.join() === b.adding.join() && a.removing.join() === b.removing.join();
+  return (
+    a.replicas.join() === b.replicas.join() &&
+    a.adding.join() === b.adding.join() &&
+    a.removing.join() === b.removing.join()
+  );
 }

@@ -48,7 +48,8 @@ export function newReader(bytes: Uint8Array): Reader {
 
 function take(reader: Reader, sizeBytes: number): number {
   const at = reader.at;
-  if (sizeBytes < 0 || at + sizeBytes > reader.bytes.length) throw new DecodeError(`${sizeBytes} bytes wanted at ${at}, ${reader.bytes.length - at} left`);
+  if (sizeBytes < 0 || at + sizeBytes > reader.bytes.length)
+    throw new DecodeError(`${sizeBytes} bytes wanted at ${at}, ${reader.bytes.length - at} left`);
   reader.at = at + sizeBytes;
   return at;
 }
@@ -147,7 +148,8 @@ export const ZERO_UUID = '00000000000000000000000000000000';
 
 export function writeUuid(writer: Writer, value: string): void {
   assert(value.length === UUID_HEX, `a UUID of 32 hex digits, got ${value}`);
-  for (let i = 0; i < UUID_HEX; i += 2) writer.bytes[writer.at++] = (HEX.indexOf(value.charAt(i)) << 4) | HEX.indexOf(value.charAt(i + 1));
+  for (let i = 0; i < UUID_HEX; i += 2)
+    writer.bytes[writer.at++] = (HEX.indexOf(value.charAt(i)) << 4) | HEX.indexOf(value.charAt(i + 1));
 }
 export function readUuid(reader: Reader): string {
   const at = take(reader, 16);

@@ -12,7 +12,9 @@ interface AnyMessage {
   readonly create: (fields?: object) => object;
 }
 
-const schemas = JSON.parse(readFileSync(new URL('../../testing/goldens/messages.json', import.meta.url), 'utf8')) as MessageSchema[];
+const schemas = JSON.parse(
+  readFileSync(new URL('../../testing/goldens/messages.json', import.meta.url), 'utf8'),
+) as MessageSchema[];
 const generated = ALL_MESSAGES as unknown as Readonly<Record<string, AnyMessage>>;
 
 function messageOf(name: string): AnyMessage {
@@ -40,7 +42,8 @@ function structsOf(schema: MessageSchema): Structs {
   return structs;
 }
 
-const contains = (range: { readonly low: number; readonly high: number }, version: number): boolean => range.low <= version && version <= range.high;
+const contains = (range: { readonly low: number; readonly high: number }, version: number): boolean =>
+  range.low <= version && version <= range.high;
 const property = (field: FieldSchema): string => field.name.charAt(0).toLowerCase() + field.name.slice(1);
 
 /** A batch by its length field alone; what stands in it is not the codecs' business. */
@@ -102,7 +105,9 @@ function expectFields(decoded: unknown, given: unknown): void {
     expect(Array.isArray(decoded) && decoded.length).toBe(given.length);
     given.forEach((item, i) => expectFields((decoded as unknown[])[i], item));
   } else if (given instanceof Uint8Array)
-    expect(decoded instanceof Uint8Array && Buffer.from(decoded).toString('hex')).toBe(Buffer.from(given).toString('hex'));
+    expect(decoded instanceof Uint8Array && Buffer.from(decoded).toString('hex')).toBe(
+      Buffer.from(given).toString('hex'),
+    );
   else if (typeof given === 'object' && given !== null)
     for (const [key, value] of Object.entries(given)) expectFields((decoded as Record<string, unknown>)[key], value);
   else expect(decoded).toStrictEqual(given);
@@ -116,7 +121,8 @@ function complete(fields: readonly FieldSchema[], given: object, structs: Struct
     if (value === undefined) continue;
     const inner = structs.get(field.type.replace('[]', ''));
     if (inner === undefined || value === null) whole[property(field)] = value;
-    else if (Array.isArray(value)) whole[property(field)] = value.map((item: object) => complete(inner, item, structs, defaultsOf(inner, structs)));
+    else if (Array.isArray(value))
+      whole[property(field)] = value.map((item: object) => complete(inner, item, structs, defaultsOf(inner, structs)));
     else whole[property(field)] = complete(inner, value, structs, defaultsOf(inner, structs));
   }
   return whole;
@@ -150,7 +156,8 @@ describe('generated codecs', () => {
   });
 
   test('[R1] a constructor gives the defaults of the table', () => {
-    for (const schema of schemas) expect(messageOf(schema.name).create(), schema.name).toStrictEqual(defaultsOf(schema.fields, structsOf(schema)));
+    for (const schema of schemas)
+      expect(messageOf(schema.name).create(), schema.name).toStrictEqual(defaultsOf(schema.fields, structsOf(schema)));
   });
 
   test.each(schemas.map((schema) => [schema.name, schema] as const))(
@@ -175,25 +182,36 @@ describe('generated codecs', () => {
     },
   );
 
-  test.each(schemas.map((schema) => [schema.name, schema] as const))('[R3] %s cut short or damaged is refused or read, and never hangs', (name, schema) => {
-    const { codec } = messageOf(name);
-    const structs = structsOf(schema);
-    const [, version] = codec.validVersions;
-    fc.assert(
-      fc.property(fieldsOf(schema.fields, structs, version), fc.nat(), fc.integer({ min: 1, max: 255 }), (given, at, flip) => {
-        const bytes = codec.encode(complete(schema.fields, given, structs, defaultsOf(schema.fields, structs)), version);
-        if (bytes.length === 0) return;
-        expect(() => codec.decode(bytes.subarray(0, at % bytes.length), version)).toThrow(DecodeError);
-        const damaged = bytes.slice();
-        const place = at % bytes.length;
-        damaged[place] = (damaged[place] ?? 0) ^ flip;
-        try {
-          codec.decode(damaged, version);
-        } catch (error) {
-          expect(error).toBeInstanceOf(DecodeError);
-        }
-      }),
-      { numRuns: 12 },
-    );
-  });
+  test.each(schemas.map((schema) => [schema.name, schema] as const))(
+    '[R3] %s cut short or damaged is refused or read, and never hangs',
+    (name, schema) => {
+      const { codec } = messageOf(name);
+      const structs = structsOf(schema);
+      const [, version] = codec.validVersions;
+      fc.assert(
+        fc.property(
+          fieldsOf(schema.fields, structs, version),
+          fc.nat(),
+          fc.integer({ min: 1, max: 255 }),
+          (given, at, flip) => {
+            const bytes = codec.encode(
+              complete(schema.fields, given, structs, defaultsOf(schema.fields, structs)),
+              version,
+            );
+            if (bytes.length === 0) return;
+            expect(() => codec.decode(bytes.subarray(0, at % bytes.length), version)).toThrow(DecodeError);
+            const damaged = bytes.slice();
+            const place = at % bytes.length;
+            damaged[place] = (damaged[place] ?? 0) ^ flip;
+            try {
+              codec.decode(damaged, version);
+            } catch (error) {
+              expect(error).toBeInstanceOf(DecodeError);
+            }
+          },
+        ),
+        { numRuns: 12 },
+      );
+    },
+  );
 });

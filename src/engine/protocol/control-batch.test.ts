@@ -4,7 +4,17 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { buildEndTxnMarker, readControlRecord } from './control-batch.ts';
 import { crc32c } from './crc32c.ts';
-import { batchError, baseSequence, buildBatch, codecOf, isControlBatch, isTransactional, lastOffset, readRecords, storedCrc } from './record-batch.ts';
+import {
+  batchError,
+  baseSequence,
+  buildBatch,
+  codecOf,
+  isControlBatch,
+  isTransactional,
+  lastOffset,
+  readRecords,
+  storedCrc,
+} from './record-batch.ts';
 
 interface Row {
   readonly codec: string;
@@ -20,10 +30,18 @@ interface Row {
   readonly hex: string;
 }
 
-const rows = JSON.parse(readFileSync(new URL('../../testing/goldens/vectors/record-batches.json', import.meta.url), 'utf8')) as Row[];
+const rows = JSON.parse(
+  readFileSync(new URL('../../testing/goldens/vectors/record-batches.json', import.meta.url), 'utf8'),
+) as Row[];
 const fromHex = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'));
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
-const marker = { result: 'COMMIT', coordinatorEpoch: 7, producerId: 2000, producerEpoch: 1, timestampMs: 1_700_000_000_123 } as const;
+const marker = {
+  result: 'COMMIT',
+  coordinatorEpoch: 7,
+  producerId: 2000,
+  producerEpoch: 1,
+  timestampMs: 1_700_000_000_123,
+} as const;
 
 describe('control batches', () => {
   test('[R4] recorded markers say what they say and are built to the same bytes', () => {
@@ -51,24 +69,45 @@ describe('control batches', () => {
 
   test('[R4] a marker is transactional, has no sequence, and takes 78 bytes', () => {
     const batch = buildEndTxnMarker(marker, allocate);
-    expect([batch.length, isControlBatch(batch), isTransactional(batch), baseSequence(batch)]).toEqual([78, true, true, -1]);
+    expect([batch.length, isControlBatch(batch), isTransactional(batch), baseSequence(batch)]).toEqual([
+      78,
+      true,
+      true,
+      -1,
+    ]);
   });
 
   test('[R4] what is no marker is told apart: data, types of KRaft, types unknown', () => {
     const control = (key: readonly number[], value: readonly number[] | null): Uint8Array =>
       buildBatch(
-        [{ timestamp: 0, key: Uint8Array.from(key), value: value === null ? null : Uint8Array.from(value), headers: [] }],
+        [
+          {
+            timestamp: 0,
+            key: Uint8Array.from(key),
+            value: value === null ? null : Uint8Array.from(value),
+            headers: [],
+          },
+        ],
         { isControl: true },
         allocate,
       );
-    expect(readControlRecord(buildBatch([{ timestamp: 0, key: null, value: null, headers: [] }], {}, allocate))).toMatchObject({
+    expect(
+      readControlRecord(buildBatch([{ timestamp: 0, key: null, value: null, headers: [] }], {}, allocate)),
+    ).toMatchObject({
       ok: false,
       reason: 'not a control batch',
     });
-    expect(readControlRecord(control([0, 0, 0, 2], [1]))).toEqual({ ok: true, type: 'LEADER_CHANGE', value: Uint8Array.of(1) });
+    expect(readControlRecord(control([0, 0, 0, 2], [1]))).toEqual({
+      ok: true,
+      type: 'LEADER_CHANGE',
+      value: Uint8Array.of(1),
+    });
     expect(readControlRecord(control([0, 0, 0, 99], null))).toEqual({ ok: true, type: 'UNKNOWN', value: null });
     expect(readControlRecord(control([0, 0, 0], [0, 0, 0, 0, 0, 0]))).toMatchObject({ ok: false, reason: 'corrupt' });
-    expect(readControlRecord(control([0xff, 0xff, 0, 1], [0, 0, 0, 0, 0, 0]))).toMatchObject({ ok: false, reason: 'corrupt' });
+    expect(readControlRecord(control([0xff, 0xff, 0, 1], [0, 0, 0, 0, 0, 0]))).toMatchObject({
+      ok: false,
+      reason: 'corrupt',
+    });
     expect(readControlRecord(control([0, 0, 0, 1], [0, 0]))).toMatchObject({ ok: false, reason: 'corrupt' });
   });
 });
@@ -79,7 +118,12 @@ describe('batches from elsewhere', () => {
     expect(new Set(compressed.map((row) => row.codec))).toEqual(new Set(['gzip', 'snappy', 'lz4', 'zstd']));
     for (const row of compressed) {
       const batch = fromHex(row.hex);
-      expect([codecOf(batch), lastOffset(batch), storedCrc(batch), batchError(batch)]).toEqual([row.codec, row.lastOffset, row.crc, null]);
+      expect([codecOf(batch), lastOffset(batch), storedCrc(batch), batchError(batch)]).toEqual([
+        row.codec,
+        row.lastOffset,
+        row.crc,
+        null,
+      ]);
     }
   });
 
@@ -93,15 +137,20 @@ describe('batches from elsewhere', () => {
       allocate,
     );
     fc.assert(
-      fc.property(fc.integer({ min: 57, max: whole.length - 1 }), fc.integer({ min: 1, max: 255 }), fc.nat(whole.length), (at, flip, sizeBytes) => {
-        const damaged = whole.slice();
-        damaged[at] = (damaged[at] ?? 0) ^ flip;
-        new DataView(damaged.buffer).setUint32(17, crc32c(damaged, 21));
-        const read = readRecords(damaged, NO_CODECS);
-        if (!read.ok) expect(read.detail).not.toBe('');
-        const cut = readRecords(whole.subarray(0, sizeBytes), NO_CODECS);
-        expect(cut.ok).toBe(sizeBytes === whole.length);
-      }),
+      fc.property(
+        fc.integer({ min: 57, max: whole.length - 1 }),
+        fc.integer({ min: 1, max: 255 }),
+        fc.nat(whole.length),
+        (at, flip, sizeBytes) => {
+          const damaged = whole.slice();
+          damaged[at] = (damaged[at] ?? 0) ^ flip;
+          new DataView(damaged.buffer).setUint32(17, crc32c(damaged, 21));
+          const read = readRecords(damaged, NO_CODECS);
+          if (!read.ok) expect(read.detail).not.toBe('');
+          const cut = readRecords(whole.subarray(0, sizeBytes), NO_CODECS);
+          expect(cut.ok).toBe(sizeBytes === whole.length);
+        },
+      ),
     );
   });
 });

@@ -3,7 +3,15 @@ import { NO_CODECS } from '../kernel/codecs.ts';
 import { buildBatch, codecOf, isControlBatch, readRecords, type BatchRecord } from './record-batch.ts';
 
 /** Types of control records by their number (ControlRecordType). */
-const TYPES = ['ABORT', 'COMMIT', 'LEADER_CHANGE', 'SNAPSHOT_HEADER', 'SNAPSHOT_FOOTER', 'KRAFT_VERSION', 'KRAFT_VOTERS'] as const;
+const TYPES = [
+  'ABORT',
+  'COMMIT',
+  'LEADER_CHANGE',
+  'SNAPSHOT_HEADER',
+  'SNAPSHOT_FOOTER',
+  'KRAFT_VERSION',
+  'KRAFT_VOTERS',
+] as const;
 export type ControlRecordType = (typeof TYPES)[number];
 
 const KEY_BYTES = 4;
@@ -51,7 +59,11 @@ export function buildEndTxnMarker(marker: EndTxnMarker, allocate: (sizeBytes: nu
 export type ControlRecord =
   | { readonly ok: true; readonly type: EndTxnResult; readonly coordinatorEpoch: number }
   /** A control record of KRaft, whose value is a message of its own, or of a type that this version does not know (`UNKNOWN`). */
-  | { readonly ok: true; readonly type: Exclude<ControlRecordType, EndTxnResult> | 'UNKNOWN'; readonly value: Uint8Array | null }
+  | {
+      readonly ok: true;
+      readonly type: Exclude<ControlRecordType, EndTxnResult> | 'UNKNOWN';
+      readonly value: Uint8Array | null;
+    }
   | { readonly ok: false; readonly reason: 'not a control batch' | 'corrupt'; readonly detail: string };
 
 /** What the first record of a control batch says. Wrong bytes are an answer, never an exception. */
@@ -62,14 +74,18 @@ export function readControlRecord(batch: Uint8Array): ControlRecord {
   const read = readRecords(batch, NO_CODECS);
   if (!read.ok) return { ok: false, reason: 'corrupt', detail: read.detail };
   const record = read.records[0];
-  return record === undefined ? { ok: false, reason: 'corrupt', detail: 'a control batch without records' } : controlOf(record);
+  return record === undefined
+    ? { ok: false, reason: 'corrupt', detail: 'a control batch without records' }
+    : controlOf(record);
 }
 
 function controlOf(record: BatchRecord): ControlRecord {
   const { key, value } = record;
-  if (key === null || key.length < KEY_BYTES) return { ok: false, reason: 'corrupt', detail: `a control key of ${key?.length ?? 0} bytes` };
+  if (key === null || key.length < KEY_BYTES)
+    return { ok: false, reason: 'corrupt', detail: `a control key of ${key?.length ?? 0} bytes` };
   const keyView = new DataView(key.buffer, key.byteOffset, key.length);
-  if (keyView.getInt16(0) < 0) return { ok: false, reason: 'corrupt', detail: `version ${keyView.getInt16(0)} of a control key` };
+  if (keyView.getInt16(0) < 0)
+    return { ok: false, reason: 'corrupt', detail: `version ${keyView.getInt16(0)} of a control key` };
   const type = TYPES[keyView.getInt16(2)];
   if (type !== 'ABORT' && type !== 'COMMIT') return { ok: true, type: type ?? 'UNKNOWN', value };
   if (value === null || value.length < MARKER_VALUE_BYTES)

@@ -57,12 +57,18 @@ const REST = 5;
 
 /** What byte `byte` of a word of eight does `table` bytes further on: an entry of four bytes in that table. */
 function lookUp(word: number, byte: number, table: number): number[] {
-  const scaled = byte === 0 ? [...localGet(word), ...i64Const(2), I64_SHL] : [...localGet(word), ...i64Const(8 * byte - 2), I64_SHR_U];
+  const scaled =
+    byte === 0
+      ? [...localGet(word), ...i64Const(2), I64_SHL]
+      : [...localGet(word), ...i64Const(8 * byte - 2), I64_SHR_U];
   return [...scaled, I32_WRAP_I64, ...i32Const(255 * 4), I32_AND, ...i32Load(table * TABLE_BYTES)];
 }
 
 function lookUps(word: number, tableOfFirst: number): number[] {
-  return [0, 1, 2, 3, 4, 5, 6, 7].flatMap((byte) => [...lookUp(word, byte, tableOfFirst - byte), ...(byte === 0 ? [] : [I32_XOR])]);
+  return [0, 1, 2, 3, 4, 5, 6, 7].flatMap((byte) => [
+    ...lookUp(word, byte, tableOfFirst - byte),
+    ...(byte === 0 ? [] : [I32_XOR]),
+  ]);
 }
 
 /** `(crc, at, to) -> crc` over whole rounds. The second word does not depend on the round before, so it comes first. */
@@ -112,7 +118,9 @@ function assemble(): Uint8Array {
 }
 
 /** The loop with its memory; `tables` are the sixteen of `crc32c.ts`, 256 entries each. */
-export function crcOfRounds(tables: Int32Array): (start: number, bytes: Uint8Array, from: number, to: number) => number {
+export function crcOfRounds(
+  tables: Int32Array,
+): (start: number, bytes: Uint8Array, from: number, to: number) => number {
   const { exports } = new WebAssembly.Instance(new WebAssembly.Module(assemble()));
   const { buffer } = exports['memory'] as { readonly buffer: ArrayBuffer };
   const sum = exports['sum'] as (crc: number, at: number, to: number) => number;

@@ -36,7 +36,11 @@ function overBytes(start: number, bytes: Uint8Array, from: number, to: number): 
   let crc = start;
   let at = from;
   for (; at + 8 <= to; at += 8) {
-    crc ^= (bytes[at] as number) | ((bytes[at + 1] as number) << 8) | ((bytes[at + 2] as number) << 16) | ((bytes[at + 3] as number) << 24);
+    crc ^=
+      (bytes[at] as number) |
+      ((bytes[at + 1] as number) << 8) |
+      ((bytes[at + 2] as number) << 16) |
+      ((bytes[at + 3] as number) << 24);
     crc =
       (T[1792 + (crc & 255)] as number) ^
       (T[1536 + ((crc >>> 8) & 255)] as number) ^

@@ -23,15 +23,18 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   INVALID_TOPIC_EXCEPTION: 'The topic is one that this operation may not touch, or its name is not allowed.',
   RECORD_LIST_TOO_LARGE: 'The batch does not fit into one segment of the log (segment.bytes).',
   NOT_ENOUGH_REPLICAS: 'Messages are rejected since there are fewer in-sync replicas than required.',
-  NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'The records stand in the log, but the ISR shrank below min.insync.replicas before they were replicated.',
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND:
+    'The records stand in the log, but the ISR shrank below min.insync.replicas before they were replicated.',
   INVALID_REQUIRED_ACKS: 'acks must be 0, 1 or all.',
   ILLEGAL_GENERATION: 'The group has moved to another generation.',
   INCONSISTENT_GROUP_PROTOCOL: 'The member shares no protocol with the members already in the group, or names none.',
   INVALID_GROUP_ID: 'This group id is not allowed.',
   UNKNOWN_MEMBER_ID: 'The group has no member of this id.',
-  INVALID_SESSION_TIMEOUT: 'The session timeout lies outside group.min.session.timeout.ms and group.max.session.timeout.ms.',
+  INVALID_SESSION_TIMEOUT:
+    'The session timeout lies outside group.min.session.timeout.ms and group.max.session.timeout.ms.',
   REBALANCE_IN_PROGRESS: 'The group is rebalancing: the member has to join again.',
-  INVALID_TIMESTAMP: "A timestamp lies further from the broker's clock than the topic allows, or its type is not the client's to set.",
+  INVALID_TIMESTAMP:
+    "A timestamp lies further from the broker's clock than the topic allows, or its type is not the client's to set.",
   UNSUPPORTED_VERSION: 'The receiver does not speak this version of the API.',
   TOPIC_ALREADY_EXISTS: 'There is a topic of this name already.',
   INVALID_PARTITIONS: 'The number of partitions is not possible.',

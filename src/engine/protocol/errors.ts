@@ -103,7 +103,10 @@ const TABLE = {
 
 export type ErrorName = keyof typeof TABLE;
 
-const NAMES: readonly (readonly [number, ErrorName])[] = (Object.keys(TABLE) as ErrorName[]).map((name) => [TABLE[name][0], name]);
+const NAMES: readonly (readonly [number, ErrorName])[] = (Object.keys(TABLE) as ErrorName[]).map((name) => [
+  TABLE[name][0],
+  name,
+]);
 const BY_CODE: Readonly<Record<number, ErrorName>> = Object.fromEntries(NAMES);
 
 /** The code on the wire. */

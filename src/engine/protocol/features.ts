@@ -45,12 +45,18 @@ export function resolveFeatures(switches: FeatureSwitches): Features {
 }
 
 /** Why these switches cannot be together, or null. */
-export function featureProblem(switches: FeatureSwitches): { readonly name: keyof Features; readonly reason: string } | null {
+export function featureProblem(
+  switches: FeatureSwitches,
+): { readonly name: keyof Features; readonly reason: string } | null {
   const contradicts = switches.fencesLeaderEpochs === false && switches.truncation === 'fetch';
-  return contradicts ? { name: 'truncation', reason: 'fetch needs fencesLeaderEpochs: an answer compares the epochs that a fetch names' } : null;
+  return contradicts
+    ? { name: 'truncation', reason: 'fetch needs fencesLeaderEpochs: an answer compares the epochs that a fetch names' }
+    : null;
 }
 
 /** The switches that make a run differ from 3.9, in the order of `Features`. */
 export function oldBehaviours(features: Features): FeatureSwitches {
-  return Object.fromEntries(Object.entries(features).filter(([name, value]) => value !== FEATURES[name as keyof Features]));
+  return Object.fromEntries(
+    Object.entries(features).filter(([name, value]) => value !== FEATURES[name as keyof Features]),
+  );
 }

@@ -10,7 +10,11 @@ import { fetchRequest } from './generated/fetch-request.ts';
 import { fetchResponse } from './generated/fetch-response.ts';
 import { heartbeatRequest } from './generated/heartbeat-request.ts';
 import { messageText } from './message-text.ts';
-import { produceRequest, produceRequestPartitionProduceData, produceRequestTopicProduceData } from './generated/produce-request.ts';
+import {
+  produceRequest,
+  produceRequestPartitionProduceData,
+  produceRequestTopicProduceData,
+} from './generated/produce-request.ts';
 
 interface Row {
   readonly api: ApiName;
@@ -20,7 +24,9 @@ interface Row {
   readonly hex: string;
 }
 
-const rows = JSON.parse(readFileSync(new URL('../../testing/goldens/vectors/requests.json', import.meta.url), 'utf8')) as Row[];
+const rows = JSON.parse(
+  readFileSync(new URL('../../testing/goldens/vectors/requests.json', import.meta.url), 'utf8'),
+) as Row[];
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const facts = { correlationId: 7, clientId: 'producer-1' };
 
@@ -37,11 +43,21 @@ describe('frames', () => {
     const bytes = framed(row);
     const frame = decodeFrame(bytes, { kind: 'request', api: row.api, version: row.version });
     if (frame.kind !== 'request') throw new Error('a request');
-    expect([frame.correlationId, frame.clientId, frame.sizeBytes]).toEqual([row.correlationId, row.clientId, bytes.length]);
+    expect([frame.correlationId, frame.clientId, frame.sizeBytes]).toEqual([
+      row.correlationId,
+      row.clientId,
+      bytes.length,
+    ]);
     expect(hex(encodeFrame(frame))).toBe(hex(bytes));
-    expect(makeRequest({ api: frame.api, version: frame.version, correlationId: frame.correlationId, clientId: frame.clientId, body: frame.body })).toEqual(
-      frame,
-    );
+    expect(
+      makeRequest({
+        api: frame.api,
+        version: frame.version,
+        correlationId: frame.correlationId,
+        clientId: frame.clientId,
+        body: frame.body,
+      }),
+    ).toEqual(frame);
   });
 
   test('[R7] the size of a frame is known before it is encoded, for every version of the header', () => {
@@ -57,7 +73,10 @@ describe('frames', () => {
     for (const version of [4, 12, LATEST_VERSIONS.Fetch]) {
       const request = makeRequest({ api: 'Fetch', version, ...facts, body: fetchRequest({ maxWaitMs: 500 }) });
       const response = makeResponse(request, fetchResponse());
-      expect([encodeFrame(request).length, encodeFrame(response).length]).toEqual([request.sizeBytes, response.sizeBytes]);
+      expect([encodeFrame(request).length, encodeFrame(response).length]).toEqual([
+        request.sizeBytes,
+        response.sizeBytes,
+      ]);
     }
   });
 
@@ -71,7 +90,12 @@ describe('frames', () => {
   });
 
   test('[R3] a frame whose length is not its own, or whose body is cut, is refused', () => {
-    const frame = makeRequest({ api: 'Heartbeat', version: 4, ...facts, body: heartbeatRequest({ groupId: 'billing', memberId: 'm-1' }) });
+    const frame = makeRequest({
+      api: 'Heartbeat',
+      version: 4,
+      ...facts,
+      body: heartbeatRequest({ groupId: 'billing', memberId: 'm-1' }),
+    });
     const bytes = encodeFrame(frame);
     const heartbeat = { kind: 'request', api: 'Heartbeat', version: 4 } as const;
     fc.assert(
@@ -86,22 +110,37 @@ describe('frames', () => {
   });
   test('[R3] a request of another API or version than expected is refused', () => {
     const frame = makeRequest({ api: 'Heartbeat', version: 4, ...facts, body: heartbeatRequest() });
-    expect(() => decodeFrame(encodeFrame(frame), { kind: 'request', api: 'Heartbeat', version: 3 })).toThrow(DecodeError);
+    expect(() => decodeFrame(encodeFrame(frame), { kind: 'request', api: 'Heartbeat', version: 3 })).toThrow(
+      DecodeError,
+    );
     expect(() => decodeFrame(encodeFrame(frame), { kind: 'request', api: 'Fetch', version: 4 })).toThrow(DecodeError);
   });
 });
 
 describe('text of a message', () => {
   test('[R9] one line: fields in order, batches counted', () => {
-    const partition = produceRequestPartitionProduceData({ index: 2, records: [new Uint8Array(70), new Uint8Array(80)] });
-    const body = produceRequest({ acks: -1, timeoutMs: 30000, topicData: [produceRequestTopicProduceData({ name: 'orders', partitionData: [partition] })] });
+    const partition = produceRequestPartitionProduceData({
+      index: 2,
+      records: [new Uint8Array(70), new Uint8Array(80)],
+    });
+    const body = produceRequest({
+      acks: -1,
+      timeoutMs: 30000,
+      topicData: [produceRequestTopicProduceData({ name: 'orders', partitionData: [partition] })],
+    });
     expect(messageText('Produce', 'request', body)).toBe(
       "ProduceRequest(transactionalId=null, acks=-1, timeoutMs=30000, topicData=[(name='orders', partitionData=[(index=2, records=[2 batches, 150 bytes])])])",
     );
   });
 
   test('[R9] text from elsewhere cannot leave its quotes or its line', () => {
-    const text = messageText('Heartbeat', 'request', heartbeatRequest({ groupId: "a'\n, memberId='b", memberId: '주문\\' }));
-    expect(text).toBe("HeartbeatRequest(groupId='a\\'\\u000a, memberId=\\'b', generationId=0, memberId='주문\\\\', groupInstanceId=null)");
+    const text = messageText(
+      'Heartbeat',
+      'request',
+      heartbeatRequest({ groupId: "a'\n, memberId='b", memberId: '주문\\' }),
+    );
+    expect(text).toBe(
+      "HeartbeatRequest(groupId='a\\'\\u000a, memberId=\\'b', generationId=0, memberId='주문\\\\', groupInstanceId=null)",
+    );
   });
 });

@@ -1,6 +1,14 @@
 import { concatBytes } from '../kernel/bytes.ts';
 import { DecodeError, newReader, readInt16, readInt32, readNullableString, readTags, type Reader } from './codec.ts';
-import { API_KEYS, LATEST_VERSIONS, REQUEST_CODECS, RESPONSE_CODECS, type ApiName, type RequestBodies, type ResponseBodies } from './generated/apis.ts';
+import {
+  API_KEYS,
+  LATEST_VERSIONS,
+  REQUEST_CODECS,
+  RESPONSE_CODECS,
+  type ApiName,
+  type RequestBodies,
+  type ResponseBodies,
+} from './generated/apis.ts';
 import { requestHeader, requestHeaderCodec, type RequestHeader } from './generated/request-header.ts';
 import { responseHeader, responseHeaderCodec } from './generated/response-header.ts';
 import type { RequestFrame, RequestFrameOf, ResponseFrame, ResponseFrameOf } from './wire.ts';
@@ -37,7 +45,12 @@ export function makeRequest<Api extends ApiName>(parts: RequestParts<Api>): Requ
 }
 
 function headerOf(parts: Omit<RequestParts<ApiName>, 'body'>): RequestHeader {
-  return requestHeader({ requestApiKey: API_KEYS[parts.api], requestApiVersion: parts.version, correlationId: parts.correlationId, clientId: parts.clientId });
+  return requestHeader({
+    requestApiKey: API_KEYS[parts.api],
+    requestApiVersion: parts.version,
+    correlationId: parts.correlationId,
+    clientId: parts.clientId,
+  });
 }
 
 /** The answer to `request`, with its encoded size. */
@@ -72,7 +85,10 @@ function encodeResponseParts<Api extends ApiName>(frame: {
   correlationId: number;
   body: ResponseBodies[Api];
 }): [Uint8Array, Uint8Array] {
-  const header = responseHeaderCodec.encode(responseHeader({ correlationId: frame.correlationId }), responseHeaderVersion(frame.api, frame.version));
+  const header = responseHeaderCodec.encode(
+    responseHeader({ correlationId: frame.correlationId }),
+    responseHeaderVersion(frame.api, frame.version),
+  );
   return [header, RESPONSE_CODECS[frame.api].encode(frame.body, frame.version)];
 }
 
@@ -87,7 +103,8 @@ export interface FrameFacts {
 export function decodeFrame(bytes: Uint8Array, facts: FrameFacts): RequestFrame | ResponseFrame {
   const reader = newReader(bytes);
   const length = readInt32(reader);
-  if (length !== bytes.length - LENGTH_PREFIX_BYTES) throw new DecodeError(`a frame of ${length} bytes, got ${bytes.length - LENGTH_PREFIX_BYTES}`);
+  if (length !== bytes.length - LENGTH_PREFIX_BYTES)
+    throw new DecodeError(`a frame of ${length} bytes, got ${bytes.length - LENGTH_PREFIX_BYTES}`);
   return facts.kind === 'request' ? decodeRequest(reader, facts) : decodeResponse(reader, facts);
 }
 

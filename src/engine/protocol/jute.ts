@@ -1,5 +1,17 @@
 import { utf8Decode, utf8Length, writeUtf8 } from '../kernel/bytes.ts';
-import { DecodeError, readBool, readBytes, readInt32, readInt64, writeBool, writeBytes, writeInt32, writeInt64, type Reader, type Writer } from './codec.ts';
+import {
+  DecodeError,
+  readBool,
+  readBytes,
+  readInt32,
+  readInt64,
+  writeBool,
+  writeBytes,
+  writeInt32,
+  writeInt64,
+  type Reader,
+  type Writer,
+} from './codec.ts';
 
 /** Jute, ZooKeeper's record format: big-endian, int32 lengths, fields in order, nothing between them. */
 export interface Jute<T> {
@@ -107,7 +119,8 @@ export function word<Word extends string>(numbers: { readonly [Name in Word]: nu
     read(reader) {
       const number = readInt32(reader);
       const found = words.find((name) => numbers[name] === number);
-      if (found === undefined) throw new DecodeError(`one of ${words.join(', ')} before byte ${reader.at}, got ${number}`);
+      if (found === undefined)
+        throw new DecodeError(`one of ${words.join(', ')} before byte ${reader.at}, got ${number}`);
       return found;
     },
   };
@@ -123,7 +136,8 @@ export function skipped(bytes: Uint8Array): Jute<undefined> {
     },
     read(reader) {
       for (const expected of bytes) {
-        if (reader.bytes[reader.at] !== expected) throw new DecodeError(`the constant byte ${expected} at ${reader.at}`);
+        if (reader.bytes[reader.at] !== expected)
+          throw new DecodeError(`the constant byte ${expected} at ${reader.at}`);
         reader.at += 1;
       }
       return undefined;

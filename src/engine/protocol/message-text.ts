@@ -17,7 +17,11 @@ const SUFFIX = { request: 'Request', response: 'Response' } as const;
  *
  * `Simplified:` nested structs carry no names, and long bytes are only counted.
  */
-export function messageText<Kind extends keyof Bodies, Api extends ApiName>(api: Api, kind: Kind, value: Bodies[Kind][Api]): string {
+export function messageText<Kind extends keyof Bodies, Api extends ApiName>(
+  api: Api,
+  kind: Kind,
+  value: Bodies[Kind][Api],
+): string {
   return `${api}${SUFFIX[kind]}${valueText(value)}`;
 }
 
@@ -60,7 +64,8 @@ function quoted(text: string): string {
   for (const char of text) {
     const code = char.charCodeAt(0);
     if (char === "'" || char === '\\') safe += `\\${char}`;
-    else if (code < 32 || (code >= 127 && code < 160) || code === 0x2028 || code === 0x2029) safe += `\\u${code.toString(16).padStart(4, '0')}`;
+    else if (code < 32 || (code >= 127 && code < 160) || code === 0x2028 || code === 0x2029)
+      safe += `\\u${code.toString(16).padStart(4, '0')}`;
     else safe += char;
   }
   return `'${safe}'`;

@@ -9,7 +9,11 @@ export function murmur2(bytes: Uint8Array): number {
   const blocks = length >> 2;
   for (let block = 0; block < blocks; block++) {
     const at = block * 4;
-    let k = (bytes[at] as number) | ((bytes[at + 1] as number) << 8) | ((bytes[at + 2] as number) << 16) | ((bytes[at + 3] as number) << 24);
+    let k =
+      (bytes[at] as number) |
+      ((bytes[at + 1] as number) << 8) |
+      ((bytes[at + 2] as number) << 16) |
+      ((bytes[at + 3] as number) << 24);
     k = Math.imul(k, M);
     k ^= k >>> R;
     hash = Math.imul(hash, M) ^ Math.imul(k, M);

@@ -50,7 +50,12 @@ function int16(bytes: Uint8Array, at: number): number {
   return (((bytes[at] as number) << 24) >> 16) | (bytes[at + 1] as number);
 }
 function int32(bytes: Uint8Array, at: number): number {
-  return ((bytes[at] as number) << 24) | ((bytes[at + 1] as number) << 16) | ((bytes[at + 2] as number) << 8) | (bytes[at + 3] as number);
+  return (
+    ((bytes[at] as number) << 24) |
+    ((bytes[at + 1] as number) << 16) |
+    ((bytes[at + 2] as number) << 8) |
+    (bytes[at + 3] as number)
+  );
 }
 function int64(bytes: Uint8Array, at: number): number {
   return unboxed(int32(bytes, at) * TWO_32 + (int32(bytes, at + 4) >>> 0));
@@ -120,7 +125,11 @@ export function sizeOfBatch(records: readonly RecordToWrite[]): number {
 }
 
 /** Builds a batch (codec none) in a region from `allocate`; its CRC is complete. */
-export function buildBatch(records: readonly RecordToWrite[], fields: BatchFields, allocate: (sizeBytes: number) => Uint8Array): Uint8Array {
+export function buildBatch(
+  records: readonly RecordToWrite[],
+  fields: BatchFields,
+  allocate: (sizeBytes: number) => Uint8Array,
+): Uint8Array {
   assert(records.length > 0, 'a batch of at least one record');
   const sizeBytes = sizeOfBatch(records);
   const batch = allocate(sizeBytes);
@@ -156,7 +165,9 @@ function writeHeader(batch: Uint8Array, fields: BatchFields, facts: HeaderFacts)
   putInt16(
     batch,
     AT.attributes,
-    (fields.logAppendTimeMs === undefined ? 0 : 0x08) | (fields.isTransactional === true ? 0x10 : 0) | (fields.isControl === true ? 0x20 : 0),
+    (fields.logAppendTimeMs === undefined ? 0 : 0x08) |
+      (fields.isTransactional === true ? 0x10 : 0) |
+      (fields.isControl === true ? 0x20 : 0),
   );
   putInt32(batch, AT.lastOffsetDelta, facts.lastOffsetDelta);
   putInt64(batch, AT.baseTimestamp, facts.baseTimestamp);
@@ -168,7 +179,12 @@ function writeHeader(batch: Uint8Array, fields: BatchFields, facts: HeaderFacts)
   putInt32(batch, AT.crc, crc32c(batch, AT.attributes));
 }
 
-function writeRecord(batch: Uint8Array, from: number, record: RecordToWrite, deltas: { timestampDelta: number; offsetDelta: number }): number {
+function writeRecord(
+  batch: Uint8Array,
+  from: number,
+  record: RecordToWrite,
+  deltas: { timestampDelta: number; offsetDelta: number },
+): number {
   let at = writeVarint(batch, from, sizeOfRecordBody(record, deltas));
   batch[at++] = 0;
   at = writeVarlong(batch, at, deltas.timestampDelta);
@@ -245,7 +261,10 @@ export function rebuildBatch(
   context: { readonly codecs: Codecs; readonly allocate: (sizeBytes: number) => Uint8Array },
 ): Uint8Array {
   const base = deleteHorizonMs ?? records[0]?.timestamp ?? -1;
-  const deltas = records.map((record) => ({ timestampDelta: record.timestamp - base, offsetDelta: record.offset - baseOffset(batch) }));
+  const deltas = records.map((record) => ({
+    timestampDelta: record.timestamp - base,
+    offsetDelta: record.offset - baseOffset(batch),
+  }));
   let sizeBytes = BATCH_OVERHEAD_BYTES;
   records.forEach((record, i) => {
     const body = sizeOfRecordBody(record, deltas[i] ?? NO_DELTAS);
@@ -311,7 +330,8 @@ export function batchError(batch: Uint8Array): ErrorName | null {
   return crc32c(batch, AT.attributes) === storedCrc(batch) ? null : 'CORRUPT_MESSAGE';
 }
 
-export type BatchRecords = { readonly ok: true; readonly records: readonly BatchRecord[] } | { readonly ok: false; readonly detail: string };
+export type BatchRecords =
+  { readonly ok: true; readonly records: readonly BatchRecord[] } | { readonly ok: false; readonly detail: string };
 
 /** The records of a batch with their offsets and times, or why its content is corrupt. Only here a compressed batch is opened. */
 export function readRecords(batch: Uint8Array, codecs: Codecs): BatchRecords {
@@ -332,29 +352,41 @@ function recordsArea(batch: Uint8Array, codecs: Codecs): RecordsArea {
   if (codec === 'none') return { ok: true, cursor: { bytes: batch, at: BATCH_OVERHEAD_BYTES } };
   if (codec === null) return { ok: false, detail: `Unknown compression type id: ${attributes(batch) & 7}` };
   const opened = codecs.decompress(codec, batch.subarray(BATCH_OVERHEAD_BYTES), MOST_RECORDS_BYTES);
-  return opened === null ? { ok: false, detail: `the ${codec} data cannot be decompressed` } : { ok: true, cursor: { bytes: opened, at: 0 } };
+  return opened === null
+    ? { ok: false, detail: `the ${codec} data cannot be decompressed` }
+    : { ok: true, cursor: { bytes: opened, at: 0 } };
 }
 
 function decodeRecords(batch: Uint8Array, cursor: Cursor): BatchRecord[] {
   const count = recordCount(batch);
-  const facts = { offset: baseOffset(batch), timestamp: baseTimestamp(batch), appendTime: isLogAppendTime(batch) ? maxTimestamp(batch) : null };
+  const facts = {
+    offset: baseOffset(batch),
+    timestamp: baseTimestamp(batch),
+    appendTime: isLogAppendTime(batch) ? maxTimestamp(batch) : null,
+  };
   const records: BatchRecord[] = [];
   for (let i = 0; i < count; i++) records.push(decodeRecord(cursor, facts));
-  if (cursor.at !== cursor.bytes.length) throw new DecodeError(`${cursor.bytes.length - cursor.at} bytes after the last record`);
+  if (cursor.at !== cursor.bytes.length)
+    throw new DecodeError(`${cursor.bytes.length - cursor.at} bytes after the last record`);
   return records;
 }
 
-function decodeRecord(cursor: Cursor, facts: { offset: number; timestamp: number; appendTime: number | null }): BatchRecord {
+function decodeRecord(
+  cursor: Cursor,
+  facts: { offset: number; timestamp: number; appendTime: number | null },
+): BatchRecord {
   const sizeBytes = readVarint(cursor);
   const end = cursor.at + sizeBytes;
-  if (sizeBytes < 0 || end > cursor.bytes.length) throw new DecodeError(`a record of ${sizeBytes} bytes at ${cursor.at}`);
+  if (sizeBytes < 0 || end > cursor.bytes.length)
+    throw new DecodeError(`a record of ${sizeBytes} bytes at ${cursor.at}`);
   cursor.at += 1;
   const timestamp = facts.timestamp + readVarlong(cursor);
   const offset = facts.offset + readVarint(cursor);
   const key = decodeField(cursor);
   const value = decodeField(cursor);
   const headerCount = readVarint(cursor);
-  if (headerCount < 0 || headerCount > cursor.bytes.length - cursor.at) throw new DecodeError(`${headerCount} record headers`);
+  if (headerCount < 0 || headerCount > cursor.bytes.length - cursor.at)
+    throw new DecodeError(`${headerCount} record headers`);
   const headers: RecordHeader[] = [];
   for (let i = 0; i < headerCount; i++) {
     const name = decodeField(cursor);
@@ -368,7 +400,8 @@ function decodeRecord(cursor: Cursor, facts: { offset: number; timestamp: number
 function decodeField(cursor: Cursor): Uint8Array | null {
   const sizeBytes = readVarint(cursor);
   if (sizeBytes === -1) return null;
-  if (sizeBytes < 0 || cursor.at + sizeBytes > cursor.bytes.length) throw new DecodeError(`a field of ${sizeBytes} bytes at ${cursor.at}`);
+  if (sizeBytes < 0 || cursor.at + sizeBytes > cursor.bytes.length)
+    throw new DecodeError(`a field of ${sizeBytes} bytes at ${cursor.at}`);
   cursor.at += sizeBytes;
   return cursor.bytes.subarray(cursor.at - sizeBytes, cursor.at);
 }

@@ -17,13 +17,24 @@ export function recordSizeUpperBound(record: RecordContent): number {
 }
 
 /** Exactly what a record of this upper bound adds to a batch without compression (DefaultRecord.sizeInBytes). */
-export function exactRecordSize(upperBound: number, deltas: { readonly timestampDelta: number; readonly offsetDelta: number }): number {
-  const body = upperBound - MAX_RECORD_OVERHEAD_BYTES + 1 + sizeOfVarlong(deltas.timestampDelta) + sizeOfVarint(deltas.offsetDelta);
+export function exactRecordSize(
+  upperBound: number,
+  deltas: { readonly timestampDelta: number; readonly offsetDelta: number },
+): number {
+  const body =
+    upperBound -
+    MAX_RECORD_OVERHEAD_BYTES +
+    1 +
+    sizeOfVarlong(deltas.timestampDelta) +
+    sizeOfVarint(deltas.offsetDelta);
   return sizeOfVarint(body) + body;
 }
 
 /** Without the length in front. */
-export function sizeOfRecordBody(record: RecordContent, deltas: { timestampDelta: number; offsetDelta: number }): number {
+export function sizeOfRecordBody(
+  record: RecordContent,
+  deltas: { timestampDelta: number; offsetDelta: number },
+): number {
   return 1 + sizeOfVarlong(deltas.timestampDelta) + sizeOfVarint(deltas.offsetDelta) + sizeOfKeyAndValue(record);
 }
 

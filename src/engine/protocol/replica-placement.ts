@@ -31,12 +31,19 @@ export function hasSomeRacks(brokers: readonly BrokerPlace[]): boolean {
  * Why replicas cannot be placed, as a client is told; null where they can. Racks of some brokers only are an AdminOperationException, which has no code
  * of its own, and clients are not told the text of an unknown error.
  */
-export function placementProblem(request: Pick<PlacementRequest, 'brokers' | 'partitionCount' | 'replicationFactor'>): PlacementProblem | null {
+export function placementProblem(
+  request: Pick<PlacementRequest, 'brokers' | 'partitionCount' | 'replicationFactor'>,
+): PlacementProblem | null {
   const { brokers, partitionCount, replicationFactor } = request;
-  if (partitionCount <= 0) return { error: 'INVALID_PARTITIONS', message: 'Number of partitions must be larger than 0.' };
-  if (replicationFactor <= 0) return { error: 'INVALID_REPLICATION_FACTOR', message: 'Replication factor must be larger than 0.' };
+  if (partitionCount <= 0)
+    return { error: 'INVALID_PARTITIONS', message: 'Number of partitions must be larger than 0.' };
+  if (replicationFactor <= 0)
+    return { error: 'INVALID_REPLICATION_FACTOR', message: 'Replication factor must be larger than 0.' };
   if (replicationFactor > brokers.length)
-    return { error: 'INVALID_REPLICATION_FACTOR', message: `Replication factor: ${replicationFactor} larger than available brokers: ${brokers.length}.` };
+    return {
+      error: 'INVALID_REPLICATION_FACTOR',
+      message: `Replication factor: ${replicationFactor} larger than available brokers: ${brokers.length}.`,
+    };
   return hasSomeRacks(brokers) ? { error: 'UNKNOWN_SERVER_ERROR', message: null } : null;
 }
 
@@ -46,7 +53,10 @@ export function placementProblem(request: Pick<PlacementRequest, 'brokers' | 'pa
  */
 export function placeReplicas(request: PlacementRequest): ReadonlyMap<number, readonly number[]> {
   const { brokers, replicationFactor } = request;
-  assert(replicationFactor >= 1 && replicationFactor <= brokers.length, 'a replication factor from 1 to the number of brokers');
+  assert(
+    replicationFactor >= 1 && replicationFactor <= brokers.length,
+    'a replication factor from 1 to the number of brokers',
+  );
   assert(!hasSomeRacks(brokers), 'a rack for every broker or for none');
   const withRacks = brokers.every((broker) => broker.rack !== undefined);
   const order = withRacks ? interleaveRacks(brokers) : brokers.slice().sort((a, b) => a.id - b.id);
@@ -59,7 +69,9 @@ export function placeReplicas(request: PlacementRequest): ReadonlyMap<number, re
     const first = (partition + request.startIndex) % order.length;
     assignment.set(
       partition,
-      withRacks ? rackReplicas(order, { first, shift, rackCount, replicationFactor }) : plainReplicas(order, { first, shift, rackCount, replicationFactor }),
+      withRacks
+        ? rackReplicas(order, { first, shift, rackCount, replicationFactor })
+        : plainReplicas(order, { first, shift, rackCount, replicationFactor }),
     );
   }
   return assignment;
@@ -74,7 +86,8 @@ interface Place {
 
 function plainReplicas(order: readonly BrokerPlace[], place: Place): number[] {
   const replicas = [idAt(order, place.first)];
-  for (let j = 0; j < place.replicationFactor - 1; j++) replicas.push(idAt(order, replicaIndex(order.length, place, j)));
+  for (let j = 0; j < place.replicationFactor - 1; j++)
+    replicas.push(idAt(order, replicaIndex(order.length, place, j)));
   return replicas;
 }
 

@@ -30,7 +30,10 @@ const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
 describe('recorded vectors', () => {
   test('[R5] murmur2, partitions and CRC-32C of every recorded key', () => {
-    const rows = vectors<{ key: string; murmur2: number; partitionFor3_6_12: [number, number, number]; crc32c: number }[]>('partitioner');
+    const rows =
+      vectors<{ key: string; murmur2: number; partitionFor3_6_12: [number, number, number]; crc32c: number }[]>(
+        'partitioner',
+      );
     expect(rows.length).toBeGreaterThan(50);
     for (const row of rows) {
       const key = utf8Encode(row.key);
@@ -42,7 +45,9 @@ describe('recorded vectors', () => {
   });
 
   test('[R5] the group hash is Java’s, with Kafka’s abs', () => {
-    expect(['my-group', 'payments', 'polygenelubricants'].map((group) => kafkaAbs(javaHashCode(group)) % 50)).toEqual([12, 13, 0]);
+    expect(['my-group', 'payments', 'polygenelubricants'].map((group) => kafkaAbs(javaHashCode(group)) % 50)).toEqual([
+      12, 13, 0,
+    ]);
   });
 
   test('[R4] varints and varlongs, both ways', () => {
@@ -98,7 +103,12 @@ describe('record batches', () => {
     lastOffset: number;
     crc: number;
     sizeInBytes: number;
-    records: { timestamp: number; key: string | null; value: string | null; headers: { key: string; value: string | null }[] }[];
+    records: {
+      timestamp: number;
+      key: string | null;
+      value: string | null;
+      headers: { key: string; value: string | null }[];
+    }[];
     hex: string;
   }
   const rows = vectors<Row[]>('record-batches');
@@ -109,13 +119,13 @@ describe('record batches', () => {
     for (const row of rows.filter((one) => one.codec === 'none' && one.isControlBatch !== true && row_isPlain(one))) {
       const batch = fromHex(row.hex);
       expect(batchError(batch)).toBeNull();
-      expect([baseOffset(batch), lastOffset(batch), partitionLeaderEpoch(batch), maxTimestamp(batch), storedCrc(batch)]).toEqual([
-        row.baseOffset,
-        row.lastOffset,
-        row.partitionLeaderEpoch,
-        row.maxTimestamp,
-        row.crc,
-      ]);
+      expect([
+        baseOffset(batch),
+        lastOffset(batch),
+        partitionLeaderEpoch(batch),
+        maxTimestamp(batch),
+        storedCrc(batch),
+      ]).toEqual([row.baseOffset, row.lastOffset, row.partitionLeaderEpoch, row.maxTimestamp, row.crc]);
       const read = readRecords(batch, NO_CODECS);
       if (!read.ok) throw new Error(read.detail);
       expect(
@@ -164,7 +174,11 @@ describe('record batches', () => {
         fc.nat(),
         (some, at) => {
           const records = some.map((one) => ({ ...one, headers: [] }));
-          const stamped = stampBatch(buildBatch(records, {}, allocate), { baseOffset: 123456789012, leaderEpoch: 7 }, allocate);
+          const stamped = stampBatch(
+            buildBatch(records, {}, allocate),
+            { baseOffset: 123456789012, leaderEpoch: 7 },
+            allocate,
+          );
           expect(batchError(stamped)).toBeNull();
           expect(baseOffset(stamped)).toBe(123456789012);
           const read = readRecords(stamped, NO_CODECS);
@@ -175,7 +189,13 @@ describe('record batches', () => {
                 value: record.value && Array.from(record.value),
                 timestamp: record.timestamp,
               })),
-          ).toEqual(some.map((one) => ({ key: one.key && Array.from(one.key), value: one.value && Array.from(one.value), timestamp: one.timestamp })));
+          ).toEqual(
+            some.map((one) => ({
+              key: one.key && Array.from(one.key),
+              value: one.value && Array.from(one.value),
+              timestamp: one.timestamp,
+            })),
+          );
           const place = 16 + (at % (stamped.length - 16));
           const broken = stamped.slice();
           broken[place] = (broken[place] ?? 0) ^ 0x10;

@@ -47,7 +47,9 @@ describe('the texts of znodes are Kafka’s, in the order of its hash maps', () 
   });
 
   test.each([0, 1, 2, 5, 11, 12, 14])('[R11] %i configurations', (count) => {
-    expect(configZnode(Object.fromEntries(CONFIGS.slice(0, count).map((name) => [name, '1'])))).toBe(RECORDED.get(`config ${count}`));
+    expect(configZnode(Object.fromEntries(CONFIGS.slice(0, count).map((name) => [name, '1'])))).toBe(
+      RECORDED.get(`config ${count}`),
+    );
   });
 
   test('[R11] the state of a partition, a broker with and without a rack', () => {

@@ -49,7 +49,11 @@ export interface StoredPartition {
 export function topicZnode(topicId: string, partitions: readonly StoredPartition[]): string {
   const byId = (pick: (one: StoredPartition) => readonly number[], always: 'always' | 'where there are any'): string =>
     jsonObject(
-      partitions.flatMap((one) => (always === 'always' || pick(one).length > 0 ? [{ name: String(one.partition), json: JSON.stringify(pick(one)) }] : [])),
+      partitions.flatMap((one) =>
+        always === 'always' || pick(one).length > 0
+          ? [{ name: String(one.partition), json: JSON.stringify(pick(one)) }]
+          : [],
+      ),
     );
   const replicas = byId((one) => one.replicas, 'always');
   const adding = byId((one) => one.adding, 'where there are any');
@@ -67,7 +71,13 @@ export interface StoredPartitionState {
 }
 
 /** TopicPartitionStateZNode in `/brokers/topics/T/partitions/P/state`. */
-export function partitionStateZnode({ leader, leaderEpoch, controllerEpoch, isr, recovering }: StoredPartitionState): string {
+export function partitionStateZnode({
+  leader,
+  leaderEpoch,
+  controllerEpoch,
+  isr,
+  recovering,
+}: StoredPartitionState): string {
   const recovery = recovering ? '"leader_recovery_state":1,' : '';
   return `{"controller_epoch":${controllerEpoch},"leader":${leader},"version":1,${recovery}"leader_epoch":${leaderEpoch},"isr":[${isr.join(',')}]}`;
 }
@@ -78,7 +88,10 @@ export function isrChangeZnode(partitions: readonly { readonly topic: string; re
 }
 
 /** BrokerIdZNode, version 5, in `/brokers/ids/N`. */
-export function brokerZnode(broker: { readonly host: string; readonly port: number; readonly rack: string | null }, nowMs: number): string {
+export function brokerZnode(
+  broker: { readonly host: string; readonly port: number; readonly rack: string | null },
+  nowMs: number,
+): string {
   const { host, port, rack } = broker;
   return JSON.stringify({
     features: {},

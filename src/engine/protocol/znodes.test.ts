@@ -25,7 +25,9 @@ test('[R13] what the controller writes into znodes is Kafka’s, character for c
   expect(encodeController(1, 1_700_000_000_000)).toBe(recorded('controller'));
   expect(encodeProducerIdBlock({ brokerId: 2, firstId: 1000, lastId: 1999 })).toBe(recorded('producer ids'));
   expect(encodeReassignment([{ topic: 'orders', partition: 3, replicas: [4, 5] }])).toBe(recorded('reassignment'));
-  expect(readFileSync(new URL('../../testing/goldens/znodes/trees.txt', import.meta.url), 'utf8')).toContain(`/feature\t${FEATURE_DATA}\t`);
+  expect(readFileSync(new URL('../../testing/goldens/znodes/trees.txt', import.meta.url), 'utf8')).toContain(
+    `/feature\t${FEATURE_DATA}\t`,
+  );
 });
 
 test('[R13] what Kafka writes there is understood', () => {

@@ -72,8 +72,15 @@ export function encodeLeaderAndIsr(state: LeaderAndIsr): string {
 }
 
 export function decodeLeaderAndIsr(data: string): LeaderAndIsr | null {
-  const value = parse(data) as { leader?: number; leader_epoch?: number; isr?: number[]; controller_epoch?: number; leader_recovery_state?: number } | null;
-  if (value === null || value.leader === undefined || value.leader_epoch === undefined || value.isr === undefined) return null;
+  const value = parse(data) as {
+    leader?: number;
+    leader_epoch?: number;
+    isr?: number[];
+    controller_epoch?: number;
+    leader_recovery_state?: number;
+  } | null;
+  if (value === null || value.leader === undefined || value.leader_epoch === undefined || value.isr === undefined)
+    return null;
   return {
     leader: value.leader,
     leaderEpoch: value.leader_epoch,
@@ -99,12 +106,19 @@ export function decodeTopic(data: string): TopicAssignment | null {
   if (value === null || value.partitions === undefined) return null;
   const partitions: Assignment[] = [];
   for (const [id, replicas] of Object.entries(value.partitions))
-    partitions[Number(id)] = { replicas, adding: value.adding_replicas?.[id] ?? [], removing: value.removing_replicas?.[id] ?? [] };
+    partitions[Number(id)] = {
+      replicas,
+      adding: value.adding_replicas?.[id] ?? [],
+      removing: value.removing_replicas?.[id] ?? [],
+    };
   return { topicId: value.topic_id ?? '', partitions };
 }
 
 /** TopicZNode; `partitions` are all of the topic's. */
-export function encodeTopic(topicId: string, partitions: readonly ({ readonly partition: number } & Assignment)[]): string {
+export function encodeTopic(
+  topicId: string,
+  partitions: readonly ({ readonly partition: number } & Assignment)[],
+): string {
   return topicZnode(topicId, partitions);
 }
 
@@ -120,7 +134,9 @@ export function decodeConfigs(data: string): Readonly<Record<string, string>> {
 }
 
 function asObject(value: unknown): Readonly<Record<string, unknown>> | null {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Readonly<Record<string, unknown>>) : null;
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? (value as Readonly<Record<string, unknown>>)
+    : null;
 }
 
 export interface StoredReassignment {
@@ -167,13 +183,19 @@ export interface ProducerIdBlock {
 }
 
 export function encodeProducerIdBlock(block: ProducerIdBlock): string {
-  return JSON.stringify({ version: 1, broker: block.brokerId, block_start: String(block.firstId), block_end: String(block.lastId) });
+  return JSON.stringify({
+    version: 1,
+    broker: block.brokerId,
+    block_start: String(block.firstId),
+    block_end: String(block.lastId),
+  });
 }
 
 /** The block that was given out last, or null before the first. */
 export function decodeProducerIdBlock(data: string): ProducerIdBlock | null {
   const value = parse(data) as { broker?: number; block_start?: string; block_end?: string } | null;
-  if (value === null || value.broker === undefined || value.block_start === undefined || value.block_end === undefined) return null;
+  if (value === null || value.broker === undefined || value.block_start === undefined || value.block_end === undefined)
+    return null;
   return { brokerId: value.broker, firstId: Number(value.block_start), lastId: Number(value.block_end) };
 }
 

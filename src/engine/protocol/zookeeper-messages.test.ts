@@ -20,18 +20,30 @@ const path = text.map((name) => `/${name}`);
 const version = fc.integer({ min: -1, max: 2_000_000_000 });
 const zxid = fc.tuple(fc.nat(2_000_000), fc.nat()).map(([epoch, count]) => epoch * 4294967296 + count);
 const time = fc.nat(4_000_000_000).map((seconds) => seconds * 1000);
-const session = fc.tuple(fc.nat(0xfffffff), fc.nat()).map(([high, low]) => `f${high.toString(16).padStart(7, '0')}${low.toString(16).padStart(8, '0')}`);
+const session = fc
+  .tuple(fc.nat(0xfffffff), fc.nat())
+  .map(([high, low]) => `f${high.toString(16).padStart(7, '0')}${low.toString(16).padStart(8, '0')}`);
 const xid = fc.integer({ min: -8, max: 2_000_000_000 });
 const error = fc.constantFrom(...(Object.keys(ZK_ERROR_CODES) as WireErrorName[]));
 
 const simple: fc.Arbitrary<WireOperation> = fc.oneof(
-  fc.record({ op: fc.constant('create' as const), path, data: text, ephemeral: fc.boolean(), sequential: fc.boolean() }),
+  fc.record({
+    op: fc.constant('create' as const),
+    path,
+    data: text,
+    ephemeral: fc.boolean(),
+    sequential: fc.boolean(),
+  }),
   fc.record({ op: fc.constantFrom('delete' as const, 'check' as const), path, version }),
   fc.record({ op: fc.constant('setData' as const), path, data: text, version }),
 );
 const operation: fc.Arbitrary<WireOperation> = fc.oneof(
   simple,
-  fc.record({ op: fc.constantFrom('getData' as const, 'exists' as const, 'getChildren' as const), path, watch: fc.boolean() }),
+  fc.record({
+    op: fc.constantFrom('getData' as const, 'exists' as const, 'getChildren' as const),
+    path,
+    watch: fc.boolean(),
+  }),
   fc.record({ op: fc.constant('sync' as const), path }),
   fc.record({ op: fc.constant('multi' as const), operations: fc.array(simple, { maxLength: 4 }) }),
   fc.constant({ op: 'closeSession' } as const),
@@ -63,9 +75,18 @@ const part: fc.Arbitrary<WireResult> = fc.oneof(
   fc.record({ error }),
   fc.record({ error: fc.constant(null) }),
 );
-const result: fc.Arbitrary<WireResult> = fc.oneof(part, fc.record({ error: fc.constant(null), results: fc.array(part, { maxLength: 3 }) }));
+const result: fc.Arbitrary<WireResult> = fc.oneof(
+  part,
+  fc.record({ error: fc.constant(null), results: fc.array(part, { maxLength: 3 }) }),
+);
 const singleBody: fc.Arbitrary<TransactionBody> = fc.oneof(
-  fc.record({ type: fc.constant('create' as const), path, data: text, ephemeral: fc.boolean(), parentCVersion: fc.nat() }),
+  fc.record({
+    type: fc.constant('create' as const),
+    path,
+    data: text,
+    ephemeral: fc.boolean(),
+    parentCVersion: fc.nat(),
+  }),
   fc.record({ type: fc.constant('delete' as const), path }),
   fc.record({ type: fc.constant('setData' as const), path, data: text, version }),
   fc.record({ type: fc.constant('check' as const), path, version }),
@@ -98,7 +119,10 @@ const FIELDS: { readonly [K in Kind]: fc.Arbitrary<FieldsOf<K>> } = {
   zkConnected: fc.record({ timeoutMs: fc.nat(), sessionId: session }),
   zkReply: fc.record({ xid, zxid, result }),
   zkPong: fc.record({ zxid }),
-  zkWatchEvent: fc.record({ event: fc.constantFrom('created' as const, 'deleted' as const, 'dataChanged' as const, 'childrenChanged' as const), path }),
+  zkWatchEvent: fc.record({
+    event: fc.constantFrom('created' as const, 'deleted' as const, 'dataChanged' as const, 'childrenChanged' as const),
+    path,
+  }),
   zabNotification: fc.record({
     from: id,
     vote: fc.record({ leader: id, zxid, peerEpoch: epoch }),
@@ -131,7 +155,9 @@ const FIELDS: { readonly [K in Kind]: fc.Arbitrary<FieldsOf<K>> } = {
 const KINDS = Object.keys(FIELDS) as Kind[];
 
 function messageOf(kind: Kind): fc.Arbitrary<ZooKeeperMessage> {
-  return FIELDS[kind].map((fields) => sized<ZooKeeperMessage>({ kind, ...fields } as unknown as Unsized<ZooKeeperMessage>));
+  return FIELDS[kind].map((fields) =>
+    sized<ZooKeeperMessage>({ kind, ...fields } as unknown as Unsized<ZooKeeperMessage>),
+  );
 }
 
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -149,10 +175,18 @@ describe('ZooKeeper’s messages', () => {
 
   test('[R10] sizes are those of ZooKeeper’s own packets', () => {
     // Length, xid, type, path, data, one access list entry, flags.
-    const create = sized({ kind: 'zkRequest', xid: 1, operation: { op: 'create', path: '/a', data: 'xyz', ephemeral: false, sequential: false } });
+    const create = sized({
+      kind: 'zkRequest',
+      xid: 1,
+      operation: { op: 'create', path: '/a', data: 'xyz', ephemeral: false, sequential: false },
+    });
     expect(create.sizeBytes).toBe(4 + 4 + 4 + (4 + 2) + (4 + 3) + (4 + 4 + 4 + 5 + 4 + 6) + 4);
-    expect(sized({ kind: 'zkRequest', xid: 1, operation: { op: 'exists', path: '/a', watch: true } }).sizeBytes).toBe(4 + 4 + 4 + 6 + 1);
-    expect(sized({ kind: 'zkConnect', lastZxidSeen: 0, timeoutMs: 1, sessionId: '0000000000000000' }).sizeBytes).toBe(49);
+    expect(sized({ kind: 'zkRequest', xid: 1, operation: { op: 'exists', path: '/a', watch: true } }).sizeBytes).toBe(
+      4 + 4 + 4 + 6 + 1,
+    );
+    expect(sized({ kind: 'zkConnect', lastZxidSeen: 0, timeoutMs: 1, sessionId: '0000000000000000' }).sizeBytes).toBe(
+      49,
+    );
     expect(sized({ kind: 'zkReply', xid: 1, zxid: 1, result: { error: 'NONODE' } }).sizeBytes).toBe(20);
     expect(sized({ kind: 'zkPing' }).sizeBytes).toBe(12);
     expect(sized({ kind: 'zabPong', touched: ['0100000000000000'] }).sizeBytes).toBe(20 + 12);
@@ -160,9 +194,14 @@ describe('ZooKeeper’s messages', () => {
 
   test('[R3] [R10] bytes that are cut, lengthened or of no kind are refused', () => {
     const bytes = encodeZooKeeperMessage(
-      sized({ kind: 'zkRequest', xid: 3, operation: { op: 'multi', operations: [{ op: 'delete', path: '/a', version: 1 }] } }),
+      sized({
+        kind: 'zkRequest',
+        xid: 3,
+        operation: { op: 'multi', operations: [{ op: 'delete', path: '/a', version: 1 }] },
+      }),
     );
-    for (let end = 0; end < bytes.length; end++) expect(() => decodeZooKeeperMessage(bytes.slice(0, end))).toThrow(DecodeError);
+    for (let end = 0; end < bytes.length; end++)
+      expect(() => decodeZooKeeperMessage(bytes.slice(0, end))).toThrow(DecodeError);
     expect(() => decodeZooKeeperMessage(Uint8Array.of(...bytes, 0))).toThrow(DecodeError);
     expect(() => decodeZooKeeperMessage(Uint8Array.of(99))).toThrow(DecodeError);
   });

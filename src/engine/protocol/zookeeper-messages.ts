@@ -3,7 +3,15 @@ import { DecodeError, decodeWhole, encodeWhole, readInt8, writeInt8 } from './co
 import { BOOLEAN, BUFFER, INT, LONG, record, SESSION, TEXT, vector, word, type Jute } from './jute.ts';
 import { OPERATION, RESULT, responseBytes } from './zookeeper-operations.ts';
 import { TRANSACTION } from './zookeeper-transactions.ts';
-import type { ForwardedOperation, Unsized, WatchEventType, WireOperation, ZabState, ZabVote, ZooKeeperMessage } from './zookeeper-types.ts';
+import type {
+  ForwardedOperation,
+  Unsized,
+  WatchEventType,
+  WireOperation,
+  ZabState,
+  ZabVote,
+  ZooKeeperMessage,
+} from './zookeeper-types.ts';
 
 export type { ZooKeeperMessage };
 

@@ -2,14 +2,26 @@ import { concatBytes, utf8Encode } from '../kernel/bytes.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { DecodeError, readInt32, readInt8, writeInt32, writeInt8, type Reader, type Writer } from './codec.ts';
 import { BOOLEAN, INT, LONG, record, SESSION, skipped, TEXT, vector, word, type Jute } from './jute.ts';
-import { ZK_ERROR_CODES, type ForwardedOperation, type WireErrorName, type WireOperation, type WireResult, type WireStat } from './zookeeper-types.ts';
+import {
+  ZK_ERROR_CODES,
+  type ForwardedOperation,
+  type WireErrorName,
+  type WireOperation,
+  type WireResult,
+  type WireStat,
+} from './zookeeper-types.ts';
 
 /** What clients ask and are answered, in jute. */
 export const ERROR: Jute<WireErrorName> = word(ZK_ERROR_CODES);
 
 /** ZooDefs.Ids.OPEN_ACL_UNSAFE: one entry, all permissions, `world` and `anyone`. `Simplified:` there are no other access lists. */
 export const OPEN_ACL = skipped(
-  concatBytes([new Uint8Array([0, 0, 0, 1, 0, 0, 0, 31, 0, 0, 0, 5]), utf8Encode('world'), new Uint8Array([0, 0, 0, 6]), utf8Encode('anyone')]),
+  concatBytes([
+    new Uint8Array([0, 0, 0, 1, 0, 0, 0, 31, 0, 0, 0, 5]),
+    utf8Encode('world'),
+    new Uint8Array([0, 0, 0, 6]),
+    utf8Encode('anyone'),
+  ]),
 );
 
 /** ZooDefs.OpCode. A create is create2, which answers with the znode's Stat too; getChildren is getChildren2. */
@@ -59,7 +71,13 @@ const CREATE: Jute<Create> = {
     const data = TEXT.read(reader);
     OPEN_ACL.read(reader);
     const flags = readInt32(reader);
-    return { op: 'create', path, data, ephemeral: (flags & EPHEMERAL_FLAG) !== 0, sequential: (flags & SEQUENTIAL_FLAG) !== 0 };
+    return {
+      op: 'create',
+      path,
+      data,
+      ephemeral: (flags & EPHEMERAL_FLAG) !== 0,
+      sequential: (flags & SEQUENTIAL_FLAG) !== 0,
+    };
   },
 };
 
@@ -101,7 +119,10 @@ function operationBytes(operation: ForwardedOperation): number {
     case 'sync':
       return PATH.size(operation);
     case 'multi':
-      return operation.operations.reduce((sum, inner) => sum + MULTI_HEADER_BYTES + operationBytes(inner), MULTI_HEADER_BYTES);
+      return operation.operations.reduce(
+        (sum, inner) => sum + MULTI_HEADER_BYTES + operationBytes(inner),
+        MULTI_HEADER_BYTES,
+      );
     case 'setWatches':
       return SET_WATCHES.size(operation);
     case 'createSession':
@@ -215,12 +236,28 @@ const STAT: Jute<WireStat> = {
     LONG.write(writer, stat.pzxid);
   },
   read(reader) {
-    const [czxid, mzxid, ctimeMs, mtimeMs] = [LONG.read(reader), LONG.read(reader), LONG.read(reader), LONG.read(reader)];
+    const [czxid, mzxid, ctimeMs, mtimeMs] = [
+      LONG.read(reader),
+      LONG.read(reader),
+      LONG.read(reader),
+      LONG.read(reader),
+    ];
     const [version, cversion] = [readInt32(reader), readInt32(reader)];
     NO_ACL_VERSION.read(reader);
     const ephemeralOwner = OWNER.read(reader);
     const [dataLength, numChildren] = [readInt32(reader), readInt32(reader)];
-    return { czxid, mzxid, pzxid: LONG.read(reader), ctimeMs, mtimeMs, version, cversion, ephemeralOwner, dataLength, numChildren };
+    return {
+      czxid,
+      mzxid,
+      pzxid: LONG.read(reader),
+      ctimeMs,
+      mtimeMs,
+      version,
+      cversion,
+      ephemeralOwner,
+      dataLength,
+      numChildren,
+    };
   },
 };
 
@@ -232,7 +269,11 @@ const RESULT_FIELDS: { readonly [Name in keyof Required<WireResult>]: Jute<NonNu
   data: TEXT,
   children: vector(TEXT),
   stat: STAT,
-  results: { size: (results) => RESULTS.size(results), write: (writer, results) => RESULTS.write(writer, results), read: (reader) => RESULTS.read(reader) },
+  results: {
+    size: (results) => RESULTS.size(results),
+    write: (writer, results) => RESULTS.write(writer, results),
+    read: (reader) => RESULTS.read(reader),
+  },
 };
 const RESULT_NAMES = Object.keys(RESULT_FIELDS) as (keyof WireResult)[];
 
@@ -243,12 +284,14 @@ export const RESULT: Jute<WireResult> = {
       writer,
       RESULT_NAMES.reduce((bits, name, i) => bits | (isThere(result, name) ? 1 << i : 0), 0),
     );
-    for (const name of RESULT_NAMES) if (isThere(result, name)) (RESULT_FIELDS[name] as Jute<unknown>).write(writer, result[name]);
+    for (const name of RESULT_NAMES)
+      if (isThere(result, name)) (RESULT_FIELDS[name] as Jute<unknown>).write(writer, result[name]);
   },
   read(reader) {
     const bits = readInt8(reader);
     const fields: Record<string, unknown> = { error: null };
-    for (const [i, name] of RESULT_NAMES.entries()) if ((bits & (1 << i)) !== 0) fields[name] = RESULT_FIELDS[name].read(reader);
+    for (const [i, name] of RESULT_NAMES.entries())
+      if ((bits & (1 << i)) !== 0) fields[name] = RESULT_FIELDS[name].read(reader);
     return fields as unknown as WireResult;
   },
 };
@@ -265,7 +308,14 @@ function fieldBytes(result: WireResult, name: keyof WireResult): number {
 /** Bytes of a result in ZooKeeper's own response record, behind the reply's header. */
 export function responseBytes(result: WireResult): number {
   // A multi that failed answers with an error for each operation.
-  if (result.error !== null) return result.results === undefined ? 0 : result.results.length * (MULTI_HEADER_BYTES + 4) + MULTI_HEADER_BYTES;
-  if (result.results !== undefined) return result.results.reduce((sum, inner) => sum + MULTI_HEADER_BYTES + responseBytes(inner), MULTI_HEADER_BYTES);
-  return fieldBytes(result, 'path') + fieldBytes(result, 'data') + fieldBytes(result, 'children') + fieldBytes(result, 'stat');
+  if (result.error !== null)
+    return result.results === undefined ? 0 : result.results.length * (MULTI_HEADER_BYTES + 4) + MULTI_HEADER_BYTES;
+  if (result.results !== undefined)
+    return result.results.reduce((sum, inner) => sum + MULTI_HEADER_BYTES + responseBytes(inner), MULTI_HEADER_BYTES);
+  return (
+    fieldBytes(result, 'path') +
+    fieldBytes(result, 'data') +
+    fieldBytes(result, 'children') +
+    fieldBytes(result, 'stat')
+  );
 }

@@ -1,15 +1,40 @@
 import { assert, unreachable } from '../kernel/assert.ts';
-import { DecodeError, decodeWhole, encodeWhole, readBool, readInt32, writeBool, writeInt32, type Reader, type Writer } from './codec.ts';
+import {
+  DecodeError,
+  decodeWhole,
+  encodeWhole,
+  readBool,
+  readInt32,
+  writeBool,
+  writeInt32,
+  type Reader,
+  type Writer,
+} from './codec.ts';
 import { INT, LONG, record, SESSION, TEXT, ZNODE_DATA, vector, word, type Jute } from './jute.ts';
 import { AT_VERSION, ERROR, OPEN_ACL, PATH, SET_DATA, TIMEOUT } from './zookeeper-operations.ts';
 import type { TransactionBody, ZabTransaction } from './zookeeper-types.ts';
 
 /** Types of transactions in TxnHeader; a create keeps the code of the first protocol. */
-const TRANSACTION_TYPES = { error: -1, create: 1, delete: 2, setData: 5, createSession: -10, closeSession: -11, check: 13, multi: 14 } as const;
+const TRANSACTION_TYPES = {
+  error: -1,
+  create: 1,
+  delete: 2,
+  setData: 5,
+  createSession: -10,
+  closeSession: -11,
+  check: 13,
+  multi: 14,
+} as const;
 const TRANSACTION_TYPE = word(TRANSACTION_TYPES);
 type TransactionType = keyof typeof TRANSACTION_TYPES;
 
-const HEADER = record<{ readonly sessionId: string; readonly xid: number; readonly zxid: number; readonly timeMs: number; readonly type: TransactionType }>({
+const HEADER = record<{
+  readonly sessionId: string;
+  readonly xid: number;
+  readonly zxid: number;
+  readonly timeMs: number;
+  readonly type: TransactionType;
+}>({
   sessionId: SESSION,
   xid: INT,
   zxid: LONG,
@@ -39,7 +64,8 @@ export const TRANSACTION: Jute<ZabTransaction> = {
     const body = readBody(reader, type);
     if (body.type === 'error') return { zxid, timeMs, sessionId, xid, body, digest: null };
     const version = readInt32(reader);
-    if (version !== DIGEST_VERSION) throw new DecodeError(`a digest of version ${DIGEST_VERSION} before byte ${reader.at}, got ${version}`);
+    if (version !== DIGEST_VERSION)
+      throw new DecodeError(`a digest of version ${DIGEST_VERSION} before byte ${reader.at}, got ${version}`);
     return { zxid, timeMs, sessionId, xid, body, digest: LONG.read(reader) };
   },
 };
@@ -120,7 +146,11 @@ function writeParts(writer: Writer, parts: readonly TransactionBody[]): void {
 }
 
 /** What was prepared before the refusal, the refusal, and RUNTIMEINCONSISTENCY for what nobody looked at. */
-function failedParts({ error, prepared, operationCount }: Extract<TransactionBody, { type: 'failedMulti' }>): readonly TransactionBody[] {
+function failedParts({
+  error,
+  prepared,
+  operationCount,
+}: Extract<TransactionBody, { type: 'failedMulti' }>): readonly TransactionBody[] {
   const left = operationCount - prepared.length - 1;
   assert(left >= 0, `an operation that was refused among ${operationCount}, after ${prepared.length}`);
   return [...prepared, { type: 'error', error }, ...Array.from({ length: left }, () => NOT_TRIED)];

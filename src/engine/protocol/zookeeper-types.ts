@@ -18,7 +18,13 @@ export type WireErrorName = keyof typeof ZK_ERROR_CODES;
 
 /** An operation as it travels; the same shape as a user's `ZkOperation`, with the protocol's own three added. */
 export type WireOperation =
-  | { readonly op: 'create'; readonly path: string; readonly data: string; readonly ephemeral: boolean; readonly sequential: boolean }
+  | {
+      readonly op: 'create';
+      readonly path: string;
+      readonly data: string;
+      readonly ephemeral: boolean;
+      readonly sequential: boolean;
+    }
   | { readonly op: 'delete'; readonly path: string; readonly version: number }
   | { readonly op: 'setData'; readonly path: string; readonly data: string; readonly version: number }
   | { readonly op: 'check'; readonly path: string; readonly version: number }
@@ -82,14 +88,25 @@ export type TransactionBody =
   | { readonly type: 'createSession'; readonly timeoutMs: number }
   /** With xid 0 the session expired, else its client closed it. `paths` are its ephemerals. */
   | { readonly type: 'closeSession'; readonly paths: readonly string[] }
-  | { readonly type: 'create'; readonly path: string; readonly data: string; readonly ephemeral: boolean; readonly parentCVersion: number }
+  | {
+      readonly type: 'create';
+      readonly path: string;
+      readonly data: string;
+      readonly ephemeral: boolean;
+      readonly parentCVersion: number;
+    }
   | { readonly type: 'delete'; readonly path: string }
   | { readonly type: 'setData'; readonly path: string; readonly data: string; readonly version: number }
   | { readonly type: 'check'; readonly path: string; readonly version: number }
   | { readonly type: 'multi'; readonly bodies: readonly TransactionBody[] }
   | { readonly type: 'error'; readonly error: WireErrorName }
   /** A multi of which nothing happens, as the operation after those of `prepared` was refused. */
-  | { readonly type: 'failedMulti'; readonly error: WireErrorName; readonly prepared: readonly TransactionBody[]; readonly operationCount: number };
+  | {
+      readonly type: 'failedMulti';
+      readonly error: WireErrorName;
+      readonly prepared: readonly TransactionBody[];
+      readonly operationCount: number;
+    };
 
 export interface ZabVote {
   readonly leader: number;
@@ -105,7 +122,12 @@ interface Sized {
 }
 
 export type ZkClientMessage =
-  | (Sized & { readonly kind: 'zkConnect'; readonly lastZxidSeen: Zxid; readonly timeoutMs: number; readonly sessionId: string })
+  | (Sized & {
+      readonly kind: 'zkConnect';
+      readonly lastZxidSeen: Zxid;
+      readonly timeoutMs: number;
+      readonly sessionId: string;
+    })
   | (Sized & { readonly kind: 'zkRequest'; readonly xid: number; readonly operation: WireOperation })
   | (Sized & { readonly kind: 'zkPing' });
 
@@ -119,7 +141,13 @@ export type ZkServerMessage =
 export type WatchEventType = 'created' | 'deleted' | 'dataChanged' | 'childrenChanged';
 
 export type ZabMessage =
-  | (Sized & { readonly kind: 'zabNotification'; readonly from: number; readonly vote: ZabVote; readonly round: number; readonly state: ZabState })
+  | (Sized & {
+      readonly kind: 'zabNotification';
+      readonly from: number;
+      readonly vote: ZabVote;
+      readonly round: number;
+      readonly state: ZabState;
+    })
   | (Sized & { readonly kind: 'zabFollowerInfo'; readonly from: number; readonly acceptedEpoch: number })
   | (Sized & { readonly kind: 'zabLeaderInfo'; readonly epoch: number })
   /** A current epoch of -1: the epoch was promised before, so this is no vote for it. */
@@ -134,7 +162,12 @@ export type ZabMessage =
   | (Sized & { readonly kind: 'zabProposal'; readonly transaction: ZabTransaction })
   | ZabPoint<'zabAck'>
   | ZabPoint<'zabCommit'>
-  | (Sized & { readonly kind: 'zabRequest'; readonly sessionId: string; readonly xid: number; readonly operation: ForwardedOperation })
+  | (Sized & {
+      readonly kind: 'zabRequest';
+      readonly sessionId: string;
+      readonly xid: number;
+      readonly operation: ForwardedOperation;
+    })
   | (Sized & { readonly kind: 'zabSynced'; readonly sessionId: string; readonly xid: number })
   | (Sized & { readonly kind: 'zabPing' })
   | (Sized & { readonly kind: 'zabPong'; readonly touched: readonly string[] })

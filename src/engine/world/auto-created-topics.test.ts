@@ -3,7 +3,10 @@ import type { TraceRecord } from '../machine/contract.ts';
 import type { Scenario } from './scenario.ts';
 import { newWorld, runUntil } from './world.ts';
 
-function scenario(topics: Scenario['cluster']['topics'], consumerConfigs: Readonly<Record<string, string>> = {}): Scenario {
+function scenario(
+  topics: Scenario['cluster']['topics'],
+  consumerConfigs: Readonly<Record<string, string>> = {},
+): Scenario {
   return {
     format: 1,
     name: 'auto-created-topics-test',
@@ -17,8 +20,15 @@ function scenario(topics: Scenario['cluster']['topics'], consumerConfigs: Readon
       timing: 'kafka',
       epochMs: 1_700_000_000_000,
       topics,
-      producers: [{ name: 'p', config: { configs: { acks: 'all' }, topic: 'clicks', recordsPerSecond: 10, keyCount: 4, valueBytes: 100 } }],
-      consumers: [{ name: 'c', config: { configs: { 'auto.offset.reset': 'earliest', ...consumerConfigs }, topic: 'views' } }],
+      producers: [
+        {
+          name: 'p',
+          config: { configs: { acks: 'all' }, topic: 'clicks', recordsPerSecond: 10, keyCount: 4, valueBytes: 100 },
+        },
+      ],
+      consumers: [
+        { name: 'c', config: { configs: { 'auto.offset.reset': 'earliest', ...consumerConfigs }, topic: 'views' } },
+      ],
     },
     commands: [],
     claims: [],
@@ -26,18 +36,26 @@ function scenario(topics: Scenario['cluster']['topics'], consumerConfigs: Readon
   };
 }
 
-function partitionsWritten(played: Scenario): { readonly partitions: readonly string[]; readonly consumerMadeItsTopic: boolean } {
+function partitionsWritten(played: Scenario): {
+  readonly partitions: readonly string[];
+  readonly consumerMadeItsTopic: boolean;
+} {
   const world = newWorld(played);
   const traces: TraceRecord[] = [];
   runUntil(world, played.untilMs * 1000, { trace: (record) => void traces.push(record) });
-  const written = traces.flatMap(({ event }) => (event.type === 'RecordsAcknowledged' ? [`${event.topic}-${event.partition}`] : []));
+  const written = traces.flatMap(({ event }) =>
+    event.type === 'RecordsAcknowledged' ? [`${event.topic}-${event.partition}`] : [],
+  );
   const led = traces.flatMap(({ event }) => (event.type === 'LeaderElected' ? [event.topic] : []));
   return { partitions: [...new Set(written)].sort(), consumerMadeItsTopic: led.includes('views') };
 }
 
 describe('topics that nobody created', () => {
   test('[R10] come to be when a producer or a consumer asks for them, with the counts of the brokers', () => {
-    expect(partitionsWritten(scenario([]))).toEqual({ partitions: ['clicks-0', 'clicks-1'], consumerMadeItsTopic: true });
+    expect(partitionsWritten(scenario([]))).toEqual({
+      partitions: ['clicks-0', 'clicks-1'],
+      consumerMadeItsTopic: true,
+    });
   });
 
   test('[R10] not by a consumer that does not allow it', () => {
@@ -46,6 +64,9 @@ describe('topics that nobody created', () => {
 
   test('[R10] a scenario that lists its topics has these alone, with the partitions that it says', () => {
     const listed = scenario([{ topic: 'clicks', partitionCount: 3, replicationFactor: 3 }]);
-    expect(partitionsWritten(listed)).toEqual({ partitions: ['clicks-0', 'clicks-1', 'clicks-2'], consumerMadeItsTopic: false });
+    expect(partitionsWritten(listed)).toEqual({
+      partitions: ['clicks-0', 'clicks-1', 'clicks-2'],
+      consumerMadeItsTopic: false,
+    });
   });
 });

@@ -18,7 +18,12 @@ const SCENARIO: Scenario = {
     timing: 'classroom',
     epochMs: 1_700_000_000_000,
     topics: [{ topic: 'orders', partitionCount: 6, replicationFactor: 3 }],
-    producers: [{ name: 'p', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 2, keyCount: 2, valueBytes: 10 } }],
+    producers: [
+      {
+        name: 'p',
+        config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 2, keyCount: 2, valueBytes: 10 },
+      },
+    ],
     consumers: [],
   },
   commands: [],
@@ -54,7 +59,9 @@ function playTo(again: World, toUs: number, sink: WorldSink): void {
 }
 
 function leaderOfController({ runners }: World): string {
-  const found = runners.find(({ state }) => state.process.state?.kind === 'kafka' && state.process.state.state.controller.active !== null);
+  const found = runners.find(
+    ({ state }) => state.process.state?.kind === 'kafka' && state.process.state.state.controller.active !== null,
+  );
   return found?.environment.spec.host ?? '';
 }
 
@@ -113,8 +120,14 @@ describe('causes', () => {
     for (const record of changes) {
       const { event } = record;
       const key = event.type === 'IsrChanged' ? `${event.topic}-${event.partition}` : '';
-      const asked = wayBack(causesOfReturn, record, key).flatMap(({ traces }) => traces.filter((one) => one.event.type === 'IsrChangeRequested'));
-      expect(asked.some((one) => one.event.type === 'IsrChangeRequested' && `${one.event.topic}-${one.event.partition}` === key)).toBe(true);
+      const asked = wayBack(causesOfReturn, record, key).flatMap(({ traces }) =>
+        traces.filter((one) => one.event.type === 'IsrChangeRequested'),
+      );
+      expect(
+        asked.some(
+          (one) => one.event.type === 'IsrChangeRequested' && `${one.event.topic}-${one.event.partition}` === key,
+        ),
+      ).toBe(true);
     }
   });
 

@@ -31,7 +31,11 @@ export interface CausedStep {
   /** The queue of a controller from which requests to this machine come. */
   readonly servedFrom: WorkQueue | null;
   /** Work that had waited for its turn and began in this step, with the step that put it in the queue; null when that lies before the stretch. */
-  readonly begun: readonly { readonly queue: WorkQueue; readonly key: string | null; readonly putBy: CausedStep | null }[];
+  readonly begun: readonly {
+    readonly queue: WorkQueue;
+    readonly key: string | null;
+    readonly putBy: CausedStep | null;
+  }[];
 }
 
 /** The causal graph of a run up to a moment. */
@@ -45,7 +49,10 @@ export interface Causes {
    */
   causeOf(step: CausedStep, effect: CausedStep | null, key?: string | null): CausedStep | null;
   /** The latest step before an instant that is like this, looking back no further than `withinUs`. */
-  lastStep(isIt: (step: CausedStep) => boolean, before: { readonly atUs: InstantUs; readonly withinUs: number }): CausedStep | null;
+  lastStep(
+    isIt: (step: CausedStep) => boolean,
+    before: { readonly atUs: InstantUs; readonly withinUs: number },
+  ): CausedStep | null;
 }
 
 /** What a replay of a stretch gave. */
@@ -109,7 +116,8 @@ export function causesOf(replay: Replay, endUs: InstantUs): Causes {
   };
   /** The earlier step in which a ZooKeeper server got the request that `step` answers; null where it answers none, or at once. */
   const askedIn = (step: CausedStep, { input: answer }: CausedStep): CausedStep | null => {
-    if (answer.type !== 'packet' || answer.packet.from !== step.id.machine || !isZooKeeperAnswer(answer.packet)) return null;
+    if (answer.type !== 'packet' || answer.packet.from !== step.id.machine || !isZooKeeperAnswer(answer.packet))
+      return null;
     const isIt = ({ input }: CausedStep): boolean => input.type === 'packet' && isAskedBy(input.packet, answer.packet);
     return isIt(step) ? null : lastStep(isIt, { atUs: step.id.atUs, withinUs: ANSWERED_US });
   };
@@ -133,7 +141,10 @@ function joined(earlier: Recording, later: Recording): Recording {
   return {
     fromUs: earlier.fromUs,
     steps: [...earlier.steps, ...later.steps],
-    byMachine: Array.from({ length: machines }, (_, rank) => [...(earlier.byMachine[rank] ?? []), ...(later.byMachine[rank] ?? [])]),
+    byMachine: Array.from({ length: machines }, (_, rank) => [
+      ...(earlier.byMachine[rank] ?? []),
+      ...(later.byMachine[rank] ?? []),
+    ]),
   };
 }
 

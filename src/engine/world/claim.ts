@@ -53,18 +53,35 @@ export type RecordClaim =
   | (OnPartition & { readonly type: 'recordLost'; readonly value: string })
   /** Records that producers were told are kept. */
   | (Span &
-      Bounds & { readonly type: 'acknowledged'; readonly client?: string; readonly topic?: string; readonly partition?: number; readonly acks?: -1 | 0 | 1 })
+      Bounds & {
+        readonly type: 'acknowledged';
+        readonly client?: string;
+        readonly topic?: string;
+        readonly partition?: number;
+        readonly acks?: -1 | 0 | 1;
+      })
   /** Offset of the next record that the consumer will read. */
   | (OnPartition & Bounds & { readonly type: 'consumed'; readonly client: string });
 
 export type ClusterClaim =
   /** The content of `/controller` (-1: no such node) and of `/controller_epoch`. */
-  | { readonly type: 'controller'; readonly atMs: number; readonly brokerId?: number; readonly epoch?: number; readonly epochAtLeast?: number }
+  | {
+      readonly type: 'controller';
+      readonly atMs: number;
+      readonly brokerId?: number;
+      readonly epoch?: number;
+      readonly epochAtLeast?: number;
+    }
   /**
    * The metric ActiveControllerCount, summed over all brokers: how many take themselves for the controller. More than one while a zombie is among them, which
    * the others refuse by its epoch.
    */
-  | { readonly type: 'activeControllers'; readonly atMs: number; readonly count: number; /** One of them. */ readonly brokerId?: number }
+  | {
+      readonly type: 'activeControllers';
+      readonly atMs: number;
+      readonly count: number;
+      /** One of them. */ readonly brokerId?: number;
+    }
   /** The children of `/brokers/ids`, ascending: who has a session, not who runs. */
   | { readonly type: 'liveBrokers'; readonly atMs: number; readonly brokerIds: readonly number[] }
   /** Whether a running server leads and a majority, it included, runs with it. */
@@ -95,7 +112,12 @@ export type TraceClaim =
 
 export type SafetyClaim =
   /** Every record acknowledged by a leader (acks=1) or by the ISR (acks=all) stands at its offset in the leader's log. */
-  | { readonly type: 'noAcknowledgedRecordLost'; readonly atMs: number; readonly topic?: string; readonly acks?: -1 | 1 }
+  | {
+      readonly type: 'noAcknowledgedRecordLost';
+      readonly atMs: number;
+      readonly topic?: string;
+      readonly acks?: -1 | 1;
+    }
   /** Faults voided the promise of acks=all, in this way. */
   | (OnPartition & {
       readonly type: 'promiseVoided';

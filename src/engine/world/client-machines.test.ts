@@ -8,7 +8,11 @@ import type { Command } from './command.ts';
 import { isGone } from './client-machines.ts';
 import { runnerOf } from './world-state.ts';
 
-const READER = { type: 'addConsumer', name: 'consumer-2', config: { configs: {}, topic: 'orders', group: 'readers' } } as const satisfies Command;
+const READER = {
+  type: 'addConsumer',
+  name: 'consumer-2',
+  config: { configs: {}, topic: 'orders', group: 'readers' },
+} as const satisfies Command;
 
 function started(): { readonly player: Player; readonly events: (TraceRecord['event'] & { readonly host: string })[] } {
   const events: (TraceRecord['event'] & { readonly host: string })[] = [];
@@ -19,7 +23,9 @@ function started(): { readonly player: Player; readonly events: (TraceRecord['ev
 }
 
 function clientsOf(player: Player): string[] {
-  return player.world.runners.flatMap((runner) => [...producerOf(runner, 'running'), ...consumerOf(runner, 'running')]).map(({ host }) => host);
+  return player.world.runners
+    .flatMap((runner) => [...producerOf(runner, 'running'), ...consumerOf(runner, 'running')])
+    .map(({ host }) => host);
 }
 
 describe('a client that is removed', () => {
@@ -31,16 +37,25 @@ describe('a client that is removed', () => {
     playUntil(player, 45_000);
     expect(groupsOf(player.world)).toMatchObject([{ groupId: 'readers', state: 'Empty', members: [] }]);
     expect(clientsOf(player)).toEqual(['consumer-1']);
-    expect(events.flatMap((event) => (event.type === 'MachineRetired' ? [event.host] : [])).toSorted()).toEqual(['consumer-2', 'producer-1']);
+    expect(events.flatMap((event) => (event.type === 'MachineRetired' ? [event.host] : [])).toSorted()).toEqual([
+      'consumer-2',
+      'producer-1',
+    ]);
     expect(events.some((event) => event.type === 'PoweredOff' || event.type === 'RecordsFailed')).toBe(false);
     for (const command of [
       { type: 'start', machine: 'producer-1' },
       { type: 'cutLink', from: 'b1', to: 'producer-1' },
     ] as const)
       expect(give(player, command)?.reason).toBe('There is no machine named producer-1.');
-    expect(give(player, { type: 'removeClient', client: 'producer-1' })?.reason).toBe('There is no producer or consumer named producer-1.');
-    expect(give(player, { type: 'beginTransaction', client: 'producer-1' })?.reason).toBe('There is no producer named producer-1.');
-    expect(give(player, { type: 'removeClient', client: 'b1' })?.reason).toBe('There is no producer or consumer named b1.');
+    expect(give(player, { type: 'removeClient', client: 'producer-1' })?.reason).toBe(
+      'There is no producer or consumer named producer-1.',
+    );
+    expect(give(player, { type: 'beginTransaction', client: 'producer-1' })?.reason).toBe(
+      'There is no producer named producer-1.',
+    );
+    expect(give(player, { type: 'removeClient', client: 'b1' })?.reason).toBe(
+      'There is no producer or consumer named b1.',
+    );
   });
 
   test('[R16] that stands still is killed; a reload of the page does not bring it back', () => {

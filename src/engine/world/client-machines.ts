@@ -23,7 +23,9 @@ export function isGone({ state }: Runner): boolean {
 export function checkAddition(world: World, command: Addition): string | null {
   const runner = runnerOf(world, command.name);
   if (runner !== undefined && !isGone(runner))
-    return runner.state.isRetired ? `${command.name} is still closing.` : `A machine named ${command.name} exists already.`;
+    return runner.state.isRetired
+      ? `${command.name} is still closing.`
+      : `A machine named ${command.name} exists already.`;
   const program = command.type === 'addProducer' ? 'producer' : 'consumer';
   return configProblem(program, command.config.configs, world.profile[`${program}Configs`])?.reason ?? null;
 }
@@ -63,8 +65,14 @@ export function moveIn(world: World, addition: Addition): readonly CommandFor[] 
   const cables: CommandFor[] = [];
   for (const other of world.runners) {
     const peer = other.environment.spec.rank;
-    if (arrayGet(runner.state.links, peer)?.cut === true) cables.push({ rank, command: { type: 'setLink', to: peer, cut: false, settings: null } });
-    if (arrayGet(other.state.links, rank)?.cut === true) cables.push({ rank: peer, command: { type: 'setLink', to: rank, cut: false, settings: null } });
+    if (arrayGet(runner.state.links, peer)?.cut === true)
+      cables.push({ rank, command: { type: 'setLink', to: peer, cut: false, settings: null } });
+    if (arrayGet(other.state.links, rank)?.cut === true)
+      cables.push({ rank: peer, command: { type: 'setLink', to: rank, cut: false, settings: null } });
   }
-  return [...cables, { rank, command: { type: 'install', program: processOfClient(world, addition) } }, { rank, command: { type: 'start' } }];
+  return [
+    ...cables,
+    { rank, command: { type: 'install', program: processOfClient(world, addition) } },
+    { rank, command: { type: 'start' } },
+  ];
 }

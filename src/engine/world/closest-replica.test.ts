@@ -16,8 +16,15 @@ const SCENARIO: Scenario = {
     timing: 'kafka',
     epochMs: 1_700_000_000_000,
     topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 3, assignment: { 0: [1, 2, 3] } }],
-    producers: [{ name: 'p', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 10, keyCount: 4, valueBytes: 100 } }],
-    consumers: [{ name: 'c', config: { configs: { 'auto.offset.reset': 'earliest', 'client.rack': 'r2' }, topic: 'orders' } }],
+    producers: [
+      {
+        name: 'p',
+        config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 10, keyCount: 4, valueBytes: 100 },
+      },
+    ],
+    consumers: [
+      { name: 'c', config: { configs: { 'auto.offset.reset': 'earliest', 'client.rack': 'r2' }, topic: 'orders' } },
+    ],
   },
   commands: [],
   claims: [],
@@ -28,8 +35,10 @@ describe('a consumer with a rack, in a whole cluster (KIP-392)', () => {
   test('[R10] reads from the replica in its rack, goes to the leader when that one dies, and misses nothing', () => {
     const world = newWorld(SCENARIO);
     const traces: TraceRecord[] = [];
-    const run = (untilMs: number): void => runUntil(world, untilMs * 1000, { trace: (record) => void traces.push(record) });
-    const chosen = (): readonly unknown[] => traces.flatMap(({ event }) => (event.type === 'ReadReplicaChanged' ? [[event.replica, event.reason]] : []));
+    const run = (untilMs: number): void =>
+      runUntil(world, untilMs * 1000, { trace: (record) => void traces.push(record) });
+    const chosen = (): readonly unknown[] =>
+      traces.flatMap(({ event }) => (event.type === 'ReadReplicaChanged' ? [[event.replica, event.reason]] : []));
     run(20_000);
     expect(chosen()).toEqual([[2, 'closest']]);
     expect(issueCommand(world, { type: 'killProcess', machine: 'b2' }).ok).toBe(true);
@@ -40,7 +49,9 @@ describe('a consumer with a rack, in a whole cluster (KIP-392)', () => {
       [1, 'unavailable'],
     ]);
     const values = (type: 'RecordsConsumed' | 'RecordsAcknowledged'): readonly string[] =>
-      traces.flatMap(({ event, id }) => (event.type === type && id.atUs < (type === 'RecordsConsumed' ? 50_000_000 : 49_000_000) ? event.values : []));
+      traces.flatMap(({ event, id }) =>
+        event.type === type && id.atUs < (type === 'RecordsConsumed' ? 50_000_000 : 49_000_000) ? event.values : [],
+      );
     expect(values('RecordsAcknowledged').length).toBeGreaterThan(100);
     expect(values('RecordsConsumed')).toEqual(expect.arrayContaining([...values('RecordsAcknowledged')]));
     expect(new Set(values('RecordsConsumed')).size).toBe(values('RecordsConsumed').length);

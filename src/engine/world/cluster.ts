@@ -31,10 +31,16 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
   assert([1, 3, 5].includes(cluster.zookeeperServers), `1, 3 or 5 ZooKeeper servers, got ${cluster.zookeeperServers}`);
   const machines: BuiltMachine[] = [];
   const add = (kind: MachineKind, host: string, process: ProcessSpec, startMs = 0): void => {
-    machines.push({ kind, machine: { rank: machines.length, host, process, profile: profileOf(profile, kind) }, startUs: Math.floor(startMs * 1000) });
+    machines.push({
+      kind,
+      machine: { rank: machines.length, host, process, profile: profileOf(profile, kind) },
+      startUs: Math.floor(startMs * 1000),
+    });
   };
-  for (let myid = 1; myid <= cluster.zookeeperServers; myid++) add('zookeeper', `zk${myid}`, zooKeeperProcess(scenario, profile, myid));
-  for (const broker of cluster.brokers) add('broker', brokerHost(broker.brokerId), brokerProcess(scenario, profile, broker), broker.startMs);
+  for (let myid = 1; myid <= cluster.zookeeperServers; myid++)
+    add('zookeeper', `zk${myid}`, zooKeeperProcess(scenario, profile, myid));
+  for (const broker of cluster.brokers)
+    add('broker', brokerHost(broker.brokerId), brokerProcess(scenario, profile, broker), broker.startMs);
   add('client', ADMIN_HOST, adminProcess(scenario, profile));
   for (const producer of cluster.producers) add('client', producer.name, producerProcess(scenario, profile, producer));
   for (const consumer of cluster.consumers) add('client', consumer.name, consumerProcess(scenario, profile, consumer));
@@ -47,12 +53,19 @@ export function brokerHost(brokerId: number): string {
 
 /** Client programs start at once: there is no JVM to wait for on the learner's side. */
 function profileOf(profile: TimingProfile, kind: MachineKind): TimingProfile['machine'] {
-  return kind === 'broker' ? profile.machine : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };
+  return kind === 'broker'
+    ? profile.machine
+    : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };
 }
 
 /** What the machine of an added client runs. */
-export function processOfClient({ scenario, profile }: World, command: Extract<Command, { type: 'addProducer' | 'addConsumer' }>): ProcessSpec {
-  return command.type === 'addProducer' ? producerProcess(scenario, profile, command) : consumerProcess(scenario, profile, command);
+export function processOfClient(
+  { scenario, profile }: World,
+  command: Extract<Command, { type: 'addProducer' | 'addConsumer' }>,
+): ProcessSpec {
+  return command.type === 'addProducer'
+    ? producerProcess(scenario, profile, command)
+    : consumerProcess(scenario, profile, command);
 }
 
 /** The machine that a topology command adds; null for other commands, and for a client whose name has a machine already. */
@@ -61,11 +74,21 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
   const { scenario, profile } = world;
   switch (command.type) {
     case 'addBroker':
-      return built(world, 'broker', { rank, host: brokerHost(command.brokerId), process: brokerProcess(scenario, profile, command), profile: profile.machine });
+      return built(world, 'broker', {
+        rank,
+        host: brokerHost(command.brokerId),
+        process: brokerProcess(scenario, profile, command),
+        profile: profile.machine,
+      });
     case 'addProducer':
     case 'addConsumer':
       if (runnerOf(world, command.name) !== undefined) return null;
-      return built(world, 'client', { rank, host: command.name, process: processOfClient(world, command), profile: profileOf(profile, 'client') });
+      return built(world, 'client', {
+        rank,
+        host: command.name,
+        process: processOfClient(world, command),
+        profile: profileOf(profile, 'client'),
+      });
     default:
       return null;
   }
@@ -84,9 +107,18 @@ function zooKeeperHosts(scenario: Scenario): string[] {
   return Array.from({ length: scenario.cluster.zookeeperServers }, (_, i) => `zk${i + 1}`);
 }
 
-function brokerProcess(scenario: Scenario, profile: TimingProfile, broker: { readonly brokerId: number; readonly rack?: string }): ProcessSpec {
+function brokerProcess(
+  scenario: Scenario,
+  profile: TimingProfile,
+  broker: { readonly brokerId: number; readonly rack?: string },
+): ProcessSpec {
   const features = resolveFeatures(scenario.cluster.features ?? {});
-  const configs = { ...profile.brokerConfigs, ...defaultsOf(features), ...makesTopicsItself(scenario), ...scenario.cluster.brokerConfigs };
+  const configs = {
+    ...profile.brokerConfigs,
+    ...defaultsOf(features),
+    ...makesTopicsItself(scenario),
+    ...scenario.cluster.brokerConfigs,
+  };
   return {
     kind: 'kafka',
     config: {
@@ -123,23 +155,44 @@ function adminProcess(scenario: Scenario, profile: TimingProfile): ProcessSpec {
   const { brokers, topics } = scenario.cluster;
   return {
     kind: 'admin',
-    config: { clientId: ADMIN_HOST, bootstrap: bootstrapOf(scenario), configs: profile.adminConfigs, setUp: { brokerCount: brokers.length, topics } },
+    config: {
+      clientId: ADMIN_HOST,
+      bootstrap: bootstrapOf(scenario),
+      configs: profile.adminConfigs,
+      setUp: { brokerCount: brokers.length, topics },
+    },
   };
 }
 
-function producerProcess(scenario: Scenario, profile: TimingProfile, producer: { readonly name: string; readonly config: ProducerSpec }): ProcessSpec {
+function producerProcess(
+  scenario: Scenario,
+  profile: TimingProfile,
+  producer: { readonly name: string; readonly config: ProducerSpec },
+): ProcessSpec {
   const { configs, ...workload } = producer.config;
   return {
     kind: 'producer',
-    config: { clientId: producer.name, bootstrap: bootstrapOf(scenario), configs: { ...profile.producerConfigs, ...configs }, workload },
+    config: {
+      clientId: producer.name,
+      bootstrap: bootstrapOf(scenario),
+      configs: { ...profile.producerConfigs, ...configs },
+      workload,
+    },
   };
 }
 
-function consumerProcess(scenario: Scenario, profile: TimingProfile, consumer: { readonly name: string; readonly config: ConsumerSpec }): ProcessSpec {
+function consumerProcess(
+  scenario: Scenario,
+  profile: TimingProfile,
+  consumer: { readonly name: string; readonly config: ConsumerSpec },
+): ProcessSpec {
   const { configs, ...spec } = consumer.config;
   // Who has partitions assigned by hand takes no part in a group.
   const group = spec.partitions === undefined ? (spec.group ?? configs['group.id']) : undefined;
-  const own = { ...(group === undefined ? {} : { 'group.id': group }), ...(spec.commit === undefined ? {} : { 'enable.auto.commit': 'false' }) };
+  const own = {
+    ...(group === undefined ? {} : { 'group.id': group }),
+    ...(spec.commit === undefined ? {} : { 'enable.auto.commit': 'false' }),
+  };
   return {
     kind: 'consumer',
     config: {

@@ -4,7 +4,15 @@ import type { Workload } from '../client/producer/producer-state.ts';
  * One vocabulary for all that comes from outside: a click, a key, a scenario step, a link, a fault generator.
  * Machines are named by host (`b1`, `zk2`, `producer-1`). Times are given by the conductor or scenario, never here.
  */
-export type Command = SiteCommand | ProcessCommand | DiskCommand | LinkCommand | TopologyCommand | ClientCommand | ConsumerCommand | ProducerCommand;
+export type Command =
+  | SiteCommand
+  | ProcessCommand
+  | DiskCommand
+  | LinkCommand
+  | TopologyCommand
+  | ClientCommand
+  | ConsumerCommand
+  | ProducerCommand;
 
 /**
  * The page was reloaded: every machine loses power at once, keeps exactly what its device held after the given flush (by
@@ -37,7 +45,13 @@ export type DiskCommand =
   | { readonly type: 'failDisk'; readonly machine: string; readonly dir?: string }
   | { readonly type: 'healDisk'; readonly machine: string; readonly dir?: string }
   /** A bit flips in a page of a file that is on the device: in the byte of that page, or wherever chance has it. */
-  | { readonly type: 'corruptPage'; readonly machine: string; readonly path: string; readonly page: number; readonly byte?: number }
+  | {
+      readonly type: 'corruptPage';
+      readonly machine: string;
+      readonly path: string;
+      readonly page: number;
+      readonly byte?: number;
+    }
   /** Everything takes so many times as long; 1 is as before. */
   | { readonly type: 'slowDisk'; readonly machine: string; readonly factor: number };
 
@@ -90,16 +104,37 @@ export type ClientCommand =
       readonly validateOnly?: boolean;
     }
   /** What was set for it while the cluster runs; with `all`, everything that it goes by. */
-  | { readonly type: 'describeConfigs'; readonly topic?: string; readonly broker?: number | 'default'; readonly all?: boolean }
+  | {
+      readonly type: 'describeConfigs';
+      readonly topic?: string;
+      readonly broker?: number | 'default';
+      readonly all?: boolean;
+    }
   /** Everything below `beforeOffset` goes (-1: all that is committed). */
-  | { readonly type: 'deleteRecords'; readonly topic: string; readonly partition: number; readonly beforeOffset: number }
+  | {
+      readonly type: 'deleteRecords';
+      readonly topic: string;
+      readonly partition: number;
+      readonly beforeOffset: number;
+    }
   /** Goes when all its replicas can be reached. */
   | { readonly type: 'deleteTopic'; readonly topic: string }
   /** Moves the replicas of a partition to these brokers, the first of which is the preferred leader; null takes back the move under way. */
-  | { readonly type: 'alterPartitionReassignments'; readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }
+  | {
+      readonly type: 'alterPartitionReassignments';
+      readonly topic: string;
+      readonly partition: number;
+      readonly replicas: readonly number[] | null;
+    }
   | { readonly type: 'listPartitionReassignments' }
   /** Where a group without members reads on in one partition; an offset is kept within the log. */
-  | { readonly type: 'resetOffsets'; readonly group: string; readonly topic: string; readonly partition: number; readonly to: number | 'earliest' | 'latest' }
+  | {
+      readonly type: 'resetOffsets';
+      readonly group: string;
+      readonly topic: string;
+      readonly partition: number;
+      readonly to: number | 'earliest' | 'latest';
+    }
   | { readonly type: 'listTopics' }
   /** Where the committed records of a partition end. */
   | { readonly type: 'listOffsets'; readonly topic: string; readonly partition: number }
@@ -109,7 +144,12 @@ export type ClientCommand =
       readonly topics: readonly string[];
       readonly report?: 'underReplicated' | 'unavailable' | 'underMinIsr' | 'atMinIsr';
     }
-  | { readonly type: 'electLeaders'; readonly electionType: 'PREFERRED' | 'UNCLEAN'; readonly topic: string; readonly partition: number }
+  | {
+      readonly type: 'electLeaders';
+      readonly electionType: 'PREFERRED' | 'UNCLEAN';
+      readonly topic: string;
+      readonly partition: number;
+    }
   /** One record sent by hand by a producer machine; `partition` null lets the partitioner choose. */
   | {
       readonly type: 'produce';
@@ -153,8 +193,16 @@ export type ProducerCommand =
 /** For the application of the consumer that `client` names. */
 export type ConsumerCommand =
   /** KafkaConsumer.pause and resume, of all partitions or of those named: it stays in its group and its lag grows. */
-  | { readonly type: 'pauseConsumer'; readonly client: string; readonly partitions?: readonly { readonly topic: string; readonly partition: number }[] }
-  | { readonly type: 'resumeConsumer'; readonly client: string; readonly partitions?: readonly { readonly topic: string; readonly partition: number }[] }
+  | {
+      readonly type: 'pauseConsumer';
+      readonly client: string;
+      readonly partitions?: readonly { readonly topic: string; readonly partition: number }[];
+    }
+  | {
+      readonly type: 'resumeConsumer';
+      readonly client: string;
+      readonly partitions?: readonly { readonly topic: string; readonly partition: number }[];
+    }
   /**
    * What its program goes by from now on: configs by Kafka's names, null as if one had not been given, and what the application does. A KafkaConsumer reads its
    * configs once, so the process ends in order and starts again.
@@ -170,7 +218,13 @@ export type ConsumerCommand =
       readonly commit?: 'auto' | 'beforeProcessing' | 'afterProcessing' | 'never';
     }
   /** Where the next poll() reads on. */
-  | { readonly type: 'seek'; readonly client: string; readonly topic: string; readonly partition: number; readonly to: number | 'earliest' | 'latest' };
+  | {
+      readonly type: 'seek';
+      readonly client: string;
+      readonly topic: string;
+      readonly partition: number;
+      readonly to: number | 'earliest' | 'latest';
+    };
 
 /** A producer machine. Kafka config names; the rest is what its application does. */
 export interface ProducerSpec extends Workload {

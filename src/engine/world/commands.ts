@@ -38,7 +38,9 @@ export function checkCommand(world: World, command: Command): string | null {
     case 'slowLink':
       return checkLinkCommand(world, command);
     case 'addBroker':
-      return runnerOf(world, `b${command.brokerId}`) === undefined ? checkBrokerId(command.brokerId) : `Broker ${command.brokerId} exists already.`;
+      return runnerOf(world, `b${command.brokerId}`) === undefined
+        ? checkBrokerId(command.brokerId)
+        : `Broker ${command.brokerId} exists already.`;
     case 'addProducer':
     case 'addConsumer':
       return checkAddition(world, command);
@@ -56,10 +58,14 @@ export function checkCommand(world: World, command: Command): string | null {
     case 'pauseConsumer':
     case 'resumeConsumer':
     case 'seek':
-      return runningProcess(world, command.client)?.kind === 'consumer' ? null : `There is no consumer named ${command.client} that runs.`;
+      return runningProcess(world, command.client)?.kind === 'consumer'
+        ? null
+        : `There is no consumer named ${command.client} that runs.`;
     case 'alterConfig':
     case 'describeConfigs':
-      return (command.topic === undefined) === (command.broker === undefined) ? 'Configs are those of one topic or of one broker.' : null;
+      return (command.topic === undefined) === (command.broker === undefined)
+        ? 'Configs are those of one topic or of one broker.'
+        : null;
     case 'createTopic':
     case 'createPartitions':
     case 'deleteRecords':
@@ -161,13 +167,18 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
   const events: MachineEventFor[] = [];
   const add = (rank: MachineRank, command: MachineCommand): void => {
     const sequence = commandSequence(issued.id, events.length + 1);
-    events.push({ rank, event: { atUs: issued.atUs, class: 0, source: -1, sequence, input: { type: 'command', command } } });
+    events.push({
+      rank,
+      event: { atUs: issued.atUs, class: 0, source: -1, sequence, input: { type: 'command', command } },
+    });
   };
   const { command } = issued;
   switch (command.type) {
     case 'siteReload':
-      for (const runner of world.runners) add(runner.environment.spec.rank, cutOfReload(runner, command.flushSequences));
-      for (const runner of world.runners) if (!runner.state.isRetired) add(runner.environment.spec.rank, { type: 'start' });
+      for (const runner of world.runners)
+        add(runner.environment.spec.rank, cutOfReload(runner, command.flushSequences));
+      for (const runner of world.runners)
+        if (!runner.state.isRetired) add(runner.environment.spec.rank, { type: 'start' });
       break;
     case 'stopProcess':
       add(rankOf(world, command.machine), { type: 'terminate' });
@@ -197,10 +208,12 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
       break;
     case 'cutLink':
     case 'healLink':
-      for (const [from, to] of directions(world, command)) add(from, { type: 'setLink', to, cut: command.type === 'cutLink', settings: null });
+      for (const [from, to] of directions(world, command))
+        add(from, { type: 'setLink', to, cut: command.type === 'cutLink', settings: null });
       break;
     case 'slowLink':
-      for (const [from, to] of directions(world, command)) add(from, { type: 'setLink', to, cut: null, settings: linkSettings(world, command, { from, to }) });
+      for (const [from, to] of directions(world, command))
+        add(from, { type: 'setLink', to, cut: null, settings: linkSettings(world, command, { from, to }) });
       break;
     case 'addBroker':
       break;
@@ -249,7 +262,11 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
 }
 
 function cutOfReload({ environment, state }: Runner, flushSequences: Readonly<Record<string, number>>): MachineCommand {
-  return { type: 'powerOff', torn: false, exactDevice: flushSequences[environment.spec.host] ?? state.disk.flushSequence };
+  return {
+    type: 'powerOff',
+    torn: false,
+    exactDevice: flushSequences[environment.spec.host] ?? state.disk.flushSequence,
+  };
 }
 
 function rankOf(world: World, host: string): MachineRank {
@@ -268,7 +285,11 @@ function directions(world: World, command: LinkCommand): [MachineRank, MachineRa
       ];
 }
 
-function linkSettings(world: World, command: Extract<LinkCommand, { type: 'slowLink' }>, ends: { from: MachineRank; to: MachineRank }): LinkSettings {
+function linkSettings(
+  world: World,
+  command: Extract<LinkCommand, { type: 'slowLink' }>,
+  ends: { from: MachineRank; to: MachineRank },
+): LinkSettings {
   const known = defaultLink(world.surroundings, ends.from, ends.to);
   return {
     latencyUs: Math.max(1, Math.floor(command.latencyMs * 1000)),

@@ -9,20 +9,32 @@ import { CONFIG_TABLES } from '../configs/config-tables.ts';
 export type ConfiguredProgram = 'broker' | 'producer' | 'consumer';
 
 /** Each broker has its own, from the cluster's list of brokers: one for all would be dropped in silence. */
-const TOLD_ELSEWHERE = ['broker.id', 'node.id', 'broker.rack', 'listeners', 'advertised.listeners', 'zookeeper.connect'];
+const TOLD_ELSEWHERE = [
+  'broker.id',
+  'node.id',
+  'broker.rack',
+  'listeners',
+  'advertised.listeners',
+  'zookeeper.connect',
+];
 
 /**
  * Why a program would refuse to start with these configs, in the words of Kafka's ConfigException, with the config's name; null when it
  * starts. `base` are configs in force below the given ones. Names that Kafka does not know are taken, as Kafka takes them.
  */
-export function configProblem(program: ConfiguredProgram, given: ConfigTexts, base: ConfigTexts = {}): ConfigProblem | null {
+export function configProblem(
+  program: ConfiguredProgram,
+  given: ConfigTexts,
+  base: ConfigTexts = {},
+): ConfigProblem | null {
   const invalid = valueProblem(CONFIG_TABLES[program], given);
   if (invalid !== null) return invalid;
   if (program === 'producer') return producerConflict(given, base);
   if (program === 'consumer') return consumerConflict({ ...base, ...given });
   if (program !== 'broker') return null;
   const told = TOLD_ELSEWHERE.find((name) => given[name] !== undefined);
-  if (told !== undefined) return { name: told, reason: `${told} is told by the cluster's machines, not by a config for all brokers` };
+  if (told !== undefined)
+    return { name: told, reason: `${told} is told by the cluster's machines, not by a config for all brokers` };
   const texts = { ...base, ...given };
   return brokerConflict(texts) ?? logDirConflict(texts);
 }

@@ -7,7 +7,11 @@ import { programOf } from '../machine/runner.ts';
 import type { Command } from './command.ts';
 import { runnerOf } from './world-state.ts';
 
-const READER = { type: 'addConsumer', name: 'consumer-2', config: { configs: {}, topic: 'orders', group: 'readers' } } as const satisfies Command;
+const READER = {
+  type: 'addConsumer',
+  name: 'consumer-2',
+  config: { configs: {}, topic: 'orders', group: 'readers' },
+} as const satisfies Command;
 
 describe('a consumer that is altered', () => {
   test('[R11] leaves its group in order and comes back with its new configs, which outlive the process', () => {
@@ -16,7 +20,12 @@ describe('a consumer that is altered', () => {
     playUntil(player, 45_000);
     expect(group()).toMatchObject({ state: 'Stable', protocolName: 'range' });
     const strategy = 'org.apache.kafka.clients.consumer.RoundRobinAssignor';
-    const command: Command = { type: 'alterConsumer', client: 'consumer-2', commit: 'afterProcessing', configs: { 'partition.assignment.strategy': strategy } };
+    const command: Command = {
+      type: 'alterConsumer',
+      client: 'consumer-2',
+      commit: 'afterProcessing',
+      configs: { 'partition.assignment.strategy': strategy },
+    };
     expect(give(player, command)).toBeNull();
     playUntil(player, 75_000);
     expect(group()).toMatchObject({ state: 'Stable', protocolName: 'roundrobin' });
@@ -24,14 +33,20 @@ describe('a consumer that is altered', () => {
     if (runner === undefined) throw new Error('expected consumer-2');
     expect(runner.state.process.incarnation).toBe(2);
     expect(programOf(runner).config).toMatchObject({ commit: 'afterProcessing', group: 'readers' });
-    expect(give(player, { type: 'alterConsumer', client: 'consumer-2', configs: { 'heartbeat.interval.ms': '900000' } })?.reason).toMatch(/session timeout/);
-    expect(give(player, { type: 'alterConsumer', client: 'nobody' })?.reason).toBe('There is no consumer named nobody.');
+    expect(
+      give(player, { type: 'alterConsumer', client: 'consumer-2', configs: { 'heartbeat.interval.ms': '900000' } })
+        ?.reason,
+    ).toMatch(/session timeout/);
+    expect(give(player, { type: 'alterConsumer', client: 'nobody' })?.reason).toBe(
+      'There is no consumer named nobody.',
+    );
   });
 
   test('[R11] an application that commits by itself can leave that to Kafka again', () => {
     const commits: Command = { ...READER, config: { ...READER.config, commit: 'afterProcessing' } };
     const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: commits }] });
-    const committed = () => groupsOf(player.world).flatMap(({ offsets }) => offsets.map(({ committedOffset }) => committedOffset ?? 0));
+    const committed = () =>
+      groupsOf(player.world).flatMap(({ offsets }) => offsets.map(({ committedOffset }) => committedOffset ?? 0));
     playUntil(player, 40_000);
     expect(give(player, { type: 'alterConsumer', client: 'consumer-2', commit: 'auto' })).toBeNull();
     playUntil(player, 55_000);
@@ -47,10 +62,20 @@ describe('a consumer that is altered', () => {
     };
     const alter = (atMs: number, change: { readonly failEvery?: number; readonly processingMs?: number }) =>
       ({ atMs, command: { type: 'alterConsumer', client: 'consumer-2', ...change } }) as const;
-    const commands = [{ atMs: 22_000, command: READER }, alter(40_000, { failEvery: 2 }), alter(60_000, { processingMs: 20 }), alter(90_000, { failEvery: 0 })];
+    const commands = [
+      { atMs: 22_000, command: READER },
+      alter(40_000, { failEvery: 2 }),
+      alter(60_000, { processingMs: 20 }),
+      alter(90_000, { failEvery: 0 }),
+    ];
     playUntil(newPlayer({ ...firstLook, commands }, { onTrace }), 120_000);
     const failsIn = (fromMs: number, toMs: number): boolean => failedAtMs.some((atMs) => fromMs <= atMs && atMs < toMs);
-    expect([failsIn(0, 40_000), failsIn(40_000, 60_000), failsIn(65_000, 90_000), failsIn(95_000, 120_000)]).toEqual([false, true, true, false]);
+    expect([failsIn(0, 40_000), failsIn(40_000, 60_000), failsIn(65_000, 90_000), failsIn(95_000, 120_000)]).toEqual([
+      false,
+      true,
+      true,
+      false,
+    ]);
   });
 
   test('[R11] stays down when it is stopped while it closes for its new configs', () => {

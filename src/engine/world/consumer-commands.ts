@@ -20,7 +20,10 @@ export function consumerAlteration(world: World, command: AlterConsumer): readon
   return config === null ? [] : [{ type: 'install', program: { kind: 'consumer', config } }, { type: 'restart' }];
 }
 
-function alteredConsumer(world: World, { client, configs: changes = {}, processingMs, failEvery, commit }: AlterConsumer): ConsumerConfig | null {
+function alteredConsumer(
+  world: World,
+  { client, configs: changes = {}, processingMs, failEvery, commit }: AlterConsumer,
+): ConsumerConfig | null {
   const program = programAt(world, client);
   if (program?.kind !== 'consumer') return null;
   const { commit: committed, failEvery: failedEvery = 0, ...before } = program.config;

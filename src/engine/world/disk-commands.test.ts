@@ -22,7 +22,9 @@ const SCENARIO: Scenario = {
     timing: 'kafka',
     epochMs: 1_700_000_000_000,
     topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
-    producers: [{ name: 'p', config: { configs: {}, topic: 'orders', recordsPerSecond: 5, keyCount: 2, valueBytes: 100 } }],
+    producers: [
+      { name: 'p', config: { configs: {}, topic: 'orders', recordsPerSecond: 5, keyCount: 2, valueBytes: 100 } },
+    ],
     consumers: [],
   },
   commands: [],
@@ -60,7 +62,9 @@ class Cluster {
   }
 
   saw(type: string, host: string): TraceRecord['event'][] {
-    return this.traces.filter((record) => record.event.type === type && record.host === host).map((record) => record.event);
+    return this.traces
+      .filter((record) => record.event.type === type && record.host === host)
+      .map((record) => record.event);
   }
 }
 
@@ -92,7 +96,9 @@ describe('commands on a disk', () => {
     cluster.run(24_000_000);
     expect(cluster.processOf('b1')).toBe('exited');
     expect(cluster.saw('LogDirFailed', 'b1')).toMatchObject([{ dir: '/tmp/kafka-logs', error: 'ENOSPC' }]);
-    expect(cluster.saw('ProcessExited', 'b1')).toMatchObject([{ code: 1, reason: 'Shutdown broker because all log dirs in /tmp/kafka-logs have failed' }]);
+    expect(cluster.saw('ProcessExited', 'b1')).toMatchObject([
+      { code: 1, reason: 'Shutdown broker because all log dirs in /tmp/kafka-logs have failed' },
+    ]);
     cluster.run(60_000_000);
     expect(cluster.saw('LeaderElected', 'b2').length).toBeGreaterThan(0);
     expect(cluster.give({ type: 'freeDisk', machine: 'b1' })).toBeNull();
@@ -124,14 +130,21 @@ describe('commands on a disk', () => {
     cluster.give({ type: 'fillDisk', machine: 'zk1' });
     cluster.give({ type: 'createTopic', topic: 'more' });
     cluster.run(24_000_000);
-    expect(cluster.saw('ProcessExited', 'zk1')[0]).toMatchObject({ code: 1, reason: expect.stringContaining('ENOSPC') });
+    expect(cluster.saw('ProcessExited', 'zk1')[0]).toMatchObject({
+      code: 1,
+      reason: expect.stringContaining('ENOSPC'),
+    });
   });
 
   test('[R8] bit rot: who reads the records finds a batch whose CRC does not fit, and nobody crashes', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 100 })).toBeNull();
-    cluster.give({ type: 'addConsumer', name: 'late', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' } });
+    cluster.give({
+      type: 'addConsumer',
+      name: 'late',
+      config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' },
+    });
     cluster.run(35_000_000);
     expect(cluster.saw('PageCorrupted', 'b1')).toMatchObject([{ path: LOG, page: 0, position: 100 }]);
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
@@ -149,9 +162,15 @@ describe('commands on a disk', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 8 })).toBeNull();
-    cluster.give({ type: 'addConsumer', name: 'late', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' } });
+    cluster.give({
+      type: 'addConsumer',
+      name: 'late',
+      config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' },
+    });
     cluster.run(30_000_000);
-    expect(cluster.saw('RequestRefused', 'b1')).toMatchObject([{ api: 'Fetch', error: 'CORRUPT_MESSAGE', from: 'late' }]);
+    expect(cluster.saw('RequestRefused', 'b1')).toMatchObject([
+      { api: 'Fetch', error: 'CORRUPT_MESSAGE', from: 'late' },
+    ]);
     expect(cluster.saw('FetchFailed', 'late')).toMatchObject([{ error: 'CORRUPT_MESSAGE' }]);
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
   });
@@ -166,7 +185,11 @@ describe('commands on a disk', () => {
     cluster.run(60_000_000);
     cluster.give({ type: 'stopProcess', machine: 'b2' });
     cluster.run(70_000_000);
-    cluster.give({ type: 'addConsumer', name: 'late', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' } });
+    cluster.give({
+      type: 'addConsumer',
+      name: 'late',
+      config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' },
+    });
     cluster.run(80_000_000);
     expect(cluster.saw('FetchFailed', 'late')).toMatchObject([{ error: 'CORRUPT_MESSAGE' }]);
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);

@@ -19,7 +19,9 @@ export function checkDiskCommand(world: World, command: DiskCommand): string | n
   const { faults } = disk;
   switch (command.type) {
     case 'fillDisk':
-      return command.freeBytes === undefined || command.freeBytes >= 0 ? null : `A disk has 0 bytes free or more, got ${command.freeBytes}.`;
+      return command.freeBytes === undefined || command.freeBytes >= 0
+        ? null
+        : `A disk has 0 bytes free or more, got ${command.freeBytes}.`;
     case 'freeDisk':
       return (faults?.freeBytes ?? null) === null ? `The disk of ${machine} has room enough.` : null;
     case 'failDisk':
@@ -34,7 +36,11 @@ export function checkDiskCommand(world: World, command: DiskCommand): string | n
   }
 }
 
-function checkFailure(process: ProcessSpec, failedDirs: readonly string[], command: Extract<DiskCommand, { type: 'failDisk' | 'healDisk' }>): string | null {
+function checkFailure(
+  process: ProcessSpec,
+  failedDirs: readonly string[],
+  command: Extract<DiskCommand, { type: 'failDisk' | 'healDisk' }>,
+): string | null {
   const { machine, dir } = command;
   const dirs = process.kind === 'kafka' ? resolveLogDirs(process.config.configs) : [];
   if (dir !== undefined && (dirs.length < 2 || !dirs.some((one) => one.prefix === `${folderOf(command)}/`)))
@@ -50,7 +56,9 @@ function folderOf({ dir }: { readonly dir?: string }): string {
 }
 
 function diskName(command: { readonly machine: string; readonly dir?: string }): string {
-  return command.dir === undefined ? `The disk of ${command.machine}` : `The disk under ${command.dir} of ${command.machine}`;
+  return command.dir === undefined
+    ? `The disk of ${command.machine}`
+    : `The disk under ${command.dir} of ${command.machine}`;
 }
 
 function checkPage(disk: DiskState, command: Extract<DiskCommand, { type: 'corruptPage' }>): string | null {
@@ -58,9 +66,11 @@ function checkPage(disk: DiskState, command: Extract<DiskCommand, { type: 'corru
   const file = mapGet(disk.cache, path);
   if (file === undefined) return `${machine} has no file ${path}.`;
   const pageCount = Math.ceil(file.dataEnd / PAGE_BYTES);
-  if (page < 0 || page >= pageCount) return `${path} has ${pageCount} ${pageCount === 1 ? 'page' : 'pages'} of data: there is no page ${page}.`;
+  if (page < 0 || page >= pageCount)
+    return `${path} has ${pageCount} ${pageCount === 1 ? 'page' : 'pages'} of data: there is no page ${page}.`;
   const end = rottableEnd(disk, path, page);
-  if (end === null) return `Page ${page} of ${path} is dirty: write-back would put it right again. Only what is on the device can rot.`;
+  if (end === null)
+    return `Page ${page} of ${path} is dirty: write-back would put it right again. Only what is on the device can rot.`;
   if (byte === undefined || (byte >= 0 && page * PAGE_BYTES + byte < end)) return null;
   return `Page ${page} of ${path} holds ${end - page * PAGE_BYTES} bytes: there is no byte ${byte}.`;
 }

@@ -23,8 +23,20 @@ const SCENARIO: Scenario = {
     brokerConfigs: { 'log.dirs': '/data-1,/data-2' },
     timing: 'kafka',
     epochMs: 1_700_000_000_000,
-    topics: [{ topic: 'orders', partitionCount: 4, replicationFactor: 3, assignment: { 0: [1, 2, 3], 1: [1, 2, 3], 2: [2, 1, 3], 3: [2, 1, 3] } }],
-    producers: [{ name: 'p', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 20, keyCount: 16, valueBytes: 100 } }],
+    topics: [
+      {
+        topic: 'orders',
+        partitionCount: 4,
+        replicationFactor: 3,
+        assignment: { 0: [1, 2, 3], 1: [1, 2, 3], 2: [2, 1, 3], 3: [2, 1, 3] },
+      },
+    ],
+    producers: [
+      {
+        name: 'p',
+        config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 20, keyCount: 16, valueBytes: 100 },
+      },
+    ],
     consumers: [],
   },
   commands: [],
@@ -84,8 +96,13 @@ class Cluster {
     return findPartition(this.broker(by).metadata, 'orders', partition);
   }
 
-  saw<Type extends TraceRecord['event']['type']>(type: Type, host: string): Extract<TraceRecord['event'], { type: Type }>[] {
-    const events = this.traces.filter((record) => record.event.type === type && record.host === host).map((record) => record.event);
+  saw<Type extends TraceRecord['event']['type']>(
+    type: Type,
+    host: string,
+  ): Extract<TraceRecord['event'], { type: Type }>[] {
+    const events = this.traces
+      .filter((record) => record.event.type === type && record.host === host)
+      .map((record) => record.event);
     return events as Extract<TraceRecord['event'], { type: Type }>[];
   }
 }
@@ -105,7 +122,14 @@ function namesIn(cluster: Cluster, host: string, folder: string): string[] {
 describe('several log dirs', () => {
   test('[R8] each has its files: properties, checkpoints, and its share of the partitions', () => {
     const cluster = new Cluster();
-    expect(folders(cluster, 'b1')).toEqual(['data-1', 'data-1/orders-0', 'data-1/orders-2', 'data-2', 'data-2/orders-1', 'data-2/orders-3']);
+    expect(folders(cluster, 'b1')).toEqual([
+      'data-1',
+      'data-1/orders-0',
+      'data-1/orders-2',
+      'data-2',
+      'data-2/orders-1',
+      'data-2/orders-3',
+    ]);
     for (const dir of ['data-1', 'data-2']) {
       expect(cluster.text('b1', `${dir}/meta.properties`)).toContain('broker.id=1\n');
       expect(namesIn(cluster, 'b1', dir)).toEqual([
@@ -126,7 +150,9 @@ describe('several log dirs', () => {
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(30_000_000);
     expect(cluster.status('b1')).toBe('running');
-    expect(cluster.saw('LogDirFailed', 'b1')).toMatchObject([{ dir: '/data-2', error: 'EIO', partitions: ['orders-1', 'orders-3'] }]);
+    expect(cluster.saw('LogDirFailed', 'b1')).toMatchObject([
+      { dir: '/data-2', error: 'EIO', partitions: ['orders-1', 'orders-3'] },
+    ]);
     expect(cluster.state(2, 1)).toMatchObject({ leader: 2, isr: [2, 3], offlineReplicas: [1] });
     expect(cluster.state(2, 3)).toMatchObject({ leader: 2, isr: [2, 3], offlineReplicas: [1] });
     expect(cluster.state(2, 0)).toMatchObject({ leader: 1, isr: [1, 2, 3], offlineReplicas: [] });
@@ -172,7 +198,8 @@ describe('several log dirs', () => {
     cluster.give({ type: 'killProcess', machine: `b${controller}` });
     cluster.run(70_000_000);
     expect(cluster.znodesUnder('/log_dir_event_notification/')).toEqual([]);
-    for (const key of offline) expect(cluster.state(witness, Number(key.slice('orders-'.length)))?.offlineReplicas).toContain(victim);
+    for (const key of offline)
+      expect(cluster.state(witness, Number(key.slice('orders-'.length)))?.offlineReplicas).toContain(victim);
   });
 
   test('[R8] healed and started again, its replicas catch up and come back into their ISRs', () => {
@@ -187,7 +214,8 @@ describe('several log dirs', () => {
     if (cluster.status('b1') !== 'running') cluster.give({ type: 'start', machine: 'b1' });
     cluster.run(100_000_000);
     expect(cluster.status('b1')).toBe('running');
-    for (const partition of [0, 1, 2, 3]) expect((cluster.state(2, partition)?.isr ?? []).toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
+    for (const partition of [0, 1, 2, 3])
+      expect((cluster.state(2, partition)?.isr ?? []).toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
     // The dir that was offline has no mark of a clean stop: its logs alone were recovered.
     const recovered = cluster.saw('LogRecovered', 'b1').map((event) => `${event.topic}-${event.partition}`);
     expect(recovered).toEqual(['orders-1', 'orders-3']);
@@ -197,7 +225,13 @@ describe('several log dirs', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'stopProcess', machine: 'b1' });
     cluster.run(40_000_000);
-    cluster.give({ type: 'corruptPage', machine: 'b1', path: 'data-2/orders-1/leader-epoch-checkpoint', page: 0, byte: 0 });
+    cluster.give({
+      type: 'corruptPage',
+      machine: 'b1',
+      path: 'data-2/orders-1/leader-epoch-checkpoint',
+      page: 0,
+      byte: 0,
+    });
     cluster.give({ type: 'start', machine: 'b1' });
     cluster.run(80_000_000);
     expect(cluster.status('b1')).toBe('running');
@@ -214,13 +248,19 @@ describe('several log dirs', () => {
     cluster.run(30_000_000);
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-1' });
     cluster.run(31_000_000);
-    expect(cluster.saw('ProcessExited', 'b1')[0]).toMatchObject({ code: 1, reason: 'Shutdown broker because all log dirs in /data-1, /data-2 have failed' });
+    expect(cluster.saw('ProcessExited', 'b1')[0]).toMatchObject({
+      code: 1,
+      reason: 'Shutdown broker because all log dirs in /data-1, /data-2 have failed',
+    });
   });
 
   test('[R8] a partition whose only replica lies there has no leader, and a client is told KAFKA_STORAGE_ERROR or finds none', () => {
     const cluster = new Cluster({
       ...SCENARIO,
-      cluster: { ...SCENARIO.cluster, topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1, assignment: { 0: [1], 1: [1] } }] },
+      cluster: {
+        ...SCENARIO.cluster,
+        topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1, assignment: { 0: [1], 1: [1] } }],
+      },
     });
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(40_000_000);
@@ -231,16 +271,25 @@ describe('several log dirs', () => {
 
   test('[R8] a log dir that is not there is refused by name', () => {
     const cluster = new Cluster();
-    expect(cluster.refusalOf({ type: 'failDisk', machine: 'b1', dir: '/data-3' })).toBe('b1 has no log directory /data-3; it has /data-1, /data-2.');
-    expect(cluster.refusalOf({ type: 'failDisk', machine: 'zk1', dir: '/data-1' })).toBe('zk1 has no log directory /data-1; it has none.');
-    expect(cluster.refusalOf({ type: 'healDisk', machine: 'b1', dir: '/data-1' })).toBe('The disk under /data-1 of b1 is sound.');
+    expect(cluster.refusalOf({ type: 'failDisk', machine: 'b1', dir: '/data-3' })).toBe(
+      'b1 has no log directory /data-3; it has /data-1, /data-2.',
+    );
+    expect(cluster.refusalOf({ type: 'failDisk', machine: 'zk1', dir: '/data-1' })).toBe(
+      'zk1 has no log directory /data-1; it has none.',
+    );
+    expect(cluster.refusalOf({ type: 'healDisk', machine: 'b1', dir: '/data-1' })).toBe(
+      'The disk under /data-1 of b1 is sound.',
+    );
   });
 
   test('[R8] a stop leaves the mark of a clean one in each, and takes the locks away', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'stopProcess', machine: 'b1' });
     cluster.run(40_000_000);
-    expect(['data-1', 'data-2'].map((dir) => fileExists(cluster.files('b1'), `${dir}/.kafka_cleanshutdown`))).toEqual([true, true]);
+    expect(['data-1', 'data-2'].map((dir) => fileExists(cluster.files('b1'), `${dir}/.kafka_cleanshutdown`))).toEqual([
+      true,
+      true,
+    ]);
     expect(['data-1', 'data-2'].map((dir) => fileExists(cluster.files('b1'), `${dir}/.lock`))).toEqual([false, false]);
   });
 });

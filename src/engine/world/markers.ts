@@ -124,7 +124,11 @@ export function isOf({ host, event }: Told, of: EventsOf): boolean {
     case 'any':
       return true;
     case 'machine':
-      return host === of.host || Object.values(event).includes(of.host) || ('brokerId' in event && `b${String(event.brokerId)}` === of.host);
+      return (
+        host === of.host ||
+        Object.values(event).includes(of.host) ||
+        ('brokerId' in event && `b${String(event.brokerId)}` === of.host)
+      );
     case 'partition':
       return 'topic' in event && 'partition' in event && `${String(event.topic)}-${String(event.partition)}` === of.key;
     case 'types':

@@ -33,6 +33,8 @@ test('[R11] changes of a client that are given at one instant all count', () => 
   expect(programAt(player.world, 'consumer-1')).toMatchObject({
     config: { configs: { 'max.poll.records': '1', 'fetch.min.bytes': '200', 'fetch.max.wait.ms': '100' } },
   });
-  expect(programAt(player.world, 'producer-1')).toMatchObject({ config: { configs: { 'linger.ms': '7', 'batch.size': '500' } } });
+  expect(programAt(player.world, 'producer-1')).toMatchObject({
+    config: { configs: { 'linger.ms': '7', 'batch.size': '500' } },
+  });
   expect(player.world.runners.map(({ state }) => state.process.status)).not.toContain('exited');
 });

@@ -10,10 +10,17 @@ import { runnerOf, type World } from './world-state.ts';
 type AlterProducer = Extract<ProducerCommand, { type: 'alterProducer' }>;
 
 /** Why a command for a producer makes no sense at this moment; null when it does. */
-export function checkProducerCommand(world: World, command: ProducerCommand | Extract<Command, { type: 'produce' }>): string | null {
+export function checkProducerCommand(
+  world: World,
+  command: ProducerCommand | Extract<Command, { type: 'produce' }>,
+): string | null {
   const config = producerOf(world, command.client);
   if (config === null) return `There is no producer named ${command.client}.`;
-  if (command.type === 'sendOffsetsToTransaction' && command.consumer !== undefined && memberOf(world, command.consumer)?.settings.groupId !== command.group)
+  if (
+    command.type === 'sendOffsetsToTransaction' &&
+    command.consumer !== undefined &&
+    memberOf(world, command.consumer)?.settings.groupId !== command.group
+  )
     return `There is no consumer named ${command.consumer} that runs in group ${command.group}.`;
   if (command.type !== 'alterProducer') return null;
   const altered = alteredProducer(world, command);
@@ -27,10 +34,18 @@ function memberOf(world: World, host: string): GroupMember | null {
 }
 
 /** KafkaConsumer.groupMetadata of the member that is named. */
-function groupMetadata(world: World, { group: groupId, consumer }: Extract<ProducerCommand, { type: 'sendOffsetsToTransaction' }>): GroupMetadata {
+function groupMetadata(
+  world: World,
+  { group: groupId, consumer }: Extract<ProducerCommand, { type: 'sendOffsetsToTransaction' }>,
+): GroupMetadata {
   const member = consumer === undefined ? null : memberOf(world, consumer);
   if (member === null) return { groupId, generationId: -1, memberId: '', groupInstanceId: null };
-  return { groupId, generationId: member.generation.id, memberId: member.generation.memberId, groupInstanceId: member.settings.instanceId };
+  return {
+    groupId,
+    generationId: member.generation.id,
+    memberId: member.generation.memberId,
+    groupInstanceId: member.settings.instanceId,
+  };
 }
 
 /** The program that a producer's machine runs, or would run at its next start. */
@@ -58,6 +73,14 @@ export function producerInputs(world: World, command: ProducerCommand, commandId
   if (config === null) return [];
   return [
     { type: 'install', program: { kind: 'producer', config } },
-    { type: 'client', command: { type: 'alterProducer', config, commandId, ...(command.workload?.lines === undefined ? {} : { fromFirstLine: true }) } },
+    {
+      type: 'client',
+      command: {
+        type: 'alterProducer',
+        config,
+        commandId,
+        ...(command.workload?.lines === undefined ? {} : { fromFirstLine: true }),
+      },
+    },
   ];
 }

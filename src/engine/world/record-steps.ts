@@ -14,8 +14,12 @@ export function recordSteps(replay: Replay, fromUs: InstantUs, toUs: InstantUs):
   /** Who put each piece of work in its queue. */
   const putBy = new Map<object, CausedStep>();
   let traces: TraceRecord[] = [];
-  let before: { readonly event: MachineEvent; readonly sequence: number; readonly stepCount: number; readonly worker: ReturnType<typeof workerOf> } | null =
-    null;
+  let before: {
+    readonly event: MachineEvent;
+    readonly sequence: number;
+    readonly stepCount: number;
+    readonly worker: ReturnType<typeof workerOf>;
+  } | null = null;
   replay(fromUs, toUs, {
     beforeStep: (runner, event) => {
       const { sequence, stepCount } = runner.state;
@@ -39,7 +43,9 @@ export function recordSteps(replay: Replay, fromUs: InstantUs, toUs: InstantUs):
         firstSequence: sequence,
         endSequence: state.sequence,
         servedFrom: queueTowards(runner),
-        begun: hasSameWork(worker, workerOf(runner)) ? NOTHING : begunBetween(workOf(worker), workOf(workerOf(runner)), putBy),
+        begun: hasSameWork(worker, workerOf(runner))
+          ? NOTHING
+          : begunBetween(workOf(worker), workOf(workerOf(runner)), putBy),
       };
       if (!hasSameWork(worker, workerOf(runner))) notePut(putBy, step, workOf(worker), workOf(workerOf(runner)));
       steps.push(step);
@@ -52,7 +58,11 @@ export function recordSteps(replay: Replay, fromUs: InstantUs, toUs: InstantUs):
 const NOTHING: CausedStep['begun'] = [];
 
 /** Work that waited before a step and is under way after it. */
-function begunBetween(before: WorkOfProcess, after: WorkOfProcess, putBy: ReadonlyMap<object, CausedStep>): CausedStep['begun'] {
+function begunBetween(
+  before: WorkOfProcess,
+  after: WorkOfProcess,
+  putBy: ReadonlyMap<object, CausedStep>,
+): CausedStep['begun'] {
   if (before.waiting.length === 0) return NOTHING;
   return after.underWay
     .filter(({ item }) => before.waiting.some((other) => other.item === item))
@@ -61,10 +71,13 @@ function begunBetween(before: WorkOfProcess, after: WorkOfProcess, putBy: Readon
 
 function notePut(putBy: Map<object, CausedStep>, step: CausedStep, before: WorkOfProcess, after: WorkOfProcess): void {
   const known = [...before.waiting, ...before.underWay];
-  for (const { item } of [...after.waiting, ...after.underWay]) if (!known.some((other) => other.item === item)) putBy.set(item, step);
+  for (const { item } of [...after.waiting, ...after.underWay])
+    if (!known.some((other) => other.item === item)) putBy.set(item, step);
 }
 
 function originOf({ source, sequence }: MachineEvent): Origin {
   if (source >= 0) return { type: 'step', machine: source, sequence };
-  return sequence < FIRST_COMMAND_SEQUENCE ? { type: 'start' } : { type: 'command', commandId: Math.floor(sequence / FIRST_COMMAND_SEQUENCE) - 1 };
+  return sequence < FIRST_COMMAND_SEQUENCE
+    ? { type: 'start' }
+    : { type: 'command', commandId: Math.floor(sequence / FIRST_COMMAND_SEQUENCE) - 1 };
 }

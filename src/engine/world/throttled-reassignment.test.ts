@@ -16,8 +16,21 @@ const SCENARIO: Scenario = {
     brokerConfigs: {},
     timing: 'kafka',
     epochMs: 1_700_000_000_000,
-    topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] }, configs: { 'segment.bytes': '20000' } }],
-    producers: [{ name: 'p', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 20, keyCount: 4, valueBytes: 1000 } }],
+    topics: [
+      {
+        topic: 'orders',
+        partitionCount: 1,
+        replicationFactor: 2,
+        assignment: { 0: [1, 2] },
+        configs: { 'segment.bytes': '20000' },
+      },
+    ],
+    producers: [
+      {
+        name: 'p',
+        config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 20, keyCount: 4, valueBytes: 1000 },
+      },
+    ],
     consumers: [],
   },
   commands: [],
@@ -29,7 +42,8 @@ const SCENARIO: Scenario = {
 function secondsToMove(...before: readonly Command[]): number | null {
   const world = newWorld(SCENARIO);
   const traces: TraceRecord[] = [];
-  const run = (untilMs: number): void => runUntil(world, untilMs * 1000, { trace: (record) => void traces.push(record) });
+  const run = (untilMs: number): void =>
+    runUntil(world, untilMs * 1000, { trace: (record) => void traces.push(record) });
   const give = (command: Command): void => expect(issueCommand(world, command)).toMatchObject({ ok: true });
   run(25_000);
   // What comes later would count as well.
@@ -46,9 +60,15 @@ describe('a partition that moves to another broker', () => {
   test('[R10] is copied at once, or as fast as kafka-reassign-partitions --throttle allows', () => {
     const rate = '20000';
     const set = { 'leader.replication.throttled.rate': rate, 'follower.replication.throttled.rate': rate };
-    const replicas = { 'leader.replication.throttled.replicas': '0:1,0:2', 'follower.replication.throttled.replicas': '0:3' };
+    const replicas = {
+      'leader.replication.throttled.replicas': '0:1,0:2',
+      'follower.replication.throttled.replicas': '0:3',
+    };
     expect(secondsToMove()).toBeLessThan(5);
-    const throttled = secondsToMove({ type: 'alterConfig', broker: 'default', set }, { type: 'alterConfig', topic: 'orders', set: replicas });
+    const throttled = secondsToMove(
+      { type: 'alterConfig', broker: 'default', set },
+      { type: 'alterConfig', topic: 'orders', set: replicas },
+    );
     expect(throttled).toBeGreaterThan(10);
     expect(throttled).toBeLessThan(60);
   });

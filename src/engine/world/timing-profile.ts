@@ -59,7 +59,14 @@ const KAFKA: TimingProfile = {
     brokerToBroker: { latencyUs: 500, jitterUs: 100, lossPerMillion: 0, bytesPerSecond: LAN_BYTES_PER_SECOND },
     clientToBroker: { latencyUs: 500, jitterUs: 100, lossPerMillion: 0, bytesPerSecond: LAN_BYTES_PER_SECOND },
   },
-  zookeeper: { tickTime: 2000, initLimit: 10, syncLimit: 5, finalizeWaitMs: 200, minNotificationMs: 200, maxNotificationMs: 60_000 },
+  zookeeper: {
+    tickTime: 2000,
+    initLimit: 10,
+    syncLimit: 5,
+    finalizeWaitMs: 200,
+    minNotificationMs: 200,
+    maxNotificationMs: 60_000,
+  },
   brokerConfigs: {},
   producerConfigs: {},
   consumerConfigs: {},
@@ -87,12 +94,29 @@ const CLASSROOM: TimingProfile = {
     readAheadKb: 16,
   },
   links: {
-    zookeeperToZookeeper: { latencyUs: 120_000, jitterUs: 10_000, lossPerMillion: 0, bytesPerSecond: LAN_BYTES_PER_SECOND },
-    brokerToZookeeper: { latencyUs: 160_000, jitterUs: 20_000, lossPerMillion: 0, bytesPerSecond: LAN_BYTES_PER_SECOND },
+    zookeeperToZookeeper: {
+      latencyUs: 120_000,
+      jitterUs: 10_000,
+      lossPerMillion: 0,
+      bytesPerSecond: LAN_BYTES_PER_SECOND,
+    },
+    brokerToZookeeper: {
+      latencyUs: 160_000,
+      jitterUs: 20_000,
+      lossPerMillion: 0,
+      bytesPerSecond: LAN_BYTES_PER_SECOND,
+    },
     brokerToBroker: { latencyUs: 300_000, jitterUs: 40_000, lossPerMillion: 0, bytesPerSecond: LAN_BYTES_PER_SECOND },
     clientToBroker: { latencyUs: 350_000, jitterUs: 40_000, lossPerMillion: 0, bytesPerSecond: LAN_BYTES_PER_SECOND },
   },
-  zookeeper: { tickTime: 1000, initLimit: 10, syncLimit: 5, finalizeWaitMs: 600, minNotificationMs: 800, maxNotificationMs: 4_000 },
+  zookeeper: {
+    tickTime: 1000,
+    initLimit: 10,
+    syncLimit: 5,
+    finalizeWaitMs: 600,
+    minNotificationMs: 800,
+    maxNotificationMs: 4_000,
+  },
   brokerConfigs: {
     'zookeeper.session.timeout.ms': '6000',
     'replica.lag.time.max.ms': '6000',
@@ -140,7 +164,8 @@ export function timingProfile(name: 'classroom' | 'kafka'): TimingProfile {
 /** What does not fit in a profile: time-outs against round trips, ticks and Kafka's own limits. Empty when all fits. */
 export function profileProblems(profile: TimingProfile): string[] {
   const problems: string[] = [];
-  const roundTripMs = (link: { latencyUs: number; jitterUs: number }): number => (2 * (link.latencyUs + link.jitterUs)) / 1000;
+  const roundTripMs = (link: { latencyUs: number; jitterUs: number }): number =>
+    (2 * (link.latencyUs + link.jitterUs)) / 1000;
   const { links, zookeeper } = profile;
   const broker = (key: string, kafkaDefault: number): number => Number(profile.brokerConfigs[key] ?? kafkaDefault);
   const demand = (holds: boolean, text: string): void => {
@@ -149,16 +174,32 @@ export function profileProblems(profile: TimingProfile): string[] {
   const sessionMs = broker('zookeeper.session.timeout.ms', 18_000);
   const lagMs = broker('replica.lag.time.max.ms', 30_000);
   const fetchWaitMs = broker('replica.fetch.wait.max.ms', 500);
-  demand(sessionMs >= 2 * zookeeper.tickTime && sessionMs <= 20 * zookeeper.tickTime, 'zookeeper.session.timeout.ms within 2 to 20 ticks');
-  demand(sessionMs / 3 > roundTripMs(links.brokerToZookeeper) * 2, 'a third of the session time-out above two round trips to ZooKeeper');
-  demand(zookeeper.syncLimit * zookeeper.tickTime > 3 * roundTripMs(links.zookeeperToZookeeper), 'syncLimit above three round trips of the ensemble');
   demand(
-    zookeeper.finalizeWaitMs > 2 * roundTripMs(links.zookeeperToZookeeper) || roundTripMs(links.zookeeperToZookeeper) < 10,
+    sessionMs >= 2 * zookeeper.tickTime && sessionMs <= 20 * zookeeper.tickTime,
+    'zookeeper.session.timeout.ms within 2 to 20 ticks',
+  );
+  demand(
+    sessionMs / 3 > roundTripMs(links.brokerToZookeeper) * 2,
+    'a third of the session time-out above two round trips to ZooKeeper',
+  );
+  demand(
+    zookeeper.syncLimit * zookeeper.tickTime > 3 * roundTripMs(links.zookeeperToZookeeper),
+    'syncLimit above three round trips of the ensemble',
+  );
+  demand(
+    zookeeper.finalizeWaitMs > 2 * roundTripMs(links.zookeeperToZookeeper) ||
+      roundTripMs(links.zookeeperToZookeeper) < 10,
     'finalizeWait above two round trips of the ensemble',
   );
-  demand(profile.machine.dirtyWritebackCentisecs <= profile.machine.dirtyExpireCentisecs, 'dirty_writeback_centisecs at most dirty_expire_centisecs');
+  demand(
+    profile.machine.dirtyWritebackCentisecs <= profile.machine.dirtyExpireCentisecs,
+    'dirty_writeback_centisecs at most dirty_expire_centisecs',
+  );
   demand(fetchWaitMs <= lagMs, 'replica.fetch.wait.max.ms at most replica.lag.time.max.ms');
-  demand(lagMs > 2 * (fetchWaitMs + roundTripMs(links.brokerToBroker)), 'replica.lag.time.max.ms above two fetch rounds');
+  demand(
+    lagMs > 2 * (fetchWaitMs + roundTripMs(links.brokerToBroker)),
+    'replica.lag.time.max.ms above two fetch rounds',
+  );
   for (const [kind, configs] of [
     ['producer', profile.producerConfigs],
     ['consumer', profile.consumerConfigs],
@@ -168,10 +209,14 @@ export function profileProblems(profile: TimingProfile): string[] {
   }
   const consumer = (key: string, kafkaDefault: number): number => Number(profile.consumerConfigs[key] ?? kafkaDefault);
   demand(
-    consumer('heartbeat.interval.ms', 3000) * 3 + roundTripMs(links.clientToBroker) <= consumer('session.timeout.ms', 45_000),
+    consumer('heartbeat.interval.ms', 3000) * 3 + roundTripMs(links.clientToBroker) <=
+      consumer('session.timeout.ms', 45_000),
     'three heartbeats and a round trip within session.timeout.ms',
   );
-  demand(consumer('session.timeout.ms', 45_000) >= broker('group.min.session.timeout.ms', 6000), 'session.timeout.ms at least group.min.session.timeout.ms');
+  demand(
+    consumer('session.timeout.ms', 45_000) >= broker('group.min.session.timeout.ms', 6000),
+    'session.timeout.ms at least group.min.session.timeout.ms',
+  );
   const lingerMs = Number(profile.producerConfigs['linger.ms'] ?? 0);
   const requestMs = Number(profile.producerConfigs['request.timeout.ms'] ?? 30_000);
   const deliveryMs = Number(profile.producerConfigs['delivery.timeout.ms'] ?? 120_000);

@@ -46,7 +46,11 @@ export function workOf(worker: KafkaServerState | null): WorkOfProcess {
   }
   const changes = worker.broker?.alterPartition;
   for (const item of changes?.unsent ?? [])
-    (changes?.inFlight?.includes(item) === true ? underWay : waiting).push({ queue: 'isrChanges', item, key: item.key });
+    (changes?.inFlight?.includes(item) === true ? underWay : waiting).push({
+      queue: 'isrChanges',
+      item,
+      key: item.key,
+    });
   return { waiting, underWay };
 }
 

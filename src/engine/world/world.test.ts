@@ -20,7 +20,9 @@ const SCENARIO: Scenario = {
     timing: 'kafka',
     epochMs: 1_700_000_000_000,
     topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2 }],
-    producers: [{ name: 'p', config: { configs: {}, topic: 'orders', recordsPerSecond: 5, keyCount: 2, valueBytes: 10 } }],
+    producers: [
+      { name: 'p', config: { configs: {}, topic: 'orders', recordsPerSecond: 5, keyCount: 2, valueBytes: 10 } },
+    ],
     consumers: [],
   },
   commands: [],
@@ -48,10 +50,17 @@ describe('commands', () => {
     ['heal of a link that is whole', { type: 'healLink', from: 'b1', to: 'b2' }],
     ['a broker id that is taken', { type: 'addBroker', brokerId: 2 }],
     ['a client name that is taken', { type: 'addConsumer', name: 'p', config: { configs: {}, topic: 'orders' } }],
-    ['records through what is no producer', { type: 'produce', client: 'b1', topic: 'orders', key: null, value: 'x', partition: null } as unknown as Command],
+    [
+      'records through what is no producer',
+      { type: 'produce', client: 'b1', topic: 'orders', key: null, value: 'x', partition: null } as unknown as Command,
+    ],
     [
       'a config that no producer starts with',
-      { type: 'addProducer', name: 'q', config: { configs: { acks: '2' }, topic: 'orders', recordsPerSecond: 1, keyCount: 1, valueBytes: 1 } },
+      {
+        type: 'addProducer',
+        name: 'q',
+        config: { configs: { acks: '2' }, topic: 'orders', recordsPerSecond: 1, keyCount: 1, valueBytes: 1 },
+      },
     ],
   ])('[R3] %s is refused in a sentence, and changes nothing', (_, command) => {
     const world = worldAt(5_000_000);
@@ -119,7 +128,9 @@ describe('order and time', () => {
     issueCommand(again, { type: 'killProcess', machine: 'b1' });
     runUntil(again, 9_000_000);
     expect(traceHash(again)).toBe(traceHash(world));
-    expect(again.runners.map(({ state }) => stateDigest(state))).toEqual(world.runners.map(({ state }) => stateDigest(state)));
+    expect(again.runners.map(({ state }) => stateDigest(state))).toEqual(
+      world.runners.map(({ state }) => stateDigest(state)),
+    );
   });
 
   test('[R6] after a reload of the page each machine has what its device held at the flush that is named, and the others what they held last', () => {
@@ -134,7 +145,12 @@ describe('order and time', () => {
     expect([device('b1'), device('b2')]).toEqual([b1.device, last]);
     // Brokers are let in once ZooKeeper has forgotten their sessions.
     runUntil(world, 70_000_000);
-    expect(['b1', 'b2', 'zk1', 'p'].map((host) => runnerOf(world, host)?.state.process.status)).toEqual(['running', 'running', 'running', 'running']);
+    expect(['b1', 'b2', 'zk1', 'p'].map((host) => runnerOf(world, host)?.state.process.status)).toEqual([
+      'running',
+      'running',
+      'running',
+      'running',
+    ]);
   });
 
   test('[R9] a broker with a later start is off until then, and runs after it', () => {
@@ -149,7 +165,10 @@ describe('order and time', () => {
 
   test('[R5] both timing profiles fit; one whose session is shorter than its round trips is refused with the reason', () => {
     for (const name of ['classroom', 'kafka'] as const) expect(profileProblems(timingProfile(name))).toEqual([]);
-    const bad = { ...timingProfile('classroom'), brokerConfigs: { ...timingProfile('classroom').brokerConfigs, 'zookeeper.session.timeout.ms': '900' } };
+    const bad = {
+      ...timingProfile('classroom'),
+      brokerConfigs: { ...timingProfile('classroom').brokerConfigs, 'zookeeper.session.timeout.ms': '900' },
+    };
     expect(profileProblems(bad)).toContain('zookeeper.session.timeout.ms within 2 to 20 ticks');
   });
 });

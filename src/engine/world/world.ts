@@ -59,13 +59,23 @@ export interface WorldOptions {
 /** A world at virtual zero in which every machine is told to start, at once or when the scenario says. */
 export function newWorld(scenario: Scenario, seed: number = scenario.seed, options: WorldOptions = {}): World {
   const cluster = buildCluster(scenario);
-  const world = emptyWorld(scenario, cluster, { seed, folds: options.folds ?? true, codecs: options.codecs ?? NO_CODECS });
+  const world = emptyWorld(scenario, cluster, {
+    seed,
+    folds: options.folds ?? true,
+    codecs: options.codecs ?? NO_CODECS,
+  });
   for (const spec of cluster.machines) addMachine(world, spec.kind, spec.machine);
-  cluster.machines.forEach(({ startUs }, rank) => acceptEvent(world.runners[rank] as Runner, { ...startEvent(rank), atUs: startUs }));
+  cluster.machines.forEach(({ startUs }, rank) =>
+    acceptEvent(world.runners[rank] as Runner, { ...startEvent(rank), atUs: startUs }),
+  );
   return world;
 }
 
-function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: number; folds: boolean; codecs: Codecs }): World {
+function emptyWorld(
+  scenario: Scenario,
+  cluster: BuiltCluster,
+  options: { seed: number; folds: boolean; codecs: Codecs },
+): World {
   return {
     scenario,
     ...options,
@@ -82,7 +92,8 @@ function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: 
 function leastLatencyUs(profile: TimingProfile): number {
   let least = Infinity;
   const { zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker } = profile.links;
-  for (const settings of [zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker]) least = Math.min(least, settings.latencyUs);
+  for (const settings of [zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker])
+    least = Math.min(least, settings.latencyUs);
   assert(least > 0 && least < Infinity, 'every link to have a latency above zero');
   return least;
 }
@@ -114,7 +125,8 @@ function addMachine(world: World, kind: MachineKind, spec: MachineSpec): Runner 
   return runner;
 }
 
-export type CommandOutcome = { readonly ok: true; readonly issued: IssuedCommand } | { readonly ok: false; readonly reason: string };
+export type CommandOutcome =
+  { readonly ok: true; readonly issued: IssuedCommand } | { readonly ok: false; readonly reason: string };
 
 /**
  * Gives a command at the world's present moment (no event at or after it has been handled). A command that makes no sense
@@ -135,9 +147,14 @@ export function applyIssued(world: World, issued: IssuedCommand): void {
   const added = machineOfTopologyCommand(world, issued.command);
   if (added !== null) {
     const runner = addMachine(world, added.kind, added.machine);
-    acceptEvent(runner, { ...startEvent(added.machine.rank), atUs: added.startUs, sequence: commandSequence(issued.id, 0) });
+    acceptEvent(runner, {
+      ...startEvent(added.machine.rank),
+      atUs: added.startUs,
+      sequence: commandSequence(issued.id, 0),
+    });
   }
-  if (issued.command.type === 'slowLink') world.lookaheadUs = Math.min(world.lookaheadUs, Math.max(1, Math.floor(issued.command.latencyMs * 1000)));
+  if (issued.command.type === 'slowLink')
+    world.lookaheadUs = Math.min(world.lookaheadUs, Math.max(1, Math.floor(issued.command.latencyMs * 1000)));
   for (const { rank, event } of machineEventsOf(world, issued)) {
     const runner = world.runners[rank];
     assert(runner !== undefined, `a machine of rank ${rank}`);
@@ -153,7 +170,12 @@ export function windowEnd(world: World, limitUs: InstantUs): InstantUs {
 }
 
 /** Runs every event before `untilUs` and stands there. */
-export function runUntil(world: World, untilUs: InstantUs, sink: WorldSink = {}, cut?: (from: InstantUs, to: InstantUs) => InstantUs): void {
+export function runUntil(
+  world: World,
+  untilUs: InstantUs,
+  sink: WorldSink = {},
+  cut?: (from: InstantUs, to: InstantUs) => InstantUs,
+): void {
   while (world.nowUs < untilUs) {
     let endUs = windowEnd(world, untilUs);
     if (cut !== undefined) endUs = Math.max(world.nowUs + 1, Math.min(endUs, cut(world.nowUs, endUs)));
@@ -198,7 +220,8 @@ function runEventByEvent(world: World, endUs: InstantUs, sink: WorldSink): void 
 /** The machine with the earliest event; of several at one instant the one of least rank. */
 export function earliestRunner(world: World): Runner | null {
   let earliest: Runner | null = null;
-  for (const runner of world.runners) if (earliest === null || nextEventUs(runner) < nextEventUs(earliest)) earliest = runner;
+  for (const runner of world.runners)
+    if (earliest === null || nextEventUs(runner) < nextEventUs(earliest)) earliest = runner;
   return earliest;
 }
 
@@ -242,14 +265,22 @@ export function checkpointWorld(world: World): WorldCheckpoint {
 /** A world that goes on from a checkpoint of the same scenario and seed. */
 export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
   const { surroundings } = checkpoint;
-  const options = { seed: world.seed, epochMs: world.scenario.cluster.epochMs, surroundings, folds: world.folds, codecs: world.codecs };
+  const options = {
+    seed: world.seed,
+    epochMs: world.scenario.cluster.epochMs,
+    surroundings,
+    folds: world.folds,
+    codecs: world.codecs,
+  };
   return {
     scenario: world.scenario,
     seed: world.seed,
     folds: world.folds,
     codecs: world.codecs,
     profile: world.profile,
-    runners: checkpoint.runners.map((runner) => restoreRunner({ ...options, programs: PROGRAMS[kindOf(surroundings, runner.spec.rank)] }, runner)),
+    runners: checkpoint.runners.map((runner) =>
+      restoreRunner({ ...options, programs: PROGRAMS[kindOf(surroundings, runner.spec.rank)] }, runner),
+    ),
     surroundings,
     nowUs: checkpoint.atUs,
     lookaheadUs: checkpoint.lookaheadUs,

@@ -6,7 +6,8 @@ import type { Packet } from '../machine/contract.ts';
  */
 export function isAskedBy(asked: Packet, answer: Packet): boolean {
   if (asked.from !== answer.to || asked.to !== answer.from || asked.fromSocket !== answer.toSocket) return false;
-  if (answer.message?.kind === 'zkReply') return asked.message?.kind === 'zkRequest' && asked.message.xid === answer.message.xid;
+  if (answer.message?.kind === 'zkReply')
+    return asked.message?.kind === 'zkRequest' && asked.message.xid === answer.message.xid;
   return asked.message?.kind === 'zkConnect';
 }
 

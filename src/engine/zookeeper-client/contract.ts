@@ -2,7 +2,13 @@ import type { WireStat } from '../protocol/zookeeper-types.ts';
 
 /** Operations a client may ask of ZooKeeper. Data is UTF-8 text (Kafka's znodes are JSON or numbers). `version` -1 matches any. */
 export type ZkOperation =
-  | { readonly op: 'create'; readonly path: string; readonly data: string; readonly ephemeral: boolean; readonly sequential: boolean }
+  | {
+      readonly op: 'create';
+      readonly path: string;
+      readonly data: string;
+      readonly ephemeral: boolean;
+      readonly sequential: boolean;
+    }
   | { readonly op: 'delete'; readonly path: string; readonly version: number }
   | { readonly op: 'setData'; readonly path: string; readonly data: string; readonly version: number }
   | { readonly op: 'getData'; readonly path: string; readonly watch: boolean }
@@ -12,7 +18,8 @@ export type ZkOperation =
   /** All or nothing. `check` only here. */
   | { readonly op: 'multi'; readonly operations: readonly ZkMultiOperation[] };
 export type ZkMultiOperation =
-  Extract<ZkOperation, { op: 'create' | 'delete' | 'setData' }> | { readonly op: 'check'; readonly path: string; readonly version: number };
+  | Extract<ZkOperation, { op: 'create' | 'delete' | 'setData' }>
+  | { readonly op: 'check'; readonly path: string; readonly version: number };
 
 export type ZkErrorName =
   | 'CONNECTIONLOSS'

@@ -18,7 +18,11 @@ export function resultOf(operation: Asked, wire: WireResult): ZkResult {
     case 'getChildren':
       return { ok: true, op: 'getChildren', children: given(wire.children), stat: given(wire.stat) };
     case 'multi':
-      return { ok: true, op: 'multi', results: operation.operations.map((inner, i) => resultOf(inner, given(wire.results?.[i]))) };
+      return {
+        ok: true,
+        op: 'multi',
+        results: operation.operations.map((inner, i) => resultOf(inner, given(wire.results?.[i]))),
+      };
     case 'delete':
     case 'sync':
     case 'check':
@@ -28,7 +32,13 @@ export function resultOf(operation: Asked, wire: WireResult): ZkResult {
 
 function refused(operation: Asked, error: ZkErrorName, { failedIndex, results }: WireResult): ZkResult {
   if (failedIndex === undefined || results === undefined) return { ok: false, op: operation.op, error };
-  return { ok: false, op: operation.op, error, failedIndex, errors: results.map((inner) => (inner.error === null ? null : errorNameOf(inner.error))) };
+  return {
+    ok: false,
+    op: operation.op,
+    error,
+    failedIndex,
+    errors: results.map((inner) => (inner.error === null ? null : errorNameOf(inner.error))),
+  };
 }
 
 /** A session that moved is told so by the server it left, over a connection that nobody listens to any more. */

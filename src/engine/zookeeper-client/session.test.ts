@@ -6,7 +6,15 @@ import type { WireMessage } from '../protocol/wire.ts';
 import { sized } from '../protocol/zookeeper-messages.ts';
 import type { Unsized, WireResult, WireStat, ZkServerMessage } from '../protocol/zookeeper-types.ts';
 import type { ZkOperation, ZkTold } from './contract.ts';
-import { callZooKeeper, closeSession, newZooKeeperSession, onZooKeeperInput, startSession, type SessionScope, type ZooKeeperSession } from './session.ts';
+import {
+  callZooKeeper,
+  closeSession,
+  newZooKeeperSession,
+  onZooKeeperInput,
+  startSession,
+  type SessionScope,
+  type ZooKeeperSession,
+} from './session.ts';
 
 type Effect = SystemEffect<WireMessage, never>;
 
@@ -22,7 +30,18 @@ interface Lone {
 
 const SESSION = '0100018bcfe56800';
 const TIMEOUT_MS = 18_000;
-const STAT: WireStat = { czxid: 1, mzxid: 1, pzxid: 1, ctimeMs: 0, mtimeMs: 0, version: 0, cversion: 0, ephemeralOwner: null, dataLength: 0, numChildren: 0 };
+const STAT: WireStat = {
+  czxid: 1,
+  mzxid: 1,
+  pzxid: 1,
+  ctimeMs: 0,
+  mtimeMs: 0,
+  version: 0,
+  cversion: 0,
+  ephemeralOwner: null,
+  dataLength: 0,
+  numChildren: 0,
+};
 
 function start(serverCount = 3): Lone {
   let connections = 0;
@@ -42,7 +61,10 @@ function start(serverCount = 3): Lone {
   };
   lone.scope = { context, effects: { push: (...effects: Effect[]) => lone.effects.push(...effects) } };
   const servers = Array.from({ length: serverCount }, (_, i) => ({ host: `zk${i + 1}`, port: 2181 }));
-  lone.session = startSession(newZooKeeperSession({ owner: 'zookeeper', servers, sessionTimeoutMs: TIMEOUT_MS }), lone.scope);
+  lone.session = startSession(
+    newZooKeeperSession({ owner: 'zookeeper', servers, sessionTimeoutMs: TIMEOUT_MS }),
+    lone.scope,
+  );
   return lone;
 }
 
@@ -59,7 +81,12 @@ function ring(lone: Lone): void {
 }
 
 function hear(lone: Lone, message: Unsized<ZkServerMessage>): void {
-  feed(lone, { type: 'received', owner: 'zookeeper', connection: lone.session.connection ?? 0, message: sized<ZkServerMessage>(message) });
+  feed(lone, {
+    type: 'received',
+    owner: 'zookeeper',
+    connection: lone.session.connection ?? 0,
+    message: sized<ZkServerMessage>(message),
+  });
 }
 
 function established(serverCount = 3, timeoutMs = TIMEOUT_MS): Lone {
@@ -90,7 +117,9 @@ function hosts(lone: Lone): string[] {
 function said(lone: Lone): string[] {
   return lone.effects.flatMap((effect) => {
     if (effect.type !== 'send') return [];
-    return effect.message.kind === 'zkRequest' ? [`${effect.message.xid} ${effect.message.operation.op}`] : [effect.message.kind];
+    return effect.message.kind === 'zkRequest'
+      ? [`${effect.message.xid} ${effect.message.operation.op}`]
+      : [effect.message.kind];
   });
 }
 
@@ -260,7 +289,9 @@ describe('an open session', () => {
     lose(lone);
     ring(lone);
     feed(lone, { type: 'connected', owner: 'zookeeper', connection: lone.session.connection ?? 0 });
-    expect(lone.effects).toMatchObject([{ type: 'send', message: { kind: 'zkConnect', sessionId: SESSION, lastZxidSeen: 5 } }]);
+    expect(lone.effects).toMatchObject([
+      { type: 'send', message: { kind: 'zkConnect', sessionId: SESSION, lastZxidSeen: 5 } },
+    ]);
     hear(lone, { kind: 'zkConnected', timeoutMs: 0, sessionId: '0000000000000000' });
     expect(lone.told).toEqual([
       { type: 'zkSession', state: 'expired', sessionId: null },
@@ -275,7 +306,9 @@ describe('an open session', () => {
     ]);
     expect(lone.effects.map((effect) => effect.type)).toEqual(expect.arrayContaining(['close', 'connect']));
     feed(lone, { type: 'connected', owner: 'zookeeper', connection: lone.session.connection ?? 0 });
-    expect(lone.effects).toMatchObject([{ type: 'send', message: { kind: 'zkConnect', sessionId: '0000000000000000', lastZxidSeen: 0 } }]);
+    expect(lone.effects).toMatchObject([
+      { type: 'send', message: { kind: 'zkConnect', sessionId: '0000000000000000', lastZxidSeen: 0 } },
+    ]);
     hear(lone, { kind: 'zkConnected', timeoutMs: TIMEOUT_MS, sessionId: '0200000000000001' });
     expect(lone.told).toEqual([{ type: 'zkSession', state: 'established', sessionId: '0200000000000001' }]);
     expect(said(lone)).toEqual([]);
@@ -307,7 +340,10 @@ describe('watches', () => {
     expect(lone.effects).toContainEqual(
       expect.objectContaining({
         type: 'send',
-        message: expect.objectContaining({ xid: -8, operation: { op: 'setWatches', relativeZxid: 77, data: ['/data'], exists: ['/none'], children: ['/c'] } }),
+        message: expect.objectContaining({
+          xid: -8,
+          operation: { op: 'setWatches', relativeZxid: 77, data: ['/data'], exists: ['/none'], children: ['/c'] },
+        }),
       }),
     );
     hear(lone, { kind: 'zkWatchEvent', event: 'deleted', path: '/c' });
@@ -318,7 +354,9 @@ describe('watches', () => {
     reconnect(lone);
     expect(lone.effects).toContainEqual(
       expect.objectContaining({
-        message: expect.objectContaining({ operation: { op: 'setWatches', relativeZxid: 77, data: ['/data'], exists: ['/none'], children: [] } }),
+        message: expect.objectContaining({
+          operation: { op: 'setWatches', relativeZxid: 77, data: ['/data'], exists: ['/none'], children: [] },
+        }),
       }),
     );
   });

@@ -135,7 +135,9 @@ function ringAt(session: ZooKeeperSession, dueUs: InstantUs, scope: SessionScope
 
 function nextAlarmUs(session: ZooKeeperSession): InstantUs {
   const silenceEndsUs = session.lastHeardUs + msToUs(silenceMs(session));
-  return session.status === 'connected' ? Math.min(silenceEndsUs, session.lastSentUs + msToUs(pingMs(session))) : silenceEndsUs;
+  return session.status === 'connected'
+    ? Math.min(silenceEndsUs, session.lastSentUs + msToUs(pingMs(session)))
+    : silenceEndsUs;
 }
 
 /** How long a server may say nothing (ClientCnxn): two thirds of the session time-out, while connecting its share of all servers. */
@@ -163,7 +165,11 @@ function say(session: ZooKeeperSession, scope: SessionScope, message: Unsized<Zk
 }
 
 function request(session: ZooKeeperSession, scope: SessionScope, operation: WireOperation): ZooKeeperSession {
-  return say({ ...session, nextXid: session.nextXid + 1 }, scope, { kind: 'zkRequest', xid: session.nextXid, operation });
+  return say({ ...session, nextXid: session.nextXid + 1 }, scope, {
+    kind: 'zkRequest',
+    xid: session.nextXid,
+    operation,
+  });
 }
 
 /** Asks; the answer comes as `zkAnswer` with the call's tag, after any number of reconnects. A call asks for something. */
@@ -216,7 +222,11 @@ function abandon(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSessi
 }
 
 /** Handles an input addressed to this session's owner. */
-export function onZooKeeperInput(session: ZooKeeperSession, input: SystemInput<WireMessage, unknown>, scope: SessionScope): SessionResult {
+export function onZooKeeperInput(
+  session: ZooKeeperSession,
+  input: SystemInput<WireMessage, unknown>,
+  scope: SessionScope,
+): SessionResult {
   const isOurs = 'connection' in input && input.connection === session.connection;
   switch (input.type) {
     case 'connected':
@@ -263,7 +273,8 @@ function onAlarm(session: ZooKeeperSession, scope: SessionScope): SessionResult 
 /** The connection is gone, the session not: try the next server after a pause, a longer one once all were tried. */
 function onLost(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   if (session.status === 'closing' || session.status === 'closed') return untold({ ...session, status: 'closed' });
-  const told: ZkTold[] = session.status === 'connected' ? [{ type: 'zkSession', state: 'disconnected', sessionId: session.sessionId }] : [];
+  const told: ZkTold[] =
+    session.status === 'connected' ? [{ type: 'zkSession', state: 'disconnected', sessionId: session.sessionId }] : [];
   const { servers } = session.config;
   const failedTries = session.failedTries + 1;
   const waiting: ZooKeeperSession = {
@@ -306,29 +317,55 @@ function seen(session: ZooKeeperSession, zxid: Zxid): ZooKeeperSession {
 }
 
 /** Watches go first, so that the server knows them before anything asked now is answered. */
-function onEstablished(session: ZooKeeperSession, message: Extract<ZkServerMessage, { kind: 'zkConnected' }>, scope: SessionScope): SessionResult {
+function onEstablished(
+  session: ZooKeeperSession,
+  message: Extract<ZkServerMessage, { kind: 'zkConnected' }>,
+  scope: SessionScope,
+): SessionResult {
   const isNew = message.sessionId !== session.sessionId;
-  let current: ZooKeeperSession = { ...session, status: 'connected', sessionId: message.sessionId, timeoutMs: message.timeoutMs, failedTries: 0 };
-  if (current.watches.size > 0) current = say(current, scope, { kind: 'zkRequest', xid: SET_WATCHES_XID, operation: setWatches(current) });
+  let current: ZooKeeperSession = {
+    ...session,
+    status: 'connected',
+    sessionId: message.sessionId,
+    timeoutMs: message.timeoutMs,
+    failedTries: 0,
+  };
+  if (current.watches.size > 0)
+    current = say(current, scope, { kind: 'zkRequest', xid: SET_WATCHES_XID, operation: setWatches(current) });
   current = sendWaiting(current, scope);
-  const told: ZkTold[] = [{ type: 'zkSession', state: isNew ? 'established' : 'connected', sessionId: message.sessionId }];
+  const told: ZkTold[] = [
+    { type: 'zkSession', state: isNew ? 'established' : 'connected', sessionId: message.sessionId },
+  ];
   return { session: setAlarm(current, scope), told };
 }
 
 function setWatches(session: ZooKeeperSession): WireOperation {
   const watches = mapValues(session.watches);
   const pathsOf = (kind: Watch['kind']): string[] => watches.flatMap((one) => (one.kind === kind ? [one.path] : []));
-  return { op: 'setWatches', relativeZxid: session.lastZxid, data: pathsOf('data'), exists: pathsOf('exists'), children: pathsOf('child') };
+  return {
+    op: 'setWatches',
+    relativeZxid: session.lastZxid,
+    data: pathsOf('data'),
+    exists: pathsOf('exists'),
+    children: pathsOf('child'),
+  };
 }
 
 /** The session is gone: its calls fail, its watches are void, and a new session is opened (KafkaZkClient reinitialises). */
 function onExpired(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   const told: ZkTold[] = [{ type: 'zkSession', state: 'expired', sessionId: null }];
   for (const { call, results } of session.calls)
-    told.push({ type: 'zkAnswer', tag: call.tag, results: [...results, ...call.operations.slice(results.length).map(expiredResult)] });
+    told.push({
+      type: 'zkAnswer',
+      tag: call.tag,
+      results: [...results, ...call.operations.slice(results.length).map(expiredResult)],
+    });
   const left = abandon(session, scope);
   return {
-    session: startSession({ ...left, sessionId: NO_SESSION, lastZxid: 0, watches: emptyMap(), timeoutMs: session.config.sessionTimeoutMs }, scope),
+    session: startSession(
+      { ...left, sessionId: NO_SESSION, lastZxid: 0, watches: emptyMap(), timeoutMs: session.config.sessionTimeoutMs },
+      scope,
+    ),
     told,
   };
 }
@@ -338,10 +375,14 @@ function expiredResult(operation: ZkOperation): ZkResult {
 }
 
 /** One-shot: the watch that fired is gone. */
-function onWatchEvent(session: ZooKeeperSession, message: Extract<ZkServerMessage, { kind: 'zkWatchEvent' }>): SessionResult {
+function onWatchEvent(
+  session: ZooKeeperSession,
+  message: Extract<ZkServerMessage, { kind: 'zkWatchEvent' }>,
+): SessionResult {
   const { event, path } = message;
   let { watches } = session;
-  if (event !== 'childrenChanged') for (const kind of ['data', 'exists'] as const) watches = mapDelete(watches, keyOf({ kind, path }));
+  if (event !== 'childrenChanged')
+    for (const kind of ['data', 'exists'] as const) watches = mapDelete(watches, keyOf({ kind, path }));
   if (event === 'childrenChanged' || event === 'deleted') watches = mapDelete(watches, keyOf({ kind: 'child', path }));
   return { session: { ...session, watches }, told: [{ type: 'zkWatch', kind: event, path }] };
 }
@@ -350,9 +391,14 @@ function keyOf(watch: Watch): string {
   return `${watch.kind} ${watch.path}`;
 }
 
-function onReply(session: ZooKeeperSession, message: Extract<ZkServerMessage, { kind: 'zkReply' }>, scope: SessionScope): SessionResult {
+function onReply(
+  session: ZooKeeperSession,
+  message: Extract<ZkServerMessage, { kind: 'zkReply' }>,
+  scope: SessionScope,
+): SessionResult {
   if (message.xid === SET_WATCHES_XID) return untold(session);
-  if (session.status === 'closing') return untold(message.xid === session.nextXid - 1 ? abandon(session, scope) : session);
+  if (session.status === 'closing')
+    return untold(message.xid === session.nextXid - 1 ? abandon(session, scope) : session);
   const index = session.calls.findIndex((pending) => pending.sent[0] === message.xid);
   const pending = session.calls[index];
   const operation = pending?.call.operations[pending.results.length];

@@ -4,7 +4,17 @@ import { answerSync } from './clients.ts';
 import { applyCommitted } from './commit.ts';
 import { failed, prepareBody, prepareCloseSession } from './prepare.ts';
 import { checkSession, dueSessions, forgetSession, setSessionClosing, trackSession } from './sessions.ts';
-import { isQuorum, sayZab, setTimer, traceZooKeeper, updateLeading, type ForwardedRequest, type LeadingState, type PendingSync, type Work } from './state.ts';
+import {
+  isQuorum,
+  sayZab,
+  setTimer,
+  traceZooKeeper,
+  updateLeading,
+  type ForwardedRequest,
+  type LeadingState,
+  type PendingSync,
+  type Work,
+} from './state.ts';
 import { logTransaction, transactionAfter } from './transaction-log.ts';
 import { applyTransaction } from './znode-tree.ts';
 
@@ -26,7 +36,8 @@ export function proposeRequest(work: Work, request: LearnerRequest): void {
 function bodyOf(work: Work, request: LearnerRequest, leading: LeadingState): TransactionBody {
   const { operation, sessionId, learner } = request;
   const { nowMs } = work.scope.context;
-  const error = operation.op === 'createSession' || operation.op === 'closeSession' ? null : checkSession(work, sessionId, learner);
+  const error =
+    operation.op === 'createSession' || operation.op === 'closeSession' ? null : checkSession(work, sessionId, learner);
   if (error !== null) return failed(error);
   followSession(work, request);
   return prepareBody(leading.prepared, operation, { sessionId, zxid: leading.lastProposedZxid + 1, timeMs: nowMs });
@@ -35,11 +46,15 @@ function bodyOf(work: Work, request: LearnerRequest, leading: LeadingState): Tra
 function followSession(work: Work, request: LearnerRequest): void {
   const { sessionId, learner } = request;
   const operation: ForwardedOperation = request.operation;
-  if (operation.op === 'createSession') trackSession(work, sessionId, { timeoutMs: operation.timeoutMs, owner: learner });
+  if (operation.op === 'createSession')
+    trackSession(work, sessionId, { timeoutMs: operation.timeoutMs, owner: learner });
   if (operation.op === 'closeSession') setSessionClosing(work, sessionId);
 }
 
-function propose(work: Work, part: { readonly sessionId: string; readonly xid: number; readonly body: TransactionBody }): void {
+function propose(
+  work: Work,
+  part: { readonly sessionId: string; readonly xid: number; readonly body: TransactionBody },
+): void {
   const { leading } = work.state;
   if (leading === null) return;
   const zxid = leading.lastProposedZxid + 1;
@@ -48,13 +63,19 @@ function propose(work: Work, part: { readonly sessionId: string; readonly xid: n
   const transaction: ZabTransaction = { ...undigested, digest: part.body.type === 'error' ? null : prepared.digest };
   updateLeading(work, { lastProposedZxid: zxid, prepared });
   logTransaction(work, transaction);
-  for (const learner of leading.learners) if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabProposal', transaction });
+  for (const learner of leading.learners)
+    if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabProposal', transaction });
 }
 
 function proposeSync(work: Work, request: LearnerRequest): void {
   const { leading, log, tree } = work.state;
   if (leading === null) return;
-  const sync: PendingSync = { afterZxid: log.lastZxid, learner: request.learner, sessionId: request.sessionId, xid: request.xid };
+  const sync: PendingSync = {
+    afterZxid: log.lastZxid,
+    learner: request.learner,
+    sessionId: request.sessionId,
+    xid: request.xid,
+  };
   if (log.lastZxid === tree.lastZxid) return finishSync(work, sync);
   updateLeading(work, { syncs: [...leading.syncs, sync] });
 }
@@ -62,14 +83,19 @@ function proposeSync(work: Work, request: LearnerRequest): void {
 function finishSync(work: Work, sync: PendingSync): void {
   if (sync.learner === work.state.config.myid) return answerSync(work, sync.sessionId, sync.xid);
   const learner = work.state.leading?.learners.find((one) => one.id === sync.learner);
-  if (learner !== undefined) sayZab(work, learner.connection, { kind: 'zabSynced', sessionId: sync.sessionId, xid: sync.xid });
+  if (learner !== undefined)
+    sayZab(work, learner.connection, { kind: 'zabSynced', sessionId: sync.sessionId, xid: sync.xid });
 }
 
 /** A learner has everything up to `zxid` on its disk. */
 export function onAck(work: Work, from: number, zxid: Zxid): void {
   const { leading } = work.state;
   if (leading === null) return;
-  updateLeading(work, { learners: leading.learners.map((one) => (one.id === from && one.ackedZxid < zxid ? { ...one, ackedZxid: zxid } : one)) });
+  updateLeading(work, {
+    learners: leading.learners.map((one) =>
+      one.id === from && one.ackedZxid < zxid ? { ...one, ackedZxid: zxid } : one,
+    ),
+  });
   commitInOrder(work);
 }
 
@@ -80,9 +106,11 @@ export function commitInOrder(work: Work): void {
     if (leading === null || leading.stage !== 'broadcast' || log.lastZxid === tree.lastZxid) return;
     const first = transactionAfter(log, tree.lastZxid);
     if (first === undefined) return;
-    const acks = leading.learners.filter((one) => one.ackedZxid >= first.zxid).length + (log.flushedZxid >= first.zxid ? 1 : 0);
+    const acks =
+      leading.learners.filter((one) => one.ackedZxid >= first.zxid).length + (log.flushedZxid >= first.zxid ? 1 : 0);
     if (!isQuorum(config, acks)) return;
-    for (const learner of leading.learners) if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabCommit', zxid: first.zxid });
+    for (const learner of leading.learners)
+      if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabCommit', zxid: first.zxid });
     applyCommitted(work, first);
     if (first.body.type === 'closeSession') forgetSession(work, first.sessionId);
     finishSyncs(work, first.zxid);

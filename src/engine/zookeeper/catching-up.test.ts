@@ -21,7 +21,8 @@ import { logAfter } from './stored-state.ts';
 import { catchUpOf, COMMITTED_LOG_COUNT } from './transaction-log.ts';
 import { emptyZnodeTree } from './znode-tree.ts';
 
-const create = (path: string, data = '') => ({ op: 'create', path, data, ephemeral: false, sequential: false }) as const;
+const create = (path: string, data = '') =>
+  ({ op: 'create', path, data, ephemeral: false, sequential: false }) as const;
 const SERVERS = ['zk1', 'zk2', 'zk3'];
 
 /** So many znodes, one transaction each, a hundred a second. */
@@ -52,7 +53,9 @@ function powerCut(ensemble: Ensemble, torn = false): void {
 
 /** How often each way of catching up was taken since the last call, and how many transactions went with it. */
 function taken(ensemble: Ensemble): Record<string, number> {
-  const counts = Object.fromEntries(['zabDiff', 'zabTrunc', 'zabSnap', 'zabProposal'].map((kind) => [kind.slice(3), ensemble.sent[kind] ?? 0]));
+  const counts = Object.fromEntries(
+    ['zabDiff', 'zabTrunc', 'zabSnap', 'zabProposal'].map((kind) => [kind.slice(3), ensemble.sent[kind] ?? 0]),
+  );
   for (const kind of Object.keys(ensemble.sent)) delete ensemble.sent[kind];
   return counts;
 }
@@ -140,9 +143,16 @@ describe('a leader that was cut off with a write', () => {
     run(ensemble, 20);
     expect(taken(ensemble)).toMatchObject({ Trunc: 0, Snap: 1 });
     // Its session is long over, and nobody asks for it again.
-    expect([answer(ensemble, 'c1', 'w')?.[0], trees(ensemble).size]).toEqual([{ ok: false, op: 'create', error: 'SESSIONEXPIRED' }, 1]);
+    expect([answer(ensemble, 'c1', 'w')?.[0], trees(ensemble).size]).toEqual([
+      { ok: false, op: 'create', error: 'SESSIONEXPIRED' },
+      1,
+    ]);
     powerCut(ensemble, true);
-    expect([trees(ensemble).size, znode(ensemble, 'zk3', '/x'), znode(ensemble, 'zk3', '/y')]).toEqual([1, null, 'other']);
+    expect([trees(ensemble).size, znode(ensemble, 'zk3', '/x'), znode(ensemble, 'zk3', '/y')]).toEqual([
+      1,
+      null,
+      'other',
+    ]);
   });
 });
 

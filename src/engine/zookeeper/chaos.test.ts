@@ -2,7 +2,19 @@ import { expect, test } from 'vitest';
 import { mapEntries, mapHas } from '../kernel/persistent-map.ts';
 import { drawAt, streamKey } from '../kernel/random.ts';
 import type { MachineCommand, TraceRecord } from '../machine/contract.ts';
-import { ask, command, leaders, link, newEnsemble, run, runnerOf, serverState, told, treeText, type Ensemble } from './ensemble.test-support.ts';
+import {
+  ask,
+  command,
+  leaders,
+  link,
+  newEnsemble,
+  run,
+  runnerOf,
+  serverState,
+  told,
+  treeText,
+  type Ensemble,
+} from './ensemble.test-support.ts';
 import type { ZnodeTree } from './znode-tree.ts';
 
 const CLIENTS = ['c1', 'c2', 'c3'];
@@ -37,7 +49,11 @@ function trouble(ensemble: Ensemble, seed: number): void {
   for (const host of servers) {
     for (const cure of CURES) command(ensemble, host, cure);
     for (const other of [...servers, ...CLIENTS]) if (other !== host) link(ensemble, host, other, false);
-    command(ensemble, host, runnerOf(ensemble, host).state.process.status === 'paused' ? { type: 'resume' } : { type: 'start' });
+    command(
+      ensemble,
+      host,
+      runnerOf(ensemble, host).state.process.status === 'paused' ? { type: 'resume' } : { type: 'start' },
+    );
   }
   run(ensemble, 60);
 }
@@ -67,12 +83,22 @@ function harm(ensemble: Ensemble, pick: (bound: number) => number): void {
     case 5:
       return link(ensemble, CLIENTS[pick(3)] as string, host, pick(2) === 0);
     case 6:
-      for (const one of servers) if (pick(3) === 0 && !isDown(ensemble, one)) command(ensemble, one, { type: 'powerOff', exactDevice: null, torn: false });
+      for (const one of servers)
+        if (pick(3) === 0 && !isDown(ensemble, one))
+          command(ensemble, one, { type: 'powerOff', exactDevice: null, torn: false });
       return;
     case 7:
-      return command(ensemble, host, pick(2) === 0 ? { type: 'fillDisk', freeBytes: pick(500) } : { type: 'failDisk', dir: '', fails: true });
+      return command(
+        ensemble,
+        host,
+        pick(2) === 0 ? { type: 'fillDisk', freeBytes: pick(500) } : { type: 'failDisk', dir: '', fails: true },
+      );
     case 8:
-      return command(ensemble, host, pick(2) === 0 ? { type: 'slowDisk', factor: 1 + pick(200) } : (CURES[pick(CURES.length)] as MachineCommand));
+      return command(
+        ensemble,
+        host,
+        pick(2) === 0 ? { type: 'slowDisk', factor: 1 + pick(200) } : (CURES[pick(CURES.length)] as MachineCommand),
+      );
     default:
       for (const one of servers) if (isDown(ensemble, one) && pick(3) > 0) command(ensemble, one, { type: 'start' });
   }
@@ -85,7 +111,9 @@ function watchTraces(ensemble: Ensemble): void {
   const lastZxids = new Map<number, number>();
   ensemble.onTrace = ({ event }: TraceRecord) => {
     if (event.type === 'ZooKeeperTransactionApplied') {
-      expect(event.digest, `one transaction of zxid 0x${event.zxid.toString(16)}`).toBe(digests.get(event.zxid) ?? event.digest);
+      expect(event.digest, `one transaction of zxid 0x${event.zxid.toString(16)}`).toBe(
+        digests.get(event.zxid) ?? event.digest,
+      );
       digests.set(event.zxid, event.digest);
       expect(event.zxid, `zk${event.server} goes on`).toBeGreaterThan(lastZxids.get(event.server) ?? 0);
       lastZxids.set(event.server, event.zxid);
@@ -103,7 +131,9 @@ function checkHealed(ensemble: Ensemble): void {
   expect(new Set(states.map(treeText)).size, 'the same tree everywhere').toBe(1);
   const tree = states[0] as ZnodeTree;
   for (const [path, node] of mapEntries(tree.nodes))
-    expect(node.ephemeralOwner === null || mapHas(tree.sessions, node.ephemeralOwner), `a session for ${path}`).toBe(true);
+    expect(node.ephemeralOwner === null || mapHas(tree.sessions, node.ephemeralOwner), `a session for ${path}`).toBe(
+      true,
+    );
   for (const client of CLIENTS) {
     checkAnswers(ensemble, client, tree);
     checkWatches(ensemble, client);
@@ -122,7 +152,9 @@ function checkWatches(ensemble: Ensemble, client: string): void {
     const { pzxid } = result.stat;
     if (lastPzxid !== null) {
       expect(pzxid, `${client} never reads what is older`).toBeGreaterThanOrEqual(lastPzxid);
-      expect(pzxid === lastPzxid || wasTold, `${client} is told before it reads zxid 0x${pzxid.toString(16)}`).toBe(true);
+      expect(pzxid === lastPzxid || wasTold, `${client} is told before it reads zxid 0x${pzxid.toString(16)}`).toBe(
+        true,
+      );
     }
     lastPzxid = pzxid;
     wasTold = false;
@@ -137,7 +169,8 @@ function checkAnswers(ensemble: Ensemble, client: string, tree: ZnodeTree): void
     const [result] = results;
     if (result?.ok !== true || result.op !== 'create') continue;
     const { ephemeralOwner } = result.stat;
-    if (ephemeralOwner === null || mapHas(tree.sessions, ephemeralOwner)) expect(mapHas(tree.nodes, `/${tag}`), `acknowledged /${tag}`).toBe(true);
+    if (ephemeralOwner === null || mapHas(tree.sessions, ephemeralOwner))
+      expect(mapHas(tree.nodes, `/${tag}`), `acknowledged /${tag}`).toBe(true);
   }
 }
 

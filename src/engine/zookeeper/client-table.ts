@@ -25,6 +25,7 @@ export function bindSession(work: Work, client: ClientConnection & { readonly se
 
 export function removeClient(work: Work, client: ClientConnection): void {
   update(work, { clients: mapDelete(work.state.clients, String(client.connection)) });
-  if (client.sessionId === null || mapGet(work.state.sessionConnections, client.sessionId) !== client.connection) return;
+  if (client.sessionId === null || mapGet(work.state.sessionConnections, client.sessionId) !== client.connection)
+    return;
   update(work, { sessionConnections: mapDelete(work.state.sessionConnections, client.sessionId) });
 }

@@ -53,12 +53,18 @@ export function onClientMessage(work: Work, connection: ConnectionId, message: Z
     return answer(work, connection, { kind: 'zkPong', zxid: work.state.tree.lastZxid });
   }
   putClient(work, { ...client, queue: [...client.queue, { xid: message.xid, operation: message.operation }] });
-  if (isWrite(message.operation)) work.forwards.push({ sessionId: client.sessionId, xid: message.xid, operation: message.operation });
+  if (isWrite(message.operation))
+    work.forwards.push({ sessionId: client.sessionId, xid: message.xid, operation: message.operation });
   answerReads(work, connection);
 }
 
 function isWrite(operation: WireOperation): boolean {
-  return operation.op !== 'getData' && operation.op !== 'exists' && operation.op !== 'getChildren' && operation.op !== 'setWatches';
+  return (
+    operation.op !== 'getData' &&
+    operation.op !== 'exists' &&
+    operation.op !== 'getChildren' &&
+    operation.op !== 'setWatches'
+  );
 }
 
 /** A client that has seen more than this server is refused: its view must never go back. */
@@ -87,7 +93,10 @@ function newSessionId(work: Work): string {
   const { config, startedMs, sessionCount } = work.state;
   update(work, { sessionCount: sessionCount + 1 });
   const time = startedMs + Math.floor(sessionCount / 65536);
-  return hexOf(config.myid, 2) + (hexOf(time, LOWER_56_BITS_DIGITS) + hexOf(sessionCount % 65536, 4)).slice(-LOWER_56_BITS_DIGITS);
+  return (
+    hexOf(config.myid, 2) +
+    (hexOf(time, LOWER_56_BITS_DIGITS) + hexOf(sessionCount % 65536, 4)).slice(-LOWER_56_BITS_DIGITS)
+  );
 }
 
 function hexOf(value: number, digits: number): string {
@@ -131,7 +140,8 @@ export function hangUpAll(work: Work): void {
 /** Closes connections over which nothing came for their session time-out: their clients are gone or elsewhere. */
 export function hangUpSilent(work: Work): void {
   const { nowUs } = work.scope.context;
-  for (const client of mapValues(work.state.clients)) if (client.lastHeardUs + msToUs(client.timeoutMs) < nowUs) hangUp(work, client);
+  for (const client of mapValues(work.state.clients))
+    if (client.lastHeardUs + msToUs(client.timeoutMs) < nowUs) hangUp(work, client);
 }
 
 /** Reads at the head of the queue are answered here and now; a write waits for its commit, and what is behind it too. */
@@ -157,7 +167,8 @@ function readNow(work: Work, connection: ConnectionId, operation: WireOperation)
       const { op, path } = operation;
       const node = mapGet(work.state.tree.nodes, path);
       // A watch on a znode that is not there waits for its creation; only `exists` may set it.
-      if (operation.watch && (node !== undefined || op === 'exists')) watch(work, connection, { list: op === 'getChildren' ? 'child' : 'data', path });
+      if (operation.watch && (node !== undefined || op === 'exists'))
+        watch(work, connection, { list: op === 'getChildren' ? 'child' : 'data', path });
       if (node === undefined) return { error: 'NONODE' };
       const stat = statOf(node);
       if (op === 'getData') return { error: null, data: node.data, stat };
@@ -221,9 +232,18 @@ function resultOf(tree: ZnodeTree, body: TransactionBody): WireResult {
 }
 
 /** An error for each operation: none for those that were taken back. */
-function failedResult({ error, prepared, operationCount }: Extract<TransactionBody, { type: 'failedMulti' }>): WireResult {
-  const errorAt = (i: number): WireErrorName | null => (i < prepared.length ? null : i === prepared.length ? error : 'RUNTIMEINCONSISTENCY');
-  return { error, failedIndex: prepared.length, results: Array.from({ length: operationCount }, (_, i) => ({ error: errorAt(i) })) };
+function failedResult({
+  error,
+  prepared,
+  operationCount,
+}: Extract<TransactionBody, { type: 'failedMulti' }>): WireResult {
+  const errorAt = (i: number): WireErrorName | null =>
+    i < prepared.length ? null : i === prepared.length ? error : 'RUNTIMEINCONSISTENCY';
+  return {
+    error,
+    failedIndex: prepared.length,
+    results: Array.from({ length: operationCount }, (_, i) => ({ error: errorAt(i) })),
+  };
 }
 
 /** Everything proposed before the sync is applied here: the client may read on. */

@@ -12,7 +12,15 @@ export function applyCommitted(work: Work, transaction: ZabTransaction): void {
   update(work, { tree, committed: tree });
   const { body, zxid } = transaction;
   const server = work.state.config.myid;
-  traceZooKeeper(work, { type: 'ZooKeeperTransactionApplied', server, zxid, kind: body.type, path: pathOf(body), digest: tree.digest, changes });
+  traceZooKeeper(work, {
+    type: 'ZooKeeperTransactionApplied',
+    server,
+    zxid,
+    kind: body.type,
+    path: pathOf(body),
+    digest: tree.digest,
+    changes,
+  });
   traceSession(work, transaction, mapHas(before.sessions, transaction.sessionId));
   afterCommit(work, transaction, changes);
   countCommit(work);
@@ -21,9 +29,16 @@ export function applyCommitted(work: Work, transaction: ZabTransaction): void {
 function traceSession(work: Work, transaction: ZabTransaction, existed: boolean): void {
   const { body, sessionId, xid } = transaction;
   const server = work.state.config.myid;
-  if (body.type === 'createSession') traceZooKeeper(work, { type: 'ZooKeeperSessionCreated', server, sessionId, timeoutMs: body.timeoutMs });
+  if (body.type === 'createSession')
+    traceZooKeeper(work, { type: 'ZooKeeperSessionCreated', server, sessionId, timeoutMs: body.timeoutMs });
   if (body.type === 'closeSession' && existed)
-    traceZooKeeper(work, { type: 'ZooKeeperSessionClosed', server, sessionId, expired: xid === 0, ephemerals: body.paths });
+    traceZooKeeper(work, {
+      type: 'ZooKeeperSessionClosed',
+      server,
+      sessionId,
+      expired: xid === 0,
+      ephemerals: body.paths,
+    });
 }
 
 /** The path that a transaction is about, the first one that a multi changes. */

@@ -27,7 +27,8 @@ export function addText(crc: number, text: string): number {
     const code = text.codePointAt(i) ?? 0;
     if (code < 0x80) sum = addByte(sum, code);
     else if (code < 0x800) sum = addByte(addByte(sum, 0xc0 | (code >> 6)), 0x80 | (code & 0x3f));
-    else if (code < 0x10000) sum = addByte(addByte(addByte(sum, 0xe0 | (code >> 12)), 0x80 | ((code >> 6) & 0x3f)), 0x80 | (code & 0x3f));
+    else if (code < 0x10000)
+      sum = addByte(addByte(addByte(sum, 0xe0 | (code >> 12)), 0x80 | ((code >> 6) & 0x3f)), 0x80 | (code & 0x3f));
     else {
       sum = addByte(addByte(sum, 0xf0 | (code >> 18)), 0x80 | ((code >> 12) & 0x3f));
       sum = addByte(addByte(sum, 0x80 | ((code >> 6) & 0x3f)), 0x80 | (code & 0x3f));

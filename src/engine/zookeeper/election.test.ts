@@ -5,20 +5,33 @@ import { ELECTION, feed, hear, messages, started, type Lone } from './lone-serve
 
 const vote = (leader: number, zxid = 0, peerEpoch = 0): ZabVote => ({ leader, zxid, peerEpoch });
 
-function notify(lone: Lone, from: number, what: { readonly vote: ZabVote; readonly round?: number; readonly state?: ZabState }): void {
-  hear(lone, ELECTION, { kind: 'zabNotification', from, vote: what.vote, round: what.round ?? 1, state: what.state ?? 'looking' });
+function notify(
+  lone: Lone,
+  from: number,
+  what: { readonly vote: ZabVote; readonly round?: number; readonly state?: ZabState },
+): void {
+  hear(lone, ELECTION, {
+    kind: 'zabNotification',
+    from,
+    vote: what.vote,
+    round: what.round ?? 1,
+    state: what.state ?? 'looking',
+  });
 }
 
 /** A server whose connections to its peers are open. */
 function looking(): Lone {
   const lone = started();
-  for (const { connection } of lone.state.election.connections) feed(lone, { type: 'connected', owner: 'election', connection });
+  for (const { connection } of lone.state.election.connections)
+    feed(lone, { type: 'connected', owner: 'election', connection });
   return lone;
 }
 
 const ring = (lone: Lone, name: string): void => feed(lone, { type: 'timer', owner: 'zk', name });
 const timers = (lone: Lone): Record<string, number> =>
-  Object.fromEntries(lone.effects.flatMap((effect) => (effect.type === 'setTimer' ? [[effect.name, effect.atUs - lone.nowUs]] : [])));
+  Object.fromEntries(
+    lone.effects.flatMap((effect) => (effect.type === 'setTimer' ? [[effect.name, effect.atUs - lone.nowUs]] : [])),
+  );
 
 describe('votes and rounds', () => {
   test('[R1] a newer epoch beats a longer history, that a higher id', () => {

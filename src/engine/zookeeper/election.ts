@@ -45,7 +45,14 @@ export function beats(a: ZabVote, b: ZabVote): boolean {
 export function lookForLeader(work: Work): void {
   const { election, config } = work.state;
   const round = election.round + 1;
-  updateElection(work, { round, vote: ownVote(work), received: [], settled: [], notifyMs: config.minNotificationMs, finalizing: false });
+  updateElection(work, {
+    round,
+    vote: ownVote(work),
+    received: [],
+    settled: [],
+    notifyMs: config.minNotificationMs,
+    finalizing: false,
+  });
   traceZooKeeper(work, { type: 'ZooKeeperLooking', server: config.myid, round });
   notifyAll(work);
   considerVotes(work);
@@ -54,7 +61,12 @@ export function lookForLeader(work: Work): void {
 /** Enters LOOKING a tick later: a server whose disk refuses writes would find its leader at once, and fail at once again. */
 export function restBeforeLooking(work: Work): void {
   const { tickTime } = work.state.config;
-  updateElection(work, { restsUntilUs: work.scope.context.nowUs + tickTime * 1000, received: [], settled: [], finalizing: false });
+  updateElection(work, {
+    restsUntilUs: work.scope.context.nowUs + tickTime * 1000,
+    received: [],
+    settled: [],
+    finalizing: false,
+  });
   setTimer(work, 'look', tickTime);
 }
 
@@ -96,7 +108,13 @@ function notify(work: Work, peer: number): void {
 
 function sendNotification(work: Work, connection: ConnectionId): void {
   const { config, election, phase } = work.state;
-  sayZab(work, connection, { kind: 'zabNotification', from: config.myid, vote: election.vote, round: election.round, state: phase });
+  sayZab(work, connection, {
+    kind: 'zabNotification',
+    from: config.myid,
+    vote: election.vote,
+    round: election.round,
+    state: phase,
+  });
 }
 
 export function onElectionConnected(work: Work, connection: ConnectionId): void {
@@ -130,7 +148,12 @@ function onLookingVote(work: Work, message: Notification): void {
   if (message.round < election.round) return notify(work, message.from);
   if (message.round > election.round) {
     const own = ownVote(work);
-    updateElection(work, { round: message.round, received: [], vote: beats(message.vote, own) ? message.vote : own, finalizing: false });
+    updateElection(work, {
+      round: message.round,
+      received: [],
+      vote: beats(message.vote, own) ? message.vote : own,
+      finalizing: false,
+    });
     traceVote(work);
     notifyAll(work);
   } else if (beats(message.vote, election.vote)) {
@@ -144,7 +167,12 @@ function onLookingVote(work: Work, message: Notification): void {
 
 function traceVote(work: Work): void {
   const { config, election } = work.state;
-  traceZooKeeper(work, { type: 'ZooKeeperVoted', server: config.myid, forServer: election.vote.leader, round: election.round });
+  traceZooKeeper(work, {
+    type: 'ZooKeeperVoted',
+    server: config.myid,
+    forServer: election.vote.leader,
+    round: election.round,
+  });
 }
 
 function record(work: Work, list: 'received' | 'settled', message: Notification): void {

@@ -2,11 +2,26 @@ import { mapGet, mapKeys } from '../kernel/persistent-map.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
 import type { LinkSettings, MachineCommand, TraceRecord } from '../machine/contract.ts';
-import { acceptEvent, acceptPacket, newOutput, newRunner, nextEventUs, runEvent, type Runner } from '../machine/runner.ts';
+import {
+  acceptEvent,
+  acceptPacket,
+  newOutput,
+  newRunner,
+  nextEventUs,
+  runEvent,
+  type Runner,
+} from '../machine/runner.ts';
 import { surroundingsOf, TEST_PROFILE } from '../machine/surroundings.test-support.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ZkOperation, ZkResult, ZkTold } from '../zookeeper-client/contract.ts';
-import { callZooKeeper, closeSession, newZooKeeperSession, onZooKeeperInput, startSession, type ZooKeeperSession } from '../zookeeper-client/session.ts';
+import {
+  callZooKeeper,
+  closeSession,
+  newZooKeeperSession,
+  onZooKeeperInput,
+  startSession,
+  type ZooKeeperSession,
+} from '../zookeeper-client/session.ts';
 import { zooKeeperServer, type ZooKeeperServerConfig, type ZooKeeperState } from './server.ts';
 import { encodeSnapshot } from './snapshot-file.ts';
 import type { ZooKeeperTrace } from './trace.ts';
@@ -29,7 +44,11 @@ const TEST_PROGRAMS = {
     const session = startSession(newZooKeeperSession(spec.config as never), { context, effects });
     return { state: { kind: 'client', state: { session, told: [] } }, effects };
   },
-  stepProcess: (process: { kind: string; state: never }, input: SystemInput<WireMessage, ClientCommand>, context: StepContext) => {
+  stepProcess: (
+    process: { kind: string; state: never },
+    input: SystemInput<WireMessage, ClientCommand>,
+    context: StepContext,
+  ) => {
     if (process.kind === 'zooKeeper') {
       const step = zooKeeperServer.step(process.state, input as never, context);
       return { state: { kind: 'zooKeeper', state: step.state }, effects: step.effects };
@@ -42,11 +61,17 @@ function stepClient(state: ClientState, input: SystemInput<WireMessage, ClientCo
   const effects: SystemEffect<WireMessage, never>[] = [];
   const scope = { context, effects };
   if (input.type === 'command') {
-    const session = 'close' in input.command ? closeSession(state.session, scope) : callZooKeeper(state.session, { type: 'zk', ...input.command }, scope);
+    const session =
+      'close' in input.command
+        ? closeSession(state.session, scope)
+        : callZooKeeper(state.session, { type: 'zk', ...input.command }, scope);
     return { state: { kind: 'client', state: { ...state, session } }, effects };
   }
   const result = onZooKeeperInput(state.session, input, scope);
-  return { state: { kind: 'client', state: { session: result.session, told: [...state.told, ...result.told] } }, effects };
+  return {
+    state: { kind: 'client', state: { session: result.session, told: [...state.told, ...result.told] } },
+    effects,
+  };
 }
 
 const LINK: LinkSettings = { latencyUs: 1000, jitterUs: 500, lossPerMillion: 0, bytesPerSecond: 1_000_000_000 };
@@ -62,8 +87,16 @@ export interface Ensemble {
   commands: number;
 }
 
-export function newEnsemble(serverCount: number, clientCount: number, seed = 1, options: { readonly snapCount?: number } = {}): Ensemble {
-  const hosts = [...Array.from({ length: serverCount }, (_, i) => `zk${i + 1}`), ...Array.from({ length: clientCount }, (_, i) => `c${i + 1}`)];
+export function newEnsemble(
+  serverCount: number,
+  clientCount: number,
+  seed = 1,
+  options: { readonly snapCount?: number } = {},
+): Ensemble {
+  const hosts = [
+    ...Array.from({ length: serverCount }, (_, i) => `zk${i + 1}`),
+    ...Array.from({ length: clientCount }, (_, i) => `c${i + 1}`),
+  ];
   const surroundings = surroundingsOf(hosts, (_, rank) => (rank < serverCount ? 'zookeeper' : 'broker'), LINK);
   const servers = hosts.slice(0, serverCount).map((host, i) => ({ id: i + 1, host }));
   const runners = hosts.map((host, rank) => {
@@ -78,7 +111,11 @@ export function newEnsemble(serverCount: number, clientCount: number, seed = 1, 
       maxNotificationMs: 10_000,
       ...options,
     };
-    const client = { owner: 'zk', servers: servers.map((server) => ({ host: server.host, port: 2181 })), sessionTimeoutMs: 18_000 };
+    const client = {
+      owner: 'zk',
+      servers: servers.map((server) => ({ host: server.host, port: 2181 })),
+      sessionTimeoutMs: 18_000,
+    };
     const process = rank < serverCount ? { kind: 'zooKeeper', config } : { kind: 'client', config: client };
     return newRunner({
       spec: { rank, host, process: process as never, profile: TEST_PROFILE },
@@ -88,7 +125,15 @@ export function newEnsemble(serverCount: number, clientCount: number, seed = 1, 
       surroundings,
     });
   });
-  const ensemble: Ensemble = { runners, traces: [], sent: {}, serverCount, nowUs: 0, commands: 0, onTrace: () => undefined };
+  const ensemble: Ensemble = {
+    runners,
+    traces: [],
+    sent: {},
+    serverCount,
+    nowUs: 0,
+    commands: 0,
+    onTrace: () => undefined,
+  };
   hosts.forEach((host) => command(ensemble, host, { type: 'start' }));
   return ensemble;
 }
@@ -153,7 +198,11 @@ export function answer(ensemble: Ensemble, client: string, tag: string): readonl
 export function leaders(ensemble: Ensemble): string[] {
   return ensemble.runners
     .slice(0, ensemble.serverCount)
-    .filter((runner) => runner.state.process.status === 'running' && serverState(ensemble, runner.environment.spec.host)?.leading?.stage === 'broadcast')
+    .filter(
+      (runner) =>
+        runner.state.process.status === 'running' &&
+        serverState(ensemble, runner.environment.spec.host)?.leading?.stage === 'broadcast',
+    )
     .map((runner) => runner.environment.spec.host);
 }
 

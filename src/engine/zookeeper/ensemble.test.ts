@@ -1,6 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
-import { answer, ask, command, eventsOf, leaders, link, newEnsemble, run, serverOf, serverState, told, znode, znodes } from './ensemble.test-support.ts';
+import {
+  answer,
+  ask,
+  command,
+  eventsOf,
+  leaders,
+  link,
+  newEnsemble,
+  run,
+  serverOf,
+  serverState,
+  told,
+  znode,
+  znodes,
+} from './ensemble.test-support.ts';
 
 const create = (path: string, data = '', kind: { ephemeral?: boolean; sequential?: boolean } = {}) =>
   ({ op: 'create', path, data, ephemeral: kind.ephemeral ?? false, sequential: kind.sequential ?? false }) as const;
@@ -12,7 +26,11 @@ describe('election and broadcast', () => {
       const ensemble = newEnsemble(size, 1);
       run(ensemble, 3);
       expect(leaders(ensemble)).toEqual([`zk${size}`]);
-      ask(ensemble, 'c1', 'w', [create('/a', 'one'), { op: 'setData', path: '/a', data: 'two', version: 0 }, read('/a')]);
+      ask(ensemble, 'c1', 'w', [
+        create('/a', 'one'),
+        { op: 'setData', path: '/a', data: 'two', version: 0 },
+        read('/a'),
+      ]);
       run(ensemble, 1);
       const results = answer(ensemble, 'c1', 'w');
       expect(results?.map((result) => result.ok)).toEqual([true, true, true]);
@@ -36,7 +54,9 @@ describe('election and broadcast', () => {
     run(ensemble, 10);
     expect(leaders(ensemble)).toEqual(['zk2']);
     expect([znode(ensemble, 'zk3', '/a'), znode(ensemble, 'zk3', '/b')]).toEqual(['1', '2']);
-    expect(eventsOf(ensemble, 'ZooKeeperLeaderEstablished').map((record) => 'epoch' in record.event && record.event.epoch)).toEqual([1, 2]);
+    expect(
+      eventsOf(ensemble, 'ZooKeeperLeaderEstablished').map((record) => 'epoch' in record.event && record.event.epoch),
+    ).toEqual([1, 2]);
     expect(told(ensemble, 'c1').some((one) => one.type === 'zkSession' && one.state === 'expired')).toBe(false);
   });
 
@@ -56,11 +76,18 @@ describe('election and broadcast', () => {
     run(ensemble, 0.1);
     command(ensemble, 'zk3', { type: 'kill' });
     run(ensemble, 20);
-    expect([leaders(ensemble), znode(ensemble, 'zk1', '/seen'), znode(ensemble, 'zk1', '/unseen')]).toEqual([['zk2'], '', null]);
+    expect([leaders(ensemble), znode(ensemble, 'zk1', '/seen'), znode(ensemble, 'zk1', '/unseen')]).toEqual([
+      ['zk2'],
+      '',
+      null,
+    ]);
     for (const host of ['zk1', 'zk2']) link(ensemble, 'c1', host, false);
     run(ensemble, 10);
     // Asked again on the next connection, the first one finds its own work.
-    expect([answer(ensemble, 'c1', 'w')?.[0], answer(ensemble, 'c1', 'w2')?.[0]?.ok]).toEqual([{ ok: false, op: 'create', error: 'NODEEXISTS' }, true]);
+    expect([answer(ensemble, 'c1', 'w')?.[0], answer(ensemble, 'c1', 'w2')?.[0]?.ok]).toEqual([
+      { ok: false, op: 'create', error: 'NODEEXISTS' },
+      true,
+    ]);
   });
 
   test('[R3] no majority, no service: writes wait, sessions do not expire, and all goes on when it returns', () => {
@@ -88,7 +115,8 @@ describe('election and broadcast', () => {
     ask(ensemble, 'c1', 'w', [create('/safe', 'yes')]);
     run(ensemble, 0.05);
     expect(answer(ensemble, 'c1', 'w')?.[0]?.ok).toBe(true);
-    for (const host of ['zk1', 'zk2', 'zk3']) command(ensemble, host, { type: 'powerOff', exactDevice: null, torn: false });
+    for (const host of ['zk1', 'zk2', 'zk3'])
+      command(ensemble, host, { type: 'powerOff', exactDevice: null, torn: false });
     run(ensemble, 1);
     for (const host of ['zk1', 'zk2', 'zk3']) command(ensemble, host, { type: 'start' });
     run(ensemble, 10);
@@ -127,7 +155,11 @@ describe('znodes', () => {
       { op: 'multi', operations: [create('/m1'), { op: 'setData', path: '/m1', data: 'x', version: 0 }] },
     ]);
     run(ensemble, 1);
-    expect(answer(ensemble, 'c1', 'w')?.map((result) => (result.ok ? ('path' in result ? result.path : result.op) : result.error))).toEqual([
+    expect(
+      answer(ensemble, 'c1', 'w')?.map((result) =>
+        result.ok ? ('path' in result ? result.path : result.op) : result.error,
+      ),
+    ).toEqual([
       '/p',
       '/p/s-0000000000',
       '/p/s-0000000001',
@@ -140,7 +172,10 @@ describe('znodes', () => {
       'BADVERSION',
       'multi',
     ]);
-    expect(answer(ensemble, 'c1', 'w')?.[9]).toMatchObject({ failedIndex: 1, errors: [null, 'BADVERSION', 'RUNTIMEINCONSISTENCY'] });
+    expect(answer(ensemble, 'c1', 'w')?.[9]).toMatchObject({
+      failedIndex: 1,
+      errors: [null, 'BADVERSION', 'RUNTIMEINCONSISTENCY'],
+    });
     expect(znodes(ensemble, 'zk1')).toEqual([
       '/',
       '/e',
@@ -164,7 +199,8 @@ describe('znodes', () => {
     run(ensemble, 1);
     ask(ensemble, 'c2', 'w', [create('/w', '1'), { op: 'setData', path: '/w', data: '2', version: -1 }]);
     run(ensemble, 1);
-    const fired = (): string[] => told(ensemble, 'c1').flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
+    const fired = (): string[] =>
+      told(ensemble, 'c1').flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
     expect(fired()).toEqual(['created /w', 'childrenChanged /']);
     ask(ensemble, 'c1', 'r2', [read('/w', true)]);
     run(ensemble, 1);
@@ -188,7 +224,9 @@ describe('order', () => {
       ...[1, 2, 3].flatMap((i) => [{ op: 'setData', path: '/n', data: String(i), version: -1 } as const, read('/n')]),
     ]);
     run(ensemble, 1);
-    expect(answer(ensemble, 'c1', 'w')?.flatMap((result) => (result.ok && result.op === 'getData' ? [result.data] : []))).toEqual(['1', '2', '3']);
+    expect(
+      answer(ensemble, 'c1', 'w')?.flatMap((result) => (result.ok && result.op === 'getData' ? [result.data] : [])),
+    ).toEqual(['1', '2', '3']);
     ask(ensemble, 'c1', 'more', [{ op: 'setData', path: '/n', data: 'fresh', version: -1 }]);
     run(ensemble, 0.004);
     ask(ensemble, 'c2', 'synced', [{ op: 'sync', path: '/n' }, read('/n')]);
@@ -211,7 +249,9 @@ describe('sessions', () => {
       const killedUs = ensemble.nowUs;
       command(ensemble, 'c1', { type: 'kill' });
       run(ensemble, 30);
-      const closed = eventsOf(ensemble, 'ZooKeeperSessionClosed').find((record) => 'expired' in record.event && record.event.expired) as TraceRecord;
+      const closed = eventsOf(ensemble, 'ZooKeeperSessionClosed').find(
+        (record) => 'expired' in record.event && record.event.expired,
+      ) as TraceRecord;
       const seconds = (closed.id.atUs - killedUs) / 1e6;
       expect(seconds).toBeGreaterThan(12);
       expect(seconds).toBeLessThan(21);
@@ -266,9 +306,17 @@ describe('sessions', () => {
     run(ensemble, 3);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, true);
     run(ensemble, 40);
-    expect(told(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual(['established', 'disconnected']);
+    expect(told(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual([
+      'established',
+      'disconnected',
+    ]);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, false);
     run(ensemble, 20);
-    expect(told(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual(['established', 'disconnected', 'expired', 'established']);
+    expect(told(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual([
+      'established',
+      'disconnected',
+      'expired',
+      'established',
+    ]);
   });
 });

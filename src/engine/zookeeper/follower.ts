@@ -4,9 +4,26 @@ import { answerSync, onRevalidated } from './clients.ts';
 import { applyCommitted } from './commit.ts';
 import { settleVote } from './election.ts';
 import { NO_VOTE_FOR_EPOCH } from './leader.ts';
-import { QUORUM_PORT, sayZab, setTimer, traceZooKeeper, update, updateFollowing, type FollowingState, type Work } from './state.ts';
+import {
+  QUORUM_PORT,
+  sayZab,
+  setTimer,
+  traceZooKeeper,
+  update,
+  updateFollowing,
+  type FollowingState,
+  type Work,
+} from './state.ts';
 import { installSnapshot } from './snapshots.ts';
-import { catchUpTree, flushLog, logTransaction, takesTransactions, truncateLog, writeAcceptedEpoch, writeCurrentEpoch } from './transaction-log.ts';
+import {
+  catchUpTree,
+  flushLog,
+  logTransaction,
+  takesTransactions,
+  truncateLog,
+  writeAcceptedEpoch,
+  writeCurrentEpoch,
+} from './transaction-log.ts';
 
 /** The follower's side of Zab (Learner, Follower). */
 
@@ -45,7 +62,13 @@ export function connectToLeader(work: Work): void {
   const server = config.servers.find((one) => one.id === following.leader);
   const connection = work.scope.context.nextConnection();
   updateFollowing(work, { connection, attempts: following.attempts + 1 });
-  work.scope.effects.push({ type: 'connect', owner: 'quorum', connection, host: server?.host ?? '', port: QUORUM_PORT });
+  work.scope.effects.push({
+    type: 'connect',
+    owner: 'quorum',
+    connection,
+    host: server?.host ?? '',
+    port: QUORUM_PORT,
+  });
 }
 
 /** The connection to the leader is gone. One that said nothing yet may still be on its way to leading: try again. False to look for a leader. */
@@ -130,12 +153,14 @@ export function onFollowerEpochAccepted(work: Work): void {
 
 function ackEpoch(work: Work, currentEpoch: number): void {
   const { following, log } = work.state;
-  if (following !== null) sayZab(work, following.connection, { kind: 'zabAckEpoch', currentEpoch, lastZxid: log.lastZxid });
+  if (following !== null)
+    sayZab(work, following.connection, { kind: 'zabAckEpoch', currentEpoch, lastZxid: log.lastZxid });
 }
 
 /** Our log and tree are now what the leader made them; a server that cannot follow it ends. */
 function onOtherHistory(work: Work, done: boolean): boolean {
-  if (!done) work.scope.effects.push({ type: 'exit', code: QUORUM_PACKET_ERROR, reason: 'Not able to truncate the log' });
+  if (!done)
+    work.scope.effects.push({ type: 'exit', code: QUORUM_PACKET_ERROR, reason: 'Not able to truncate the log' });
   const { lastZxid } = work.state.tree;
   updateFollowing(work, { stage: 'synchronisation', outstanding: [], ackedZxid: lastZxid, committedZxid: lastZxid });
   return true;
@@ -160,7 +185,8 @@ function onProposal(work: Work, transaction: ZabTransaction): boolean {
 function logOutstanding(work: Work): void {
   const { following, log } = work.state;
   if (following === null || !takesTransactions(log)) return;
-  for (const transaction of following.outstanding) if (transaction.zxid > log.lastZxid) logTransaction(work, transaction);
+  for (const transaction of following.outstanding)
+    if (transaction.zxid > log.lastZxid) logTransaction(work, transaction);
 }
 
 export function onFollowerLogFlushed(work: Work): void {
@@ -169,7 +195,8 @@ export function onFollowerLogFlushed(work: Work): void {
   if (following === null) return;
   if (following.stage !== 'broadcast') return maybeWriteEpoch(work);
   for (const { zxid } of following.outstanding)
-    if (zxid > following.ackedZxid && zxid <= log.flushedZxid) sayZab(work, following.connection, { kind: 'zabAck', zxid });
+    if (zxid > following.ackedZxid && zxid <= log.flushedZxid)
+      sayZab(work, following.connection, { kind: 'zabAck', zxid });
   updateFollowing(work, { ackedZxid: Math.max(following.ackedZxid, log.flushedZxid) });
 }
 
@@ -218,7 +245,14 @@ function onUpToDate(work: Work): boolean {
   const { following, config, tree } = work.state;
   if (following === null) return true;
   const { leader, epoch } = following;
-  traceZooKeeper(work, { type: 'ZooKeeperFollowing', server: config.myid, leader, epoch, zxid: tree.lastZxid, digest: tree.digest });
+  traceZooKeeper(work, {
+    type: 'ZooKeeperFollowing',
+    server: config.myid,
+    leader,
+    epoch,
+    zxid: tree.lastZxid,
+    digest: tree.digest,
+  });
   update(work, { committed: tree });
   settleVote(work, epoch);
   updateFollowing(work, { upToDate: true });

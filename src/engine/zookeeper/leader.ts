@@ -5,9 +5,29 @@ import { commitInOrder, expireSessions, onAck, proposeRequest } from './broadcas
 import { settleVote } from './election.ts';
 import { revalidateSession, touchSession, trackAllSessions } from './sessions.ts';
 import { encodeSnapshot } from './snapshot-file.ts';
-import { isQuorum, sayZab, setTimer, startOfEpoch, traceZooKeeper, update, updateLeading, type Learner, type LeadingState, type Work } from './state.ts';
+import {
+  isQuorum,
+  sayZab,
+  setTimer,
+  startOfEpoch,
+  traceZooKeeper,
+  update,
+  updateLeading,
+  type Learner,
+  type LeadingState,
+  type Work,
+} from './state.ts';
 import { takeSnapshot } from './snapshots.ts';
-import { catchUpOf, catchUpTree, flushLog, forEachAfter, isLogFlushed, transactionAfter, writeAcceptedEpoch, writeCurrentEpoch } from './transaction-log.ts';
+import {
+  catchUpOf,
+  catchUpTree,
+  flushLog,
+  forEachAfter,
+  isLogFlushed,
+  transactionAfter,
+  writeAcceptedEpoch,
+  writeCurrentEpoch,
+} from './transaction-log.ts';
 
 /** The leader's side of Zab before and beside the broadcast: discovery, synchronisation, learners (Leader, LearnerHandler). */
 
@@ -39,7 +59,9 @@ export function startLeading(work: Work): void {
 function changeLearner(work: Work, connection: ConnectionId, change: Partial<Learner>): void {
   const { leading } = work.state;
   if (leading === null) return;
-  updateLeading(work, { learners: leading.learners.map((one) => (one.connection === connection ? { ...one, ...change } : one)) });
+  updateLeading(work, {
+    learners: leading.learners.map((one) => (one.connection === connection ? { ...one, ...change } : one)),
+  });
 }
 
 /** False when this server must not lead. */
@@ -61,20 +83,33 @@ export function onLearnerMessage(work: Work, connection: ConnectionId, message: 
       onAck(work, learner.id, message.zxid);
       return true;
     case 'zabRequest':
-      proposeRequest(work, { sessionId: message.sessionId, xid: message.xid, operation: message.operation, learner: learner.id });
+      proposeRequest(work, {
+        sessionId: message.sessionId,
+        xid: message.xid,
+        operation: message.operation,
+        learner: learner.id,
+      });
       return true;
     case 'zabPong':
       for (const sessionId of message.touched) touchSession(work, sessionId);
       return true;
     case 'zabRevalidate':
-      sayZab(work, connection, { kind: 'zabRevalidated', sessionId: message.sessionId, valid: revalidateSession(work, message.sessionId, learner.id) });
+      sayZab(work, connection, {
+        kind: 'zabRevalidated',
+        sessionId: message.sessionId,
+        valid: revalidateSession(work, message.sessionId, learner.id),
+      });
       return true;
     default:
       return true;
   }
 }
 
-function onFollowerInfo(work: Work, connection: ConnectionId, message: Extract<ZabMessage, { kind: 'zabFollowerInfo' }>): void {
+function onFollowerInfo(
+  work: Work,
+  connection: ConnectionId,
+  message: Extract<ZabMessage, { kind: 'zabFollowerInfo' }>,
+): void {
   const { leading } = work.state;
   // Not our follower any more: it connected to a leader that we were.
   if (leading === null) return void work.scope.effects.push({ type: 'close', connection });
@@ -103,7 +138,8 @@ function dropLearner(work: Work, learner: Learner): void {
 
 export function onLearnerClosed(work: Work, connection: ConnectionId): void {
   const { leading } = work.state;
-  if (leading !== null) updateLeading(work, { learners: leading.learners.filter((one) => one.connection !== connection) });
+  if (leading !== null)
+    updateLeading(work, { learners: leading.learners.filter((one) => one.connection !== connection) });
 }
 
 /** With a quorum's accepted epochs known, the new epoch is one above all of them; ours is on disk before anybody hears it. */
@@ -119,17 +155,21 @@ export function onLeaderEpochAccepted(work: Work): void {
   const { leading } = work.state;
   if (leading === null) return;
   updateLeading(work, { ownEpochAccepted: true });
-  for (const learner of leading.learners) sayZab(work, learner.connection, { kind: 'zabLeaderInfo', epoch: leading.epoch });
+  for (const learner of leading.learners)
+    sayZab(work, learner.connection, { kind: 'zabLeaderInfo', epoch: leading.epoch });
   maybeSynchronise(work);
 }
 
 function onAckEpoch(work: Work, learner: Learner, message: Extract<ZabMessage, { kind: 'zabAckEpoch' }>): boolean {
   const { leading, currentEpoch, log } = work.state;
   if (leading === null) return true;
-  const ahead = message.currentEpoch > currentEpoch || (message.currentEpoch === currentEpoch && message.lastZxid > log.lastZxid);
+  const ahead =
+    message.currentEpoch > currentEpoch || (message.currentEpoch === currentEpoch && message.lastZxid > log.lastZxid);
   // A follower that knows more than we do, before we are established: the election was wrong, look again.
   if (leading.stage === 'discovery' && ahead) return false;
-  changeLearner(work, learner.connection, { ackedEpoch: { currentEpoch: message.currentEpoch, lastZxid: message.lastZxid } });
+  changeLearner(work, learner.connection, {
+    ackedEpoch: { currentEpoch: message.currentEpoch, lastZxid: message.lastZxid },
+  });
   if (leading.stage === 'discovery') maybeSynchronise(work);
   else synchroniseLearner(work, learner.connection, message.lastZxid);
   return true;
@@ -139,10 +179,13 @@ function onAckEpoch(work: Work, learner: Learner, message: Extract<ZabMessage, {
 function maybeSynchronise(work: Work): void {
   const { leading, config } = work.state;
   if (leading === null || leading.stage !== 'discovery' || !leading.ownEpochAccepted) return;
-  const votes = leading.learners.filter((one) => one.ackedEpoch !== null && one.ackedEpoch.currentEpoch !== NO_VOTE_FOR_EPOCH);
+  const votes = leading.learners.filter(
+    (one) => one.ackedEpoch !== null && one.ackedEpoch.currentEpoch !== NO_VOTE_FOR_EPOCH,
+  );
   if (!isQuorum(config, votes.length + 1)) return;
   updateLeading(work, { stage: 'synchronisation', lastProposedZxid: startOfEpoch(leading.epoch) });
-  for (const learner of leading.learners) if (learner.ackedEpoch !== null) synchroniseLearner(work, learner.connection, learner.ackedEpoch.lastZxid);
+  for (const learner of leading.learners)
+    if (learner.ackedEpoch !== null) synchroniseLearner(work, learner.connection, learner.ackedEpoch.lastZxid);
   maybeWriteCurrentEpoch(work);
 }
 
@@ -191,7 +234,9 @@ function maybeEstablish(work: Work): void {
   if (leading === null || leading.stage !== 'synchronisation' || leading.ownEpochCurrent !== 'written') return;
   const acked = leading.learners.filter((one) => one.ackedNewLeader);
   if (!isQuorum(config, acked.length + 1)) return;
-  updateLeading(work, { learners: leading.learners.map((one) => (one.ackedNewLeader ? { ...one, upToDate: true } : one)) });
+  updateLeading(work, {
+    learners: leading.learners.map((one) => (one.ackedNewLeader ? { ...one, upToDate: true } : one)),
+  });
   serve(
     work,
     acked.map((one) => one.id),
@@ -207,7 +252,14 @@ function serve(work: Work, followers: readonly number[]): void {
   settleVote(work, leading.epoch);
   updateLeading(work, { stage: 'broadcast', prepared: tree });
   const { lastZxid: zxid, digest } = tree;
-  traceZooKeeper(work, { type: 'ZooKeeperLeaderEstablished', server: config.myid, epoch: leading.epoch, followers, zxid, digest });
+  traceZooKeeper(work, {
+    type: 'ZooKeeperLeaderEstablished',
+    server: config.myid,
+    epoch: leading.epoch,
+    followers,
+    zxid,
+    digest,
+  });
   takeSnapshot(work);
   trackAllSessions(work);
   expireSessions(work);
@@ -232,8 +284,10 @@ export function onLeaderTick(work: Work): boolean {
   dropSilentLearners(work);
   const { leading } = work.state;
   if (leading === null) return true;
-  for (const learner of leading.learners) if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabPing' });
-  if (leading.stage === 'broadcast' && !isQuorum(config, leading.learners.filter((one) => one.upToDate).length + 1)) return false;
+  for (const learner of leading.learners)
+    if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabPing' });
+  if (leading.stage === 'broadcast' && !isQuorum(config, leading.learners.filter((one) => one.upToDate).length + 1))
+    return false;
   setTimer(work, 'tick', config.tickTime / 2);
   return true;
 }
@@ -244,7 +298,8 @@ function dropSilentLearners(work: Work): void {
   const { nowUs, nowMs } = work.scope.context;
   for (const learner of leading?.learners ?? []) {
     const limitMs = (learner.upToDate ? config.syncLimit : config.initLimit) * config.tickTime;
-    const waiting = learner.upToDate && learner.ackedZxid < log.lastZxid ? transactionAfter(log, learner.ackedZxid) : undefined;
+    const waiting =
+      learner.upToDate && learner.ackedZxid < log.lastZxid ? transactionAfter(log, learner.ackedZxid) : undefined;
     const isLate = waiting !== undefined && waiting.timeMs + limitMs < nowMs;
     if (isLate || learner.lastHeardUs + msToUs(limitMs) < nowUs) dropLearner(work, learner);
   }

@@ -75,7 +75,8 @@ export interface LogFileContent {
 export function readLogFile(bytes: Uint8Array): LogFileContent {
   if (bytes.length < FILE_HEADER_BYTES) return { entries: [], isDamaged: false };
   const header = decoded(() => FILE_HEADER.read(newReader(bytes)));
-  if (header === null || header.magic !== MAGIC || header.version !== FILE_VERSION) return { entries: [], isDamaged: true };
+  if (header === null || header.magic !== MAGIC || header.version !== FILE_VERSION)
+    return { entries: [], isDamaged: true };
   const entries: LogEntry[] = [];
   for (let at = FILE_HEADER_BYTES; ;) {
     const entry = readEntry(bytes, at);
@@ -92,7 +93,12 @@ function readEntry(bytes: Uint8Array, at: number): LogEntry | 'end' | 'damaged' 
   const bodyBytes = view.getUint32(at + 8);
   const bodyEnd = bodyAt + bodyBytes;
   if (bodyBytes === 0 || bodyEnd + 1 > bytes.length) return 'end';
-  if (bytes[bodyEnd] !== ENTRY_END || view.getUint32(at) !== 0 || view.getUint32(at + 4) !== adler32(bytes, bodyAt, bodyEnd)) return 'damaged';
+  if (
+    bytes[bodyEnd] !== ENTRY_END ||
+    view.getUint32(at) !== 0 ||
+    view.getUint32(at + 4) !== adler32(bytes, bodyAt, bodyEnd)
+  )
+    return 'damaged';
   const transaction = decoded(() => decodeTransaction(bytes.subarray(bodyAt, bodyEnd)));
   return transaction === null ? 'damaged' : { transaction, endBytes: bodyEnd + 1 };
 }

@@ -69,7 +69,9 @@ export function said(lone: Lone): string[] {
 }
 
 export function messages<K extends ZabMessage['kind']>(lone: Lone, kind: K): Extract<ZabMessage, { kind: K }>[] {
-  return lone.effects.flatMap((effect) => (effect.type === 'send' && effect.message.kind === kind ? [effect.message as Extract<ZabMessage, { kind: K }>] : []));
+  return lone.effects.flatMap((effect) =>
+    effect.type === 'send' && effect.message.kind === kind ? [effect.message as Extract<ZabMessage, { kind: K }>] : [],
+  );
 }
 
 export function flushes(lone: Lone): { operation: number; path: string }[] {
@@ -93,7 +95,10 @@ export function follow(lone: Lone): number {
     state: 'looking',
   });
   feed(lone, { type: 'timer', owner: 'zk', name: 'finalize' });
-  const connection = lone.effects.flatMap((effect) => (effect.type === 'connect' && effect.port === 2888 ? [effect.connection] : []))[0] ?? 0;
+  const connection =
+    lone.effects.flatMap((effect) =>
+      effect.type === 'connect' && effect.port === 2888 ? [effect.connection] : [],
+    )[0] ?? 0;
   feed(lone, { type: 'connected', owner: 'quorum', connection });
   return connection;
 }

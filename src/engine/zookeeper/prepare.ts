@@ -43,7 +43,8 @@ function prepareMulti(tree: ZnodeTree, operations: readonly WireOperation[], fac
   let speculative = tree;
   for (const operation of operations) {
     const body = prepareOne(speculative, operation);
-    if (body.type === 'error') return { type: 'failedMulti', error: body.error, prepared: bodies, operationCount: operations.length };
+    if (body.type === 'error')
+      return { type: 'failedMulti', error: body.error, prepared: bodies, operationCount: operations.length };
     bodies.push(body);
     speculative = applyTransaction(speculative, { ...facts, body }).tree;
   }
@@ -71,7 +72,9 @@ function prepareOne(tree: ZnodeTree, operation: ForwardedOperation): Transaction
     case 'check': {
       const node = mapGet(tree.nodes, operation.path);
       if (node === undefined) return failed('NONODE');
-      return versionFits(node, operation.version) ? { type: 'check', path: operation.path, version: node.version + 1 } : failed('BADVERSION');
+      return versionFits(node, operation.version)
+        ? { type: 'check', path: operation.path, version: node.version + 1 }
+        : failed('BADVERSION');
     }
     default:
       return failed('BADARGUMENTS');
@@ -86,10 +89,18 @@ function prepareCreate(tree: ZnodeTree, operation: Extract<WireOperation, { op: 
   if (!isValidPath(operation.sequential ? `${operation.path}1` : operation.path)) return failed('BADARGUMENTS');
   const parent = mapGet(tree.nodes, parentOf(operation.path));
   if (parent === undefined) return failed('NONODE');
-  const path = operation.sequential ? operation.path + String(parent.createdChildren).padStart(10, '0') : operation.path;
+  const path = operation.sequential
+    ? operation.path + String(parent.createdChildren).padStart(10, '0')
+    : operation.path;
   if (mapGet(tree.nodes, path) !== undefined) return failed('NODEEXISTS');
   if (parent.ephemeralOwner !== null) return failed('NOCHILDRENFOREPHEMERALS');
-  return { type: 'create', path, data: operation.data, ephemeral: operation.ephemeral, parentCVersion: parent.createdChildren + 1 };
+  return {
+    type: 'create',
+    path,
+    data: operation.data,
+    ephemeral: operation.ephemeral,
+    parentCVersion: parent.createdChildren + 1,
+  };
 }
 
 /** PathUtils.validatePath: absolute, no empty or relative part, no slash at the end, no NUL. */

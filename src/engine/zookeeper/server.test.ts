@@ -184,7 +184,9 @@ describe('clients of a follower', () => {
     arrive(lone, 60, 0);
     expect(messages(lone, 'zabRevalidate')).toMatchObject([{ sessionId: SESSION }]);
     hear(lone, connection, { kind: 'zabRevalidated', sessionId: SESSION, valid: true });
-    expect(lone.effects).toMatchObject([{ type: 'send', connection: 60, message: { kind: 'zkConnected', sessionId: SESSION, timeoutMs: 18_000 } }]);
+    expect(lone.effects).toMatchObject([
+      { type: 'send', connection: 60, message: { kind: 'zkConnected', sessionId: SESSION, timeoutMs: 18_000 } },
+    ]);
     arrive(lone, 61, 0);
     expect(lone.effects).toMatchObject([
       { type: 'close', connection: 60 },
@@ -222,7 +224,10 @@ describe('clients of a follower', () => {
     expect(messages(lone, 'zabRequest')).toMatchObject([{ sessionId: SESSION, xid: 1 }]);
     client(lone, 60, { kind: 'zkRequest', xid: 2, operation: { op: 'exists', path: '/', watch: false } });
     expect(said(lone)).toEqual([]);
-    hear(lone, connection, { kind: 'zabProposal', transaction: { ...write(EPOCH_1 + 1), body: { type: 'error', error: 'NONODE' } } });
+    hear(lone, connection, {
+      kind: 'zabProposal',
+      transaction: { ...write(EPOCH_1 + 1), body: { type: 'error', error: 'NONODE' } },
+    });
     hear(lone, connection, { kind: 'zabCommit', zxid: EPOCH_1 + 1 });
     expect(lone.effects.filter((effect) => effect.type === 'send')).toMatchObject([
       { message: { kind: 'zkReply', xid: 1, zxid: EPOCH_1 + 1, result: { error: 'NONODE' } } },
@@ -235,7 +240,13 @@ describe('a leader', () => {
   /** Server 2 votes for us, and nobody better comes. */
   function leading(): Lone {
     const lone = started();
-    hear(lone, ELECTION, { kind: 'zabNotification', from: 2, vote: lone.state.election.vote, round: 1, state: 'looking' });
+    hear(lone, ELECTION, {
+      kind: 'zabNotification',
+      from: 2,
+      vote: lone.state.election.vote,
+      round: 1,
+      state: 'looking',
+    });
     feed(lone, { type: 'timer', owner: 'zk', name: 'finalize' });
     expect(lone.state.phase).toBe('leading');
     return lone;

@@ -1,7 +1,13 @@
 import { unreachable } from '../kernel/assert.ts';
 import type { Machine, Step, StepContext } from '../kernel/machine-contract.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
-import { ACCEPTED, type DiskFailure, type ProcessStart, type SystemEffect, type SystemInput } from '../kernel/system.ts';
+import {
+  ACCEPTED,
+  type DiskFailure,
+  type ProcessStart,
+  type SystemEffect,
+  type SystemInput,
+} from '../kernel/system.ts';
 import type { ConnectionId } from '../kernel/units.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ZabMessage } from '../protocol/zookeeper-types.ts';
@@ -70,7 +76,8 @@ export const zooKeeperServer: Machine<ProcessStart<ZooKeeperServerConfig>, ZooKe
   init(start, context) {
     const stored = readStoredState(start.files);
     const work = newWork(initialState(start.config, stored ?? newStoredState(), context), context);
-    if (stored === null) work.scope.effects.push({ type: 'exit', code: UNEXPECTED_ERROR, reason: 'Unable to load database on disk' });
+    if (stored === null)
+      work.scope.effects.push({ type: 'exit', code: UNEXPECTED_ERROR, reason: 'Unable to load database on disk' });
     else if (stored.log.snapshotZxid === null) writeFirstSnapshot(work);
     else {
       startCounting(work);
@@ -112,13 +119,15 @@ function withoutDisk(
   if (!state.isOpen || state.config.servers.length === 1) return ended(state, what.failure);
   if (state.phase === 'looking') return { state, effects: [] };
   const work = newWork(state, context);
-  for (const effect of what.refused) if (effect.type === 'send' && effect.message.kind === 'zabProposal') work.scope.effects.push(effect);
+  for (const effect of what.refused)
+    if (effect.type === 'send' && effect.message.kind === 'zabProposal') work.scope.effects.push(effect);
   giveUpForDisk(work, what.failure);
   return { state: work.state, effects: work.scope.effects };
 }
 
 function giveUpForDisk(work: Work, { path, error }: DiskFailure): void {
-  if (isServing(work.state)) traceZooKeeper(work, { type: 'ZooKeeperDiskRefused', server: work.state.config.myid, path, error });
+  if (isServing(work.state))
+    traceZooKeeper(work, { type: 'ZooKeeperDiskRefused', server: work.state.config.myid, path, error });
   stopServing(work);
   restBeforeLooking(work);
 }
@@ -128,7 +137,11 @@ function settled(state: ZooKeeperState, input: Input): ZooKeeperState {
   if (input.type !== 'diskDone') return state;
   const { log, awaiting } = state;
   const flushOperation = log.flushOperation === input.operation ? null : log.flushOperation;
-  return { ...state, awaiting: awaiting.filter((one) => one.operation !== input.operation), log: { ...log, flushOperation } };
+  return {
+    ...state,
+    awaiting: awaiting.filter((one) => one.operation !== input.operation),
+    log: { ...log, flushOperation },
+  };
 }
 
 function ended(state: ZooKeeperState, failure: DiskFailure): Step<ZooKeeperState, Effect> {
@@ -152,8 +165,11 @@ function isAlone(work: Work): boolean {
 function initialState(config: ZooKeeperServerConfig, stored: StoredState, context: StepContext): ZooKeeperState {
   const { log, committed, acceptedEpoch, currentEpoch } = stored;
   const vote = { leader: config.myid, zxid: log.lastZxid, peerEpoch: currentEpoch };
-  const members = config.servers.map(({ id, host }) => `server.${id}=${host}:${QUORUM_PORT}:${ELECTION_PORT}:participant\n`).join('');
-  const shown = (tree: ZnodeTree): ZnodeTree => (config.servers.length === 1 ? tree : withEnsemble(tree, `${members}version=0`, context.nowMs));
+  const members = config.servers
+    .map(({ id, host }) => `server.${id}=${host}:${QUORUM_PORT}:${ELECTION_PORT}:participant\n`)
+    .join('');
+  const shown = (tree: ZnodeTree): ZnodeTree =>
+    config.servers.length === 1 ? tree : withEnsemble(tree, `${members}version=0`, context.nowMs);
   return {
     config,
     isOpen: false,
@@ -183,7 +199,9 @@ function onInput(work: Work, input: Input): void {
     case 'accepted':
       return onAccepted(work, input);
     case 'connected':
-      return input.owner === 'election' ? onElectionConnected(work, input.connection) : onQuorumConnected(work, input.connection);
+      return input.owner === 'election'
+        ? onElectionConnected(work, input.connection)
+        : onQuorumConnected(work, input.connection);
     case 'received':
       return onReceived(work, input.connection, input.message);
     case 'closed':
@@ -204,7 +222,8 @@ function onInput(work: Work, input: Input): void {
 
 function onAccepted(work: Work, input: Extract<Input, { type: 'accepted' }>): void {
   if (input.port === CLIENT_PORT) return onClientAccepted(work, input.connection, input.peer);
-  if (input.port === QUORUM_PORT && work.state.leading === null) work.scope.effects.push({ type: 'close', connection: input.connection });
+  if (input.port === QUORUM_PORT && work.state.leading === null)
+    work.scope.effects.push({ type: 'close', connection: input.connection });
 }
 
 function onReceived(work: Work, connection: ConnectionId, message: WireMessage): void {
@@ -236,7 +255,10 @@ function onVote(work: Work, message: Extract<ZabMessage, { kind: 'zabNotificatio
 }
 
 function onZab(work: Work, connection: ConnectionId, message: ZabMessage): void {
-  const goesOn = work.state.following?.connection === connection ? onLeaderMessage(work, message) : onLearnerMessage(work, connection, message);
+  const goesOn =
+    work.state.following?.connection === connection
+      ? onLeaderMessage(work, message)
+      : onLearnerMessage(work, connection, message);
   if (!goesOn) goLooking(work);
 }
 
@@ -309,7 +331,8 @@ function goLooking(work: Work): void {
 function stopServing(work: Work): void {
   const { leading, following } = work.state;
   hangUpAll(work);
-  for (const learner of leading?.learners ?? []) work.scope.effects.push({ type: 'close', connection: learner.connection });
+  for (const learner of leading?.learners ?? [])
+    work.scope.effects.push({ type: 'close', connection: learner.connection });
   if (following !== null) work.scope.effects.push({ type: 'close', connection: following.connection });
   enterPhase(work, 'looking');
   update(work, { leading: null, following: null });

@@ -19,7 +19,8 @@ import {
   type Ensemble,
 } from './ensemble.test-support.ts';
 
-const create = (path: string, data = '', ephemeral = false) => ({ op: 'create', path, data, ephemeral, sequential: false }) as const;
+const create = (path: string, data = '', ephemeral = false) =>
+  ({ op: 'create', path, data, ephemeral, sequential: false }) as const;
 const set = (path: string, data: string) => ({ op: 'setData', path, data, version: -1 }) as const;
 const read = (path: string) => ({ op: 'getData', path, watch: false }) as const;
 const SERVERS = ['zk1', 'zk2', 'zk3'];
@@ -57,7 +58,8 @@ describe('reads', () => {
     run(ensemble, 0.5);
     expect([seen(ensemble, 'c1', 'stale'), znode(ensemble, 'zk3', '/n')]).toEqual(['old', 'new']);
     run(ensemble, 3);
-    const states = (one: readonly ZkTold[]): string[] => one.flatMap((each) => (each.type === 'zkSession' ? [each.state] : []));
+    const states = (one: readonly ZkTold[]): string[] =>
+      one.flatMap((each) => (each.type === 'zkSession' ? [each.state] : []));
     expect(states(told(ensemble, 'c1')).at(-1)).toBe('disconnected');
     for (const host of SERVERS) link(ensemble, 'c1', host, false);
     ask(ensemble, 'c1', 'fresh', [read('/n')]);
@@ -154,7 +156,8 @@ describe('sessions', () => {
 });
 
 describe('a disk that refuses writes', () => {
-  const isRunning = (ensemble: Ensemble, host: string): boolean => runnerOf(ensemble, host).state.process.status === 'running';
+  const isRunning = (ensemble: Ensemble, host: string): boolean =>
+    runnerOf(ensemble, host).state.process.status === 'running';
 
   test('[R15] the leader’s: another leads, nothing is lost, and with room on the disk it follows again without a restart', () => {
     const ensemble = withReaders();
@@ -162,9 +165,15 @@ describe('a disk that refuses writes', () => {
     for (const host of SERVERS) link(ensemble, 'c2', host, false);
     ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
     run(ensemble, 30);
-    expect([leaders(ensemble), isRunning(ensemble, 'zk3'), serverState(ensemble, 'zk3')?.following?.upToDate ?? false]).toEqual([['zk2'], true, false]);
+    expect([
+      leaders(ensemble),
+      isRunning(ensemble, 'zk3'),
+      serverState(ensemble, 'zk3')?.following?.upToDate ?? false,
+    ]).toEqual([['zk2'], true, false]);
     expect(answer(ensemble, 'c2', 'new')?.[0]?.ok).toBe(true);
-    expect(eventsOf(ensemble, 'ZooKeeperDiskRefused').map(({ event }) => event)).toMatchObject([{ server: 3, error: 'ENOSPC' }]);
+    expect(eventsOf(ensemble, 'ZooKeeperDiskRefused').map(({ event }) => event)).toMatchObject([
+      { server: 3, error: 'ENOSPC' },
+    ]);
     command(ensemble, 'zk3', { type: 'fillDisk', freeBytes: null });
     run(ensemble, 90);
     expect([serverState(ensemble, 'zk3')?.following?.upToDate, trees(ensemble).size]).toEqual([true, 1]);

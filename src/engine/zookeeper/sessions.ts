@@ -6,7 +6,11 @@ import { updateFollowing, updateLeading, type TrackedSession, type Work } from '
 /** SessionTrackerImpl: only the leader decides that a session has expired; followers tell it whom they heard of. */
 
 /** A session begins, or is known again under a new leader: with its full time-out. */
-export function trackSession(work: Work, sessionId: string, facts: { readonly timeoutMs: number; readonly owner: number | null }): void {
+export function trackSession(
+  work: Work,
+  sessionId: string,
+  facts: { readonly timeoutMs: number; readonly owner: number | null },
+): void {
   const { leading } = work.state;
   if (leading === null) return;
   const session: TrackedSession = { ...facts, deadlineUs: deadlineUs(work, facts.timeoutMs), closing: false };
@@ -16,7 +20,8 @@ export function trackSession(work: Work, sessionId: string, facts: { readonly ti
 /** A new leader tracks every session of the tree. */
 export function trackAllSessions(work: Work): void {
   updateLeading(work, { sessions: emptyMap() });
-  for (const [sessionId, timeoutMs] of mapEntries(work.state.tree.sessions)) trackSession(work, sessionId, { timeoutMs, owner: null });
+  for (const [sessionId, timeoutMs] of mapEntries(work.state.tree.sessions))
+    trackSession(work, sessionId, { timeoutMs, owner: null });
 }
 
 /** ExpiryQueue: rounded up to the next multiple of tickTime. */
@@ -28,7 +33,8 @@ function deadlineUs(work: Work, timeoutMs: number): InstantUs {
 /** A session was heard of: the leader moves its deadline, a follower remembers it for the next ping. */
 export function touchSession(work: Work, sessionId: string): void {
   const { leading, following } = work.state;
-  if (following !== null && !following.touched.includes(sessionId)) updateFollowing(work, { touched: [...following.touched, sessionId] });
+  if (following !== null && !following.touched.includes(sessionId))
+    updateFollowing(work, { touched: [...following.touched, sessionId] });
   const session = leading === null ? undefined : mapGet(leading.sessions, sessionId);
   if (session === undefined || session.closing) return;
   const deadline = deadlineUs(work, session.timeoutMs);
@@ -74,5 +80,7 @@ export function forgetSession(work: Work, sessionId: string): void {
 /** Sessions whose deadline has passed, in order of their ids. */
 export function dueSessions(work: Work): string[] {
   const { nowUs } = work.scope.context;
-  return mapEntries(trackedSessions(work)).flatMap(([sessionId, session]) => (!session.closing && session.deadlineUs <= nowUs ? [sessionId] : []));
+  return mapEntries(trackedSessions(work)).flatMap(([sessionId, session]) =>
+    !session.closing && session.deadlineUs <= nowUs ? [sessionId] : [],
+  );
 }

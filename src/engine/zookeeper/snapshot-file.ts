@@ -1,11 +1,28 @@
 import { assert } from '../kernel/assert.ts';
 import { mapEntries, mapFrom, mapGet, mapSet } from '../kernel/persistent-map.ts';
 import type { Zxid } from '../kernel/units.ts';
-import { DecodeError, newReader, newWriter, readInt32, writeInt32, type Reader, type Writer } from '../protocol/codec.ts';
+import {
+  DecodeError,
+  newReader,
+  newWriter,
+  readInt32,
+  writeInt32,
+  type Reader,
+  type Writer,
+} from '../protocol/codec.ts';
 import { INT, LONG, record, SESSION, TEXT, vector, ZNODE_DATA, type Jute } from '../protocol/jute.ts';
 import { OWNER } from '../protocol/zookeeper-operations.ts';
 import { adler32 } from './adler32.ts';
-import { childrenOf, CONFIG_PATH, digested, isOwnPath, nameOf, parentOf, type Znode, type ZnodeTree } from './znode-tree.ts';
+import {
+  childrenOf,
+  CONFIG_PATH,
+  digested,
+  isOwnPath,
+  nameOf,
+  parentOf,
+  type Znode,
+  type ZnodeTree,
+} from './znode-tree.ts';
 
 /** FileSnap and DataTree.serialize: header, sessions, access lists, znodes each before its children, end mark, checksum. */
 export interface FileHeader {
@@ -35,10 +52,14 @@ interface AccessList {
   readonly id: number;
   readonly entries: readonly { readonly permissions: number; readonly scheme: string; readonly who: string }[];
 }
-const ACCESS_LISTS = vector(record<AccessList>({ id: LONG, entries: vector(record({ permissions: INT, scheme: TEXT, who: TEXT })) }));
+const ACCESS_LISTS = vector(
+  record<AccessList>({ id: LONG, entries: vector(record({ permissions: INT, scheme: TEXT, who: TEXT })) }),
+);
 const OPEN_ACL_ID = -1;
 const READ_ACL_ID = 1;
-const OWN_ACCESS_LISTS: readonly AccessList[] = [{ id: READ_ACL_ID, entries: [{ permissions: 1, scheme: 'world', who: 'anyone' }] }];
+const OWN_ACCESS_LISTS: readonly AccessList[] = [
+  { id: READ_ACL_ID, entries: [{ permissions: 1, scheme: 'world', who: 'anyone' }] },
+];
 
 interface StoredZnode extends Omit<Znode, 'children' | 'digest'> {
   readonly aclId: number;
@@ -80,10 +101,22 @@ function formatOf(path: string): Jute<StoredZnode> {
 export function encodeSnapshot(tree: ZnodeTree): Uint8Array {
   const visits = preorder(tree, '', []);
   const sessions = mapEntries(tree.sessions);
-  const digest: StoredDigest = { zxid: tree.lastZxid, version: DIGEST_VERSION, digest: tree.lastZxid === 0 ? 0 : tree.digest };
+  const digest: StoredDigest = {
+    zxid: tree.lastZxid,
+    version: DIGEST_VERSION,
+    digest: tree.lastZxid === 0 ? 0 : tree.digest,
+  };
   let sizeBytes =
-    FILE_HEADER_BYTES + 4 + sessions.length * 12 + ACCESS_LISTS.size(OWN_ACCESS_LISTS) + TEXT.size(END_MARK) + SEAL_BYTES + DIGEST.size(digest) + SEAL_BYTES;
-  for (const visited of visits) sizeBytes += TEXT.size(visited.path) + formatOf(visited.path).size(storedZnode(visited));
+    FILE_HEADER_BYTES +
+    4 +
+    sessions.length * 12 +
+    ACCESS_LISTS.size(OWN_ACCESS_LISTS) +
+    TEXT.size(END_MARK) +
+    SEAL_BYTES +
+    DIGEST.size(digest) +
+    SEAL_BYTES;
+  for (const visited of visits)
+    sizeBytes += TEXT.size(visited.path) + formatOf(visited.path).size(storedZnode(visited));
   const writer = newWriter(sizeBytes);
   FILE_HEADER.write(writer, { magic: MAGIC, version: FILE_VERSION, dbid: -1 });
   writeInt32(writer, sessions.length);
@@ -139,8 +172,15 @@ function readTree(reader: Reader, lastZxid: Zxid): ZnodeTree | null {
   const sessions: [string, number][] = [];
   for (let left = readInt32(reader); left > 0; left--) sessions.push([SESSION.read(reader), readInt32(reader)]);
   ACCESS_LISTS.read(reader);
-  let tree: ZnodeTree = { nodes: mapFrom<Znode>([]), sessions: mapFrom(sessions), ephemerals: mapFrom<readonly string[]>([]), lastZxid, digest: 0 };
-  for (let path = TEXT.read(reader); path !== END_MARK; path = TEXT.read(reader)) tree = withZnode(tree, path === '' ? '/' : path, formatOf(path).read(reader));
+  let tree: ZnodeTree = {
+    nodes: mapFrom<Znode>([]),
+    sessions: mapFrom(sessions),
+    ephemerals: mapFrom<readonly string[]>([]),
+    lastZxid,
+    digest: 0,
+  };
+  for (let path = TEXT.read(reader); path !== END_MARK; path = TEXT.read(reader))
+    tree = withZnode(tree, path === '' ? '/' : path, formatOf(path).read(reader));
   reader.at += SEAL_BYTES;
   const { zxid, digest } = DIGEST.read(reader);
   return zxid === lastZxid && zxid > 0 && digest !== tree.digest ? null : tree;
@@ -150,12 +190,27 @@ function readTree(reader: Reader, lastZxid: Zxid): ZnodeTree | null {
 function withZnode(tree: ZnodeTree, path: string, stored: StoredZnode): ZnodeTree {
   const { data, czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, createdChildren, ephemeralOwner } = stored;
   const children = mapFrom<true>([]);
-  const node = digested(path, { data, czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, createdChildren, ephemeralOwner, children, digest: 0 });
+  const node = digested(path, {
+    data,
+    czxid,
+    mzxid,
+    pzxid,
+    ctimeMs,
+    mtimeMs,
+    version,
+    createdChildren,
+    ephemeralOwner,
+    children,
+    digest: 0,
+  });
   let nodes = mapSet(tree.nodes, path, node);
   const parentPath = parentOf(path);
   const parent = path === '/' ? undefined : mapGet(nodes, parentPath);
-  if (parent !== undefined) nodes = mapSet(nodes, parentPath, { ...parent, children: mapSet(parent.children, nameOf(path), true) });
+  if (parent !== undefined)
+    nodes = mapSet(nodes, parentPath, { ...parent, children: mapSet(parent.children, nameOf(path), true) });
   const ephemerals =
-    ephemeralOwner === null ? tree.ephemerals : mapSet(tree.ephemerals, ephemeralOwner, [...(mapGet(tree.ephemerals, ephemeralOwner) ?? []), path]);
+    ephemeralOwner === null
+      ? tree.ephemerals
+      : mapSet(tree.ephemerals, ephemeralOwner, [...(mapGet(tree.ephemerals, ephemeralOwner) ?? []), path]);
   return { ...tree, nodes, ephemerals, digest: tree.digest + node.digest };
 }

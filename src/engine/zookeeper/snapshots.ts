@@ -47,8 +47,18 @@ export function countCommit(work: Work): void {
 /** The first snapshot, of the empty tree, without which a log would say nothing. */
 export function writeFirstSnapshot(work: Work): void {
   const { log, tree } = work.state;
-  const operation = replaceAtomically(work, snapshotPath(tree.lastZxid), { bytes: encodeSnapshot(tree), then: LOG_FLUSHED });
-  update(work, { log: { ...work.state.log, snapshotZxid: log.lastZxid, flushOperation: operation, commitsToSnapshot: drawCommits(work) } });
+  const operation = replaceAtomically(work, snapshotPath(tree.lastZxid), {
+    bytes: encodeSnapshot(tree),
+    then: LOG_FLUSHED,
+  });
+  update(work, {
+    log: {
+      ...work.state.log,
+      snapshotZxid: log.lastZxid,
+      flushOperation: operation,
+      commitsToSnapshot: drawCommits(work),
+    },
+  });
 }
 
 /** Replaces everything by a leader's snapshot, as a follower does that is too far behind. False when the snapshot is damaged. */

@@ -72,7 +72,9 @@ export interface ZooKeeperState {
 }
 
 /** What goes on when a flush is done. */
-export type FlushThen = { readonly type: 'logFlushed' | 'epochAccepted' | 'snapshotFlushed' } | { readonly type: 'epochCurrent'; readonly epoch: number };
+export type FlushThen =
+  | { readonly type: 'logFlushed' | 'epochAccepted' | 'snapshotFlushed' }
+  | { readonly type: 'epochCurrent'; readonly epoch: number };
 
 export interface AwaitedFlush {
   readonly operation: number;
@@ -271,7 +273,12 @@ export function sayZab(work: Work, connection: ConnectionId, message: Unsized<Za
 }
 
 export function setTimer(work: Work, name: string, afterMs: number): void {
-  work.scope.effects.push({ type: 'setTimer', owner: OWNER, name, atUs: work.scope.context.nowUs + Math.floor(afterMs * 1000) });
+  work.scope.effects.push({
+    type: 'setTimer',
+    owner: OWNER,
+    name,
+    atUs: work.scope.context.nowUs + Math.floor(afterMs * 1000),
+  });
 }
 
 export function traceZooKeeper(work: Work, event: ZooKeeperTrace): void {

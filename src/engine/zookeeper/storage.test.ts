@@ -17,16 +17,30 @@ import { applyTransaction, emptyZnodeTree, statOf, type ZnodeTree } from './znod
 const SESSION = '0100018bcfe56800';
 const EPOCH_1 = 4294967296;
 
-function create(tree: ZnodeTree, path: string, kind: { ephemeral?: boolean; sequential?: boolean } = {}): TransactionBody {
+function create(
+  tree: ZnodeTree,
+  path: string,
+  kind: { ephemeral?: boolean; sequential?: boolean } = {},
+): TransactionBody {
   return prepareBody(
     tree,
-    { op: 'create', path, data: `data of ${path}`, ephemeral: kind.ephemeral ?? false, sequential: kind.sequential ?? false },
+    {
+      op: 'create',
+      path,
+      data: `data of ${path}`,
+      ephemeral: kind.ephemeral ?? false,
+      sequential: kind.sequential ?? false,
+    },
     { sessionId: SESSION, zxid: 0, timeMs: 0 },
   );
 }
 
 /** The tree after one more transaction, and that with its digest. */
-function after(tree: ZnodeTree, count: number, body: TransactionBody): { readonly tree: ZnodeTree; readonly transaction: ZabTransaction } {
+function after(
+  tree: ZnodeTree,
+  count: number,
+  body: TransactionBody,
+): { readonly tree: ZnodeTree; readonly transaction: ZabTransaction } {
   const undigested = { zxid: EPOCH_1 + count, timeMs: 1_700_000_000_000 + count, sessionId: SESSION, xid: count, body };
   const next = applyTransaction(tree, undigested).tree;
   return { tree: next, transaction: { ...undigested, digest: next.digest } };
@@ -39,7 +53,9 @@ function history(count: number): { transactions: ZabTransaction[]; trees: ZnodeT
   let tree = emptyZnodeTree();
   for (let i = 1; i <= count; i++) {
     const body =
-      i === 1 ? ({ type: 'createSession', timeoutMs: 18_000 } as const) : create(tree, i % 3 === 0 ? `/e${i}` : `/p${i}`, { ephemeral: i % 3 === 0 });
+      i === 1
+        ? ({ type: 'createSession', timeoutMs: 18_000 } as const)
+        : create(tree, i % 3 === 0 ? `/e${i}` : `/p${i}`, { ephemeral: i % 3 === 0 });
     const next = after(tree, i, body);
     ({ tree } = next);
     transactions.push(next.transaction);
@@ -50,7 +66,10 @@ function history(count: number): { transactions: ZabTransaction[]; trees: ZnodeT
 
 function withLog(files: FileTree, transactions: readonly ZabTransaction[]): FileTree {
   const path = logPath(transactions[0]?.zxid ?? 0);
-  return transactions.reduce((tree, one) => appendToFile(tree, path, encodeLogEntry(one)), replaceFile(files, path, encodeLogHeader()));
+  return transactions.reduce(
+    (tree, one) => appendToFile(tree, path, encodeLogEntry(one)),
+    replaceFile(files, path, encodeLogHeader()),
+  );
 }
 
 function withSnapshot(files: FileTree, tree: ZnodeTree): FileTree {
@@ -78,12 +97,18 @@ describe('recorded files', () => {
       ({ tree } = applyTransaction(tree, transaction));
       expect(transaction.digest ?? tree.digest, `after ${transaction.zxid}`).toBe(tree.digest);
     }
-    expect(concatBytes([encodeLogHeader(), ...entries.map((entry) => encodeLogEntry(entry.transaction))])).toEqual(recorded('log.1'));
+    expect(concatBytes([encodeLogHeader(), ...entries.map((entry) => encodeLogEntry(entry.transaction))])).toEqual(
+      recorded('log.1'),
+    );
   });
 
   test('[R10] a start on a recorded disk ends with the tree of its last snapshot', () => {
     const bytes = recorded('log.1');
-    const files = resizeFile(replaceFile(replaceFile(emptyTree(), snapshotPath(0), recorded('snapshot.0')), logPath(1), bytes), logPath(1), 67_108_880);
+    const files = resizeFile(
+      replaceFile(replaceFile(emptyTree(), snapshotPath(0), recorded('snapshot.0')), logPath(1), bytes),
+      logPath(1),
+      67_108_880,
+    );
     const stored = readStoredState(files);
     const last = decodeSnapshot(recorded('snapshot.7b'), 0x7b) as ZnodeTree;
     expect(encodeSnapshot(stored?.tree as ZnodeTree)).toEqual(encodeSnapshot(last));
@@ -116,7 +141,10 @@ describe('files', () => {
       // A length that is too great looks like a torn end; nobody looks at the dbid.
       expect(read.entries.length === whole || (size >= 8 && size < 16)).toBe(true);
     }
-    expect(readLogFile(concatBytes([bytes, new Uint8Array(5000)]))).toMatchObject({ entries: { length: 5 }, isDamaged: false });
+    expect(readLogFile(concatBytes([bytes, new Uint8Array(5000)]))).toMatchObject({
+      entries: { length: 5 },
+      isDamaged: false,
+    });
   });
 
   test('[R10] a snapshot is the tree; one with a changed byte is none', () => {
@@ -126,7 +154,9 @@ describe('files', () => {
     expect(read).not.toBeNull();
     expect(encodeSnapshot(read as ZnodeTree)).toEqual(bytes);
     expect([read?.lastZxid, read?.digest]).toEqual([tree.lastZxid, tree.digest]);
-    expect(mapGet((read as ZnodeTree).ephemerals, SESSION)?.toSorted()).toEqual(mapGet(tree.ephemerals, SESSION)?.toSorted());
+    expect(mapGet((read as ZnodeTree).ephemerals, SESSION)?.toSorted()).toEqual(
+      mapGet(tree.ephemerals, SESSION)?.toSorted(),
+    );
     fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), (place, flip) => {
         const damaged = bytes.slice();
@@ -146,7 +176,11 @@ describe('a start', () => {
   const oldFiles = withLog(withSnapshot(emptyTree(), emptyZnodeTree()), first);
 
   test('[R10] an empty disk is a new server', () => {
-    expect(readStoredState(emptyTree())).toMatchObject({ acceptedEpoch: 0, currentEpoch: 0, log: { snapshotZxid: null, lastZxid: 0 } });
+    expect(readStoredState(emptyTree())).toMatchObject({
+      acceptedEpoch: 0,
+      currentEpoch: 0,
+      log: { snapshotZxid: null, lastZxid: 0 },
+    });
   });
 
   test('[R10] the newest snapshot and what the logs have after it; the epoch is at least the log’s', () => {
@@ -155,7 +189,9 @@ describe('a start', () => {
     expect(encodeSnapshot(stored?.tree as ZnodeTree)).toEqual(encodeSnapshot(tree));
     expect(stored?.committed.lastZxid).toBe(EPOCH_1 + 6);
     expect(stored).toMatchObject({ acceptedEpoch: 1, currentEpoch: 1 });
-    const ends = readLogFile(readFile(files, logPath(EPOCH_1 + 5)) ?? new Uint8Array(0)).entries.map((entry) => entry.endBytes);
+    const ends = readLogFile(readFile(files, logPath(EPOCH_1 + 5)) ?? new Uint8Array(0)).entries.map(
+      (entry) => entry.endBytes,
+    );
     expect(stored?.log).toMatchObject({
       windowZxid: EPOCH_1 + 6,
       lastZxid: tree.lastZxid,
@@ -167,7 +203,11 @@ describe('a start', () => {
   });
 
   test('[R10] a damaged snapshot gives way to the one before it, with both logs', () => {
-    const files = replaceFile(withLog(withSnapshot(oldFiles, middle), rest), snapshotPath(middle.lastZxid), new Uint8Array(50));
+    const files = replaceFile(
+      withLog(withSnapshot(oldFiles, middle), rest),
+      snapshotPath(middle.lastZxid),
+      new Uint8Array(50),
+    );
     const stored = readStoredState(files);
     expect(encodeSnapshot(stored?.tree as ZnodeTree)).toEqual(encodeSnapshot(tree));
     expect(stored?.log).toMatchObject({
@@ -209,7 +249,13 @@ describe('znodes', () => {
     does({ type: 'delete', path: '/p/n-0000000000' });
     expect(does(create(tree, '/p/n-', { sequential: true }))).toBe('/p/n-0000000001');
     const parent = mapGet(tree.nodes, '/p');
-    expect(parent === undefined ? null : statOf(parent)).toMatchObject({ cversion: 3, numChildren: 1, version: 0, pzxid: EPOCH_1 + 4, czxid: EPOCH_1 + 1 });
+    expect(parent === undefined ? null : statOf(parent)).toMatchObject({
+      cversion: 3,
+      numChildren: 1,
+      version: 0,
+      pzxid: EPOCH_1 + 4,
+      czxid: EPOCH_1 + 1,
+    });
     const root = mapGet(emptyZnodeTree().nodes, '/');
     expect(root === undefined ? null : statOf(root)).toMatchObject({ cversion: -1, numChildren: 1 });
   });
@@ -228,7 +274,13 @@ describe('znodes', () => {
   });
 
   test('[R5] ZooKeeper’s own znodes cannot be deleted', () => {
-    expect(prepareBody(emptyZnodeTree(), { op: 'delete', path: '/zookeeper/quota', version: -1 }, { sessionId: SESSION, zxid: 1, timeMs: 0 })).toEqual({
+    expect(
+      prepareBody(
+        emptyZnodeTree(),
+        { op: 'delete', path: '/zookeeper/quota', version: -1 },
+        { sessionId: SESSION, zxid: 1, timeMs: 0 },
+      ),
+    ).toEqual({
       type: 'error',
       error: 'BADARGUMENTS',
     });

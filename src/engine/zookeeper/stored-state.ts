@@ -3,7 +3,15 @@ import { listPaths, readFile, type FileTree } from '../kernel/files.ts';
 import { arrayFrom } from '../kernel/persistent-array.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import type { Zxid } from '../kernel/units.ts';
-import { ACCEPTED_EPOCH_FILE, CURRENT_EPOCH_FILE, LOG_PREFIX, readLogFile, SNAPSHOT_PREFIX, zxidOfPath, type LogEntry } from './log-file.ts';
+import {
+  ACCEPTED_EPOCH_FILE,
+  CURRENT_EPOCH_FILE,
+  LOG_PREFIX,
+  readLogFile,
+  SNAPSHOT_PREFIX,
+  zxidOfPath,
+  type LogEntry,
+} from './log-file.ts';
 import { decodeSnapshot, FILE_HEADER_BYTES } from './snapshot-file.ts';
 import { epochOf, type LogFile, type TransactionLog } from './state.ts';
 import { emptyZnodeTree, replayTransaction, type ZnodeTree } from './znode-tree.ts';
@@ -31,7 +39,11 @@ export function readStoredState(files: FileTree): StoredState | null {
     if (stored === null) continue;
     // The log of an epoch is only begun once the whole history before it is there, so its epoch is ours.
     const loggedEpoch = epochOf(stored.log.lastZxid);
-    return { ...stored, acceptedEpoch: Math.max(loggedEpoch, acceptedEpoch), currentEpoch: Math.max(loggedEpoch, currentEpoch) };
+    return {
+      ...stored,
+      acceptedEpoch: Math.max(loggedEpoch, acceptedEpoch),
+      currentEpoch: Math.max(loggedEpoch, currentEpoch),
+    };
   }
   return null;
 }
@@ -71,7 +83,11 @@ export function logAfter(tree: ZnodeTree, snapshotZxid: Zxid | null): Transactio
 }
 
 /** Applies what the logs have after the snapshot. Null where an entry is damaged. A torn end is passed over: the next file goes on from there. */
-function replayLogs(files: FileTree, snapshot: ZnodeTree, logs: readonly string[]): Omit<StoredState, 'acceptedEpoch' | 'currentEpoch'> | null {
+function replayLogs(
+  files: FileTree,
+  snapshot: ZnodeTree,
+  logs: readonly string[],
+): Omit<StoredState, 'acceptedEpoch' | 'currentEpoch'> | null {
   const transactions: LogEntry[] = [];
   const logFiles: LogFile[] = [];
   let tree = snapshot;
@@ -86,7 +102,12 @@ function replayLogs(files: FileTree, snapshot: ZnodeTree, logs: readonly string[
       tree = replayTransaction(tree, entry.transaction).tree;
     }
   }
-  const log: TransactionLog = { ...logAfter(snapshot, snapshot.lastZxid), files: logFiles, transactions: arrayFrom(transactions), lastZxid: tree.lastZxid };
+  const log: TransactionLog = {
+    ...logAfter(snapshot, snapshot.lastZxid),
+    files: logFiles,
+    transactions: arrayFrom(transactions),
+    lastZxid: tree.lastZxid,
+  };
   return { log, tree, committed: snapshot };
 }
 

@@ -37,7 +37,12 @@ export type ZooKeeperTrace =
       readonly digest: number;
       readonly changes: readonly TreeChange[];
     }
-  | { readonly type: 'ZooKeeperSessionCreated'; readonly server: number; readonly sessionId: string; readonly timeoutMs: number }
+  | {
+      readonly type: 'ZooKeeperSessionCreated';
+      readonly server: number;
+      readonly sessionId: string;
+      readonly timeoutMs: number;
+    }
   | { readonly type: 'ZooKeeperSessionExpiring'; readonly server: number; readonly sessionId: string }
   | {
       readonly type: 'ZooKeeperSessionClosed';

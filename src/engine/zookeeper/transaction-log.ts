@@ -1,10 +1,35 @@
 import { assert } from '../kernel/assert.ts';
 import { utf8Encode } from '../kernel/bytes.ts';
-import { arrayFrom, arrayGet, arrayPush, arrayToList, arrayTruncate, type PersistentArray } from '../kernel/persistent-array.ts';
+import {
+  arrayFrom,
+  arrayGet,
+  arrayPush,
+  arrayToList,
+  arrayTruncate,
+  type PersistentArray,
+} from '../kernel/persistent-array.ts';
 import type { Zxid } from '../kernel/units.ts';
 import type { ZabTransaction } from '../protocol/zookeeper-types.ts';
-import { ACCEPTED_EPOCH_FILE, CURRENT_EPOCH_FILE, encodeLogEntry, encodeLogHeader, logPath, paddedBytes, snapshotPath, type LogEntry } from './log-file.ts';
-import { epochOf, OWNER, update, type AwaitedFlush, type FlushThen, type LogFile, type TransactionLog, type Work } from './state.ts';
+import {
+  ACCEPTED_EPOCH_FILE,
+  CURRENT_EPOCH_FILE,
+  encodeLogEntry,
+  encodeLogHeader,
+  logPath,
+  paddedBytes,
+  snapshotPath,
+  type LogEntry,
+} from './log-file.ts';
+import {
+  epochOf,
+  OWNER,
+  update,
+  type AwaitedFlush,
+  type FlushThen,
+  type LogFile,
+  type TransactionLog,
+  type Work,
+} from './state.ts';
 import { NOT_FLUSHED } from './stored-state.ts';
 import { replayTransaction } from './znode-tree.ts';
 
@@ -43,7 +68,10 @@ export function transactionAfter(log: TransactionLog, zxid: Zxid): ZabTransactio
 /** Appends to the log; a flush is under way or starts now, and its end is told by `logFlushed`. */
 export function logTransaction(work: Work, transaction: ZabTransaction): void {
   assert(takesTransactions(work.state.log), 'a log whose beginning is on the device');
-  assert(transaction.zxid > work.state.log.lastZxid, `a zxid above ${work.state.log.lastZxid}, got ${transaction.zxid}`);
+  assert(
+    transaction.zxid > work.state.log.lastZxid,
+    `a zxid above ${work.state.log.lastZxid}, got ${transaction.zxid}`,
+  );
   forgetOldTransactions(work);
   const bytes = encodeLogEntry(transaction);
   const { path, startBytes } = placeInFile(work, transaction.zxid);
@@ -66,7 +94,9 @@ function forgetOldTransactions(work: Work): void {
   const files = log.files.flatMap((file, i): LogFile[] => {
     const end = log.files[i + 1]?.from ?? log.transactions.length;
     if (end <= dropped) return [];
-    return [file.from >= dropped ? { ...file, from: file.from - dropped } : { ...file, from: 0, fromBytes: last.endBytes }];
+    return [
+      file.from >= dropped ? { ...file, from: file.from - dropped } : { ...file, from: 0, fromBytes: last.endBytes },
+    ];
   });
   const transactions = arrayFrom(arrayToList(log.transactions).slice(dropped));
   update(work, { log: { ...log, files, transactions, windowZxid: last.transaction.zxid } });
@@ -91,7 +121,12 @@ function placeInFile(work: Work, zxid: Zxid): { readonly path: string; readonly 
 function newFile(work: Work, zxid: Zxid): LogFile {
   const { log } = work.state;
   const header = encodeLogHeader();
-  const file: LogFile = { path: logPath(zxid), sizeBytes: header.length, from: log.transactions.length, fromBytes: header.length };
+  const file: LogFile = {
+    path: logPath(zxid),
+    sizeBytes: header.length,
+    from: log.transactions.length,
+    fromBytes: header.length,
+  };
   work.scope.effects.push({ type: 'replace', path: file.path, bytes: header });
   update(work, { log: { ...log, files: [...log.files, file], beginsFile: false } });
   return file;
@@ -99,7 +134,9 @@ function newFile(work: Work, zxid: Zxid): LogFile {
 
 /** Where the last file's transactions end. */
 function endOfFile(log: TransactionLog, file: LogFile): number {
-  return log.transactions.length === file.from ? file.fromBytes : (arrayGet(log.transactions, log.transactions.length - 1)?.endBytes ?? 0);
+  return log.transactions.length === file.from
+    ? file.fromBytes
+    : (arrayGet(log.transactions, log.transactions.length - 1)?.endBytes ?? 0);
 }
 
 /** One flush at a time: what comes meanwhile goes with the next. */
@@ -134,7 +171,10 @@ export function onLogFlushFailed(work: Work, awaited: AwaitedFlush): void {
 function awaitFlush(work: Work, path: string, then: FlushThen): number {
   const { nextOperation, awaiting, phaseCount, log } = work.state;
   work.scope.effects.push({ type: 'flush', owner: OWNER, operation: nextOperation, path });
-  update(work, { nextOperation: nextOperation + 1, awaiting: [...awaiting, { operation: nextOperation, then, phaseCount, coversZxid: log.lastZxid }] });
+  update(work, {
+    nextOperation: nextOperation + 1,
+    awaiting: [...awaiting, { operation: nextOperation, then, phaseCount, coversZxid: log.lastZxid }],
+  });
   return nextOperation;
 }
 
@@ -148,11 +188,18 @@ export function writeAcceptedEpoch(work: Work, epoch: number): void {
 
 /** Writes that our history is that of `epoch`: only once the log is on the device, or a shorter one could win an election. */
 export function writeCurrentEpoch(work: Work, epoch: number): void {
-  replaceAtomically(work, CURRENT_EPOCH_FILE, { bytes: utf8Encode(String(epoch)), then: { type: 'epochCurrent', epoch } });
+  replaceAtomically(work, CURRENT_EPOCH_FILE, {
+    bytes: utf8Encode(String(epoch)),
+    then: { type: 'epochCurrent', epoch },
+  });
 }
 
 /** AtomicFileOutputStream: tmp, flush, rename. Durable as a whole once the flush is done. */
-export function replaceAtomically(work: Work, path: string, content: { readonly bytes: Uint8Array; readonly then: FlushThen }): number {
+export function replaceAtomically(
+  work: Work,
+  path: string,
+  content: { readonly bytes: Uint8Array; readonly then: FlushThen },
+): number {
   work.scope.effects.push({ type: 'replace', path: `${path}.tmp`, bytes: content.bytes });
   const operation = awaitFlush(work, `${path}.tmp`, content.then);
   work.scope.effects.push({ type: 'rename', from: `${path}.tmp`, to: path });
@@ -182,14 +229,17 @@ export function cutAfter(work: Work, kept: number): void {
     if (kept >= end) files.push(file);
     else if (kept <= file.from && file.from > 0) work.scope.effects.push({ type: 'delete', path: file.path });
     else {
-      const sizeBytes = kept === file.from ? file.fromBytes : (arrayGet(log.transactions, kept - 1)?.endBytes ?? file.fromBytes);
+      const sizeBytes =
+        kept === file.from ? file.fromBytes : (arrayGet(log.transactions, kept - 1)?.endBytes ?? file.fromBytes);
       work.scope.effects.push({ type: 'resize', path: file.path, sizeBytes });
       files.push({ ...file, sizeBytes });
     }
   }
   const transactions = arrayTruncate(log.transactions, kept);
   const lastZxid = arrayGet(transactions, kept - 1)?.transaction.zxid ?? log.windowZxid;
-  update(work, { log: { ...log, files, transactions, lastZxid, beginsFile: true, flushedZxid: NOT_FLUSHED, flushOperation: null } });
+  update(work, {
+    log: { ...log, files, transactions, lastZxid, beginsFile: true, flushedZxid: NOT_FLUSHED, flushOperation: null },
+  });
 }
 
 /** Applies what is logged and not in the tree yet, committed or not: history that a leader starts from and a follower offers. */

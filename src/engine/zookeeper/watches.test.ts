@@ -34,14 +34,24 @@ test.each([
     [create('/p/c')],
     ['created /p/c', 'childrenChanged /p'],
   ],
-  ['a change of data tells who watches the data, and not who watches children', ['getData /p', 'getChildren /p'], [set('/p')], ['dataChanged /p']],
+  [
+    'a change of data tells who watches the data, and not who watches children',
+    ['getData /p', 'getChildren /p'],
+    [set('/p')],
+    ['dataChanged /p'],
+  ],
   [
     'a deletion tells who watches data, who watches children, and the parent’s',
     ['getData /p/a', 'getChildren /p'],
     [remove('/p/a')],
     ['deleted /p/a', 'childrenChanged /p'],
   ],
-  ['who watches both data and children of a deleted znode is told once', ['getData /p/a', 'getChildren /p/a'], [remove('/p/a')], ['deleted /p/a']],
+  [
+    'who watches both data and children of a deleted znode is told once',
+    ['getData /p/a', 'getChildren /p/a'],
+    [remove('/p/a')],
+    ['deleted /p/a'],
+  ],
   ['a read of data leaves no watch where there is no znode', ['getData /p/c'], [create('/p/c')], []],
   ['a watch fires once', ['getData /p/a'], [set('/p/a'), set('/p/a'), remove('/p/a')], ['dataChanged /p/a']],
 ])('[R6] %s', (_, watches, acts, expected) => {

@@ -12,7 +12,11 @@ function keyOf(list: WatchedList, path: string): string {
   return `${list}:${path}`;
 }
 
-export function watch(work: Work, connection: ConnectionId, watched: { readonly list: WatchedList; readonly path: string }): void {
+export function watch(
+  work: Work,
+  connection: ConnectionId,
+  watched: { readonly list: WatchedList; readonly path: string },
+): void {
   const key = keyOf(watched.list, watched.path);
   const waiting = mapGet(work.state.watches, key) ?? [];
   const client = clientOf(work, connection);
@@ -25,12 +29,18 @@ export function watch(work: Work, connection: ConnectionId, watched: { readonly 
 export function forgetWatches(work: Work, client: ClientConnection): void {
   for (const key of mapKeys(client.watching)) {
     const left = (mapGet(work.state.watches, key) ?? []).filter((other) => other !== client.connection);
-    update(work, { watches: left.length === 0 ? mapDelete(work.state.watches, key) : mapSet(work.state.watches, key, left) });
+    update(work, {
+      watches: left.length === 0 ? mapDelete(work.state.watches, key) : mapSet(work.state.watches, key, left),
+    });
   }
 }
 
 /** After a reconnect: what changed since the client's last zxid fires at once, the rest waits here (DataTree.setWatches). */
-export function setWatches(work: Work, connection: ConnectionId, operation: Extract<WireOperation, { op: 'setWatches' }>): void {
+export function setWatches(
+  work: Work,
+  connection: ConnectionId,
+  operation: Extract<WireOperation, { op: 'setWatches' }>,
+): void {
   const { nodes } = work.state.tree;
   const since = operation.relativeZxid;
   for (const path of operation.data) {
@@ -62,7 +72,8 @@ export function fireWatches(work: Work, change: TreeChange): void {
   if (change.event === 'dataChanged') return;
   // Who watches both data and children of a deleted znode is told once.
   if (change.event === 'deleted')
-    for (const connection of take(work, keyOf('child', change.path))) if (!told.includes(connection)) fire(work, connection, 'deleted', change.path);
+    for (const connection of take(work, keyOf('child', change.path)))
+      if (!told.includes(connection)) fire(work, connection, 'deleted', change.path);
   const parent = parentOf(change.path);
   for (const connection of take(work, keyOf('child', parent))) fire(work, connection, 'childrenChanged', parent);
 }

@@ -1,6 +1,15 @@
 import { assert, required } from '../kernel/assert.ts';
 import { utf8Length } from '../kernel/bytes.ts';
-import { emptyMap, mapDelete, mapFrom, mapGet, mapHas, mapKeys, mapSet, type PersistentMap } from '../kernel/persistent-map.ts';
+import {
+  emptyMap,
+  mapDelete,
+  mapFrom,
+  mapGet,
+  mapHas,
+  mapKeys,
+  mapSet,
+  type PersistentMap,
+} from '../kernel/persistent-map.ts';
 import type { Zxid } from '../kernel/units.ts';
 import type { TransactionBody, WireStat, ZabTransaction } from '../protocol/zookeeper-types.ts';
 import { addInt32, addInt64, addText, CRC_START, finishCrc } from './crc32.ts';
@@ -72,7 +81,13 @@ export function emptyZnodeTree(): ZnodeTree {
     withChildren(CONFIG_PATH, []),
     withChildren('/zookeeper/quota', []),
   ];
-  return { nodes: mapFrom(own), sessions: emptyMap(), ephemerals: emptyMap(), lastZxid: 0, digest: own.reduce((sum, [, node]) => sum + node.digest, 0) };
+  return {
+    nodes: mapFrom(own),
+    sessions: emptyMap(),
+    ephemerals: emptyMap(),
+    lastZxid: 0,
+    digest: own.reduce((sum, [, node]) => sum + node.digest, 0),
+  };
 }
 
 /** A server of an ensemble shows who belongs to it, as its own configuration says (ZKDatabase.initConfigInZKDatabase). */
@@ -88,7 +103,10 @@ export function digested(path: string, node: Znode): Znode {
   crc = addInt64(addInt64(crc, node.ctimeMs), node.mtimeMs);
   crc = addInt32(addInt32(addInt32(crc, node.version), node.createdChildren), NO_ACL_VERSION);
   const owner = node.ephemeralOwner;
-  crc = addInt32(addInt32(crc, owner === null ? 0 : parseInt(owner.slice(0, 8), 16)), owner === null ? 0 : parseInt(owner.slice(8), 16));
+  crc = addInt32(
+    addInt32(crc, owner === null ? 0 : parseInt(owner.slice(0, 8), 16)),
+    owner === null ? 0 : parseInt(owner.slice(8), 16),
+  );
   return { ...node, digest: finishCrc(crc) };
 }
 
@@ -131,7 +149,10 @@ export function childrenOf(node: Znode): readonly string[] {
 export type Undigested = Omit<ZabTransaction, 'digest' | 'xid'>;
 
 /** The tree after a transaction, with what watches must hear of. Transactions were validated when they were prepared. */
-export function applyTransaction(tree: ZnodeTree, transaction: Undigested): { readonly tree: ZnodeTree; readonly changes: readonly TreeChange[] } {
+export function applyTransaction(
+  tree: ZnodeTree,
+  transaction: Undigested,
+): { readonly tree: ZnodeTree; readonly changes: readonly TreeChange[] } {
   const changes: TreeChange[] = [];
   const applied = applyBody({ ...tree, lastZxid: transaction.zxid }, transaction, { body: transaction.body, changes });
   return { tree: applied, changes };
@@ -141,11 +162,18 @@ export function applyTransaction(tree: ZnodeTree, transaction: Undigested): { re
 export function replayTransaction(tree: ZnodeTree, transaction: ZabTransaction): ReturnType<typeof applyTransaction> {
   const applied = applyTransaction(tree, transaction);
   const { digest } = transaction;
-  assert(digest === null || applied.tree.digest === digest, `digest ${digest} after zxid ${transaction.zxid}, got ${applied.tree.digest}`);
+  assert(
+    digest === null || applied.tree.digest === digest,
+    `digest ${digest} after zxid ${transaction.zxid}, got ${applied.tree.digest}`,
+  );
   return applied;
 }
 
-function applyBody(tree: ZnodeTree, transaction: Undigested, part: { body: TransactionBody; changes: TreeChange[] }): ZnodeTree {
+function applyBody(
+  tree: ZnodeTree,
+  transaction: Undigested,
+  part: { body: TransactionBody; changes: TreeChange[] },
+): ZnodeTree {
   const { body, changes } = part;
   switch (body.type) {
     case 'createSession':
@@ -156,11 +184,19 @@ function applyBody(tree: ZnodeTree, transaction: Undigested, part: { body: Trans
         changes.push(deletionOf(after, path));
         after = deleteNode(after, transaction.zxid, path);
       }
-      assert(mapGet(after.ephemerals, transaction.sessionId) === undefined, `no ephemerals of session ${transaction.sessionId} behind its end`);
+      assert(
+        mapGet(after.ephemerals, transaction.sessionId) === undefined,
+        `no ephemerals of session ${transaction.sessionId} behind its end`,
+      );
       return { ...after, sessions: mapDelete(after.sessions, transaction.sessionId) };
     }
     case 'create':
-      changes.push({ event: 'created', path: body.path, version: 0, owner: body.ephemeral ? transaction.sessionId : null });
+      changes.push({
+        event: 'created',
+        path: body.path,
+        version: 0,
+        owner: body.ephemeral ? transaction.sessionId : null,
+      });
       return createNode(tree, transaction, body);
     case 'delete':
       changes.push(deletionOf(tree, body.path));
@@ -169,7 +205,13 @@ function applyBody(tree: ZnodeTree, transaction: Undigested, part: { body: Trans
       const node = required(mapGet(tree.nodes, body.path), `znode ${body.path} to set`);
       assert(body.version === node.version + 1, `version ${node.version + 1} of ${body.path}, got ${body.version}`);
       changes.push({ event: 'dataChanged', path: body.path, version: body.version, owner: node.ephemeralOwner });
-      return withNode(tree, body.path, { ...node, data: body.data, version: body.version, mzxid: transaction.zxid, mtimeMs: transaction.timeMs });
+      return withNode(tree, body.path, {
+        ...node,
+        data: body.data,
+        version: body.version,
+        mzxid: transaction.zxid,
+        mtimeMs: transaction.timeMs,
+      });
     }
     case 'multi': {
       let after = tree;
@@ -195,19 +237,40 @@ function withNode(tree: ZnodeTree, path: string, node: Znode): ZnodeTree {
   return { ...tree, nodes: mapSet(tree.nodes, path, now), digest: tree.digest - before + now.digest };
 }
 
-function createNode(tree: ZnodeTree, transaction: Undigested, body: Extract<TransactionBody, { type: 'create' }>): ZnodeTree {
+function createNode(
+  tree: ZnodeTree,
+  transaction: Undigested,
+  body: Extract<TransactionBody, { type: 'create' }>,
+): ZnodeTree {
   const parentPath = parentOf(body.path);
   const parent = required(mapGet(tree.nodes, parentPath), `parent of ${body.path}`);
   assert(mapGet(tree.nodes, body.path) === undefined, `no znode ${body.path} yet`);
   const { zxid, timeMs, sessionId } = transaction;
   const ephemeralOwner = body.ephemeral ? sessionId : null;
   assert(!body.ephemeral || mapHas(tree.sessions, sessionId), `an open session ${sessionId} for ${body.path}`);
-  const node: Znode = { ...EMPTY, data: body.data, czxid: zxid, mzxid: zxid, pzxid: zxid, ctimeMs: timeMs, mtimeMs: timeMs, ephemeralOwner };
+  const node: Znode = {
+    ...EMPTY,
+    data: body.data,
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctimeMs: timeMs,
+    mtimeMs: timeMs,
+    ephemeralOwner,
+  };
   const children = mapSet(parent.children, nameOf(body.path), true);
-  const withParent = withNode(tree, parentPath, { ...parent, createdChildren: body.parentCVersion, pzxid: zxid, children });
+  const withParent = withNode(tree, parentPath, {
+    ...parent,
+    createdChildren: body.parentCVersion,
+    pzxid: zxid,
+    children,
+  });
   const created = withNode(withParent, body.path, node);
   if (!body.ephemeral) return created;
-  return { ...created, ephemerals: mapSet(tree.ephemerals, sessionId, [...(mapGet(tree.ephemerals, sessionId) ?? []), body.path]) };
+  return {
+    ...created,
+    ephemerals: mapSet(tree.ephemerals, sessionId, [...(mapGet(tree.ephemerals, sessionId) ?? []), body.path]),
+  };
 }
 
 function deleteNode(tree: ZnodeTree, zxid: Zxid, path: string): ZnodeTree {
@@ -215,11 +278,18 @@ function deleteNode(tree: ZnodeTree, zxid: Zxid, path: string): ZnodeTree {
   const parentPath = parentOf(path);
   const parent = required(mapGet(tree.nodes, parentPath), `parent of ${path}`);
   const without: ZnodeTree = { ...tree, nodes: mapDelete(tree.nodes, path), digest: tree.digest - node.digest };
-  const deleted = withNode(without, parentPath, { ...parent, pzxid: zxid, children: mapDelete(parent.children, nameOf(path)) });
+  const deleted = withNode(without, parentPath, {
+    ...parent,
+    pzxid: zxid,
+    children: mapDelete(parent.children, nameOf(path)),
+  });
   if (node.ephemeralOwner === null) return deleted;
   const left = (mapGet(tree.ephemerals, node.ephemeralOwner) ?? []).filter((other) => other !== path);
   return {
     ...deleted,
-    ephemerals: left.length === 0 ? mapDelete(tree.ephemerals, node.ephemeralOwner) : mapSet(tree.ephemerals, node.ephemeralOwner, left),
+    ephemerals:
+      left.length === 0
+        ? mapDelete(tree.ephemerals, node.ephemeralOwner)
+        : mapSet(tree.ephemerals, node.ephemeralOwner, left),
   };
 }

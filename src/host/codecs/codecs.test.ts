@@ -9,7 +9,9 @@ import { loadCodecs } from './load-codecs.ts';
 const codecs = await loadCodecs();
 const NAMES: readonly CompressedCodecName[] = ['gzip', 'snappy', 'lz4', 'zstd'];
 const MOST = 1 << 24;
-const TEXT = utf8Encode(Array.from({ length: 400 }, (_, i) => `{"order":${i * 7919},"item":"tea","count":${i % 5},"city":"서울"}`).join('\n'));
+const TEXT = utf8Encode(
+  Array.from({ length: 400 }, (_, i) => `{"order":${i * 7919},"item":"tea","count":${i % 5},"city":"서울"}`).join('\n'),
+);
 
 function hex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -17,7 +19,9 @@ function hex(bytes: Uint8Array): string {
 
 const contents = fc.oneof(
   fc.uint8Array({ maxLength: 2000 }),
-  fc.array(fc.constantFrom('key-1', 'value', '{"a":1}', 'xxxxxxxxxxxxxxxx', '\u0000'), { maxLength: 300 }).map((words) => utf8Encode(words.join(''))),
+  fc
+    .array(fc.constantFrom('key-1', 'value', '{"a":1}', 'xxxxxxxxxxxxxxxx', '\u0000'), { maxLength: 300 })
+    .map((words) => utf8Encode(words.join(''))),
   fc.integer({ min: 0, max: 140_000 }).map((size) => Uint8Array.from({ length: size }, (_, i) => (i * i) >> 3)),
 );
 
@@ -47,7 +51,8 @@ describe.each(NAMES)('%s', (name) => {
     const packed = codecs.compress(name, TEXT.subarray(0, 3000), null);
     // Snappy's framing has no end mark: nothing but the header is an empty stream, as for snappy-java.
     const emptyAt = name === 'snappy' ? 16 : -1;
-    for (let at = 0; at < packed.length; at++) if (at !== emptyAt) expect(codecs.decompress(name, packed.slice(0, at), MOST), `cut at ${at}`).toBeNull();
+    for (let at = 0; at < packed.length; at++)
+      if (at !== emptyAt) expect(codecs.decompress(name, packed.slice(0, at), MOST), `cut at ${at}`).toBeNull();
     fc.assert(
       fc.property(fc.nat(packed.length - 1), fc.integer({ min: 1, max: 255 }), (at, flip) => {
         const bad = packed.slice();
@@ -58,7 +63,10 @@ describe.each(NAMES)('%s', (name) => {
       { numRuns: 1000 },
     );
     fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => (codecs.decompress(name, bytes, 4096)?.length ?? 0) <= 4096),
+      fc.property(
+        fc.uint8Array({ maxLength: 200 }),
+        (bytes) => (codecs.decompress(name, bytes, 4096)?.length ?? 0) <= 4096,
+      ),
       { numRuns: 500 },
     );
     expect(codecs.decompress(name, codecs.compress(name, TEXT, null), TEXT.length)).toEqual(TEXT);

@@ -33,8 +33,15 @@ export function decompressGzip(bytes: Uint8Array, maxBytes: number): Uint8Array 
   const sizeBytes = view.getUint32(bytes.length - 4, true);
   if (sizeBytes > maxBytes) return null;
   // One byte more than there should be, so that data that goes on is noticed.
-  const opened = attempt(() => inflateSync(bytes.subarray(bodyAt, bytes.length - TRAILER_BYTES), { out: new Uint8Array(sizeBytes + 1) }));
-  if (opened === null || opened.length !== sizeBytes || crc32(opened) !== view.getUint32(bytes.length - TRAILER_BYTES, true)) return null;
+  const opened = attempt(() =>
+    inflateSync(bytes.subarray(bodyAt, bytes.length - TRAILER_BYTES), { out: new Uint8Array(sizeBytes + 1) }),
+  );
+  if (
+    opened === null ||
+    opened.length !== sizeBytes ||
+    crc32(opened) !== view.getUint32(bytes.length - TRAILER_BYTES, true)
+  )
+    return null;
   return opened;
 }
 

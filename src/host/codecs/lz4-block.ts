@@ -62,7 +62,13 @@ export function compressLz4BlockHigh(source: Uint8Array, target: Uint8Array, att
       match = next;
       continue;
     }
-    end = writeSequence(target, end, { source, from: anchor, to: at, distance: match.distance, matchLength: match.length });
+    end = writeSequence(target, end, {
+      source,
+      from: anchor,
+      to: at,
+      distance: match.distance,
+      matchLength: match.length,
+    });
     at += match.length;
     anchor = at;
     if (at <= matchLimit) match = findMatch(finder, at);
@@ -88,7 +94,13 @@ interface MatchFinder {
 }
 
 function newMatchFinder(source: Uint8Array, attempts: number): MatchFinder {
-  return { source, attempts, heads: new Int32Array(1 << HASH_BITS).fill(-1), previous: new Int32Array(source.length), entered: 0 };
+  return {
+    source,
+    attempts,
+    heads: new Int32Array(1 << HASH_BITS).fill(-1),
+    previous: new Int32Array(source.length),
+    entered: 0,
+  };
 }
 
 /** The longest match for what stands at `at`, the nearest of equally long ones. */
@@ -131,7 +143,11 @@ interface Sequence {
   readonly matchLength: number;
 }
 
-function writeSequence(target: Uint8Array, start: number, { source, from, to, distance, matchLength }: Sequence): number {
+function writeSequence(
+  target: Uint8Array,
+  start: number,
+  { source, from, to, distance, matchLength }: Sequence,
+): number {
   const literals = to - from;
   const extra = distance === 0 ? 0 : matchLength - MIN_MATCH;
   target[start] = (Math.min(literals, LENGTH_MASK) << 4) | Math.min(extra, LENGTH_MASK);
@@ -181,7 +197,11 @@ export function decompressLz4Block(block: Uint8Array, target: Uint8Array, start:
   return -1;
 }
 
-function readLength(block: Uint8Array, start: number, nibble: number): { readonly length: number; readonly next: number } | null {
+function readLength(
+  block: Uint8Array,
+  start: number,
+  nibble: number,
+): { readonly length: number; readonly next: number } | null {
   if (nibble < LENGTH_MASK) return { length: nibble, next: start };
   let length = nibble;
   let at = start;

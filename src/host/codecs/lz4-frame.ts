@@ -21,7 +21,9 @@ export function compressLz4(bytes: Uint8Array, level: number | null): Uint8Array
     const block = bytes.subarray(at, Math.min(bytes.length, at + BLOCK_BYTES));
     const target = new Uint8Array(lz4BlockBound(block.length));
     const isFast = level === null || level === FAST_LEVEL;
-    const sizeBytes = isFast ? compressLz4Block(block, target) : compressLz4BlockHigh(block, target, 1 << (Math.min(level, GREATEST_LEVEL) - 1));
+    const sizeBytes = isFast
+      ? compressLz4Block(block, target)
+      : compressLz4BlockHigh(block, target, 1 << (Math.min(level, GREATEST_LEVEL) - 1));
     // What does not shrink is stored as it is.
     if (sizeBytes >= block.length) parts.push(sizeWord((block.length | STORED) >>> 0), block);
     else parts.push(sizeWord(sizeBytes), target.subarray(0, sizeBytes));
@@ -35,7 +37,9 @@ function sizeWord(value: number): Uint8Array {
 }
 
 function readWord(bytes: Uint8Array, at: number): number {
-  return ((bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24)) >>> 0;
+  return (
+    ((bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24)) >>> 0
+  );
 }
 
 interface FrameHeader {
@@ -87,8 +91,15 @@ function readHeader(bytes: Uint8Array): FrameHeader | null {
   const sizeCode = ((bytes[5] ?? 0) >> 4) & 7;
   const isVersion1 = flags >> 6 === 1;
   const independent = (flags & 0x20) !== 0;
-  if (!isVersion1 || !independent || (flags & 0x03) !== 0 || sizeCode < 4 || ((bytes[5] ?? 0) & 0x8f) !== 0) return null;
+  if (!isVersion1 || !independent || (flags & 0x03) !== 0 || sizeCode < 4 || ((bytes[5] ?? 0) & 0x8f) !== 0)
+    return null;
   const checksumAt = 6 + ((flags & 0x08) === 0 ? 0 : 8);
-  if (bytes.length <= checksumAt || ((xxHash32(bytes.subarray(4, checksumAt)) >>> 8) & 255) !== bytes[checksumAt]) return null;
-  return { bodyAt: checksumAt + 1, blockBytes: 1 << (8 + 2 * sizeCode), blockChecksums: (flags & 0x10) !== 0, contentChecksum: (flags & 0x04) !== 0 };
+  if (bytes.length <= checksumAt || ((xxHash32(bytes.subarray(4, checksumAt)) >>> 8) & 255) !== bytes[checksumAt])
+    return null;
+  return {
+    bodyAt: checksumAt + 1,
+    blockBytes: 1 << (8 + 2 * sizeCode),
+    blockChecksums: (flags & 0x10) !== 0,
+    contentChecksum: (flags & 0x04) !== 0,
+  };
 }

@@ -3,7 +3,11 @@ import { describe, expect, test } from 'vitest';
 import type { Packet } from '../../engine/machine/contract.ts';
 import { ALL_MESSAGES } from '../../engine/protocol/generated/all-messages.ts';
 import { LATEST_VERSIONS, type ApiName } from '../../engine/protocol/generated/apis.ts';
-import { fetchResponse, fetchResponseFetchableTopicResponse, fetchResponsePartitionData } from '../../engine/protocol/generated/fetch-response.ts';
+import {
+  fetchResponse,
+  fetchResponseFetchableTopicResponse,
+  fetchResponsePartitionData,
+} from '../../engine/protocol/generated/fetch-response.ts';
 import { makeRequest, makeResponse } from '../../engine/protocol/frames.ts';
 import type { RequestFrame, ResponseFrame, WireMessage } from '../../engine/protocol/wire.ts';
 import { sized, type ZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
@@ -58,7 +62,13 @@ describe('packets between Workers', () => {
     const version = LATEST_VERSIONS[api];
     const requestBody = ALL_MESSAGES[`${api}Request`].create();
     const responseBody = ALL_MESSAGES[`${api}Response`].create();
-    const request = makeRequest({ api, version, correlationId: 5, clientId: 'producer-1', body: requestBody }) as RequestFrame;
+    const request = makeRequest({
+      api,
+      version,
+      correlationId: 5,
+      clientId: 'producer-1',
+      body: requestBody,
+    }) as RequestFrame;
     const response = makeResponse({ api, version, correlationId: 5 }, responseBody) as ResponseFrame;
     const packets = [data(request), data(response)];
     expect(throughAWorker(packets)).toEqual(packets);
@@ -74,7 +84,9 @@ describe('packets between Workers', () => {
       responses: [
         fetchResponseFetchableTopicResponse({
           topicId: '00000000000000000000000000000007',
-          partitions: [fetchResponsePartitionData({ partitionIndex: 2, highWatermark: 12, records: [batch(1), batch(2)] })],
+          partitions: [
+            fetchResponsePartitionData({ partitionIndex: 2, highWatermark: 12, records: [batch(1), batch(2)] }),
+          ],
         }),
       ],
     });
@@ -84,8 +96,16 @@ describe('packets between Workers', () => {
   });
 
   test('[R2] a frame that lies about its size is our own mistake', () => {
-    const request = makeRequest({ api: 'ApiVersions', version: 3, correlationId: 5, clientId: 'c', body: ALL_MESSAGES.ApiVersionsRequest.create() });
-    expect(() => encodePackets([data({ ...request, sizeBytes: request.sizeBytes + 1 })])).toThrow(/expected ApiVersions request v3/);
+    const request = makeRequest({
+      api: 'ApiVersions',
+      version: 3,
+      correlationId: 5,
+      clientId: 'c',
+      body: ALL_MESSAGES.ApiVersionsRequest.create(),
+    });
+    expect(() => encodePackets([data({ ...request, sizeBytes: request.sizeBytes + 1 })])).toThrow(
+      /expected ApiVersions request v3/,
+    );
   });
 
   test("[R3] ZooKeeper's messages come back as they were", () => {
@@ -94,10 +114,22 @@ describe('packets between Workers', () => {
       sized({
         kind: 'zkRequest',
         xid: 3,
-        operation: { op: 'create', path: '/brokers/ids/1', data: '{"host":"b1","한글":1}', ephemeral: true, sequential: false },
+        operation: {
+          op: 'create',
+          path: '/brokers/ids/1',
+          data: '{"host":"b1","한글":1}',
+          ephemeral: true,
+          sequential: false,
+        },
       }),
       sized({ kind: 'zkReply', xid: 3, zxid: 8_589_934_600, result: { error: 'NODEEXISTS', failedIndex: 0 } }),
-      sized({ kind: 'zabNotification', from: 2, vote: { leader: 3, zxid: 12, peerEpoch: 1 }, round: 4, state: 'looking' }),
+      sized({
+        kind: 'zabNotification',
+        from: 2,
+        vote: { leader: 3, zxid: 12, peerEpoch: 1 },
+        round: 4,
+        state: 'looking',
+      }),
       sized({ kind: 'zabPing' }),
     ];
     expect(throughAWorker(messages.map(data))).toEqual(messages.map(data));

@@ -30,7 +30,9 @@ const COUNT_BYTES = 4;
 /** kind, message kind, six int32, three float64, API key, version, message length. */
 const HEADER_BYTES = 1 + 1 + 6 * 4 + 3 * 8 + 2 + 2 + 4;
 
-const API_OF_KEY: ReadonlyMap<number, ApiName> = new Map((Object.keys(API_KEYS) as ApiName[]).map((api) => [API_KEYS[api], api]));
+const API_OF_KEY: ReadonlyMap<number, ApiName> = new Map(
+  (Object.keys(API_KEYS) as ApiName[]).map((api) => [API_KEYS[api], api]),
+);
 
 /**
  * Packets of one window for one receiver, as one buffer of their own that may be transferred. Kafka messages travel as the bytes
@@ -93,7 +95,8 @@ export function decodePackets(buffer: ArrayBuffer): Packet[] {
   const reader = newReader(new Uint8Array(buffer));
   const packets: Packet[] = [];
   const count = readInt32(reader);
-  if (count < 0 || count * HEADER_BYTES > buffer.byteLength) throw new DecodeError(`${count} packets in ${buffer.byteLength} bytes`);
+  if (count < 0 || count * HEADER_BYTES > buffer.byteLength)
+    throw new DecodeError(`${count} packets in ${buffer.byteLength} bytes`);
   for (let i = 0; i < count; i++) packets.push(readPacket(reader));
   if (reader.at !== buffer.byteLength) throw new DecodeError(`${buffer.byteLength - reader.at} bytes left over`);
   return packets;

@@ -19,12 +19,15 @@ export function xxHash32(bytes: Uint8Array): number {
   let hash = PRIME_5;
   if (bytes.length >= 16) {
     const lanes = [(PRIME_1 + PRIME_2) | 0, PRIME_2, 0, -PRIME_1 | 0];
-    for (; at + 16 <= bytes.length; at += 16) for (let i = 0; i < 4; i++) lanes[i] = round(lanes[i] ?? 0, view.getInt32(at + i * 4, true));
+    for (; at + 16 <= bytes.length; at += 16)
+      for (let i = 0; i < 4; i++) lanes[i] = round(lanes[i] ?? 0, view.getInt32(at + i * 4, true));
     hash = [1, 7, 12, 18].reduce((sum, by, i) => (sum + rotate(lanes[i] ?? 0, by)) | 0, 0);
   }
   hash = (hash + bytes.length) | 0;
-  for (; at + 4 <= bytes.length; at += 4) hash = Math.imul(rotate((hash + Math.imul(view.getInt32(at, true), PRIME_3)) | 0, 17), PRIME_4);
-  for (; at < bytes.length; at++) hash = Math.imul(rotate((hash + Math.imul(bytes[at] ?? 0, PRIME_5)) | 0, 11), PRIME_1);
+  for (; at + 4 <= bytes.length; at += 4)
+    hash = Math.imul(rotate((hash + Math.imul(view.getInt32(at, true), PRIME_3)) | 0, 17), PRIME_4);
+  for (; at < bytes.length; at++)
+    hash = Math.imul(rotate((hash + Math.imul(bytes[at] ?? 0, PRIME_5)) | 0, 11), PRIME_1);
   hash = Math.imul(hash ^ (hash >>> 15), PRIME_2);
   hash = Math.imul(hash ^ (hash >>> 13), PRIME_3);
   return (hash ^ (hash >>> 16)) >>> 0;

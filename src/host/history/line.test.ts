@@ -21,7 +21,8 @@ describe('a line of commands', () => {
   const atEdge = traceHash(line.world);
 
   test('[R1] a moment of the past is as it was, in whatever order one looks, and the edge stays', () => {
-    for (const s of [3, 24, 23, 22, 31, 40, 39, 0, 26, 25]) expect([s, traceHash(line.worldAt(s * SECOND_US))]).toEqual([s, hashes.get(s)]);
+    for (const s of [3, 24, 23, 22, 31, 40, 39, 0, 26, 25])
+      expect([s, traceHash(line.worldAt(s * SECOND_US))]).toEqual([s, hashes.get(s)]);
     expect(line.world.nowUs).toBe(40 * SECOND_US);
     expect(traceHash(line.world)).toBe(atEdge);
   });
@@ -36,7 +37,10 @@ describe('a line of commands', () => {
 
   test('[R1] [R3] the past is as it was also where its moments were let go, with commands in the gaps', () => {
     const made = newWorld(firstLook, 7, { codecs });
-    const thinned = new Line(made, newMoments(made, { ...KEEPING_LIMITS, everySteps: 100, everyUs: SECOND_US, bytes: 1_000_000 }));
+    const thinned = new Line(
+      made,
+      newMoments(made, { ...KEEPING_LIMITS, everySteps: 100, everyUs: SECOND_US, bytes: 1_000_000 }),
+    );
     for (const { atUs, command } of line.world.commands) {
       thinned.run(atUs, {});
       issueCommand(thinned.world, command);
@@ -63,7 +67,9 @@ describe('a line of commands', () => {
     const runner = spoilt.worldAt(9 * SECOND_US + 1).runners[3];
     if (runner === undefined) throw new Error('a machine expected');
     runner.state = { ...runner.state, lanes: { a: 1, b: 2 } };
-    expect(() => spoilt.worldAt(10 * SECOND_US + 1)).toThrow(/the past to come out as it was at \d+ µs; it differs in b1/);
+    expect(() => spoilt.worldAt(10 * SECOND_US + 1)).toThrow(
+      /the past to come out as it was at \d+ µs; it differs in b1/,
+    );
   });
 
   test('[R2] looking around keeps moments close together, so that a step back computes little', () => {

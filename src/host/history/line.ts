@@ -1,6 +1,13 @@
 import { assert } from '../../engine/kernel/assert.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { applyIssued, checkpointWorld, restoreWorld, runUntil, type WorldCheckpoint, type WorldSink } from '../../engine/world/world.ts';
+import {
+  applyIssued,
+  checkpointWorld,
+  restoreWorld,
+  runUntil,
+  type WorldCheckpoint,
+  type WorldSink,
+} from '../../engine/world/world.ts';
 import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { keepIfDue, momentBefore, newMoments, type Moments } from './moments.ts';
 
@@ -41,7 +48,8 @@ export class Line {
     if (looked === null || looked.nowUs > atUs || looked.nowUs < start.atUs) looked = restoreWorld(this.world, start);
     while (looked.nowUs < atUs) {
       runWithCommands(looked, this.world.commands, Math.min(atUs, looked.nowUs + STRETCH_US));
-      if (looked.stepCount - this.nearest(looked.nowUs).stepCount >= NEAR_STEPS) this.near.push(checkpointWorld(looked));
+      if (looked.stepCount - this.nearest(looked.nowUs).stepCount >= NEAR_STEPS)
+        this.near.push(checkpointWorld(looked));
     }
     if (this.near.length > MOST_NEAR) this.near.splice(0, this.near.length - MOST_NEAR);
     this.looked = looked;
@@ -123,7 +131,12 @@ function isSame(a: IssuedCommand | undefined, b: IssuedCommand | undefined): boo
 }
 
 /** Runs to `untilUs`, giving each command that the world has not had yet at its time; those at `untilUs` itself are still to come. */
-export function runWithCommands(world: World, commands: readonly IssuedCommand[], untilUs: InstantUs, sink?: WorldSink): void {
+export function runWithCommands(
+  world: World,
+  commands: readonly IssuedCommand[],
+  untilUs: InstantUs,
+  sink?: WorldSink,
+): void {
   for (;;) {
     const next = commands[world.commands.length];
     if (next === undefined || next.atUs >= untilUs) return runUntil(world, untilUs, sink);

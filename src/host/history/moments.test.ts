@@ -8,7 +8,13 @@ describe('kept moments', () => {
   test('[R3] stay below their limit; the old ones are further apart, the first and the latest are there', () => {
     const made = newWorld(firstLook);
     const world: World = { ...made, runners: made.runners.slice(0, 1) };
-    const moments = newMoments(world, { ...KEEPING_LIMITS, count: Infinity, everySteps: 200, everyUs: 10_000_000, bytes: 600_000 });
+    const moments = newMoments(world, {
+      ...KEEPING_LIMITS,
+      count: Infinity,
+      everySteps: 200,
+      everyUs: 10_000_000,
+      bytes: 600_000,
+    });
     for (let s = 1; s <= 3600; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 100 });
       keepIfDue(moments, world);
@@ -36,12 +42,18 @@ describe('kept moments', () => {
     expect(counts).toEqual([KEEPING_LIMITS.count, KEEPING_LIMITS.count]);
     const gaps = moments.kept.slice(1).map((one, i) => one.stepCount - (moments.kept[i]?.stepCount ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(KEEPING_LIMITS.gapSteps);
-    expect(moments.kept.slice(-7).map(({ atUs }) => atUs / 1_000_000)).toEqual([7140, 7150, 7160, 7170, 7180, 7190, 7200]);
+    expect(moments.kept.slice(-7).map(({ atUs }) => atUs / 1_000_000)).toEqual([
+      7140, 7150, 7160, 7170, 7180, 7190, 7200,
+    ]);
   });
 
   test('[R3] on the way to ten minutes they are as far apart as their steps allow, and close in the last minute', () => {
     const world = newWorld(firstLook);
-    const moments = newMoments(world, { ...KEEPING_LIMITS, everySteps: 2000, everyUs: 10_000_000, bytes: Infinity }, 600_000_000);
+    const moments = newMoments(
+      world,
+      { ...KEEPING_LIMITS, everySteps: 2000, everyUs: 10_000_000, bytes: Infinity },
+      600_000_000,
+    );
     for (let s = 1; s <= 600; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 10 });
       keepIfDue(moments, world);

@@ -25,7 +25,13 @@ export interface KeepingLimits {
 }
 
 /** The default scene has its count after nine minutes, and needs no more for half an hour. A gap is computed again in less than 50 ms. */
-export const KEEPING_LIMITS: KeepingLimits = { everySteps: 2000, everyUs: 10_000_000, count: 56, gapSteps: 3400, bytes: 120_000_000 };
+export const KEEPING_LIMITS: KeepingLimits = {
+  everySteps: 2000,
+  everyUs: 10_000_000,
+  count: 56,
+  gapSteps: 3400,
+  bytes: 120_000_000,
+};
 
 /** What a kept moment holds on to alone, for each machine and each replica. As measured where moments are many steps apart; closer ones take less. */
 const BYTES_A_MACHINE = 11_000;
@@ -47,7 +53,8 @@ export function keepIfDue(moments: Moments, world: World): void {
   const { kept, limits, closeFromUs } = moments;
   const last = kept[kept.length - 1];
   const everyUs = world.nowUs < closeFromUs ? Infinity : limits.everyUs;
-  if (last !== undefined && world.stepCount - last.stepCount < limits.everySteps && world.nowUs - last.atUs < everyUs) return;
+  if (last !== undefined && world.stepCount - last.stepCount < limits.everySteps && world.nowUs - last.atUs < everyUs)
+    return;
   kept.push(checkpointWorld(world));
   const spare = kept.length > limits.count ? leastMissed(kept, limits.gapSteps, NEAR_MOMENTS) : null;
   if (spare !== null) kept.splice(spare, 1);
@@ -77,7 +84,8 @@ export function bytesOf({ kept }: Moments): number {
   const latest = kept[kept.length - 1];
   if (latest === undefined) return 0;
   let replicas = 0;
-  for (const { state } of latest.runners) if (state.process.state?.kind === 'kafka') replicas += state.process.state.state.broker?.partitions.size ?? 0;
+  for (const { state } of latest.runners)
+    if (state.process.state?.kind === 'kafka') replicas += state.process.state.state.broker?.partitions.size ?? 0;
   return kept.length * (latest.runners.length * BYTES_A_MACHINE + replicas * BYTES_A_REPLICA);
 }
 

@@ -25,7 +25,10 @@ function scenario(): Scenario {
       ...firstLook.cluster,
       topics: topics.map((topic) => ({ ...topic, partitionCount: 1, replicationFactor: 3 })),
       producers: [
-        ...CODECS.map((codec) => ({ name: `p-${codec}`, config: { configs: { ...configs, 'compression.type': codec }, topic: `t-${codec}`, ...load } })),
+        ...CODECS.map((codec) => ({
+          name: `p-${codec}`,
+          config: { configs: { ...configs, 'compression.type': codec }, topic: `t-${codec}`, ...load },
+        })),
         { name: 'p-plain', config: { configs, topic: 'recoded', ...load } },
         { name: 'p-opened', config: { configs: { ...configs, 'compression.type': 'lz4' }, topic: 'opened', ...load } },
       ],
@@ -38,7 +41,10 @@ function scenario(): Scenario {
 function batchesOf(world: World, brokerId: number, topic: string): readonly Uint8Array[] {
   const runner = world.runners.find((one) => one.environment.spec.host === `b${brokerId}`);
   const process = runner?.state.process.state;
-  const log = process?.kind === 'kafka' && process.state.broker !== null ? mapGet(process.state.broker.partitions, `${topic}-0`)?.log : undefined;
+  const log =
+    process?.kind === 'kafka' && process.state.broker !== null
+      ? mapGet(process.state.broker.partitions, `${topic}-0`)?.log
+      : undefined;
   return log === undefined ? [] : batchesBetween(log, 0, log.logEndOffset);
 }
 
@@ -47,26 +53,29 @@ describe('compressed batches', () => {
   playUntil(player, 45_000);
   const { world } = player;
 
-  test.each(CODECS)('[R1] %s: kept as they came on every replica, smaller than their records, and read back whole', (codec) => {
-    const batches = batchesOf(world, 1, `t-${codec}`);
-    expect(batches.length).toBeGreaterThan(5);
-    expect(new Set(batches.map(codecOf))).toEqual(new Set([codec]));
-    const values = recordsOfReplica(world, 1, `t-${codec}-0`)?.map((record) => record.value) ?? [];
-    expect(values).toHaveLength(batches.reduce((sum, batch) => sum + recordCount(batch), 0));
-    expect(new Set(values).size).toBe(values.length);
-    const followers = [2, 3].map((id) => batchesOf(world, id, `t-${codec}`));
-    for (const copy of followers) {
-      // One of them may lead, and be a batch ahead.
-      expect(copy.length).toBeGreaterThan(5);
-      copy.slice(0, batches.length).forEach((batch, i) => expect(batch).toEqual(batches[i]));
-    }
-    const producer = world.runners.find((one) => one.environment.spec.host === `p-${codec}`)?.state.process.state;
-    if (producer?.kind !== 'producer') throw new Error('a producer expected');
-    const { compressed } = producer.state;
-    expect(compressed.compressedBytes).toBeLessThan(compressed.recordBytes * 0.8);
-    expect(compressed.cpuUs).toBeGreaterThan(0);
-    expect(producer.state.acknowledged).toBeGreaterThan(100);
-  });
+  test.each(CODECS)(
+    '[R1] %s: kept as they came on every replica, smaller than their records, and read back whole',
+    (codec) => {
+      const batches = batchesOf(world, 1, `t-${codec}`);
+      expect(batches.length).toBeGreaterThan(5);
+      expect(new Set(batches.map(codecOf))).toEqual(new Set([codec]));
+      const values = recordsOfReplica(world, 1, `t-${codec}-0`)?.map((record) => record.value) ?? [];
+      expect(values).toHaveLength(batches.reduce((sum, batch) => sum + recordCount(batch), 0));
+      expect(new Set(values).size).toBe(values.length);
+      const followers = [2, 3].map((id) => batchesOf(world, id, `t-${codec}`));
+      for (const copy of followers) {
+        // One of them may lead, and be a batch ahead.
+        expect(copy.length).toBeGreaterThan(5);
+        copy.slice(0, batches.length).forEach((batch, i) => expect(batch).toEqual(batches[i]));
+      }
+      const producer = world.runners.find((one) => one.environment.spec.host === `p-${codec}`)?.state.process.state;
+      if (producer?.kind !== 'producer') throw new Error('a producer expected');
+      const { compressed } = producer.state;
+      expect(compressed.compressedBytes).toBeLessThan(compressed.recordBytes * 0.8);
+      expect(compressed.cpuUs).toBeGreaterThan(0);
+      expect(producer.state.acknowledged).toBeGreaterThan(100);
+    },
+  );
 
   test("[R1] a topic's own compression.type wins over the producer's, in both directions", () => {
     expect(new Set(batchesOf(world, 1, 'recoded').map(codecOf))).toEqual(new Set(['zstd']));

@@ -85,4 +85,5 @@ export class StorageError extends Error {
   }
 }
 
-export type Opened<Store> = { readonly ok: true; readonly store: Store } | { readonly ok: false; readonly problem: StorageProblem };
+export type Opened<Store> =
+  { readonly ok: true; readonly store: Store } | { readonly ok: false; readonly problem: StorageProblem };

@@ -1,7 +1,16 @@
 import 'fake-indexeddb/auto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { appendToFile, deleteFile, emptyTree, renameFile, replaceFile, resizeFile, writeIntoFile, type FileTree } from '../../engine/kernel/files.ts';
+import {
+  appendToFile,
+  deleteFile,
+  emptyTree,
+  renameFile,
+  replaceFile,
+  resizeFile,
+  writeIntoFile,
+  type FileTree,
+} from '../../engine/kernel/files.ts';
 import { mapGet, mapSet } from '../../engine/kernel/persistent-map.ts';
 import { onDiskCommand } from '../../engine/machine/disk-faults.ts';
 import { TestMachineDisk } from '../../engine/machine/disk.test-support.ts';
@@ -42,7 +51,13 @@ class ModelDevice {
 
   private set(path: string, next: FileTree): void {
     this.flushSequence += 1;
-    this.changes.push({ path, before: mapGet(this.files, path) ?? null, after: mapGet(next, path) ?? null, flushSequence: this.flushSequence, flushed: false });
+    this.changes.push({
+      path,
+      before: mapGet(this.files, path) ?? null,
+      after: mapGet(next, path) ?? null,
+      flushSequence: this.flushSequence,
+      flushed: false,
+    });
     this.files = next;
   }
 }
@@ -62,7 +77,10 @@ describe('the writes of device changes', () => {
 
   test('[R12] a truncated log is cut, not written again', () => {
     const device = new ModelDevice();
-    device.write('log', appendToFile(appendToFile(device.files, 'log', Uint8Array.of(1, 2, 3)), 'log', Uint8Array.of(4, 5, 6)));
+    device.write(
+      'log',
+      appendToFile(appendToFile(device.files, 'log', Uint8Array.of(1, 2, 3)), 'log', Uint8Array.of(4, 5, 6)),
+    );
     device.takeChanges();
     device.write('log', appendToFile(resizeFile(device.files, 'log', 4), 'log', Uint8Array.of(9)));
     expect(deviceWritesOf(device.takeChanges())).toEqual([
@@ -73,7 +91,8 @@ describe('the writes of device changes', () => {
 
   test('[R12] bytes written in the place of others are written with what stands behind them, not with the whole file', () => {
     const device = new ModelDevice();
-    for (const entry of [1, 2, 3, 4]) device.write('index', appendToFile(device.files, 'index', Uint8Array.of(entry, entry)));
+    for (const entry of [1, 2, 3, 4])
+      device.write('index', appendToFile(device.files, 'index', Uint8Array.of(entry, entry)));
     device.write('index', resizeFile(device.files, 'index', 100));
     device.takeChanges();
     device.write('index', writeIntoFile(device.files, 'index', { position: 4, bytes: Uint8Array.of(9, 9) }));
@@ -104,7 +123,12 @@ describe('the writes of device changes', () => {
         const device = new ModelDevice();
         const disk = new MemoryDisk();
         const commit = (): Promise<void> =>
-          disk.commit({ writes: deviceWritesOf(device.takeChanges()), flushSequence: device.flushSequence, atUs: 0, durability: 'relaxed' });
+          disk.commit({
+            writes: deviceWritesOf(device.takeChanges()),
+            flushSequence: device.flushSequence,
+            atUs: 0,
+            durability: 'relaxed',
+          });
         for (const [i, one] of steps.entries()) {
           if (!('path' in one)) await commit();
           else if ('n' in one) device.write(one.path, written(device.files, one, i));
@@ -135,14 +159,22 @@ describe("keeping a machine's device", () => {
     const device = new ModelDevice();
     device.write('meta.properties', replaceFile(device.files, 'meta.properties', Uint8Array.of(1, 2)));
     device.takeChanges();
-    const kept = await keepDevice({ kind: 'indexeddb', database: 'b1', fresh: true }, { files: device.files, flushSequence: 1, atUs: 10 });
+    const kept = await keepDevice(
+      { kind: 'indexeddb', database: 'b1', fresh: true },
+      { files: device.files, flushSequence: 1, atUs: 10 },
+    );
     device.write('log', resizeFile(appendToFile(device.files, 'log', Uint8Array.of(7)), 'log', 4096));
     await kept.commit(device.takeChanges(), 20);
     await kept.close();
-    const again = await keepDevice({ kind: 'indexeddb', database: 'b1', fresh: false }, { files: device.files, flushSequence: device.flushSequence, atUs: 20 });
+    const again = await keepDevice(
+      { kind: 'indexeddb', database: 'b1', fresh: false },
+      { files: device.files, flushSequence: device.flushSequence, atUs: 20 },
+    );
     await again.close();
     const opened = await openIndexedDbDisk('b1');
-    expect(opened.ok && (await opened.store.load()).files.map((file) => [file.path, file.bytes.length, file.sizeBytes])).toEqual([
+    expect(
+      opened.ok && (await opened.store.load()).files.map((file) => [file.path, file.bytes.length, file.sizeBytes]),
+    ).toEqual([
       ['log', 1, 4096],
       ['meta.properties', 2, 2],
     ]);
@@ -151,14 +183,24 @@ describe("keeping a machine's device", () => {
   test('[R13] a database that holds another device than the run is refused, and says where', async () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', Uint8Array.of(1)));
-    const kept = await keepDevice({ kind: 'indexeddb', database: 'b2', fresh: true }, { files: device.files, flushSequence: 1, atUs: 0 });
+    const kept = await keepDevice(
+      { kind: 'indexeddb', database: 'b2', fresh: true },
+      { files: device.files, flushSequence: 1, atUs: 0 },
+    );
     await kept.close();
     const other = appendToFile(emptyTree(), 'log', Uint8Array.of(2));
-    await expect(keepDevice({ kind: 'indexeddb', database: 'b2', fresh: false }, { files: other, flushSequence: 1, atUs: 0 })).rejects.toMatchObject({
+    await expect(
+      keepDevice({ kind: 'indexeddb', database: 'b2', fresh: false }, { files: other, flushSequence: 1, atUs: 0 }),
+    ).rejects.toMatchObject({
       name: 'StorageError',
       problem: { kind: 'corrupt', message: expect.stringContaining('the content of log differs') },
     });
-    await expect(keepDevice({ kind: 'indexeddb', database: 'b2', fresh: false }, { files: device.files, flushSequence: 4, atUs: 0 })).rejects.toMatchObject({
+    await expect(
+      keepDevice(
+        { kind: 'indexeddb', database: 'b2', fresh: false },
+        { files: device.files, flushSequence: 4, atUs: 0 },
+      ),
+    ).rejects.toMatchObject({
       problem: { message: expect.stringContaining('flush 1') },
     });
   });
@@ -166,9 +208,17 @@ describe("keeping a machine's device", () => {
   test('[R13] what an earlier run left is thrown away', async () => {
     const opened = await openIndexedDbDisk('b3');
     if (!opened.ok) throw new Error(opened.problem.message);
-    await opened.store.commit({ writes: writesOfTree(appendToFile(emptyTree(), 'old', Uint8Array.of(1))), flushSequence: 9, atUs: 9, durability: 'relaxed' });
+    await opened.store.commit({
+      writes: writesOfTree(appendToFile(emptyTree(), 'old', Uint8Array.of(1))),
+      flushSequence: 9,
+      atUs: 9,
+      durability: 'relaxed',
+    });
     await opened.store.close();
-    const kept = await keepDevice({ kind: 'indexeddb', database: 'b3', fresh: true }, { files: emptyTree(), flushSequence: 0, atUs: 0 });
+    const kept = await keepDevice(
+      { kind: 'indexeddb', database: 'b3', fresh: true },
+      { files: emptyTree(), flushSequence: 0, atUs: 0 },
+    );
     await kept.close();
     const again = await openIndexedDbDisk('b3');
     expect(again.ok && (await again.store.load()).files).toEqual([]);
@@ -178,7 +228,10 @@ describe("keeping a machine's device", () => {
 describe('a disk that an earlier page left', () => {
   test('[R19] one that is behind what the run knows was deleted by the browser; the run goes on from what it knows', async () => {
     const tree = appendToFile(emptyTree(), 'log', Uint8Array.of(1, 2));
-    const kept = await keepDevice({ kind: 'indexeddb', database: 'left', fresh: true }, { files: tree, flushSequence: 7, atUs: 900 });
+    const kept = await keepDevice(
+      { kind: 'indexeddb', database: 'left', fresh: true },
+      { files: tree, flushSequence: 7, atUs: 900 },
+    );
     await kept.close();
     expect(await leftPosition('left', 5)).toEqual({ flushSequence: 7, atUs: 900, evicted: false });
     await destroyDatabase('left');
@@ -194,7 +247,10 @@ describe('a disk that an earlier page left', () => {
       if (mode === 'readwrite') asked.push(options?.durability ?? 'default');
       return transaction.call(this, stores, mode, options);
     };
-    const kept = await keepDevice({ kind: 'indexeddb', database: 'durability', fresh: true }, { files: emptyTree(), flushSequence: 0, atUs: 0 });
+    const kept = await keepDevice(
+      { kind: 'indexeddb', database: 'durability', fresh: true },
+      { files: emptyTree(), flushSequence: 0, atUs: 0 },
+    );
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', Uint8Array.of(1)));
     await kept.commit(device.takeChanges(), 1);
@@ -216,7 +272,10 @@ describe('the disk of a machine', () => {
       fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.nat(), async (steps, seed) => {
         const disk = new TestMachineDisk(seed);
         const database = `model ${seed} ${steps.length}`;
-        const kept = await keepDevice({ kind: 'indexeddb', database, fresh: true }, { files: emptyTree(), flushSequence: 0, atUs: 0 });
+        const kept = await keepDevice(
+          { kind: 'indexeddb', database, fresh: true },
+          { files: emptyTree(), flushSequence: 0, atUs: 0 },
+        );
         for (const one of steps) {
           actOn(disk, one);
           await kept.commit(disk.changes.splice(0), disk.nowUs);
@@ -233,7 +292,10 @@ describe('the disk of a machine', () => {
   });
 });
 
-function actOn(disk: TestMachineDisk, { what, path: index, size }: { readonly what: number; readonly path: number; readonly size: number }): void {
+function actOn(
+  disk: TestMachineDisk,
+  { what, path: index, size }: { readonly what: number; readonly path: number; readonly size: number },
+): void {
   const path = `f${index}`;
   const bytes = new Uint8Array(size).fill(size & 255);
   if (what < 4) disk.perform({ type: 'append', path, bytes });

@@ -2,7 +2,15 @@ import { bytesEqual, EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
 import { readFile, type FileTree } from '../../engine/kernel/files.ts';
 import { mapEntries } from '../../engine/kernel/persistent-map.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { StorageError, type DeviceBatch, type DeviceImage, type DevicePosition, type DeviceStore, type DeviceWrite, type Opened } from './contract.ts';
+import {
+  StorageError,
+  type DeviceBatch,
+  type DeviceImage,
+  type DevicePosition,
+  type DeviceStore,
+  type DeviceWrite,
+  type Opened,
+} from './contract.ts';
 import { deviceWritesOf, type PathChange } from './device-writes.ts';
 import { openIndexedDbDisk, destroyDatabase } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
@@ -40,19 +48,29 @@ export interface KeptDevice {
 export async function keepDevice(at: KeptAt, model: ModelDevice): Promise<KeptDevice> {
   const store = at.kind === 'memory' ? new MemoryDisk() : await openKept(at);
   if (at.kind === 'memory' || at.fresh)
-    await store.commit({ writes: writesOfTree(model.files), flushSequence: model.flushSequence, atUs: model.atUs, durability: 'relaxed' });
+    await store.commit({
+      writes: writesOfTree(model.files),
+      flushSequence: model.flushSequence,
+      atUs: model.atUs,
+      durability: 'relaxed',
+    });
   else {
     const difference = differenceOf(await store.load(), model);
     if (difference !== null) {
       await store.close();
-      throw new StorageError({ kind: 'corrupt', message: `${at.database} does not hold the disk of this run: ${difference}.` });
+      throw new StorageError({
+        kind: 'corrupt',
+        message: `${at.database} does not hold the disk of this run: ${difference}.`,
+      });
     }
   }
   return keeperOf(store);
 }
 
 /** Opens the database of a machine that was switched off, with what it left there. */
-export async function reopenDevice(database: string): Promise<{ readonly kept: KeptDevice; readonly image: DeviceImage }> {
+export async function reopenDevice(
+  database: string,
+): Promise<{ readonly kept: KeptDevice; readonly image: DeviceImage }> {
   const store = await openKept({ kind: 'indexeddb', database, fresh: false });
   return { kept: keeperOf(store), image: await store.load() };
 }
@@ -64,7 +82,12 @@ function keeperOf(store: DeviceStore): KeptDevice {
       if (last === undefined) return;
       // What nobody waits for may be a little behind after a crash of the computer; a reload of the page finds it either way.
       const durability = changes.some((change) => change.flushed) ? 'strict' : 'relaxed';
-      const batch: DeviceBatch = { writes: deviceWritesOf(changes), flushSequence: last.flushSequence, atUs, durability };
+      const batch: DeviceBatch = {
+        writes: deviceWritesOf(changes),
+        flushSequence: last.flushSequence,
+        atUs,
+        durability,
+      };
       await store.commit(batch);
     },
     close: () => store.close(),
@@ -85,13 +108,15 @@ export function writesOfTree(files: FileTree): DeviceWrite[] {
 
 /** What a stored image has otherwise than the model, in words; null when they are the same. */
 export function differenceOf(image: DeviceImage, model: Pick<ModelDevice, 'files' | 'flushSequence'>): string | null {
-  if (image.flushSequence !== model.flushSequence) return `it stands at flush ${image.flushSequence}, the run at ${model.flushSequence}`;
+  if (image.flushSequence !== model.flushSequence)
+    return `it stands at flush ${image.flushSequence}, the run at ${model.flushSequence}`;
   const expected = mapEntries(model.files);
   if (expected.length !== image.files.length) return `it has ${image.files.length} files, the run ${expected.length}`;
   for (const [i, [path, file]] of expected.entries()) {
     const stored = image.files[i];
     if (stored?.path !== path) return `${stored?.path ?? 'no file'} stands where ${path} should be`;
-    if (stored.sizeBytes !== file.sizeBytes) return `${path} has ${stored.sizeBytes} bytes instead of ${file.sizeBytes}`;
+    if (stored.sizeBytes !== file.sizeBytes)
+      return `${path} has ${stored.sizeBytes} bytes instead of ${file.sizeBytes}`;
     if (!bytesEqual(stored.bytes, readFile(model.files, path) ?? EMPTY_BYTES)) return `the content of ${path} differs`;
   }
   return null;
@@ -101,7 +126,10 @@ export function differenceOf(image: DeviceImage, model: Pick<ModelDevice, 'files
  * How far a machine's device is, by its database and by what the run knows that it had reached. A database that is behind that is not
  * the one that was left: the browser has deleted it, or put an older one back. Null when storage cannot be had at all.
  */
-export async function leftPosition(database: string, reachedFlush: number): Promise<(DevicePosition & { readonly evicted: boolean }) | null> {
+export async function leftPosition(
+  database: string,
+  reachedFlush: number,
+): Promise<(DevicePosition & { readonly evicted: boolean }) | null> {
   const opened = await openIndexedDbDisk(database);
   if (!opened.ok) return null;
   const { flushSequence, atUs } = await opened.store.position();

@@ -30,7 +30,13 @@ export function deviceWritesOf(changes: readonly PathChange[]): DeviceWrite[] {
 }
 
 function isRename(gone: PathChange, come: PathChange): boolean {
-  return gone.after === null && gone.before !== null && come.after !== null && gone.path !== come.path && continues(gone.before, come.after);
+  return (
+    gone.after === null &&
+    gone.before !== null &&
+    come.after !== null &&
+    gone.path !== come.path &&
+    continues(gone.before, come.after)
+  );
 }
 
 /** One content has one generation as long as it only grows, so a prefix need not be compared. */
@@ -42,7 +48,8 @@ function writesBetween(path: string, before: FileImage | null, after: FileImage 
   if (after === null) return before === null ? [] : [{ op: 'delete', path }];
   if (before === null) return withSize(path, after, after.dataEnd, [{ op: 'put', path, bytes: tailOf(after, 0) }]);
   const sharedBytes = continues(before, after) || before.dataEnd === 0 ? before.dataEnd : sharedPrefix(before, after);
-  if (sharedBytes === 0 && before.dataEnd > 0) return withSize(path, after, after.dataEnd, [{ op: 'put', path, bytes: tailOf(after, 0) }]);
+  if (sharedBytes === 0 && before.dataEnd > 0)
+    return withSize(path, after, after.dataEnd, [{ op: 'put', path, bytes: tailOf(after, 0) }]);
   const writes: DeviceWrite[] = [];
   let sizeBytes = before.sizeBytes;
   if (sharedBytes < before.dataEnd) {

@@ -132,7 +132,9 @@ export const DISK_CASES: readonly DiskCase[] = [
     title: '[R6] commits that were not waited for take effect in order',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
-      await Promise.all([0, 1, 2, 3, 4, 5].map((n) => disk.commit(batch(n + 1, [{ op: 'append', path: 'log', bytes: bytes(n) }]))));
+      await Promise.all(
+        [0, 1, 2, 3, 4, 5].map((n) => disk.commit(batch(n + 1, [{ op: 'append', path: 'log', bytes: bytes(n) }]))),
+      );
       same(plain(await disk.load()), { log: { bytes: [0, 1, 2, 3, 4, 5], sizeBytes: 6 } });
       await disk.close();
     },
@@ -256,20 +258,31 @@ type DrawnWrite =
 
 function realWrite(write: DrawnWrite): DeviceWrite {
   if (!('lengthBytes' in write)) return write;
-  return { op: write.op, path: write.path, bytes: Uint8Array.from({ length: write.lengthBytes }, (_, i) => (write.firstByte + i * 7 + (i >> 8)) & 255) };
+  return {
+    op: write.op,
+    path: write.path,
+    bytes: Uint8Array.from({ length: write.lengthBytes }, (_, i) => (write.firstByte + i * 7 + (i >> 8)) & 255),
+  };
 }
 
 /** Mostly small, now and then across the bounds of an extent. */
 function writeArbitrary(): fc.Arbitrary<DrawnWrite> {
   const path = fc.constantFrom('a', 'orders-0/00000000000000000000.log', 'orders-0/00000000000000000000.index', 'z');
-  const lengthBytes = fc.oneof({ weight: 6, arbitrary: fc.nat(300) }, { weight: 1, arbitrary: fc.constantFrom(0, 40_000, 65_535, 65_536, 65_537, 140_000) });
+  const lengthBytes = fc.oneof(
+    { weight: 6, arbitrary: fc.nat(300) },
+    { weight: 1, arbitrary: fc.constantFrom(0, 40_000, 65_535, 65_536, 65_537, 140_000) },
+  );
   const firstByte = fc.nat(255);
   return fc.oneof(
     { weight: 5, arbitrary: fc.record({ op: fc.constant('append' as const), path, lengthBytes, firstByte }) },
     { weight: 1, arbitrary: fc.record({ op: fc.constant('put' as const), path, lengthBytes, firstByte }) },
     {
       weight: 2,
-      arbitrary: fc.record({ op: fc.constant('resize' as const), path, sizeBytes: fc.oneof(fc.nat(400), fc.constantFrom(65_536, 100_000, 10_485_760)) }),
+      arbitrary: fc.record({
+        op: fc.constant('resize' as const),
+        path,
+        sizeBytes: fc.oneof(fc.nat(400), fc.constantFrom(65_536, 100_000, 10_485_760)),
+      }),
     },
     { weight: 1, arbitrary: fc.record({ op: fc.constant('rename' as const), from: path, to: path }) },
     { weight: 1, arbitrary: fc.record({ op: fc.constant('delete' as const), path }) },
@@ -283,11 +296,17 @@ function demandSame(image: DeviceImage, model: Model): void {
       .toSorted()
       .map((path) => ({ path, sizeBytes: model[path]?.sizeBytes })),
   );
-  for (const file of image.files) assert(bytesEqual(file.bytes, model[file.path]?.bytes ?? bytes()), `the bytes written to ${file.path}`);
+  for (const file of image.files)
+    assert(bytesEqual(file.bytes, model[file.path]?.bytes ?? bytes()), `the bytes written to ${file.path}`);
 }
 
 function batch(flushSequence: number, writes: readonly DeviceWrite[]): DeviceBatch {
-  return { writes, flushSequence, atUs: flushSequence * 1000, durability: flushSequence % 2 === 0 ? 'strict' : 'relaxed' };
+  return {
+    writes,
+    flushSequence,
+    atUs: flushSequence * 1000,
+    durability: flushSequence % 2 === 0 ? 'strict' : 'relaxed',
+  };
 }
 
 function plain(image: DeviceImage): Record<string, { bytes: number[]; sizeBytes: number }> {
@@ -311,6 +330,8 @@ async function refusal(call: Promise<unknown>): Promise<{ name: string; kind: st
     await call;
     return null;
   } catch (error) {
-    return error instanceof StorageError ? { name: error.name, kind: error.problem.kind } : { name: String(error), kind: '' };
+    return error instanceof StorageError
+      ? { name: error.name, kind: error.problem.kind }
+      : { name: String(error), kind: '' };
   }
 }

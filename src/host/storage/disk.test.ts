@@ -72,11 +72,21 @@ test('[R8] after a failure every later commit fails too, so that no batch is lef
   const disk = opened.store;
   const restore = failWriteNumber(0);
   await expect(
-    disk.commit({ writes: [{ op: 'put', path: 'f', bytes: Uint8Array.of(1) }], flushSequence: 1, atUs: 1, durability: 'relaxed' }),
+    disk.commit({
+      writes: [{ op: 'put', path: 'f', bytes: Uint8Array.of(1) }],
+      flushSequence: 1,
+      atUs: 1,
+      durability: 'relaxed',
+    }),
   ).rejects.toMatchObject({ problem: { kind: 'quota' } });
   restore();
   await expect(
-    disk.commit({ writes: [{ op: 'put', path: 'g', bytes: Uint8Array.of(2) }], flushSequence: 2, atUs: 2, durability: 'relaxed' }),
+    disk.commit({
+      writes: [{ op: 'put', path: 'g', bytes: Uint8Array.of(2) }],
+      flushSequence: 2,
+      atUs: 2,
+      durability: 'relaxed',
+    }),
   ).rejects.toMatchObject({ problem: { kind: 'quota' } });
   await disk.close();
 });
@@ -84,7 +94,12 @@ test('[R8] after a failure every later commit fails too, so that no batch is lef
 test('[R9] two branches in one database do not see each other', async () => {
   const [one, two] = [await openIndexedDbDisk('branches', 1), await openIndexedDbDisk('branches', 2)];
   if (!one.ok || !two.ok) throw new Error('expected both to open');
-  await one.store.commit({ writes: [{ op: 'put', path: 'f', bytes: Uint8Array.of(1) }], flushSequence: 4, atUs: 1, durability: 'relaxed' });
+  await one.store.commit({
+    writes: [{ op: 'put', path: 'f', bytes: Uint8Array.of(1) }],
+    flushSequence: 4,
+    atUs: 1,
+    durability: 'relaxed',
+  });
   expect((await two.store.load()).files).toEqual([]);
   expect((await one.store.load()).flushSequence).toBe(4);
   await one.store.close();
@@ -119,7 +134,9 @@ test('[R10] a connection that another tab takes over fails what comes later', as
 });
 
 /** Counts what goes into object stores while `act` runs. */
-async function written(act: () => Promise<void>): Promise<{ extentBytes: number; extentCount: number; otherBytes: number; transactions: string[] }> {
+async function written(
+  act: () => Promise<void>,
+): Promise<{ extentBytes: number; extentCount: number; otherBytes: number; transactions: string[] }> {
   const seen = { extentBytes: 0, extentCount: 0, otherBytes: 0, transactions: [] as string[] };
   const { put } = IDBObjectStore.prototype;
   const { transaction } = IDBDatabase.prototype;
@@ -146,9 +163,19 @@ test('[R11] appending to a file of 64 MiB writes what is appended, in one transa
   const disk = opened.store;
   const MIB = 1_048_576;
   for (let i = 0; i < 64; i++)
-    await disk.commit({ writes: [{ op: 'append', path: 'log', bytes: new Uint8Array(MIB) }], flushSequence: i + 1, atUs: 1, durability: 'relaxed' });
+    await disk.commit({
+      writes: [{ op: 'append', path: 'log', bytes: new Uint8Array(MIB) }],
+      flushSequence: i + 1,
+      atUs: 1,
+      durability: 'relaxed',
+    });
   const seen = await written(() =>
-    disk.commit({ writes: [{ op: 'append', path: 'log', bytes: new Uint8Array(100) }], flushSequence: 65, atUs: 1, durability: 'strict' }),
+    disk.commit({
+      writes: [{ op: 'append', path: 'log', bytes: new Uint8Array(100) }],
+      flushSequence: 65,
+      atUs: 1,
+      durability: 'strict',
+    }),
   );
   expect(seen).toMatchObject({ extentBytes: 100, extentCount: 1, transactions: ['strict'] });
   expect(seen.otherBytes).toBeLessThan(200);

@@ -1,6 +1,14 @@
 import { deleteDB, openDB, unwrap, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
 import { concatBytes } from '../../engine/kernel/bytes.ts';
-import { StorageError, type DeviceBatch, type DeviceFile, type DeviceImage, type DevicePosition, type DeviceStore, type Opened } from './contract.ts';
+import {
+  StorageError,
+  type DeviceBatch,
+  type DeviceFile,
+  type DeviceImage,
+  type DevicePosition,
+  type DeviceStore,
+  type Opened,
+} from './contract.ts';
 import { openDatabase, type Watched } from './open-database.ts';
 import { acceptPlan, emptyInodeTable, planBatch, type BatchPlan, type InodeTable } from './row-plan.ts';
 import { Serial } from './serial.ts';
@@ -96,7 +104,9 @@ class IndexedDbDisk implements DeviceStore {
     return this.serial.run(async () => {
       const table = this.table ?? (await this.readTable());
       const plan = planBatch(table, batch.writes);
-      const transaction = this.database.transaction(plan.entries.length > 0 ? STORES : BYTES_ONLY, 'readwrite', { durability: batch.durability });
+      const transaction = this.database.transaction(plan.entries.length > 0 ? STORES : BYTES_ONLY, 'readwrite', {
+        durability: batch.durability,
+      });
       await settled(this.write(transaction, plan, batch), transaction.done);
       acceptPlan(table, plan);
     });
@@ -126,7 +136,11 @@ class IndexedDbDisk implements DeviceStore {
       for (const { path, inode } of plan.entries) {
         const inodes = stores.objectStore('inodes');
         if (inode === null) inodes.delete([this.branch, path]);
-        else inodes.put({ path, ino: inode.ino, leastSizeBytes: inode.leastSizeBytes } satisfies InodeRow, [this.branch, path]);
+        else
+          inodes.put({ path, ino: inode.ino, leastSizeBytes: inode.leastSizeBytes } satisfies InodeRow, [
+            this.branch,
+            path,
+          ]);
       }
       const { nextIno, dataBytes } = plan;
       const fileCount = countAfter(this.table, plan);
@@ -144,7 +158,13 @@ class IndexedDbDisk implements DeviceStore {
   private async cutExtents(transaction: Writing, ino: number, end: number): Promise<void> {
     const extents = transaction.objectStore('extents');
     // No row begins before zero, and IndexedDB refuses to look between a key and itself.
-    const before = end === 0 ? null : await extents.openCursor(IDBKeyRange.bound([this.branch, ino, 0], [this.branch, ino, end], false, true), 'prev');
+    const before =
+      end === 0
+        ? null
+        : await extents.openCursor(
+            IDBKeyRange.bound([this.branch, ino, 0], [this.branch, ino, end], false, true),
+            'prev',
+          );
     if (before !== null) {
       const start = before.key[2];
       if (start + before.value.length > end) await before.update(before.value.slice(0, end - start));
@@ -187,7 +207,8 @@ class IndexedDbDisk implements DeviceStore {
     const files = rows.map((row, i) => fileOf(row, contents[i] ?? []));
     checkState(state, files);
     this.table = { inodes: new Map(), nextIno: state.nextIno, dataBytes: state.dataBytes };
-    for (const [i, { path, ino, leastSizeBytes }] of rows.entries()) this.table.inodes.set(path, { ino, leastSizeBytes, dataEnd: files[i]?.bytes.length ?? 0 });
+    for (const [i, { path, ino, leastSizeBytes }] of rows.entries())
+      this.table.inodes.set(path, { ino, leastSizeBytes, dataEnd: files[i]?.bytes.length ?? 0 });
     return { files, flushSequence: state.flushSequence, atUs: state.atUs };
   }
 
@@ -204,12 +225,14 @@ class IndexedDbDisk implements DeviceStore {
 /** What is stored may be anything: only numbers are taken for numbers. */
 function stateOf(stored: unknown): StateRow {
   if (stored === undefined) return EMPTY_STATE;
-  if (!hasNumbers(stored, ['flushSequence', 'atUs', 'nextIno', 'fileCount', 'dataBytes'])) throw corrupt('its state is not readable');
+  if (!hasNumbers(stored, ['flushSequence', 'atUs', 'nextIno', 'fileCount', 'dataBytes']))
+    throw corrupt('its state is not readable');
   return stored as StateRow;
 }
 
 function checkEntry(row: InodeRow): void {
-  if (!hasNumbers(row, ['ino', 'leastSizeBytes']) || typeof row.path !== 'string') throw corrupt('an entry is not readable');
+  if (!hasNumbers(row, ['ino', 'leastSizeBytes']) || typeof row.path !== 'string')
+    throw corrupt('an entry is not readable');
 }
 
 function hasNumbers(value: unknown, names: readonly string[]): boolean {
@@ -220,13 +243,15 @@ function hasNumbers(value: unknown, names: readonly string[]): boolean {
 
 function countAfter(table: InodeTable | null, plan: BatchPlan): number {
   let count = table?.inodes.size ?? 0;
-  for (const { path, inode } of plan.changes) count += (inode === null ? 0 : 1) - (table?.inodes.has(path) === true ? 1 : 0);
+  for (const { path, inode } of plan.changes)
+    count += (inode === null ? 0 : 1) - (table?.inodes.has(path) === true ? 1 : 0);
   return count;
 }
 
 /** The rows of a file come in order of their places. */
 function fileOf(row: InodeRow, extents: readonly unknown[]): DeviceFile {
-  for (const extent of extents) if (!(extent instanceof Uint8Array)) throw corrupt(`an extent of ${row.path} is no bytes`);
+  for (const extent of extents)
+    if (!(extent instanceof Uint8Array)) throw corrupt(`an extent of ${row.path} is no bytes`);
   const parts = extents as readonly Uint8Array[];
   const [only] = parts;
   const bytes = parts.length === 1 && only !== undefined ? only : concatBytes(parts);
@@ -235,9 +260,11 @@ function fileOf(row: InodeRow, extents: readonly unknown[]): DeviceFile {
 
 /** Rows that got lost, of a file or with one, are missed in the sums of the state. */
 function checkState(state: StateRow, files: readonly DeviceFile[]): void {
-  if (files.length !== state.fileCount) throw corrupt(`it has ${files.length} files, its state says ${state.fileCount}`);
+  if (files.length !== state.fileCount)
+    throw corrupt(`it has ${files.length} files, its state says ${state.fileCount}`);
   const dataBytes = files.reduce((sum, file) => sum + file.bytes.length, 0);
-  if (dataBytes !== state.dataBytes) throw corrupt(`it has ${dataBytes} bytes of data, its state says ${state.dataBytes}`);
+  if (dataBytes !== state.dataBytes)
+    throw corrupt(`it has ${dataBytes} bytes of data, its state says ${state.dataBytes}`);
 }
 
 function corrupt(what: string): StorageError {
@@ -247,7 +274,8 @@ function corrupt(what: string): StorageError {
 /** Waits for both and throws the cause: requests of a transaction that could not commit only say that it was aborted. */
 async function settled(work: Promise<void>, done: Promise<void>): Promise<void> {
   const failures: unknown[] = [];
-  for (const result of await Promise.allSettled([work, done])) if (result.status === 'rejected') failures.push(result.reason);
+  for (const result of await Promise.allSettled([work, done]))
+    if (result.status === 'rejected') failures.push(result.reason);
   if (failures.length === 0) return;
   throw failures.find((error) => !(error instanceof DOMException && error.name === 'AbortError')) ?? failures[0];
 }

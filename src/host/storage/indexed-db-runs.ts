@@ -75,7 +75,9 @@ class IndexedDbRuns implements RunsStore {
         ...(run.script === undefined ? {} : { script: run.script }),
       };
       const id = await transaction.objectStore('runs').add(row);
-      await transaction.objectStore('branches').add({ run: id, branch: 0, parent: null, commandCount: 0, ...FIRST_BRANCH }, [id, 0]);
+      await transaction
+        .objectStore('branches')
+        .add({ run: id, branch: 0, parent: null, commandCount: 0, ...FIRST_BRANCH }, [id, 0]);
       const ids = await transaction.objectStore('runs').getAllKeys();
       const forgotten = ids.slice(0, Math.max(0, ids.length - GREATEST_RUN_COUNT));
       for (const old of forgotten) await removeRun((store) => transaction.objectStore(store), old);
@@ -87,7 +89,11 @@ class IndexedDbRuns implements RunsStore {
   listRuns(): Promise<readonly RunRecord[]> {
     return this.serial.run(async () => {
       const transaction = this.database.transaction('runs', 'readonly');
-      const [ids, rows] = await Promise.all([transaction.store.getAllKeys(), transaction.store.getAll(), transaction.done]);
+      const [ids, rows] = await Promise.all([
+        transaction.store.getAllKeys(),
+        transaction.store.getAll(),
+        transaction.done,
+      ]);
       const runs: RunRecord[] = [];
       rows.forEach((row, i) => runs.push(recordOf(ids[i] ?? 0, row)));
       return runs.reverse();
@@ -144,7 +150,8 @@ class IndexedDbRuns implements RunsStore {
       const branches = transaction.objectStore('branches');
       const parent = await branches.get([from.run, from.branch]);
       if (parent === undefined) throw runForgotten(from);
-      const total = parent.commandCount + (await transaction.objectStore('commands').count(startsWith(from.run, from.branch)));
+      const total =
+        parent.commandCount + (await transaction.objectStore('commands').count(startsWith(from.run, from.branch)));
       assert(commandCount >= 0 && commandCount <= total, `a branch of at most ${total} commands, got ${commandCount}`);
       const keys = await branches.getAllKeys(startsWith(from.run));
       const branch = (keys[keys.length - 1]?.[1] ?? 0) + 1;
@@ -166,10 +173,13 @@ class IndexedDbRuns implements RunsStore {
 
   deleteBranch(at: BranchOfRun): Promise<void> {
     return this.serial.run(async () => {
-      const transaction = this.database.transaction(['branches', 'commands', 'marks'], 'readwrite', { durability: 'relaxed' });
+      const transaction = this.database.transaction(['branches', 'commands', 'marks'], 'readwrite', {
+        durability: 'relaxed',
+      });
       const others = await transaction.objectStore('branches').getAll(startsWith(at.run));
       assert(!others.some((one) => one.parent === at.branch), 'a branch from which nothing has grown');
-      for (const store of ['branches', 'commands', 'marks'] as const) await transaction.objectStore(store).delete(startsWith(at.run, at.branch));
+      for (const store of ['branches', 'commands', 'marks'] as const)
+        await transaction.objectStore(store).delete(startsWith(at.run, at.branch));
       await transaction.done;
     });
   }
@@ -224,10 +234,12 @@ interface CommandRow {
 /** A branch's commands: the first ones of the branch it grew from, then its own. */
 function commandsOf(branches: readonly BranchRow[], rows: readonly CommandRow[], branch: number): IssuedCommand[] {
   const row = branches.find((one) => one.branch === branch);
-  if (row === undefined) throw new StorageError({ kind: 'corrupt', message: `Branch ${branch} of the stored run is missing.` });
+  if (row === undefined)
+    throw new StorageError({ kind: 'corrupt', message: `Branch ${branch} of the stored run is missing.` });
   const commands = row.parent === null ? [] : commandsOf(branches, rows, row.parent).slice(0, row.commandCount);
   for (const one of rows) if (one.branch === branch) commands.push(one.issued);
-  if (commands.some((issued, n) => issued.id !== n)) throw new StorageError({ kind: 'corrupt', message: 'The stored run lacks some of its commands.' });
+  if (commands.some((issued, n) => issued.id !== n))
+    throw new StorageError({ kind: 'corrupt', message: 'The stored run lacks some of its commands.' });
   return commands;
 }
 

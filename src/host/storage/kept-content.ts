@@ -21,13 +21,19 @@ export function withoutContent(disk: DiskState): { readonly disk: DiskState; rea
 
 /** Puts what was stored back into the disk. Throws a `StorageError` of kind `corrupt` where it is not what was left there. */
 export function withContent(disk: DiskState, hashes: ContentHashes, image: DeviceImage): DiskState {
-  if (image.flushSequence !== disk.flushSequence) throw corrupt(`it stands at flush ${image.flushSequence}, the machine left it at ${disk.flushSequence}`);
-  if (image.files.length !== disk.device.size) throw corrupt(`it has ${image.files.length} files, the machine left ${disk.device.size}`);
+  if (image.flushSequence !== disk.flushSequence)
+    throw corrupt(`it stands at flush ${image.flushSequence}, the machine left it at ${disk.flushSequence}`);
+  if (image.files.length !== disk.device.size)
+    throw corrupt(`it has ${image.files.length} files, the machine left ${disk.device.size}`);
   const stored = new Map(image.files.map((file) => [file.path, file]));
   const whole = mapFiles(disk.device, (path, file) => {
     const found = stored.get(path);
     if (found === undefined) throw corrupt(`${path} is missing`);
-    if (found.sizeBytes !== file.sizeBytes || found.bytes.length !== file.dataEnd || contentHash(found.bytes) !== hashes[path])
+    if (
+      found.sizeBytes !== file.sizeBytes ||
+      found.bytes.length !== file.dataEnd ||
+      contentHash(found.bytes) !== hashes[path]
+    )
       throw corrupt(`the content of ${path} differs`);
     return { ...file, extents: found.bytes.length === 0 ? emptyArray() : arrayFrom([found.bytes]) };
   });

@@ -1,7 +1,23 @@
-import { appendToFile, deleteFile, emptyTree, readFile, renameFile, replaceFile, resizeFile, type FileTree } from '../../engine/kernel/files.ts';
+import {
+  appendToFile,
+  deleteFile,
+  emptyTree,
+  readFile,
+  renameFile,
+  replaceFile,
+  resizeFile,
+  type FileTree,
+} from '../../engine/kernel/files.ts';
 import { mapEntries } from '../../engine/kernel/persistent-map.ts';
 import { EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
-import { StorageError, type DeviceBatch, type DeviceImage, type DevicePosition, type DeviceStore, type DeviceWrite } from './contract.ts';
+import {
+  StorageError,
+  type DeviceBatch,
+  type DeviceImage,
+  type DevicePosition,
+  type DeviceStore,
+  type DeviceWrite,
+} from './contract.ts';
 
 /** What a memory disk leaves behind when it is closed, and finds when it is opened again. */
 export interface MemoryDevice {
@@ -27,7 +43,11 @@ export class MemoryDisk implements DeviceStore {
     this.demandOpen();
     const { files, flushSequence, atUs } = this.device;
     return {
-      files: mapEntries(files).map(([path, file]) => ({ path, bytes: (readFile(files, path) ?? EMPTY_BYTES).slice(), sizeBytes: file.sizeBytes })),
+      files: mapEntries(files).map(([path, file]) => ({
+        path,
+        bytes: (readFile(files, path) ?? EMPTY_BYTES).slice(),
+        sizeBytes: file.sizeBytes,
+      })),
       flushSequence,
       atUs,
     };

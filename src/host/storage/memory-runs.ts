@@ -53,7 +53,11 @@ export class MemoryRuns implements RunsStore {
   async createRun(run: Omit<RunRecord, 'id'>): Promise<{ run: RunRecord; forgotten: readonly RunId[] }> {
     this.demandOpen();
     const created: RunRecord = structuredClone({ ...run, id: this.content.nextId++ });
-    this.content.runs.push({ run: created, branches: [newBranch({ branch: 0, parent: null }, [], FIRST_BRANCH)], open: OPENED_AS_IT_WAS });
+    this.content.runs.push({
+      run: created,
+      branches: [newBranch({ branch: 0, parent: null }, [], FIRST_BRANCH)],
+      open: OPENED_AS_IT_WAS,
+    });
     const forgotten = this.content.runs.splice(0, this.content.runs.length - GREATEST_RUN_COUNT);
     return { run: created, forgotten: forgotten.map((old) => old.run.id) };
   }
@@ -67,7 +71,11 @@ export class MemoryRuns implements RunsStore {
     this.demandOpen();
     const stored = this.content.runs.find((one) => one.run.id === id);
     if (stored === undefined) return null;
-    return structuredClone({ run: stored.run, open: stored.open, branches: stored.branches.map(({ facts, ...branch }) => ({ ...branch, ...facts })) });
+    return structuredClone({
+      run: stored.run,
+      open: stored.open,
+      branches: stored.branches.map(({ facts, ...branch }) => ({ ...branch, ...facts })),
+    });
   }
 
   async appendCommands(at: BranchOfRun, issued: readonly IssuedCommand[]): Promise<void> {
@@ -82,7 +90,10 @@ export class MemoryRuns implements RunsStore {
 
   async fork(from: BranchOfRun, commandCount: number, facts: BranchFacts): Promise<BranchOfRun> {
     const parent = this.branchAt(from);
-    assert(commandCount >= 0 && commandCount <= parent.commands.length, `a branch of at most ${parent.commands.length} commands, got ${commandCount}`);
+    assert(
+      commandCount >= 0 && commandCount <= parent.commands.length,
+      `a branch of at most ${parent.commands.length} commands, got ${commandCount}`,
+    );
     const { branches } = this.runOf(from.run);
     const branch = Math.max(...branches.map((one) => one.branch)) + 1;
     branches.push(newBranch({ branch, parent: from.branch }, parent.commands.slice(0, commandCount), facts));
@@ -133,6 +144,10 @@ export class MemoryRuns implements RunsStore {
   }
 }
 
-function newBranch(place: Pick<MemoryBranch, 'branch' | 'parent'>, commands: IssuedCommand[], facts: BranchFacts): MemoryBranch {
+function newBranch(
+  place: Pick<MemoryBranch, 'branch' | 'parent'>,
+  commands: IssuedCommand[],
+  facts: BranchFacts,
+): MemoryBranch {
   return { ...place, commandCount: commands.length, facts, commands, mark: null };
 }

@@ -19,12 +19,19 @@ const PATIENCE_MS = 6000;
 export function openDatabase<Schema>(
   open: (callbacks: OpenDBCallbacks<Schema>) => Promise<IDBPDatabase<Schema>>,
 ): Promise<Opened<Watched<IDBPDatabase<Schema>>>> {
-  if (typeof indexedDB === 'undefined') return Promise.resolve({ ok: false, problem: { kind: 'refused', message: 'This browser offers no IndexedDB here.' } });
+  if (typeof indexedDB === 'undefined')
+    return Promise.resolve({
+      ok: false,
+      problem: { kind: 'refused', message: 'This browser offers no IndexedDB here.' },
+    });
   return new Promise((resolve) => {
     let given = false;
     const patience = setTimeout(() => {
       given = true;
-      resolve({ ok: false, problem: { kind: 'blocked', message: 'The browser does not answer when asked for its storage.' } });
+      resolve({
+        ok: false,
+        problem: { kind: 'blocked', message: 'The browser does not answer when asked for its storage.' },
+      });
     }, PATIENCE_MS);
     let database: IDBPDatabase<Schema> | null = null;
     let lost: StorageError | null = null;
@@ -38,7 +45,13 @@ export function openDatabase<Schema>(
       blocked() {
         given = true;
         clearTimeout(patience);
-        resolve({ ok: false, problem: { kind: 'blocked', message: 'Another tab holds an older version of the database open. Close it and try again.' } });
+        resolve({
+          ok: false,
+          problem: {
+            kind: 'blocked',
+            message: 'Another tab holds an older version of the database open. Close it and try again.',
+          },
+        });
       },
       // Another tab wants to delete or upgrade: holding on would block it for ever.
       blocking() {

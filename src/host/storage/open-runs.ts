@@ -25,9 +25,14 @@ const DEFAULT_GRACE_MS = 500;
  */
 export async function openRuns(options: OpenRunsOptions): Promise<Opened<RunsStore>> {
   const database = options.database ?? RUNS_DATABASE;
-  if (options.locks === undefined) return refused('This page is not in a secure context, so it cannot keep other tabs from its storage.');
+  if (options.locks === undefined)
+    return refused('This page is not in a secure context, so it cannot keep other tabs from its storage.');
   const release = await takeLock(options.locks, database, options.graceMs ?? DEFAULT_GRACE_MS);
-  if (release === null) return { ok: false, problem: { kind: 'otherTab', message: 'Another tab is running Highwater and keeps its runs.' } };
+  if (release === null)
+    return {
+      ok: false,
+      problem: { kind: 'otherTab', message: 'Another tab is running Highwater and keeps its runs.' },
+    };
   const opened = await openIndexedDbRuns(database);
   if (!opened.ok) {
     release();
@@ -37,7 +42,9 @@ export async function openRuns(options: OpenRunsOptions): Promise<Opened<RunsSto
 }
 
 /** As `openRuns`, or else runs in memory, with the reason to tell. */
-export async function openRunsOrMemory(options: OpenRunsOptions): Promise<{ readonly store: RunsStore; readonly problem: StorageProblem | null }> {
+export async function openRunsOrMemory(
+  options: OpenRunsOptions,
+): Promise<{ readonly store: RunsStore; readonly problem: StorageProblem | null }> {
   const opened = await openRuns(options);
   return opened.ok ? { store: opened.store, problem: null } : { store: new MemoryRuns(), problem: opened.problem };
 }
@@ -88,6 +95,8 @@ function releasingOnClose(store: RunsStore, release: () => void): RunsStore {
 export async function destroyMachineDatabases(run: RunId, but: readonly string[] = []): Promise<void> {
   if (typeof indexedDB === 'undefined' || typeof indexedDB.databases !== 'function') return;
   const prefix = machineDatabasePrefix(run);
-  const names = (await indexedDB.databases()).flatMap(({ name }) => (name?.startsWith(prefix) === true && !but.includes(name) ? [name] : []));
+  const names = (await indexedDB.databases()).flatMap(({ name }) =>
+    name?.startsWith(prefix) === true && !but.includes(name) ? [name] : [],
+  );
   await Promise.allSettled(names.map(destroyDatabase));
 }

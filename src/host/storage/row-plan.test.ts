@@ -57,7 +57,13 @@ describe('planning a batch', () => {
   test('[R11] a cut keeps what is stored below it, and bytes of the same batch never were', () => {
     const table = emptyInodeTable();
     commit(table, append(100));
-    const plan = commit(table, append(50), { op: 'resize', path: 'log', sizeBytes: 120 }, { op: 'resize', path: 'log', sizeBytes: 40 }, append(7));
+    const plan = commit(
+      table,
+      append(50),
+      { op: 'resize', path: 'log', sizeBytes: 120 },
+      { op: 'resize', path: 'log', sizeBytes: 40 },
+      append(7),
+    );
     expect([plan.cuts, rows(plan), plan.dataBytes]).toEqual([[{ ino: 1, end: 40 }], [[1, 40, 7]], 47]);
     expect(rows(commit(table, append(50), { op: 'resize', path: 'log', sizeBytes: 60 }))).toEqual([[1, 47, 13]]);
   });
@@ -67,7 +73,10 @@ describe('planning a batch', () => {
     commit(table, append(10, 'a'), append(20, 'b'), append(30, 'c'));
     expect(commit(table, { op: 'rename', from: 'a', to: 'b' })).toMatchObject({ droppedInos: [2], extents: [] });
     expect(commit(table, { op: 'put', path: 'b', bytes: new Uint8Array(1) })).toMatchObject({ droppedInos: [1] });
-    expect(commit(table, { op: 'delete', path: 'c' })).toMatchObject({ droppedInos: [3], entries: [{ path: 'c', inode: null }] });
+    expect(commit(table, { op: 'delete', path: 'c' })).toMatchObject({
+      droppedInos: [3],
+      entries: [{ path: 'c', inode: null }],
+    });
     expect([...table.inodes.keys(), table.dataBytes]).toEqual(['b', 1]);
   });
 

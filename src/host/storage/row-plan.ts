@@ -59,13 +59,24 @@ interface Draft {
 
 /** Works out a batch without touching storage. An append is rows of its own: nothing that is stored is read or written again. */
 export function planBatch(table: InodeTable, writes: readonly DeviceWrite[]): BatchPlan {
-  const draft: Draft = { table, paths: new Map(), contents: new Map(), dropped: [], nextIno: table.nextIno, dataBytes: table.dataBytes };
+  const draft: Draft = {
+    table,
+    paths: new Map(),
+    contents: new Map(),
+    dropped: [],
+    nextIno: table.nextIno,
+    dataBytes: table.dataBytes,
+  };
   for (const write of writes) apply(draft, write);
-  const changes = [...draft.paths].map(([path, inode]) => ({ path, inode })).filter(({ path, inode }) => inode !== null || table.inodes.has(path));
+  const changes = [...draft.paths]
+    .map(([path, inode]) => ({ path, inode }))
+    .filter(({ path, inode }) => inode !== null || table.inodes.has(path));
   return {
     droppedInos: draft.dropped,
     cuts: [...draft.contents].flatMap(([ino, { cutTo }]) => (cutTo === null ? [] : [{ ino, end: cutTo }])),
-    extents: [...draft.contents].flatMap(([ino, { pending }]) => pending.map(({ start, parts }) => ({ ino, start, bytes: freshBytes(parts) }))),
+    extents: [...draft.contents].flatMap(([ino, { pending }]) =>
+      pending.map(({ start, parts }) => ({ ino, start, bytes: freshBytes(parts) })),
+    ),
     entries: changes.filter(({ path, inode }) => !isSameEntry(table.inodes.get(path), inode)),
     changes,
     nextIno: draft.nextIno,
@@ -84,7 +95,9 @@ export function acceptPlan(table: InodeTable, plan: BatchPlan): void {
 }
 
 function isSameEntry(before: Inode | undefined, after: Inode | null): boolean {
-  return after !== null && before !== undefined && before.ino === after.ino && before.leastSizeBytes === after.leastSizeBytes;
+  return (
+    after !== null && before !== undefined && before.ino === after.ino && before.leastSizeBytes === after.leastSizeBytes
+  );
 }
 
 function apply(draft: Draft, write: DeviceWrite): void {
@@ -148,7 +161,11 @@ function append(draft: Draft, path: string, inode: Inode, bytes: Uint8Array): vo
     at = end;
   }
   draft.dataBytes += bytes.length;
-  draft.paths.set(path, { ino: inode.ino, leastSizeBytes: inode.leastSizeBytes, dataEnd: inode.dataEnd + bytes.length });
+  draft.paths.set(path, {
+    ino: inode.ino,
+    leastSizeBytes: inode.leastSizeBytes,
+    dataEnd: inode.dataEnd + bytes.length,
+  });
 }
 
 function resize(draft: Draft, path: string, inode: Inode, sizeBytes: number): void {
@@ -178,5 +195,7 @@ function drop(draft: Draft, inode: Inode | null): void {
 /** A buffer of its own: storing a view would store the whole buffer behind it. */
 function freshBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [only] = parts;
-  return parts.length === 1 && only !== undefined && only.byteLength === only.buffer.byteLength ? only : concatBytes(parts);
+  return parts.length === 1 && only !== undefined && only.byteLength === only.buffer.byteLength
+    ? only
+    : concatBytes(parts);
 }

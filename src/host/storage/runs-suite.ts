@@ -3,7 +3,14 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import { FIRST_BRANCH, GREATEST_RUN_COUNT, journalOf, type RunRecord, type RunsStore, type StoredRun } from './runs-contract.ts';
+import {
+  FIRST_BRANCH,
+  GREATEST_RUN_COUNT,
+  journalOf,
+  type RunRecord,
+  type RunsStore,
+  type StoredRun,
+} from './runs-contract.ts';
 
 /** One kind of runs store under test. Each `open` of a name finds what earlier ones of that name left. */
 export interface RunsHarness {
@@ -97,8 +104,12 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       const store = await harness.open(freshName());
       const { run } = await store.createRun(RUN);
       await store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(0)]);
-      await expect(store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(2)])).rejects.toThrow(/command 1 to come next/);
-      await expect(store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(1), issuedCommand(3)])).rejects.toThrow(/command 2 to come next/);
+      await expect(store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(2)])).rejects.toThrow(
+        /command 1 to come next/,
+      );
+      await expect(
+        store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(1), issuedCommand(3)]),
+      ).rejects.toThrow(/command 2 to come next/);
       await store.close();
     });
 
@@ -118,12 +129,17 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.appendCommands(twig, [issuedCommand(3, 888)]);
       await store.putMark(branch, { atUs: 900, flushSequences: {} });
       const stored = await store.loadRun(run.id);
-      expect(stored?.branches.map((one) => [one.branch, one.parent, one.commandCount, one.mark?.atUs ?? null])).toEqual([
-        [0, null, 0, null],
-        [1, 0, 2, 900],
-        [2, 1, 3, null],
-      ]);
-      expect(stored?.branches[1]).toMatchObject({ ...facts, commands: [issuedCommand(0), issuedCommand(1), issuedCommand(2, 777)] });
+      expect(stored?.branches.map((one) => [one.branch, one.parent, one.commandCount, one.mark?.atUs ?? null])).toEqual(
+        [
+          [0, null, 0, null],
+          [1, 0, 2, 900],
+          [2, 1, 3, null],
+        ],
+      );
+      expect(stored?.branches[1]).toMatchObject({
+        ...facts,
+        commands: [issuedCommand(0), issuedCommand(1), issuedCommand(2, 777)],
+      });
       expect(timesOf(stored, 2)).toEqual([0, 10, 777, 888]);
       expect(timesOf(stored, 0)).toEqual([0, 10, 20, 30]);
       await store.close();
@@ -136,7 +152,10 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       const second = await store.fork(first, 0, FIRST_BRANCH);
       await store.renameBranch(second, 'what if');
       await store.openBranch(run.id, { branch: second.branch, disks: 3 });
-      expect(await store.loadRun(run.id)).toMatchObject({ open: { branch: 2, disks: 3 }, branches: [{}, { name: '' }, { name: 'what if' }] });
+      expect(await store.loadRun(run.id)).toMatchObject({
+        open: { branch: 2, disks: 3 },
+        branches: [{}, { name: '' }, { name: 'what if' }],
+      });
       await expect(store.deleteBranch(first)).rejects.toThrow(/nothing has grown/);
       await store.deleteBranch(second);
       await store.deleteBranch(first);
@@ -177,7 +196,10 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
             const commands = model[branch] ?? [];
             if (one.fork) {
               const keep = Math.min(one.keep, commands.length);
-              expect(await store.fork({ run: run.id, branch }, keep, FIRST_BRANCH)).toEqual({ run: run.id, branch: model.length });
+              expect(await store.fork({ run: run.id, branch }, keep, FIRST_BRANCH)).toEqual({
+                run: run.id,
+                branch: model.length,
+              });
               model.push(commands.slice(0, keep));
             } else {
               await store.appendCommands({ run: run.id, branch }, [issuedCommand(commands.length, i)]);

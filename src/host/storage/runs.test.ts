@@ -31,7 +31,9 @@ function sharedLocks(): Locks {
   return {
     async request(name, options, held) {
       const before = tails.get(name) ?? Promise.resolve();
-      const aborted = new Promise<never>((_, reject) => options.signal.addEventListener('abort', () => reject(new DOMException('aborted', 'AbortError'))));
+      const aborted = new Promise<never>((_, reject) =>
+        options.signal.addEventListener('abort', () => reject(new DOMException('aborted', 'AbortError'))),
+      );
       await Promise.race([before, aborted]);
       const mine = held();
       tails.set(name, mine);
@@ -45,7 +47,10 @@ describe('one tab at a time', () => {
     const locks = sharedLocks();
     const first = await openRuns({ locks, graceMs: 5, database: 'tabs' });
     expect(first.ok).toBe(true);
-    expect(await openRuns({ locks, graceMs: 5, database: 'tabs' })).toMatchObject({ ok: false, problem: { kind: 'otherTab' } });
+    expect(await openRuns({ locks, graceMs: 5, database: 'tabs' })).toMatchObject({
+      ok: false,
+      problem: { kind: 'otherTab' },
+    });
     const second = await openRunsOrMemory({ locks, graceMs: 5, database: 'tabs' });
     expect(second.problem?.kind).toBe('otherTab');
     expect((await second.store.createRun({ engineVersion: 1, seed: 1, scenario: EXAMPLE_SCENARIO })).run.id).toBe(1);

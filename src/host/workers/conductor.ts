@@ -9,7 +9,15 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { namesZstd } from '../codecs/names-zstd.ts';
 import { StorageError, type StorageProblem } from '../storage/contract.ts';
-import type { CommandChecked, FromHistory, FromMachine, MachineStorage, Port, ToHistory, ToMachine } from './messages.ts';
+import type {
+  CommandChecked,
+  FromHistory,
+  FromMachine,
+  MachineStorage,
+  Port,
+  ToHistory,
+  ToMachine,
+} from './messages.ts';
 import { MachineFailure, Seat, type BootFacts } from './seat.ts';
 
 /** What of a run must outlive the page: see `host/storage`. */
@@ -122,7 +130,11 @@ export class Conductor {
       this.epochMs = opened.epochMs;
       this.nowUs = run.atUs;
       this.lastMarkUs = run.atUs;
-      const replayed: OpenedRun = { hash: opened.hash, commands: opened.commands, hosts: opened.machines.map((machine) => machine.spec.host) };
+      const replayed: OpenedRun = {
+        hash: opened.hash,
+        commands: opened.commands,
+        hosts: opened.machines.map((machine) => machine.spec.host),
+      };
       await prepare(replayed);
       this.leadUntilUs = run.atUs + LEAD_WINDOWS * opened.lookaheadUs;
       try {
@@ -154,7 +166,10 @@ export class Conductor {
    * Leaves the present and goes on with another line of the same run: its machines are booted anew. `prepare` comes before they are. Refused when
    * `trial`, a command to be given there, makes no sense at that moment; then everything stays as it was.
    */
-  goTo(target: LineTarget, prepare: () => Promise<void>): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: string }> {
+  goTo(
+    target: LineTarget,
+    prepare: () => Promise<void>,
+  ): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: string }> {
     return this.exclusively(async () => {
       if (this.broken) return { ok: false, reason: 'The run has stopped.' };
       const answer = await this.ask({ type: 'goTo', request: this.nextRequest++, ...target });
@@ -198,7 +213,9 @@ export class Conductor {
   }
 
   /** Gives a command at the present moment. Refused commands change nothing. */
-  command(command: Command): Promise<{ readonly ok: true; readonly issued: IssuedCommand } | { readonly ok: false; readonly reason: string }> {
+  command(
+    command: Command,
+  ): Promise<{ readonly ok: true; readonly issued: IssuedCommand } | { readonly ok: false; readonly reason: string }> {
     return this.exclusively(async () => {
       if (this.broken) return { ok: false, reason: 'The run has stopped.' };
       const checked = await this.ask({ type: 'command', request: this.nextRequest++, command });
@@ -240,7 +257,9 @@ export class Conductor {
 
   private exclusively<T>(work: () => Promise<T>): Promise<T> {
     this.workCount += 1;
-    const result = this.busy.then(() => (this.mustReseat ? this.seatAnew().then(work) : work())).finally(() => (this.workCount -= 1));
+    const result = this.busy
+      .then(() => (this.mustReseat ? this.seatAnew().then(work) : work()))
+      .finally(() => (this.workCount -= 1));
     this.busy = result.catch((error: unknown) => this.failWith(error));
     return result;
   }
@@ -255,9 +274,16 @@ export class Conductor {
   }
 
   private failWith(error: unknown): void {
-    if (error instanceof MachineFailure) return this.fail({ kind: error.kind, where: error.host, message: error.message, problem: error.problem });
-    if (error instanceof StorageError) return this.fail({ kind: 'storage', where: 'runs', message: error.message, problem: error.problem.kind });
-    this.fail({ kind: 'assertion', where: 'conductor', message: error instanceof Error ? error.message : String(error), problem: null });
+    if (error instanceof MachineFailure)
+      return this.fail({ kind: error.kind, where: error.host, message: error.message, problem: error.problem });
+    if (error instanceof StorageError)
+      return this.fail({ kind: 'storage', where: 'runs', message: error.message, problem: error.problem.kind });
+    this.fail({
+      kind: 'assertion',
+      where: 'conductor',
+      message: error instanceof Error ? error.message : String(error),
+      problem: null,
+    });
   }
 
   private fail(failure: Omit<RunFailure, 'atUs'>): void {
@@ -300,7 +326,13 @@ export class Conductor {
 
   private facts(): BootFacts {
     assert(this.surroundings !== null, 'a run that is open');
-    return { seed: this.seed, epochMs: this.epochMs, surroundings: this.surroundings, atUs: this.seatsUs, usesZstd: this.usesZstd };
+    return {
+      seed: this.seed,
+      epochMs: this.epochMs,
+      surroundings: this.surroundings,
+      atUs: this.seatsUs,
+      usesZstd: this.usesZstd,
+    };
   }
 
   /** Workers of `before` that still run take the same machine up again; the others end. */
@@ -312,7 +344,11 @@ export class Conductor {
     const kept = before.filter((seat) => seat.isAwake() && world.machines[seat.rank]?.spec.host === seat.host);
     for (const seat of before) if (!kept.includes(seat)) seat.retire();
     for (const seat of kept) this.seats[seat.rank] = seat;
-    await Promise.all(world.machines.map((machine) => this.seats[machine.spec.rank]?.bootAgain(machine, this.facts()) ?? this.seat(machine)));
+    await Promise.all(
+      world.machines.map(
+        (machine) => this.seats[machine.spec.rank]?.bootAgain(machine, this.facts()) ?? this.seat(machine),
+      ),
+    );
   }
 
   private seat(machine: RunnerCheckpoint): Promise<void> {

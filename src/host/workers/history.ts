@@ -5,7 +5,16 @@ import { checkpointRunner, type RunnerCheckpoint } from '../../engine/machine/ru
 import type { Command } from '../../engine/world/command.ts';
 import { checkCommand, machineEventsOf } from '../../engine/world/commands.ts';
 import { isMarker, isOf } from '../../engine/world/markers.ts';
-import { applyIssued, checkpointWorld, issueCommand, newWorld, restoreWorld, runUntil, traceHash, type WorldSink } from '../../engine/world/world.ts';
+import {
+  applyIssued,
+  checkpointWorld,
+  issueCommand,
+  newWorld,
+  restoreWorld,
+  runUntil,
+  traceHash,
+  type WorldSink,
+} from '../../engine/world/world.ts';
 import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { Line } from '../history/line.ts';
 import { KEEPING_LIMITS, newMoments, thin } from '../history/moments.ts';
@@ -50,7 +59,8 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
   const goTo = ({ line: number, commands, atUs }: LineAt): void => {
     line?.forgetNear();
     const known = lines.get(number);
-    const isThere = known !== undefined && known.world.nowUs === atUs && known.world.commands.length === commands.length;
+    const isThere =
+      known !== undefined && known.world.nowUs === atUs && known.world.commands.length === commands.length;
     const from = isThere ? known : nearestLine([...lines.values()], commands);
     line = isThere ? known : from.fork(Math.min(atUs, from.agreesUntil(commands)));
     lines.set(number, line);
@@ -95,12 +105,17 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
         case 'mark':
           return port.post(compareLanes(running(), message.lanes));
         case 'command':
-          return port.post({ type: 'commandChecked', request: message.request, outcome: checkAndApply(running(), message.command) });
+          return port.post({
+            type: 'commandChecked',
+            request: message.request,
+            outcome: checkAndApply(running(), message.command),
+          });
         case 'checkpoint':
           return port.post(openedAnswer(running(), message.request));
         case 'goTo': {
           const reason = message.trial === null ? null : checkCommand(open().worldAt(message.atUs), message.trial);
-          if (reason !== null) return port.post({ type: 'commandChecked', request: message.request, outcome: { ok: false, reason } });
+          if (reason !== null)
+            return port.post({ type: 'commandChecked', request: message.request, outcome: { ok: false, reason } });
           goTo(message);
           observer.advanced(running());
           return port.post(openedAnswer(running(), message.request));
@@ -129,7 +144,11 @@ function newLine({ scenario, seed, atUs }: Extract<ToHistory, { type: 'open' }>,
 /** Runs to a moment, standing at each even instant on the way for who takes samples. */
 function runSampled(line: Line, toUs: InstantUs, sink: WorldSink, samples: HistoryObserver['samples']): void {
   if (samples !== undefined) {
-    for (let atUs = (Math.floor(line.world.nowUs / samples.everyUs) + 1) * samples.everyUs; atUs <= toUs; atUs += samples.everyUs) {
+    for (
+      let atUs = (Math.floor(line.world.nowUs / samples.everyUs) + 1) * samples.everyUs;
+      atUs <= toUs;
+      atUs += samples.everyUs
+    ) {
       line.run(atUs, sink);
       samples.take(line.world);
     }
@@ -192,13 +211,17 @@ function compareLanes(world: World, lanes: Extract<ToHistory, { type: 'mark' }>[
   const differing: string[] = [];
   world.runners.forEach((runner, rank) => {
     const live = lanes[rank];
-    if (live !== undefined && (live.a !== runner.state.lanes.a || live.b !== runner.state.lanes.b)) differing.push(runner.environment.spec.host);
+    if (live !== undefined && (live.a !== runner.state.lanes.a || live.b !== runner.state.lanes.b))
+      differing.push(runner.environment.spec.host);
   });
   return { type: 'markChecked', atUs: world.nowUs, equal: differing.length === 0, differing };
 }
 
 /** The instant just after the next marker event, found by running a copy ahead. */
-function findNext(world: World, { horizonUs, of }: Pick<Extract<ToHistory, { type: 'findNext' }>, 'horizonUs' | 'of'>): InstantUs | null {
+function findNext(
+  world: World,
+  { horizonUs, of }: Pick<Extract<ToHistory, { type: 'findNext' }>, 'horizonUs' | 'of'>,
+): InstantUs | null {
   const ahead = restoreWorld(world, checkpointWorld(world));
   const limitUs = world.nowUs + horizonUs;
   let found: InstantUs | null = null;

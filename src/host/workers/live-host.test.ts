@@ -76,7 +76,11 @@ function unopened({ corrupt, journalling, booting }: Hindrances = {}): Live {
         programsOf: loadPrograms,
       });
       started.push(host);
-      return { ...port, post: (message, transfer) => (posted.push(message), port.post(message, transfer)), close: () => void ended.push(host) };
+      return {
+        ...port,
+        post: (message, transfer) => (posted.push(message), port.post(message, transfer)),
+        close: () => void ended.push(host),
+      };
     },
     journal: {
       appendCommands: async (issued) => {
@@ -120,7 +124,11 @@ const STORY: readonly [number, Command][] = [
 const END_US = 42_000_000;
 
 /** Gives the commands at their times to the Workers, and to a run in one thread: both come to the same. */
-async function expectAsInOneThread(run: Live, seed: number, story: readonly (readonly [atUs: number, command: Command])[]): Promise<void> {
+async function expectAsInOneThread(
+  run: Live,
+  seed: number,
+  story: readonly (readonly [atUs: number, command: Command])[],
+): Promise<void> {
   const player = newPlayer(scenario, { seed });
   for (const [atUs, command] of story) {
     await run.conductor.advanceTo(atUs);
@@ -140,7 +148,8 @@ describe('live host', () => {
       const run = await live(seed);
       let frame = 0;
       for (const [atUs, command] of STORY) {
-        while (run.conductor.nowUs < atUs) await run.conductor.advanceTo(Math.min(atUs, run.conductor.nowUs + 16_667 * (1 + (frame++ % 5)) * seed));
+        while (run.conductor.nowUs < atUs)
+          await run.conductor.advanceTo(Math.min(atUs, run.conductor.nowUs + 16_667 * (1 + (frame++ % 5)) * seed));
         expect(await run.conductor.command(command)).toMatchObject({ ok: true });
       }
       await run.conductor.advanceTo(END_US);
@@ -162,7 +171,10 @@ describe('live host', () => {
 
   test('[R2] a command that makes no sense is refused in plain words and changes nothing', async () => {
     const run = await live(1);
-    expect(await run.conductor.command({ type: 'killProcess', machine: 'b9' })).toEqual({ ok: false, reason: 'There is no machine named b9.' });
+    expect(await run.conductor.command({ type: 'killProcess', machine: 'b9' })).toEqual({
+      ok: false,
+      reason: 'There is no machine named b9.',
+    });
     expect((await run.conductor.command({ type: 'start', machine: 'b1' })).ok).toBe(false);
     expect(run.journal).toEqual([]);
   });
@@ -181,7 +193,12 @@ describe('live host', () => {
     await run.conductor.advanceTo(26_000_000);
     const atEdge = await run.conductor.hashes();
     const prepared: string[] = [];
-    const goTo = (line: number, commands: readonly IssuedCommand[], atUs: number, trial: Command | null): ReturnType<Conductor['goTo']> =>
+    const goTo = (
+      line: number,
+      commands: readonly IssuedCommand[],
+      atUs: number,
+      trial: Command | null,
+    ): ReturnType<Conductor['goTo']> =>
       run.conductor.goTo({ line, commands, atUs, trial }, async () => void prepared.push(`line ${line}`));
 
     expect(await goTo(1, [], 22_000_000, { type: 'start', machine: 'b1' })).toMatchObject({ ok: false });
@@ -189,7 +206,10 @@ describe('live host', () => {
     expect(await run.conductor.hashes()).toEqual(atEdge);
 
     expect(await goTo(1, [], 22_000_000, { type: 'killProcess', machine: 'b3' })).toEqual({ ok: true });
-    expect(await run.conductor.command({ type: 'killProcess', machine: 'b3' })).toMatchObject({ ok: true, issued: { id: 0, atUs: 22_000_000 } });
+    expect(await run.conductor.command({ type: 'killProcess', machine: 'b3' })).toMatchObject({
+      ok: true,
+      issued: { id: 0, atUs: 22_000_000 },
+    });
     await run.conductor.advanceTo(26_000_000);
     const player = newPlayer(scenario, { seed: 6 });
     playUntil(player, 22_000);
@@ -210,7 +230,10 @@ describe('live host', () => {
     const story: readonly [number, Command][] = [
       [22_000_000, { type: 'killProcess', machine: 'b2' }],
       [28_500_000, { type: 'powerOff', machine: 'b1' }],
-      [29_000_000, { type: 'corruptPage', machine: 'b1', path: 'orders-0/00000000000000000000.log', page: 0, byte: 70 }],
+      [
+        29_000_000,
+        { type: 'corruptPage', machine: 'b1', path: 'orders-0/00000000000000000000.log', page: 0, byte: 70 },
+      ],
       [31_000_000, { type: 'start', machine: 'b1' }],
       [36_000_000, { type: 'start', machine: 'b2' }],
     ];
@@ -234,7 +257,9 @@ describe('live host', () => {
   test('[R2] no machine hears of a command, and no time passes, before the journal has it', async () => {
     const held: (() => void)[] = [];
     let holds = false;
-    const run = await live(6, { journalling: () => (holds ? new Promise((resolve) => held.push(resolve)) : undefined) });
+    const run = await live(6, {
+      journalling: () => (holds ? new Promise((resolve) => held.push(resolve)) : undefined),
+    });
     holds = true;
     for (const command of [
       { type: 'killProcess', machine: 'b1' },
@@ -324,7 +349,9 @@ test('[R9] an event from the past is refused by a machine that has just booted',
   const checkpoint = checkpointRunner(runners[0] as Runner);
   const [port, end] = portPair<ToMachine, FromMachine>();
   serveMachine(end, { openDevice, codecsFor, programsOf: loadPrograms });
-  const answer = new Promise((resolve) => port.onMessage((message) => (message.type === 'booted' ? undefined : resolve(message))));
+  const answer = new Promise((resolve) =>
+    port.onMessage((message) => (message.type === 'booted' ? undefined : resolve(message))),
+  );
   port.post({
     type: 'boot',
     seed: scenario.seed,

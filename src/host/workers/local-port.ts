@@ -2,7 +2,10 @@ import type { Port } from './messages.ts';
 
 /** Two ends of a channel within one thread: messages are handed over by reference, in later microtasks. */
 export function localPorts<A, B>(): [Port<A, B>, Port<B, A>] {
-  const handlers: { left: ((message: B) => void) | null; right: ((message: A) => void) | null } = { left: null, right: null };
+  const handlers: { left: ((message: B) => void) | null; right: ((message: A) => void) | null } = {
+    left: null,
+    right: null,
+  };
   return [
     {
       post: (message) => queueMicrotask(() => handlers.right?.(message)),

@@ -51,7 +51,10 @@ export interface Equipment {
  * answered, so the conductor holds everything else meanwhile: a slow device slows the run and never changes it. A machine that
  * loses its power writes what survived, closes its device, and answers all that is left of it: its Worker may end.
  */
-export function serveMachine(port: Port<FromMachine, ToMachine>, { openDevice, codecsFor, programsOf }: Equipment): void {
+export function serveMachine(
+  port: Port<FromMachine, ToMachine>,
+  { openDevice, codecsFor, programsOf }: Equipment,
+): void {
   let runner: Runner | null = null;
   let device: DeviceKeeper | null = null;
   let keptElsewhere = false;
@@ -66,7 +69,10 @@ export function serveMachine(port: Port<FromMachine, ToMachine>, { openDevice, c
         const { seed, epochMs, surroundings } = message;
         const { spec, state, events } = message.checkpoint;
         await device?.close();
-        const [opened, programs] = await Promise.all([openDevice(message), programsOf(kindOf(surroundings, spec.rank))]);
+        const [opened, programs] = await Promise.all([
+          openDevice(message),
+          programsOf(kindOf(surroundings, spec.rank)),
+        ]);
         runner = restoreRunner(
           { programs, seed, epochMs, surroundings, codecs: await codecsFor(message) },
           { spec, state: { ...state, disk: opened.disk }, events },
@@ -74,7 +80,11 @@ export function serveMachine(port: Port<FromMachine, ToMachine>, { openDevice, c
         runner.lastUs = message.atUs;
         device = opened.keeper;
         keptElsewhere = message.storage.kind !== 'memory';
-        return port.post({ type: 'booted', nextUs: nextEventUs(runner), dark: isDark(runner) ? await putOut(runner) : null });
+        return port.post({
+          type: 'booted',
+          nextUs: nextEventUs(runner),
+          dark: isDark(runner) ? await putOut(runner) : null,
+        });
       }
       case 'window':
         if (message.usesZstd) await codecsFor(message);
@@ -83,7 +93,11 @@ export function serveMachine(port: Port<FromMachine, ToMachine>, { openDevice, c
         acceptEvent(needed(runner), message.event);
         return port.post({ type: 'checkpoint', checkpoint: checkpointRunner(needed(runner)) });
       case 'lanes':
-        return port.post({ type: 'lanes', lanes: needed(runner).state.lanes, stepCount: needed(runner).state.stepCount });
+        return port.post({
+          type: 'lanes',
+          lanes: needed(runner).state.lanes,
+          stepCount: needed(runner).state.stepCount,
+        });
       case 'close':
         await device?.close();
         return port.close();
@@ -103,7 +117,13 @@ function needed<T>(value: T | null): T {
 function failure(error: unknown): FromMachine {
   const whole = error instanceof Error ? error : new Error(String(error));
   const problem = whole instanceof StorageError ? whole.problem.kind : null;
-  return { type: 'failed', kind: problem === null ? 'assertion' : 'storage', problem, message: whole.message, stack: whole.stack ?? '' };
+  return {
+    type: 'failed',
+    kind: problem === null ? 'assertion' : 'storage',
+    problem,
+    message: whole.message,
+    stack: whole.stack ?? '',
+  };
 }
 
 /** Switched off, and not about to be started. */
@@ -124,7 +144,11 @@ interface Booted {
   putOut(runner: Runner): Promise<DarkMachine>;
 }
 
-async function answerWindow(port: Port<FromMachine, ToMachine>, booted: Booted, window: Extract<ToMachine, { type: 'window' }>): Promise<void> {
+async function answerWindow(
+  port: Port<FromMachine, ToMachine>,
+  booted: Booted,
+  window: Extract<ToMachine, { type: 'window' }>,
+): Promise<void> {
   const { runner, device } = booted;
   const wasDark = isDark(runner);
   if (window.surroundings !== null) runner.environment.surroundings = window.surroundings;
@@ -137,7 +161,14 @@ async function answerWindow(port: Port<FromMachine, ToMachine>, booted: Booted, 
   const packets = outbound(output.packets);
   const dark = !wasDark && isDark(runner) ? await booted.putOut(runner) : null;
   port.post(
-    { type: 'windowDone', nextUs: nextEventUs(runner), packets, stepCount: output.stepCount, flushSequence: last?.flushSequence ?? null, dark },
+    {
+      type: 'windowDone',
+      nextUs: nextEventUs(runner),
+      packets,
+      stepCount: output.stepCount,
+      flushSequence: last?.flushSequence ?? null,
+      dark,
+    },
     packets.map((one) => one.buffer),
   );
 }

@@ -140,7 +140,12 @@ export type FromHistory =
     }
   | { readonly type: 'commandChecked'; readonly request: number; readonly outcome: CommandChecked }
   | { readonly type: 'foundNext'; readonly request: number; readonly atUs: InstantUs | null }
-  | { readonly type: 'markChecked'; readonly atUs: InstantUs; readonly equal: boolean; readonly differing: readonly string[] }
+  | {
+      readonly type: 'markChecked';
+      readonly atUs: InstantUs;
+      readonly equal: boolean;
+      readonly differing: readonly string[];
+    }
   | { readonly type: 'failed'; readonly message: string; readonly stack: string };
 
 export type CommandChecked =

@@ -12,10 +12,15 @@ export const openDevice: OpenDevice = async ({ checkpoint, storage, atUs }) => {
       return { keeper: kept, disk: withContent(disk, storage.hashes, image) };
     } catch (error) {
       await kept.close();
-      throw error instanceof StorageError ? new StorageError({ ...error.problem, message: `${storage.database}: ${error.message}` }) : error;
+      throw error instanceof StorageError
+        ? new StorageError({ ...error.problem, message: `${storage.database}: ${error.message}` })
+        : error;
     }
   }
   const wanted = storage.kind === 'indexeddb' && !storage.fresh ? storage.flushSequence : disk.flushSequence;
   const version = disk.recentDevices.find((recent) => recent.flushSequence === wanted);
-  return { keeper: await keepDevice(storage, { files: version?.device ?? disk.device, flushSequence: wanted, atUs }), disk };
+  return {
+    keeper: await keepDevice(storage, { files: version?.device ?? disk.device, flushSequence: wanted, atUs }),
+    disk,
+  };
 };

@@ -67,7 +67,11 @@ export class Seat {
     this.port = this.connect(options.spawn(this.host, this.rank));
   }
 
-  async boot(checkpoint: RunnerCheckpoint, facts: BootFacts, storage: MachineStorage = this.options.storageOf(this.host)): Promise<void> {
+  async boot(
+    checkpoint: RunnerCheckpoint,
+    facts: BootFacts,
+    storage: MachineStorage = this.options.storageOf(this.host),
+  ): Promise<void> {
     const booted = await this.ask({ type: 'boot', ...facts, checkpoint, storage });
     assert(booted.type === 'booted', 'a boot to be answered');
     this.nextUs = booted.nextUs;
@@ -110,7 +114,10 @@ export class Seat {
     this.packets = [];
     this.events = [];
     this.surroundings = null;
-    const answer = await this.ask({ type: 'window', endUs, packets, events, surroundings, usesZstd: facts.usesZstd }, packets);
+    const answer = await this.ask(
+      { type: 'window', endUs, packets, events, surroundings, usesZstd: facts.usesZstd },
+      packets,
+    );
     assert(answer.type === 'windowDone', 'a window to be answered');
     this.nextUs = answer.nextUs;
     if (answer.flushSequence !== null) this.flushSequence = answer.flushSequence;
@@ -153,7 +160,10 @@ export class Seat {
     this.dark = null;
     this.port = this.connect(this.options.spawn(this.host, this.rank));
     const kept = this.options.storageOf(this.host);
-    const storage: MachineStorage = hashes === null || kept.kind === 'memory' ? { kind: 'memory' } : { kind: 'left', database: kept.database, hashes };
+    const storage: MachineStorage =
+      hashes === null || kept.kind === 'memory'
+        ? { kind: 'memory' }
+        : { kind: 'left', database: kept.database, hashes };
     await this.boot(answer.checkpoint, facts, storage);
     this.nextUs = Math.min(this.nextUs, arrivalUs);
   }
@@ -174,7 +184,10 @@ export class Seat {
   private ask(message: ToMachine, transfer: Transferable[] = []): Promise<FromMachine> {
     return new Promise((resolve, reject) => {
       if (this.failed !== null) return reject(new MachineFailure(this.host, this.failed));
-      this.asked = { answer: (answer) => (answer.type === 'failed' ? reject(new MachineFailure(this.host, answer)) : resolve(answer)) };
+      this.asked = {
+        answer: (answer) =>
+          answer.type === 'failed' ? reject(new MachineFailure(this.host, answer)) : resolve(answer),
+      };
       this.port.post(message, transfer);
     });
   }

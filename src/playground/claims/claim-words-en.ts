@@ -36,7 +36,12 @@ export function claimInEnglish(claim: Claim): string {
     case 'consumed':
       return `${at}, ${claim.client} has read ${keyOf(claim)} up to ${bounds(claim)}.`;
     case 'controller': {
-      const epoch = claim.epoch === undefined ? (claim.epochAtLeast === undefined ? '' : `at least ${claim.epochAtLeast}`) : String(claim.epoch);
+      const epoch =
+        claim.epoch === undefined
+          ? claim.epochAtLeast === undefined
+            ? ''
+            : `at least ${claim.epochAtLeast}`
+          : String(claim.epoch);
       if (claim.brokerId === undefined) return `${at}, the controller epoch is ${epoch}.`;
       return `${at}, ${claim.brokerId < 0 ? 'nobody' : `broker ${claim.brokerId}`} is the controller${epoch === '' ? '' : `, in controller epoch ${epoch}`}.`;
     }
@@ -72,7 +77,9 @@ function seconds(ms: number): string {
 }
 
 function during(span: { readonly sinceMs?: number; readonly atMs: number }): string {
-  return span.sinceMs === undefined ? `Up to ${seconds(span.atMs)}` : `From ${seconds(span.sinceMs)} to ${seconds(span.atMs)}`;
+  return span.sinceMs === undefined
+    ? `Up to ${seconds(span.atMs)}`
+    : `From ${seconds(span.sinceMs)} to ${seconds(span.atMs)}`;
 }
 
 function onBroker({ brokerId }: { readonly brokerId?: number }): string {

@@ -27,7 +27,9 @@ export function claimInKorean(claim: Claim): string {
   switch (claim.type) {
     case 'leader': {
       const epoch = claim.leaderEpoch === undefined ? '' : `(리더에포크 ${claim.leaderEpoch})`;
-      return claim.leader < 0 ? `${at} ${keyOf(claim)}의 리더는 없습니다${epoch}.` : `${at} ${keyOf(claim)}의 리더는 브로커 ${claim.leader}입니다${epoch}.`;
+      return claim.leader < 0
+        ? `${at} ${keyOf(claim)}의 리더는 없습니다${epoch}.`
+        : `${at} ${keyOf(claim)}의 리더는 브로커 ${claim.leader}입니다${epoch}.`;
     }
     case 'isr':
       return `${at} ${keyOf(claim)}의 ISR은 ${claim.anyOrder === true ? '순서와 상관없이 ' : ''}${listOf(claim.isr)}입니다.`;
@@ -56,7 +58,12 @@ export function claimInKorean(claim: Claim): string {
     case 'consumed':
       return `${at} ${withParticle(claim.client, '(이)가')} ${withParticle(keyOf(claim), '(을)를')} 읽은 위치는 ${bounds(claim)}입니다.`;
     case 'controller': {
-      const epoch = claim.epoch === undefined ? (claim.epochAtLeast === undefined ? '' : `${claim.epochAtLeast} 이상`) : String(claim.epoch);
+      const epoch =
+        claim.epoch === undefined
+          ? claim.epochAtLeast === undefined
+            ? ''
+            : `${claim.epochAtLeast} 이상`
+          : String(claim.epoch);
       if (claim.brokerId === undefined) return `${at} 컨트롤러 에포크는 ${epoch}입니다.`;
       return `${at} ${claim.brokerId < 0 ? '컨트롤러가 없습니다' : `컨트롤러는 브로커 ${claim.brokerId}입니다`}${epoch === '' ? '' : `(컨트롤러 에포크 ${epoch})`}.`;
     }
@@ -92,7 +99,9 @@ function seconds(ms: number): string {
 }
 
 function during(span: { readonly sinceMs?: number; readonly atMs: number }): string {
-  return span.sinceMs === undefined ? `${seconds(span.atMs)}까지` : `${seconds(span.sinceMs)}부터 ${seconds(span.atMs)}까지`;
+  return span.sinceMs === undefined
+    ? `${seconds(span.atMs)}까지`
+    : `${seconds(span.sinceMs)}부터 ${seconds(span.atMs)}까지`;
 }
 
 function onBroker({ brokerId }: { readonly brokerId?: number }): string {

@@ -65,7 +65,10 @@ describe('a false claim', () => {
     [{ type: 'highWatermark', ...ended, ...payments0, atLeast: 6 }, /high watermark 5/],
     [{ type: 'highWatermark', ...ended, ...payments0, brokerId: 1, atMost: 4 }, /high watermark 5/],
     [{ type: 'highWatermarkUnchanged', fromMs: KILLED_MS, ...ended, ...payments0 }, /from 3 to 5/],
-    [{ type: 'logEquals', ...ended, ...payments0, records: ['a0', 'a1', 'a2', 'lost0', 'lost1'] }, /broker 1 holds a0, a1, a2, lost0, b0; broker 2/],
+    [
+      { type: 'logEquals', ...ended, ...payments0, records: ['a0', 'a1', 'a2', 'lost0', 'lost1'] },
+      /broker 1 holds a0, a1, a2, lost0, b0; broker 2/,
+    ],
     [{ type: 'logEquals', ...ended, ...payments0, brokerId: 3, records: [] }, /broker 3 has no such log/],
     [{ type: 'logsAgree', atMs: KILLED_MS + 2000, ...payments0 }, /broker 1 does not run/],
     [{ type: 'recordLost', ...ended, ...payments0, value: 'lost0' }, /broker 1, 2 has it/],
@@ -83,9 +86,15 @@ describe('a false claim', () => {
     [{ type: 'process', ...ended, machine: 'b1', is: 'killed' }, /running/],
     [{ type: 'traceCount', ...ended, event: 'LogTruncated', where: { brokerId: 1 }, atMost: 0 }, /1 times/],
     [{ type: 'traceCount', ...ended, event: 'RecordsConsumed', where: { values: 'lost1' }, atLeast: 1 }, /0 times/],
-    [{ type: 'inOrder', ...ended, events: [{ event: 'LogTruncated' }, { event: 'ProcessKilled' }] }, /the first 1, then no ProcessKilled/],
+    [
+      { type: 'inOrder', ...ended, events: [{ event: 'LogTruncated' }, { event: 'ProcessKilled' }] },
+      /the first 1, then no ProcessKilled/,
+    ],
     [{ type: 'refused', ...ended, error: 'NOT_ENOUGH_REPLICAS' }, /no error at all/],
-    [{ type: 'inOrder', sinceMs: KILLED_MS, ...ended, events: [{ event: 'LogTruncated' }, { event: 'LogTruncated' }] }, /the first 1/],
+    [
+      { type: 'inOrder', sinceMs: KILLED_MS, ...ended, events: [{ event: 'LogTruncated' }, { event: 'LogTruncated' }] },
+      /the first 1/,
+    ],
     [{ type: 'commandRefused', ...ended, command: 'killProcess' }, /no such command was refused/],
     [{ type: 'noAcknowledgedRecordLost', ...ended }, /lost \(payments-0, 4: lost1\)/],
     [{ type: 'noAcknowledgedRecordLost', ...ended, acks: -1 }, /nothing was acknowledged/],
@@ -101,11 +110,14 @@ describe('a false claim', () => {
     );
   });
 
-  test.each(all.map(([claim, found], i) => [claimWords(claim).en, i, found] as const))('[R2] [R3] %s', (_, i, found) => {
-    expect(run.claims[i]?.judgement?.holds).toBe(false);
-    expect(run.claims[i]?.judgement?.found.en).toMatch(found);
-    expect(run.claims[i]?.judgement?.found.ko).not.toBe('');
-  });
+  test.each(all.map(([claim, found], i) => [claimWords(claim).en, i, found] as const))(
+    '[R2] [R3] %s',
+    (_, i, found) => {
+      expect(run.claims[i]?.judgement?.holds).toBe(false);
+      expect(run.claims[i]?.judgement?.found.en).toMatch(found);
+      expect(run.claims[i]?.judgement?.found.ko).not.toBe('');
+    },
+  );
 
   test('[R5] one of them is enough for the run to fail', () => {
     expect(passed(run)).toBe(false);
@@ -127,13 +139,21 @@ describe('claims of safety', () => {
       losses: [{ at, kind: 'unclean election', partition: 'payments-0', fromOffset: 4, recordCount: 1 }],
       cleanedBelow: new Map(),
     });
-    expect(judge({ type: 'invariantsHold', ...ended }, broken)).toMatchObject({ holds: false, found: { en: 'one-leader-an-epoch: two leaders' } });
+    expect(judge({ type: 'invariantsHold', ...ended }, broken)).toMatchObject({
+      holds: false,
+      found: { en: 'one-leader-an-epoch: two leaders' },
+    });
     expect(judge({ type: 'promiseVoided', ...ended, ...payments0, kind: 'unclean election' }, broken).holds).toBe(true);
-    expect(judge({ type: 'promiseVoided', ...ended, ...payments0, kind: 'power cut of every in-sync copy' }, broken)).toMatchObject({
+    expect(
+      judge({ type: 'promiseVoided', ...ended, ...payments0, kind: 'power cut of every in-sync copy' }, broken),
+    ).toMatchObject({
       holds: false,
       found: { en: 'payments-0: unclean election' },
     });
-    expect(judge({ type: 'invariantsHold', ...ended }, evidenceAtEnd({ breaches: [], losses: [], cleanedBelow: new Map() })).holds).toBe(true);
+    expect(
+      judge({ type: 'invariantsHold', ...ended }, evidenceAtEnd({ breaches: [], losses: [], cleanedBelow: new Map() }))
+        .holds,
+    ).toBe(true);
   });
 
   test('[R5] a breach or a claim not reached fails the run', () => {
@@ -174,7 +194,11 @@ describe('refused commands', () => {
     );
     expect(run.unexpected).toEqual([]);
     expect(passed(run)).toBe(true);
-    expect(judged([{ type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'of the weather' }], refusals)).toEqual([false]);
-    expect(judged([{ type: 'commandRefused', atMs: 40_000, sinceMs: 2000, command: 'resumeProcess' }], refusals)).toEqual([false]);
+    expect(
+      judged([{ type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'of the weather' }], refusals),
+    ).toEqual([false]);
+    expect(
+      judged([{ type: 'commandRefused', atMs: 40_000, sinceMs: 2000, command: 'resumeProcess' }], refusals),
+    ).toEqual([false]);
   });
 });

@@ -50,7 +50,10 @@ export function keyOf(claim: { readonly topic: string; readonly partition: numbe
   return `${claim.topic}-${claim.partition}`;
 }
 
-export function partitionOf(view: View, claim: { readonly topic: string; readonly partition: number }): PartitionView | undefined {
+export function partitionOf(
+  view: View,
+  claim: { readonly topic: string; readonly partition: number },
+): PartitionView | undefined {
   return view.partitions.find((part) => part.key === keyOf(claim));
 }
 
@@ -64,10 +67,15 @@ export function eventsWithin<Type extends EventType>(
   span: { readonly sinceMs?: number; readonly atMs: number },
   type: Type,
 ): Extract<TraceEvent, { type: Type }>[] {
-  return recordsWithin(evidence, span).flatMap(({ event }) => (event.type === type ? [event as Extract<TraceEvent, { type: Type }>] : []));
+  return recordsWithin(evidence, span).flatMap(({ event }) =>
+    event.type === type ? [event as Extract<TraceEvent, { type: Type }>] : [],
+  );
 }
 
-export function recordsWithin(evidence: Evidence, span: { readonly sinceMs?: number; readonly atMs: number }): readonly TraceRecord[] {
+export function recordsWithin(
+  evidence: Evidence,
+  span: { readonly sinceMs?: number; readonly atMs: number },
+): readonly TraceRecord[] {
   const fromUs = (span.sinceMs ?? 0) * 1000;
   const toUs = span.atMs * 1000;
   return evidence.trace.filter(({ id }) => id.atUs >= fromUs && id.atUs < toUs);

@@ -15,14 +15,19 @@ export function falseVersion(claim: Claim): Claim | null {
       if (logEndOffset !== undefined) return { ...where, logEndOffset: logEndOffset + 1 };
       if (highWatermark !== undefined) return { ...where, highWatermark: highWatermark + 1 };
       if (leaderEpoch !== undefined) return { ...where, leaderEpoch: leaderEpoch + 1 };
-      return leader === undefined ? { ...where, role: role === 'leader' ? 'follower' : 'leader' } : { ...where, leader: leader + 1 };
+      return leader === undefined
+        ? { ...where, role: role === 'leader' ? 'follower' : 'leader' }
+        : { ...where, leader: leader + 1 };
     }
     case 'highWatermark':
     case 'acknowledged':
     case 'consumed':
     case 'traceCount': {
       const { atLeast, atMost, ...rest } = claim;
-      return { ...rest, ...beyond({ ...(atLeast === undefined ? {} : { atLeast }), ...(atMost === undefined ? {} : { atMost }) }) };
+      return {
+        ...rest,
+        ...beyond({ ...(atLeast === undefined ? {} : { atLeast }), ...(atMost === undefined ? {} : { atMost }) }),
+      };
     }
     case 'highWatermarkUnchanged':
       return { ...claim, fromMs: 0 };
@@ -32,7 +37,9 @@ export function falseVersion(claim: Claim): Claim | null {
       return { ...claim, value: 'never sent' };
     case 'controller':
       if (claim.epochAtLeast !== undefined) return { ...claim, epochAtLeast: claim.epochAtLeast + 1000 };
-      return claim.epoch === undefined ? { ...claim, brokerId: (claim.brokerId ?? 0) + 1 } : { ...claim, epoch: claim.epoch + 1 };
+      return claim.epoch === undefined
+        ? { ...claim, brokerId: (claim.brokerId ?? 0) + 1 }
+        : { ...claim, epoch: claim.epoch + 1 };
     case 'activeControllers':
       return { ...claim, count: claim.count + 1 };
     case 'liveBrokers':

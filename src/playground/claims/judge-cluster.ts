@@ -36,7 +36,10 @@ export function judgeCluster(claim: ClusterClaim, { view }: Evidence): Judgement
     }
     case 'process': {
       const found = processOf(view, claim.machine);
-      return { holds: found === claim.is, found: found === null ? both('there is no such machine', '그런 머신이 없습니다') : same(found) };
+      return {
+        holds: found === claim.is,
+        found: found === null ? both('there is no such machine', '그런 머신이 없습니다') : same(found),
+      };
     }
     default:
       return unreachable(claim);
@@ -50,8 +53,14 @@ function judgeController(claim: ClaimOf<'controller'>, { truth }: View): Judgeme
     (claim.brokerId === undefined || (controller ?? -1) === claim.brokerId) &&
     (claim.epoch === undefined || controllerEpoch === claim.epoch) &&
     (claim.epochAtLeast === undefined || controllerEpoch >= claim.epochAtLeast);
-  const who = controller === null ? both('no controller', '컨트롤러 없음') : both(`controller ${controller}`, `컨트롤러 ${controller}`);
-  return { holds, found: both(`${who.en}, controller epoch ${controllerEpoch}`, `${who.ko}, 컨트롤러 에포크 ${controllerEpoch}`) };
+  const who =
+    controller === null
+      ? both('no controller', '컨트롤러 없음')
+      : both(`controller ${controller}`, `컨트롤러 ${controller}`);
+  return {
+    holds,
+    found: both(`${who.en}, controller epoch ${controllerEpoch}`, `${who.ko}, 컨트롤러 에포크 ${controllerEpoch}`),
+  };
 }
 
 function processOf(view: View, host: string): string | null {

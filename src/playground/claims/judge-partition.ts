@@ -13,12 +13,14 @@ export function judgePartition(claim: PartitionClaim, evidence: Evidence): Judge
   if (part === undefined) return { holds: false, found: noPartition(claim) };
   switch (claim.type) {
     case 'leader': {
-      const holds = part.leader === claim.leader && (claim.leaderEpoch === undefined || part.leaderEpoch === claim.leaderEpoch);
+      const holds =
+        part.leader === claim.leader && (claim.leaderEpoch === undefined || part.leaderEpoch === claim.leaderEpoch);
       return { holds, found: leaderText(part.leader, part.leaderEpoch) };
     }
     case 'isr':
       return {
-        holds: claim.anyOrder === true ? ascending(part.isr) === ascending(claim.isr) : part.isr.join() === claim.isr.join(),
+        holds:
+          claim.anyOrder === true ? ascending(part.isr) === ascending(claim.isr) : part.isr.join() === claim.isr.join(),
         found: same(`ISR ${listOf(part.isr)}`),
       };
     case 'replica':
@@ -54,7 +56,10 @@ function leaderText(leader: number | null, leaderEpoch: number): Both {
 function noReplica(claim: { readonly topic: string; readonly partition: number; readonly brokerId?: number }): Both {
   const { brokerId } = claim;
   if (brokerId === undefined) return both('nobody leads', '리더 없음');
-  return both(`broker ${brokerId} has no replica of ${keyOf(claim)}`, `브로커 ${brokerId}에 ${keyOf(claim)} 복제본이 없습니다`);
+  return both(
+    `broker ${brokerId} has no replica of ${keyOf(claim)}`,
+    `브로커 ${brokerId}에 ${keyOf(claim)} 복제본이 없습니다`,
+  );
 }
 
 const REPLICA_FIELDS = ['role', 'leader', 'leaderEpoch', 'highWatermark', 'logEndOffset'] as const;
@@ -89,6 +94,9 @@ function judgeUnchanged(claim: ClaimOf<'highWatermarkUnchanged'>, evidence: Evid
       event.partition === claim.partition &&
       (claim.brokerId === undefined ? event.role === 'leader' : event.brokerId === claim.brokerId),
   );
-  const found = both(`from ${before} to ${after}, in ${moves.length} steps`, `${before}에서 ${after}까지 ${moves.length}번 움직임`);
+  const found = both(
+    `from ${before} to ${after}, in ${moves.length} steps`,
+    `${before}에서 ${after}까지 ${moves.length}번 움직임`,
+  );
   return { holds: before === after && moves.length === 0, found };
 }

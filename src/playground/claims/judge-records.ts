@@ -31,8 +31,15 @@ export function judgeRecords(claim: RecordClaim, evidence: Evidence): Judgement 
       return { holds: inBounds(count, claim), found: both(`${count} acknowledged`, `승인된 레코드 ${count}개`) };
     }
     case 'consumed': {
-      const position = evidence.view.consumers.find((one) => one.name === claim.client)?.positions.find((one) => one.key === keyOf(claim))?.position ?? null;
-      if (position === null) return { holds: false, found: both(`${claim.client} has no position yet`, `${claim.client}에 아직 위치가 없습니다`) };
+      const position =
+        evidence.view.consumers
+          .find((one) => one.name === claim.client)
+          ?.positions.find((one) => one.key === keyOf(claim))?.position ?? null;
+      if (position === null)
+        return {
+          holds: false,
+          found: both(`${claim.client} has no position yet`, `${claim.client}에 아직 위치가 없습니다`),
+        };
       return { holds: inBounds(position, claim), found: both(`position ${position}`, `위치 ${position}`) };
     }
     default:
@@ -44,9 +51,15 @@ function judgeLogEquals(claim: ClaimOf<'logEquals'>, evidence: Evidence): Judgem
   const part = partitionOf(evidence.view, claim);
   if (part === undefined) return { holds: false, found: noPartition(claim) };
   const brokerIds = claim.brokerId === undefined ? part.replicas : [claim.brokerId];
-  const logs = brokerIds.map((brokerId) => ({ brokerId, records: recordsOfReplica(evidence.world, brokerId, part.key) }));
+  const logs = brokerIds.map((brokerId) => ({
+    brokerId,
+    records: recordsOfReplica(evidence.world, brokerId, part.key),
+  }));
   const wrong = logs.filter(({ records }) => records === null || !sameValues(records, claim.records));
-  return { holds: wrong.length === 0, found: listBoth(wrong.map(({ brokerId, records }) => logText(brokerId, records))) };
+  return {
+    holds: wrong.length === 0,
+    found: listBoth(wrong.map(({ brokerId, records }) => logText(brokerId, records))),
+  };
 }
 
 function sameValues(records: readonly StoredRecord[], values: readonly string[]): boolean {
@@ -74,13 +87,20 @@ function judgeLogsAgree(claim: ClaimOf<'logsAgree'>, evidence: Evidence): Judgem
 /** Not running, or short of what the leader has below its high watermark. */
 function lacksCommitted(part: PartitionView, brokerId: number, { view }: Evidence): Both[] {
   if (view.brokers.find((broker) => broker.brokerId === brokerId)?.process !== 'running')
-    return [both(`broker ${brokerId} does not run`, `${withParticle(`브로커 ${brokerId}`, '(이)가')} 돌고 있지 않습니다`)];
+    return [
+      both(`broker ${brokerId} does not run`, `${withParticle(`브로커 ${brokerId}`, '(이)가')} 돌고 있지 않습니다`),
+    ];
   const committed = replicaOf(view, part.leader ?? -1, part.key)?.highWatermark;
   if (committed === undefined) return [both('nobody leads', '리더 없음')];
   const end = replicaOf(view, brokerId, part.key)?.logEndOffset ?? 0;
   return end >= committed
     ? []
-    : [both(`broker ${brokerId} ends at ${end}, committed is up to ${committed}`, `브로커 ${brokerId}의 로그 끝 ${end}, 커밋 ${committed}`)];
+    : [
+        both(
+          `broker ${brokerId} ends at ${end}, committed is up to ${committed}`,
+          `브로커 ${brokerId}의 로그 끝 ${end}, 커밋 ${committed}`,
+        ),
+      ];
 }
 
 function firstDifference(part: PartitionView, { world }: Evidence): Both | null {
@@ -103,11 +123,16 @@ function judgeRecordLost(claim: ClaimOf<'recordLost'>, evidence: Evidence): Judg
   const part = partitionOf(evidence.view, claim);
   if (part === undefined) return { holds: false, found: noPartition(claim) };
   const told = eventsWithin(evidence, claim, 'RecordsAcknowledged').some(
-    (event) => event.acks !== 0 && event.topic === claim.topic && event.partition === claim.partition && event.values.includes(claim.value),
+    (event) =>
+      event.acks !== 0 &&
+      event.topic === claim.topic &&
+      event.partition === claim.partition &&
+      event.values.includes(claim.value),
   );
   if (!told) return { holds: false, found: both('it was never acknowledged', '승인된 적이 없습니다') };
   const holders = part.replicas.filter(
-    (brokerId) => recordsOfReplica(evidence.world, brokerId, part.key)?.some((record) => record.value === claim.value) === true,
+    (brokerId) =>
+      recordsOfReplica(evidence.world, brokerId, part.key)?.some((record) => record.value === claim.value) === true,
   );
   return {
     holds: holders.length === 0,
@@ -119,5 +144,7 @@ function judgeRecordLost(claim: ClaimOf<'recordLost'>, evidence: Evidence): Judg
 }
 
 function listBoth(parts: readonly Both[]): Both {
-  return parts.length === 0 ? same('–') : both(parts.map((part) => part.en).join('; '), parts.map((part) => part.ko).join('; '));
+  return parts.length === 0
+    ? same('–')
+    : both(parts.map((part) => part.en).join('; '), parts.map((part) => part.ko).join('; '));
 }

@@ -22,7 +22,10 @@ export function judgeSafety(claim: SafetyClaim, evidence: Evidence): Judgement {
     }
     case 'invariantsHold': {
       const [first] = evidence.ghosts.breaches;
-      return { holds: first === undefined, found: first === undefined ? both('all hold', '모두 성립') : same(`${first.invariant}: ${first.detail}`) };
+      return {
+        holds: first === undefined,
+        found: first === undefined ? both('all hold', '모두 성립') : same(`${first.invariant}: ${first.detail}`),
+      };
     }
     default:
       return unreachable(claim);
@@ -32,7 +35,10 @@ export function judgeSafety(claim: SafetyClaim, evidence: Evidence): Judgement {
 /** Judged by the logs themselves, apart from the invariant of the same meaning. */
 function judgeNothingLost(claim: ClaimOf<'noAcknowledgedRecordLost'>, evidence: Evidence): Judgement {
   const told = eventsWithin(evidence, claim, 'RecordsAcknowledged').filter(
-    (event) => event.acks !== 0 && (claim.topic === undefined || event.topic === claim.topic) && (claim.acks === undefined || event.acks === claim.acks),
+    (event) =>
+      event.acks !== 0 &&
+      (claim.topic === undefined || event.topic === claim.topic) &&
+      (claim.acks === undefined || event.acks === claim.acks),
   );
   const logs = new Map<string, HeldLog | Both>();
   for (const event of told) {
@@ -65,10 +71,14 @@ interface HeldLog {
 }
 
 /** The log that counts: the leader's, or while nobody leads that of the first in the ISR, who may lead next. */
-function heldLog({ world, view, ghosts }: Evidence, where: { readonly topic: string; readonly partition: number }): HeldLog | Both {
+function heldLog(
+  { world, view, ghosts }: Evidence,
+  where: { readonly topic: string; readonly partition: number },
+): HeldLog | Both {
   const holder = holderOf(view, where);
   const records = holder === null ? null : recordsOfReplica(world, holder, keyOf(where));
-  if (holder === null || records === null) return both(`nobody leads ${keyOf(where)}`, `${keyOf(where)}의 리더가 없습니다`);
+  if (holder === null || records === null)
+    return both(`nobody leads ${keyOf(where)}`, `${keyOf(where)}의 리더가 없습니다`);
   return {
     startOffset: replicaOf(view, holder, keyOf(where))?.logStartOffset ?? 0,
     cleanedBelow: cleanedBelow(ghosts, keyOf(where)),

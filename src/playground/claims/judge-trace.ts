@@ -21,12 +21,16 @@ export function judgeTrace(claim: TraceClaim, evidence: Evidence): Judgement {
       const found = [...new Set(told)].toSorted().join(', ');
       return {
         holds: told.includes(claim.error),
-        found: found === '' ? both('no error at all', '오류가 없었습니다') : both(`told were ${found}`, `들은 오류: ${found}`),
+        found:
+          found === ''
+            ? both('no error at all', '오류가 없었습니다')
+            : both(`told were ${found}`, `들은 오류: ${found}`),
       };
     }
     case 'commandRefused': {
       const refused = refusedCommands(evidence).filter(
-        ({ atUs, command }) => command === claim.command && atUs >= (claim.sinceMs ?? 0) * 1000 && atUs < claim.atMs * 1000,
+        ({ atUs, command }) =>
+          command === claim.command && atUs >= (claim.sinceMs ?? 0) * 1000 && atUs < claim.atMs * 1000,
       );
       const holds = refused.some(({ reason }) => reason.includes(claim.because ?? ''));
       return {
@@ -50,7 +54,13 @@ function judgeOrder(claim: ClaimOf<'inOrder'>, evidence: Evidence): Judgement {
   }
   const missing = claim.events[next];
   if (missing === undefined) return { holds: true, found: both('all of them', '모두') };
-  return { holds: false, found: both(`the first ${next}, then no ${patternText(missing)}`, `처음 ${next}개까지. 그 뒤 ${patternText(missing)} 없음`) };
+  return {
+    holds: false,
+    found: both(
+      `the first ${next}, then no ${patternText(missing)}`,
+      `처음 ${next}개까지. 그 뒤 ${patternText(missing)} 없음`,
+    ),
+  };
 }
 
 /** The errors that an event told to a client (or to the one named); followers are no clients. */

@@ -1,5 +1,12 @@
 import { unreachable } from '../../engine/kernel/assert.ts';
-import type { Claim, ClusterClaim, PartitionClaim, RecordClaim, SafetyClaim, TraceClaim } from '../../engine/world/claim.ts';
+import type {
+  Claim,
+  ClusterClaim,
+  PartitionClaim,
+  RecordClaim,
+  SafetyClaim,
+  TraceClaim,
+} from '../../engine/world/claim.ts';
 import type { Evidence } from './evidence.ts';
 import { judgeCluster } from './judge-cluster.ts';
 import { judgePartition } from './judge-partition.ts';

@@ -42,7 +42,11 @@ export interface ScenarioRun {
 
 /** True when every claim was judged and holds, no invariant was broken, and no command was refused that no claim speaks of. */
 export function passed(run: ScenarioRun): boolean {
-  return run.claims.every(({ judgement }) => judgement?.holds === true) && run.breaches.length === 0 && run.unexpected.length === 0;
+  return (
+    run.claims.every(({ judgement }) => judgement?.holds === true) &&
+    run.breaches.length === 0 &&
+    run.unexpected.length === 0
+  );
 }
 
 /** Plays a scenario in this thread and judges each claim with the world standing exactly at its time. */
@@ -68,7 +72,9 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
   return {
     untilMs,
     claims: claims.map((claim) => ({ claim, judgement: judgements.get(claim) ?? null })),
-    unexpected: refusedCommands({ refusals: player.refusals, trace, world: player.world }).filter((one) => !isExpected(one, claims)),
+    unexpected: refusedCommands({ refusals: player.refusals, trace, world: player.world }).filter(
+      (one) => !isExpected(one, claims),
+    ),
     breaches: player.checker.ghosts.breaches,
     losses: player.checker.ghosts.losses,
     traceHash: hashOf(player),
@@ -77,7 +83,10 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
   };
 }
 
-function evidenceOf(player: Player, run: { readonly trace: readonly TraceRecord[]; readonly views: ReadonlyMap<number, View> }): Evidence {
+function evidenceOf(
+  player: Player,
+  run: { readonly trace: readonly TraceRecord[]; readonly views: ReadonlyMap<number, View> },
+): Evidence {
   const { world, checker, refusals } = player;
   const view = projectView({ world, ghosts: checker.ghosts, events: [] });
   return {

@@ -14,8 +14,17 @@ export interface RefusedCommand {
 }
 
 /** All refusals so far, in order of time. */
-export function refusedCommands({ refusals, trace, world }: Pick<Evidence, 'refusals' | 'trace' | 'world'>): readonly RefusedCommand[] {
-  const plain = refusals.map(({ atUs, command, reason }): RefusedCommand => ({ atUs, command: command.type, reason, error: null }));
+export function refusedCommands({
+  refusals,
+  trace,
+  world,
+}: Pick<Evidence, 'refusals' | 'trace' | 'world'>): readonly RefusedCommand[] {
+  const plain = refusals.map(({ atUs, command, reason }): RefusedCommand => ({
+    atUs,
+    command: command.type,
+    reason,
+    error: null,
+  }));
   const byKafka = trace.flatMap(({ id, event }): RefusedCommand[] =>
     event.type === 'CommandRefused'
       ? [
@@ -34,7 +43,8 @@ export function refusedCommands({ refusals, trace, world }: Pick<Evidence, 'refu
 /** True when a claim speaks of this refusal, so that the lesson means it. */
 export function isExpected(refused: RefusedCommand, claims: readonly Claim[]): boolean {
   return claims.some((claim) => {
-    if (claim.type === 'commandRefused') return claim.command === refused.command && refused.reason.includes(claim.because ?? '');
+    if (claim.type === 'commandRefused')
+      return claim.command === refused.command && refused.reason.includes(claim.because ?? '');
     return claim.type === 'refused' && claim.error === refused.error;
   });
 }

@@ -28,7 +28,9 @@ describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as co
     const opposites = scenario.claims.map(falseVersion).filter((claim): claim is Claim => claim !== null);
     expect(opposites.length).toBeGreaterThan(10);
     const run = playScenario({ ...scenario, claims: opposites });
-    expect(run.claims.filter(({ judgement }) => judgement?.holds !== false).map(({ claim }) => claimWords(claim).en)).toEqual([]);
+    expect(
+      run.claims.filter(({ judgement }) => judgement?.holds !== false).map(({ claim }) => claimWords(claim).en),
+    ).toEqual([]);
   });
 
   test('[R6] says each claim in both languages, in one sentence, without a hole', () => {
@@ -42,6 +44,8 @@ describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as co
 });
 
 test('[R4] hashes are recorded for the scenarios that are shipped, for this engine version', () => {
-  expect(Object.keys(GOLDEN.traceHashes).toSorted()).toEqual(builtInScenarios.map((scenario) => scenario.name).toSorted());
+  expect(Object.keys(GOLDEN.traceHashes).toSorted()).toEqual(
+    builtInScenarios.map((scenario) => scenario.name).toSorted(),
+  );
   expect(GOLDEN.engineVersion).toBe(ENGINE_VERSION);
 });

@@ -10,7 +10,10 @@ export function listOf(items: readonly (string | number)[]): string {
 }
 
 /** True when the event is of this type and every field named is as asked; a list field may be asked for one of its items. */
-export function matches(record: { readonly host: string; readonly event: { readonly type: string } }, pattern: EventPattern): boolean {
+export function matches(
+  record: { readonly host: string; readonly event: { readonly type: string } },
+  pattern: EventPattern,
+): boolean {
   if (record.event.type !== pattern.event) return false;
   const fields: Readonly<Record<string, unknown>> = { host: record.host, ...record.event };
   return Object.entries(pattern.where ?? {}).every(([name, value]) => fieldMatches(fields[name], value));
@@ -24,6 +27,8 @@ function fieldMatches(field: unknown, asked: PatternValue): boolean {
 
 /** `LeaderElected (topic=orders, leader=2)`. */
 export function patternText(pattern: EventPattern): string {
-  const fields = Object.entries(pattern.where ?? {}).map(([name, value]) => `${name}=${typeof value === 'object' ? `[${value.join(', ')}]` : value}`);
+  const fields = Object.entries(pattern.where ?? {}).map(
+    ([name, value]) => `${name}=${typeof value === 'object' ? `[${value.join(', ')}]` : value}`,
+  );
   return fields.length === 0 ? pattern.event : `${pattern.event} (${fields.join(', ')})`;
 }

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { codecs } from '../../host/codecs/loaded-codecs.ts';
 import { compareCodecs } from './compare-codecs.ts';
 
-const lines = Array.from({ length: 120 }, (_, i) => `{"order":${i},"what":"order placed","city":"${i % 2 === 0 ? 'Seoul' : 'Busan'}"}`).join('\n');
+const lines = Array.from(
+  { length: 120 },
+  (_, i) => `{"order":${i},"what":"order placed","city":"${i % 2 === 0 ? 'Seoul' : 'Busan'}"}`,
+).join('\n');
 /** A clock that stands still between ticks of five milliseconds. */
 const clock = (): (() => number) => {
   let ms = 0;
@@ -13,7 +16,10 @@ describe('codecs on a text', () => {
   test('[R1] every codec shrinks what repeats itself, and larger batches shrink more', () => {
     const small = compareCodecs({ text: lines, recordsPerBatch: 10 }, codecs, clock());
     const large = compareCodecs({ text: lines, recordsPerBatch: 120 }, codecs, clock());
-    expect([small.recordCount, small.results.map((one) => one.codec)]).toEqual([120, ['none', 'gzip', 'snappy', 'lz4', 'zstd']]);
+    expect([small.recordCount, small.results.map((one) => one.codec)]).toEqual([
+      120,
+      ['none', 'gzip', 'snappy', 'lz4', 'zstd'],
+    ]);
     const plain = small.results[0]?.bytes ?? 0;
     for (const one of small.results.slice(1)) expect(one.bytes).toBeLessThan(plain);
     large.results.forEach((one, i) => expect(one.bytes).toBeLessThan(small.results[i]?.bytes ?? 0));
@@ -36,6 +42,8 @@ describe('codecs on a text', () => {
       [5, 5],
       [5, 5],
     ]);
-    expect(compareCodecs({ text: '\n\n', recordsPerBatch: 5 }, codecs, clock()).results.map((one) => one.bytes)).toEqual([0, 0, 0, 0, 0]);
+    expect(
+      compareCodecs({ text: '\n\n', recordsPerBatch: 5 }, codecs, clock()).results.map((one) => one.bytes),
+    ).toEqual([0, 0, 0, 0, 0]);
   });
 });

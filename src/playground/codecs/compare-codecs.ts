@@ -43,27 +43,42 @@ const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
  * The lines of a text as records, in batches as a producer would make them, by each of Kafka's codecs: how small, and how long it takes here.
  * What was compressed is opened again and compared; `now` gives milliseconds.
  */
-export function compareCodecs({ text, recordsPerBatch }: ComparisonInput, codecs: Codecs, now: () => number): Comparison {
+export function compareCodecs(
+  { text, recordsPerBatch }: ComparisonInput,
+  codecs: Codecs,
+  now: () => number,
+): Comparison {
   const lines = text
     .slice(0, MOST_COMPARED_CHARACTERS)
     .split('\n')
     .filter((line) => line !== '');
   const batches: Uint8Array[] = [];
-  for (let at = 0; at < lines.length; at += recordsPerBatch) batches.push(batchOf(lines.slice(at, at + recordsPerBatch), at));
+  for (let at = 0; at < lines.length; at += recordsPerBatch)
+    batches.push(batchOf(lines.slice(at, at + recordsPerBatch), at));
   return { recordCount: lines.length, results: CODEC_NAMES.map((codec) => tryCodec(codec, batches, { codecs, now })) };
 }
 
 function batchOf(lines: readonly string[], baseOffset: number): Uint8Array {
-  const records = lines.map((line, i) => ({ timestamp: TIMESTAMP_MS + baseOffset + i, key: null, value: utf8Encode(line), headers: [] }));
+  const records = lines.map((line, i) => ({
+    timestamp: TIMESTAMP_MS + baseOffset + i,
+    key: null,
+    value: utf8Encode(line),
+    headers: [],
+  }));
   return buildBatch(records, { baseOffset }, allocate);
 }
 
-function tryCodec(codec: CodecName, batches: readonly Uint8Array[], { codecs, now }: { readonly codecs: Codecs; readonly now: () => number }): CodecResult {
+function tryCodec(
+  codec: CodecName,
+  batches: readonly Uint8Array[],
+  { codecs, now }: { readonly codecs: Codecs; readonly now: () => number },
+): CodecResult {
   const context = { codecs, allocate };
   const compressed = batches.map((batch) => compressBatch(batch, { codec, level: null }, context));
   compressed.forEach((batch, i) => {
     const [read, plain] = [readRecords(batch, codecs), readRecords(batches[i] ?? batch, codecs)];
-    if (!read.ok || !plain.ok || read.records.length !== plain.records.length) throw new Error(`${codec} does not give back what it was given`);
+    if (!read.ok || !plain.ok || read.records.length !== plain.records.length)
+      throw new Error(`${codec} does not give back what it was given`);
   });
   const bytes = compressed.reduce((sum, batch) => sum + batch.length, 0);
   if (codec === 'none') return { codec, bytes, batchCount: batches.length, compressMs: null, openMs: null };
@@ -79,7 +94,11 @@ function tryCodec(codec: CodecName, batches: readonly Uint8Array[], { codecs, no
 }
 
 /** Milliseconds for all batches, once the code is warm. */
-function measuredMs(batches: readonly Uint8Array[], work: (batch: Uint8Array) => void, how: { readonly repeats: number; readonly now: () => number }): number {
+function measuredMs(
+  batches: readonly Uint8Array[],
+  work: (batch: Uint8Array) => void,
+  how: { readonly repeats: number; readonly now: () => number },
+): number {
   const { repeats, now } = how;
   const all = (): void => {
     for (let i = 0; i < repeats; i++) batches.forEach(work);

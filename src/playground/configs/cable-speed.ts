@@ -22,7 +22,8 @@ export function slowed(cable: Cable): Command {
 /** Gives a cable the latency that the run's timing has for machines such as those at its ends. */
 export function atFullSpeed(view: View, cable: Cable): Command {
   const { links } = timingProfile(view.run.timing);
-  const endsAmong = (rows: readonly { readonly host: string }[]): number => rows.filter(({ host }) => host === cable.from || host === cable.to).length;
+  const endsAmong = (rows: readonly { readonly host: string }[]): number =>
+    rows.filter(({ host }) => host === cable.from || host === cable.to).length;
   const servers = endsAmong(view.ensemble.servers);
   const withoutServer = endsAmong(view.brokers) === 2 ? links.brokerToBroker : links.clientToBroker;
   const usual = servers === 2 ? links.zookeeperToZookeeper : servers === 1 ? links.brokerToZookeeper : withoutServer;

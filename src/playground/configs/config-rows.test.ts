@@ -1,11 +1,25 @@
 import { describe, expect, test } from 'vitest';
 import type { BrokerConfigSources } from '../../engine/configs/broker-sources.ts';
 import type { ConfigsView, TopicView } from '../../projection/view.ts';
-import { alterationOf, choicesOf, configRows, configSubjects, isSetHere, type ConfigRow, type ConfigSubject } from './config-rows.ts';
+import {
+  alterationOf,
+  choicesOf,
+  configRows,
+  configSubjects,
+  isSetHere,
+  type ConfigRow,
+  type ConfigSubject,
+} from './config-rows.ts';
 import { readableAmount } from './readable-amount.ts';
 
 const SOURCES: BrokerConfigSources = {
-  staticConfigs: { 'broker.id': '1', 'log.roll.hours': '3', 'replica.lag.time.max.ms': '6000', 'num.partitions': '2', 'num.io.threads': '4' },
+  staticConfigs: {
+    'broker.id': '1',
+    'log.roll.hours': '3',
+    'replica.lag.time.max.ms': '6000',
+    'num.partitions': '2',
+    'num.io.threads': '4',
+  },
   dynamicDefaultConfigs: { 'log.segment.bytes': '2048' },
   dynamicBrokerConfigs: { 'log.retention.ms': '5000', 'my.own': 'x' },
 };
@@ -14,7 +28,9 @@ const CONFIGS: ConfigsView = {
   clients: [{ name: 'producer-1', kind: 'producer', configs: { acks: '1', 'linger.ms': '500' } }],
   timing: { broker: { 'replica.lag.time.max.ms': '6000' }, producer: { 'linger.ms': '500' }, consumer: {} },
 };
-const TOPICS: readonly TopicView[] = [{ topic: 'orders', partitionCount: 1, internal: false, configs: { 'min.insync.replicas': '2' }, deletion: null }];
+const TOPICS: readonly TopicView[] = [
+  { topic: 'orders', partitionCount: 1, internal: false, configs: { 'min.insync.replicas': '2' }, deletion: null },
+];
 const VIEW = { configs: CONFIGS, topics: TOPICS };
 
 function row(subject: ConfigSubject, name: string): ConfigRow {
@@ -32,7 +48,11 @@ describe('configs as a person reads them', () => {
   });
 
   test.each<[ConfigSubject, string, Partial<ConfigRow>]>([
-    [BROKER, 'log.retention.ms', { value: '5000', source: 'broker', from: null, changeable: true, obeyed: true, kafkaDefault: null }],
+    [
+      BROKER,
+      'log.retention.ms',
+      { value: '5000', source: 'broker', from: null, changeable: true, obeyed: true, kafkaDefault: null },
+    ],
     [BROKER, 'log.segment.bytes', { value: '2048', source: 'cluster', kafkaDefault: '1073741824' }],
     [BROKER, 'replica.lag.time.max.ms', { value: '6000', source: 'timing', changeable: false }],
     [BROKER, 'num.partitions', { value: '2', source: 'scenario' }],
@@ -49,7 +69,11 @@ describe('configs as a person reads them', () => {
   });
 
   test('[R3] changed where it is looked at, and taken back only where it was set', () => {
-    expect(alterationOf(BROKER, 'log.retention.ms', null)).toEqual({ type: 'alterConfig', broker: 1, remove: ['log.retention.ms'] });
+    expect(alterationOf(BROKER, 'log.retention.ms', null)).toEqual({
+      type: 'alterConfig',
+      broker: 1,
+      remove: ['log.retention.ms'],
+    });
     expect(alterationOf(CLUSTER, 'a', 'b')).toEqual({ type: 'alterConfig', broker: 'default', set: { a: 'b' } });
     expect(alterationOf(TOPIC, 'a', 'b')).toEqual({ type: 'alterConfig', topic: 'orders', set: { a: 'b' } });
     expect(isSetHere(row(BROKER, 'log.retention.ms'), BROKER)).toBe(true);

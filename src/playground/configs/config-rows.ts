@@ -1,7 +1,15 @@
-import { brokerConfigSynonyms, type BrokerConfigSources, type ConfigSource } from '../../engine/configs/broker-sources.ts';
+import {
+  brokerConfigSynonyms,
+  type BrokerConfigSources,
+  type ConfigSource,
+} from '../../engine/configs/broker-sources.ts';
 import type { ConfigDef, ConfigTexts } from '../../engine/configs/config-def.ts';
 import { CONFIG_TABLES, findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
-import { describeBrokerConfigs, describeTopicConfigs, type DescribedConfig } from '../../engine/configs/describe-configs.ts';
+import {
+  describeBrokerConfigs,
+  describeTopicConfigs,
+  type DescribedConfig,
+} from '../../engine/configs/describe-configs.ts';
 import { isObeyed, topicConfigOf } from '../../engine/configs/obeyed-configs.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ConfigsView, View } from '../../projection/view.ts';
@@ -53,7 +61,9 @@ export function configRows(view: Configured, subject: ConfigSubject): readonly C
   switch (subject.kind) {
     case 'topic': {
       const own = topics.find((row) => row.topic === subject.topic)?.configs ?? {};
-      return describeTopicConfigs(own, clusterSources(configs)).map((config) => rowOf(config, 'topic', configs.timing.broker));
+      return describeTopicConfigs(own, clusterSources(configs)).map((config) =>
+        rowOf(config, 'topic', configs.timing.broker),
+      );
     }
     case 'client':
       return clientRows(configs, subject.name);
@@ -71,7 +81,8 @@ function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly
   const told = describeBrokerConfigs(sources);
   const rows = told.map((config) => rowOf(config, 'broker', timing));
   const untold = CONFIG_TABLES.broker.filter(
-    (def) => def.update === 'dynamic-only' && isObeyed('broker', def.name) && !told.some((config) => config.name === def.name),
+    (def) =>
+      def.update === 'dynamic-only' && isObeyed('broker', def.name) && !told.some((config) => config.name === def.name),
   );
   const throttles = untold.map((def): ConfigRow => ({
     ...definitionOf('broker', def.name, def),
@@ -85,7 +96,9 @@ function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly
 
 /** `log.retention.hours` counts while there is no `log.retention.ms`. */
 function standInOf({ name }: ConfigRow, rows: readonly ConfigRow[]): string | null {
-  return brokerConfigSynonyms(name).find((synonym) => rows.some((row) => row.name === synonym && row.value !== null)) ?? null;
+  return (
+    brokerConfigSynonyms(name).find((synonym) => rows.some((row) => row.name === synonym && row.value !== null)) ?? null
+  );
 }
 
 /** What a broker without values of its own goes by. */
@@ -113,7 +126,8 @@ function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', timing: Confi
   const def = findConfig(owner, config.name);
   const given = config.synonyms[0];
   const source = SOURCES[config.source];
-  const isTiming = source === 'scenario' && given !== undefined && given.value !== null && timing[given.name] === given.value;
+  const isTiming =
+    source === 'scenario' && given !== undefined && given.value !== null && timing[given.name] === given.value;
   return {
     ...definitionOf(owner, config.name, def),
     value: config.value,
@@ -159,7 +173,10 @@ function clientRows({ clients, timing }: ConfigsView, name: string): readonly Co
 
 /** The command that sets one config of the subject, or with null takes it back. Clients take none. */
 export function alterationOf(subject: ConfigSubject, name: string, value: string | null): Command {
-  const entity = subject.kind === 'topic' ? { topic: subject.topic } : { broker: subject.kind === 'broker' ? subject.brokerId : ('default' as const) };
+  const entity =
+    subject.kind === 'topic'
+      ? { topic: subject.topic }
+      : { broker: subject.kind === 'broker' ? subject.brokerId : ('default' as const) };
   return { type: 'alterConfig', ...entity, ...(value === null ? { remove: [name] } : { set: { [name]: value } }) };
 }
 

@@ -23,5 +23,7 @@ export function readableAmount(name: string, value: string): ReadableAmount | nu
   const units = name.endsWith('.ms') ? TIMES : /(\.bytes|\.size|buffer\.memory)$/.test(name) ? SIZES : null;
   const amount = Number(value);
   const found = units?.find(([size]) => amount >= size);
-  return found === undefined || !Number.isFinite(amount) ? null : { count: Math.round((amount / found[0]) * 10) / 10, unit: found[1] };
+  return found === undefined || !Number.isFinite(amount)
+    ? null
+    : { count: Math.round((amount / found[0]) * 10) / 10, unit: found[1] };
 }

@@ -16,10 +16,16 @@ function embedded(origin: string | null = null) {
     reach: (atUs: number) => done.push(atUs),
     send: (command: { readonly type: string }) => {
       done.push(command);
-      return Promise.resolve(command.type === 'killProcess' ? { ok: true, commandId: 3 } : { ok: false, reason: 'b9 does not exist' });
+      return Promise.resolve(
+        command.type === 'killProcess' ? { ok: true, commandId: 3 } : { ok: false, reason: 'b9 does not exist' },
+      );
     },
   };
-  const window = { parent, addEventListener: (_: 'message', listener: typeof hear) => (hear = listener), setTimeout: (work: () => void) => waiting.push(work) };
+  const window = {
+    parent,
+    addEventListener: (_: 'message', listener: typeof hear) => (hear = listener),
+    setTimeout: (work: () => void) => waiting.push(work),
+  };
   serveEmbedding({ store, session } as unknown as Playground, window, origin);
   return {
     told,
@@ -61,7 +67,11 @@ test('[R3] commands are answered; what is not understood is refused with its pla
   expect(told.map((one) => (one as unknown[])[0])).toEqual([
     { highwater: 1, type: 'answer', id: 7, ok: true },
     { highwater: 1, type: 'answer', id: 8, ok: false, reason: 'b9 does not exist' },
-    { highwater: 1, type: 'refused', reason: expect.stringMatching(/^command\.type there is no a command named "explode"/) },
+    {
+      highwater: 1,
+      type: 'refused',
+      reason: expect.stringMatching(/^command\.type there is no a command named "explode"/),
+    },
     { highwater: 1, type: 'refused', reason: expect.stringMatching(/^highwater expected 1/) },
   ]);
 });

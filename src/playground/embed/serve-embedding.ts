@@ -46,7 +46,9 @@ export function serveEmbedding(playground: Playground, window: EmbeddedWindow, o
         return session.reach(message.atUs);
       case 'command': {
         const { id } = message;
-        void session.send(message.command).then((outcome) => tell({ highwater: 1, type: 'answer', id, ...(outcome.ok ? { ok: true } : outcome) }));
+        void session
+          .send(message.command)
+          .then((outcome) => tell({ highwater: 1, type: 'answer', id, ...(outcome.ok ? { ok: true } : outcome) }));
       }
     }
   };

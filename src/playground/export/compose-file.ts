@@ -8,7 +8,15 @@ const DATA = '/var/lib/kafka/data';
 /** Brokers are reached from outside at this port and their id. */
 const FIRST_HOST_PORT = 29_000;
 /** What a machine's own broker needs, and what the containers decide. */
-const DECIDED_HERE = new Set(['broker.id', 'broker.rack', 'zookeeper.connect', 'listeners', 'advertised.listeners', 'log.dirs', 'log.dir']);
+const DECIDED_HERE = new Set([
+  'broker.id',
+  'broker.rack',
+  'zookeeper.connect',
+  'listeners',
+  'advertised.listeners',
+  'log.dirs',
+  'log.dir',
+]);
 
 /**
  * The cluster as a file for `docker compose up`: the same ZooKeeper ensemble, brokers with the same ids, racks and configs, a service that sets the
@@ -30,7 +38,9 @@ export function composeFile(cluster: RealCluster): string {
   const taken = new Set([...servers, ...brokers.map(({ brokerId }) => `b${brokerId}`), 'topics']);
   const services = [
     ...servers.map((name, i) => zookeeper(name, i + 1, servers)),
-    ...brokers.map((broker) => kafka({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: cluster.topics.length > 0 })),
+    ...brokers.map((broker) =>
+      kafka({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: cluster.topics.length > 0 }),
+    ),
     ...(commands.length === 0 ? [] : [topics(commands, brokers)]),
     ...clients.map(({ name, command }) => client(freeName(name, taken), command, commands.length > 0)),
   ];
@@ -77,7 +87,13 @@ interface BrokerService {
 }
 
 /** What a broker's `server.properties` has otherwise than the one that comes with Kafka. */
-export function brokerProperties({ brokerId, rack, servers, configs, hasTopics }: BrokerService): Readonly<Record<string, string>> {
+export function brokerProperties({
+  brokerId,
+  rack,
+  servers,
+  configs,
+  hasTopics,
+}: BrokerService): Readonly<Record<string, string>> {
   const port = FIRST_HOST_PORT + brokerId;
   return {
     'broker.id': String(brokerId),
@@ -115,7 +131,10 @@ function kafka(broker: BrokerService): string[] {
     'command:',
     `  - ${BIN}/kafka-server-start.sh`,
     '  - /opt/kafka/config/server.properties',
-    ...Object.entries(brokerProperties(broker)).flatMap(([name, value]) => ['  - --override', `  - ${quoted(`${name}=${value}`)}`]),
+    ...Object.entries(brokerProperties(broker)).flatMap(([name, value]) => [
+      '  - --override',
+      `  - ${quoted(`${name}=${value}`)}`,
+    ]),
     'healthcheck:',
     `  test: [CMD, ${BIN}/kafka-broker-api-versions.sh, --bootstrap-server, ${quoted(`b${brokerId}:9092`)}]`,
     '  interval: 10s',
@@ -159,7 +178,13 @@ function freeName(wanted: string, taken: Set<string>): string {
 
 /** Compose replaces `$NAME`, so a dollar for the shell stands there twice. */
 function script(lines: readonly string[]): string[] {
-  return ['command:', '  - bash', '  - -c', '  - |', ...lines.flatMap((line) => line.split('\n')).map((line) => `    ${line.replaceAll('$', '$$$$')}`)];
+  return [
+    'command:',
+    '  - bash',
+    '  - -c',
+    '  - |',
+    ...lines.flatMap((line) => line.split('\n')).map((line) => `    ${line.replaceAll('$', '$$$$')}`),
+  ];
 }
 
 /** A command for the shell, the tool with its path. */

@@ -18,10 +18,22 @@ const RUN: SharedRun = {
   commands: [
     {
       atUs: 20_000_001,
-      command: { type: 'addProducer', name: 'p-2', config: { configs: {}, topic: 'orders', recordsPerSecond: 40, keyCount: 0, valueBytes: 9 } },
+      command: {
+        type: 'addProducer',
+        name: 'p-2',
+        config: { configs: {}, topic: 'orders', recordsPerSecond: 40, keyCount: 0, valueBytes: 9 },
+      },
     },
     { atUs: 22_333_333, command: { type: 'killProcess', machine: 'b1' } },
-    { atUs: 25_000_000, command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0 }, configs: { acks: '1', 'linger.ms': '5' } } },
+    {
+      atUs: 25_000_000,
+      command: {
+        type: 'alterProducer',
+        client: 'producer-1',
+        workload: { recordsPerSecond: 0 },
+        configs: { acks: '1', 'linger.ms': '5' },
+      },
+    },
   ],
   momentUs: 27_000_003,
   engineVersion: null,
@@ -54,7 +66,13 @@ describe('a run as a scenario', () => {
   });
 
   test('[R1] a scenario that nobody touched stays what it is, with its claims', () => {
-    const untouched: SharedRun = { ...RUN, scenario: killTheLeader, seed: killTheLeader.seed, script: 'played', commands: [] };
+    const untouched: SharedRun = {
+      ...RUN,
+      scenario: killTheLeader,
+      seed: killTheLeader.seed,
+      script: 'played',
+      commands: [],
+    };
     expect(scenarioOfRun(untouched)).toBe(killTheLeader);
     expect(scenarioOfRun({ ...untouched, seed: 9 }).claims).toEqual([]);
   });
@@ -64,12 +82,17 @@ describe('a cluster for docker compose', () => {
   test('[R3] has the brokers, replicas and clients as they are now', () => {
     const player = newPlayer(scenarioOfRun(RUN));
     playUntil(player, 27_000);
-    const text = composeFile(realClusterOf(RUN, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] })));
-    for (const service of ['zk1', 'zk2', 'zk3', 'b1', 'b2', 'b3', 'topics', 'producer-1', 'p-2', 'consumer-1']) expect(text).toContain(`\n  ${service}:\n`);
+    const text = composeFile(
+      realClusterOf(RUN, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] })),
+    );
+    for (const service of ['zk1', 'zk2', 'zk3', 'b1', 'b2', 'b3', 'topics', 'producer-1', 'p-2', 'consumer-1'])
+      expect(text).toContain(`\n  ${service}:\n`);
     expect(text).toMatch(
       /kafka-topics\.sh .* --create --if-not-exists --topic orders --replica-assignment 1:2:3(,\d:\d:\d)* --config min\.insync\.replicas=2\n/,
     );
-    expect(text).toMatch(/tail -f \/dev\/null \| .*kafka-console-producer\.sh .* --producer-property acks=1 --producer-property linger\.ms=5\n/);
+    expect(text).toMatch(
+      /tail -f \/dev\/null \| .*kafka-console-producer\.sh .* --producer-property acks=1 --producer-property linger\.ms=5\n/,
+    );
     expect(text).toMatch(
       /kafka-producer-perf-test\.sh --topic orders .* --record-size 9 --throughput 40 --producer-props bootstrap\.servers=b1:9092,b2:9092,b3:9092\n/,
     );
@@ -77,14 +100,22 @@ describe('a cluster for docker compose', () => {
 
   test('[R3] sets what was set for brokers while they ran, before it makes the topics', () => {
     const commands: SharedRun['commands'] = [
-      { atUs: 22_000_000, command: { type: 'alterConfig', broker: 'default', set: { 'log.cleanup.policy': 'compact,delete', 'min.insync.replicas': '2' } } },
+      {
+        atUs: 22_000_000,
+        command: {
+          type: 'alterConfig',
+          broker: 'default',
+          set: { 'log.cleanup.policy': 'compact,delete', 'min.insync.replicas': '2' },
+        },
+      },
       { atUs: 22_000_000, command: { type: 'alterConfig', broker: 2, set: { 'log.retention.ms': '60000' } } },
     ];
     const run = { ...RUN, commands };
     const player = newPlayer(scenarioOfRun(run));
     playUntil(player, 27_000);
     const cluster = realClusterOf(run, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }));
-    const calls = (text: string): string[] => [...text.matchAll(/\/kafka-(?:configs|topics)\.sh \S+ \S+ (.*)/g)].map(([, words = '']) => words);
+    const calls = (text: string): string[] =>
+      [...text.matchAll(/\/kafka-(?:configs|topics)\.sh \S+ \S+ (.*)/g)].map(([, words = '']) => words);
     const altered = [
       "--alter --entity-type brokers --entity-default --add-config 'log.cleanup.policy=[compact,delete],min.insync.replicas=2'",
       '--alter --entity-type brokers --entity-name 2 --add-config log.retention.ms=60000',
@@ -93,7 +124,11 @@ describe('a cluster for docker compose', () => {
     const withoutTopics = composeFile({ ...cluster, topics: [] });
     expect(calls(withoutTopics)).toEqual(altered);
     expect(withoutTopics).not.toContain('auto.create.topics.enable');
-    const moved = composeFile({ ...cluster, topics: [], dynamicConfigs: [{ broker: 2, configs: { 'advertised.listeners': 'PLAINTEXT://x:1' } }] });
+    const moved = composeFile({
+      ...cluster,
+      topics: [],
+      dynamicConfigs: [{ broker: 2, configs: { 'advertised.listeners': 'PLAINTEXT://x:1' } }],
+    });
     expect(calls(moved)).toEqual([]);
     expect(moved).toContain('# Left out, as the containers decide it: advertised.listeners of broker 2.');
   });

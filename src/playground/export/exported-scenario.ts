@@ -5,7 +5,10 @@ const AFTERWARDS_MS = 10_000;
 
 /** Every command of a run in order of time, those of its scenario among them unless they were replaced. */
 export function commandsOfRun({ scenario, script, commands }: SharedRun): readonly SharedCommand[] {
-  const own = script === 'played' ? scenario.commands.map(({ atMs, command }) => ({ atUs: Math.round(atMs * 1000), command })) : [];
+  const own =
+    script === 'played'
+      ? scenario.commands.map(({ atMs, command }) => ({ atUs: Math.round(atMs * 1000), command }))
+      : [];
   return [...own, ...commands].sort((a, b) => a.atUs - b.atUs);
 }
 

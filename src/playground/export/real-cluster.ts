@@ -72,17 +72,24 @@ function clientsNow(run: SharedRun): Pick<RealCluster, 'producers' | 'consumers'
     else if (command.type === 'addConsumer') consumers.set(command.name, command.config);
     else if (command.type === 'alterProducer') {
       const before = producers.get(command.client);
-      if (before !== undefined) producers.set(command.client, { ...before, ...command.workload, configs: changed(before, command.configs) });
+      if (before !== undefined)
+        producers.set(command.client, { ...before, ...command.workload, configs: changed(before, command.configs) });
     } else if (command.type === 'alterConsumer') {
       const before = consumers.get(command.client);
       if (before !== undefined) consumers.set(command.client, { ...before, configs: changed(before, command.configs) });
     }
   }
-  const listed = <T>(clients: ReadonlyMap<string, T>): { name: string; config: T }[] => [...clients].map(([name, config]) => ({ name, config }));
+  const listed = <T>(clients: ReadonlyMap<string, T>): { name: string; config: T }[] =>
+    [...clients].map(([name, config]) => ({ name, config }));
   return { producers: listed(producers), consumers: listed(consumers) };
 }
 
 /** A config that is null goes back to its default. */
-function changed({ configs }: ProducerSpec | ConsumerSpec, change: Readonly<Record<string, string | null>> = {}): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries({ ...configs, ...change }).filter((entry): entry is [string, string] => entry[1] !== null));
+function changed(
+  { configs }: ProducerSpec | ConsumerSpec,
+  change: Readonly<Record<string, string | null>> = {},
+): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    Object.entries({ ...configs, ...change }).filter((entry): entry is [string, string] => entry[1] !== null),
+  );
 }

@@ -15,15 +15,36 @@ export interface ToolCommand {
 export function topicCommand({ topic, configs, assignment }: RealTopic, bootstrap: string): ToolCommand {
   const replicas = assignment.map((brokers) => brokers.join(':')).join(',');
   const settings = Object.entries(configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
-  const words = ['--bootstrap-server', bootstrap, '--create', '--if-not-exists', '--topic', topic, '--replica-assignment', replicas, ...settings];
+  const words = [
+    '--bootstrap-server',
+    bootstrap,
+    '--create',
+    '--if-not-exists',
+    '--topic',
+    topic,
+    '--replica-assignment',
+    replicas,
+    ...settings,
+  ];
   return { before: '', tool: 'kafka-topics.sh', words, notes: [] };
 }
 
 /** A value with commas stands in brackets. */
 export function configsCommand({ broker, configs }: DynamicConfigs, bootstrap: string): ToolCommand {
   const entity = broker === 'default' ? ['--entity-default'] : ['--entity-name', String(broker)];
-  const settings = Object.entries(configs).map(([name, value]) => (value.includes(',') ? `${name}=[${value}]` : `${name}=${value}`));
-  const words = ['--bootstrap-server', bootstrap, '--alter', '--entity-type', 'brokers', ...entity, '--add-config', settings.sort().join(',')];
+  const settings = Object.entries(configs).map(([name, value]) =>
+    value.includes(',') ? `${name}=[${value}]` : `${name}=${value}`,
+  );
+  const words = [
+    '--bootstrap-server',
+    bootstrap,
+    '--alter',
+    '--entity-type',
+    'brokers',
+    ...entity,
+    '--add-config',
+    settings.sort().join(','),
+  ];
   return { before: '', tool: 'kafka-configs.sh', words, notes: [] };
 }
 
@@ -35,7 +56,8 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
   const { topic, recordsPerSecond, keyCount, valueBytes, configs } = config;
   const { 'transactional.id': transactionalId, ...others } = configs;
   if (transactionalId !== undefined || recordsPerSecond > MOST_BY_HAND) {
-    const transactions = transactionalId === undefined ? [] : ['--transactional-id', transactionalId, '--transaction-duration-ms', '1000'];
+    const transactions =
+      transactionalId === undefined ? [] : ['--transactional-id', transactionalId, '--transaction-duration-ms', '1000'];
     return {
       before: '',
       tool: 'kafka-producer-perf-test.sh',
@@ -52,14 +74,24 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
   const keyed = keyCount > 0 ? ['--property', 'parse.key=true', '--property', 'key.separator=:'] : [];
   const byHand = recordsPerSecond === 0;
   return {
-    before: byHand ? 'tail -f /dev/null | ' : `${loop({ key: keyCount > 0 ? keyCount : null, valueBytes, everySeconds: 1 / recordsPerSecond })} | `,
+    before: byHand
+      ? 'tail -f /dev/null | '
+      : `${loop({ key: keyCount > 0 ? keyCount : null, valueBytes, everySeconds: 1 / recordsPerSecond })} | `,
     tool: 'kafka-console-producer.sh',
     words: ['--bootstrap-server', bootstrap, '--topic', topic, ...keyed, ...properties],
     notes: byHand ? ['sends only by hand: docker compose exec, then kafka-console-producer.sh'] : [],
   };
 }
 
-function loop({ key, valueBytes, everySeconds }: { readonly key: number | null; readonly valueBytes: number; readonly everySeconds: number }): string {
+function loop({
+  key,
+  valueBytes,
+  everySeconds,
+}: {
+  readonly key: number | null;
+  readonly valueBytes: number;
+  readonly everySeconds: number;
+}): string {
   const format = `${key === null ? '' : 'key-%d:'}%0${Math.max(1, valueBytes)}d\\n`;
   const values = key === null ? '$i' : `$((i % ${key})) $i`;
   return `i=0; while :; do i=$((i + 1)); printf '${format}' ${values}; sleep ${Number(everySeconds.toFixed(3))}; done`;
@@ -71,17 +103,34 @@ export function consumerCommand(config: ConsumerSpec, bootstrap: string): ToolCo
   const one = group === undefined && partitions?.length === 1 ? partitions[0] : undefined;
   const what =
     one !== undefined
-      ? ['--topic', topic, '--partition', String(one), '--offset', configs['auto.offset.reset'] === 'earliest' ? 'earliest' : 'latest']
+      ? [
+          '--topic',
+          topic,
+          '--partition',
+          String(one),
+          '--offset',
+          configs['auto.offset.reset'] === 'earliest' ? 'earliest' : 'latest',
+        ]
       : moreTopics.length === 0
         ? ['--topic', topic]
         : ['--include', [topic, ...moreTopics].map((name) => name.replaceAll('.', '\\.')).join('|')];
   return {
     before: '',
     tool: 'kafka-console-consumer.sh',
-    words: ['--bootstrap-server', bootstrap, ...what, ...(group === undefined ? [] : ['--group', group]), ...properties],
+    words: [
+      '--bootstrap-server',
+      bootstrap,
+      ...what,
+      ...(group === undefined ? [] : ['--group', group]),
+      ...properties,
+    ],
     notes: [
-      ...(group === undefined && one === undefined ? ['the tool joins a group of its own; here it assigns itself its partitions'] : []),
-      ...(processingMs === undefined || processingMs === 0 ? [] : [`the tool works no time; here ${processingMs} ms for each record`]),
+      ...(group === undefined && one === undefined
+        ? ['the tool joins a group of its own; here it assigns itself its partitions']
+        : []),
+      ...(processingMs === undefined || processingMs === 0
+        ? []
+        : [`the tool works no time; here ${processingMs} ms for each record`]),
       ...(commit === undefined ? [] : ['the tool commits each auto.commit.interval.ms; here the application does it']),
     ],
   };

@@ -15,14 +15,24 @@ export interface GivenFile {
 
 export type GivenFileRead =
   | { readonly ok: true; readonly file: DroppedFile }
-  | { readonly ok: false; readonly reason: 'tooLarge' | 'unreadable' | 'notKafka'; readonly name: string; readonly sizeBytes: number };
+  | {
+      readonly ok: false;
+      readonly reason: 'tooLarge' | 'unreadable' | 'notKafka';
+      readonly name: string;
+      readonly sizeBytes: number;
+    };
 
 /**
  * Reads a file that somebody dropped on the page; it never leaves the browser. One whose name says nothing is taken for a log if a sound batch
  * begins it, else it is none of Kafka's.
  */
 export async function readGivenFile(given: GivenFile): Promise<GivenFileRead> {
-  const refused = (reason: 'tooLarge' | 'unreadable' | 'notKafka'): GivenFileRead => ({ ok: false, reason, name: given.name, sizeBytes: given.size });
+  const refused = (reason: 'tooLarge' | 'unreadable' | 'notKafka'): GivenFileRead => ({
+    ok: false,
+    reason,
+    name: given.name,
+    sizeBytes: given.size,
+  });
   if (given.size > MOST_DROPPED_BYTES) return refused('tooLarge');
   let bytes: Uint8Array;
   try {

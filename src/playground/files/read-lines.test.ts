@@ -23,7 +23,10 @@ describe('lines to replay', () => {
 
   test('[R3] a file is taken when it is text; one that is too large is not read', async () => {
     expect(await readTextFile(file(new TextEncoder().encode('\uFEFF물\r\n')))).toEqual({ ok: true, text: '물\r\n' });
-    expect(await readTextFile(file(new Uint8Array([0x89, 0x50, 0x4e, 0x47])))).toEqual({ ok: false, reason: 'notText' });
+    expect(await readTextFile(file(new Uint8Array([0x89, 0x50, 0x4e, 0x47])))).toEqual({
+      ok: false,
+      reason: 'notText',
+    });
     expect(await readTextFile(file(new Uint8Array([65, 0, 66, 0])))).toEqual({ ok: false, reason: 'notText' });
     const unread = { name: 'a', size: LINE_LIMITS.bytes + 1, arrayBuffer: () => Promise.reject(new Error('was read')) };
     expect(await readTextFile(unread)).toEqual({ ok: false, reason: 'tooLarge' });

@@ -4,12 +4,15 @@ import type { GivenFile } from './dropped-file.ts';
 export const LINE_LIMITS = { bytes: 32 * 1024, count: 1000 } as const;
 
 export type LinesRefusal = 'tooLarge' | 'tooMany' | 'notText' | 'unreadable';
-export type LinesRead = { readonly ok: true; readonly lines: readonly string[] } | { readonly ok: false; readonly reason: LinesRefusal };
-export type TextRead = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: LinesRefusal };
+export type LinesRead =
+  { readonly ok: true; readonly lines: readonly string[] } | { readonly ok: false; readonly reason: LinesRefusal };
+export type TextRead =
+  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: LinesRefusal };
 
 /** Lines as kafka-console-producer reads them: ended by LF, CR or both; an empty one is a record with an empty value, but nothing follows the last end. */
 export function readLines(text: string): LinesRead {
-  if (text.length > LINE_LIMITS.bytes || new TextEncoder().encode(text).length > LINE_LIMITS.bytes) return { ok: false, reason: 'tooLarge' };
+  if (text.length > LINE_LIMITS.bytes || new TextEncoder().encode(text).length > LINE_LIMITS.bytes)
+    return { ok: false, reason: 'tooLarge' };
   if (text.includes('\0')) return { ok: false, reason: 'notText' };
   const lines = text.split(/\r\n|\n|\r/);
   if (lines.at(-1) === '') lines.pop();

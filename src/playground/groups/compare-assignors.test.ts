@@ -21,7 +21,18 @@ function group(memberCount: number, partitionCount: number): GroupView {
     lag: 0,
     memberId: null,
   }));
-  return { groupId: 'g', coordinator: 1, partition: 0, protocol: 'classic', state: 'Stable', generationId: 1, protocolName: 'range', members, offsets, lag: 0 };
+  return {
+    groupId: 'g',
+    coordinator: 1,
+    partition: 0,
+    protocol: 'classic',
+    state: 'Stable',
+    generationId: 1,
+    protocolName: 'range',
+    members,
+    offsets,
+    lag: 0,
+  };
 }
 
 describe('assignors side by side', () => {
@@ -40,7 +51,8 @@ describe('assignors side by side', () => {
 
   test('[R1] where one member has everything, nobody can take over from it', () => {
     const topics = [{ topic: 'orders', partitionCount: 3, internal: false, configs: {}, deletion: null }];
-    for (const row of compareAssignors(group(1, 3), topics)) expect(row).toMatchObject({ spread: [3], movedByJoin: 1, movedByLeave: null });
+    for (const row of compareAssignors(group(1, 3), topics))
+      expect(row).toMatchObject({ spread: [3], movedByJoin: 1, movedByLeave: null });
   });
 
   test('[R1] more members than partitions leave some with none', () => {

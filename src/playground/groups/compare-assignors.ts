@@ -29,14 +29,22 @@ const NEWCOMER = 'zz-newcomer';
 /** The group as it is under each assignor, then with one member more, then with its first one gone. Every member reads all topics of the group. */
 export function compareAssignors(group: GroupView, topics: readonly TopicView[]): readonly AssignorOutlook[] {
   const names = [...new Set(group.offsets.map((offset) => offset.topic))];
-  const counts = new Map(topics.filter((row) => names.includes(row.topic)).map((row) => [row.topic, row.partitionCount]));
+  const counts = new Map(
+    topics.filter((row) => names.includes(row.topic)).map((row) => [row.topic, row.partitionCount]),
+  );
   const memberIds = group.members.map((member) => member.memberId);
   const [firstId, ...others] = memberIds;
   if (counts.size === 0 || firstId === undefined) return [];
   return ASSIGNORS.map(({ name, assign, protocols }) => {
     const settle = (ids: readonly string[], before: Assignment): Assignment => {
       const subscribe = (owned: Assignment, generation: number): Subscription[] =>
-        ids.map((memberId) => ({ memberId, instanceId: null, topics: names, owned: owned.get(memberId) ?? [], generation }));
+        ids.map((memberId) => ({
+          memberId,
+          instanceId: null,
+          topics: names,
+          owned: owned.get(memberId) ?? [],
+          generation,
+        }));
       const first = assign(counts, subscribe(before, 1));
       // A cooperative assignor first takes away, and gives in a second rebalance.
       return protocols.includes('COOPERATIVE') ? assign(counts, subscribe(first, 2)) : first;
@@ -57,8 +65,10 @@ export function compareAssignors(group: GroupView, topics: readonly TopicView[])
 /** How many partitions have another owner. */
 function moved(before: Assignment, after: Assignment): number {
   const owners = new Map<string, string>();
-  for (const [id, partitions] of before) for (const { topic, partition } of partitions) owners.set(`${topic}-${partition}`, id);
+  for (const [id, partitions] of before)
+    for (const { topic, partition } of partitions) owners.set(`${topic}-${partition}`, id);
   let count = 0;
-  for (const [id, partitions] of after) for (const { topic, partition } of partitions) if (owners.get(`${topic}-${partition}`) !== id) count += 1;
+  for (const [id, partitions] of after)
+    for (const { topic, partition } of partitions) if (owners.get(`${topic}-${partition}`) !== id) count += 1;
   return count;
 }

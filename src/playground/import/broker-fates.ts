@@ -17,19 +17,24 @@ interface Row extends DescribedPartition {
 }
 
 export function fatesOf(topics: readonly DescribedTopic[]): BrokerFates {
-  const rows = topics.flatMap(({ topic, partitions }) => partitions.map((one): Row => ({ ...one, key: `${topic}-${one.partition}` })));
+  const rows = topics.flatMap(({ topic, partitions }) =>
+    partitions.map((one): Row => ({ ...one, key: `${topic}-${one.partition}` })),
+  );
   const led = rows.filter((row) => row.leader !== null);
   const alive = new Set(led.flatMap((row) => [row.leader ?? -1, ...row.isr]));
   const hosts = [...new Set(rows.flatMap((row) => row.replicas))].sort((a, b) => a - b);
   const offline = rows.filter((row) => row.leader === null);
   const cuts = cutsOf(led, alive);
-  const isCut = (from: number, to: number): boolean => cuts.some((cut) => (cut.from === from && cut.to === to) || (cut.from === to && cut.to === from));
+  const isCut = (from: number, to: number): boolean =>
+    cuts.some((cut) => (cut.from === from && cut.to === to) || (cut.from === to && cut.to === from));
   const missing = (row: Row): number[] => row.replicas.filter((id) => !row.isr.includes(id) && alive.has(id));
   return {
     dead: hosts.filter((id) => !alive.has(id)),
     awayMeanwhile: hosts.filter((id) => alive.has(id) && offline.some((row) => missing(row).includes(id))),
     cuts,
-    otherwise: led.filter((row) => missing(row).some((id) => !isCut(id, row.leader ?? -1))).map((row) => ({ partition: row.key, isr: row.isr })),
+    otherwise: led
+      .filter((row) => missing(row).some((id) => !isCut(id, row.leader ?? -1)))
+      .map((row) => ({ partition: row.key, isr: row.isr })),
   };
 }
 
@@ -37,7 +42,12 @@ export function fatesOf(topics: readonly DescribedTopic[]): BrokerFates {
 function cutsOf(led: readonly Row[], alive: ReadonlySet<number>): { from: number; to: number }[] {
   const pairs = new Map<string, { from: number; to: number }>();
   for (const { leader, replicas, isr } of led)
-    for (const from of replicas) if (leader !== null && alive.has(from) && !isr.includes(from)) pairs.set(`${from} ${leader}`, { from, to: leader });
-  const isInSync = (follower: number, leader: number): boolean => led.some((row) => row.leader === leader && row.isr.includes(follower));
-  return [...pairs.values()].filter(({ from, to }) => !isInSync(from, to) && !isInSync(to, from)).sort((a, b) => a.from - b.from || a.to - b.to);
+    for (const from of replicas)
+      if (leader !== null && alive.has(from) && !isr.includes(from))
+        pairs.set(`${from} ${leader}`, { from, to: leader });
+  const isInSync = (follower: number, leader: number): boolean =>
+    led.some((row) => row.leader === leader && row.isr.includes(follower));
+  return [...pairs.values()]
+    .filter(({ from, to }) => !isInSync(from, to) && !isInSync(to, from))
+    .sort((a, b) => a.from - b.from || a.to - b.to);
 }

@@ -11,7 +11,8 @@ import { importCluster, type Imported } from './imported-scenario.ts';
 import { readGiven } from './read-given.ts';
 import { readToolOutput } from './read-tool-output.ts';
 
-const golden = (name: string): string => readFileSync(new URL(`../../testing/goldens/cli/${name}`, import.meta.url), 'utf8');
+const golden = (name: string): string =>
+  readFileSync(new URL(`../../testing/goldens/cli/${name}`, import.meta.url), 'utf8');
 
 const OFFSETS = 'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID';
 const MEMBERS = 'GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS';
@@ -25,7 +26,15 @@ function imported(text: string, withProducers = false): Extract<Imported, { ok: 
 }
 
 /** The partitions as ZooKeeper has them when the scenario opens. */
-function played({ scenario, openAtMs }: Extract<Imported, { ok: true }>): (readonly [string, PartitionView['leader'], readonly number[], readonly number[]])[] {
+function played({
+  scenario,
+  openAtMs,
+}: Extract<Imported, { ok: true }>): (readonly [
+  string,
+  PartitionView['leader'],
+  readonly number[],
+  readonly number[],
+])[] {
   const player = newPlayer(scenario);
   playUntil(player, openAtMs);
   expect(player.refusals).toEqual([]);
@@ -85,7 +94,9 @@ Topic: a Partition: 1 Leader: 3 Replicas: 3,2 Isr: 3,2`);
       ['a-0', 1, [1, 2, 3], [1, 3]],
       ['a-1', 3, [3, 2], [2, 3]],
     ]);
-    const other = imported('Topic: a Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nTopic: a Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2');
+    const other = imported(
+      'Topic: a Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nTopic: a Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2',
+    );
     expect(other.notes).toEqual([
       { type: 'fewBrokers', count: 2 },
       { type: 'isrNotTaken', partition: 'a-0', isr: [1] },
@@ -100,10 +111,17 @@ Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2`);
   });
 
   test('[R6] a move that is under way is made again; the broker that it adds is not taken for dead', () => {
-    const { scenario, notes } = imported('Topic: a Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1,2 Adding Replicas: 3 Removing Replicas: 1');
+    const { scenario, notes } = imported(
+      'Topic: a Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1,2 Adding Replicas: 3 Removing Replicas: 1',
+    );
     expect(typesOf(notes)).toEqual(['planAsCommands']);
     expect(scenario.cluster.topics).toMatchObject([{ assignment: { 0: [1, 2] } }]);
-    expect(scenario.commands.at(-1)?.command).toEqual({ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: [3, 2] });
+    expect(scenario.commands.at(-1)?.command).toEqual({
+      type: 'alterPartitionReassignments',
+      topic: 'a',
+      partition: 0,
+      replicas: [3, 2],
+    });
   });
 
   test('[R4] ids above 1000 are counted from 1, and internal topics are left to Kafka', () => {
@@ -119,7 +137,11 @@ Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
     ['Topic: a Partition: x Leader: 1 Replicas: 1 Isr: 1', 1, /a partition's number, got "x"/],
     ['\n\nTopic: a Partition: 0 Leader: 1 Replicas: 1,1 Isr: 1', 3, /brokers such as 1,2,3 after "Replicas:"/],
     ['Topic: a Partition: 0 Leader: one Replicas: 1 Isr: 1', 1, /a broker's id or none/],
-    ['Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1', 2, /described twice/],
+    [
+      'Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1',
+      2,
+      /described twice/,
+    ],
     ['Topic: a Partition: 0 Leader: 2 Replicas: 1 Isr: 1', 1, /the leader 2 is none of the replicas/],
     ['{"version":1,\n"partitions":[}', 2, /column 15: this is no JSON/],
     ['{"version":1,"topics":[{"topic":"a"}]}', 1, /topics is not a known field/],
@@ -131,11 +153,16 @@ Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
 
 describe('what kafka-consumer-groups.sh --describe printed', () => {
   test('[R5] each member is a consumer of the group, with its assignor', () => {
-    const { scenario, notes } = imported(golden('groups.txt').split('$ kafka-consumer-groups.sh --describe --group nobody')[0] ?? '');
+    const { scenario, notes } = imported(
+      golden('groups.txt').split('$ kafka-consumer-groups.sh --describe --group nobody')[0] ?? '',
+    );
     const config = {
       topic: 'shop',
       group: 'billing',
-      configs: { 'auto.offset.reset': 'earliest', 'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.RangeAssignor' },
+      configs: {
+        'auto.offset.reset': 'earliest',
+        'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.RangeAssignor',
+      },
     };
     expect(scenario.cluster.consumers).toEqual([
       { name: 'console-consumer', config },
@@ -154,19 +181,28 @@ Consumer group 'audit' has no active members.`;
     expect(typesOf(notes)).toEqual(['fewBrokers', 'groupWithoutMembers', 'producersAdded']);
   });
 
-  test.each(['5', '5,4'])('[R8] on brokers %s alone a group forms, and the cluster for docker compose has the same numbers', (replicas) => {
-    const { scenario, notes } = imported(`Topic: a Partition: 0 Leader: 5 Replicas: ${replicas} Isr: ${replicas}\n${OFFSETS}\ng a 0 1 1 0 c-1 /10.0.0.1 c`);
-    const player = newPlayer(scenario);
-    playUntil(player, 35_000);
-    const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
-    expect(view.groups).toMatchObject([{ groupId: 'g', state: 'Stable' }]);
-    const count = view.brokers.length;
-    expect(notes).toContainEqual({ type: 'fewBrokers', count });
-    const given = readGiven(JSON.stringify(scenario), { withProducers: false });
-    const compose = given.ok ? composeFile(realClusterOf(given.run, view)) : given.reason;
-    for (const name of ['offsets.topic.replication.factor', 'transaction.state.log.replication.factor', 'transaction.state.log.min.isr'])
-      expect(compose).toContain(`"${name}=${count}"`);
-  });
+  test.each(['5', '5,4'])(
+    '[R8] on brokers %s alone a group forms, and the cluster for docker compose has the same numbers',
+    (replicas) => {
+      const { scenario, notes } = imported(
+        `Topic: a Partition: 0 Leader: 5 Replicas: ${replicas} Isr: ${replicas}\n${OFFSETS}\ng a 0 1 1 0 c-1 /10.0.0.1 c`,
+      );
+      const player = newPlayer(scenario);
+      playUntil(player, 35_000);
+      const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+      expect(view.groups).toMatchObject([{ groupId: 'g', state: 'Stable' }]);
+      const count = view.brokers.length;
+      expect(notes).toContainEqual({ type: 'fewBrokers', count });
+      const given = readGiven(JSON.stringify(scenario), { withProducers: false });
+      const compose = given.ok ? composeFile(realClusterOf(given.run, view)) : given.reason;
+      for (const name of [
+        'offsets.topic.replication.factor',
+        'transaction.state.log.replication.factor',
+        'transaction.state.log.min.isr',
+      ])
+        expect(compose).toContain(`"${name}=${count}"`);
+    },
+  );
 
   test('[R4] members alone lack their topics; a group that rebalances, or of which only the state is told, lacks its members’ names', () => {
     const { notes } = imported(`${MEMBERS}
@@ -205,7 +241,9 @@ g shop 2 1 1 0 -3 /10.0.0.3`);
     '[R1] after %s, nothing else that the tools print becomes a group',
     (head) => {
       const others = ['topics.txt', 'configs.txt'].map(golden).join('\n');
-      const read = readToolOutput(`${head}\nError: Consumer group 'nobody' does not exist.\n${others}\n${golden('groups.txt')}`);
+      const read = readToolOutput(
+        `${head}\nError: Consumer group 'nobody' does not exist.\n${others}\n${golden('groups.txt')}`,
+      );
       expect(read.ok && read.cluster.groups.map(({ group }) => group)).toEqual(['billing']);
     },
   );
@@ -216,7 +254,9 @@ describe('a plan of kafka-reassign-partitions.sh', () => {
 
   test('[R6] alone, it says how the cluster is', () => {
     const { scenario, notes } = imported(plan);
-    expect(scenario.cluster.topics).toEqual([{ topic: 'shop', partitionCount: 2, replicationFactor: 2, assignment: { 0: [2, 3], 1: [2, 3] } }]);
+    expect(scenario.cluster.topics).toEqual([
+      { topic: 'shop', partitionCount: 2, replicationFactor: 2, assignment: { 0: [2, 3], 1: [2, 3] } },
+    ]);
     expect(notes).toEqual([
       { type: 'fewBrokers', count: 2 },
       { type: 'partitionsAdded', topic: 'shop', partitions: [0] },
@@ -224,7 +264,9 @@ describe('a plan of kafka-reassign-partitions.sh', () => {
   });
 
   test('[R6] beside other topics, it says how its own are; its version may be left out', () => {
-    const { scenario } = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n${plan.replace('"version":1,', '')}`);
+    const { scenario } = imported(
+      `Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n${plan.replace('"version":1,', '')}`,
+    );
     expect(scenario.cluster.topics).toMatchObject([{ topic: 'a' }, { topic: 'shop', assignment: { 1: [2, 3] } }]);
     expect(scenario.commands).toEqual([]);
   });
@@ -236,7 +278,10 @@ describe('a plan of kafka-reassign-partitions.sh', () => {
       const { scenario, openAtMs } = imported(text);
       expect(scenario.cluster.topics).toMatchObject([{ assignment: { 1: [1, 2] } }]);
       expect(scenario.commands).toEqual([
-        { atMs: openAtMs + 18_000, command: { type: 'alterPartitionReassignments', topic: 'shop', partition: 1, replicas: [2, 3] } },
+        {
+          atMs: openAtMs + 18_000,
+          command: { type: 'alterPartitionReassignments', topic: 'shop', partition: 1, replicas: [2, 3] },
+        },
       ]);
     }
   });

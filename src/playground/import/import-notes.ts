@@ -38,7 +38,10 @@ export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string
         ko: `브로커가 ${note.count}대뿐이라 offsets.topic.replication.factor, transaction.state.log.replication.factor, transaction.state.log.min.isr 값을 ${withParticle(String(note.count), '(으)로')} 맞췄습니다. 카프카 기본값으로는 브로커가 3대 있어야 그룹이 만들어집니다.`,
       };
     case 'internalTopic':
-      return { en: `${note.topic} is left to Kafka, which makes it when it is needed.`, ko: `${note.topic} 토픽은 필요할 때 카프카가 만들므로 뺐습니다.` };
+      return {
+        en: `${note.topic} is left to Kafka, which makes it when it is needed.`,
+        ko: `${note.topic} 토픽은 필요할 때 카프카가 만들므로 뺐습니다.`,
+      };
     case 'placedByKafka':
       return {
         en: `Only a group speaks of topic ${note.topic}: Kafka places its replicas.`,
@@ -75,7 +78,10 @@ export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string
         ko: '레코드와 커밋된 오프셋은 옮기지 않습니다. 로그는 빈 채로 시작합니다.',
       };
     case 'groupWithoutMembers':
-      return { en: `Group ${note.group} has no members, so nothing stands for it here.`, ko: `${note.group} 그룹은 멤버가 없어 여기에 나타나지 않습니다.` };
+      return {
+        en: `Group ${note.group} has no members, so nothing stands for it here.`,
+        ko: `${note.group} 그룹은 멤버가 없어 여기에 나타나지 않습니다.`,
+      };
     case 'groupWithoutTopics':
       return {
         en: `Nothing says which topics group ${note.group} reads, so its members are left out. Add what --describe prints without --members.`,
@@ -93,7 +99,10 @@ export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string
       };
     case 'producersAdded':
       return {
-        en: note.count === 1 ? 'A producer was added, so that something happens.' : `${note.count} producers were added, so that something happens.`,
+        en:
+          note.count === 1
+            ? 'A producer was added, so that something happens.'
+            : `${note.count} producers were added, so that something happens.`,
         ko: `움직임이 보이도록 프로듀서 ${note.count}개를 더했습니다.`,
       };
     case 'planAsCommands':
@@ -102,7 +111,10 @@ export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string
         ko: `계획대로 ${note.atMs / 1000}초에 파티션 ${note.count}개를 옮깁니다.`,
       };
     case 'unread':
-      return { en: `Line ${note.line} was not understood: ${note.text}`, ko: `${note.line}번째 줄은 이해하지 못했습니다: ${note.text}` };
+      return {
+        en: `Line ${note.line} was not understood: ${note.text}`,
+        ko: `${note.line}번째 줄은 이해하지 못했습니다: ${note.text}`,
+      };
   }
 }
 

@@ -15,16 +15,24 @@ const ASSIGNORS: Readonly<Record<string, string>> = {
 
 /** One for each of the first topics. */
 export function producersFor(topics: readonly string[]): ClusterSpec['producers'] {
-  return topics.slice(0, MOST_PRODUCERS).map((topic, i) => ({ name: `producer-${i + 1}`, config: { ...steadyProducer(2), topic } }));
+  return topics
+    .slice(0, MOST_PRODUCERS)
+    .map((topic, i) => ({ name: `producer-${i + 1}`, config: { ...steadyProducer(2), topic } }));
 }
 
 /** A machine for each member of each group, which reads what its group reads. */
-export function consumersOf(groups: readonly DescribedGroup[], note: (one: ImportNote) => void): ClusterSpec['consumers'] {
+export function consumersOf(
+  groups: readonly DescribedGroup[],
+  note: (one: ImportNote) => void,
+): ClusterSpec['consumers'] {
   const taken = new Set(Array.from({ length: MOST_PRODUCERS }, (_, i) => `producer-${i + 1}`));
   return groups.flatMap(({ group, assignor, isActive, members, topics }) => {
     const [first, ...more] = topics.map(({ topic }) => topic);
     if (members.length === 0 || first === undefined) {
-      note({ type: members.length > 0 ? 'groupWithoutTopics' : isActive ? 'membersNotNamed' : 'groupWithoutMembers', group });
+      note({
+        type: members.length > 0 ? 'groupWithoutTopics' : isActive ? 'membersNotNamed' : 'groupWithoutMembers',
+        group,
+      });
       return [];
     }
     const strategy = assignor === null ? undefined : ASSIGNORS[assignor];

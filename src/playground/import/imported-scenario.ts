@@ -40,7 +40,9 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     command: { type: 'alterPartitionReassignments', topic, partition, replicas },
   }));
   // A follower that is cut off stays in the ISR until there is a record that it lacks.
-  const cutOff = own.filter((topic) => topic.partitions.some((row) => fates.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from))));
+  const cutOff = own.filter((topic) =>
+    topic.partitions.some((row) => fates.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from))),
+  );
   const written = options.withProducers ? [...cutOff, ...topics] : cutOff;
   const producers = producersFor([...new Set(written.map(({ topic }) => topic))]);
   const consumers = consumersOf(cluster.groups, note);
@@ -49,7 +51,10 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   if (moves.length > 0) note({ type: 'planAsCommands', count: moves.length, atMs: movedMs });
   if (cluster.groups.some((group) => group.hasOffsets)) note({ type: 'recordsNotTaken' });
   for (const { line, text } of cluster.unread.slice(0, 20)) note({ type: 'unread', line, text: text.slice(0, 120) });
-  const spec: ClusterSpec = { ...threeBrokers({ topics, producers, consumers, brokerConfigs }), brokers: brokerIds.map((brokerId) => ({ brokerId })) };
+  const spec: ClusterSpec = {
+    ...threeBrokers({ topics, producers, consumers, brokerConfigs }),
+    brokers: brokerIds.map((brokerId) => ({ brokerId })),
+  };
   return checked({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
 }
 
@@ -77,7 +82,9 @@ function checked(parts: {
     claims: [],
     untilMs: openAtMs + 60_000,
   });
-  return parsed.ok ? { ok: true, scenario: parsed.value, notes, openAtMs } : { ok: false, reason: `${parsed.path} ${parsed.reason}` };
+  return parsed.ok
+    ? { ok: true, scenario: parsed.value, notes, openAtMs }
+    : { ok: false, reason: `${parsed.path} ${parsed.reason}` };
 }
 
 function isInternal(topic: string): boolean {
@@ -88,13 +95,20 @@ function isInternal(topic: string): boolean {
 function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec['brokerConfigs'] {
   if (count >= 3) return {};
   note({ type: 'fewBrokers', count });
-  const names = ['offsets.topic.replication.factor', 'transaction.state.log.replication.factor', 'transaction.state.log.min.isr'];
+  const names = [
+    'offsets.topic.replication.factor',
+    'transaction.state.log.replication.factor',
+    'transaction.state.log.min.isr',
+  ];
   return Object.fromEntries(names.map((name) => [name, String(count)]));
 }
 
 /** Whoever was named; three when nobody was. */
 function brokersOf({ topics, moves }: DescribedCluster): readonly number[] {
-  const named = new Set([...topics.flatMap((topic) => topic.partitions.flatMap((row) => row.replicas)), ...moves.flatMap((move) => move.replicas)]);
+  const named = new Set([
+    ...topics.flatMap((topic) => topic.partitions.flatMap((row) => row.replicas)),
+    ...moves.flatMap((move) => move.replicas),
+  ]);
   return named.size === 0 ? [1, 2, 3] : [...named].sort((a, b) => a - b);
 }
 
@@ -103,14 +117,24 @@ function brokersOf({ topics, moves }: DescribedCluster): readonly number[] {
  * Kafka wants it. Then the others come, brokers go, and at last the replicas get the order in which they were described, which leaves their leader where it is.
  */
 function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): TimedCommand[] {
-  const rows = topics.flatMap(({ topic, partitions }) => partitions.map((row) => ({ topic, fewest: fewestReplicas(partitions), ...row })));
+  const rows = topics.flatMap(({ topic, partitions }) =>
+    partitions.map((row) => ({ topic, fewest: fewestReplicas(partitions), ...row })),
+  );
   const { dead, awayMeanwhile, cuts } = fates;
   const lastOfOffline = new Set(rows.flatMap((row) => (row.leader === null ? row.isr : [])));
   const steps: readonly (readonly Command[])[] = [
     rows
       .filter((row) => row.replicas.length > row.fewest)
-      .map((row) => ({ type: 'alterPartitionReassignments', topic: row.topic, partition: row.partition, replicas: leaderFirst(row) })),
-    [...dead.filter((id) => !lastOfOffline.has(id)), ...awayMeanwhile].map((id) => ({ type: 'stopProcess', machine: `b${id}` })),
+      .map((row) => ({
+        type: 'alterPartitionReassignments',
+        topic: row.topic,
+        partition: row.partition,
+        replicas: leaderFirst(row),
+      })),
+    [...dead.filter((id) => !lastOfOffline.has(id)), ...awayMeanwhile].map((id) => ({
+      type: 'stopProcess',
+      machine: `b${id}`,
+    })),
     dead.filter((id) => lastOfOffline.has(id)).map((id) => ({ type: 'killProcess', machine: `b${id}` })),
     awayMeanwhile.map((id) => ({ type: 'start', machine: `b${id}` })),
     rows
@@ -121,7 +145,9 @@ function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): Time
       .map(({ topic, partition, replicas }) => ({ type: 'alterPartitionReassignments', topic, partition, replicas })),
     cuts.map(({ from, to }) => ({ type: 'cutLink', from: `b${from}`, to: `b${to}` })),
   ];
-  return steps.filter((step) => step.length > 0).flatMap((step, i) => step.map((command) => ({ atMs: OPENING_MS + 2000 + i * SETTLED_MS, command })));
+  return steps
+    .filter((step) => step.length > 0)
+    .flatMap((step, i) => step.map((command) => ({ atMs: OPENING_MS + 2000 + i * SETTLED_MS, command })));
 }
 
 function noteFates(fates: BrokerFates, note: (one: ImportNote) => void): void {

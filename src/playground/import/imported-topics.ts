@@ -12,7 +12,11 @@ interface TopicChoice {
 }
 
 /** Topics as they were described, each partition with its leader first; those that only groups speak of are placed by Kafka. */
-export function topicsFor(topics: readonly DescribedTopic[], groups: readonly DescribedGroup[], { brokerCount, note }: TopicChoice): TopicSpec[] {
+export function topicsFor(
+  topics: readonly DescribedTopic[],
+  groups: readonly DescribedGroup[],
+  { brokerCount, note }: TopicChoice,
+): TopicSpec[] {
   const known = new Set(topics.map(({ topic }) => topic));
   const counts = new Map<string, number>();
   for (const { topic, partitionCount } of groups.flatMap((group) => group.topics))
@@ -20,7 +24,11 @@ export function topicsFor(topics: readonly DescribedTopic[], groups: readonly De
   for (const topic of counts.keys()) note({ type: 'placedByKafka', topic });
   return [
     ...topics.map((topic) => described(topic, note)),
-    ...[...counts].map(([topic, partitionCount]) => ({ topic, partitionCount, replicationFactor: Math.min(3, brokerCount) })),
+    ...[...counts].map(([topic, partitionCount]) => ({
+      topic,
+      partitionCount,
+      replicationFactor: Math.min(3, brokerCount),
+    })),
   ];
 }
 

@@ -9,7 +9,12 @@ import { readToolOutput } from './read-tool-output.ts';
 
 /** What somebody gave the page to open: a file's text, or something pasted. */
 export type Given =
-  | { readonly ok: true; readonly kind: 'link' | 'scenario' | 'cluster'; readonly run: SharedRun; readonly notes: readonly ImportNote[] }
+  | {
+      readonly ok: true;
+      readonly kind: 'link' | 'scenario' | 'cluster';
+      readonly run: SharedRun;
+      readonly notes: readonly ImportNote[];
+    }
   | { readonly ok: false; readonly place: GivenPlace | null; readonly reason: string };
 
 /** Where a text cannot be read: a line of it, a character of a link (both from 1), or a field of a scenario. */
@@ -26,12 +31,20 @@ export function readGiven(source: string, options: { readonly withProducers: boo
     const decoded = decodeLink(link);
     return decoded.ok
       ? { ok: true, kind: 'link', run: decoded.run, notes: [] }
-      : { ok: false, place: { kind: 'character', character: decoded.position + 1 + text.indexOf('#/') }, reason: decoded.reason };
+      : {
+          ok: false,
+          place: { kind: 'character', character: decoded.position + 1 + text.indexOf('#/') },
+          reason: decoded.reason,
+        };
   }
   if (text.startsWith('{') && !/"(partitions|topics)"\s*:/.test(text.slice(0, 200))) {
     const parsed = parseScenarioText(source);
     if (parsed.ok) return { ok: true, kind: 'scenario', run: runOf(parsed.value, 0), notes: [] };
-    return { ok: false, place: parsed.path === '' ? null : { kind: 'field', path: parsed.path }, reason: parsed.reason };
+    return {
+      ok: false,
+      place: parsed.path === '' ? null : { kind: 'field', path: parsed.path },
+      reason: parsed.reason,
+    };
   }
   const read = readToolOutput(source);
   if (!read.ok) return { ok: false, place: { kind: 'line', line: read.line }, reason: read.reason };
@@ -43,7 +56,17 @@ export function readGiven(source: string, options: { readonly withProducers: boo
 
 /** A scenario from its beginning; at 0 it is opened where scenarios open. */
 function runOf(scenario: Scenario, momentUs: number): SharedRun {
-  return { scenario, seed: scenario.seed, script: 'played', commands: [], momentUs, engineVersion: null, traceHash: null, branch: null, look: {} };
+  return {
+    scenario,
+    seed: scenario.seed,
+    script: 'played',
+    commands: [],
+    momentUs,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  };
 }
 
 /** The text of a file that is none of Kafka's own, if it is text and short enough to be a scenario; else null. */

@@ -29,7 +29,13 @@ export function newGroupLines(): GroupLines {
   const seen = new Map<string, Seen>();
   let table: Table | null = null;
   const seenOf = (group: string): Seen => {
-    const known = seen.get(group) ?? { assignor: null, hasOffsets: false, isActive: false, members: new Map(), partitionCounts: new Map() };
+    const known = seen.get(group) ?? {
+      assignor: null,
+      hasOffsets: false,
+      isActive: false,
+      members: new Map(),
+      partitionCounts: new Map(),
+    };
     seen.set(group, known);
     return known;
   };
@@ -40,7 +46,8 @@ export function newGroupLines(): GroupLines {
         table = head;
         return true;
       }
-      const [, group, standing] = /^(?:Warning: )?Consumer group '(.+)' (has no active members|is rebalancing)\.$/.exec(line.trim()) ?? [];
+      const [, group, standing] =
+        /^(?:Warning: )?Consumer group '(.+)' (has no active members|is rebalancing)\.$/.exec(line.trim()) ?? [];
       if (group === undefined) return table !== null && ROW_READERS[table](line.trim().split(/\s+/), seenOf);
       seenOf(group).isActive = standing === 'is rebalancing';
       return true;
@@ -70,7 +77,8 @@ function takeOffsets(cells: readonly string[], seenOf: SeenOf): boolean {
   if (cells.length < 8 || !cells.slice(2, 6).every((cell) => /^-?\d*$/.test(cell))) return false;
   const group = seenOf(name);
   const partition = wholeNumber(number);
-  if (topic !== '-' && partition !== null) group.partitionCounts.set(topic, Math.max(partition + 1, group.partitionCounts.get(topic) ?? 0));
+  if (topic !== '-' && partition !== null)
+    group.partitionCounts.set(topic, Math.max(partition + 1, group.partitionCounts.get(topic) ?? 0));
   if (committed !== '-') group.hasOffsets = true;
   if (consumerId !== '-') addMember(group, { consumerId, clientId: client.join(' '), instanceId: null });
   return true;
@@ -82,7 +90,11 @@ function takeMember(cells: readonly string[], seenOf: SeenOf): boolean {
   const host = [2, 3].find((i) => /\/[\w.:%[\]-]+$/.test(cells[i] ?? ''));
   const count = cells.findLastIndex((cell) => wholeNumber(cell) !== null);
   if (host === undefined || count <= host) return false;
-  addMember(seenOf(name), { consumerId, clientId: cells.slice(host + 1, count).join(' '), instanceId: host === 2 || third === '-' ? null : third });
+  addMember(seenOf(name), {
+    consumerId,
+    clientId: cells.slice(host + 1, count).join(' '),
+    instanceId: host === 2 || third === '-' ? null : third,
+  });
   return true;
 }
 

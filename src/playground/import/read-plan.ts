@@ -32,8 +32,13 @@ export function readPlan(source: string, line: number): readonly Move[] {
 /** What a plan says, whether it makes sense or not. */
 export function readMoves(source: string, line: number): readonly Move[] {
   const problem = jsonProblem(source);
-  if (problem !== null) throw new DescriptionProblem(line + problem.line - 1, `column ${problem.column}: this is no JSON: ${problem.reason}`);
+  if (problem !== null)
+    throw new DescriptionProblem(
+      line + problem.line - 1,
+      `column ${problem.column}: this is no JSON: ${problem.reason}`,
+    );
   const parsed = planParser(JSON.parse(source), '');
-  if (!parsed.ok) throw new DescriptionProblem(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
+  if (!parsed.ok)
+    throw new DescriptionProblem(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
   return parsed.value.partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
 }

@@ -1,4 +1,10 @@
-import { DescriptionProblem, type DescribedCluster, type DescribedPartition, type DescribedTopic, type Move } from './described-cluster.ts';
+import {
+  DescriptionProblem,
+  type DescribedCluster,
+  type DescribedPartition,
+  type DescribedTopic,
+  type Move,
+} from './described-cluster.ts';
 import { newGroupLines } from './read-groups.ts';
 import { readPlan } from './read-plan.ts';
 import { newTopicLines } from './read-topics.ts';
@@ -6,7 +12,8 @@ import { newTopicLines } from './read-topics.ts';
 export const MOST_DESCRIPTION_CHARS = 2_000_000;
 
 export type ReadDescription =
-  { readonly ok: true; readonly cluster: DescribedCluster } | { readonly ok: false; readonly line: number; readonly reason: string };
+  | { readonly ok: true; readonly cluster: DescribedCluster }
+  | { readonly ok: false; readonly line: number; readonly reason: string };
 
 /**
  * Reads what `kafka-topics.sh --describe` and `kafka-consumer-groups.sh --describe` print, and plans of `kafka-reassign-partitions.sh`, in any
@@ -15,7 +22,10 @@ export type ReadDescription =
 export function readToolOutput(source: string): ReadDescription {
   try {
     if (source.length > MOST_DESCRIPTION_CHARS)
-      throw new DescriptionProblem(1, `the text has ${source.length} characters, at most ${MOST_DESCRIPTION_CHARS} are allowed`);
+      throw new DescriptionProblem(
+        1,
+        `the text has ${source.length} characters, at most ${MOST_DESCRIPTION_CHARS} are allowed`,
+      );
     const cluster = read(source);
     if (cluster.topics.length === 0 && cluster.groups.length === 0)
       throw new DescriptionProblem(
@@ -40,7 +50,8 @@ function read(source: string): DescribedCluster {
   for (let i = 0; i < lines.length; i++) {
     const line = lines[i] ?? '';
     if (line.trim() === '' || /^\s*[$#>] /.test(line)) continue;
-    if (/^(Current partition replica assignment|Proposed partition reassignment configuration)/.test(line)) isCurrent = line.startsWith('Current');
+    if (/^(Current partition replica assignment|Proposed partition reassignment configuration)/.test(line))
+      isCurrent = line.startsWith('Current');
     else if (line.trimStart().startsWith('{')) {
       const end = endOfPlan(lines, i);
       (isCurrent ? current : proposed).push(...readPlan(lines.slice(i, end).join('\n'), i + 1));
@@ -50,11 +61,17 @@ function read(source: string): DescribedCluster {
   }
   const described = topicLines.topics().filter((topic) => topic.partitions.length > 0);
   const underWay = described.flatMap(({ topic, partitions }) =>
-    partitions.flatMap(({ partition, target }) => (target === undefined ? [] : [{ topic, partition, replicas: target }])),
+    partitions.flatMap(({ partition, target }) =>
+      target === undefined ? [] : [{ topic, partition, replicas: target }],
+    ),
   );
   const present = withPartitions(described, current);
-  const keys = new Set(present.flatMap(({ topic, partitions }) => partitions.map(({ partition }) => keyOf({ topic, partition }))));
-  const moves = new Map([...underWay, ...proposed].filter((move) => keys.has(keyOf(move))).map((move) => [keyOf(move), move]));
+  const keys = new Set(
+    present.flatMap(({ topic, partitions }) => partitions.map(({ partition }) => keyOf({ topic, partition }))),
+  );
+  const moves = new Map(
+    [...underWay, ...proposed].filter((move) => keys.has(keyOf(move))).map((move) => [keyOf(move), move]),
+  );
   // Without a partition that it could change, a plan is all that is known of it.
   return { topics: withPartitions(present, proposed), groups: groupLines.groups(), moves: [...moves.values()], unread };
 }
@@ -75,11 +92,21 @@ function endOfPlan(lines: readonly string[], from: number): number {
 
 /** The topics, and those partitions of a plan that they lack. */
 function withPartitions(topics: readonly DescribedTopic[], plan: readonly Move[]): readonly DescribedTopic[] {
-  const known = new Map(topics.map(({ topic, configs, partitions }) => [topic, { configs, rows: new Map(partitions.map((row) => [row.partition, row])) }]));
+  const known = new Map(
+    topics.map(({ topic, configs, partitions }) => [
+      topic,
+      { configs, rows: new Map(partitions.map((row) => [row.partition, row])) },
+    ]),
+  );
   for (const { topic, partition, replicas } of plan) {
     const one = known.get(topic) ?? { configs: {}, rows: new Map<number, DescribedPartition>() };
     known.set(topic, one);
-    if (!one.rows.has(partition)) one.rows.set(partition, { partition, replicas, leader: replicas[0] ?? null, isr: replicas });
+    if (!one.rows.has(partition))
+      one.rows.set(partition, { partition, replicas, leader: replicas[0] ?? null, isr: replicas });
   }
-  return [...known].map(([topic, { configs, rows }]) => ({ topic, configs, partitions: [...rows.values()].sort((a, b) => a.partition - b.partition) }));
+  return [...known].map(([topic, { configs, rows }]) => ({
+    topic,
+    configs,
+    partitions: [...rows.values()].sort((a, b) => a.partition - b.partition),
+  }));
 }

@@ -24,7 +24,8 @@ export function newTopicLines(): TopicLines {
     return known;
   };
   // A topic that is described again is as the last description says.
-  const beginTopic = (topic: string, configs: Seen['configs']): void => void seen.set(topic, { configs, partitions: new Map() });
+  const beginTopic = (topic: string, configs: Seen['configs']): void =>
+    void seen.set(topic, { configs, partitions: new Map() });
   let last = { topic: '', partition: -1, line: -1 };
   return {
     take: (line, number) => {
@@ -45,7 +46,11 @@ export function newTopicLines(): TopicLines {
       return true;
     },
     topics: () =>
-      [...seen].map(([topic, { configs, partitions }]) => ({ topic, configs, partitions: [...partitions.values()].sort((a, b) => a.partition - b.partition) })),
+      [...seen].map(([topic, { configs, partitions }]) => ({
+        topic,
+        configs,
+        partitions: [...partitions.values()].sort((a, b) => a.partition - b.partition),
+      })),
   };
 }
 
@@ -61,19 +66,33 @@ function fieldsOf(line: string): Map<string, string> {
 
 function partitionOf(fields: ReadonlyMap<string, string>, line: number): DescribedPartition {
   const partition = wholeNumber(fields.get('Partition') ?? '');
-  if (partition === null) throw new DescriptionProblem(line, `expected a partition's number, got "${shortened(fields.get('Partition') ?? '')}"`);
+  if (partition === null)
+    throw new DescriptionProblem(
+      line,
+      `expected a partition's number, got "${shortened(fields.get('Partition') ?? '')}"`,
+    );
   const replicas = idsOf(fields.get('Replicas'), 'Replicas', line);
-  if (replicas.length === 0) throw new DescriptionProblem(line, 'expected the replicas of the partition, as "Replicas: 1,2,3"');
+  if (replicas.length === 0)
+    throw new DescriptionProblem(line, 'expected the replicas of the partition, as "Replicas: 1,2,3"');
   const led = fields.get('Leader') ?? '';
   const leader = led === 'none' || led === '-1' ? null : wholeNumber(led);
   if (leader === null && led !== 'none' && led !== '-1')
     throw new DescriptionProblem(line, `expected a broker's id or none after "Leader:", got "${shortened(led)}"`);
-  if (leader !== null && !replicas.includes(leader)) throw new DescriptionProblem(line, `the leader ${leader} is none of the replicas`);
+  if (leader !== null && !replicas.includes(leader))
+    throw new DescriptionProblem(line, `the leader ${leader} is none of the replicas`);
   const isr = idsOf(fields.get('Isr'), 'Isr', line);
-  const [adding = [], removing = []] = ['Adding Replicas', 'Removing Replicas'].map((field) => idsOf(fields.get(field) ?? '', field, line));
+  const [adding = [], removing = []] = ['Adding Replicas', 'Removing Replicas'].map((field) =>
+    idsOf(fields.get(field) ?? '', field, line),
+  );
   const before = replicas.filter((id) => id === leader || !adding.includes(id));
   if (adding.length + removing.length === 0 || before.length === 0) return { partition, replicas, leader, isr };
-  return { partition, replicas: before, leader, isr: isr.filter((id) => before.includes(id)), target: replicas.filter((id) => !removing.includes(id)) };
+  return {
+    partition,
+    replicas: before,
+    leader,
+    isr: isr.filter((id) => before.includes(id)),
+    target: replicas.filter((id) => !removing.includes(id)),
+  };
 }
 
 function idsOf(text: string | undefined, field: string, line: number): number[] {

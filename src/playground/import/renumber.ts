@@ -5,7 +5,10 @@ import type { ImportNote } from './import-notes.ts';
 /** Brokers that got their ids from ZooKeeper begin at 1001 (`reserved.broker.max.id`); here ids end before that, so such a cluster is counted from 1. */
 export function withKnownBrokers(described: DescribedCluster, note: (one: ImportNote) => void): DescribedCluster {
   const { topics, moves } = described;
-  const ids = new Set([...topics.flatMap(({ partitions }) => partitions.flatMap((row) => row.replicas)), ...moves.flatMap((move) => move.replicas)]);
+  const ids = new Set([
+    ...topics.flatMap(({ partitions }) => partitions.flatMap((row) => row.replicas)),
+    ...moves.flatMap((move) => move.replicas),
+  ]);
   const from = [...ids].sort((a, b) => a - b);
   if (from.every((id) => id <= LIMITS.brokerId)) return described;
   const to = from.map((_, i) => i + 1);

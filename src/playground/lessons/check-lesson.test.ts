@@ -14,9 +14,11 @@ function placesOf(wrong: Partial<Lesson>): readonly string[] {
 
 describe('a lesson that lies is found out', () => {
   test('[R2] a statement that does not hold', () => {
-    expect(placesOf({ situation: [{ en: 'Broker 2 leads.', ko: '리더는 브로커 2입니다.', holds: 'leader("orders-0") == 2' }] })).toEqual([
-      'situation[0].holds',
-    ]);
+    expect(
+      placesOf({
+        situation: [{ en: 'Broker 2 leads.', ko: '리더는 브로커 2입니다.', holds: 'leader("orders-0") == 2' }],
+      }),
+    ).toEqual(['situation[0].holds']);
   });
 
   test('[R2] a text that speaks of what is not there, and one that points at nothing', () => {
@@ -26,7 +28,10 @@ describe('a lesson that lies is found out', () => {
 
   test('[R2] two answers that come true, and none', () => {
     const answers = (holds: string): Partial<Lesson> => ({
-      prediction: { ...highWatermark.prediction, answers: highWatermark.prediction.answers.map((one) => ({ ...one, holds })) },
+      prediction: {
+        ...highWatermark.prediction,
+        answers: highWatermark.prediction.answers.map((one) => ({ ...one, holds })),
+      },
     });
     expect(placesOf(answers('quorum()'))).toEqual(['prediction.answers']);
     expect(placesOf(answers('!quorum()'))).toEqual(['prediction.answers']);
@@ -39,12 +44,17 @@ describe('a lesson that lies is found out', () => {
 });
 
 test('[R3] a goal that is reached by doing nothing', () => {
-  const goals = [...highWatermark.task.goals, { en: 'Water rises', ko: '수면이 오른다', when: 'count("RecordsAppended role=leader") > 3' }];
+  const goals = [
+    ...highWatermark.task.goals,
+    { en: 'Water rises', ko: '수면이 오른다', when: 'count("RecordsAppended role=leader") > 3' },
+  ];
   expect(placesOf({ task: { ...highWatermark.task, goals, inOrder: false } })).toEqual(['task.goals[2].when']);
 });
 
 test('[R7] a Korean particle that is left unchosen', () => {
-  expect(placesOf({ situation: [{ en: 'Broker {controller()}.', ko: '브로커 {controller()}(가)이 컨트롤러입니다.' }] })).toEqual(['situation[0].ko']);
+  expect(
+    placesOf({ situation: [{ en: 'Broker {controller()}.', ko: '브로커 {controller()}(가)이 컨트롤러입니다.' }] }),
+  ).toEqual(['situation[0].ko']);
 });
 
 test('[R10] a statement that is true for a quick reader only', () => {
@@ -59,6 +69,11 @@ test('[R11] an anchor that the recording or the run does not have', () => {
 
 test('[R14] goals that an outage reaches, with a wrong answer coming true', () => {
   const { task } = rollingUpgrade;
-  const { problems } = checkLesson({ ...rollingUpgrade, task: { ...task, goals: task.goals.slice(0, 3) } }, rollingUpgrade.run.seed);
-  expect(problems).toEqual(OUTAGES.map(({ name }) => ({ place: 'task.goals', reason: expect.stringContaining(name) as string })));
+  const { problems } = checkLesson(
+    { ...rollingUpgrade, task: { ...task, goals: task.goals.slice(0, 3) } },
+    rollingUpgrade.run.seed,
+  );
+  expect(problems).toEqual(
+    OUTAGES.map(({ name }) => ({ place: 'task.goals', reason: expect.stringContaining(name) as string })),
+  );
 });

@@ -35,7 +35,10 @@ const UNFILLED = /\([이은을과으가는를와]\)[가-힣]|\bNaN\b|\bInfinity\
 
 /** The lesson's own seed first, then such as a teacher might hand out. */
 export function seedsOf({ run }: Lesson, count: number): readonly number[] {
-  return [run.seed, ...Array.from({ length: count }, (_, i) => i + 1).filter((seed) => seed !== run.seed)].slice(0, count);
+  return [run.seed, ...Array.from({ length: count }, (_, i) => i + 1).filter((seed) => seed !== run.seed)].slice(
+    0,
+    count,
+  );
 }
 
 /**
@@ -55,8 +58,10 @@ export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   problems.push(...untrue(texts, player, 'end'), ...wrongAnswers(lesson, player), ...looseAnchor(lesson, player));
   problems.push(...reachedByNothing(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
   // What is wrong already would only be told twice.
-  if (slow !== null && problems.length === 0) problems.push(...wrongWhenLate(lesson, slow, trueAnswers(lesson, player)));
-  if (shaken !== null && problems.length === 0) problems.push(...wrongAfterOutage(lesson, shaken, trueAnswers(lesson, player)));
+  if (slow !== null && problems.length === 0)
+    problems.push(...wrongWhenLate(lesson, slow, trueAnswers(lesson, player)));
+  if (shaken !== null && problems.length === 0)
+    problems.push(...wrongAfterOutage(lesson, shaken, trueAnswers(lesson, player)));
   return { problems, solvedS: (player.nowUs - openedUsOf(lesson)) / 1_000_000 };
 }
 
@@ -72,7 +77,8 @@ export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached 
     const values = player.read(asked);
     reached = reachedAfter(reached, lesson.task, values, player.nowUs);
     if (isAllReached(reached) || player.nowUs >= mostUs) return reached;
-    const next = player.nowUs < beginUs ? { progress, command: null } : nextMove(lesson, progress, values, player.nowUs);
+    const next =
+      player.nowUs < beginUs ? { progress, command: null } : nextMove(lesson, progress, values, player.nowUs);
     progress = next.progress;
     if (next.command === null) player.runTo(player.nowUs + stepUsOf(lesson));
     else player.give(next.command);
@@ -88,24 +94,40 @@ function wrongWhenLate(lesson: Lesson, player: LessonPlayer, expected: readonly 
   const problems = [...missedGoals(solve(lesson, player, READING_S))];
   if (problems.length === 0) {
     problems.push(...untrue(textsOf(lesson), player, 'end'));
-    if (trueAnswers(lesson, player).join() !== expected.join()) problems.push({ place: 'prediction.answers', reason: 'not the same one comes true' });
+    if (trueAnswers(lesson, player).join() !== expected.join())
+      problems.push({ place: 'prediction.answers', reason: 'not the same one comes true' });
   }
-  return problems.map(({ place, reason }) => ({ place, reason: `when the first move comes ${READING_S} seconds late, ${reason}` }));
+  return problems.map(({ place, reason }) => ({
+    place,
+    reason: `when the first move comes ${READING_S} seconds late, ${reason}`,
+  }));
 }
 
 /** An outage may reach the goals, but then it must teach what the solution does: the same answer, with its reply. */
 function wrongAfterOutage(lesson: Lesson, opened: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
-  const replies = textsOf(lesson).filter(({ place }) => expected.some((i) => place === `prediction.answers[${i}].reply`));
+  const replies = textsOf(lesson).filter(({ place }) =>
+    expected.some((i) => place === `prediction.answers[${i}].reply`),
+  );
   return OUTAGES.flatMap((outage) => {
     const player = opened.fork();
     if (!isWonBy(outage, lesson.task, player)) return [];
-    const isTrue = trueAnswers(lesson, player).join() === expected.join() && untrue(replies, player, 'end').length === 0;
-    return isTrue ? [] : [{ place: 'task.goals', reason: `are reached when ${outage.name}, and then the right answer or its reply is not true` }];
+    const isTrue =
+      trueAnswers(lesson, player).join() === expected.join() && untrue(replies, player, 'end').length === 0;
+    return isTrue
+      ? []
+      : [
+          {
+            place: 'task.goals',
+            reason: `are reached when ${outage.name}, and then the right answer or its reply is not true`,
+          },
+        ];
   });
 }
 
 function refusals({ refusals: given }: LessonPlayer, place: string): LessonProblem[] {
-  return given.splice(0).map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is refused: ${reason}` }));
+  return given
+    .splice(0)
+    .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is refused: ${reason}` }));
 }
 
 /** Texts of that moment that are not true now, or speak of what is not there. */
@@ -140,14 +162,22 @@ export function trueAnswers({ prediction: { answers } }: Lesson, player: LessonP
 function wrongAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
   const came = trueAnswers(lesson, player);
   if (came.length === 1) return [];
-  return [{ place: 'prediction.answers', reason: came.length === 0 ? 'none of them comes true' : `more than one comes true: ${came.join(', ')} (from 0)` }];
+  return [
+    {
+      place: 'prediction.answers',
+      reason: came.length === 0 ? 'none of them comes true' : `more than one comes true: ${came.join(', ')} (from 0)`,
+    },
+  ];
 }
 
 function looseAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
   const loose = (place: string, shown: Lesson): readonly LessonProblem[] => {
     if (shown.anchor === undefined) return [];
-    if (realAnchorOf(shown) === undefined) return [{ place: `${place}.real`, reason: 'is no deed of the recorded timeline' }];
-    return anchorIn(shown, player.view().events) === undefined ? [{ place: `${place}.here`, reason: 'does not happen in the solution' }] : [];
+    if (realAnchorOf(shown) === undefined)
+      return [{ place: `${place}.real`, reason: 'is no deed of the recorded timeline' }];
+    return anchorIn(shown, player.view().events) === undefined
+      ? [{ place: `${place}.here`, reason: 'does not happen in the solution' }]
+      : [];
   };
   const second = withSecondRecording(lesson);
   return [...loose('anchor', lesson), ...(second === null ? [] : loose('alsoRecorded.anchor', second))];
@@ -161,7 +191,9 @@ function reachedByNothing(lesson: Lesson, player: LessonPlayer, untilUs: Instant
     const values = player.read(task.goals.map(({ when }) => when));
     reached = reachedAfter(reached, task, values, player.nowUs);
   }
-  return reached.flatMap((one, i) => (one === null ? [] : [{ place: `task.goals[${i}].when`, reason: 'is reached by doing nothing' }]));
+  return reached.flatMap((one, i) =>
+    one === null ? [] : [{ place: `task.goals[${i}].when`, reason: 'is reached by doing nothing' }],
+  );
 }
 
 function stepUsOf({ run }: Lesson): number {

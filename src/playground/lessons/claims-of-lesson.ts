@@ -17,7 +17,11 @@ export function claimsOfLesson(lesson: Lesson): readonly LessonClaim[] {
     words,
     holds: [...(holds === undefined ? [] : [holds]), ...expressionsIn(words.en).map((source) => `{${source}}`)],
   }));
-  const answers = prediction.answers.map((one, i) => ({ place: `prediction.answers[${i}].holds`, words: one, holds: [one.holds] }));
+  const answers = prediction.answers.map((one, i) => ({
+    place: `prediction.answers[${i}].holds`,
+    words: one,
+    holds: [one.holds],
+  }));
   const goals = task.goals.map((one, i) => ({ place: `task.goals[${i}].when`, words: one, holds: [one.when] }));
   return [...said.filter(({ holds }) => holds.length > 0), ...answers, ...goals];
 }

@@ -10,7 +10,12 @@ export function noneReached({ goals }: Task): Reached {
 }
 
 /** A goal stays reached, whatever comes later. With `inOrder` one counts only after all before it. */
-export function reachedAfter(before: Reached, { goals, inOrder }: Task, values: Readonly<Record<string, Value>>, nowUs: InstantUs): Reached {
+export function reachedAfter(
+  before: Reached,
+  { goals, inOrder }: Task,
+  values: Readonly<Record<string, Value>>,
+  nowUs: InstantUs,
+): Reached {
   const reached = before.slice();
   for (const [i, { when }] of goals.entries()) {
     if (reached[i] !== null) continue;

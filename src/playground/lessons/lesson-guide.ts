@@ -4,7 +4,17 @@ import { changeLook, type StageMark } from '../store/playground-store.ts';
 import type { SharedRun } from '../sharing/shared-run.ts';
 import type { Lesson } from './lesson.ts';
 import { openedUsOf, runOfLesson } from './lesson-run.ts';
-import { atPrediction, expressionsOf, firstStepOf, openLesson, partAt, valuesAt, withNextMove, withReadings, type OpenLesson } from './open-lesson.ts';
+import {
+  atPrediction,
+  expressionsOf,
+  firstStepOf,
+  openLesson,
+  partAt,
+  valuesAt,
+  withNextMove,
+  withReadings,
+  type OpenLesson,
+} from './open-lesson.ts';
 import { partsOf, targetIn } from './target.ts';
 import { pointedAt, said, textsOf, type LessonText } from './texts.ts';
 
@@ -130,7 +140,8 @@ function followRun(playground: Playground, kept: KeptProgress, { store, change, 
       return;
     }
     const { open } = store.getState();
-    if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing') return playedEarly(open);
+    if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing')
+      return playedEarly(open);
     const hasNews = readings !== null && readings !== before.readings;
     // Answers come when they change; a move may wait for nothing but time.
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
@@ -150,11 +161,22 @@ function followRun(playground: Playground, kept: KeptProgress, { store, change, 
 function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
   const part = partAt(left);
   if (part === 'before') return runOfLesson(left.lesson, left.seed);
-  const scriptedUs = left.lesson.run.commands.filter(({ command }) => command.type === 'siteReload').map(({ atMs }) => Math.round(atMs * 1000));
+  const scriptedUs = left.lesson.run.commands
+    .filter(({ command }) => command.type === 'siteReload')
+    .map(({ atMs }) => Math.round(atMs * 1000));
   // A page may have been reloaded again before it got here.
-  const reloads = run.commands.filter(({ atUs, command }) => command.type === 'siteReload' && !scriptedUs.includes(atUs));
+  const reloads = run.commands.filter(
+    ({ atUs, command }) => command.type === 'siteReload' && !scriptedUs.includes(atUs),
+  );
   const commands = run.commands.filter((one) => !reloads.includes(one));
-  return { ...run, commands, momentUs: reloads[0]?.atUs ?? run.momentUs, traceHash: null, look: left.lesson.look ?? {}, standsStill: part === 'after' };
+  return {
+    ...run,
+    commands,
+    momentUs: reloads[0]?.atUs ?? run.momentUs,
+    traceHash: null,
+    look: left.lesson.look ?? {},
+    standsStill: part === 'after',
+  };
 }
 
 /** An explanation that does not hold in this run is no step. */
@@ -178,7 +200,9 @@ export function textsAt(open: OpenLesson): readonly LessonText[] {
   const first = firstStepOf(open, part);
   const texts = open.steps.slice(first, open.at + 1).flatMap((step) => ('text' in step ? [step.text] : []));
   const reply =
-    part === 'after' && open.chosen !== null ? textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${open.chosen}].reply`) : undefined;
+    part === 'after' && open.chosen !== null
+      ? textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${open.chosen}].reply`)
+      : undefined;
   return (reply === undefined ? texts : [reply, ...texts]).filter((text) => isSaid(open, text));
 }
 

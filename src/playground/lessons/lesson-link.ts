@@ -27,7 +27,8 @@ export function decodeLessonLink(link: string): DecodedLessonLink {
   const [which = '', ...query] = link.slice(HEAD.length).split('?');
   try {
     const lesson = which.startsWith('~') ? ownLesson(which.slice(1)) : lessonOf(which);
-    if (lesson === undefined) throw new LinkProblem(HEAD.length, `there is no lesson named ${JSON.stringify(which.slice(0, 60))}`);
+    if (lesson === undefined)
+      throw new LinkProblem(HEAD.length, `there is no lesson named ${JSON.stringify(which.slice(0, 60))}`);
     return { ok: true, lesson, seed: seedIn(query.join('?'), HEAD.length + which.length + 1) ?? lesson.run.seed };
   } catch (error) {
     if (error instanceof LinkProblem) return { ok: false, position: error.position, reason: error.message };
@@ -45,6 +46,7 @@ function ownLesson(packed: string): Lesson {
 function seedIn(query: string, start: number): number | null {
   if (query === '') return null;
   const digits = /^seed=(\d{1,10})$/.exec(query)?.[1];
-  if (digits === undefined || Number(digits) > GREATEST_SEED) throw new LinkProblem(start, `expected seed= and a number up to ${GREATEST_SEED}`);
+  if (digits === undefined || Number(digits) > GREATEST_SEED)
+    throw new LinkProblem(start, `expected seed= and a number up to ${GREATEST_SEED}`);
   return Number(digits);
 }

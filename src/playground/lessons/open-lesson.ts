@@ -72,13 +72,20 @@ export function expressionsOf(lesson: Lesson): readonly string[] {
 }
 
 /** The lesson after the run has answered, and the command that is to be given for it. Before the prediction no goal counts (R15). */
-export function withReadings(open: OpenLesson, { values, atUs }: Readings): { readonly open: OpenLesson; readonly command: Command | null } {
+export function withReadings(
+  open: OpenLesson,
+  { values, atUs }: Readings,
+): { readonly open: OpenLesson; readonly command: Command | null } {
   const { lesson } = open;
   if (atUs === openedUsOf(lesson)) return { open: { ...begunAgain(open), values }, command: null };
   if (partAt(open) === 'before') return { open: { ...atPrediction(open), values }, command: null };
   if (open.end !== null) return { open: { ...open, values }, command: null };
   const reached = reachedAfter(open.reached, lesson.task, values, atUs);
-  if (isAllReached(reached)) return { open: { ...open, values, reached, end: values, isShowing: false, at: firstStepOf(open, 'after') }, command: null };
+  if (isAllReached(reached))
+    return {
+      open: { ...open, values, reached, end: values, isShowing: false, at: firstStepOf(open, 'after') },
+      command: null,
+    };
   return withNextMove({ ...open, values, reached }, atUs);
 }
 
@@ -89,7 +96,10 @@ function begunAgain(open: OpenLesson): OpenLesson {
 }
 
 /** The next move of the solution, when it is to be shown and its time has come. */
-export function withNextMove(open: OpenLesson, atUs: InstantUs): { readonly open: OpenLesson; readonly command: Command | null } {
+export function withNextMove(
+  open: OpenLesson,
+  atUs: InstantUs,
+): { readonly open: OpenLesson; readonly command: Command | null } {
   if (!open.isShowing) return { open, command: null };
   const { progress, command } = nextMove(open.lesson, open.progress, open.values, atUs);
   return { open: { ...open, progress, isShowing: command === null }, command };

@@ -7,7 +7,9 @@ import type { LessonPlayer } from './play-lesson.ts';
 export interface Outage {
   readonly name: string;
   /** Each with the virtual seconds that pass after it. */
-  readonly blows: (hosts: readonly string[]) => readonly { readonly commands: readonly Command[]; readonly thenS: number }[];
+  readonly blows: (
+    hosts: readonly string[],
+  ) => readonly { readonly commands: readonly Command[]; readonly thenS: number }[];
 }
 
 /** Within a broker's session, and beyond it. */
@@ -20,13 +22,26 @@ const STEP_US = 500_000;
 const brokersOf = (hosts: readonly string[]): readonly string[] => hosts.filter((host) => /^b\d+$/.test(host));
 
 export const OUTAGES: readonly Outage[] = [
-  { name: 'all brokers are killed and started at once', blows: (hosts) => downAndUp('killProcess', brokersOf(hosts), SHORT_S) },
-  { name: 'all brokers are powered off and started later', blows: (hosts) => downAndUp('powerOff', brokersOf(hosts), LONG_S) },
+  {
+    name: 'all brokers are killed and started at once',
+    blows: (hosts) => downAndUp('killProcess', brokersOf(hosts), SHORT_S),
+  },
+  {
+    name: 'all brokers are powered off and started later',
+    blows: (hosts) => downAndUp('powerOff', brokersOf(hosts), LONG_S),
+  },
   { name: 'everything is killed and started later', blows: (hosts) => downAndUp('killProcess', hosts, LONG_S) },
-  { name: 'the whole site loses power', blows: () => [{ commands: [{ type: 'siteReload', flushSequences: {} }], thenS: AFTERWARDS_S }] },
+  {
+    name: 'the whole site loses power',
+    blows: () => [{ commands: [{ type: 'siteReload', flushSequences: {} }], thenS: AFTERWARDS_S }],
+  },
 ];
 
-function downAndUp(type: 'killProcess' | 'powerOff', hosts: readonly string[], downS: number): ReturnType<Outage['blows']> {
+function downAndUp(
+  type: 'killProcess' | 'powerOff',
+  hosts: readonly string[],
+  downS: number,
+): ReturnType<Outage['blows']> {
   return [
     { commands: hosts.map((machine) => ({ type, machine })), thenS: downS },
     { commands: hosts.map((machine) => ({ type: 'start', machine })), thenS: AFTERWARDS_S },

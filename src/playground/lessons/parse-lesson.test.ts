@@ -9,7 +9,9 @@ import { lessonSchema, parseLesson } from './parse-lesson.ts';
 const fitsSchema = new Ajv().compile(lessonSchema());
 
 test('[R12] the schema that is served is the parser’s; `npm run lessons` writes it', () => {
-  expect(JSON.parse(readFileSync(new URL('../../../public/lesson.schema.json', import.meta.url), 'utf8'))).toEqual(lessonSchema());
+  expect(JSON.parse(readFileSync(new URL('../../../public/lesson.schema.json', import.meta.url), 'utf8'))).toEqual(
+    lessonSchema(),
+  );
 });
 
 test('[R12] schema and parser take every lesson of the course, also when it names its schema', () => {

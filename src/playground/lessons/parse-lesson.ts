@@ -33,7 +33,9 @@ import { RECORDED_NAMES } from './recorded/recorded.ts';
 const MOST_CHARS = 1000;
 
 /** A text with expressions in it. */
-const speaking: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) => problemAt(textProblem(said)));
+const speaking: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
+  problemAt(textProblem(said)),
+);
 /** A text that says nothing of a run. */
 const plain: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
   /[{}]/.test(said) ? { path: '', reason: 'may have no expressions: it is read before there is a run' } : null,
@@ -49,7 +51,12 @@ const event: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (s
 const plainWords: Parser<Words> = object({ en: plain, ko: plain });
 const inBoth = { en: speaking, ko: speaking } as const;
 const words: Parser<Words> = object(inBoth);
-const statement: Parser<Statement> = object({ ...inBoth, holds: optional(expression), general: optional(flag), at: optional(speaking) });
+const statement: Parser<Statement> = object({
+  ...inBoth,
+  holds: optional(expression),
+  general: optional(flag),
+  at: optional(speaking),
+});
 const answer: Parser<Answer> = object({ ...inBoth, holds: expression, reply: statement });
 const goal: Parser<Goal> = object({ ...inBoth, when: expression });
 const move: Parser<Move> = object({ when: optional(expression), afterMs: optional(instantMs), command: commandParser });
@@ -63,26 +70,37 @@ const run: Parser<LessonRun> = object({
   speed: optional<Speed>(oneOf(...SPEEDS)),
 });
 const prediction: Parser<Prediction> = object({ question: words, answers: atLeast(2, list(answer, 5)) });
-const twoHints: Parser<readonly [Words, Words]> = described({ ...schemaOf(list(words, 2)), minItems: 2 }, (value, path) => {
-  const parsed = list(words, 2)(value, path);
-  if (!parsed.ok) return parsed;
-  const [first, second] = parsed.value;
-  return first === undefined || second === undefined
-    ? refuse(path, 'has fewer than two; the third hint is the next move of the solution')
-    : { ok: true, value: [first, second] };
-});
+const twoHints: Parser<readonly [Words, Words]> = described(
+  { ...schemaOf(list(words, 2)), minItems: 2 },
+  (value, path) => {
+    const parsed = list(words, 2)(value, path);
+    if (!parsed.ok) return parsed;
+    const [first, second] = parsed.value;
+    return first === undefined || second === undefined
+      ? refuse(path, 'has fewer than two; the third hint is the next move of the solution')
+      : { ok: true, value: [first, second] };
+  },
+);
 const task: Parser<Task> = object({
   ...inBoth,
   goals: atLeast(1, list(goal, 4)),
   inOrder: optional(flag),
   hints: twoHints,
 });
-const anchor: Parser<Anchor> = object({ real: text({ least: 1, most: 60 }), here: atLeast(1, list(event, 5)), sinceMs: optional(instantMs) });
+const anchor: Parser<Anchor> = object({
+  real: text({ least: 1, most: 60 }),
+  here: atLeast(1, list(event, 5)),
+  sinceMs: optional(instantMs),
+});
 
-const FIELDS: { readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Name]>> | Optional<NonNullable<Lesson[Name]>> } = {
+const FIELDS: {
+  readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Name]>> | Optional<NonNullable<Lesson[Name]>>;
+} = {
   format: oneOf(1),
   id: demanding(text({ least: 1, most: 60 }), (id) =>
-    /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id) ? null : { path: '', reason: 'has small letters, digits and single hyphens between them' },
+    /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id)
+      ? null
+      : { path: '', reason: 'has small letters, digits and single hyphens between them' },
   ),
   title: plainWords,
   question: plainWords,
@@ -105,11 +123,19 @@ const FIELDS: { readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Nam
 export function lessonSchema(): JsonSchema {
   const command = schemaOf(commandParser);
   const whole = schemaOf(object({ $schema: optional(text({ most: MOST_CHARS })), ...FIELDS }));
-  const referring = JSON.parse(JSON.stringify(whole, (_, part: unknown) => (part === command ? { $ref: '#/definitions/command' } : part))) as JsonSchema;
-  return { $schema: 'http://json-schema.org/draft-07/schema#', title: 'A Highwater lesson', ...referring, definitions: { command } };
+  const referring = JSON.parse(
+    JSON.stringify(whole, (_, part: unknown) => (part === command ? { $ref: '#/definitions/command' } : part)),
+  ) as JsonSchema;
+  return {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: 'A Highwater lesson',
+    ...referring,
+    definitions: { command },
+  };
 }
 
-export type ParsedLesson = { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
+export type ParsedLesson =
+  { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
 /** A lesson from outside, checked as far as it can be without playing it. Of each of its fields the first error is told (R6). */
 export function parseLesson(value: unknown): ParsedLesson {
@@ -128,21 +154,33 @@ export function parseLesson(value: unknown): ParsedLesson {
     if (parsed.ok) entries.push([name, parsed.value]);
     else problems.push({ place: parsed.path, reason: parsed.reason });
   }
-  return problems.length === 0 ? { ok: true, lesson: Object.fromEntries(entries) as unknown as Lesson } : { ok: false, problems };
+  return problems.length === 0
+    ? { ok: true, lesson: Object.fromEntries(entries) as unknown as Lesson }
+    : { ok: false, problems };
 }
 
 /** A lesson as a file holds it. */
 export function parseLessonText(source: string): ParsedLesson {
   if (source.length > MOST_SCENARIO_CHARS)
-    return { ok: false, problems: [{ place: '', reason: `has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed` }] };
+    return {
+      ok: false,
+      problems: [{ place: '', reason: `has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed` }],
+    };
   const problem = jsonProblem(source);
   if (problem !== null)
-    return { ok: false, problems: [{ place: `line ${problem.line}, column ${problem.column}`, reason: `this is no JSON: ${problem.reason}` }] };
+    return {
+      ok: false,
+      problems: [
+        { place: `line ${problem.line}, column ${problem.column}`, reason: `this is no JSON: ${problem.reason}` },
+      ],
+    };
   return parseLesson(JSON.parse(source));
 }
 
 function atLeast<T>(count: number, parser: Parser<readonly T[]>): Parser<readonly T[]> {
-  const enough = demanding(parser, (items) => (items.length >= count ? null : { path: '', reason: `has ${items.length} items, at least ${count} are needed` }));
+  const enough = demanding(parser, (items) =>
+    items.length >= count ? null : { path: '', reason: `has ${items.length} items, at least ${count} are needed` },
+  );
   return described({ ...schemaOf(parser), minItems: count }, enough);
 }
 

@@ -16,7 +16,10 @@ export const NOTHING_GIVEN: Progress = { given: 0, readyUs: null };
 
 /** The expressions that the solution asks. */
 export function neededForSolution({ solution }: Lesson): readonly string[] {
-  return solution.flatMap(({ when, command }) => [...(when === undefined ? [] : [when]), ...textsIn(command).flatMap(expressionsIn)]);
+  return solution.flatMap(({ when, command }) => [
+    ...(when === undefined ? [] : [when]),
+    ...textsIn(command).flatMap(expressionsIn),
+  ]);
 }
 
 /** At any depth. */
@@ -35,7 +38,8 @@ export function nextMove(
   const move = solution[given];
   if (move === undefined) return { progress: { given, readyUs }, command: null };
   const since = readyUs ?? (isReady(move, values) ? nowUs : null);
-  if (since === null || nowUs < since + (move.afterMs ?? 0) * 1000) return { progress: { given, readyUs: since }, command: null };
+  if (since === null || nowUs < since + (move.afterMs ?? 0) * 1000)
+    return { progress: { given, readyUs: since }, command: null };
   return { progress: { given: given + 1, readyUs: null }, command: filled(move.command, values) };
 }
 
@@ -48,5 +52,7 @@ export function filled<T>(part: T, values: Readonly<Record<string, Value>>): T {
   if (typeof part === 'string') return fillIn(part, 'en', (source) => values[source] ?? null) as T;
   if (Array.isArray(part)) return part.map((item: unknown) => filled(item, values)) as T;
   if (typeof part !== 'object' || part === null) return part;
-  return Object.fromEntries(Object.entries(part).map(([name, value]: [string, unknown]) => [name, filled(value, values)])) as T;
+  return Object.fromEntries(
+    Object.entries(part).map(([name, value]: [string, unknown]) => [name, filled(value, values)]),
+  ) as T;
 }

@@ -13,7 +13,14 @@ export function stepsOf(lesson: Lesson): readonly Step[] {
   const texts = textsOf(lesson);
   const statements = (kind: 'situation' | 'explanation'): readonly Step[] =>
     texts.filter(({ place }) => place.startsWith(kind)).map((text, index) => ({ kind, text, index }));
-  return [...statements('situation'), { kind: 'prediction' }, { kind: 'task' }, { kind: 'reply' }, ...statements('explanation'), { kind: 'remember' }];
+  return [
+    ...statements('situation'),
+    { kind: 'prediction' },
+    { kind: 'task' },
+    { kind: 'reply' },
+    ...statements('explanation'),
+    { kind: 'remember' },
+  ];
 }
 
 export function partOf({ kind }: Step): Part {

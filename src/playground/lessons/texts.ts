@@ -32,12 +32,20 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
     ...task.hints.map((words, i): LessonText => ({ place: `task.hints[${i}]`, words, saidAt: 'opening' })),
     ...lesson.explanation.map((one, i) => statement(`explanation[${i}]`, one, 'end')),
     { place: 'remember', words: lesson.remember, saidAt: 'never' },
-    ...(lesson.simplified === undefined ? [] : [{ place: 'simplified', words: lesson.simplified, saidAt: 'never' as const }]),
+    ...(lesson.simplified === undefined
+      ? []
+      : [{ place: 'simplified', words: lesson.simplified, saidAt: 'never' as const }]),
   ];
 }
 
 function statement(place: string, { holds, at, en, ko }: Statement, saidAt: SaidAt): LessonText {
-  return { place, words: { en, ko }, saidAt, ...(holds === undefined ? {} : { holds }), ...(at === undefined ? {} : { at }) };
+  return {
+    place,
+    words: { en, ko },
+    saidAt,
+    ...(holds === undefined ? {} : { holds }),
+    ...(at === undefined ? {} : { at }),
+  };
 }
 
 /** An expression as it is asked for a text: what is said of the opening stays true while the run goes on. */
@@ -47,7 +55,12 @@ export function asked(source: string, saidAt: SaidAt): string {
 
 /** The expressions that a text needs to be said. */
 export function neededFor({ words, saidAt, holds, at }: LessonText): readonly string[] {
-  const sources = [...expressionsIn(words.en), ...expressionsIn(words.ko), ...expressionsIn(at ?? ''), ...(holds === undefined ? [] : [holds])];
+  const sources = [
+    ...expressionsIn(words.en),
+    ...expressionsIn(words.ko),
+    ...expressionsIn(at ?? ''),
+    ...(holds === undefined ? [] : [holds]),
+  ];
   return sources.map((source) => asked(source, saidAt));
 }
 

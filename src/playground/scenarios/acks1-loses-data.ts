@@ -24,8 +24,18 @@ export const acks1LosesData: Scenario = {
   title: { en: 'acks=1 loses data', ko: 'acks=1은 데이터를 잃습니다' },
   seed: 4,
   cluster: threeBrokers({
-    topics: [{ topic: 'payments', partitionCount: 1, replicationFactor: 2, configs: { 'min.insync.replicas': '1' }, assignment: { 0: [1, 2] } }],
-    producers: [{ name: 'producer-1', config: producerByHand('payments', { acks: '1', 'enable.idempotence': 'false' }) }],
+    topics: [
+      {
+        topic: 'payments',
+        partitionCount: 1,
+        replicationFactor: 2,
+        configs: { 'min.insync.replicas': '1' },
+        assignment: { 0: [1, 2] },
+      },
+    ],
+    producers: [
+      { name: 'producer-1', config: producerByHand('payments', { acks: '1', 'enable.idempotence': 'false' }) },
+    ],
     consumers: [{ name: 'consumer-1', config: consumerOf('payments') }],
   }),
   commands: [
@@ -62,12 +72,25 @@ export const acks1LosesData: Scenario = {
     { type: 'replica', atMs: KILLED_MS, ...payments0, brokerId: 2, role: 'follower', logEndOffset: 3 },
     { type: 'highWatermarkUnchanged', fromMs: FOLLOWER_STOPS_MS, atMs: KILLED_MS, ...payments0 },
     // Two logs that part at offset 4; the dead broker's is on its disk.
-    { type: 'logEquals', atMs: KILLED_MS + 2000, ...payments0, brokerId: 1, records: ['a0', 'a1', 'a2', 'lost0', 'lost1'] },
+    {
+      type: 'logEquals',
+      atMs: KILLED_MS + 2000,
+      ...payments0,
+      brokerId: 1,
+      records: ['a0', 'a1', 'a2', 'lost0', 'lost1'],
+    },
     { type: 'logEquals', atMs: KILLED_MS + 2000, ...payments0, brokerId: 2, records: ['a0', 'a1', 'a2', 'lost0'] },
     { type: 'leader', atMs: FOLLOWER_STOPS_MS + 15_000, ...payments0, leader: 2, leaderEpoch: 1 },
     { type: 'isr', atMs: FOLLOWER_STOPS_MS + 15_000, ...payments0, isr: [2] },
     { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'unclean' }, atMost: 0 },
-    { type: 'traceCount', atMs: BACK_MS, event: 'RecordsAcknowledged', where: { ...payments0, baseOffset: 4, values: 'b0' }, atLeast: 1, atMost: 1 },
+    {
+      type: 'traceCount',
+      atMs: BACK_MS,
+      event: 'RecordsAcknowledged',
+      where: { ...payments0, baseOffset: 4, values: 'b0' },
+      atLeast: 1,
+      atMost: 1,
+    },
     {
       type: 'inOrder',
       sinceMs: BACK_MS,

@@ -61,7 +61,14 @@ export const addABroker: Scenario = {
         { event: 'ReassignmentCompleted', where: { ...orders0, replicas: [4, 2, 1] } },
       ],
     },
-    { type: 'traceCount', atMs: SECOND_MS, event: 'ReplicaStopped', where: { ...orders0, brokerId: 3, deleted: true }, atLeast: 1, atMost: 1 },
+    {
+      type: 'traceCount',
+      atMs: SECOND_MS,
+      event: 'ReplicaStopped',
+      where: { ...orders0, brokerId: 3, deleted: true },
+      atLeast: 1,
+      atMost: 1,
+    },
     { type: 'leader', atMs: SECOND_MS, ...orders0, leader: 1, leaderEpoch: 3 },
     { type: 'replica', atMs: SECOND_MS, ...orders0, brokerId: 4, role: 'follower', leader: 1, leaderEpoch: 3 },
     // Three epochs; the leader goes.

@@ -8,15 +8,37 @@ const END_MS = 130_000;
 
 const orders0 = { topic: 'orders', partition: 0 } as const;
 
-function alter(atMs: number, change: { readonly configs?: Readonly<Record<string, string>>; readonly recordsPerSecond?: number }): TimedCommand {
+function alter(
+  atMs: number,
+  change: { readonly configs?: Readonly<Record<string, string>>; readonly recordsPerSecond?: number },
+): TimedCommand {
   const { configs, recordsPerSecond } = change;
   const workload = recordsPerSecond === undefined ? {} : { workload: { recordsPerSecond } };
-  return { atMs, command: { type: 'alterProducer', client: 'producer-1', ...(configs === undefined ? {} : { configs }), ...workload } };
+  return {
+    atMs,
+    command: {
+      type: 'alterProducer',
+      client: 'producer-1',
+      ...(configs === undefined ? {} : { configs }),
+      ...workload,
+    },
+  };
 }
 
 /** So many requests carry the records of a span: one acknowledgement each. */
-function requests(sinceMs: number, atMs: number, bounds: { readonly atLeast?: number; readonly atMost?: number }): Scenario['claims'][number] {
-  return { type: 'traceCount', sinceMs, atMs, event: 'RecordsAcknowledged', where: { client: 'producer-1' }, ...bounds };
+function requests(
+  sinceMs: number,
+  atMs: number,
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+): Scenario['claims'][number] {
+  return {
+    type: 'traceCount',
+    sinceMs,
+    atMs,
+    event: 'RecordsAcknowledged',
+    where: { client: 'producer-1' },
+    ...bounds,
+  };
 }
 
 /** The same records in many requests, in few, and in as many as a batch has room for. */
@@ -27,7 +49,12 @@ export const batching: Scenario = {
   seed: 7,
   cluster: threeBrokers({
     topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 3, assignment: { 0: [1, 2, 3] } }],
-    producers: [{ name: 'producer-1', config: { configs: { 'linger.ms': '0' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 50 } }],
+    producers: [
+      {
+        name: 'producer-1',
+        config: { configs: { 'linger.ms': '0' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 50 },
+      },
+    ],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
   commands: [
@@ -52,8 +79,23 @@ export const batching: Scenario = {
   claims: [
     // One a second, each alone.
     requests(30_000, LINGERS_MS, { atLeast: 13, atMost: 17 }),
-    { type: 'traceCount', sinceMs: 30_000, atMs: LINGERS_MS, event: 'RecordsAcknowledged', where: { client: 'producer-1', recordCount: 1 }, atLeast: 13 },
-    { type: 'traceCount', sinceMs: LINGERS_MS, atMs: SMALL_MS, event: 'ProducerReplaced', where: { client: 'producer-1' }, atLeast: 1, atMost: 1 },
+    {
+      type: 'traceCount',
+      sinceMs: 30_000,
+      atMs: LINGERS_MS,
+      event: 'RecordsAcknowledged',
+      where: { client: 'producer-1', recordCount: 1 },
+      atLeast: 13,
+    },
+    {
+      type: 'traceCount',
+      sinceMs: LINGERS_MS,
+      atMs: SMALL_MS,
+      event: 'ProducerReplaced',
+      where: { client: 'producer-1' },
+      atLeast: 1,
+      atMost: 1,
+    },
     requests(LINGERS_MS + 10_000, SMALL_MS, { atLeast: 3, atMost: 7 }),
     { type: 'acknowledged', sinceMs: LINGERS_MS + 10_000, atMs: SMALL_MS, client: 'producer-1', atLeast: 13 },
     requests(SMALL_MS + 10_000, BUSY_MS, { atLeast: 5, atMost: 12 }),

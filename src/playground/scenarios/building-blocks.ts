@@ -6,7 +6,9 @@ import type { ClusterSpec } from '../../engine/world/scenario.ts';
 export const EPOCH_MS = 1_700_000_000_000;
 
 /** Three ZooKeeper servers and brokers 1, 2, 3 in classroom timing; the rest as given. */
-export function threeBrokers(parts: Pick<ClusterSpec, 'topics' | 'producers' | 'consumers'> & Partial<ClusterSpec>): ClusterSpec {
+export function threeBrokers(
+  parts: Pick<ClusterSpec, 'topics' | 'producers' | 'consumers'> & Partial<ClusterSpec>,
+): ClusterSpec {
   return {
     mode: 'zookeeper',
     zookeeperServers: 3,
@@ -20,18 +22,26 @@ export function threeBrokers(parts: Pick<ClusterSpec, 'topics' | 'producers' | '
 
 /** These brokers, the first of which is the controller on every seed: the others are switched on when it has registered, or is about to. */
 export function controllerFirst(controller: number, ...others: readonly number[]): ClusterSpec['brokers'] {
-  return [{ brokerId: controller }, ...others.map((brokerId) => ({ brokerId, startMs: 6000 }))].toSorted((a, b) => a.brokerId - b.brokerId);
+  return [{ brokerId: controller }, ...others.map((brokerId) => ({ brokerId, startMs: 6000 }))].toSorted(
+    (a, b) => a.brokerId - b.brokerId,
+  );
 }
 
 /** One broker and one ZooKeeper server, for what needs no replicas; the rest as given. */
 export function oneBroker(parts: Parameters<typeof threeBrokers>[0]): ClusterSpec {
-  return threeBrokers({ zookeeperServers: 1, brokers: [{ brokerId: 1 }], brokerConfigs: { 'offsets.topic.replication.factor': '1' }, ...parts });
+  return threeBrokers({
+    zookeeperServers: 1,
+    brokers: [{ brokerId: 1 }],
+    brokerConfigs: { 'offsets.topic.replication.factor': '1' },
+    ...parts,
+  });
 }
 
 /** Topic `orders` with its first replicas on brokers 1, 2, 3 in turn, so that a lesson can name them. */
 export function ordersTopic(partitionCount: 1 | 2 | 3): ClusterSpec['topics'][number] {
   const assignment: Record<string, readonly number[]> = {};
-  for (let partition = 0; partition < partitionCount; partition++) assignment[partition] = [0, 1, 2].map((i) => ((partition + i) % 3) + 1);
+  for (let partition = 0; partition < partitionCount; partition++)
+    assignment[partition] = [0, 1, 2].map((i) => ((partition + i) % 3) + 1);
   return { topic: 'orders', partitionCount, replicationFactor: 3, configs: { 'min.insync.replicas': '2' }, assignment };
 }
 

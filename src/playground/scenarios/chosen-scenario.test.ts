@@ -20,6 +20,8 @@ test('[R9] groups of a scenario may be played by the next generation protocol, t
   const { cluster, commands } = scenarioAsChosen(scenario, { groupProtocol: 'consumer' });
   expect(cluster.features).toEqual({ consumerGroupProtocol: true });
   expect(cluster.consumers.map((each) => each.config.configs['group.protocol'])).toEqual(['consumer', undefined]);
-  expect(commands).toMatchObject([{ command: { config: { configs: { 'group.protocol': 'consumer', 'auto.offset.reset': 'earliest' } } } }]);
+  expect(commands).toMatchObject([
+    { command: { config: { configs: { 'group.protocol': 'consumer', 'auto.offset.reset': 'earliest' } } } },
+  ]);
   expect(scenarioAsChosen(scenario, {})).toEqual(scenario);
 });

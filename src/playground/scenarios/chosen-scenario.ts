@@ -12,16 +12,25 @@ export interface ClusterChoice {
 }
 
 /** The scenario with the cluster that was chosen. Commands for servers that a smaller ensemble has not are left out. */
-export function scenarioAsChosen(chosen: Scenario, { timing, zookeeperServers, byTodaysRules, groupProtocol }: ClusterChoice): Scenario {
+export function scenarioAsChosen(
+  chosen: Scenario,
+  { timing, zookeeperServers, byTodaysRules, groupProtocol }: ClusterChoice,
+): Scenario {
   const today = byTodaysRules === true ? withoutOldRules(chosen) : chosen;
   const scenario = groupProtocol === 'consumer' ? withNextGeneration(today) : today;
   const { cluster, commands } = scenario;
-  if ((timing ?? cluster.timing) === cluster.timing && (zookeeperServers ?? cluster.zookeeperServers) === cluster.zookeeperServers) return scenario;
+  if (
+    (timing ?? cluster.timing) === cluster.timing &&
+    (zookeeperServers ?? cluster.zookeeperServers) === cluster.zookeeperServers
+  )
+    return scenario;
   const servers = zookeeperServers ?? cluster.zookeeperServers;
   return {
     ...scenario,
     cluster: { ...cluster, timing: timing ?? cluster.timing, zookeeperServers: servers },
-    commands: commands.filter(({ command }) => machinesOf(command).every((host) => Number(/^zk(\d+)$/.exec(host)?.[1] ?? 0) <= servers)),
+    commands: commands.filter(({ command }) =>
+      machinesOf(command).every((host) => Number(/^zk(\d+)$/.exec(host)?.[1] ?? 0) <= servers),
+    ),
   };
 }
 
@@ -39,13 +48,17 @@ function withNextGeneration({ cluster, commands, ...scenario }: Scenario): Scena
       consumers: cluster.consumers.map(({ name, config }) => ({ name, config: ofNextGeneration(config) })),
     },
     commands: commands.map((timed) =>
-      timed.command.type === 'addConsumer' ? { ...timed, command: { ...timed.command, config: ofNextGeneration(timed.command.config) } } : timed,
+      timed.command.type === 'addConsumer'
+        ? { ...timed, command: { ...timed.command, config: ofNextGeneration(timed.command.config) } }
+        : timed,
     ),
   };
 }
 
 function ofNextGeneration(config: ConsumerSpec): ConsumerSpec {
-  return config.group === undefined ? config : { ...config, configs: { ...config.configs, 'group.protocol': 'consumer' } };
+  return config.group === undefined
+    ? config
+    : { ...config, configs: { ...config.configs, 'group.protocol': 'consumer' } };
 }
 
 function machinesOf(command: Command): readonly string[] {

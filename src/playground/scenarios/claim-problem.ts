@@ -33,17 +33,32 @@ function knownOf(scenario: Scenario): Known {
     if (command.type === 'addProducer' || command.type === 'addConsumer') clients.add(command.name);
   }
   const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => `zk${i + 1}`);
-  return { untilMs: scenario.untilMs, topics, brokers, clients, machines: new Set([...clients, ...servers, ...[...brokers].map((id) => `b${id}`)]) };
+  return {
+    untilMs: scenario.untilMs,
+    topics,
+    brokers,
+    clients,
+    machines: new Set([...clients, ...servers, ...[...brokers].map((id) => `b${id}`)]),
+  };
 }
 
 function timeProblem(known: Known, claim: Claim): Problem {
-  if (claim.atMs > known.untilMs) return { path: 'atMs', reason: `is ${claim.atMs}, but the scenario ends at ${known.untilMs}` };
-  if ('sinceMs' in claim && claim.sinceMs !== undefined && claim.sinceMs >= claim.atMs) return { path: 'sinceMs', reason: `is not before atMs, ${claim.atMs}` };
-  return claim.type === 'highWatermarkUnchanged' && claim.fromMs >= claim.atMs ? { path: 'fromMs', reason: `is not before atMs, ${claim.atMs}` } : null;
+  if (claim.atMs > known.untilMs)
+    return { path: 'atMs', reason: `is ${claim.atMs}, but the scenario ends at ${known.untilMs}` };
+  if ('sinceMs' in claim && claim.sinceMs !== undefined && claim.sinceMs >= claim.atMs)
+    return { path: 'sinceMs', reason: `is not before atMs, ${claim.atMs}` };
+  return claim.type === 'highWatermarkUnchanged' && claim.fromMs >= claim.atMs
+    ? { path: 'fromMs', reason: `is not before atMs, ${claim.atMs}` }
+    : null;
 }
 
 function nameProblem(known: Known, claim: Claim): Problem {
-  const fields = claim as { readonly topic?: string; readonly brokerId?: number; readonly client?: string; readonly machine?: string };
+  const fields = claim as {
+    readonly topic?: string;
+    readonly brokerId?: number;
+    readonly client?: string;
+    readonly machine?: string;
+  };
   return (
     namesProblem(known, fields, '') ??
     patternsOf(claim)
@@ -55,19 +70,29 @@ function nameProblem(known: Known, claim: Claim): Problem {
 
 function patternsOf(claim: Claim): { path: string; where: Readonly<Record<string, unknown>> }[] {
   if (claim.type === 'traceCount') return [{ path: 'where.', where: claim.where ?? {} }];
-  return claim.type === 'inOrder' ? claim.events.map((one, i) => ({ path: `events[${i}].where.`, where: one.where ?? {} })) : [];
+  return claim.type === 'inOrder'
+    ? claim.events.map((one, i) => ({ path: `events[${i}].where.`, where: one.where ?? {} }))
+    : [];
 }
 
 function namesProblem(
   known: Known,
-  fields: { readonly topic?: unknown; readonly brokerId?: unknown; readonly client?: unknown; readonly machine?: unknown; readonly host?: unknown },
+  fields: {
+    readonly topic?: unknown;
+    readonly brokerId?: unknown;
+    readonly client?: unknown;
+    readonly machine?: unknown;
+    readonly host?: unknown;
+  },
   path: string,
 ): Problem {
   const { topic, brokerId, client, machine, host } = fields;
-  if (typeof topic === 'string' && !known.topics.has(topic)) return { path: `${path}topic`, reason: `nothing creates a topic named ${JSON.stringify(topic)}` };
+  if (typeof topic === 'string' && !known.topics.has(topic))
+    return { path: `${path}topic`, reason: `nothing creates a topic named ${JSON.stringify(topic)}` };
   if (typeof brokerId === 'number' && brokerId >= 0 && !known.brokers.has(brokerId))
     return { path: `${path}brokerId`, reason: `there is no broker ${brokerId}` };
-  if (typeof client === 'string' && !known.clients.has(client)) return { path: `${path}client`, reason: `there is no client named ${JSON.stringify(client)}` };
+  if (typeof client === 'string' && !known.clients.has(client))
+    return { path: `${path}client`, reason: `there is no client named ${JSON.stringify(client)}` };
   for (const [name, value] of Object.entries({ machine, host }))
     if (typeof value === 'string' && !known.machines.has(value))
       return { path: `${path}${name}`, reason: `there is no machine named ${JSON.stringify(value)}` };

@@ -30,7 +30,12 @@ export const compaction: Scenario = {
         topic: 'prices',
         partitionCount: 1,
         replicationFactor: 3,
-        configs: { 'cleanup.policy': 'compact', 'segment.bytes': '600', 'min.cleanable.dirty.ratio': '0.3', 'delete.retention.ms': '12000' },
+        configs: {
+          'cleanup.policy': 'compact',
+          'segment.bytes': '600',
+          'min.cleanable.dirty.ratio': '0.3',
+          'delete.retention.ms': '12000',
+        },
         assignment: { 0: [1, 2, 3] },
       },
       {
@@ -43,7 +48,10 @@ export const compaction: Scenario = {
     ],
     producers: [
       { name: 'prices', config: producerByHand('prices', { acks: 'all' }) },
-      { name: 'clicks', config: { configs: { acks: 'all' }, topic: 'clicks', recordsPerSecond: 3, keyCount: 0, valueBytes: 24 } },
+      {
+        name: 'clicks',
+        config: { configs: { acks: 'all' }, topic: 'clicks', recordsPerSecond: 3, keyCount: 0, valueBytes: 24 },
+      },
     ],
     consumers: [{ name: 'consumer-1', config: consumerOf('clicks') }],
   }),
@@ -68,12 +76,24 @@ export const compaction: Scenario = {
     { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 2 }, atLeast: 3 },
     { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 3 }, atLeast: 3 },
     // The tombstone outlives a cleaning, and then it is gone with what it deleted.
-    { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 1, tombstones: 1 }, atLeast: 1 },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'LogCleaned',
+      where: { ...prices0, brokerId: 1, tombstones: 1 },
+      atLeast: 1,
+    },
     { type: 'recordLost', atMs: END_MS, ...prices0, value: 'relic costs 7' },
     { type: 'recordLost', atMs: END_MS, ...prices0, value: '0 costs 10' },
     { type: 'logsAgree', atMs: END_MS, ...prices0 },
     { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: clicks0, atMost: 0 },
-    { type: 'traceCount', atMs: END_MS, event: 'SegmentsDeleted', where: { ...clicks0, brokerId: 2, reason: 'retention.ms' }, atLeast: 3 },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'SegmentsDeleted',
+      where: { ...clicks0, brokerId: 2, reason: 'retention.ms' },
+      atLeast: 3,
+    },
     { type: 'traceCount', atMs: END_MS, event: 'SegmentsDeleted', where: prices0, atMost: 0 },
     { type: 'consumed', atMs: END_MS, ...clicks0, client: 'consumer-1', atLeast: 100 },
     { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },

@@ -11,7 +11,10 @@ const END_MS = 100_000;
 const SENDERS = ['careless', 'careful'] as const;
 
 function sendBoth(atMs: number, value: string): readonly TimedCommand[] {
-  return SENDERS.map((client) => ({ atMs, command: { type: 'produce', client, topic: client, partition: 0, key: null, value } }));
+  return SENDERS.map((client) => ({
+    atMs,
+    command: { type: 'produce', client, topic: client, partition: 0, key: null, value },
+  }));
 }
 
 function both(atMs: number, command: (client: string) => TimedCommand['command']): readonly TimedCommand[] {
@@ -25,10 +28,22 @@ export const duplicatesAndIdempotence: Scenario = {
   title: { en: 'Duplicates, and how idempotence stops them', ko: '중복과, 그것을 막는 멱등성' },
   seed: 6,
   cluster: threeBrokers({
-    topics: SENDERS.map((topic) => ({ topic, partitionCount: 1, replicationFactor: 3, configs: { 'min.insync.replicas': '2' }, assignment: { 0: [1, 2, 3] } })),
+    topics: SENDERS.map((topic) => ({
+      topic,
+      partitionCount: 1,
+      replicationFactor: 3,
+      configs: { 'min.insync.replicas': '2' },
+      assignment: { 0: [1, 2, 3] },
+    })),
     producers: [
-      { name: 'careless', config: producerByHand('careless', { 'enable.idempotence': 'false', 'retry.backoff.ms': '2000' }) },
-      { name: 'careful', config: producerByHand('careful', { 'enable.idempotence': 'true', 'retry.backoff.ms': '2000' }) },
+      {
+        name: 'careless',
+        config: producerByHand('careless', { 'enable.idempotence': 'false', 'retry.backoff.ms': '2000' }),
+      },
+      {
+        name: 'careful',
+        config: producerByHand('careful', { 'enable.idempotence': 'true', 'retry.backoff.ms': '2000' }),
+      },
     ],
     consumers: [
       { name: 'reader-1', config: consumerOf('careless') },
@@ -43,9 +58,15 @@ export const duplicatesAndIdempotence: Scenario = {
     { atMs: TYPO_MS - 22_000, command: { type: 'killProcess', machine: 'b3' } },
     // A slow link, so that there is time to see two records under way at once.
     ...both(TYPO_MS - 8000, (client) => ({ type: 'slowLink', from: client, to: 'b1', latencyMs: 3000 })),
-    ...SENDERS.map((topic): TimedCommand => ({ atMs: TYPO_MS - 5000, command: { type: 'alterConfig', topic, set: { 'min.insync.replicas': '3' } } })),
+    ...SENDERS.map((topic): TimedCommand => ({
+      atMs: TYPO_MS - 5000,
+      command: { type: 'alterConfig', topic, set: { 'min.insync.replicas': '3' } },
+    })),
     ...sendBoth(TYPO_MS, 'ordered'),
-    ...SENDERS.map((topic): TimedCommand => ({ atMs: TYPO_MS + 3300, command: { type: 'alterConfig', topic, set: { 'min.insync.replicas': '2' } } })),
+    ...SENDERS.map((topic): TimedCommand => ({
+      atMs: TYPO_MS + 3300,
+      command: { type: 'alterConfig', topic, set: { 'min.insync.replicas': '2' } },
+    })),
     ...sendBoth(MENDED_MS, 'cancelled'),
   ],
   text: {
@@ -68,12 +89,33 @@ export const duplicatesAndIdempotence: Scenario = {
     { type: 'acknowledged', sinceMs: LOST_ANSWER_MS, atMs: LOST_ANSWER_MS + 6000, acks: -1, atMost: 0 },
     { type: 'logEquals', atMs: TYPO_MS, topic: 'careless', partition: 0, records: ['first', 'paid', 'paid'] },
     { type: 'logEquals', atMs: TYPO_MS, topic: 'careful', partition: 0, records: ['first', 'paid'] },
-    { type: 'traceCount', atMs: TYPO_MS, event: 'RecordsAcknowledged', where: { client: 'careful', baseOffset: 1, values: 'paid' }, atLeast: 1, atMost: 1 },
+    {
+      type: 'traceCount',
+      atMs: TYPO_MS,
+      event: 'RecordsAcknowledged',
+      where: { client: 'careful', baseOffset: 1, values: 'paid' },
+      atLeast: 1,
+      atMost: 1,
+    },
     { type: 'isr', atMs: TYPO_MS, topic: 'careless', partition: 0, isr: [1, 2] },
     { type: 'refused', sinceMs: TYPO_MS, atMs: END_MS, error: 'NOT_ENOUGH_REPLICAS', client: 'careless' },
     { type: 'refused', sinceMs: TYPO_MS, atMs: END_MS, error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', client: 'careful' },
-    { type: 'logEquals', atMs: END_MS, topic: 'careless', partition: 0, brokerId: 1, records: ['first', 'paid', 'paid', 'cancelled', 'ordered'] },
-    { type: 'logEquals', atMs: END_MS, topic: 'careful', partition: 0, brokerId: 1, records: ['first', 'paid', 'ordered', 'cancelled'] },
+    {
+      type: 'logEquals',
+      atMs: END_MS,
+      topic: 'careless',
+      partition: 0,
+      brokerId: 1,
+      records: ['first', 'paid', 'paid', 'cancelled', 'ordered'],
+    },
+    {
+      type: 'logEquals',
+      atMs: END_MS,
+      topic: 'careful',
+      partition: 0,
+      brokerId: 1,
+      records: ['first', 'paid', 'ordered', 'cancelled'],
+    },
     { type: 'consumed', atMs: END_MS, topic: 'careless', partition: 0, client: 'reader-1', atLeast: 5, atMost: 5 },
     { type: 'consumed', atMs: END_MS, topic: 'careful', partition: 0, client: 'reader-2', atLeast: 4, atMost: 4 },
     { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },

@@ -39,7 +39,9 @@ describe('a text that should be JSON', () => {
   test('[R6] whatever JSON.parse refuses is refused', () => {
     const spoilt = fc
       .tuple(fc.json(), fc.nat(), fc.constantFrom('', '"', '{', ']', ',', ':', '0', 'x', '\\', '\n'))
-      .map(([text, at, char]) => text.slice(0, at % (text.length + 1)) + char + text.slice((at % (text.length + 1)) + 1));
+      .map(
+        ([text, at, char]) => text.slice(0, at % (text.length + 1)) + char + text.slice((at % (text.length + 1)) + 1),
+      );
     fc.assert(
       fc.property(spoilt, (text) => {
         const refused = jsonProblem(text);

@@ -87,7 +87,16 @@ export const minIsrRefusal: Scenario = {
     },
     { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 1 },
     // acks=1 is served, and the water stands still.
-    { type: 'acknowledged', sinceMs: ALONE_MS, atMs: BACK_MS, ...orders0, client: 'producer-one', acks: 1, atLeast: 1, atMost: 1 },
+    {
+      type: 'acknowledged',
+      sinceMs: ALONE_MS,
+      atMs: BACK_MS,
+      ...orders0,
+      client: 'producer-one',
+      acks: 1,
+      atLeast: 1,
+      atMost: 1,
+    },
     { type: 'replica', atMs: BACK_MS, ...orders0, brokerId: 1, role: 'leader', highWatermark: 1, logEndOffset: 2 },
     { type: 'highWatermarkUnchanged', fromMs: SECOND_STOPS_MS, atMs: BACK_MS, ...orders0 },
     { type: 'consumed', atMs: BACK_MS, ...orders0, client: 'consumer-1', atLeast: 1, atMost: 1 },
@@ -97,7 +106,10 @@ export const minIsrRefusal: Scenario = {
       atMs: END_MS,
       events: [
         { event: 'IsrChanged', where: { ...orders0, previousIsr: [1] } },
-        { event: 'HighWatermarkAdvanced', where: { ...orders0, brokerId: 1, role: 'leader', previous: 1, highWatermark: 2 } },
+        {
+          event: 'HighWatermarkAdvanced',
+          where: { ...orders0, brokerId: 1, role: 'leader', previous: 1, highWatermark: 2 },
+        },
         { event: 'RecordsConsumed', where: { ...orders0, client: 'consumer-1', values: 'b-one' } },
         { event: 'RecordsAcknowledged', where: { ...orders0, client: 'producer-all', acks: -1, values: 'c0' } },
       ],

@@ -10,10 +10,18 @@ const GROW_MS = 96_000;
 const END_MS = 120_000;
 
 /** New partitions are heard of within seconds; by default it takes up to five minutes. */
-const MEMBER: ConsumerSpec = { configs: { 'auto.offset.reset': 'earliest', 'metadata.max.age.ms': '5000' }, topic: 'orders', group: 'billing' };
+const MEMBER: ConsumerSpec = {
+  configs: { 'auto.offset.reset': 'earliest', 'metadata.max.age.ms': '5000' },
+  topic: 'orders',
+  group: 'billing',
+};
 
 /** What the members were last given before `atMs`, by their numbers. */
-function given(sinceMs: number, atMs: number, partitions: Readonly<Record<number, readonly string[]>>): readonly Claim[] {
+function given(
+  sinceMs: number,
+  atMs: number,
+  partitions: Readonly<Record<number, readonly string[]>>,
+): readonly Claim[] {
   return Object.entries(partitions).map(([member, keys]) => ({
     type: 'traceCount',
     sinceMs,
@@ -60,7 +68,14 @@ export const oneConsumerTooMany: Scenario = {
     ...given(FOURTH_JOINS_MS, KILL_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'], 4: [] }),
     { type: 'traceCount', atMs: KILL_MS, event: 'RecordsConsumed', where: { client: 'consumer-4' }, atMost: 0 },
     // Nobody reads on while the session of the dead one lasts.
-    { type: 'traceCount', sinceMs: KILL_MS, atMs: KILL_MS + 7000, event: 'RecordsConsumed', where: { partition: 0 }, atMost: 0 },
+    {
+      type: 'traceCount',
+      sinceMs: KILL_MS,
+      atMs: KILL_MS + 7000,
+      event: 'RecordsConsumed',
+      where: { partition: 0 },
+      atMost: 0,
+    },
     {
       type: 'traceCount',
       sinceMs: KILL_MS,

@@ -1,7 +1,20 @@
 import type { Claim, ClaimOf, EventPattern, PatternValue } from '../../engine/world/claim.ts';
 import { traceFieldsOf, type TraceField } from '../../projection/trace-fields.ts';
 import { COMMAND_PARSERS, instantMs, LIMITS, machineName } from './parse-command.ts';
-import { demanding, flag, integer, list, object, oneOf, optional, record, refuse, tagged, text, type Parser } from './schema.ts';
+import {
+  demanding,
+  flag,
+  integer,
+  list,
+  object,
+  oneOf,
+  optional,
+  record,
+  refuse,
+  tagged,
+  text,
+  type Parser,
+} from './schema.ts';
 
 const MOST_RECORDS = 100_000;
 const MOST_EVENTS = 100;
@@ -21,10 +34,12 @@ const span = { atMs, sinceMs: optional(instantMs) } as const;
 const errorName = text({ least: 1, most: LIMITS.nameChars });
 const event = text({ least: 1, most: 100 });
 
-const always: Parser<true> = (value, path) => (value === true ? { ok: true, value } : refuse(path, 'expected true, or nothing'));
+const always: Parser<true> = (value, path) =>
+  value === true ? { ok: true, value } : refuse(path, 'expected true, or nothing');
 
 const patternValue: Parser<PatternValue> = (value, path) => {
-  if (typeof value === 'string' || typeof value === 'boolean' || (typeof value === 'number' && Number.isFinite(value))) return { ok: true, value };
+  if (typeof value === 'string' || typeof value === 'boolean' || (typeof value === 'number' && Number.isFinite(value)))
+    return { ok: true, value };
   const items = Array.isArray(value) && value.length <= MOST_RECORDS ? (value as readonly unknown[]) : null;
   if (items?.every((item) => typeof item === 'string') === true) return { ok: true, value: items };
   if (items?.every((item) => typeof item === 'number') === true) return { ok: true, value: items };
@@ -53,9 +68,21 @@ const CLAIM_PARSERS = {
         ? { path: '', reason: 'says nothing: it needs role, leader, leaderEpoch, highWatermark or logEndOffset' }
         : null,
   ),
-  highWatermark: bounded(object({ type: oneOf('highWatermark'), ...onPartition, ...bounds, brokerId: optional(brokerId) })),
-  highWatermarkUnchanged: object({ type: oneOf('highWatermarkUnchanged'), ...onPartition, fromMs: instantMs, brokerId: optional(brokerId) }),
-  logEquals: object({ type: oneOf('logEquals'), ...onPartition, records: list(recordValue, MOST_RECORDS), brokerId: optional(brokerId) }),
+  highWatermark: bounded(
+    object({ type: oneOf('highWatermark'), ...onPartition, ...bounds, brokerId: optional(brokerId) }),
+  ),
+  highWatermarkUnchanged: object({
+    type: oneOf('highWatermarkUnchanged'),
+    ...onPartition,
+    fromMs: instantMs,
+    brokerId: optional(brokerId),
+  }),
+  logEquals: object({
+    type: oneOf('logEquals'),
+    ...onPartition,
+    records: list(recordValue, MOST_RECORDS),
+    brokerId: optional(brokerId),
+  }),
   logsAgree: object({ type: oneOf('logsAgree'), ...onPartition }),
   recordLost: object({ type: oneOf('recordLost'), ...onPartition, value: recordValue }),
   acknowledged: bounded(
@@ -71,7 +98,13 @@ const CLAIM_PARSERS = {
   ),
   consumed: bounded(object({ type: oneOf('consumed'), ...onPartition, ...bounds, client: machineName })),
   controller: demanding(
-    object({ type: oneOf('controller'), atMs, brokerId: optional(brokerIdOrNone), epoch: optional(count), epochAtLeast: optional(count) }),
+    object({
+      type: oneOf('controller'),
+      atMs,
+      brokerId: optional(brokerIdOrNone),
+      epoch: optional(count),
+      epochAtLeast: optional(count),
+    }),
     (claim) =>
       (claim.brokerId ?? claim.epoch ?? claim.epochAtLeast) === undefined
         ? { path: '', reason: 'says nothing: it needs brokerId, epoch or epochAtLeast' }
@@ -79,19 +112,43 @@ const CLAIM_PARSERS = {
   ),
   activeControllers: object({ type: oneOf('activeControllers'), atMs, count, brokerId: optional(brokerId) }),
   liveBrokers: object({ type: oneOf('liveBrokers'), atMs, brokerIds }),
-  zooKeeperQuorum: object({ type: oneOf('zooKeeperQuorum'), atMs, holds: flag, leader: optional(integer({ least: 1, most: 255 })) }),
-  process: object({ type: oneOf('process'), atMs, machine: machineName, is: oneOf('starting', 'running', 'paused', 'stopping', 'stopped', 'killed', 'off') }),
-  traceCount: bounded(demanding(object({ type: oneOf('traceCount'), ...span, ...bounds, event, where }), patternProblem)),
+  zooKeeperQuorum: object({
+    type: oneOf('zooKeeperQuorum'),
+    atMs,
+    holds: flag,
+    leader: optional(integer({ least: 1, most: 255 })),
+  }),
+  process: object({
+    type: oneOf('process'),
+    atMs,
+    machine: machineName,
+    is: oneOf('starting', 'running', 'paused', 'stopping', 'stopped', 'killed', 'off'),
+  }),
+  traceCount: bounded(
+    demanding(object({ type: oneOf('traceCount'), ...span, ...bounds, event, where }), patternProblem),
+  ),
   inOrder: demanding(object({ type: oneOf('inOrder'), ...span, events: list(pattern, MOST_EVENTS) }), (claim) =>
     claim.events.length < 2 ? { path: 'events', reason: 'an order has at least two events' } : null,
   ),
   refused: object({ type: oneOf('refused'), ...span, error: errorName, client: optional(machineName) }),
   commandRefused: demanding(
-    object({ type: oneOf('commandRefused'), ...span, command: text({ least: 1, most: 100 }), because: optional(recordValue) }),
+    object({
+      type: oneOf('commandRefused'),
+      ...span,
+      command: text({ least: 1, most: 100 }),
+      because: optional(recordValue),
+    }),
     (claim) =>
-      Object.hasOwn(COMMAND_PARSERS, claim.command) ? null : { path: 'command', reason: `there is no command named ${JSON.stringify(claim.command)}` },
+      Object.hasOwn(COMMAND_PARSERS, claim.command)
+        ? null
+        : { path: 'command', reason: `there is no command named ${JSON.stringify(claim.command)}` },
   ),
-  noAcknowledgedRecordLost: object({ type: oneOf('noAcknowledgedRecordLost'), atMs, topic: optional(topic), acks: optional(oneOf(-1, 1)) }),
+  noAcknowledgedRecordLost: object({
+    type: oneOf('noAcknowledgedRecordLost'),
+    atMs,
+    topic: optional(topic),
+    acks: optional(oneOf(-1, 1)),
+  }),
   promiseVoided: object({
     type: oneOf('promiseVoided'),
     ...onPartition,
@@ -111,7 +168,8 @@ export const claimParser: Parser<Claim> = tagged('a claim', CLAIM_PARSERS);
 
 function bounded<T extends { readonly atLeast?: number; readonly atMost?: number }>(parser: Parser<T>): Parser<T> {
   return demanding(parser, ({ atLeast, atMost }) => {
-    if (atLeast === undefined && atMost === undefined) return { path: '', reason: 'says nothing: it needs atLeast or atMost' };
+    if (atLeast === undefined && atMost === undefined)
+      return { path: '', reason: 'says nothing: it needs atLeast or atMost' };
     if (atLeast === 0 && atMost === undefined) return { path: 'atLeast', reason: 'at least 0 is always so' };
     return atLeast !== undefined && atMost !== undefined && atLeast > atMost
       ? { path: 'atLeast', reason: `is above atMost, so that nothing can fulfil it` }
@@ -124,16 +182,22 @@ export function patternProblem(asked: EventPattern): { path: string; reason: str
   if (fields === null) return { path: 'event', reason: `there is no event named ${JSON.stringify(asked.event)}` };
   for (const [name, value] of Object.entries(asked.where ?? {})) {
     const field = Object.hasOwn(fields, name) ? fields[name] : undefined;
-    if (field === undefined) return { path: `where.${name}`, reason: `${asked.event} has no such field; it has ${Object.keys(fields).join(', ')}` };
+    if (field === undefined)
+      return {
+        path: `where.${name}`,
+        reason: `${asked.event} has no such field; it has ${Object.keys(fields).join(', ')}`,
+      };
     const expected = fieldProblem(field, value);
-    if (expected !== null) return { path: `where.${name}`, reason: `expected ${expected}, got ${JSON.stringify(value)}` };
+    if (expected !== null)
+      return { path: `where.${name}`, reason: `expected ${expected}, got ${JSON.stringify(value)}` };
   }
   return null;
 }
 
 /** What the field would have to be, when it can never be `value`. */
 function fieldProblem(field: TraceField, value: PatternValue): string | null {
-  const every = (type: 'string' | 'number'): boolean => (Array.isArray(value) ? value.every((item) => typeof item === type) : typeof value === type);
+  const every = (type: 'string' | 'number'): boolean =>
+    Array.isArray(value) ? value.every((item) => typeof item === type) : typeof value === type;
   switch (field) {
     case 'flag':
       return typeof value === 'boolean' ? null : 'true or false';
@@ -148,6 +212,8 @@ function fieldProblem(field: TraceField, value: PatternValue): string | null {
     case 'structure':
       return 'nothing: this field cannot be claimed';
     default:
-      return typeof value === 'string' && field.includes(value) ? null : field.map((one) => JSON.stringify(one)).join(' or ');
+      return typeof value === 'string' && field.includes(value)
+        ? null
+        : field.map((one) => JSON.stringify(one)).join(' or ');
   }
 }

@@ -1,5 +1,20 @@
 import type { Command, ConsumerSpec, ProducerSpec } from '../../engine/world/command.ts';
-import { demanding, flag, integer, list, nullable, object, oneOf, optional, real, record, tagged, text, type Parsed, type Parser } from './schema.ts';
+import {
+  demanding,
+  flag,
+  integer,
+  list,
+  nullable,
+  object,
+  oneOf,
+  optional,
+  real,
+  record,
+  tagged,
+  text,
+  type Parsed,
+  type Parser,
+} from './schema.ts';
 
 /** Limits that keep a page alive; what Kafka itself refuses (an odd topic name, too many replicas) is left to Kafka. */
 export const LIMITS = {
@@ -22,7 +37,10 @@ export const machineName = text({ least: 1, most: 60 });
 const topicName = text({ most: LIMITS.nameChars });
 const partition = integer({ least: -1, most: 1_000_000 });
 export const configs = record(text({ most: LIMITS.textChars }), LIMITS.configEntries);
-export const assignment = record(list(integer({ least: 0, most: LIMITS.brokerId }), LIMITS.replicas), LIMITS.partitions);
+export const assignment = record(
+  list(integer({ least: 0, most: LIMITS.brokerId }), LIMITS.replicas),
+  LIMITS.partitions,
+);
 export const partitionCount = integer({ least: -1, most: LIMITS.partitions });
 export const replicationFactor = integer({ least: -1, most: LIMITS.replicas });
 
@@ -31,7 +49,11 @@ const arrivals = tagged('how records come', {
   constant: object({ type: oneOf('constant') }),
   bursty: object({ type: oneOf('bursty'), burstRecords: integer({ least: 1, most: 100_000 }) }),
   poisson: object({ type: oneOf('poisson') }),
-  ramp: object({ type: oneOf('ramp'), toRecordsPerSecond: real({ least: 0.01, most: LIMITS.recordsPerSecond }), overMs: integer({ least: 1, most: MOST_MS }) }),
+  ramp: object({
+    type: oneOf('ramp'),
+    toRecordsPerSecond: real({ least: 0.01, most: LIMITS.recordsPerSecond }),
+    overMs: integer({ least: 1, most: MOST_MS }),
+  }),
 });
 const workload = {
   topic: topicName,
@@ -45,7 +67,12 @@ const workloadOptions = {
   keySkew: optional(real({ least: 0, most: 5 })),
   maxValueBytes: optional(integer({ least: 0, most: LIMITS.valueBytes })),
   lines: optional(list(text({ most: LIMITS.valueBytes }), 100_000)),
-  transaction: optional(object({ recordCount: integer({ least: 1, most: 1_000_000 }), abortEvery: optional(integer({ least: 1, most: 1_000_000 })) })),
+  transaction: optional(
+    object({
+      recordCount: integer({ least: 1, most: 1_000_000 }),
+      abortEvery: optional(integer({ least: 1, most: 1_000_000 })),
+    }),
+  ),
 } as const;
 
 export const producerSpec: Parser<ProducerSpec> = object({ configs, ...workload, ...workloadOptions });
@@ -74,19 +101,28 @@ export const consumerSpec: Parser<ConsumerSpec> = demanding(
     commit: optional(oneOf('beforeProcessing', 'afterProcessing')),
   }),
   ({ group, partitions, commit }) => {
-    if (group !== undefined && partitions !== undefined) return { path: 'partitions', reason: 'are given out by the group: leave out one of the two' };
-    return commit !== undefined && group === undefined ? { path: 'commit', reason: 'needs a "group" to commit for' } : null;
+    if (group !== undefined && partitions !== undefined)
+      return { path: 'partitions', reason: 'are given out by the group: leave out one of the two' };
+    return commit !== undefined && group === undefined
+      ? { path: 'commit', reason: 'needs a "group" to commit for' }
+      : null;
   },
 );
 
 const topicPartition = object({ topic: topicName, partition: integer({ least: 0, most: 1_000_000 }) });
 
 function pausing<const Type extends string>(type: Type) {
-  return object({ type: oneOf(type), client: machineName, partitions: optional(list(topicPartition, LIMITS.partitions)) });
+  return object({
+    type: oneOf(type),
+    client: machineName,
+    partitions: optional(list(topicPartition, LIMITS.partitions)),
+  });
 }
 
 const offsetOrEnd: Parser<number | 'earliest' | 'latest'> = (value, path) =>
-  typeof value === 'string' ? oneOf('earliest', 'latest')(value, path) : integer({ least: 0, most: Number.MAX_SAFE_INTEGER })(value, path);
+  typeof value === 'string'
+    ? oneOf('earliest', 'latest')(value, path)
+    : integer({ least: 0, most: Number.MAX_SAFE_INTEGER })(value, path);
 
 function onMachine<const Type extends string>(type: Type): Parser<{ readonly type: Type; readonly machine: string }> {
   return object({ type: oneOf(type), machine: machineName });
@@ -98,7 +134,9 @@ const brokerOrDefault: Parser<number | 'default'> = (value, path) =>
 const configured = { topic: optional(topicName), broker: optional(brokerOrDefault) } as const;
 
 /** Configs are those of a topic or of a broker, never of both or of nobody. */
-function ofOne<T extends { readonly topic?: string; readonly broker?: number | 'default' }>(parser: Parser<T>): Parser<T> {
+function ofOne<T extends { readonly topic?: string; readonly broker?: number | 'default' }>(
+  parser: Parser<T>,
+): Parser<T> {
   return demanding(parser, ({ topic, broker }) =>
     (topic === undefined) === (broker === undefined)
       ? { path: '', reason: 'names whose configs: either a "topic" or a "broker" (its id, or "default" for all)' }
@@ -112,14 +150,21 @@ const percent = real({ least: 0, most: 100 });
 
 /** One parser a command; links use the same table to read commands written out in words. */
 export const COMMAND_PARSERS = {
-  siteReload: object({ type: oneOf('siteReload'), flushSequences: record(integer({ least: 0, most: Number.MAX_SAFE_INTEGER }), 200) }),
+  siteReload: object({
+    type: oneOf('siteReload'),
+    flushSequences: record(integer({ least: 0, most: Number.MAX_SAFE_INTEGER }), 200),
+  }),
   stopProcess: onMachine('stopProcess'),
   killProcess: onMachine('killProcess'),
   pauseProcess: onMachine('pauseProcess'),
   resumeProcess: onMachine('resumeProcess'),
   powerOff: object({ type: oneOf('powerOff'), machine: machineName, tornPages: optional(flag) }),
   start: onMachine('start'),
-  fillDisk: object({ type: oneOf('fillDisk'), machine: machineName, freeBytes: optional(integer({ least: 0, most: Number.MAX_SAFE_INTEGER })) }),
+  fillDisk: object({
+    type: oneOf('fillDisk'),
+    machine: machineName,
+    freeBytes: optional(integer({ least: 0, most: Number.MAX_SAFE_INTEGER })),
+  }),
   freeDisk: onMachine('freeDisk'),
   failDisk: object({ type: oneOf('failDisk'), machine: machineName, dir: optional(logDir) }),
   healDisk: object({ type: oneOf('healDisk'), machine: machineName, dir: optional(logDir) }),
@@ -141,7 +186,11 @@ export const COMMAND_PARSERS = {
     lossPercent: optional(percent),
     bytesPerSecond: optional(integer({ least: 1, most: Number.MAX_SAFE_INTEGER })),
   }),
-  addBroker: object({ type: oneOf('addBroker'), brokerId: integer({ least: 0, most: LIMITS.brokerId }), rack: optional(text({ least: 1, most: 60 })) }),
+  addBroker: object({
+    type: oneOf('addBroker'),
+    brokerId: integer({ least: 0, most: LIMITS.brokerId }),
+    rack: optional(text({ least: 1, most: 60 })),
+  }),
   addProducer: object({ type: oneOf('addProducer'), name: machineName, config: producerSpec }),
   addConsumer: object({ type: oneOf('addConsumer'), name: machineName, config: consumerSpec }),
   removeClient: onClient('removeClient'),
@@ -153,7 +202,11 @@ export const COMMAND_PARSERS = {
     assignment: optional(assignment),
     configs: optional(configs),
   }),
-  createPartitions: object({ type: oneOf('createPartitions'), topic: topicName, totalCount: integer({ least: -1, most: LIMITS.partitions }) }),
+  createPartitions: object({
+    type: oneOf('createPartitions'),
+    topic: topicName,
+    totalCount: integer({ least: -1, most: LIMITS.partitions }),
+  }),
   alterConfig: ofOne(
     object({
       type: oneOf('alterConfig'),
@@ -166,10 +219,21 @@ export const COMMAND_PARSERS = {
     }),
   ),
   describeConfigs: ofOne(object({ type: oneOf('describeConfigs'), ...configured, all: optional(flag) })),
-  resetOffsets: object({ type: oneOf('resetOffsets'), group: text({ least: 1, most: LIMITS.nameChars }), topic: topicName, partition, to: offsetOrEnd }),
+  resetOffsets: object({
+    type: oneOf('resetOffsets'),
+    group: text({ least: 1, most: LIMITS.nameChars }),
+    topic: topicName,
+    partition,
+    to: offsetOrEnd,
+  }),
   listTopics: object({ type: oneOf('listTopics') }),
   listOffsets: object({ type: oneOf('listOffsets'), topic: topicName, partition }),
-  deleteRecords: object({ type: oneOf('deleteRecords'), topic: topicName, partition, beforeOffset: integer({ least: -1, most: Number.MAX_SAFE_INTEGER }) }),
+  deleteRecords: object({
+    type: oneOf('deleteRecords'),
+    topic: topicName,
+    partition,
+    beforeOffset: integer({ least: -1, most: Number.MAX_SAFE_INTEGER }),
+  }),
   deleteTopic: object({ type: oneOf('deleteTopic'), topic: topicName }),
   alterPartitionReassignments: object({
     type: oneOf('alterPartitionReassignments'),
@@ -183,7 +247,12 @@ export const COMMAND_PARSERS = {
     topics: list(topicName, LIMITS.partitions),
     report: optional(oneOf('underReplicated', 'unavailable', 'underMinIsr', 'atMinIsr')),
   }),
-  electLeaders: object({ type: oneOf('electLeaders'), electionType: oneOf('PREFERRED', 'UNCLEAN'), topic: topicName, partition }),
+  electLeaders: object({
+    type: oneOf('electLeaders'),
+    electionType: oneOf('PREFERRED', 'UNCLEAN'),
+    topic: topicName,
+    partition,
+  }),
   alterProducer: object({
     type: oneOf('alterProducer'),
     client: machineName,
@@ -199,7 +268,11 @@ export const COMMAND_PARSERS = {
     group: text({ least: 1, most: LIMITS.nameChars }),
     consumer: optional(machineName),
     offsets: list(
-      object({ topic: topicName, partition: integer({ least: 0, most: 1_000_000 }), offset: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }) }),
+      object({
+        topic: topicName,
+        partition: integer({ least: 0, most: 1_000_000 }),
+        offset: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }),
+      }),
       LIMITS.partitions,
     ),
   }),
@@ -213,7 +286,13 @@ export const COMMAND_PARSERS = {
     failEvery: optional(integer({ least: 0, most: 1_000_000 })),
     commit: optional(oneOf('auto', 'beforeProcessing', 'afterProcessing', 'never')),
   }),
-  seek: object({ type: oneOf('seek'), client: machineName, topic: topicName, partition: integer({ least: 0, most: 1_000_000 }), to: offsetOrEnd }),
+  seek: object({
+    type: oneOf('seek'),
+    client: machineName,
+    topic: topicName,
+    partition: integer({ least: 0, most: 1_000_000 }),
+    to: offsetOrEnd,
+  }),
   produce: object({
     type: oneOf('produce'),
     client: machineName,
@@ -221,7 +300,12 @@ export const COMMAND_PARSERS = {
     partition: nullable(partition),
     key: nullable(text({ most: LIMITS.textChars })),
     value: nullable(text({ most: LIMITS.textChars })),
-    headers: optional(list(object({ key: text({ most: LIMITS.nameChars }), value: text({ most: LIMITS.textChars }) }), LIMITS.configEntries)),
+    headers: optional(
+      list(
+        object({ key: text({ most: LIMITS.nameChars }), value: text({ most: LIMITS.textChars }) }),
+        LIMITS.configEntries,
+      ),
+    ),
   }),
 } satisfies { readonly [Type in Command['type']]: Parser<Extract<Command, { type: Type }>> };
 

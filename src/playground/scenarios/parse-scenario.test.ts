@@ -17,7 +17,14 @@ describe('a command from outside', () => {
     {
       type: 'addProducer',
       name: 'producer-2',
-      config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 2.5, keyCount: 0, valueBytes: 10, recordCount: 9 },
+      config: {
+        configs: { acks: '1' },
+        topic: 'orders',
+        recordsPerSecond: 2.5,
+        keyCount: 0,
+        valueBytes: 10,
+        recordCount: 9,
+      },
     },
     {
       type: 'createTopic',
@@ -48,9 +55,17 @@ describe('a command from outside', () => {
     [{ type: 'slowLink', from: 'b1', to: 'b2', latencyMs: 0 }, 'latencyMs', /0.001 to 60000, got 0/],
     [{ type: 'slowLink', from: 'b1', to: 'b2', latencyMs: NaN }, 'latencyMs', /expected a number/],
     [{ type: 'addBroker', brokerId: 1.5 }, 'brokerId', /whole number, got 1.5/],
-    [{ type: 'electLeaders', electionType: 'CLEAN', topic: 'orders', partition: 0 }, 'electionType', /"PREFERRED" or "UNCLEAN", got "CLEAN"/],
+    [
+      { type: 'electLeaders', electionType: 'CLEAN', topic: 'orders', partition: 0 },
+      'electionType',
+      /"PREFERRED" or "UNCLEAN", got "CLEAN"/,
+    ],
     [{ type: 'createTopic', topic: 'orders', assignment: { 0: [1, 'two'] } }, 'assignment["0"][1]', /got "two"/],
-    [{ type: 'createTopic', topic: 'orders', configs: { 'retention.ms': 1000 } }, 'configs["retention.ms"]', /expected text/],
+    [
+      { type: 'createTopic', topic: 'orders', configs: { 'retention.ms': 1000 } },
+      'configs["retention.ms"]',
+      /expected text/,
+    ],
   ])('[R2] %j is refused at "%s"', (value, path, reason) => {
     const parsed = parseCommand(value);
     expect(parsed).toMatchObject({ ok: false, path, reason: expect.stringMatching(reason) });
@@ -58,14 +73,25 @@ describe('a command from outside', () => {
 
   test('[R3] a field named __proto__ is a field like any other, never a prototype', () => {
     const parsed = parseCommand(JSON.parse('{"type":"createTopic","topic":"t","configs":{"__proto__":"x"}}'));
-    expect(parsed.ok && parsed.value.type === 'createTopic' && Object.keys(parsed.value.configs ?? {})).toEqual(['__proto__']);
-    expect(parseCommand(JSON.parse('{"type":"killProcess","machine":"b1","__proto__":{}}'))).toMatchObject({ ok: false, path: '__proto__' });
+    expect(parsed.ok && parsed.value.type === 'createTopic' && Object.keys(parsed.value.configs ?? {})).toEqual([
+      '__proto__',
+    ]);
+    expect(parseCommand(JSON.parse('{"type":"killProcess","machine":"b1","__proto__":{}}'))).toMatchObject({
+      ok: false,
+      path: '__proto__',
+    });
   });
 
   test('[R3] any JSON is refused or taken whole, never half', () => {
     const types = Object.keys(COMMAND_PARSERS);
     const near = fc
-      .tuple(fc.constantFrom(...types), fc.dictionary(fc.constantFrom('machine', 'from', 'to', 'topic', 'partition', 'x'), fc.jsonValue({ maxDepth: 2 })))
+      .tuple(
+        fc.constantFrom(...types),
+        fc.dictionary(
+          fc.constantFrom('machine', 'from', 'to', 'topic', 'partition', 'x'),
+          fc.jsonValue({ maxDepth: 2 }),
+        ),
+      )
       .map(([type, fields]) => ({ type, ...fields }));
     fc.assert(
       fc.property(fc.oneof(near, fc.jsonValue()), (value) => {
@@ -79,10 +105,13 @@ describe('a command from outside', () => {
 });
 
 describe('a scenario from outside', () => {
-  test.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))('[R4] %s is a scenario that may come from outside', (name, scenario) => {
-    expect(parseScenarioText(JSON.stringify(scenario))).toEqual({ ok: true, value: scenario });
-    expect(builtInScenario(name)).toBe(scenario);
-  });
+  test.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))(
+    '[R4] %s is a scenario that may come from outside',
+    (name, scenario) => {
+      expect(parseScenarioText(JSON.stringify(scenario))).toEqual({ ok: true, value: scenario });
+      expect(builtInScenario(name)).toBe(scenario);
+    },
+  );
 
   test.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))(
     '[R5] %s names machines that are there, in order of time, and claims within its length',
@@ -124,7 +153,8 @@ describe('a scenario from outside', () => {
     ],
     [
       'old rules that contradict each other',
-      (s) => (s['cluster'] = { ...(s['cluster'] as object), features: { truncation: 'fetch', fencesLeaderEpochs: false } }),
+      (s) =>
+        (s['cluster'] = { ...(s['cluster'] as object), features: { truncation: 'fetch', fencesLeaderEpochs: false } }),
       'cluster.features.truncation',
       /needs fencesLeaderEpochs/,
     ],
@@ -140,18 +170,43 @@ describe('a scenario from outside', () => {
       'commands[1].command.machine',
       /missing/,
     ],
-    ['a time before the start', (s) => (s['commands'] = [{ atMs: -1, command: { type: 'start', machine: 'b1' } }]), 'commands[0].atMs', /got -1/],
+    [
+      'a time before the start',
+      (s) => (s['commands'] = [{ atMs: -1, command: { type: 'start', machine: 'b1' } }]),
+      'commands[0].atMs',
+      /got -1/,
+    ],
     ['a wrong claim', (s) => (s['claims'] = [{ type: 'hope', atMs: 1 }]), 'claims[0].type', /named "hope"/],
-    ['a claim after the end', (s) => (s['claims'] = [{ type: 'invariantsHold', atMs: 40_001 }]), 'claims[0].atMs', /ends at 40000/],
+    [
+      'a claim after the end',
+      (s) => (s['claims'] = [{ type: 'invariantsHold', atMs: 40_001 }]),
+      'claims[0].atMs',
+      /ends at 40000/,
+    ],
     [
       'a claim of a span without length',
       (s) => (s['claims'] = [{ type: 'refused', sinceMs: 5000, atMs: 5000, error: 'X' }]),
       'claims[0].sinceMs',
       /not before atMs/,
     ],
-    ['a claim that asks for nothing', (s) => (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated' }]), 'claims[0]', /atLeast or atMost/],
-    ['a claim that is always so', (s) => (s['claims'] = [{ type: 'acknowledged', atMs: 1, atLeast: 0 }]), 'claims[0].atLeast', /always so/],
-    ['a claim that nothing can fulfil', (s) => (s['claims'] = [{ type: 'acknowledged', atMs: 1, atLeast: 2, atMost: 1 }]), 'claims[0].atLeast', /above atMost/],
+    [
+      'a claim that asks for nothing',
+      (s) => (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated' }]),
+      'claims[0]',
+      /atLeast or atMost/,
+    ],
+    [
+      'a claim that is always so',
+      (s) => (s['claims'] = [{ type: 'acknowledged', atMs: 1, atLeast: 0 }]),
+      'claims[0].atLeast',
+      /always so/,
+    ],
+    [
+      'a claim that nothing can fulfil',
+      (s) => (s['claims'] = [{ type: 'acknowledged', atMs: 1, atLeast: 2, atMost: 1 }]),
+      'claims[0].atLeast',
+      /above atMost/,
+    ],
     [
       'a claim of an event that no machine tells',
       (s) => (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncate', atMost: 0 }]),
@@ -166,19 +221,24 @@ describe('a scenario from outside', () => {
     ],
     [
       'a value that the field cannot have',
-      (s) => (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated', where: { brokerId: '1' }, atMost: 0 }]),
+      (s) =>
+        (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated', where: { brokerId: '1' }, atMost: 0 }]),
       'claims[0].where.brokerId',
       /expected a number, got "1"/,
     ],
     [
       'a word that the field cannot hold',
-      (s) => (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LeaderElected', where: { strategy: 'dirty' }, atMost: 0 }]),
+      (s) =>
+        (s['claims'] = [
+          { type: 'traceCount', atMs: 1, event: 'LeaderElected', where: { strategy: 'dirty' }, atMost: 0 },
+        ]),
       'claims[0].where.strategy',
       /"offline" or .*"unclean"/,
     ],
     [
       'a claim of a topic that nothing creates',
-      (s) => (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated', where: { topic: 'order' }, atMost: 0 }]),
+      (s) =>
+        (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated', where: { topic: 'order' }, atMost: 0 }]),
       'claims[0].where.topic',
       /nothing creates a topic named "order"/,
     ],
@@ -216,12 +276,22 @@ describe('a scenario from outside', () => {
       (s) =>
         (s['cluster'] = {
           ...firstLook.cluster,
-          producers: [{ name: 'p', config: { configs: { acks: '2' }, topic: 't', recordsPerSecond: 1, keyCount: 1, valueBytes: 1 } }],
+          producers: [
+            {
+              name: 'p',
+              config: { configs: { acks: '2' }, topic: 't', recordsPerSecond: 1, keyCount: 1, valueBytes: 1 },
+            },
+          ],
         }),
       'cluster.producers[0].config.configs.acks',
       /must be one of: all, -1, 0, 1/,
     ],
-    ['two ZooKeeper servers', (s) => (s['cluster'] = { ...firstLook.cluster, zookeeperServers: 2 }), 'cluster.zookeeperServers', /1 or 3 or 5/],
+    [
+      'two ZooKeeper servers',
+      (s) => (s['cluster'] = { ...firstLook.cluster, zookeeperServers: 2 }),
+      'cluster.zookeeperServers',
+      /1 or 3 or 5/,
+    ],
     [
       'a broker twice',
       (s) => (s['cluster'] = { ...firstLook.cluster, brokers: [{ brokerId: 1 }, { brokerId: 1 }] }),
@@ -230,7 +300,8 @@ describe('a scenario from outside', () => {
     ],
     [
       'a client named as a server',
-      (s) => (s['cluster'] = { ...firstLook.cluster, consumers: [{ name: 'zk1', config: { configs: {}, topic: 't' } }] }),
+      (s) =>
+        (s['cluster'] = { ...firstLook.cluster, consumers: [{ name: 'zk1', config: { configs: {}, topic: 't' } }] }),
       'cluster.consumers[0].name',
       /another machine/,
     ],
@@ -242,7 +313,10 @@ describe('a scenario from outside', () => {
 
   test('[R6] text that is no JSON, too long or as deep as the sea is refused', () => {
     expect(parseScenarioText('{"format": 1,')).toMatchObject({ ok: false, reason: expect.stringContaining('no JSON') });
-    expect(parseScenarioText(' '.repeat(2_000_001))).toMatchObject({ ok: false, reason: expect.stringContaining('at most') });
+    expect(parseScenarioText(' '.repeat(2_000_001))).toMatchObject({
+      ok: false,
+      reason: expect.stringContaining('at most'),
+    });
     expect(parseScenarioText('['.repeat(500_000) + ']'.repeat(500_000)).ok).toBe(false);
     expect(parseScenarioText(`{"format":${'['.repeat(500_000)}${']'.repeat(500_000)}}`).ok).toBe(false);
   });

@@ -24,7 +24,8 @@ export const MOST_COMMANDS = 10_000;
 /** Of a scenario file, in characters. */
 export const MOST_SCENARIO_CHARS = 2_000_000;
 
-const inBothLanguages = (most: number): Parser<{ readonly en: string; readonly ko: string }> => object({ en: text({ most }), ko: text({ most }) });
+const inBothLanguages = (most: number): Parser<{ readonly en: string; readonly ko: string }> =>
+  object({ en: text({ most }), ko: text({ most }) });
 export const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, command: commandParser });
 
 const topicSpec = object({
@@ -40,7 +41,11 @@ export const clusterParser: Parser<ClusterSpec> = demanding(
     mode: oneOf('zookeeper'),
     zookeeperServers: oneOf(1, 3, 5),
     brokers: list(
-      object({ brokerId: integer({ least: 0, most: LIMITS.brokerId }), rack: optional(text({ least: 1, most: 60 })), startMs: optional(instantMs) }),
+      object({
+        brokerId: integer({ least: 0, most: LIMITS.brokerId }),
+        rack: optional(text({ least: 1, most: 60 })),
+        startMs: optional(instantMs),
+      }),
       MOST_MACHINES,
     ),
     brokerConfigs: configs,
@@ -52,7 +57,9 @@ export const clusterParser: Parser<ClusterSpec> = demanding(
     consumers: list(object({ name: machineName, config: consumerSpec }), MOST_MACHINES),
   }),
   (cluster) =>
-    cluster.brokers.length === 0 ? { path: 'brokers', reason: 'a cluster has at least one broker' } : (machineProblem(cluster) ?? configsProblem(cluster)),
+    cluster.brokers.length === 0
+      ? { path: 'brokers', reason: 'a cluster has at least one broker' }
+      : (machineProblem(cluster) ?? configsProblem(cluster)),
 );
 
 /** Machines are named by host, so no two may share a name, and clients may not take the names of servers. */
@@ -60,12 +67,14 @@ function machineProblem(cluster: ClusterSpec): { path: string; reason: string } 
   const taken = new Set(['admin']);
   for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(`zk${myid}`);
   for (const [i, broker] of cluster.brokers.entries()) {
-    if (taken.has(`b${broker.brokerId}`)) return { path: `brokers[${i}].brokerId`, reason: `there are two brokers ${broker.brokerId}` };
+    if (taken.has(`b${broker.brokerId}`))
+      return { path: `brokers[${i}].brokerId`, reason: `there are two brokers ${broker.brokerId}` };
     taken.add(`b${broker.brokerId}`);
   }
   for (const kind of ['producers', 'consumers'] as const) {
     for (const [i, client] of cluster[kind].entries()) {
-      if (taken.has(client.name)) return { path: `${kind}[${i}].name`, reason: `there is another machine named ${JSON.stringify(client.name)}` };
+      if (taken.has(client.name))
+        return { path: `${kind}[${i}].name`, reason: `there is another machine named ${JSON.stringify(client.name)}` };
       taken.add(client.name);
     }
   }
@@ -79,7 +88,10 @@ function configsProblem(cluster: ClusterSpec): { path: string; reason: string } 
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };
   for (const kind of ['producers', 'consumers'] as const) {
     for (const [i, client] of cluster[kind].entries()) {
-      const [program, base] = kind === 'producers' ? (['producer', profile.producerConfigs] as const) : (['consumer', profile.consumerConfigs] as const);
+      const [program, base] =
+        kind === 'producers'
+          ? (['producer', profile.producerConfigs] as const)
+          : (['consumer', profile.consumerConfigs] as const);
       const problem = configProblem(program, client.config.configs, base);
       if (problem !== null) return { path: `${kind}[${i}].config.configs.${problem.name}`, reason: problem.reason };
     }
@@ -90,14 +102,19 @@ function configsProblem(cluster: ClusterSpec): { path: string; reason: string } 
 /** Formats rise by one; old ones keep being read. */
 const format: Parser<1> = (value, path) =>
   typeof value === 'number' && Number.isInteger(value) && value > 1
-    ? refuse(path, `this scenario is of format ${value}, which a newer version of Highwater wrote; this one knows format 1`)
+    ? refuse(
+        path,
+        `this scenario is of format ${value}, which a newer version of Highwater wrote; this one knows format 1`,
+      )
     : oneOf(1)(value, path);
 
 export const scenarioParser: Parser<Scenario> = demanding(
   object({
     format,
     name: demanding(text({ least: 1, most: 60 }), (name) =>
-      /^[a-z0-9]+(-[a-z0-9]+)*$/.test(name) ? null : { path: '', reason: 'a name has small letters, digits and single hyphens between them' },
+      /^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)
+        ? null
+        : { path: '', reason: 'a name has small letters, digits and single hyphens between them' },
     ),
     title: inBothLanguages(200),
     seed: integer({ least: 0, most: 4_294_967_295 }),
@@ -117,9 +134,11 @@ export function parseScenario(value: unknown): Parsed<Scenario> {
 
 /** A scenario as a file holds it. */
 export function parseScenarioText(source: string): Parsed<Scenario> {
-  if (source.length > MOST_SCENARIO_CHARS) return refuse('', `the file has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed`);
+  if (source.length > MOST_SCENARIO_CHARS)
+    return refuse('', `the file has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed`);
   const problem = jsonProblem(source);
-  if (problem !== null) return refuse('', `line ${problem.line}, column ${problem.column}: this is no JSON: ${problem.reason}`);
+  if (problem !== null)
+    return refuse('', `line ${problem.line}, column ${problem.column}: this is no JSON: ${problem.reason}`);
   let value: unknown;
   try {
     value = JSON.parse(source);

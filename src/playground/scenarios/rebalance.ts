@@ -11,7 +11,12 @@ type Group = keyof typeof ASSIGNORS;
 
 function member(group: Group, work: Partial<ConsumerSpec> = {}): ConsumerSpec {
   const strategy = `org.apache.kafka.clients.consumer.${ASSIGNORS[group]}`;
-  return { configs: { 'auto.offset.reset': 'latest', 'max.poll.records': '4', 'partition.assignment.strategy': strategy }, topic: 'orders', group, ...work };
+  return {
+    configs: { 'auto.offset.reset': 'latest', 'max.poll.records': '4', 'partition.assignment.strategy': strategy },
+    topic: 'orders',
+    group,
+    ...work,
+  };
 }
 
 /** The second member of each group takes its time: up to six seconds between two polls. */
@@ -112,12 +117,22 @@ export const rebalance: Scenario = {
 
 function movedBy(
   group: Group,
-  expected: { readonly revocations: { readonly atLeast: number; readonly atMost: number }; readonly generations: number },
+  expected: {
+    readonly revocations: { readonly atLeast: number; readonly atMost: number };
+    readonly generations: number;
+  },
 ): readonly Claim[] {
   const since = { sinceMs: JOIN_MS, atMs: END_MS } as const;
   return [
     { type: 'traceCount', ...since, event: 'PartitionsRevoked', where: { group }, ...expected.revocations },
-    { type: 'traceCount', atMs: END_MS, event: 'GroupAssigned', where: { groupId: group, generationId: expected.generations }, atLeast: 1, atMost: 1 },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'GroupAssigned',
+      where: { groupId: group, generationId: expected.generations },
+      atLeast: 1,
+      atMost: 1,
+    },
     { type: 'traceCount', ...since, event: 'RecordsConsumed', where: { client: `${NAMES[group]}-3` }, atLeast: 1 },
   ];
 }

@@ -41,8 +41,22 @@ function claimsOf(brokerId: number): readonly Claim[] {
     },
     // Nobody waits for it: records are taken, committed and read while it is away.
     { type: 'acknowledged', sinceMs: downMs, atMs: nextMs, topic: 'orders', acks: -1, atLeast: 40 },
-    { type: 'traceCount', sinceMs: downMs, atMs: nextMs, event: 'RecordsConsumed', where: { client: 'consumer-1' }, atLeast: 10 },
-    ...[0, 1, 2].map((partition): Claim => ({ type: 'isr', atMs: nextMs, topic: 'orders', partition, isr: BROKERS, anyOrder: true })),
+    {
+      type: 'traceCount',
+      sinceMs: downMs,
+      atMs: nextMs,
+      event: 'RecordsConsumed',
+      where: { client: 'consumer-1' },
+      atLeast: 10,
+    },
+    ...[0, 1, 2].map((partition): Claim => ({
+      type: 'isr',
+      atMs: nextMs,
+      topic: 'orders',
+      partition,
+      isr: BROKERS,
+      anyOrder: true,
+    })),
   ];
 }
 
@@ -57,7 +71,10 @@ export const rollingRestart: Scenario = {
     producers: [{ name: 'producer-1', config: steadyProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
-  commands: [...BROKERS.flatMap(turnOf), { atMs: PREFERRED_MS, command: { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 2 } }],
+  commands: [
+    ...BROKERS.flatMap(turnOf),
+    { atMs: PREFERRED_MS, command: { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 2 } },
+  ],
   text: {
     en: [
       'Every broker gets a new version of its software tonight, one after another, while records keep coming with acks=all. Not one of them may be refused.',
@@ -79,7 +96,13 @@ export const rollingRestart: Scenario = {
     { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'offline' }, atMost: 0 },
     { type: 'controller', atMs: END_MS, epochAtLeast: 2 },
     { type: 'leader', atMs: PREFERRED_MS, topic: 'orders', partition: 2, leader: 1 },
-    ...[0, 1, 2].map((partition): Claim => ({ type: 'leader', atMs: END_MS, topic: 'orders', partition, leader: partition + 1 })),
+    ...[0, 1, 2].map((partition): Claim => ({
+      type: 'leader',
+      atMs: END_MS,
+      topic: 'orders',
+      partition,
+      leader: partition + 1,
+    })),
     // Not one record refused to the application, none lost.
     { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
     { type: 'acknowledged', atMs: END_MS, topic: 'orders', acks: -1, atLeast: 300 },

@@ -47,7 +47,9 @@ export function text(limits: TextLimits): Parser<string> {
   return described({ type: 'string', minLength: limits.least ?? 0, maxLength: limits.most }, (value, path) => {
     if (typeof value !== 'string') return refuse(path, `expected text, got ${kindOf(value)}`);
     if (value.length < (limits.least ?? 0)) return refuse(path, 'is empty');
-    return value.length <= limits.most ? accept(value) : refuse(path, `is ${value.length} characters long, at most ${limits.most} are allowed`);
+    return value.length <= limits.most
+      ? accept(value)
+      : refuse(path, `is ${value.length} characters long, at most ${limits.most} are allowed`);
   });
 }
 
@@ -58,20 +60,24 @@ export interface NumberLimits {
 
 export function integer(limits: NumberLimits): Parser<number> {
   return described({ type: 'integer', minimum: limits.least, maximum: limits.most }, (value, path) => {
-    if (typeof value !== 'number' || !Number.isSafeInteger(value)) return refuse(path, `expected a whole number, got ${kindOf(value)}`);
+    if (typeof value !== 'number' || !Number.isSafeInteger(value))
+      return refuse(path, `expected a whole number, got ${kindOf(value)}`);
     return within(value, path, limits);
   });
 }
 
 export function real(limits: NumberLimits): Parser<number> {
   return described({ type: 'number', minimum: limits.least, maximum: limits.most }, (value, path) => {
-    if (typeof value !== 'number' || !Number.isFinite(value)) return refuse(path, `expected a number, got ${kindOf(value)}`);
+    if (typeof value !== 'number' || !Number.isFinite(value))
+      return refuse(path, `expected a number, got ${kindOf(value)}`);
     return within(value, path, limits);
   });
 }
 
 function within(value: number, path: string, limits: NumberLimits): Parsed<number> {
-  return value >= limits.least && value <= limits.most ? accept(value) : refuse(path, `expected ${limits.least} to ${limits.most}, got ${value}`);
+  return value >= limits.least && value <= limits.most
+    ? accept(value)
+    : refuse(path, `expected ${limits.least} to ${limits.most}, got ${value}`);
 }
 
 export const flag: Parser<boolean> = described({ type: 'boolean' }, (value, path) =>
@@ -82,12 +88,16 @@ export const flag: Parser<boolean> = described({ type: 'boolean' }, (value, path
 export function oneOf<const T extends readonly (string | number)[]>(...allowed: T): Parser<T[number]> {
   return described({ enum: allowed }, (value, path) => {
     const found = allowed.find((one) => one === value);
-    return found === undefined ? refuse(path, `expected ${allowed.map((one) => JSON.stringify(one)).join(' or ')}, got ${kindOf(value)}`) : accept(found);
+    return found === undefined
+      ? refuse(path, `expected ${allowed.map((one) => JSON.stringify(one)).join(' or ')}, got ${kindOf(value)}`)
+      : accept(found);
   });
 }
 
 export function nullable<T>(parser: Parser<T>): Parser<T | null> {
-  return described({ anyOf: [{ type: 'null' }, schemaOf(parser)] }, (value, path) => (value === null ? accept(null) : parser(value, path)));
+  return described({ anyOf: [{ type: 'null' }, schemaOf(parser)] }, (value, path) =>
+    value === null ? accept(null) : parser(value, path),
+  );
 }
 
 export function list<T>(parser: Parser<T>, mostItems: number): Parser<readonly T[]> {
@@ -106,20 +116,25 @@ export function list<T>(parser: Parser<T>, mostItems: number): Parser<readonly T
 
 /** An object with names of one's own choice, such as a table of configs. */
 export function record<T>(parser: Parser<T>, mostEntries: number): Parser<Readonly<Record<string, T>>> {
-  return described({ type: 'object', additionalProperties: schemaOf(parser), maxProperties: mostEntries }, (value, path) => {
-    if (!isObject(value)) return refuse(path, `expected an object, got ${kindOf(value)}`);
-    const names = Object.keys(value);
-    if (names.length > mostEntries) return refuse(path, `has ${names.length} entries, at most ${mostEntries} are allowed`);
-    const entries: [string, T][] = [];
-    for (const name of names) {
-      if (name.length === 0 || name.length > 300) return refuse(path, 'has a name that is empty or longer than 300 characters');
-      const entry = parser(value[name], fieldPath(path, name));
-      if (!entry.ok) return entry;
-      entries.push([name, entry.value]);
-    }
-    // `fromEntries` defines fields, so `__proto__` is a name like any other.
-    return accept(Object.fromEntries(entries));
-  });
+  return described(
+    { type: 'object', additionalProperties: schemaOf(parser), maxProperties: mostEntries },
+    (value, path) => {
+      if (!isObject(value)) return refuse(path, `expected an object, got ${kindOf(value)}`);
+      const names = Object.keys(value);
+      if (names.length > mostEntries)
+        return refuse(path, `has ${names.length} entries, at most ${mostEntries} are allowed`);
+      const entries: [string, T][] = [];
+      for (const name of names) {
+        if (name.length === 0 || name.length > 300)
+          return refuse(path, 'has a name that is empty or longer than 300 characters');
+        const entry = parser(value[name], fieldPath(path, name));
+        if (!entry.ok) return entry;
+        entries.push([name, entry.value]);
+      }
+      // `fromEntries` defines fields, so `__proto__` is a name like any other.
+      return accept(Object.fromEntries(entries));
+    },
+  );
 }
 
 export interface Optional<T> {
@@ -142,7 +157,8 @@ export function object<S extends Shape>(shape: S): Parser<ShapeOf<S>> {
   return described(schemaOfShape(shape), (value, path) => {
     if (!isObject(value)) return refuse(path, `expected an object, got ${kindOf(value)}`);
     for (const name of Object.keys(value))
-      if (!Object.hasOwn(shape, name)) return refuse(fieldPath(path, name), `is not a known field; known are ${Object.keys(shape).join(', ')}`);
+      if (!Object.hasOwn(shape, name))
+        return refuse(fieldPath(path, name), `is not a known field; known are ${Object.keys(shape).join(', ')}`);
     const entries: [string, unknown][] = [];
     for (const [name, field] of Object.entries(shape)) {
       const isOptional = typeof field !== 'function';
@@ -162,7 +178,9 @@ function schemaOfShape(shape: Shape): JsonSchema {
   const fields = Object.entries(shape);
   return {
     type: 'object',
-    properties: Object.fromEntries(fields.map(([name, field]) => [name, schemaOf(typeof field === 'function' ? field : field.optional)])),
+    properties: Object.fromEntries(
+      fields.map(([name, field]) => [name, schemaOf(typeof field === 'function' ? field : field.optional)]),
+    ),
     required: fields.filter(([, field]) => typeof field === 'function').map(([name]) => name),
     additionalProperties: false,
   };
@@ -177,7 +195,8 @@ export function tagged<Parsers extends Readonly<Record<string, Parser<unknown>>>
   return described({ anyOf: Object.values(parsers).map(schemaOf) }, (value, path) => {
     if (!isObject(value)) return refuse(path, `expected ${what}, got ${kindOf(value)}`);
     const type = value[tag];
-    if (typeof type !== 'string') return refuse(fieldPath(path, tag), `expected the name of ${what}, got ${kindOf(type)}`);
+    if (typeof type !== 'string')
+      return refuse(fieldPath(path, tag), `expected the name of ${what}, got ${kindOf(type)}`);
     const parser = Object.hasOwn(parsers, type) ? parsers[type] : undefined;
     if (parser === undefined) return refuse(fieldPath(path, tag), `there is no ${what} named ${shown(type)}`);
     return parser(value, path) as Parsed<ParsedBy<Parsers[keyof Parsers]>>;
@@ -185,12 +204,17 @@ export function tagged<Parsers extends Readonly<Record<string, Parser<unknown>>>
 }
 
 /** A parser with a further demand on what it gives: a reason, or null when it holds. */
-export function demanding<T>(parser: Parser<T>, demand: (value: T) => { readonly path: string; readonly reason: string } | null): Parser<T> {
+export function demanding<T>(
+  parser: Parser<T>,
+  demand: (value: T) => { readonly path: string; readonly reason: string } | null,
+): Parser<T> {
   return described(schemaOf(parser), (value, path) => {
     const parsed = parser(value, path);
     if (!parsed.ok) return parsed;
     const problem = demand(parsed.value);
-    return problem === null ? parsed : refuse([path, problem.path].filter((step) => step !== '').join('.'), problem.reason);
+    return problem === null
+      ? parsed
+      : refuse([path, problem.path].filter((step) => step !== '').join('.'), problem.reason);
   });
 }
 

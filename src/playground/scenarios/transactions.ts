@@ -17,7 +17,10 @@ function act(atMs: number, type: 'beginTransaction' | 'commitTransaction' | 'abo
 
 /** One transfer takes from one account and gives to another: two records in two topics. */
 function transfer(atMs: number, name: string, client = 'transfer'): readonly TimedCommand[] {
-  return ['debits', 'credits'].map((topic) => ({ atMs, command: { type: 'produce', client, topic, partition: 0, key: null, value: name } }));
+  return ['debits', 'credits'].map((topic) => ({
+    atMs,
+    command: { type: 'produce', client, topic, partition: 0, key: null, value: name },
+  }));
 }
 
 /** A transfer is in both topics or in none; what it means for readers; and a producer that comes back from the dead. */
@@ -33,7 +36,13 @@ export const transactions: Scenario = {
     ],
     producers: [{ name: 'transfer', config: producerByHand('debits', TRANSACTIONAL) }],
     consumers: [
-      { name: 'committed', config: { ...consumerOf('credits'), configs: { 'auto.offset.reset': 'earliest', 'isolation.level': 'read_committed' } } },
+      {
+        name: 'committed',
+        config: {
+          ...consumerOf('credits'),
+          configs: { 'auto.offset.reset': 'earliest', 'isolation.level': 'read_committed' },
+        },
+      },
       { name: 'uncommitted', config: consumerOf('credits') },
     ],
   }),
@@ -46,7 +55,10 @@ export const transactions: Scenario = {
     act(ABORTED_MS + 16_000, 'abortTransaction'),
     act(OPEN_MS, 'beginTransaction'),
     ...transfer(OPEN_MS + 500, 'transfer-3'),
-    { atMs: ZOMBIE_MS, command: { type: 'addProducer', name: 'successor', config: producerByHand('debits', TRANSACTIONAL) } },
+    {
+      atMs: ZOMBIE_MS,
+      command: { type: 'addProducer', name: 'successor', config: producerByHand('debits', TRANSACTIONAL) },
+    },
     act(ZOMBIE_MS + 18_000, 'commitTransaction'),
     { atMs: ZOMBIE_MS + 22_000, command: { type: 'beginTransaction', client: 'successor' } },
     ...transfer(ZOMBIE_MS + 22_500, 'transfer-4', 'successor'),
@@ -86,10 +98,37 @@ export const transactions: Scenario = {
     },
     // The record, and the marker behind it.
     { type: 'consumed', atMs: ABORTED_MS, ...credits0, client: 'committed', atLeast: 2, atMost: 2 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsConsumed', where: { client: 'committed', values: 'transfer-1' }, atLeast: 1, atMost: 1 },
-    { type: 'traceCount', atMs: OPEN_MS, event: 'TransactionAborted', where: { client: 'transfer' }, atLeast: 1, atMost: 1 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsConsumed', where: { client: 'uncommitted', values: 'transfer-2' }, atLeast: 1, atMost: 1 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsConsumed', where: { client: 'committed', values: 'transfer-2' }, atMost: 0 },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'RecordsConsumed',
+      where: { client: 'committed', values: 'transfer-1' },
+      atLeast: 1,
+      atMost: 1,
+    },
+    {
+      type: 'traceCount',
+      atMs: OPEN_MS,
+      event: 'TransactionAborted',
+      where: { client: 'transfer' },
+      atLeast: 1,
+      atMost: 1,
+    },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'RecordsConsumed',
+      where: { client: 'uncommitted', values: 'transfer-2' },
+      atLeast: 1,
+      atMost: 1,
+    },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'RecordsConsumed',
+      where: { client: 'committed', values: 'transfer-2' },
+      atMost: 0,
+    },
     { type: 'consumed', atMs: OPEN_MS, ...credits0, client: 'committed', atLeast: 4, atMost: 4 },
     // The old producer is fenced, and its open transfer aborted.
     {
@@ -101,8 +140,21 @@ export const transactions: Scenario = {
       atLeast: 1,
       atMost: 1,
     },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsConsumed', where: { client: 'committed', values: 'transfer-3' }, atMost: 0 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsConsumed', where: { client: 'committed', values: 'transfer-4' }, atLeast: 1, atMost: 1 },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'RecordsConsumed',
+      where: { client: 'committed', values: 'transfer-3' },
+      atMost: 0,
+    },
+    {
+      type: 'traceCount',
+      atMs: END_MS,
+      event: 'RecordsConsumed',
+      where: { client: 'committed', values: 'transfer-4' },
+      atLeast: 1,
+      atMost: 1,
+    },
     { type: 'logsAgree', atMs: END_MS, ...debits0 },
     { type: 'logsAgree', atMs: END_MS, ...credits0 },
     { type: 'noAcknowledgedRecordLost', atMs: END_MS },

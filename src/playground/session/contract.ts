@@ -96,7 +96,8 @@ export type Speed = (typeof SPEEDS)[number];
  * Whether the world took the command. A refusal here means that it made no sense to the world ("b9 does not exist"); what
  * Kafka refuses comes later, as the event `CommandRefused` with the same `commandId`.
  */
-export type CommandOutcome = { readonly ok: true; readonly commandId: number } | { readonly ok: false; readonly reason: string };
+export type CommandOutcome =
+  { readonly ok: true; readonly commandId: number } | { readonly ok: false; readonly reason: string };
 
 /** What a session tells. Called in order, never from within a call of the page. */
 export interface SessionListener extends TimeListener {

@@ -70,6 +70,7 @@ export function fixtureClientsPanel({ producer, record }: ClientsWatch): Clients
 /** Each series a gentle wave of its own. */
 export function fixtureMetrics(series: readonly string[]): MetricsDelta {
   const timesUs = Array.from({ length: SAMPLES }, (_, i) => NOW_US - (SAMPLES - 1 - i) * 500_000);
-  const wave = (name: string): number[] => timesUs.map((_, i) => 4 + (name.length % 5) + Math.round(3 * Math.sin((i + name.length) / 5)));
+  const wave = (name: string): number[] =>
+    timesUs.map((_, i) => 4 + (name.length % 5) + Math.round(3 * Math.sin((i + name.length) / 5)));
   return { first: 0, from: 0, timesUs, series: Object.fromEntries(series.map((name) => [name, wave(name)])) };
 }

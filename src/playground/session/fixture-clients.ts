@@ -50,7 +50,14 @@ export function consumers(arrived: number): ConsumerView[] {
     processedCount: 0,
     failedCount: 0,
   } as const;
-  const base = { process: 'running', group: null, member: null, application, isolation: 'read_uncommitted', consumedCount: 16 } as const;
+  const base = {
+    process: 'running',
+    group: null,
+    member: null,
+    application,
+    isolation: 'read_uncommitted',
+    consumedCount: 16,
+  } as const;
   return [
     {
       ...base,
@@ -65,12 +72,23 @@ export function consumers(arrived: number): ConsumerView[] {
       ...base,
       host: 'consumer-2',
       name: 'consumer-2',
-      positions: [reads('payments-0', { position: 7, highWatermark: 9, leader: 3 }), reads('payments-1', { position: 17, highWatermark: 17, leader: 2 })],
+      positions: [
+        reads('payments-0', { position: 7, highWatermark: 9, leader: 3 }),
+        reads('payments-1', { position: 17, highWatermark: 17, leader: 2 }),
+      ],
     },
-    { ...base, host: 'consumer-3', name: 'consumer-3', positions: [reads('orders-0', { position: 12, highWatermark: 16, leader: 2 })] },
+    {
+      ...base,
+      host: 'consumer-3',
+      name: 'consumer-3',
+      positions: [reads('orders-0', { position: 12, highWatermark: 16, leader: 2 })],
+    },
   ];
 }
 
-function reads(key: string, at: { readonly position: number; readonly highWatermark: number; readonly leader: number }): PositionView {
+function reads(
+  key: string,
+  at: { readonly position: number; readonly highWatermark: number; readonly leader: number },
+): PositionView {
   return { key, committed: null, lag: at.highWatermark - at.position, isPaused: false, ...at };
 }

@@ -1,6 +1,16 @@
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
 import { NO_HOLES } from '../../projection/log-holes.ts';
-import type { BrokerView, EventView, LinkView, MessageKind, MessageView, PartitionView, ProcessView, ReplicaView, View } from '../../projection/view.ts';
+import type {
+  BrokerView,
+  EventView,
+  LinkView,
+  MessageKind,
+  MessageView,
+  PartitionView,
+  ProcessView,
+  ReplicaView,
+  View,
+} from '../../projection/view.ts';
 import { consumers, producers } from './fixture-clients.ts';
 import { diskWith } from './fixture-disk.ts';
 
@@ -19,7 +29,16 @@ export interface ClusterShape {
   readonly states: number;
 }
 
-const SMALL: ClusterShape = { brokers: 3, servers: 3, replicas: 6, topics: 2, producers: 1, consumers: 1, messages: 6, states: 0 };
+const SMALL: ClusterShape = {
+  brokers: 3,
+  servers: 3,
+  replicas: 6,
+  topics: 2,
+  producers: 1,
+  consumers: 1,
+  messages: 6,
+  states: 0,
+};
 const KILLED_AT_US = 20_200_000;
 const TOPICS = ['orders', 'clicks', 'payments', 'audit', 'sessions', 'stock', 'prices', 'invoices'];
 
@@ -41,14 +60,22 @@ function beatOf(elapsedUs: number): number {
 export function clusterView(base: View, shape: ClusterShape, elapsedUs: number): View {
   const partitions = partitionsOf(shape);
   const links: LinkView[] = [];
-  const brokers = brokerIds(shape).map((brokerId) => brokerOf({ brokerId, shape, partitions, beat: beatOf(elapsedUs) }));
+  const brokers = brokerIds(shape).map((brokerId) =>
+    brokerOf({ brokerId, shape, partitions, beat: beatOf(elapsedUs) }),
+  );
   for (const broker of brokers)
     if (stateOf(broker.brokerId, shape) === 'isolated')
-      for (const other of brokers) if (other !== broker) links.push({ a: broker.host, b: other.host, cut: 'both', slow: false });
+      for (const other of brokers)
+        if (other !== broker) links.push({ a: broker.host, b: other.host, cut: 'both', slow: false });
   const gone = brokers.filter((broker) => broker.session !== 'connected').map((broker) => broker.brokerId);
   return {
     ...base,
-    truth: { known: true, controller: controllerOf(shape), controllerEpoch: 5, liveBrokers: brokerIds(shape).filter((id) => !gone.includes(id)) },
+    truth: {
+      known: true,
+      controller: controllerOf(shape),
+      controllerEpoch: 5,
+      liveBrokers: brokerIds(shape).filter((id) => !gone.includes(id)),
+    },
     ensemble: {
       inQuorumCount: shape.servers,
       servers: Array.from({ length: shape.servers }, (_, i) => ({
@@ -66,7 +93,9 @@ export function clusterView(base: View, shape: ClusterShape, elapsedUs: number):
     links,
     events: eventsOf(shape, partitions),
     producers: Array.from({ length: shape.producers }, (_, i) => cloned(producers(false, 0), i, 'producer')),
-    consumers: Array.from({ length: shape.consumers }, (_, i) => readingFrom(cloned(consumers(0), i, 'consumer'), partitions, brokers)),
+    consumers: Array.from({ length: shape.consumers }, (_, i) =>
+      readingFrom(cloned(consumers(0), i, 'consumer'), partitions, brokers),
+    ),
   };
 }
 
@@ -75,22 +104,34 @@ function eventsOf(shape: ClusterShape, partitions: readonly PartitionView[]): Ev
   const controller = controllerOf(shape);
   const host = `b${controller}`;
   const killed = brokerIds(shape).filter((id) => stateOf(id, shape) === 'killed');
-  const events: Omit<EventView, 'id'>[] = [{ atUs: 1_200_000, host, event: { type: 'ControllerElected', brokerId: controller, controllerEpoch: 5 } }];
+  const events: Omit<EventView, 'id'>[] = [
+    { atUs: 1_200_000, host, event: { type: 'ControllerElected', brokerId: controller, controllerEpoch: 5 } },
+  ];
   for (const id of killed) events.push({ atUs: KILLED_AT_US, host: `b${id}`, event: { type: 'ProcessKilled' } });
   const moved = partitions.find((row) => killed.includes(row.replicas[0] ?? -1) && row.isr.length > 0);
   if (moved !== undefined) {
     const { topic, partition, leader, leaderEpoch, isr, replicas } = moved;
     const chosen = { topic, topicId: '', partition, leader: leader ?? -1, leaderEpoch, isr, replicas };
-    events.push({ atUs: 23_980_000, host, event: { type: 'LeaderElected', ...chosen, controllerEpoch: 5, strategy: 'offline' } });
+    events.push({
+      atUs: 23_980_000,
+      host,
+      event: { type: 'LeaderElected', ...chosen, controllerEpoch: 5, strategy: 'offline' },
+    });
   }
   return events.map((event, id) => ({ ...event, id }));
 }
 
 /** The consumer as far behind the leaders of this cluster as it was behind its own, without the partitions that nobody leads here. */
-function readingFrom(consumer: ConsumerView, partitions: readonly PartitionView[], brokers: readonly BrokerView[]): ConsumerView {
+function readingFrom(
+  consumer: ConsumerView,
+  partitions: readonly PartitionView[],
+  brokers: readonly BrokerView[],
+): ConsumerView {
   const positions = consumer.positions.flatMap((row) => {
     const leader = partitions.find(({ key }) => key === row.key)?.leader ?? -1;
-    const highWatermark = brokers.find(({ brokerId }) => brokerId === leader)?.replicas.find(({ key }) => key === row.key)?.highWatermark;
+    const highWatermark = brokers
+      .find(({ brokerId }) => brokerId === leader)
+      ?.replicas.find(({ key }) => key === row.key)?.highWatermark;
     if (highWatermark === undefined) return [];
     const lag = Math.min(row.lag ?? 0, highWatermark);
     return [{ ...row, leader, highWatermark, lag, position: highWatermark - lag }];
@@ -126,7 +167,18 @@ function partitionsOf(shape: ClusterShape): PartitionView[] {
       const leader = isr[0] ?? -1;
       const name = TOPICS[topic] ?? '';
       const key = `${name}-${i - from}`;
-      rows.push({ key, topic: name, partition: i - from, replicas, adding: [], removing: [], leader, leaderEpoch: 1, isr, partitionEpoch: 1 });
+      rows.push({
+        key,
+        topic: name,
+        partition: i - from,
+        replicas,
+        adding: [],
+        removing: [],
+        leader,
+        leaderEpoch: 1,
+        isr,
+        partitionEpoch: 1,
+      });
     }
   });
   return rows;
@@ -151,10 +203,16 @@ function isOut(brokerId: number, partition: number, shape: ClusterShape): boolea
   return (state !== 'live' && state !== 'paused') || (brokerId === 4 && shape.brokers > 4 && partition % 3 === 0);
 }
 
-function brokerOf(input: { brokerId: number; shape: ClusterShape; partitions: readonly PartitionView[]; beat: number }): BrokerView {
+function brokerOf(input: {
+  brokerId: number;
+  shape: ClusterShape;
+  partitions: readonly PartitionView[];
+  beat: number;
+}): BrokerView {
   const { brokerId, shape, beat } = input;
   const state = stateOf(brokerId, shape);
-  const process: ProcessView = state === 'killed' ? 'killed' : state === 'paused' ? 'paused' : state === 'recovering' ? 'starting' : 'running';
+  const process: ProcessView =
+    state === 'killed' ? 'killed' : state === 'paused' ? 'paused' : state === 'recovering' ? 'starting' : 'running';
   const replicas = input.partitions
     .filter((row) => row.replicas.includes(brokerId))
     .map((row): ReplicaView => {
@@ -189,7 +247,12 @@ function brokerOf(input: { brokerId: number; shape: ClusterShape; partitions: re
     processSinceUs: KILLED_AT_US,
     recovering: state === 'recovering',
     isController: brokerId === controllerOf(shape),
-    session: state === 'zombie' || state === 'isolated' ? 'expired' : state === 'killed' || state === 'recovering' ? 'none' : 'connected',
+    session:
+      state === 'zombie' || state === 'isolated'
+        ? 'expired'
+        : state === 'killed' || state === 'recovering'
+          ? 'none'
+          : 'connected',
     disk: diskWith(2048, 512),
     logDirs: ['/tmp/kafka-logs'],
     offlineLogDirs: [],
@@ -207,7 +270,8 @@ export function clusterMessages(shape: ClusterShape, nowUs: number): MessageView
     const offsetUs = (i * 7919) % FLIGHT_US;
     const turn = Math.floor((nowUs - offsetUs) / FLIGHT_US);
     const sentUs = offsetUs + turn * FLIGHT_US;
-    const from = kind === 'produce' ? `producer-${(i % Math.max(1, shape.producers)) + 1}` : `b${(i % shape.brokers) + 1}`;
+    const from =
+      kind === 'produce' ? `producer-${(i % Math.max(1, shape.producers)) + 1}` : `b${(i % shape.brokers) + 1}`;
     const to = `b${((i + 1 + (i >> 3)) % shape.brokers) + 1}`;
     return {
       id: i * 1000 + (turn % 1000),

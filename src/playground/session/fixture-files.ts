@@ -19,7 +19,10 @@ function batch(baseOffset: number): Uint8Array {
 const FILES: readonly FileContent[] = [
   { path: 'cleaner-offset-checkpoint', bytes: new Uint8Array() },
   { path: 'log-start-offset-checkpoint', bytes: utf8Encode('0\n0\n') },
-  { path: 'meta.properties', bytes: utf8Encode('#\n#Tue Nov 14 22:13:20 UTC 2023\nbroker.id=2\nversion=0\ncluster.id=mMa8wVx2SGK3dD7b0yQ6pA\n') },
+  {
+    path: 'meta.properties',
+    bytes: utf8Encode('#\n#Tue Nov 14 22:13:20 UTC 2023\nbroker.id=2\nversion=0\ncluster.id=mMa8wVx2SGK3dD7b0yQ6pA\n'),
+  },
   { path: 'orders-0/00000000000000000000.log', bytes: concatBytes([0, 3, 6, 9, 12, 15].map(batch)) },
   { path: 'orders-0/00000000000000000000.index', bytes: new Uint8Array() },
   { path: 'orders-0/00000000000000000000.timeindex', bytes: new Uint8Array() },
@@ -51,7 +54,10 @@ export function fixtureFiles(watch: FilesWatch): FilesView {
     host: watch.host,
     files: FILES.map(statusOf),
     dirtyExpireMs: 6000,
-    chosen: file === undefined ? null : { path: file.path, version: statusOf(file).version, ...cutPart(file.path, file.bytes, watch.from) },
+    chosen:
+      file === undefined
+        ? null
+        : { path: file.path, version: statusOf(file).version, ...cutPart(file.path, file.bytes, watch.from) },
   };
 }
 

@@ -65,6 +65,9 @@ export function withMoreBrokers(view: View): View {
       })),
     },
     partitions: [...view.partitions, ...partitions],
-    brokers: [...view.brokers.map((row) => ({ ...row, replicas: [...row.replicas, ...replicasOf(row.brokerId)] })), ...extra],
+    brokers: [
+      ...view.brokers.map((row) => ({ ...row, replicas: [...row.replicas, ...replicasOf(row.brokerId)] })),
+      ...extra,
+    ],
   };
 }

@@ -16,18 +16,126 @@ interface Rhythm {
 }
 
 const RHYTHMS: readonly Rhythm[] = [
-  { kind: 'control', from: 'b2', to: 'b3', label: 'UpdateMetadata', api: 'UpdateMetadata', periodUs: 4_000_000, flightUs: 460_000, startsAt: 0.3 },
-  { kind: 'control', from: 'b2', to: 'b3', label: 'LeaderAndIsr epoch 4', api: 'LeaderAndIsr', periodUs: 4_000_000, flightUs: 460_000, startsAt: 0.74 },
-  { kind: 'produce', from: 'producer-1', to: 'b2', label: 'Produce ×3', api: 'Produce', periodUs: 1_500_000, flightUs: 420_000, startsAt: 0.62 },
-  { kind: 'produce', from: 'producer-2', to: 'b3', label: 'Produce ×1', api: 'Produce', periodUs: 1_800_000, flightUs: 420_000, startsAt: 0.72 },
-  { kind: 'data', from: 'b2', to: 'consumer-3', label: '12–15', api: 'Fetch', periodUs: 2_200_000, flightUs: 420_000, startsAt: 0.34 },
-  { kind: 'data', from: 'b2', to: 'b3', label: '17–18', api: 'Fetch', periodUs: 1_500_000, flightUs: 340_000, startsAt: 0.55 },
-  { kind: 'data', from: 'b3', to: 'b2', label: '9–10', api: 'Fetch', periodUs: 1_700_000, flightUs: 340_000, startsAt: 0.5 },
-  { kind: 'fetch', from: 'consumer-2', to: 'b3', label: 'Fetch 7', api: 'Fetch', periodUs: 1_300_000, flightUs: 420_000, startsAt: 0.4 },
-  { kind: 'zk', from: 'b2', to: 'zk1', label: 'ping', api: 'ping', periodUs: 2_000_000, flightUs: 180_000, startsAt: 0.5 },
-  { kind: 'zk', from: 'zk1', to: 'b3', label: 'ping', api: 'ping', periodUs: 2_000_000, flightUs: 180_000, startsAt: -0.5 },
-  { kind: 'zk', from: 'zk1', to: 'zk2', label: 'ping', api: 'ping', periodUs: 1_000_000, flightUs: 140_000, startsAt: 0.5 },
-  { kind: 'zk', from: 'zk3', to: 'zk1', label: 'ping', api: 'ping', periodUs: 1_000_000, flightUs: 140_000, startsAt: -1 },
+  {
+    kind: 'control',
+    from: 'b2',
+    to: 'b3',
+    label: 'UpdateMetadata',
+    api: 'UpdateMetadata',
+    periodUs: 4_000_000,
+    flightUs: 460_000,
+    startsAt: 0.3,
+  },
+  {
+    kind: 'control',
+    from: 'b2',
+    to: 'b3',
+    label: 'LeaderAndIsr epoch 4',
+    api: 'LeaderAndIsr',
+    periodUs: 4_000_000,
+    flightUs: 460_000,
+    startsAt: 0.74,
+  },
+  {
+    kind: 'produce',
+    from: 'producer-1',
+    to: 'b2',
+    label: 'Produce ×3',
+    api: 'Produce',
+    periodUs: 1_500_000,
+    flightUs: 420_000,
+    startsAt: 0.62,
+  },
+  {
+    kind: 'produce',
+    from: 'producer-2',
+    to: 'b3',
+    label: 'Produce ×1',
+    api: 'Produce',
+    periodUs: 1_800_000,
+    flightUs: 420_000,
+    startsAt: 0.72,
+  },
+  {
+    kind: 'data',
+    from: 'b2',
+    to: 'consumer-3',
+    label: '12–15',
+    api: 'Fetch',
+    periodUs: 2_200_000,
+    flightUs: 420_000,
+    startsAt: 0.34,
+  },
+  {
+    kind: 'data',
+    from: 'b2',
+    to: 'b3',
+    label: '17–18',
+    api: 'Fetch',
+    periodUs: 1_500_000,
+    flightUs: 340_000,
+    startsAt: 0.55,
+  },
+  {
+    kind: 'data',
+    from: 'b3',
+    to: 'b2',
+    label: '9–10',
+    api: 'Fetch',
+    periodUs: 1_700_000,
+    flightUs: 340_000,
+    startsAt: 0.5,
+  },
+  {
+    kind: 'fetch',
+    from: 'consumer-2',
+    to: 'b3',
+    label: 'Fetch 7',
+    api: 'Fetch',
+    periodUs: 1_300_000,
+    flightUs: 420_000,
+    startsAt: 0.4,
+  },
+  {
+    kind: 'zk',
+    from: 'b2',
+    to: 'zk1',
+    label: 'ping',
+    api: 'ping',
+    periodUs: 2_000_000,
+    flightUs: 180_000,
+    startsAt: 0.5,
+  },
+  {
+    kind: 'zk',
+    from: 'zk1',
+    to: 'b3',
+    label: 'ping',
+    api: 'ping',
+    periodUs: 2_000_000,
+    flightUs: 180_000,
+    startsAt: -0.5,
+  },
+  {
+    kind: 'zk',
+    from: 'zk1',
+    to: 'zk2',
+    label: 'ping',
+    api: 'ping',
+    periodUs: 1_000_000,
+    flightUs: 140_000,
+    startsAt: 0.5,
+  },
+  {
+    kind: 'zk',
+    from: 'zk3',
+    to: 'zk1',
+    label: 'ping',
+    api: 'ping',
+    periodUs: 1_000_000,
+    flightUs: 140_000,
+    startsAt: -1,
+  },
 ];
 
 const GREATEST_ID = 1000;
@@ -35,7 +143,10 @@ const GREATEST_ID = 1000;
 /** What is under way at an instant. */
 export function fixtureMessages(scene: FixtureScene, nowUs: number, beginsUs: number): MessageView[] {
   if (isClusterScene(scene)) return clusterMessages(readShape(scene.slice('cluster:'.length)), nowUs);
-  const rhythms = scene === 'zombie' ? RHYTHMS.map((rhythm) => (rhythm.from === 'producer-1' ? { ...rhythm, to: 'b1', label: 'Produce' } : rhythm)) : RHYTHMS;
+  const rhythms =
+    scene === 'zombie'
+      ? RHYTHMS.map((rhythm) => (rhythm.from === 'producer-1' ? { ...rhythm, to: 'b1', label: 'Produce' } : rhythm))
+      : RHYTHMS;
   const messages: MessageView[] = [];
   rhythms.forEach((rhythm, row) => {
     const firstUs = beginsUs - Math.round(rhythm.startsAt * rhythm.flightUs);

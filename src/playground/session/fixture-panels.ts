@@ -8,7 +8,16 @@ export function fixturePanels(
   listener: () => SessionListener | null,
 ): Pick<
   Session,
-  'watchFiles' | 'watchZnodes' | 'watchControllers' | 'watchClients' | 'watchMetrics' | 'watchFlow' | 'watchReadings' | 'openMessage' | 'readFiles' | 'askWhy'
+  | 'watchFiles'
+  | 'watchZnodes'
+  | 'watchControllers'
+  | 'watchClients'
+  | 'watchMetrics'
+  | 'watchFlow'
+  | 'watchReadings'
+  | 'openMessage'
+  | 'readFiles'
+  | 'askWhy'
 > {
   return {
     watchFiles: (watch) => {

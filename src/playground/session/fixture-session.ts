@@ -26,7 +26,12 @@ const OPENING_STATUS: SessionStatus = {
   scenarios: [{ name: 'fixture', title: { en: 'Leader failover', ko: '리더 장애 조치' }, opening: { en: '', ko: '' } }],
 };
 
-const FAILURE = { kind: 'divergence', where: 'b2', message: 'the trace hash of b2 differs at the mark', replayLink: '#/1/fixture?t=24.3s' } as const;
+const FAILURE = {
+  kind: 'divergence',
+  where: 'b2',
+  message: 'the trace hash of b2 differs at the mark',
+  replayLink: '#/1/fixture?t=24.3s',
+} as const;
 
 /**
  * A session over a prepared picture, for work on the page: time runs, messages travel, and commands change how things look,
@@ -42,7 +47,8 @@ export function fixtureSession(scene: FixtureScene, clock: FixtureClock): Sessio
   const events: EventView[] = [];
   let stop = (): void => undefined;
 
-  const presentUs = (): number => FIXTURE_NOW_US + playedUs + (status.playing ? Math.floor((clock.nowMs() - sinceMs) * 1000 * status.speed) : 0);
+  const presentUs = (): number =>
+    FIXTURE_NOW_US + playedUs + (status.playing ? Math.floor((clock.nowMs() - sinceMs) * 1000 * status.speed) : 0);
   const settle = (): void => {
     playedUs = presentUs() - FIXTURE_NOW_US;
     sinceMs = clock.nowMs();
@@ -50,7 +56,11 @@ export function fixtureSession(scene: FixtureScene, clock: FixtureClock): Sessio
   let shown: View = EMPTY_VIEW;
   const show = (): void => {
     const nowUs = presentUs();
-    const base = { ...fixtureView(scene, nowUs - FIXTURE_NOW_US), nowUs, messages: fixtureMessages(scene, nowUs, FIXTURE_NOW_US) };
+    const base = {
+      ...fixtureView(scene, nowUs - FIXTURE_NOW_US),
+      nowUs,
+      messages: fixtureMessages(scene, nowUs, FIXTURE_NOW_US),
+    };
     const changed = changes.reduce<View>((view, change) => change(view), base);
     shown = { ...changed, events: [...changed.events, ...events.map((event, i) => ({ ...event, id: 1000 + i }))] };
     listener?.view(wholeView(shown));
@@ -119,12 +129,24 @@ export function fixtureSession(scene: FixtureScene, clock: FixtureClock): Sessio
 /** There is no run behind the picture; its link leads to one like it. */
 function runAt(momentUs: number): SharedRun {
   const { seed } = killTheLeader;
-  return { scenario: killTheLeader, seed, script: 'played', commands: [], momentUs, engineVersion: null, traceHash: null, branch: null, look: {} };
+  return {
+    scenario: killTheLeader,
+    seed,
+    script: 'played',
+    commands: [],
+    momentUs,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  };
 }
 
 function refusalOf(view: View, command: Command): string | null {
   if (!('machine' in command)) return null;
-  const known = view.brokers.some((row) => row.host === command.machine) || view.ensemble.servers.some((row) => row.host === command.machine);
+  const known =
+    view.brokers.some((row) => row.host === command.machine) ||
+    view.ensemble.servers.some((row) => row.host === command.machine);
   return known ? null : `there is no machine ${command.machine}`;
 }
 
@@ -139,7 +161,18 @@ function eventsOf(command: Command, commandId: number): [string, EventView['even
     case 'resumeProcess':
       return [[command.machine, { type: 'ProcessResumed', waitingInputs: 3 }]];
     case 'powerOff':
-      return [[command.machine, { type: 'PoweredOff', lostBytes: 640, lostFiles: ['orders-0/00000000000000000000.log'], lostFileBytes: [640], tornFiles: [] }]];
+      return [
+        [
+          command.machine,
+          {
+            type: 'PoweredOff',
+            lostBytes: 640,
+            lostFiles: ['orders-0/00000000000000000000.log'],
+            lostFileBytes: [640],
+            tornFiles: [],
+          },
+        ],
+      ];
     case 'start':
       return [[command.machine, { type: 'ProcessStarting', incarnation: 2 }]];
     case 'cutLink':
@@ -172,7 +205,8 @@ function eventsOf(command: Command, commandId: number): [string, EventView['even
 function answerToAlteration(
   set: readonly [string, string] | undefined,
 ): { type: 'CommandDone'; text: string } | { type: 'CommandRefused'; error: string; message: string } {
-  if (set === undefined || /^-?\d+$/.test(set[1])) return { type: 'CommandDone', text: 'Completed updating default config for brokers in the cluster.' };
+  if (set === undefined || /^-?\d+$/.test(set[1]))
+    return { type: 'CommandDone', text: 'Completed updating default config for brokers in the cluster.' };
   const message = `Invalid value ${set[1]} for configuration ${set[0]}: Not a number of type LONG`;
   return { type: 'CommandRefused', error: 'InvalidRequestException', message };
 }
@@ -206,16 +240,22 @@ function withProcess(view: View, host: string, change: Pick<BrokerView, 'process
     ...view,
     messages,
     brokers: view.brokers.map((row) =>
-      row.host === host ? { ...row, ...change, session: alive ? 'connected' : 'none', isController: alive && row.isController } : row,
+      row.host === host
+        ? { ...row, ...change, session: alive ? 'connected' : 'none', isController: alive && row.isController }
+        : row,
     ),
     ensemble: {
       ...view.ensemble,
-      servers: view.ensemble.servers.map((row) => (row.host === host ? { ...row, process: change.process, role: alive ? row.role : 'none' } : row)),
+      servers: view.ensemble.servers.map((row) =>
+        row.host === host ? { ...row, process: change.process, role: alive ? row.role : 'none' } : row,
+      ),
     },
   };
 }
 
 function withLink(view: View, link: LinkView): View {
-  const others = view.links.filter((row) => !((row.a === link.a && row.b === link.b) || (row.a === link.b && row.b === link.a)));
+  const others = view.links.filter(
+    (row) => !((row.a === link.a && row.b === link.b) || (row.a === link.b && row.b === link.a)),
+  );
   return { ...view, links: [...others, link] };
 }

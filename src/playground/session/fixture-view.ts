@@ -1,6 +1,14 @@
 import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import { NO_HOLES } from '../../projection/log-holes.ts';
-import { EMPTY_VIEW, type BrokerView, type EpochSpan, type InvariantView, type PartitionView, type ReplicaView, type View } from '../../projection/view.ts';
+import {
+  EMPTY_VIEW,
+  type BrokerView,
+  type EpochSpan,
+  type InvariantView,
+  type PartitionView,
+  type ReplicaView,
+  type View,
+} from '../../projection/view.ts';
 import { consumers, producers } from './fixture-clients.ts';
 import { diskWith } from './fixture-disk.ts';
 import { clusterView, readShape } from './fixture-cluster.ts';
@@ -76,17 +84,34 @@ const OTHERS: Readonly<Record<string, Row>> = {
     ],
     ends: { 1: [15, 15, 9], 2: [19, 17, 12], 3: [17, 17, 12] },
   },
-  'audit-0': { leader: 3, leaderEpoch: 1, isr: [3], replicas: [3, 1], epochs: [{ epoch: 1, startOffset: 0 }], ends: { 1: [5, 5, 5], 3: [5, 5, 5] } },
+  'audit-0': {
+    leader: 3,
+    leaderEpoch: 1,
+    isr: [3],
+    replicas: [3, 1],
+    epochs: [{ epoch: 1, startOffset: 0 }],
+    ends: { 1: [5, 5, 5], 3: [5, 5, 5] },
+  },
 };
 
-const INVARIANTS: readonly InvariantView[] = INVARIANT_IDS.map((id) => ({ id, holds: true, detail: '', brokenAtUs: null }));
+const INVARIANTS: readonly InvariantView[] = INVARIANT_IDS.map((id) => ({
+  id,
+  holds: true,
+  detail: '',
+  brokenAtUs: null,
+}));
 
 /** A prepared picture: broker 1 led orders-0 until it was killed, or cut off; broker 2 leads now and broker 3 does not know yet. */
 export function fixtureView(scene: FixtureScene, elapsedUs: number): View {
   const zombie = scene === 'zombie';
   const arrived = Math.floor(elapsedUs / 1_500_000);
   const told = elapsedUs >= 120_000;
-  const events = [...EVENTS, ...(zombie ? CABLE_CUT : KILLED)].map(([atMs, host, event], id) => ({ id, atUs: atMs * 1000, host, event }));
+  const events = [...EVENTS, ...(zombie ? CABLE_CUT : KILLED)].map(([atMs, host, event], id) => ({
+    id,
+    atUs: atMs * 1000,
+    host,
+    event,
+  }));
   const view: View = {
     ...EMPTY_VIEW,
     nowUs: FIXTURE_NOW_US + elapsedUs,
@@ -250,7 +275,13 @@ function brokerOne(zombie: boolean): BrokerView {
   };
 }
 
-function broker(input: { brokerId: number; rack: string; isController: boolean; arrived: number; told: boolean }): BrokerView {
+function broker(input: {
+  brokerId: number;
+  rack: string;
+  isController: boolean;
+  arrived: number;
+  told: boolean;
+}): BrokerView {
   const leads = input.brokerId === 2;
   const end = leads ? 20 + input.arrived : Math.min(20 + input.arrived, input.told ? 19 + input.arrived : 17);
   const highWatermark = input.told && input.arrived > 0 ? 17 + input.arrived : 16;

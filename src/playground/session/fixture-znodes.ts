@@ -4,10 +4,33 @@ import type { ZnodeRow, ZnodesDelta } from '../../projection/znodes/znodes-view.
 const ZXID = 4294967338;
 const SESSION = '038bcfe568c80001';
 
-function znode(path: string, data: string, more: Partial<ZnodeRow> & { readonly owner?: string; readonly version?: number } = {}): ZnodeRow {
+function znode(
+  path: string,
+  data: string,
+  more: Partial<ZnodeRow> & { readonly owner?: string; readonly version?: number } = {},
+): ZnodeRow {
   const { owner = null, version = 0, ...row } = more;
-  const stat = { czxid: 4294967300, mzxid: ZXID, pzxid: ZXID, ctimeMs: 0, mtimeMs: 0, version, cversion: 0, ephemeralOwner: owner, dataLength: data.length };
-  return { path, presence: 'here', data, stat: { ...stat, numChildren: 0 }, changedAtUs: 12_000_000, leaderHas: null, watchers: [], ...row };
+  const stat = {
+    czxid: 4294967300,
+    mzxid: ZXID,
+    pzxid: ZXID,
+    ctimeMs: 0,
+    mtimeMs: 0,
+    version,
+    cversion: 0,
+    ephemeralOwner: owner,
+    dataLength: data.length,
+  };
+  return {
+    path,
+    presence: 'here',
+    data,
+    stat: { ...stat, numChildren: 0 },
+    changedAtUs: 12_000_000,
+    leaderHas: null,
+    watchers: [],
+    ...row,
+  };
 }
 
 const STATE = { version: 1, leader: 2, leader_epoch: 4, controller_epoch: 5, isr: [2, 3] };
@@ -16,21 +39,42 @@ const STATE = { version: 1, leader: 2, leader_epoch: 4, controller_epoch: 5, isr
 export function fixtureZnodes(host: string): ZnodesDelta {
   const isBehind = host === 'zk2';
   const rows: readonly ZnodeRow[] = [
-    ...['/', '/brokers', '/brokers/topics', '/brokers/topics/orders', '/brokers/topics/orders/partitions', '/brokers/topics/orders/partitions/0'].map((path) =>
-      znode(path, ''),
-    ),
+    ...[
+      '/',
+      '/brokers',
+      '/brokers/topics',
+      '/brokers/topics/orders',
+      '/brokers/topics/orders/partitions',
+      '/brokers/topics/orders/partitions/0',
+    ].map((path) => znode(path, '')),
     znode('/brokers/ids', '', { watchers: [{ client: 'b2', list: 'child', server: 'zk1' }] }),
     znode('/brokers/ids/2', '{"version":5,"host":"b2","port":9092}', { owner: SESSION }),
-    znode('/brokers/topics/orders/partitions/0/state', JSON.stringify(isBehind ? { ...STATE, leader: 1, leader_epoch: 3 } : STATE), {
-      version: isBehind ? 6 : 7,
-      leaderHas: isBehind ? { data: JSON.stringify(STATE), version: 7 } : null,
+    znode(
+      '/brokers/topics/orders/partitions/0/state',
+      JSON.stringify(isBehind ? { ...STATE, leader: 1, leader_epoch: 3 } : STATE),
+      {
+        version: isBehind ? 6 : 7,
+        leaderHas: isBehind ? { data: JSON.stringify(STATE), version: 7 } : null,
+      },
+    ),
+    znode('/controller', '{"version":2,"brokerid":2,"timestamp":"1700000007680","kraftControllerEpoch":-1}', {
+      owner: SESSION,
     }),
-    znode('/controller', '{"version":2,"brokerid":2,"timestamp":"1700000007680","kraftControllerEpoch":-1}', { owner: SESSION }),
   ];
-  const head = { host, isUp: true, isServing: true, lastZxid: isBehind ? ZXID - 1 : ZXID, leader: { host: 'zk1', lastZxid: ZXID } };
+  const head = {
+    host,
+    isUp: true,
+    isServing: true,
+    lastZxid: isBehind ? ZXID - 1 : ZXID,
+    leader: { host: 'zk1', lastZxid: ZXID },
+  };
   return {
     whole: true,
-    head: { ...head, sessions: [{ sessionId: SESSION, client: 'b2', timeoutMs: 6000, expiresUs: 30_000_000 }], transactions: [] },
+    head: {
+      ...head,
+      sessions: [{ sessionId: SESSION, client: 'b2', timeoutMs: 6000, expiresUs: 30_000_000 }],
+      transactions: [],
+    },
     rows,
     removed: [],
   };
@@ -63,7 +107,10 @@ export function fixtureControllers(focus: string | null): ControllersView {
         ReplicaDeletionSuccessful: 0,
         ReplicaDeletionIneligible: 0,
       },
-      focus: focus === null ? null : { key: focus, partition: 'OnlinePartition', replicas: [{ brokerId: 2, state: 'OnlineReplica' }] },
+      focus:
+        focus === null
+          ? null
+          : { key: focus, partition: 'OnlinePartition', replicas: [{ brokerId: 2, state: 'OnlineReplica' }] },
       channels: [{ brokerId: 3, sending: { api: 'LeaderAndIsr', partitionCount: 3 }, waiting: [], waitingCount: 0 }],
     },
   ];

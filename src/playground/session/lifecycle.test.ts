@@ -4,7 +4,15 @@ import { getShortestPaths } from 'xstate/graph';
 import type { SessionFailure, SessionStatus } from './contract.ts';
 import { phaseOf, sessionLifecycle } from './lifecycle.ts';
 
-const STATUS: SessionStatus = { playing: false, speed: 1, reachedSpeed: null, host: 'fixture', storage: 'memory', storageReason: null, scenarios: [] };
+const STATUS: SessionStatus = {
+  playing: false,
+  speed: 1,
+  reachedSpeed: null,
+  host: 'fixture',
+  storage: 'memory',
+  storageReason: null,
+  scenarios: [],
+};
 const FAILURE: SessionFailure = { kind: 'assertion', where: 'b1', message: 'expected', atUs: 5, replayLink: null };
 
 function started(): ReturnType<typeof createActor<typeof sessionLifecycle>> {
@@ -61,7 +69,9 @@ describe('the life of a session', () => {
     const events = [
       { type: 'opened', status: STATUS },
       { type: 'status', status: { ...STATUS, playing: true } },
-      ...(['live', 'history', 'replaying', 'branching'] as const).map((standing) => ({ type: 'time', standing }) as const),
+      ...(['live', 'history', 'replaying', 'branching'] as const).map(
+        (standing) => ({ type: 'time', standing }) as const,
+      ),
       { type: 'failed', failure: FAILURE },
       { type: 'reopen' },
     ] as const;

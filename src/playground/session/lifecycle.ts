@@ -21,7 +21,9 @@ export const sessionLifecycle = setup({
     standing: ({ event }, standing: Standing) => event.type === 'time' && event.standing === standing,
   },
   actions: {
-    keepStatus: assign(({ event }) => (event.type === 'opened' || event.type === 'status' ? { status: event.status, failure: null } : {})),
+    keepStatus: assign(({ event }) =>
+      event.type === 'opened' || event.type === 'status' ? { status: event.status, failure: null } : {},
+    ),
     keepFailure: assign(({ event }) => (event.type === 'failed' ? { failure: event.failure } : {})),
     forget: assign({ status: null, failure: null }),
   },
@@ -47,7 +49,11 @@ export const sessionLifecycle = setup({
         live: {
           initial: 'unsettled',
           on: { status: { target: '.unsettled', actions: 'keepStatus' } },
-          states: { unsettled: { always: [{ guard: 'playing', target: 'playing' }, { target: 'paused' }] }, playing: {}, paused: {} },
+          states: {
+            unsettled: { always: [{ guard: 'playing', target: 'playing' }, { target: 'paused' }] },
+            playing: {},
+            paused: {},
+          },
         },
         history: {},
         replaying: {},
@@ -68,7 +74,8 @@ interface Snapshot {
 
 export function phaseOf(snapshot: Snapshot): Phase {
   if (snapshot.matches('failed')) return 'failed';
-  for (const phase of ['history', 'replaying', 'branching'] as const) if (snapshot.matches({ open: phase })) return phase;
+  for (const phase of ['history', 'replaying', 'branching'] as const)
+    if (snapshot.matches({ open: phase })) return phase;
   for (const phase of ['playing', 'paused'] as const) if (snapshot.matches({ open: { live: phase } })) return phase;
   return 'loading';
 }

@@ -12,7 +12,15 @@ import type { SessionListener } from './contract.ts';
 import { liveSession } from './live-session.ts';
 import { AT_THE_BEGINNING } from './time.ts';
 
-const STATUS = { playing: false, needsFrames: false, speed: 1, reachedSpeed: null, host: 'workers', storage: 'memory', storageReason: null } as const;
+const STATUS = {
+  playing: false,
+  needsFrames: false,
+  speed: 1,
+  reachedSpeed: null,
+  host: 'workers',
+  storage: 'memory',
+  storageReason: null,
+} as const;
 
 /** The page opened at an address, with a run Worker that only listens. `hasRun`: somebody has been here before. */
 function openedAt(hash: string, hasRun = true) {
@@ -22,7 +30,12 @@ function openedAt(hash: string, hasRun = true) {
   const views: MessagePort[] = [];
   const frames: ((wallMs: number) => void)[] = [];
   const takeWorkers = (): RunWorkers => {
-    const worker = { onmessage: null, onerror: null, postMessage: (message: ToRunWorker) => asked.push(message), terminate: () => undefined };
+    const worker = {
+      onmessage: null,
+      onerror: null,
+      postMessage: (message: ToRunWorker) => asked.push(message),
+      terminate: () => undefined,
+    };
     workers.push(worker as unknown as Worker);
     const view = new MessageChannel();
     views.push(view.port2);
@@ -51,25 +64,38 @@ function openedAt(hash: string, hasRun = true) {
   ) as SessionListener;
   session.open(listener);
   const say = (message: FromRunWorker): void => void workers.at(-1)?.onmessage?.({ data: message } as MessageEvent);
-  const open = (): void => say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver: [] });
+  const open = (): void =>
+    say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver: [] });
   return { session, told, asked, workers, views, frames, say, open };
 }
 
 describe('a link in the address', () => {
   test('[R5] is opened at its moment, and tells where to look and what came of it', () => {
     const page = openedAt('#/1/first-look?do=8s:killProcess(b9)&select=b1&lang=ko&t=9s&v=1&hash=00ff00ff12345678');
-    expect(page.asked[0]).toMatchObject({ type: 'open', choice: { kind: 'given', momentUs: 9_000_000, commands: [{ atUs: 8_000_000 }] } });
+    expect(page.asked[0]).toMatchObject({
+      type: 'open',
+      choice: { kind: 'given', momentUs: 9_000_000, commands: [{ atUs: 8_000_000 }] },
+    });
     expect(page.told).toEqual([
       ['forgotLink', null],
       ['linkLooksAt', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }],
     ]);
     const passedOver = [{ atUs: 8_000_000, command: { type: 'killProcess', machine: 'b9' } as const }];
     page.say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver });
-    expect(page.told.at(-1)).toEqual(['opened', { said: '00ff00ff12345678', came: '1111111111111111', otherEngine: true, branch: null, passedOver }]);
+    expect(page.told.at(-1)).toEqual([
+      'opened',
+      { said: '00ff00ff12345678', came: '1111111111111111', otherEngine: true, branch: null, passedOver },
+    ]);
   });
 
   test('[R5] made by another engine, which this one cannot play, says so; a later failure of the run is its own', () => {
-    const failure = { kind: 'assertion', where: 'history', message: 'expected an epoch', atUs: 0, replayLink: null } as const;
+    const failure = {
+      kind: 'assertion',
+      where: 'history',
+      message: 'expected an epoch',
+      atUs: 0,
+      replayLink: null,
+    } as const;
     const other = openedAt(`#/1/first-look?t=9s&v=${ENGINE_VERSION + 1}`);
     other.say({ type: 'failed', failure });
     expect(other.told.at(-1)).toEqual(['failed', { ...failure, kind: 'otherEngine' }]);
@@ -97,11 +123,24 @@ test("[R5] a scenario of one's own is begun anew with another timing, though no 
   page.session.openScenario({ name: 'my-own', timing: 'kafka' });
   await settled();
   const own = { ...firstLook, name: 'my-own' };
-  const run = { scenario: own, seed: 1, script: 'played', commands: [], momentUs: 5, engineVersion: null, traceHash: null, branch: null, look: {} } as const;
+  const run = {
+    scenario: own,
+    seed: 1,
+    script: 'played',
+    commands: [],
+    momentUs: 5,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  } as const;
   const asked = page.asked.find((message) => message.type === 'share');
   page.say({ type: 'shared', request: asked?.request ?? -1, run });
   await settled();
-  expect(page.asked.at(-1)).toMatchObject({ type: 'open', choice: { scenario: { name: 'my-own', cluster: { timing: 'kafka' } } } });
+  expect(page.asked.at(-1)).toMatchObject({
+    type: 'open',
+    choice: { scenario: { name: 'my-own', cluster: { timing: 'kafka' } } },
+  });
 });
 
 test('[R6] a look at the past before there is a run is lost, and holds nothing', () => {
@@ -131,7 +170,9 @@ test('[R9] a branch that is gone on with is compared with nothing any more', () 
 describe('another run', () => {
   /** Scenarios that were begun, in order. */
   const begun = (asked: readonly ToRunWorker[]): readonly unknown[] =>
-    asked.flatMap((message) => (message.type === 'open' && message.choice.kind === 'given' ? [message.choice.scenario.name] : []));
+    asked.flatMap((message) =>
+      message.type === 'open' && message.choice.kind === 'given' ? [message.choice.scenario.name] : [],
+    );
 
   test('[R10] is the one that was asked for last, also where an earlier one takes longer to fetch', async () => {
     const page = openedAt('#/1/first-look?t=9s');
@@ -191,7 +232,10 @@ describe('whoever waits for a run that cannot come is told why', () => {
   test('[R11] it does not start', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     const run = page.session.requestRun();
-    page.say({ type: 'failed', failure: { kind: 'assertion', where: 'start', message: 'no', atUs: 0, replayLink: null } });
+    page.say({
+      type: 'failed',
+      failure: { kind: 'assertion', where: 'start', message: 'no', atUs: 0, replayLink: null },
+    });
     await expect(run).rejects.toMatchObject({ reason: 'notStarted' });
     await expect(page.session.requestRun()).rejects.toMatchObject({ reason: 'notStarted' });
   });
@@ -219,7 +263,11 @@ test('[R12] a first visit begins with a picture; who has a run here, or comes by
 
 test('[R12] nothing of that picture stays when another run comes in its place', async () => {
   const page = openedAt('', false);
-  page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } }, sent: { keep: 0, added: [] } });
+  page.views[0]?.postMessage({
+    type: 'delta',
+    delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } },
+    sent: { keep: 0, added: [] },
+  });
   await vi.waitFor(() => expect(page.told).toHaveLength(3));
   const views = page.told.filter(([what]) => what === 'view').map(([, delta]) => delta as ViewDelta);
   expect(applyDelta(EMPTY_VIEW, openingPicture).consumers).not.toEqual([]);
@@ -230,8 +278,18 @@ test('[R12] nothing of that picture stays when another run comes in its place', 
 /** A page whose history answers a look at once, and what it asks for in so many frames of 20 ms. */
 function pacedPage() {
   const page = openedAt('#/1/first-look?t=9s');
-  const posted = vi.spyOn(MessagePort.prototype, 'postMessage').mockImplementation(function (this: MessagePort, message: ToViewPort) {
-    const data: FromViewPort = { type: 'looked', atUs: 0, atEdge: false, edgeUs: 9_000_000, hash: '', kept: AT_THE_BEGINNING.kept };
+  const posted = vi.spyOn(MessagePort.prototype, 'postMessage').mockImplementation(function (
+    this: MessagePort,
+    message: ToViewPort,
+  ) {
+    const data: FromViewPort = {
+      type: 'looked',
+      atUs: 0,
+      atEdge: false,
+      edgeUs: 9_000_000,
+      hash: '',
+      kept: AT_THE_BEGINNING.kept,
+    };
     if (message.type === 'look') this.onmessage?.({ data } as MessageEvent);
   });
   onTestFinished(() => {

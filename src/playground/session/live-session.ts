@@ -15,7 +15,15 @@ import { liveTime, type LiveTime } from './live-time.ts';
 import { restingFrames } from './resting-frames.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
 import { viewChannel, type ViewChannel } from './view-channel.ts';
-import type { LinkedMoment, LinkRefusal, ScenarioChoice, Session, SessionFailure, SessionListener, SessionStatus } from './contract.ts';
+import type {
+  LinkedMoment,
+  LinkRefusal,
+  ScenarioChoice,
+  Session,
+  SessionFailure,
+  SessionListener,
+  SessionStatus,
+} from './contract.ts';
 
 /** What the session needs of the browser around it. */
 export interface LiveSurroundings {
@@ -42,7 +50,9 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   let linked: LinkSays | null = null;
   let isOpen = false;
   let lastStatus: RunStatus | null = null;
-  const shelf = scenarioShelf(surroundings.loadScenarios, () => (lastStatus === null ? undefined : listener?.status(whole(lastStatus))));
+  const shelf = scenarioShelf(surroundings.loadScenarios, () =>
+    lastStatus === null ? undefined : listener?.status(whole(lastStatus)),
+  );
   const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
   const { post } = worker;
   const turns = frameTurns();
@@ -56,16 +66,28 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     else view.want();
     return moves;
   });
-  const time = liveTime({ post, wake: frames.wake, look: (at) => view.look(at), presentUs: () => view.asking.presentUs(), listener: () => listener });
-  const view = viewChannel({ listener: () => listener, heard: frames.wake, looked: (answer) => time.keeper.looked(answer) });
+  const time = liveTime({
+    post,
+    wake: frames.wake,
+    look: (at) => view.look(at),
+    presentUs: () => view.asking.presentUs(),
+    listener: () => listener,
+  });
+  const view = viewChannel({
+    listener: () => listener,
+    heard: frames.wake,
+    looked: (answer) => time.keeper.looked(answer),
+  });
 
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
   const whole = (status: RunStatus): SessionStatus => {
     lastStatus = status;
     return { ...status, scenarios: shelf.titles() };
   };
-  const failed = (where: string, message: string): void => listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
-  const ownScenario = async (): Promise<Scenario> => (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
+  const failed = (where: string, message: string): void =>
+    listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
+  const ownScenario = async (): Promise<Scenario> =>
+    (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
   const onMessage = (message: Parameters<RunChannelOptions['told']>[0]): void => {
     frames.wake();
     switch (message.type) {
@@ -119,10 +141,13 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     forgetLink: () => surroundings.forgetLink(),
     openScenario: (wanted) => {
       view.leave();
-      void shelf.take(wanted.name, ownScenario, (scenario) => begin(givenScenario(wanted, scenario))).catch((error: unknown) => failed('page', String(error)));
+      void shelf
+        .take(wanted.name, ownScenario, (scenario) => begin(givenScenario(wanted, scenario)))
+        .catch((error: unknown) => failed('page', String(error)));
     },
     openRun: (run) => begin(givenRun(run)),
-    continueInMemory: () => (choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true })),
+    continueInMemory: () =>
+      choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true }),
     close: () => {
       frames.stop();
       post({ type: 'close' });
@@ -180,14 +205,24 @@ function isFirstVisit({ keepsRuns, mayHaveRun }: LiveSurroundings): boolean {
 /** A scenario at its opening moment, with what the reader wants otherwise. */
 function givenScenario(wanted: ScenarioChoice, own: Scenario): GivenRun {
   const scenario = scenarioAsChosen(own, wanted);
-  return { scenario, seed: wanted.seed ?? scenario.seed, script: 'played', commands: [], momentUs: OPENING_MOMENT_US, traceHash: null, branch: null };
+  return {
+    scenario,
+    seed: wanted.seed ?? scenario.seed,
+    script: 'played',
+    commands: [],
+    momentUs: OPENING_MOMENT_US,
+    traceHash: null,
+    branch: null,
+  };
 }
 
 /** What a link says of its moment. */
 type LinkSays = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look'>;
 
 function linkedMoment(says: LinkSays | null, came: string, passedOver: readonly SharedCommand[]): LinkedMoment | null {
-  return says === null ? null : { said: says.traceHash, came, otherEngine: isOtherEngine(says), branch: says.branch, passedOver };
+  return says === null
+    ? null
+    : { said: says.traceHash, came, otherEngine: isOtherEngine(says), branch: says.branch, passedOver };
 }
 
 function isOtherEngine({ engineVersion }: LinkSays): boolean {
@@ -195,9 +230,15 @@ function isOtherEngine({ engineVersion }: LinkSays): boolean {
 }
 
 /** What the address of the page asks for: a link's run, or whatever was left here before, or the first scenario. */
-function choiceOf(surroundings: LiveSurroundings): { readonly choice: RunChoice; readonly refusal: LinkRefusal | null; readonly says: LinkSays | null } {
+function choiceOf(surroundings: LiveSurroundings): {
+  readonly choice: RunChoice;
+  readonly refusal: LinkRefusal | null;
+  readonly says: LinkSays | null;
+} {
   const first = givenScenario({ name: firstLook.name }, firstLook);
-  const otherwise: RunChoice = surroundings.keepsRuns ? { kind: 'resume', otherwise: first } : { kind: 'given', ...first };
+  const otherwise: RunChoice = surroundings.keepsRuns
+    ? { kind: 'resume', otherwise: first }
+    : { kind: 'given', ...first };
   const { link } = surroundings;
   if (link === null) return { choice: otherwise, refusal: null, says: null };
   if (!link.ok) return { choice: otherwise, refusal: { position: link.position, reason: link.reason }, says: null };

@@ -5,7 +5,10 @@ export interface RestingFrames {
 }
 
 /** Frames for as long as `work` answers that time moves; then none until somebody wakes them. */
-export function restingFrames(everyFrame: (work: (wallMs: number) => void) => () => void, work: (wallMs: number) => boolean): RestingFrames {
+export function restingFrames(
+  everyFrame: (work: (wallMs: number) => void) => () => void,
+  work: (wallMs: number) => boolean,
+): RestingFrames {
   let stopFrames: (() => void) | null = null;
   const stop = (): void => {
     stopFrames?.();

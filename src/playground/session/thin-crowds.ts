@@ -8,7 +8,10 @@ const CROWD_PAUSE_MS = 80;
  * While the stage is a crowd, asks for fewer views, and for none of the messages that it does not draw. Answers with what a panel calls that lists them all the same;
  * that answers with what it calls to end.
  */
-export function thinCrowds(store: PlaygroundStore, session: Pick<Session, 'paceViews' | 'watchMessages'>): () => () => void {
+export function thinCrowds(
+  store: PlaygroundStore,
+  session: Pick<Session, 'paceViews' | 'watchMessages'>,
+): () => () => void {
   let listCount = 0;
   const ask = (): void => session.watchMessages(store.getState().look.isCrowd && listCount === 0 ? 'ofAdmins' : 'all');
   store.subscribe(({ look }, before) => {

@@ -29,7 +29,8 @@ function scene(): Scene {
     looks,
     machines,
     told,
-    answer: (atEdge = false) => time.looked({ type: 'looked', atUs: 5, atEdge, edgeUs: EDGE_US, hash: '00ff', kept: KEPT }),
+    answer: (atEdge = false) =>
+      time.looked({ type: 'looked', atUs: 5, atEdge, edgeUs: EDGE_US, hash: '00ff', kept: KEPT }),
   };
 }
 

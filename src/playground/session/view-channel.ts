@@ -133,7 +133,10 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   };
 }
 
-type PanelNews = Extract<FromViewPort, { type: 'compared' | 'course' | 'files' | 'znodes' | 'controllers' | 'clients' | 'metrics' | 'flow' | 'readings' }>;
+type PanelNews = Extract<
+  FromViewPort,
+  { type: 'compared' | 'course' | 'files' | 'znodes' | 'controllers' | 'clients' | 'metrics' | 'flow' | 'readings' }
+>;
 
 function tellPanel(listener: SessionListener | null, message: PanelNews): void {
   switch (message.type) {

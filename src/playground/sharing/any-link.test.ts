@@ -169,7 +169,10 @@ describe('links from anywhere', () => {
 
   test('[R7] so are 800 whose JSON was changed behind a right checksum; of those that are read, 16 are played', () => {
     const links = fc
-      .sample(fc.tuple(runArbitrary, fc.boolean(), fc.array(edits, { minLength: 20, maxLength: 20 })), { numRuns: 40, seed: SEED })
+      .sample(fc.tuple(runArbitrary, fc.boolean(), fc.array(edits, { minLength: 20, maxLength: 20 })), {
+        numRuns: 40,
+        seed: SEED,
+      })
       .flatMap(([run, isWhole, damages]) => {
         // Claims would draw most of the changes, and nothing is played by them.
         const json = unpackJson(writePacked(run, isWhole ? { ...run.scenario, claims: [] } : run.scenario.name), 0);
@@ -186,16 +189,26 @@ describe('links from anywhere', () => {
 
   test('[R7] links to lessons, changed in their text or behind their checksum, are read whole or refused; of those that are read, 8 are played', () => {
     const own = { ...highWatermark, id: 'mine' };
-    const texts = fc.sample(fc.tuple(fc.constantFrom(...ALL_LESSONS), fc.nat(9), changes), { numRuns: 1000, seed: SEED });
+    const texts = fc.sample(fc.tuple(fc.constantFrom(...ALL_LESSONS), fc.nat(9), changes), {
+      numRuns: 1000,
+      seed: SEED,
+    });
     const links = [
-      ...texts.map(([lesson, seed, damage]) => LESSON + changed(encodeLessonLink(lesson, seed).slice(LESSON.length), damage)),
-      ...fc.sample(changes, { numRuns: 50, seed: SEED }).map((damage) => LESSON + changed(encodeLessonLink(own, 3).slice(LESSON.length), damage)),
+      ...texts.map(
+        ([lesson, seed, damage]) => LESSON + changed(encodeLessonLink(lesson, seed).slice(LESSON.length), damage),
+      ),
+      ...fc
+        .sample(changes, { numRuns: 50, seed: SEED })
+        .map((damage) => LESSON + changed(encodeLessonLink(own, 3).slice(LESSON.length), damage)),
       ...fc.sample(edits, { numRuns: 300, seed: SEED }).map((damage) => `${LESSON}~${packJson(edited(own, damage))}`),
     ];
     const runs = links.flatMap((link) => {
       const decoded = decodeLessonLink(link);
       if (!decoded.ok) {
-        expect(decoded.reason !== '' && decoded.position >= LESSON.length && decoded.position <= link.length, link).toBe(true);
+        expect(
+          decoded.reason !== '' && decoded.position >= LESSON.length && decoded.position <= link.length,
+          link,
+        ).toBe(true);
         return [];
       }
       const again = encodeLessonLink(decoded.lesson, decoded.seed);
@@ -255,5 +268,7 @@ function problemOf(link: string): string | null {
     if (!/^#\/1\/[\w~?=&:;()%,.@/!*-]+$/.test(again.link)) return `unsafe: ${again.link}`;
     return isDeepStrictEqual(decodeLink(again.link), decoded) ? null : `another run comes of ${link}`;
   }
-  return decoded.reason !== '' && decoded.position >= 0 && decoded.position <= link.length ? null : `${decoded.position}: ${decoded.reason}`;
+  return decoded.reason !== '' && decoded.position >= 0 && decoded.position <= link.length
+    ? null
+    : `${decoded.position}: ${decoded.reason}`;
 }

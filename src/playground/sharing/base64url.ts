@@ -23,13 +23,15 @@ export function fromBase64Url(encoded: string, start: number): Uint8Array {
   let at = 0;
   for (let i = 0; i < encoded.length; i++) {
     const value = ALPHABET.indexOf(encoded.charAt(i));
-    if (value < 0) throw new LinkProblem(start + i, `${JSON.stringify(encoded.charAt(i))} cannot stand in a compressed link`);
+    if (value < 0)
+      throw new LinkProblem(start + i, `${JSON.stringify(encoded.charAt(i))} cannot stand in a compressed link`);
     bits = ((bits << 6) | value) & 0xffff;
     bitCount += 6;
     if (bitCount < 8) continue;
     bitCount -= 8;
     bytes[at++] = (bits >> bitCount) & 0xff;
   }
-  if ((bits & ((1 << bitCount) - 1)) !== 0) throw new LinkProblem(start + encoded.length - 1, 'the last character is damaged');
+  if ((bits & ((1 << bitCount) - 1)) !== 0)
+    throw new LinkProblem(start + encoded.length - 1, 'the last character is damaged');
   return bytes;
 }

@@ -16,7 +16,17 @@ const RUN: SharedRun = {
   commands: [
     { atUs: 8_000_000, command: { type: 'killProcess', machine: 'b1' } },
     { atUs: 9_250_000, command: { type: 'cutLink', from: 'b2', to: 'zk1', oneWay: true } },
-    { atUs: 9_250_000, command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: null, key: 'a&b', value: 'x=(1);y' } },
+    {
+      atUs: 9_250_000,
+      command: {
+        type: 'produce',
+        client: 'producer-1',
+        topic: 'orders',
+        partition: null,
+        key: 'a&b',
+        value: 'x=(1);y',
+      },
+    },
   ],
   momentUs: 12_500_000,
   engineVersion: 1,
@@ -38,7 +48,10 @@ describe('readable links', () => {
     const { cluster } = firstLook;
     const run: SharedRun = {
       ...RUN,
-      scenario: { ...firstLook, cluster: { ...cluster, features: { truncation: 'highWatermark', fencesLeaderEpochs: false } } },
+      scenario: {
+        ...firstLook,
+        cluster: { ...cluster, features: { truncation: 'highWatermark', fencesLeaderEpochs: false } },
+      },
     };
     const encoded = encodeLink(run);
     expect(encoded.ok && decodeLink(encoded.link)).toEqual({ ok: true, run });
@@ -65,7 +78,8 @@ describe('readable links', () => {
       ],
       [{ type: 'describeConfigs', topic: 'orders', all: true }, 'topic=orders;all=true'],
     ];
-    for (const [command, written] of commands) expect(throughLink(command)).toEqual([`${command.type}(${written})`, command]);
+    for (const [command, written] of commands)
+      expect(throughLink(command)).toEqual([`${command.type}(${written})`, command]);
   });
 
   test('[R1] what a person does with clients is written in words, offsets partition by partition', () => {
@@ -74,14 +88,23 @@ describe('readable links', () => {
       { topic: 'a-b', partition: 10, offset: 0 },
     ];
     const commands: readonly (readonly [Command, string])[] = [
-      [{ type: 'sendOffsetsToTransaction', client: 'p', group: 'g', consumer: 'c', offsets }, 'client=p;group=g;consumer=c;offsets=orders-0:12,a-b-10:0'],
+      [
+        { type: 'sendOffsetsToTransaction', client: 'p', group: 'g', consumer: 'c', offsets },
+        'client=p;group=g;consumer=c;offsets=orders-0:12,a-b-10:0',
+      ],
       [{ type: 'removeClient', client: 'consumer-2' }, 'client=consumer-2'],
       [{ type: 'pauseConsumer', client: 'c' }, 'client=c'],
       [{ type: 'seek', client: 'c', topic: 'orders', partition: 1, to: 7 }, 'client=c;topic=orders;partition=1;to=7'],
-      [{ type: 'resetOffsets', group: 'g', topic: 'orders', partition: 1, to: 'earliest' }, 'group=g;topic=orders;partition=1;to=earliest'],
+      [
+        { type: 'resetOffsets', group: 'g', topic: 'orders', partition: 1, to: 'earliest' },
+        'group=g;topic=orders;partition=1;to=earliest',
+      ],
     ];
-    for (const [command, written] of commands) expect(throughLink(command)).toEqual([`${command.type}(${written})`, command]);
-    expect(decodeLink('#/1/first-look?do=1s:sendOffsetsToTransaction(client=p;group=g;offsets=orders:1)')).toMatchObject({ ok: false });
+    for (const [command, written] of commands)
+      expect(throughLink(command)).toEqual([`${command.type}(${written})`, command]);
+    expect(
+      decodeLink('#/1/first-look?do=1s:sendOffsetsToTransaction(client=p;group=g;offsets=orders:1)'),
+    ).toMatchObject({ ok: false });
   });
 
   test('[R1] what is left out has its default, so a link can be typed', () => {
@@ -99,7 +122,10 @@ describe('readable links', () => {
         look: {},
       },
     });
-    expect(decodeLink('#/1/first-look?t=1500ms&script=off')).toMatchObject({ ok: true, run: { momentUs: 1_500_000, script: 'replaced' } });
+    expect(decodeLink('#/1/first-look?t=1500ms&script=off')).toMatchObject({
+      ok: true,
+      run: { momentUs: 1_500_000, script: 'replaced' },
+    });
   });
 
   test('[R1] a link ends with a letter or digit, so that no reader of messages cuts off its end', () => {
@@ -137,7 +163,11 @@ describe('readable links', () => {
     ['#/1/first-look?do=1s:addBroker(brokerId=four)', 40, /expected a number/],
     ['#/1/first-look?do=1s:killProcess(%E0%A4%A)', 33, /percent-encoded/],
     ['#/1/first-look?do=2s:start(b1)&do=1s:start(b2)', 34, /earlier than the one before/],
-    ['#/1/first-look?do=1s:electLeaders(electionType=CLEAN;topic=orders;partition=0)', 21, /electionType expected "PREFERRED"/],
+    [
+      '#/1/first-look?do=1s:electLeaders(electionType=CLEAN;topic=orders;partition=0)',
+      21,
+      /electionType expected "PREFERRED"/,
+    ],
     ['#/1/first-look?do=1s:alterConfig(broker=1;set=log.retention.ms)', 46, /name:value/],
     ['#/1/first-look?do=1s:alterConfig(set=a:b)', 21, /a "topic" or a "broker"/],
     ['#/1/first-look?do=1s:describeConfigs(topic=orders;broker=default)', 21, /a "topic" or a "broker"/],
@@ -177,7 +207,11 @@ describe('compressed links', () => {
       command: { type: i % 2 === 0 ? 'killProcess' : 'start', machine: 'b1' } as Command,
     })),
   };
-  const own: SharedRun = { ...RUN, commands: [], scenario: { ...firstLook, name: 'my-own', text: { en: 'Mine', ko: '내 것' } } };
+  const own: SharedRun = {
+    ...RUN,
+    commands: [],
+    scenario: { ...firstLook, name: 'my-own', text: { en: 'Mine', ko: '내 것' } },
+  };
 
   test('[R4] a long run is compressed and comes back as it was', () => {
     const encoded = encodeLink(long);
@@ -195,10 +229,21 @@ describe('compressed links', () => {
   test('[R4] commands that cannot be written in words make a compressed link', () => {
     const commands: Command[] = [
       { type: 'siteReload', flushSequences: { b1: 4 } },
-      { type: 'addProducer', name: 'producer-2', config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 4 } },
+      {
+        type: 'addProducer',
+        name: 'producer-2',
+        config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 4 },
+      },
       { type: 'createTopic', topic: 'x', assignment: { '0': [1, 2] } },
       { type: 'createTopic', topic: 'x', configs: {} },
-      { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'lone \ud800 surrogate' },
+      {
+        type: 'produce',
+        client: 'producer-1',
+        topic: 'orders',
+        partition: 0,
+        key: null,
+        value: 'lone \ud800 surrogate',
+      },
     ];
     for (const command of commands) {
       const run: SharedRun = { ...RUN, commands: [{ atUs: 1, command }] };
@@ -235,8 +280,14 @@ describe('compressed links', () => {
         value: `${(i * 2654435761) % 4294967296}-${(i * 40503) % 65537}-${i}`,
       } as Command,
     }));
-    expect(encodeLink({ ...RUN, commands: many })).toMatchObject({ ok: false, reason: expect.stringMatching(/characters; at most 65536/) });
-    expect(decodeLink(`#/1/${'a'.repeat(LINK_LIMITS.chars)}`)).toMatchObject({ ok: false, position: LINK_LIMITS.chars });
+    expect(encodeLink({ ...RUN, commands: many })).toMatchObject({
+      ok: false,
+      reason: expect.stringMatching(/characters; at most 65536/),
+    });
+    expect(decodeLink(`#/1/${'a'.repeat(LINK_LIMITS.chars)}`)).toMatchObject({
+      ok: false,
+      position: LINK_LIMITS.chars,
+    });
   });
 
   test('[R6] a link holds 10,000 commands, and one more is refused by whoever writes it and whoever reads it', () => {

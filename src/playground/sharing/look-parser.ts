@@ -34,7 +34,11 @@ const why = tagged(
     message: object({ kind: oneOf('message'), id }),
     highWatermark: object({ kind: oneOf('highWatermark'), key: name }),
     leader: object({ kind: oneOf('leader'), key: name }),
-    lost: object({ kind: oneOf('lost'), key: name, nth: optional(integer({ least: 1, most: Number.MAX_SAFE_INTEGER })) }),
+    lost: object({
+      kind: oneOf('lost'),
+      key: name,
+      nth: optional(integer({ least: 1, most: Number.MAX_SAFE_INTEGER })),
+    }),
     replica: object({ kind: oneOf('replica'), key: name, brokerId: integer({ least: 0, most: 1000 }) }),
     machine,
     controller: object({ kind: oneOf('controller') }),
@@ -53,5 +57,7 @@ export const lookParser: Parser<SharedLook> = object({
   client: optional(client),
   znode: optional(object({ host: nullable(name), path: nullable(path) })),
   why: optional(why),
-  file: optional(object({ host: name, path: nullable(path), from: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }) })),
+  file: optional(
+    object({ host: name, path: nullable(path), from: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }) }),
+  ),
 });

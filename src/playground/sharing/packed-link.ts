@@ -3,7 +3,18 @@ import { concatBytes, utf8Decode, utf8Encode } from '../../engine/kernel/bytes.t
 import { builtInScenario } from '../scenarios/built-in-scenarios.ts';
 import { commandParser } from '../scenarios/parse-command.ts';
 import { MOST_COMMANDS, scenarioParser } from '../scenarios/parse-scenario.ts';
-import { demanding, integer, list, nullable, object, oneOf, optional, refuse, text, type Parser } from '../scenarios/schema.ts';
+import {
+  demanding,
+  integer,
+  list,
+  nullable,
+  object,
+  oneOf,
+  optional,
+  refuse,
+  text,
+  type Parser,
+} from '../scenarios/schema.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { lookParser } from './look-parser.ts';
@@ -19,10 +30,14 @@ const instantUs = integer({ least: 0, most: LINK_LIMITS.instantUs });
 const scenarioOrName: Parser<Scenario> = (value, path) => {
   if (typeof value !== 'string') return scenarioParser(value, path);
   const scenario = builtInScenario(value);
-  return scenario === undefined ? refuse(path, `there is no scenario named ${JSON.stringify(value.slice(0, 60))}`) : { ok: true, value: scenario };
+  return scenario === undefined
+    ? refuse(path, `there is no scenario named ${JSON.stringify(value.slice(0, 60))}`)
+    : { ok: true, value: scenario };
 };
 
-const hash = demanding(text({ most: 16 }), (value) => (/^[0-9a-f]{16}$/.test(value) ? null : { path: '', reason: 'expected 16 hexadecimal digits' }));
+const hash = demanding(text({ most: 16 }), (value) =>
+  /^[0-9a-f]{16}$/.test(value) ? null : { path: '', reason: 'expected 16 hexadecimal digits' },
+);
 
 const packedRun = demanding(
   object({
@@ -73,7 +88,8 @@ export function unpackJson(source: string, start: number): unknown {
   if (bytes.length <= CHECKSUM_BYTES) throw new LinkProblem(start + source.length, 'the link has been cut off');
   const json = inflate(bytes.subarray(CHECKSUM_BYTES), start);
   const checksum = checksumOf(json);
-  if (checksum.some((byte, i) => byte !== bytes[i])) throw new LinkProblem(start, 'the link has been damaged on its way: its checksum is wrong');
+  if (checksum.some((byte, i) => byte !== bytes[i]))
+    throw new LinkProblem(start, 'the link has been damaged on its way: its checksum is wrong');
   return parseJson(json, start);
 }
 
@@ -93,7 +109,8 @@ function inflate(deflated: Uint8Array, start: number): Uint8Array {
     } catch {
       throw new LinkProblem(start, 'the link has been damaged on its way: it cannot be decompressed');
     }
-    if (sizeBytes > LINK_LIMITS.jsonBytes) throw new LinkProblem(start, `the link holds more than ${LINK_LIMITS.jsonBytes} bytes`);
+    if (sizeBytes > LINK_LIMITS.jsonBytes)
+      throw new LinkProblem(start, `the link holds more than ${LINK_LIMITS.jsonBytes} bytes`);
   }
   if (!ended) throw new LinkProblem(start, 'the link has been cut off');
   return concatBytes(parts);

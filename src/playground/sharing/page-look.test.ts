@@ -30,7 +30,10 @@ test('[R9] whoever opens a link looks where the sender looked, in the language o
 });
 
 test('[R9] a phone opens the panel of a link, or the stage where the sender had gone back to that', () => {
-  const [sender, reader] = [createPlaygroundStore({ language: 'en', theme: 'dark' }), createPlaygroundStore({ language: 'en', theme: 'dark' })];
+  const [sender, reader] = [
+    createPlaygroundStore({ language: 'en', theme: 'dark' }),
+    createPlaygroundStore({ language: 'en', theme: 'dark' }),
+  ];
   showPanel(sender, 'events');
   takeLook(reader, lookOf(sender.getState()));
   expect(reader.getState().look).toMatchObject({ tab: 'events', phonePart: 'events' });
@@ -41,7 +44,9 @@ test('[R9] a phone opens the panel of a link, or the stage where the sender had 
 
 test('[R9] a file from outside does not travel, and a page that looks at nothing special says only its language', () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-  changeLook(store, { files: { host: 'b1', path: null, from: 0, dropped: { name: 'x.log', bytes: new Uint8Array(3) } } });
+  changeLook(store, {
+    files: { host: 'b1', path: null, from: 0, dropped: { name: 'x.log', bytes: new Uint8Array(3) } },
+  });
   expect(lookOf(store.getState())).toEqual({ language: 'en' });
 });
 
@@ -72,7 +77,12 @@ test('[R1] a run in which nobody did anything is as short as its scenario’s na
     look: {},
   };
   expect(encodeLink(inShort(run))).toEqual({ ok: true, link: '#/1/kill-the-leader?seed=2&t=30s' });
-  expect(contentsOf(inShort(run))).toEqual({ isBuiltIn: true, given: 1, toCome: 2, last: { atUs: 26_000_000, text: 'killProcess(b1)' } });
+  expect(contentsOf(inShort(run))).toEqual({
+    isBuiltIn: true,
+    given: 1,
+    toCome: 2,
+    last: { atUs: 26_000_000, text: 'killProcess(b1)' },
+  });
   const changed = { ...run, commands: script.slice(1) };
   expect(inShort(changed)).toBe(changed);
 });
@@ -81,7 +91,16 @@ test('[R2] a moment before the fork of the open branch is shared without the bra
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   const branch = { id: 1, parent: 0, forkUs: 30_000_000, edgeUs: 40_000_000, name: 'what if', firstCommand: null };
   store.setState({ time: { ...AT_THE_BEGINNING, openBranch: 1, branches: [...AT_THE_BEGINNING.branches, branch] } });
-  const shared = { scenario: killTheLeader, seed: 2, script: 'played', commands: [], engineVersion: null, traceHash: null, branch: null, look: {} } as const;
+  const shared = {
+    scenario: killTheLeader,
+    seed: 2,
+    script: 'played',
+    commands: [],
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  } as const;
   const branchAt = async (momentUs: number): Promise<SharedRun['branch']> => {
     const session = { requestRun: () => Promise.resolve({ ...shared, momentUs }) } as unknown as Session;
     return (await runNow({ session, store })).branch;

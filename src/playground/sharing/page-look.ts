@@ -1,5 +1,11 @@
 import { openPanels, withPanel } from '../store/panels.ts';
-import { changeLook, changePreferences, type Look, type PlaygroundState, type PlaygroundStore } from '../store/playground-store.ts';
+import {
+  changeLook,
+  changePreferences,
+  type Look,
+  type PlaygroundState,
+  type PlaygroundStore,
+} from '../store/playground-store.ts';
 import type { TimeStatus } from '../session/time.ts';
 import { LINK_LIMITS, type SharedBranch, type SharedLook } from './shared-run.ts';
 
@@ -21,7 +27,9 @@ export function lookOf(state: PlaygroundState): SharedLook {
     ...(panel === 'znodes' && (znodes.host !== null || znodes.path !== null) ? { znode: znodes } : {}),
     // Files may take the place of the panel with its answer.
     ...(why === null || openPanels(look).beside === 'files' ? {} : { why: why.question }),
-    ...(files === null || files.dropped !== null ? {} : { file: { host: files.host, path: files.path, from: files.from } }),
+    ...(files === null || files.dropped !== null
+      ? {}
+      : { file: { host: files.host, path: files.path, from: files.from } }),
   };
 }
 
@@ -48,5 +56,8 @@ export function branchOf({ branches, openBranch }: TimeStatus): SharedBranch | n
   const open = branches.find((branch) => branch.id === openBranch);
   return open === undefined || open.parent === null
     ? null
-    : { name: open.name === '' ? String(open.id) : open.name.slice(0, LINK_LIMITS.branchNameChars), forkUs: open.forkUs };
+    : {
+        name: open.name === '' ? String(open.id) : open.name.slice(0, LINK_LIMITS.branchNameChars),
+        forkUs: open.forkUs,
+      };
 }

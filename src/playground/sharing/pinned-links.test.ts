@@ -23,7 +23,9 @@ interface PinnedLesson {
   readonly seed: number | null;
 }
 
-const PINNED_LESSONS = JSON.parse(readFileSync(new URL('./pinned-lesson-links.json', import.meta.url), 'utf8')) as PinnedLesson[];
+const PINNED_LESSONS = JSON.parse(
+  readFileSync(new URL('./pinned-lesson-links.json', import.meta.url), 'utf8'),
+) as PinnedLesson[];
 
 describe('links made by earlier pages', () => {
   test('[R8] there are readable and compressed ones', () => {

@@ -4,7 +4,16 @@ import { MOST_COMMANDS } from '../scenarios/parse-scenario.ts';
 import { quoted, readCommand, unescapeText } from './readable-command.ts';
 import { escapeText, writeCommand } from './write-command.ts';
 import { LOOK_FIELDS, readLook, writeLook, type Field } from './readable-look.ts';
-import { forkProblem, indexOutOfOrder, LINK_LIMITS, LinkProblem, momentProblem, type SharedBranch, type SharedCommand, type SharedRun } from './shared-run.ts';
+import {
+  forkProblem,
+  indexOutOfOrder,
+  LINK_LIMITS,
+  LinkProblem,
+  momentProblem,
+  type SharedBranch,
+  type SharedCommand,
+  type SharedRun,
+} from './shared-run.ts';
 
 const US_PER_SECOND = 1_000_000;
 const TIME = /^(\d{1,11})(?:\.(\d{1,6}))?(s|ms|us)$/;
@@ -22,7 +31,8 @@ export function writeTime(instantUs: InstantUs): string {
 export function readTime(source: string, position: number): InstantUs {
   const match = TIME.exec(source);
   const [, whole, fraction = '', unit] = match ?? [];
-  if (whole === undefined || unit === undefined) throw new LinkProblem(position, `expected a time such as 12.5s, got ${quoted(source)}`);
+  if (whole === undefined || unit === undefined)
+    throw new LinkProblem(position, `expected a time such as 12.5s, got ${quoted(source)}`);
   const decimals = DECIMALS[unit as keyof typeof DECIMALS];
   if (fraction.length > decimals) throw new LinkProblem(position, `${quoted(source)} is finer than a microsecond`);
   const instantUs = Number(whole + fraction.padEnd(decimals, '0'));
@@ -55,7 +65,10 @@ export function readReadable(source: string, start: number): SharedRun {
   const name = question < 0 ? source : source.slice(0, question);
   const scenario = builtInScenario(name);
   if (scenario === undefined)
-    throw new LinkProblem(start, `there is no scenario named ${quoted(name)}; there are ${builtInScenarios.map((one) => one.name).join(', ')}`);
+    throw new LinkProblem(
+      start,
+      `there is no scenario named ${quoted(name)}; there are ${builtInScenarios.map((one) => one.name).join(', ')}`,
+    );
   const fields = question < 0 ? [] : splitFields(source.slice(question + 1), start + question + 1);
   const single = new Map<string, Field>();
   const commands: SharedCommand[] = [];
@@ -95,7 +108,8 @@ function splitFields(source: string, start: number): Field[] {
   for (const part of source.split('&')) {
     const equals = part.indexOf('=');
     const name = equals < 0 ? part : part.slice(0, equals);
-    if (equals < 0 || !FIELD_NAMES.includes(name)) throw new LinkProblem(at, `expected ${FIELD_NAMES.join('=, ')}=, got ${quoted(part)}`);
+    if (equals < 0 || !FIELD_NAMES.includes(name))
+      throw new LinkProblem(at, `expected ${FIELD_NAMES.join('=, ')}=, got ${quoted(part)}`);
     fields.push({ name, value: part.slice(equals + 1), position: at + equals + 1 });
     at += part.length + 1;
   }
@@ -115,8 +129,12 @@ function readMoment(value: string, position: number): InstantUs {
 
 function readTimedCommand({ value, position }: Field): SharedCommand {
   const colon = value.indexOf(':');
-  if (colon < 0) throw new LinkProblem(position, `expected a time and a command such as 8s:killProcess(b1), got ${quoted(value)}`);
-  return { atUs: readTime(value.slice(0, colon), position), command: readCommand(value.slice(colon + 1), position + colon + 1) };
+  if (colon < 0)
+    throw new LinkProblem(position, `expected a time and a command such as 8s:killProcess(b1), got ${quoted(value)}`);
+  return {
+    atUs: readTime(value.slice(0, colon), position),
+    command: readCommand(value.slice(colon + 1), position + colon + 1),
+  };
 }
 
 /** `what if b3 dies@12.5s`, percent-encoded. */
@@ -124,7 +142,8 @@ function readBranch(value: string, position: number): SharedBranch {
   const at = value.lastIndexOf('@');
   const name = unescapeText(value.slice(0, Math.max(0, at)), position);
   if (name === '') throw new LinkProblem(position, `expected a branch such as what-if@12.5s, got ${quoted(value)}`);
-  if (name.length > LINK_LIMITS.branchNameChars) throw new LinkProblem(position, `a branch has a name of at most ${LINK_LIMITS.branchNameChars} characters`);
+  if (name.length > LINK_LIMITS.branchNameChars)
+    throw new LinkProblem(position, `a branch has a name of at most ${LINK_LIMITS.branchNameChars} characters`);
   return { name, forkUs: readTime(value.slice(at + 1), position + at + 1) };
 }
 
@@ -143,11 +162,13 @@ function readVersion(value: string, position: number): number {
 
 function readWhole(source: { readonly value: string; readonly position: number; readonly most: number }): number {
   const { value, position, most } = source;
-  if (!/^(0|[1-9]\d{0,9})$/.test(value) || Number(value) > most) throw new LinkProblem(position, `expected a whole number up to ${most}, got ${quoted(value)}`);
+  if (!/^(0|[1-9]\d{0,9})$/.test(value) || Number(value) > most)
+    throw new LinkProblem(position, `expected a whole number up to ${most}, got ${quoted(value)}`);
   return Number(value);
 }
 
 function readHash(value: string, position: number): string {
-  if (!/^[0-9a-f]{16}$/.test(value)) throw new LinkProblem(position, `expected 16 hexadecimal digits, got ${quoted(value)}`);
+  if (!/^[0-9a-f]{16}$/.test(value))
+    throw new LinkProblem(position, `expected 16 hexadecimal digits, got ${quoted(value)}`);
   return value;
 }

@@ -23,12 +23,21 @@ const PARTS: { readonly [Name in keyof SharedLook]-?: Part<Name> } = {
   partition: { field: 'focus', write: escapeText, read: unescapeText },
   selected: {
     field: 'select',
-    write: (one) => (one.kind === 'machine' ? escapeText(one.host) : one.kind === 'link' ? joined(',', one.a, one.b) : `message:${one.id}`),
+    write: (one) =>
+      one.kind === 'machine'
+        ? escapeText(one.host)
+        : one.kind === 'link'
+          ? joined(',', one.a, one.b)
+          : `message:${one.id}`,
     read: readSelected,
   },
   panel: { field: 'panel', write: escapeText, read: unescapeText },
   view: { field: 'view', write: escapeText, read: unescapeText },
-  client: { field: 'client', write: (one) => joined(':', one.kind, one.kind === 'group' ? one.group : one.host), read: readClient },
+  client: {
+    field: 'client',
+    write: (one) => joined(':', one.kind, one.kind === 'group' ? one.group : one.host),
+    read: readClient,
+  },
   znode: {
     field: 'znode',
     write: ({ host, path }) => withPath(host, path),
@@ -83,10 +92,15 @@ export function readLook(fields: ReadonlyMap<string, Field>): SharedLook {
 }
 
 function readSelected(value: string, position: number): unknown {
-  if (value.startsWith('message:')) return { kind: 'message', id: readWhole(value.slice('message:'.length), position + 'message:'.length) };
+  if (value.startsWith('message:'))
+    return { kind: 'message', id: readWhole(value.slice('message:'.length), position + 'message:'.length) };
   const comma = value.indexOf(',');
   if (comma < 0) return { kind: 'machine', host: unescapeText(value, position) };
-  return { kind: 'link', a: unescapeText(value.slice(0, comma), position), b: unescapeText(value.slice(comma + 1), position + comma + 1) };
+  return {
+    kind: 'link',
+    a: unescapeText(value.slice(0, comma), position),
+    b: unescapeText(value.slice(comma + 1), position + comma + 1),
+  };
 }
 
 /** `highWatermark:orders-0`, `replica:orders-0:3`, `lost:orders-0:2`, `event:12`, `controller`. */
@@ -114,23 +128,38 @@ function writeWhy(question: WhyQuestion): string | null {
 function readWhy(value: string, position: number): unknown {
   const [kind = '', about = '', which] = value.split(':');
   const at = position + kind.length + 1;
-  if (kind === 'controller' || kind === 'quorum') return value === kind ? { kind } : refuseMore(value, position + kind.length);
+  if (kind === 'controller' || kind === 'quorum')
+    return value === kind ? { kind } : refuseMore(value, position + kind.length);
   if (kind === 'event' || kind === 'message') return { kind, id: readWhole(value.slice(kind.length + 1), at) };
   const name = unescapeText(about, at);
   if (kind === 'replica' && which === undefined) return refuseMore(value, position + value.length);
   if ((kind === 'replica' || kind === 'lost') && which !== undefined)
-    return { kind, key: name, [kind === 'lost' ? 'nth' : 'brokerId']: readWhole(value.slice(kind.length + about.length + 2), at + about.length + 1) };
+    return {
+      kind,
+      key: name,
+      [kind === 'lost' ? 'nth' : 'brokerId']: readWhole(
+        value.slice(kind.length + about.length + 2),
+        at + about.length + 1,
+      ),
+    };
   if (which !== undefined) return refuseMore(value, at + about.length);
   return kind === 'machine' ? { kind, host: name } : { kind, key: name };
 }
 
 function refuseMore(value: string, position: number): never {
-  throw new LinkProblem(position, `expected a question such as controller, leader:orders-0 or replica:orders-0:3, got ${quoted(value)}`);
+  throw new LinkProblem(
+    position,
+    `expected a question such as controller, leader:orders-0 or replica:orders-0:3, got ${quoted(value)}`,
+  );
 }
 
 function readClient(value: string, position: number): unknown {
   const colon = value.indexOf(':');
-  if (colon < 0) throw new LinkProblem(position, `expected a client such as producer:producer-1 or group:billing, got ${quoted(value)}`);
+  if (colon < 0)
+    throw new LinkProblem(
+      position,
+      `expected a client such as producer:producer-1 or group:billing, got ${quoted(value)}`,
+    );
   const kind = value.slice(0, colon);
   const name = unescapeText(value.slice(colon + 1), position + colon + 1);
   return kind === 'group' ? { kind, group: name } : { kind, host: name };
@@ -144,7 +173,8 @@ function withPath(host: string | null, path: string | null): string | null {
 
 function readPath(value: string, position: number): { readonly host: string; readonly path: string | null } {
   const colon = value.indexOf(':');
-  if (colon < 0) throw new LinkProblem(position, `expected a machine and a path such as b1:orders-0, got ${quoted(value)}`);
+  if (colon < 0)
+    throw new LinkProblem(position, `expected a machine and a path such as b1:orders-0, got ${quoted(value)}`);
   const path = unescapeText(value.slice(colon + 1), position + colon + 1);
   return { host: unescapeText(value.slice(0, colon), position), path: path === '' ? null : path };
 }
@@ -155,6 +185,7 @@ function joined(by: string, first: string, second: string): string | null {
 }
 
 function readWhole(value: string, position: number): number {
-  if (!/^(0|[1-9]\d{0,15})$/.test(value)) throw new LinkProblem(position, `expected a whole number, got ${quoted(value)}`);
+  if (!/^(0|[1-9]\d{0,15})$/.test(value))
+    throw new LinkProblem(position, `expected a whole number, got ${quoted(value)}`);
   return Number(value);
 }

@@ -17,5 +17,7 @@ export async function runNow({ session, store }: Pick<Playground, 'session' | 's
 /** Where nothing was done but what the scenario does by itself, the link need not say it. */
 export function inShort(run: SharedRun): SharedRun {
   const own = commandsOfRun({ ...run, script: 'played', commands: [] });
-  return run.script === 'replaced' && JSON.stringify(run.commands) === JSON.stringify(own) ? { ...run, script: 'played', commands: [] } : run;
+  return run.script === 'replaced' && JSON.stringify(run.commands) === JSON.stringify(own)
+    ? { ...run, script: 'played', commands: [] }
+    : run;
 }

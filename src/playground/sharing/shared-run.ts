@@ -55,7 +55,8 @@ export interface SharedCommand {
 }
 
 /** A link, or why there is none: the run is too large for one, and is better saved as a file. */
-export type EncodedLink = { readonly ok: true; readonly link: string } | { readonly ok: false; readonly reason: string };
+export type EncodedLink =
+  { readonly ok: true; readonly link: string } | { readonly ok: false; readonly reason: string };
 
 export type DecodedLink =
   | { readonly ok: true; readonly run: SharedRun }
@@ -93,7 +94,9 @@ export function indexOutOfOrder(commands: readonly SharedCommand[]): number {
 
 /** Why no link leads to that moment; null when one does. */
 export function momentProblem(momentUs: InstantUs): string | null {
-  return momentUs > LINK_LIMITS.momentUs ? 'the moment is past the first two hours of the run, and all before it would have to be played first' : null;
+  return momentUs > LINK_LIMITS.momentUs
+    ? 'the moment is past the first two hours of the run, and all before it would have to be played first'
+    : null;
 }
 
 /** A branch has left its line before the moment that is looked at. */

@@ -5,7 +5,18 @@ import type { Command } from '../../engine/world/command.ts';
  * `latest`.
  */
 export type FieldKind =
-  'text' | 'number' | 'place' | 'offsets' | 'number?' | 'flag?' | 'text?' | 'text or null' | 'number or null' | 'broker?' | 'configs?' | 'names?';
+  | 'text'
+  | 'number'
+  | 'place'
+  | 'offsets'
+  | 'number?'
+  | 'flag?'
+  | 'text?'
+  | 'text or null'
+  | 'number or null'
+  | 'broker?'
+  | 'configs?'
+  | 'names?';
 export type Fields = Readonly<Record<string, FieldKind>>;
 
 export const ON_MACHINE: Fields = { machine: 'text' };
@@ -28,11 +39,25 @@ const READABLE: { readonly [Type in Command['type']]?: Fields } = {
   slowDisk: { machine: 'text', factor: 'number' },
   cutLink: LINK,
   healLink: LINK,
-  slowLink: { from: 'text', to: 'text', latencyMs: 'number', jitterMs: 'number?', lossPercent: 'number?', bytesPerSecond: 'number?' },
+  slowLink: {
+    from: 'text',
+    to: 'text',
+    latencyMs: 'number',
+    jitterMs: 'number?',
+    lossPercent: 'number?',
+    bytesPerSecond: 'number?',
+  },
   addBroker: { brokerId: 'number', rack: 'text?' },
   createTopic: { topic: 'text', partitionCount: 'number?', replicationFactor: 'number?', configs: 'configs?' },
   createPartitions: { topic: 'text', totalCount: 'number' },
-  alterConfig: { ...CONFIGURED, set: 'configs?', remove: 'names?', append: 'configs?', subtract: 'configs?', validateOnly: 'flag?' },
+  alterConfig: {
+    ...CONFIGURED,
+    set: 'configs?',
+    remove: 'names?',
+    append: 'configs?',
+    subtract: 'configs?',
+    validateOnly: 'flag?',
+  },
   describeConfigs: { ...CONFIGURED, all: 'flag?' },
   listTopics: {},
   listOffsets: { topic: 'text', partition: 'number' },
@@ -82,11 +107,15 @@ export function commandText(command: Command): string {
 function writeValue(kind: FieldKind | undefined, value: unknown): string | null {
   if (kind === 'offsets') return writeOffsets(value as readonly OffsetAt[]);
   if (kind === 'configs?' || kind === 'names?') {
-    const parts = Array.isArray(value) ? value.map((name: unknown) => [name]) : Object.entries(value as Readonly<Record<string, unknown>>);
+    const parts = Array.isArray(value)
+      ? value.map((name: unknown) => [name])
+      : Object.entries(value as Readonly<Record<string, unknown>>);
     const written = parts.map((part) => part.map((one) => escapeText(String(one))));
     return parts.length === 0 || written.flat().includes(null) ? null : written.map((part) => part.join(':')).join(',');
   }
-  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? escapeText(String(value)) : null;
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+    ? escapeText(String(value))
+    : null;
 }
 
 export interface OffsetAt {
@@ -98,13 +127,18 @@ export interface OffsetAt {
 function writeOffsets(offsets: readonly OffsetAt[]): string | null {
   const written = offsets.map(({ topic, partition, offset }) => [escapeText(topic), `${partition}:${offset}`]);
   const isNamedTwice = new Set(offsets.map(({ topic, partition }) => `${topic}-${partition}`)).size < offsets.length;
-  return offsets.length === 0 || isNamedTwice || written.flat().includes(null) ? null : written.map((part) => part.join('-')).join(',');
+  return offsets.length === 0 || isNamedTwice || written.flat().includes(null)
+    ? null
+    : written.map((part) => part.join('-')).join(',');
 }
 
 /** Percent-encoded, brackets and quotes too; null for text that is no Unicode (a lone surrogate). */
 export function escapeText(value: string): string | null {
   try {
-    return encodeURIComponent(value).replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
+    return encodeURIComponent(value).replace(
+      /[!'()*]/g,
+      (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
+    );
   } catch {
     return null;
   }

@@ -24,7 +24,9 @@ describe('panels', () => {
       changeLook(store, { panelOpen: false });
       if (hasFiles) showFiles(store, 'b1');
       becomeLow(store);
-      expect([open(store).beside, store.getState().look.panelOpen]).toEqual(hasFiles ? ['files', true] : ['lens', false]);
+      expect([open(store).beside, store.getState().look.panelOpen]).toEqual(
+        hasFiles ? ['files', true] : ['lens', false],
+      );
     }
   });
 

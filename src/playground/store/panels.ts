@@ -30,10 +30,15 @@ export interface OpenPanels {
 export function openPanels(look: Look): OpenPanels {
   const { files, tab, lower, view } = look;
   const filesDock = files === null ? null : dockOf(look, 'files');
-  if (filesDock === 'below' || filesDock === 'full') return { beside: tab, lower: 'files', isFull: filesDock === 'full' };
+  if (filesDock === 'below' || filesDock === 'full')
+    return { beside: tab, lower: 'files', isFull: filesDock === 'full' };
   const beside = filesDock === 'right' ? 'files' : tab;
   if (view === 'flow') return { beside, lower: 'flow', isFull: true };
-  return { beside, lower, isFull: lower !== null && (lower !== 'flow' || look.isLow) && dockOf(look, lower) === 'full' };
+  return {
+    beside,
+    lower,
+    isFull: lower !== null && (lower !== 'flow' || look.isLow) && dockOf(look, lower) === 'full',
+  };
 }
 
 /** Opens a panel where it stands. What else is open stays, but for the one in the same place. */
@@ -80,9 +85,18 @@ export function closeLower(store: PlaygroundStore): void {
 export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock): void {
   const { look } = store.getState();
   const docking = { ...look.docking, places: { ...look.docking.places, [panel]: dock } };
-  const left: Look = { ...look, docking, view: panel === 'flow' ? 'stage' : look.view, lower: look.lower === panel ? null : look.lower };
-  const tab = dockOf(left, look.tab) === 'right' ? look.tab : (PANEL_TABS.find((name) => dockOf(left, name) === 'right') ?? 'lens');
-  const opened = panel === 'files' ? { panelOpen: dock === 'right' ? true : look.panelOpen } : withPanel({ ...left, tab }, panel);
+  const left: Look = {
+    ...look,
+    docking,
+    view: panel === 'flow' ? 'stage' : look.view,
+    lower: look.lower === panel ? null : look.lower,
+  };
+  const tab =
+    dockOf(left, look.tab) === 'right'
+      ? look.tab
+      : (PANEL_TABS.find((name) => dockOf(left, name) === 'right') ?? 'lens');
+  const opened =
+    panel === 'files' ? { panelOpen: dock === 'right' ? true : look.panelOpen } : withPanel({ ...left, tab }, panel);
   changeLook(store, { ...left, tab, ...opened });
 }
 
@@ -91,7 +105,11 @@ export function showView(store: PlaygroundStore, view: MainView): void {
   const { look } = store.getState();
   const { lower, isFull } = openPanels(look);
   const leaves = isFull || (view === 'flow' && lower !== null);
-  changeLook(store, { view, phonePart: view, ...(leaves ? { lower: null, files: lower === 'files' ? null : look.files } : {}) });
+  changeLook(store, {
+    view,
+    phonePart: view,
+    ...(leaves ? { lower: null, files: lower === 'files' ? null : look.files } : {}),
+  });
 }
 
 /** Opens the Znodes panel at a path. */
@@ -106,7 +124,8 @@ export function showClient(store: PlaygroundStore, host: string): void {
   const { view, look } = store.getState();
   const group = view.consumers.find((row) => row.host === host)?.group ?? null;
   const isProducer = view.producers.some((row) => row.host === host);
-  const shown: ShownClient = group === null ? { kind: isProducer ? 'producer' : 'consumer', host } : { kind: 'group', group };
+  const shown: ShownClient =
+    group === null ? { kind: isProducer ? 'producer' : 'consumer', host } : { kind: 'group', group };
   showPanel(store, 'clients');
   changeLook(store, { clients: { shown, record: look.clients.record } });
 }

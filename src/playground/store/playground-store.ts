@@ -147,7 +147,9 @@ export interface ClientsLook {
   readonly record: RecordWatch | null;
 }
 
-export type ShownClient = { readonly kind: 'producer' | 'consumer'; readonly host: string } | { readonly kind: 'group'; readonly group: string };
+export type ShownClient =
+  | { readonly kind: 'producer' | 'consumer'; readonly host: string }
+  | { readonly kind: 'group'; readonly group: string };
 
 /** Where the Znodes panel looks, when it is open. */
 export interface ZnodesLook {
@@ -170,7 +172,18 @@ export interface DroppedFile {
 }
 
 /** Links name them, so none may be renamed. */
-export const PANEL_TABS = ['lens', 'clients', 'metrics', 'details', 'events', 'znodes', 'controller', 'configs', 'flow', 'states'] as const;
+export const PANEL_TABS = [
+  'lens',
+  'clients',
+  'metrics',
+  'details',
+  'events',
+  'znodes',
+  'controller',
+  'configs',
+  'flow',
+  'states',
+] as const;
 export type PanelTab = (typeof PANEL_TABS)[number];
 /** Files are open because a disk is looked at, whatever the tab. */
 export type PanelName = PanelTab | 'files';
@@ -221,7 +234,10 @@ export type Selected =
   | { readonly kind: 'message'; readonly id: number };
 
 /** That of a partition is of the one in focus. */
-export type OpenMenu = MachineMenuPlace | { readonly kind: 'partition'; readonly at: WindowPlace } | { readonly kind: 'ensemble'; readonly at: WindowPlace };
+export type OpenMenu =
+  | MachineMenuPlace
+  | { readonly kind: 'partition'; readonly at: WindowPlace }
+  | { readonly kind: 'ensemble'; readonly at: WindowPlace };
 
 export interface MachineMenuPlace {
   readonly kind: 'machine' | 'link';

@@ -1,6 +1,13 @@
 import { partitionsByKey } from '../../projection/look-up.ts';
 import { remember } from '../../projection/remember.ts';
-import { EMPTY_VIEW, type BrokerOutline, type BrokerView, type EventView, type PartitionView, type View } from '../../projection/view.ts';
+import {
+  EMPTY_VIEW,
+  type BrokerOutline,
+  type BrokerView,
+  type EventView,
+  type PartitionView,
+  type View,
+} from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
 
 /** Selectors build nothing: each gives something that already is in the state, so equal news causes no work. */
@@ -63,7 +70,12 @@ export function linkBetween(view: View, a: string, b: string): View['links'][num
 export function answerTo(events: readonly EventView[], commandId: number): EventView | null {
   for (let i = events.length - 1; i >= 0; i--) {
     const told = events[i];
-    if (told !== undefined && (told.event.type === 'CommandDone' || told.event.type === 'CommandRefused') && told.event.commandId === commandId) return told;
+    if (
+      told !== undefined &&
+      (told.event.type === 'CommandDone' || told.event.type === 'CommandRefused') &&
+      told.event.commandId === commandId
+    )
+      return told;
   }
   return null;
 }

@@ -2,7 +2,10 @@
  * Several panels may look at the same part of a run at a time. It is asked for once for all of them, and given up when the last has closed. Answers with what a panel
  * calls to look; that answers with what it calls to end.
  */
-export function watchTogether<Watch>(ask: (watch: Watch | null) => void, join: (watches: readonly Watch[]) => Watch): (watch: Watch) => () => void {
+export function watchTogether<Watch>(
+  ask: (watch: Watch | null) => void,
+  join: (watches: readonly Watch[]) => Watch,
+): (watch: Watch) => () => void {
   const lookers = new Set<{ readonly watch: Watch }>();
   let asked = JSON.stringify(null);
   let isDue = false;

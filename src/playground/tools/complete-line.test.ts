@@ -34,11 +34,15 @@ describe('completion', () => {
 
   test('[R5] a word takes the place of its beginning', () => {
     expect(withWord('echo a | kafka-top', 'kafka-topics')).toBe('echo a | kafka-topics ');
-    expect(withWord('kafka-topics --config min', 'min.insync.replicas=')).toBe('kafka-topics --config min.insync.replicas=');
+    expect(withWord('kafka-topics --config min', 'min.insync.replicas=')).toBe(
+      'kafka-topics --config min.insync.replicas=',
+    );
   });
 
   test('[R5] names of actions are no command lines', () => {
-    expect(['kafka-topics', 'bin/kafka-topics.sh --list', 'echo a | x', 'zookeeper-shell'].every(isCommandLine)).toBe(true);
+    expect(['kafka-topics', 'bin/kafka-topics.sh --list', 'echo a | x', 'zookeeper-shell'].every(isCommandLine)).toBe(
+      true,
+    );
     expect(['kafka', 'kill', 'topics', 'Broker 1'].some(isCommandLine)).toBe(false);
   });
 });

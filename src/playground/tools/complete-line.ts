@@ -62,7 +62,9 @@ function valuesOf(value: OptionValue, words: readonly string[], view: Known): re
     case 'brokers':
       return [brokers.join(',')];
     case 'topicsJson':
-      return view.topics.filter(({ topic }) => !topic.startsWith('__')).map(({ topic }) => `'${JSON.stringify({ version: 1, topics: [{ topic }] })}'`);
+      return view.topics
+        .filter(({ topic }) => !topic.startsWith('__'))
+        .map(({ topic }) => `'${JSON.stringify({ version: 1, topics: [{ topic }] })}'`);
     case 'server':
       return view.brokers.map((broker) => `${broker.host}:9092`);
     case 'topicConfig':
@@ -70,7 +72,10 @@ function valuesOf(value: OptionValue, words: readonly string[], view: Known): re
     case 'plan':
       return view.partitions
         .filter((row) => !row.topic.startsWith('__'))
-        .map(({ topic, partition, replicas }) => `'${JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] })}'`);
+        .map(
+          ({ topic, partition, replicas }) =>
+            `'${JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] })}'`,
+        );
     case 'nothing':
     case 'optionalText':
     case 'number':
@@ -84,5 +89,11 @@ function valuesOf(value: OptionValue, words: readonly string[], view: Known): re
 function shellWords(words: readonly string[], { ensemble, topics }: Known): readonly string[] {
   if (words.length === 0) return ensemble.servers.map((server) => `${server.host}:2181`);
   if (words.length === 1) return ['get', 'ls', 'stat'];
-  return ['/controller', '/controller_epoch', '/brokers/ids', '/brokers/topics', ...topics.map(({ topic }) => `/brokers/topics/${topic}/partitions/0/state`)];
+  return [
+    '/controller',
+    '/controller_epoch',
+    '/brokers/ids',
+    '/brokers/topics',
+    ...topics.map(({ topic }) => `/brokers/topics/${topic}/partitions/0/state`),
+  ];
 }

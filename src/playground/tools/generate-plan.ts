@@ -1,7 +1,12 @@
 import { hashString } from '../../engine/kernel/hash.ts';
 import { below, drawAt } from '../../engine/kernel/random.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
-import { hasSomeRacks, placementProblem, placeReplicas, type BrokerPlace } from '../../engine/protocol/replica-placement.ts';
+import {
+  hasSomeRacks,
+  placementProblem,
+  placeReplicas,
+  type BrokerPlace,
+} from '../../engine/protocol/replica-placement.ts';
 import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
 import { jsonProblem } from '../scenarios/json-problem.ts';
 import { integer, list, object, optional, text } from '../scenarios/schema.ts';
@@ -9,7 +14,8 @@ import { existingOf, expectInline, knownFieldsOf, planAsJson, type ReassignmentP
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { duplicatesOf, ToolError, type ToolRun, type ToolSite } from './tool.ts';
 
-const SOME_RACKS = 'Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack information.';
+const SOME_RACKS =
+  'Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack information.';
 
 const topicsParser = object({
   version: optional(integer({ least: 0, most: 1_000_000_000 })),
@@ -38,7 +44,13 @@ export function* generatePlan(options: ToolOptions, site: ToolSite): ToolRun {
       { topic, brokers, chance: hashString(`${site.time} ${topic}`) },
     ),
   );
-  return ['Current partition replica assignment', planAsJson(current), '', 'Proposed partition reassignment configuration', planAsJson(proposed)];
+  return [
+    'Current partition replica assignment',
+    planAsJson(current),
+    '',
+    'Proposed partition reassignment configuration',
+    planAsJson(proposed),
+  ];
 }
 
 function brokersIn(listed: string): readonly number[] {
@@ -50,26 +62,36 @@ function brokersIn(listed: string): readonly number[] {
       return Number(word);
     });
   const twice = hashOrderBy(duplicatesOf(ids), (id) => id);
-  if (twice.length > 0) throw new ToolError('AdminCommandFailedException', `Broker list contains duplicate entries: [${twice.join(', ')}]`);
+  if (twice.length > 0)
+    throw new ToolError('AdminCommandFailedException', `Broker list contains duplicate entries: [${twice.join(', ')}]`);
   return ids;
 }
 
 function topicsIn(source: string): readonly string[] {
-  if (jsonProblem(source) !== null) throw new ToolError('AdminOperationException', 'The input string is not a valid JSON');
+  if (jsonProblem(source) !== null)
+    throw new ToolError('AdminOperationException', 'The input string is not a valid JSON');
   const parsed = topicsParser(knownFieldsOf(source, 'topics', ['topic']), '');
   if (!parsed.ok) throw new UsageError(`Failed to parse the topics JSON: ${parsed.path} ${parsed.reason}`);
   const { version = 1, topics = [] } = parsed.value;
   if (version !== 1) throw new ToolError('AdminOperationException', `Not supported version field value ${version}`);
   const names = topics.map(({ topic }) => topic);
   const twice = hashOrderBy(duplicatesOf(names), javaHashCode);
-  if (twice.length > 0) throw new ToolError('AdminCommandFailedException', `List of topics to reassign contains duplicate entries: [${twice.join(', ')}]`);
+  if (twice.length > 0)
+    throw new ToolError(
+      'AdminCommandFailedException',
+      `List of topics to reassign contains duplicate entries: [${twice.join(', ')}]`,
+    );
   return names;
 }
 
 /** Kafka's tool draws the first broker and the shift by chance; here `chance` is made of the time, so that asking again gives another plan too. */
 function placedAnew(
   present: ReassignmentPlan,
-  { topic, brokers, chance }: { readonly topic: string; readonly brokers: readonly BrokerPlace[]; readonly chance: number },
+  {
+    topic,
+    brokers,
+    chance,
+  }: { readonly topic: string; readonly brokers: readonly BrokerPlace[]; readonly chance: number },
 ): ReassignmentPlan {
   const wanted = { brokers, partitionCount: present.length, replicationFactor: present[0]?.replicas.length ?? 0 };
   const problem = placementProblem(wanted);

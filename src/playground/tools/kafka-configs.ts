@@ -14,7 +14,9 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string
   try {
     const entity = entityOf(options);
     if (action === 'alter') lines.push(...(yield* alter(entity, options)));
-    else for (const each of entity === null ? yield* allEntities(options, site) : [entity]) yield* describe(each, options, lines);
+    else
+      for (const each of entity === null ? yield* allEntities(options, site) : [entity])
+        yield* describe(each, options, lines);
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
     if (error.origin === 'tool') lines.push(error.message);
@@ -31,12 +33,18 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string
 /** Whose configs, by the long options or the short ones (`--topic shop`, `--broker 1`, `--broker-defaults`); null: everybody's of that type. */
 function entityOf(options: ToolOptions): Entity | null {
   const type = typeOf(options);
-  if (['entity-type', 'entity-name', 'entity-default'].some((name) => options.has(name)) && Object.keys(FLAGS).some((name) => options.has(name)))
+  if (
+    ['entity-type', 'entity-name', 'entity-default'].some((name) => options.has(name)) &&
+    Object.keys(FLAGS).some((name) => options.has(name))
+  )
     throw new UsageError('--entity-{type,name,default} should not be used in conjunction with specific entity flags');
   const name = options.one('entity-name') ?? options.one('topic') ?? options.one('broker');
   if (type === 'topics') return name === null ? null : { topic: name };
   if (name !== null && !/^\d+$/.test(name))
-    throw new ToolError('IllegalArgumentException', `The entity name for brokers must be a valid integer broker id, but it is: ${name}`);
+    throw new ToolError(
+      'IllegalArgumentException',
+      `The entity name for brokers must be a valid integer broker id, but it is: ${name}`,
+    );
   // Of a name and the default, the one that was typed first counts (entityNames.head).
   const first = options.names().find((option) => option === 'entity-name' || option === 'entity-default');
   if (first === 'entity-default' || options.has('broker-defaults')) return { broker: 'default' };
@@ -44,14 +52,20 @@ function entityOf(options: ToolOptions): Entity | null {
 }
 
 function typeOf(options: ToolOptions): 'topics' | 'brokers' {
-  const types = [...options.all('entity-type'), ...Object.entries(FLAGS).flatMap(([name, type]) => (options.has(name) ? [type] : []))];
+  const types = [
+    ...options.all('entity-type'),
+    ...Object.entries(FLAGS).flatMap(([name, type]) => (options.has(name) ? [type] : [])),
+  ];
   const [type, another] = types;
   const twice = duplicatesOf(types);
   if (twice.length > 0) throw new UsageError(`Duplicate entity type(s) specified: ${twice.join(',')}`);
   if (type === undefined) throw new UsageError('At least one entity type must be specified');
   if (another !== undefined) throw new UsageError("Only 'users' and 'clients' entity types may be specified together");
   if (type !== 'topics' && type !== 'brokers')
-    throw new ToolError('IllegalArgumentException', `Highwater knows configs of topics and brokers only, not of ${type}`);
+    throw new ToolError(
+      'IllegalArgumentException',
+      `Highwater knows configs of topics and brokers only, not of ${type}`,
+    );
   return type;
 }
 
@@ -65,7 +79,9 @@ function* describe(entity: Entity, options: ToolOptions, lines: string[]): Askin
   const answer = yield { type: 'describeConfigs', ...entity, ...(options.has('all') ? { all: true } : {}) };
   // The tool has begun to print when it hears that there is nothing.
   if (!answer.ok)
-    lines.push(`${options.has('all') ? 'All' : 'Dynamic'} configs for ${'topic' in entity ? `topic ${entity.topic}` : `broker ${entity.broker}`} are:`);
+    lines.push(
+      `${options.has('all') ? 'All' : 'Dynamic'} configs for ${'topic' in entity ? `topic ${entity.topic}` : `broker ${entity.broker}`} are:`,
+    );
   lines.push(...expectDone(answer).split('\n'));
 }
 
@@ -77,8 +93,11 @@ function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly st
         : 'an entity-name or default entity must be specified with --alter of users, clients, brokers or ips',
     );
   if (!options.has('add-config') && !options.has('delete-config'))
-    throw new UsageError('At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter');
-  if (options.has('entity-name') && options.has('entity-default')) throw new UsageError('An entity name must be specified for every entity type');
+    throw new UsageError(
+      'At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter',
+    );
+  if (options.has('entity-name') && options.has('entity-default'))
+    throw new UsageError('An entity name must be specified for every entity type');
   const set = configsToAdd(options.one('add-config'));
   const remove = (options.one('delete-config') ?? '')
     .split(',')
@@ -86,12 +105,18 @@ function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly st
     .filter((name) => name !== '');
   const present = dynamicConfigs(expectDone(yield { type: 'describeConfigs', ...entity }));
   const invalid = remove.filter((name) => !present.has(name));
-  if (invalid.length > 0) throw new ToolError('InvalidConfigurationException', `Invalid config(s): ${invalid.join(',')}`);
+  if (invalid.length > 0)
+    throw new ToolError('InvalidConfigurationException', `Invalid config(s): ${invalid.join(',')}`);
   // The tool sends all configs of a broker anew, and cannot know those that are kept from it.
-  const hidden = [...present].filter(([name, value]) => 'broker' in entity && value === 'null' && set[name] === undefined && !remove.includes(name));
+  const hidden = [...present].filter(
+    ([name, value]) => 'broker' in entity && value === 'null' && set[name] === undefined && !remove.includes(name),
+  );
   if (hidden.length > 0) {
     const names = hidden.map(([name]) => name).join(', ');
-    throw new ToolError('InvalidConfigurationException', `All sensitive broker config entries must be specified for --alter, missing entries: Set(${names})`);
+    throw new ToolError(
+      'InvalidConfigurationException',
+      `All sensitive broker config entries must be specified for --alter, missing entries: Set(${names})`,
+    );
   }
   return [expectDone(yield { type: 'alterConfig', ...entity, set, remove })];
 }
@@ -101,11 +126,16 @@ function configsToAdd(text: string | null): Readonly<Record<string, string>> {
   if (text === null) return {};
   const pairs = text.split(/,(?=[^\]]*(?:\[|$))/).map((pair) => pair.split(/\s*=\s*/));
   if (pairs.some((pair) => pair.length !== 2))
-    throw new ToolError('IllegalArgumentException', 'requirement failed: Invalid entity config: all configs to be added must be in the format "key=val".');
+    throw new ToolError(
+      'IllegalArgumentException',
+      'requirement failed: Invalid entity config: all configs to be added must be in the format "key=val".',
+    );
   return Object.fromEntries(pairs.map(([name = '', value = '']) => [name.trim(), value.replace(/[[\]]/g, '').trim()]));
 }
 
 /** Names and values in a description: `  retention.ms=5 sensitive=false synonyms={...}`. */
 function dynamicConfigs(description: string): ReadonlyMap<string, string> {
-  return new Map([...description.matchAll(/^ {2}([^=\s]+)=(.*?) sensitive=/gm)].map(([, name = '', value = '']) => [name, value]));
+  return new Map(
+    [...description.matchAll(/^ {2}([^=\s]+)=(.*?) sensitive=/gm)].map(([, name = '', value = '']) => [name, value]),
+  );
 }

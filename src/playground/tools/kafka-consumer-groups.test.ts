@@ -14,7 +14,12 @@ function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: 
   const commands = machines.map((machine) => ({ atMs: 50_000, command: { type, machine } }));
   const run = askedRun({ ...firstLook, cluster: { ...firstLook.cluster, consumers }, commands, untilMs: 200_000 });
   run.playTo(50_100);
-  const tool = runTool(`kafka-consumer-groups ${words}`, { bootstrapServer: 'b1:9092', brokerIds: [], time: '', view: run.view() });
+  const tool = runTool(`kafka-consumer-groups ${words}`, {
+    bootstrapServer: 'b1:9092',
+    brokerIds: [],
+    time: '',
+    view: run.view(),
+  });
   if (tool === null) throw new Error('expected the tool');
   let step = tool.next();
   while (step.done !== true) {
@@ -22,14 +27,22 @@ function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: 
     if (!outcome.ok) throw new Error(outcome.reason);
     run.playTo(run.world.nowUs / 1000 + 62_000);
     const event = answerTo(run.view().events, outcome.issued.id)?.event;
-    step = tool.next(event?.type === 'CommandRefused' ? { ok: false, error: event.error, message: event.message } : { ok: true, text: '' });
+    step = tool.next(
+      event?.type === 'CommandRefused'
+        ? { ok: false, error: event.error, message: event.message }
+        : { ok: true, text: '' },
+    );
   }
   return step.value.join('\n');
 }
 
 describe('kafka-consumer-groups on a cluster in trouble', () => {
   test.each([
-    ['--list', 'killProcess', /due to \S+ExecutionException: \S+ Failed to find brokers to send ListGroups\nCaused by: .*TimeoutException/],
+    [
+      '--list',
+      'killProcess',
+      /due to \S+ExecutionException: \S+ Failed to find brokers to send ListGroups\nCaused by: .*TimeoutException/,
+    ],
     [DESCRIBE, 'killProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
     [DESCRIBE, 'pauseProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
   ] as const)('[R10] %s times out after %s of every broker', (words, type, expected) => {

@@ -16,7 +16,10 @@ const NO_TOPIC = `${FAILED_WAITING} org.apache.kafka.common.errors.UnknownTopicO
 
 /** kafka-consumer-groups.sh (ConsumerGroupCommand). */
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
-  const action = options.action(['list', 'describe', 'reset-offsets'], '--list, --describe, --delete, --reset-offsets, --delete-offsets');
+  const action = options.action(
+    ['list', 'describe', 'reset-offsets'],
+    '--list, --describe, --delete, --reset-offsets, --delete-offsets',
+  );
   if (action === 'reset-offsets' && options.has('execute') && options.has('dry-run'))
     throw new UsageError('Option [reset-offsets] only accepts one of [execute] and [dry-run]');
   if (action !== 'list' && !options.has('group') && !options.has('all-groups'))
@@ -33,8 +36,12 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
   const silence = yield* silenceOf(options.has('all-groups') ? 'list' : action);
   if (silence !== null) return silence;
   if (action === 'list')
-    return options.has('state') ? withStates(inStates(site.view.groups, options.one('state') ?? '')) : site.view.groups.map((group) => group.groupId);
-  const ids = options.has('all-groups') ? site.view.groups.map((group) => group.groupId) : [...new Set(options.all('group'))];
+    return options.has('state')
+      ? withStates(inStates(site.view.groups, options.one('state') ?? ''))
+      : site.view.groups.map((group) => group.groupId);
+  const ids = options.has('all-groups')
+    ? site.view.groups.map((group) => group.groupId)
+    : [...new Set(options.all('group'))];
   if (action === 'describe') return ids.toSorted().flatMap((id) => describe(id, options, site));
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [NO_EXECUTE];
   const rows: Row[] = [];
@@ -57,7 +64,11 @@ function* silenceOf(first: 'list' | 'describe' | 'reset-offsets'): Asking<readon
   const call = first === 'list' ? 'findAllBrokers' : 'describeConsumerGroups(api=FIND_COORDINATOR)';
   const { text } = new ToolError(answer.error, answer.message.replace('listTopics', call));
   if (first !== 'list') return ['', `${first === 'describe' ? FAILED : FAILED_WAITING} ${text}`];
-  return ['', `${FAILED_WAITING} org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups`, `Caused by: ${text}`];
+  return [
+    '',
+    `${FAILED_WAITING} org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups`,
+    `Caused by: ${text}`,
+  ];
 }
 
 /** ConsumerGroupCommand.stateValues: those in a state of a list such as `Stable,empty`; all without a list. */
@@ -65,19 +76,23 @@ function inStates(groups: readonly GroupView[], list: string): readonly GroupVie
   if (list === '') return groups;
   const names = list.replace(/,+$/, '').split(',');
   const wanted = names.map((name) => STATES.find((state) => state.toLowerCase() === name.trim().toLowerCase()));
-  if (wanted.includes(undefined)) throw new UsageError(`Invalid state list '${list}'. Valid states are: ${STATES.join(', ')}`);
+  if (wanted.includes(undefined))
+    throw new UsageError(`Invalid state list '${list}'. Valid states are: ${STATES.join(', ')}`);
   return groups.filter(({ state }) => wanted.includes(state));
 }
 
 function withStates(groups: readonly GroupView[]): readonly string[] {
   const width = Math.max(15, ...groups.map(({ groupId }) => groupId.length)) + 10;
-  return [{ groupId: 'GROUP', state: 'STATE' }, ...groups].map(({ groupId, state }) => `${groupId.padEnd(width)} ${state.padEnd(20)}`);
+  return [{ groupId: 'GROUP', state: 'STATE' }, ...groups].map(
+    ({ groupId, state }) => `${groupId.padEnd(width)} ${state.padEnd(20)}`,
+  );
 }
 
 function reportOf(options: ToolOptions): GroupReport {
   const reports: readonly GroupReport[] = ['members', 'offsets', 'state'];
   const [report = 'offsets', another] = reports.filter((name) => options.has(name));
-  if (another !== undefined) throw new UsageError('Option [describe] takes at most one of these options: [members], [offsets], [state]');
+  if (another !== undefined)
+    throw new UsageError('Option [describe] takes at most one of these options: [members], [offsets], [state]');
   if (options.one('state') !== null) throw new UsageError('Option [describe] does not take a value for [state]');
   return report;
 }
@@ -85,9 +100,14 @@ function reportOf(options: ToolOptions): GroupReport {
 function describe(id: string, options: ToolOptions, { view }: ToolSite): readonly string[] {
   const report = reportOf(options);
   const group = view.groups.find((each) => each.groupId === id) ?? null;
-  const coordinator = view.brokers.find(({ brokerId, process }) => brokerId === group?.coordinator && isAtWork(process));
+  const coordinator = view.brokers.find(
+    ({ brokerId, process }) => brokerId === group?.coordinator && isAtWork(process),
+  );
   if (group !== null && coordinator === undefined)
-    return ['', `${FAILED} org.apache.kafka.common.errors.CoordinatorNotAvailableException: The coordinator is not available.`];
+    return [
+      '',
+      `${FAILED} org.apache.kafka.common.errors.CoordinatorNotAvailableException: The coordinator is not available.`,
+    ];
   const lines = describeGroup(id, group, report, `${coordinator?.host ?? ''}:${PORT}`);
   return report === 'members' && !options.has('verbose') ? withoutAssignments(lines) : lines;
 }
@@ -114,11 +134,26 @@ function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<ResetO
   const targetFor = targetOf(options, group, site);
   const places = placesOf(options, group, site);
   if (group !== null && group.state !== 'Empty' && group.state !== 'Dead')
-    return { remarks: ['', `Error: Assignments can only be reset if the group '${id}' is inactive, but the current state is ${group.state}.`], rows: [] };
-  if (options.all('topic').some((topic) => !topic.includes(':') && !places.some((place) => place.topic === topic)) && !options.has('all-topics'))
+    return {
+      remarks: [
+        '',
+        `Error: Assignments can only be reset if the group '${id}' is inactive, but the current state is ${group.state}.`,
+      ],
+      rows: [],
+    };
+  if (
+    options.all('topic').some((topic) => !topic.includes(':') && !places.some((place) => place.topic === topic)) &&
+    !options.has('all-topics')
+  )
     return 'unknownTopic';
-  const planned = inPrintedOrder(places).map(({ topic, partition }) => ({ topic, partition, ...targetFor({ topic, partition }) }));
-  const warnings = planned.flatMap(({ warning }) => (warning === undefined ? [] : [`[${site.time}] WARN ${warning} (${LOGGER})`]));
+  const planned = inPrintedOrder(places).map(({ topic, partition }) => ({
+    topic,
+    partition,
+    ...targetFor({ topic, partition }),
+  }));
+  const warnings = planned.flatMap(({ warning }) =>
+    warning === undefined ? [] : [`[${site.time}] WARN ${warning} (${LOGGER})`],
+  );
   const rows: Row[] = [];
   for (const { topic, partition, offset, to } of planned) {
     if (options.has('execute') && to !== null) {
@@ -142,28 +177,47 @@ interface Target {
 function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolSite): (place: Place) => Target {
   const specs = ['to-earliest', 'to-latest', 'to-current', 'to-offset', 'shift-by'] as const;
   const [spec, another] = specs.filter((name) => options.has(name));
-  if (spec === undefined) throw new UsageError('Option [reset-offsets] requires one of: [to-earliest], [to-latest], [to-current], [to-offset], [shift-by]');
+  if (spec === undefined)
+    throw new UsageError(
+      'Option [reset-offsets] requires one of: [to-earliest], [to-latest], [to-current], [to-offset], [shift-by]',
+    );
   if (another !== undefined) throw new UsageError(`Option "[${spec}]" can't be used with option "[${another}]"`);
   return (place) => {
-    const committed = group?.offsets.find((row) => row.topic === place.topic && row.partition === place.partition)?.committedOffset ?? null;
+    const committed =
+      group?.offsets.find((row) => row.topic === place.topic && row.partition === place.partition)?.committedOffset ??
+      null;
     if (spec === 'to-current' && committed !== null) return { offset: committed, to: null };
     const name = `${place.topic}-${place.partition}`;
-    if (spec === 'shift-by' && committed === null) throw new UsageError(`Cannot shift offset for partition ${name} since there is no current committed offset`);
+    if (spec === 'shift-by' && committed === null)
+      throw new UsageError(`Cannot shift offset for partition ${name} since there is no current committed offset`);
     const log = servedLog(view, name);
-    if (log === null) throw new UsageError(`Error getting ${spec === 'to-earliest' ? 'starting' : 'ending'} offset of topic partition: ${name}`);
+    if (log === null)
+      throw new UsageError(
+        `Error getting ${spec === 'to-earliest' ? 'starting' : 'ending'} offset of topic partition: ${name}`,
+      );
     const { logStartOffset: start, highWatermark: end } = log;
     if (spec === 'to-earliest') return { offset: start, to: 'earliest' };
     if (spec === 'to-latest' || spec === 'to-current') return { offset: end, to: 'latest' };
-    const wanted = spec === 'to-offset' ? (options.number('to-offset') ?? start) : (committed ?? end) + (options.number('shift-by') ?? 0);
+    const wanted =
+      spec === 'to-offset'
+        ? (options.number('to-offset') ?? start)
+        : (committed ?? end) + (options.number('shift-by') ?? 0);
     const offset = Math.min(Math.max(wanted, start), end);
     if (offset === wanted) return { offset, to: offset };
     const beyond = wanted > end ? 'higher than latest' : 'lower than earliest';
-    return { offset, to: offset, warning: `New offset (${wanted}) is ${beyond} offset for topic partition ${name}. Value will be set to ${offset}` };
+    return {
+      offset,
+      to: offset,
+      warning: `New offset (${wanted}) is ${beyond} offset for topic partition ${name}. Value will be set to ${offset}`,
+    };
   };
 }
 
 /** The log of a partition as its leader has it; null while nobody could tell its ends. */
-export function servedLog(view: ToolSite['view'], key: string): Pick<ReplicaView, 'logStartOffset' | 'highWatermark'> | null {
+export function servedLog(
+  view: ToolSite['view'],
+  key: string,
+): Pick<ReplicaView, 'logStartOffset' | 'highWatermark'> | null {
   const leader = view.partitions.find((row) => row.key === key)?.leader;
   const broker = view.brokers.find(({ brokerId, process }) => brokerId === leader && isAtWork(process));
   return broker?.replicas.find((replica) => replica.key === key) ?? null;
@@ -185,5 +239,10 @@ function placesOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
 const WIDTHS = [30, 30, 10, 15] as const;
 
 function table(rows: readonly Row[]): readonly string[] {
-  return ['', ...[['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], ...rows].map((row) => row.map((cell, i) => cell.padEnd(WIDTHS[i] ?? 0)).join(' '))];
+  return [
+    '',
+    ...[['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], ...rows].map((row) =>
+      row.map((cell, i) => cell.padEnd(WIDTHS[i] ?? 0)).join(' '),
+    ),
+  ];
 }

@@ -19,13 +19,35 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
     zookeeperServers: 1,
     timing: 'kafka',
     brokers: [{ brokerId: 1, rack: 'a' }, { brokerId: 2, rack: 'a' }, { brokerId: 3, rack: 'b' }, { brokerId: 4 }],
-    topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 2, assignment: { 0: [1, 2], 1: [2, 1] }, configs: { 'segment.bytes': '20000' } }],
-    producers: [{ name: 'p', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 10, keyCount: 4, valueBytes: 4000 } }],
+    topics: [
+      {
+        topic: 'orders',
+        partitionCount: 2,
+        replicationFactor: 2,
+        assignment: { 0: [1, 2], 1: [2, 1] },
+        configs: { 'segment.bytes': '20000' },
+      },
+    ],
+    producers: [
+      {
+        name: 'p',
+        config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 10, keyCount: 4, valueBytes: 4000 },
+      },
+    ],
     consumers: [],
   });
   const commands = [{ atMs: 20_000, command: { type: 'killProcess', machine: 'p' } }] as const;
   const player = newPlayer(
-    { format: 1, name: 'moves', title: { en: 'Moves', ko: '이동' }, seed: 12, cluster, commands, claims: [], untilMs: 200_000 },
+    {
+      format: 1,
+      name: 'moves',
+      title: { en: 'Moves', ko: '이동' },
+      seed: 12,
+      cluster,
+      commands,
+      claims: [],
+      untilMs: 200_000,
+    },
     { onTrace: ({ event }) => log.push(event) },
   );
   const wait = (ms: number): void => playUntil(player, player.world.nowUs / 1000 + ms);
@@ -46,7 +68,12 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
     wait,
     type(line) {
       const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
-      const run = runTool(line, { bootstrapServer: 'b1:9092', brokerIds: view.truth.liveBrokers, time: String(view.nowUs), view });
+      const run = runTool(line, {
+        bootstrapServer: 'b1:9092',
+        brokerIds: view.truth.liveBrokers,
+        time: String(view.nowUs),
+        view,
+      });
       if (run === null) throw new Error(`no such tool: ${line}`);
       let step = run.next();
       while (step.done !== true) step = run.next(answer(step.value));
@@ -66,7 +93,9 @@ describe('kafka-reassign-partitions on a running cluster', () => {
       '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2],"log_dirs":["any","any"]},{"topic":"orders","partition":1,"replicas":[2,1],"log_dirs":["any","any"]}]}',
       '',
       'Proposed partition reassignment configuration',
-      expect.stringMatching(/^{"version":1,"partitions":\[{"topic":"orders","partition":0,"replicas":\[(2,3|3,2)\],"log_dirs":\["any","any"\]},/),
+      expect.stringMatching(
+        /^{"version":1,"partitions":\[{"topic":"orders","partition":0,"replicas":\[(2,3|3,2)\],"log_dirs":\["any","any"\]},/,
+      ),
     ]);
   });
 
@@ -91,7 +120,10 @@ describe('kafka-reassign-partitions on a running cluster', () => {
     [`${ORDERS} --broker-list 3,9`, 'Replication factor: 2 larger than available brokers: 1.'],
     [`${ORDERS} --broker-list 1,2,1`, 'Broker list contains duplicate entries: [1]'],
     [`${ORDERS} --broker-list '1, 2'`, 'For input string: " 2"'],
-    [`--broker-list 1,2 --topics-to-move-json-file '{"topics":[{"topic":"a"},{"topic":"a"}]}'`, 'List of topics to reassign contains duplicate entries: [a]'],
+    [
+      `--broker-list 1,2 --topics-to-move-json-file '{"topics":[{"topic":"a"},{"topic":"a"}]}'`,
+      'List of topics to reassign contains duplicate entries: [a]',
+    ],
     [
       `--broker-list 1,2 --topics-to-move-json-file '{"topics":[{"topic":"a"}]}'`,
       'org.apache.kafka.common.errors.UnknownTopicOrPartitionException: Topic a not found.',
@@ -134,7 +166,9 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
 
   test('[R8] fields that it does not know are passed over', () => {
     const topics = `--topics-to-move-json-file '{"note":1,"topic":"x","topics":[{"topic":"orders","why":"full","version":2}]}'`;
-    expect(shell.type(`${TOOL} --generate ${topics} --broker-list 1,2`)[0]).toBe('Current partition replica assignment');
+    expect(shell.type(`${TOOL} --generate ${topics} --broker-list 1,2`)[0]).toBe(
+      'Current partition replica assignment',
+    );
     const noted = `--reassignment-json-file '{"note":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,3],"size":5}]}'`;
     expect(shell.type(`${TOOL} --verify ${noted} --preserve-throttles`)[0]).toBe('Status of partition reassignment:');
   });
@@ -150,11 +184,15 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
   });
 
   test('[R8] of several forbidden options the first that was typed is named', () => {
-    expect(shell.type(`${TOOL} --list --throttle 1 --broker-list 1`)[0]).toBe(`Option "[throttle]" can't be used with action "[list]"`);
+    expect(shell.type(`${TOOL} --list --throttle 1 --broker-list 1`)[0]).toBe(
+      `Option "[throttle]" can't be used with action "[list]"`,
+    );
   });
 
   test('[R8] a throttle may be the greatest long', () => {
-    expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775808`)[0]).toContain('Cannot parse argument');
+    expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775808`)[0]).toContain(
+      'Cannot parse argument',
+    );
     expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775807`)).toContain(
       'The inter-broker throttle limit was set to 9223372036854775807 B/s',
     );
@@ -162,13 +200,18 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
 
   test('[R8] every broker is given the throttle before a dead one makes it fail', () => {
     const row = { topic: 'orders', partition: 0 };
-    const run = throttleMoves({ plan: [{ ...row, replicas: [2, 3] }], current: [{ ...row, replicas: [1, 2] }], underWay: new Map() }, 5n);
+    const run = throttleMoves(
+      { plan: [{ ...row, replicas: [2, 3] }], current: [{ ...row, replicas: [1, 2] }], underWay: new Map() },
+      5n,
+    );
     const asked: unknown[] = [];
     expect(() => {
       for (let step = run.next(); step.done !== true;) {
         const broker = 'broker' in step.value ? step.value.broker : null;
         asked.push(broker);
-        step = run.next(broker === 1 ? { ok: false, error: 'REQUEST_TIMED_OUT', message: 'no answer' } : { ok: true, text: '' });
+        step = run.next(
+          broker === 1 ? { ok: false, error: 'REQUEST_TIMED_OUT', message: 'no answer' } : { ok: true, text: '' },
+        );
       }
     }).toThrow('no answer');
     expect(asked).toEqual([null, 1, 2, 3]);

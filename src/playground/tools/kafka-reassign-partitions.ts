@@ -4,7 +4,16 @@ import { DescriptionProblem } from '../import/described-cluster.ts';
 import { readMoves } from '../import/read-plan.ts';
 import { jsonProblem } from '../scenarios/json-problem.ts';
 import { generatePlan } from './generate-plan.ts';
-import { existingOf, expectInline, inOrder, knownFieldsOf, nameOf, planAsJson, presentOf, type ReassignmentPlan } from './reassignment-plan.ts';
+import {
+  existingOf,
+  expectInline,
+  inOrder,
+  knownFieldsOf,
+  nameOf,
+  planAsJson,
+  presentOf,
+  type ReassignmentPlan,
+} from './reassignment-plan.ts';
 import { throttleMoves } from './throttle-moves.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { askAll, duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
@@ -18,9 +27,14 @@ const PERMITTED = {
 } as const;
 const ANOTHER_MOVE =
   'Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.';
-const VERIFY_LATER = 'Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.';
+const VERIFY_LATER =
+  'Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.';
 const NO_DIR_MOVES = 'None of the specified partition moves are active.';
-const BROKER_THROTTLES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate', 'replica.alter.log.dirs.io.max.bytes.per.second'];
+const BROKER_THROTTLES = [
+  'leader.replication.throttled.rate',
+  'follower.replication.throttled.rate',
+  'replica.alter.log.dirs.io.max.bytes.per.second',
+];
 const TOPIC_THROTTLES = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
 
 /** What the tool works with, and the lines that it has printed so far. */
@@ -33,7 +47,10 @@ interface Work {
 
 /** kafka-reassign-partitions.sh (ReassignPartitionsCommand). There are no files here: the plan itself stands in the place of its name. */
 export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): ToolRun {
-  const action = options.action(['generate', 'execute', 'verify', 'cancel', 'list'], '--generate, --execute, --verify, --cancel, --list');
+  const action = options.action(
+    ['generate', 'execute', 'verify', 'cancel', 'list'],
+    '--generate, --execute, --verify, --cancel, --list',
+  );
   if (action === 'generate') options.require('topics-to-move-json-file', 'broker-list');
   else if (action !== 'list') options.require('reassignment-json-file');
   const ofSomeAction: readonly string[] = Object.values(PERMITTED).flat();
@@ -57,10 +74,14 @@ export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): 
 function planIn(text: string): ReassignmentPlan {
   expectInline(text);
   try {
-    const known = jsonProblem(text) === null ? JSON.stringify(knownFieldsOf(text, 'partitions', ['topic', 'partition', 'replicas', 'log_dirs'])) : text;
+    const known =
+      jsonProblem(text) === null
+        ? JSON.stringify(knownFieldsOf(text, 'partitions', ['topic', 'partition', 'replicas', 'log_dirs']))
+        : text;
     return inOrder(readMoves(known, 1));
   } catch (error) {
-    if (error instanceof DescriptionProblem) throw new UsageError(`Failed to parse the reassignment JSON: ${error.message}`);
+    if (error instanceof DescriptionProblem)
+      throw new UsageError(`Failed to parse the reassignment JSON: ${error.message}`);
     throw error;
   }
 }
@@ -72,12 +93,23 @@ function* execute({ plan, options, site, lines }: Work): Asking<void> {
   const underWay = yield* movesUnderWay();
   if (underWay.size > 0 && !options.has('additional')) throw new UsageError(ANOTHER_MOVE);
   const unknown = plan.flatMap(({ replicas }) => replicas).filter((id) => !site.brokerIds.includes(id));
-  if (unknown.length > 0) throw new ToolError('AdminCommandFailedException', `Unknown broker id ${Math.min(...unknown)}`);
+  if (unknown.length > 0)
+    throw new ToolError('AdminCommandFailedException', `Unknown broker id ${Math.min(...unknown)}`);
   const current = yield* existingOf(plan.map(({ topic }) => topic));
   const missing = plan.map(nameOf).filter((name) => !current.some((row) => nameOf(row) === name));
-  if (missing.length > 0) throw new ToolError('UnknownTopicOrPartitionException', `Unable to find partition: ${missing.join(', ')}`, 'cluster');
+  if (missing.length > 0)
+    throw new ToolError(
+      'UnknownTopicOrPartitionException',
+      `Unable to find partition: ${missing.join(', ')}`,
+      'cluster',
+    );
   const planned = new Set(plan.map(nameOf));
-  lines.push('Current partition replica assignment', '', planAsJson(current.filter((row) => planned.has(nameOf(row)))), '');
+  lines.push(
+    'Current partition replica assignment',
+    '',
+    planAsJson(current.filter((row) => planned.has(nameOf(row)))),
+    '',
+  );
   lines.push('Save this to use as the --reassignment-json-file option during rollback');
   const throttle = BigInt(options.one('throttle') ?? -1);
   if (throttle >= 0n) {
@@ -98,7 +130,9 @@ function problemOf(plan: ReassignmentPlan): string | null {
   const entries = plan
     .filter(({ replicas }) => duplicatesOf(replicas).length > 0)
     .map((row) => `${nameOf(row)} contains multiple entries for ${duplicatesOf(row.replicas).join(',')}`);
-  return entries.length === 0 ? null : `Partition replica lists may not contain duplicate entries: ${entries.join('. ')}`;
+  return entries.length === 0
+    ? null
+    : `Partition replica lists may not contain duplicate entries: ${entries.join('. ')}`;
 }
 
 /** `--verify`: how far the plan is. When nothing moves in the whole cluster, throttles are taken back, whether there were any or not. */
@@ -109,10 +143,16 @@ function* verify(work: Work): Asking<void> {
   lines.push('Status of partition reassignment:');
   for (const row of plan) {
     const name = nameOf(row);
-    const [present, wanted] = [current.find((one) => nameOf(one) === name)?.replicas.join(',') ?? '', row.replicas.join(',')];
+    const [present, wanted] = [
+      current.find((one) => nameOf(one) === name)?.replicas.join(',') ?? '',
+      row.replicas.join(','),
+    ];
     if (moving.has(name)) lines.push(`Reassignment of partition ${name} is still in progress.`);
     else if (present === wanted) lines.push(`Reassignment of partition ${name} is completed.`);
-    else lines.push(`There is no active reassignment of partition ${name}, but replica set is ${present} rather than ${wanted}.`);
+    else
+      lines.push(
+        `There is no active reassignment of partition ${name}, but replica set is ${present} rather than ${wanted}.`,
+      );
   }
   lines.push('');
   if (moving.size === 0) yield* clearThrottles(work, '');
@@ -132,7 +172,8 @@ function* cancel(work: Work): Asking<void> {
     return;
   }
   if (active.length === 0) lines.push('None of the specified partition reassignments are active.');
-  else lines.push(`Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join(',')}`);
+  else
+    lines.push(`Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join(',')}`);
   // The tool does not end this line, so what comes next stands in it.
   if (options.has('preserve-throttles')) lines.push(NO_DIR_MOVES);
   yield* clearThrottles(work, NO_DIR_MOVES);
@@ -156,7 +197,9 @@ function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
 }
 
 /** Asks for all of them, and returns a line for each that was refused. */
-function* alter(moves: readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }[]): ToolRun {
+function* alter(
+  moves: readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }[],
+): ToolRun {
   const refusals: string[] = [];
   for (const move of moves) {
     const answer = yield { type: 'alterPartitionReassignments', ...move };

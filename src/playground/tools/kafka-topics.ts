@@ -11,7 +11,8 @@ const COLLISION =
   "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.";
 const CONFIG_ELSEWHERE =
   'Option combination "[bootstrap-server],[config]" can\'t be used with option "[alter]" (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)';
-const PLACED_BY_KAFKA = 'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.';
+const PLACED_BY_KAFKA =
+  'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.';
 /** The actions that an option may stand beside. */
 const GOES_WITH: Readonly<Record<string, readonly string[]>> = {
   config: ['create'],
@@ -30,12 +31,17 @@ const INTERNAL: ReadonlySet<string> = new Set(['__consumer_offsets', '__transact
 
 /** kafka-topics.sh (TopicCommand). */
 export function* kafkaTopics(options: ToolOptions, site: ToolSite): ToolRun {
-  const action = options.action(['list', 'describe', 'create', 'alter', 'delete'], '--list, --describe, --create, --alter or --delete');
-  if (action === 'describe' && options.has('if-exists') && !options.has('topic')) throw new UsageError('--topic or --topic-id is required to describe a topic');
+  const action = options.action(
+    ['list', 'describe', 'create', 'alter', 'delete'],
+    '--list, --describe, --create, --alter or --delete',
+  );
+  if (action === 'describe' && options.has('if-exists') && !options.has('topic'))
+    throw new UsageError('--topic or --topic-id is required to describe a topic');
   if (action !== 'list' && action !== 'describe') options.require('topic');
   if (action === 'alter' && options.has('config')) throw new UsageError(CONFIG_ELSEWHERE);
   if (action === 'alter') options.require('partitions');
-  for (const [name, actions] of Object.entries(GOES_WITH)) if (!actions.includes(action)) options.forbid(name, [action]);
+  for (const [name, actions] of Object.entries(GOES_WITH))
+    if (!actions.includes(action)) options.forbid(name, [action]);
   if (action === 'alter' && options.has('replica-assignment')) throw new UsageError(PLACED_BY_KAFKA);
   const lines: string[] = [];
   try {
@@ -46,7 +52,11 @@ export function* kafkaTopics(options: ToolOptions, site: ToolSite): ToolRun {
     else for (const topic of yield* existingTopics(options)) expectDone(yield { type: 'deleteTopic', topic });
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
-    lines.push(`Error while executing topic command : ${error.message}`, `[${site.time}] ERROR ${error.text}`, ' (org.apache.kafka.tools.TopicCommand)');
+    lines.push(
+      `Error while executing topic command : ${error.message}`,
+      `[${site.time}] ERROR ${error.text}`,
+      ' (org.apache.kafka.tools.TopicCommand)',
+    );
   }
   return lines;
 }
@@ -57,8 +67,12 @@ function* create(options: ToolOptions, lines: string[]): Asking<void> {
   const [partitionCount, replicationFactor] = [options.number('partitions'), options.number('replication-factor')];
   if (/[._]/.test(topic)) lines.push(COLLISION);
   if (replicationFactor !== null && (replicationFactor < 1 || replicationFactor > MOST_REPLICAS))
-    throw new ToolError('IllegalArgumentException', `The replication factor must be between 1 and ${MOST_REPLICAS} inclusive`);
-  if (partitionCount !== null && partitionCount < 1) throw new ToolError('IllegalArgumentException', 'The partitions must be greater than 0');
+    throw new ToolError(
+      'IllegalArgumentException',
+      `The replication factor must be between 1 and ${MOST_REPLICAS} inclusive`,
+    );
+  if (partitionCount !== null && partitionCount < 1)
+    throw new ToolError('IllegalArgumentException', 'The partitions must be greater than 0');
   const command: Create = {
     type: 'createTopic',
     topic,
@@ -80,9 +94,16 @@ function assignmentOf(options: ToolOptions): Pick<Create, 'assignment'> {
   const partitions = text.split(',').map((replicas) => replicas.split(':').map((id) => brokerIdOf(id.trim())));
   for (const [partition, replicas] of partitions.entries()) {
     const twice = duplicatesOf(replicas);
-    if (twice.length > 0) throw new ToolError('AdminCommandFailedException', `Partition replica lists may not contain duplicate entries: ${twice.join(',')}`);
+    if (twice.length > 0)
+      throw new ToolError(
+        'AdminCommandFailedException',
+        `Partition replica lists may not contain duplicate entries: ${twice.join(',')}`,
+      );
     if (replicas.length !== partitions[0]?.length)
-      throw new ToolError('AdminOperationException', `Partition ${partition} has different replication factor: [${replicas.join(', ')}]`);
+      throw new ToolError(
+        'AdminOperationException',
+        `Partition ${partition} has different replication factor: [${replicas.join(', ')}]`,
+      );
   }
   return { assignment: Object.fromEntries(partitions.entries()) };
 }
@@ -96,7 +117,10 @@ function brokerIdOf(text: string): number {
 function configsToAdd(options: ToolOptions): Readonly<Record<string, string>> {
   const pairs = options.all('config').map((text) => text.split(/\s*=\s*/));
   if (pairs.some((pair) => pair.length !== 2))
-    throw new ToolError('IllegalArgumentException', 'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".');
+    throw new ToolError(
+      'IllegalArgumentException',
+      'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".',
+    );
   const configs = Object.fromEntries(pairs.map(([name = '', value = '']) => [name.trim(), value.trim()]));
   const problem = validateTopicConfigs(configs);
   if (problem !== null) throw new ToolError(problem.exception, problem.message);
@@ -104,7 +128,8 @@ function configsToAdd(options: ToolOptions): Readonly<Record<string, string>> {
 }
 
 function* alter(options: ToolOptions): Asking<void> {
-  for (const topic of yield* existingTopics(options)) expectDone(yield { type: 'createPartitions', topic, totalCount: options.number('partitions') ?? -1 });
+  for (const topic of yield* existingTopics(options))
+    expectDone(yield { type: 'createPartitions', topic, totalCount: options.number('partitions') ?? -1 });
 }
 
 /** Which partitions a report is about; an option that is not given reports nothing of its kind. */
@@ -119,7 +144,8 @@ function* describe(options: ToolOptions, lines: string[]): Asking<void> {
   const topics = yield* existingTopics(options);
   const reports = REPORTS.filter(([name]) => options.has(name)).map(([, report]) => ({ report }));
   const texts: string[] = [];
-  for (const report of reports.length === 0 ? [{}] : reports) texts.push(expectDone(yield { type: 'describeTopics', topics, ...report }));
+  for (const report of reports.length === 0 ? [{}] : reports)
+    texts.push(expectDone(yield { type: 'describeTopics', topics, ...report }));
   const told = texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
   lines.push(...(reports.length < 2 ? told : eachOnce(told, topics)));
 }
@@ -130,7 +156,9 @@ function eachOnce(lines: readonly string[], topics: readonly string[]): readonly
     const [key = '', topic = '', partition] = /Topic: (\S+)\tPartition: (\d+)/.exec(line) ?? [];
     return [key, { line, rank: topics.indexOf(topic), partition: Number(partition) }] as const;
   });
-  return [...new Map(rows).values()].sort((a, b) => a.rank - b.rank || a.partition - b.partition).map(({ line }) => line);
+  return [...new Map(rows).values()]
+    .sort((a, b) => a.rank - b.rank || a.partition - b.partition)
+    .map(({ line }) => line);
 }
 
 /** All topics, or those whose names match `--topic`. */

@@ -8,23 +8,33 @@ import { expectDone, ToolError, type ToolRun, type ToolSite } from './tool.ts';
 export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): ToolRun {
   const time = options.one('time') ?? 'latest';
   const isEarliest = time === 'earliest' || time === '-2';
-  if (!isEarliest && time !== 'latest' && time !== '-1') throw new UsageError(`Highwater's tool takes -1 or latest / -2 or earliest for --time, not ${time}`);
+  if (!isEarliest && time !== 'latest' && time !== '-1')
+    throw new UsageError(`Highwater's tool takes -1 or latest / -2 or earliest for --time, not ${time}`);
   const wanted = options.one('partitions')?.split(',');
   if (wanted?.some((partition) => !/^\d+$/.test(partition)) === true)
-    throw new UsageError(`Error occurred: --partitions expects a comma separated list of numeric partition ids, but received: ${wanted.join(',')}`);
+    throw new UsageError(
+      `Error occurred: --partitions expects a comma separated list of numeric partition ids, but received: ${wanted.join(',')}`,
+    );
   const places: { name: string; topic: string; partition: number }[] = [];
   for (const topic of yield* topicsOf(options))
     for (const partition of (yield* assignmentOf(topic)).keys())
-      if (wanted?.map(Number).includes(partition) ?? true) places.push({ name: `${topic}-${partition}`, topic, partition });
+      if (wanted?.map(Number).includes(partition) ?? true)
+        places.push({ name: `${topic}-${partition}`, topic, partition });
   if (places.length === 0) return ['Error occurred: Could not match any topic-partitions with the specified filters'];
   const [skipped, lines]: [string[], string[]] = [[], []];
   for (const { name, topic, partition } of places.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const log = isEarliest ? servedLog(view, name) : null;
     // Where nobody serves the log, asking tells why.
     const answer =
-      log === null ? yield { type: 'listOffsets', topic, partition } : ({ ok: true, text: `${topic}:${partition}:${log.logStartOffset}` } as const);
-    if (!answer.ok) skipped.push(`Skip getting offsets for topic-partition ${name} due to error: ${new ToolError(answer.error, answer.message).text}`);
-    else if (isEarliest && log === null) skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed meanwhile`);
+      log === null
+        ? yield { type: 'listOffsets', topic, partition }
+        : ({ ok: true, text: `${topic}:${partition}:${log.logStartOffset}` } as const);
+    if (!answer.ok)
+      skipped.push(
+        `Skip getting offsets for topic-partition ${name} due to error: ${new ToolError(answer.error, answer.message).text}`,
+      );
+    else if (isEarliest && log === null)
+      skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed meanwhile`);
     else lines.push(answer.text);
   }
   return [...skipped, ...lines];
@@ -34,9 +44,15 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): Tool
 export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): ToolRun {
   if (!options.has('election-type')) throw new UsageError('Missing required option(s): election-type');
   if (options.has('topic') === options.has('all-topic-partitions'))
-    throw new UsageError('One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file');
+    throw new UsageError(
+      'One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file',
+    );
   if (options.has('topic') !== options.has('partition'))
-    throw new UsageError(options.has('topic') ? 'Missing required option(s): partition' : 'Option partition is only allowed if topic is used');
+    throw new UsageError(
+      options.has('topic')
+        ? 'Missing required option(s): partition'
+        : 'Option partition is only allowed if topic is used',
+    );
   const typed = options.one('election-type')?.toUpperCase();
   if (typed !== 'UNCLEAN' && typed !== 'PREFERRED')
     throw new UsageError(`Cannot parse argument '${options.one('election-type') ?? ''}' of option election-type`);
@@ -51,12 +67,19 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): 
     const answer = yield { type: 'electLeaders', electionType: typed, topic, partition };
     if (answer.ok) elected.push(name);
     else if (answer.error === 'ElectionNotNeededException') unneeded.push(name);
-    else failed.push(`Error completing leader election (${typed}) for partition: ${name}: org.apache.kafka.common.errors.${answer.error}: ${answer.message}`);
+    else
+      failed.push(
+        `Error completing leader election (${typed}) for partition: ${name}: org.apache.kafka.common.errors.${answer.error}: ${answer.message}`,
+      );
   }
   return [
-    ...(elected.length === 0 ? [] : [`Successfully completed leader election (${typed}) for partitions ${elected.join(', ')}`]),
+    ...(elected.length === 0
+      ? []
+      : [`Successfully completed leader election (${typed}) for partitions ${elected.join(', ')}`]),
     // A broker that is asked for all partitions leaves these out of its answer.
-    ...(unneeded.length === 0 || options.has('all-topic-partitions') ? [] : [`Valid replica already elected for partitions ${unneeded.join(', ')}`]),
+    ...(unneeded.length === 0 || options.has('all-topic-partitions')
+      ? []
+      : [`Valid replica already elected for partitions ${unneeded.join(', ')}`]),
     ...failed,
     ...(failed.length === 0 ? [] : [`${failed.length} replica(s) could not be elected`]),
   ];
@@ -69,7 +92,9 @@ export function* kafkaConsoleProducer(options: ToolOptions, { view }: ToolSite, 
   const running = view.producers.filter((producer) => producer.process === 'running');
   const client = (running.find((producer) => producer.topic === topic) ?? running[0])?.host;
   if (client === undefined) return ['No producer is running here that could send it: add one first.'];
-  const properties = new Map(options.all('property').map((text) => [text.split('=')[0], text.slice(text.indexOf('=') + 1)]));
+  const properties = new Map(
+    options.all('property').map((text) => [text.split('=')[0], text.slice(text.indexOf('=') + 1)]),
+  );
   const separator = properties.get('key.separator') ?? '\t';
   const at = properties.get('parse.key') === 'true' ? input.indexOf(separator) : null;
   if (at === -1) return [`org.apache.kafka.common.KafkaException: No key separator found on line number 1: '${input}'`];

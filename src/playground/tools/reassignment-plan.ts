@@ -3,11 +3,16 @@ import { UsageError } from './tool-options.ts';
 import { expectDone, ToolError, type Asking } from './tool.ts';
 
 /** Replicas of partitions as a reassignment file has them. */
-export type ReassignmentPlan = readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] }[];
+export type ReassignmentPlan = readonly {
+  readonly topic: string;
+  readonly partition: number;
+  readonly replicas: readonly number[];
+}[];
 
 /** There are no files here: the JSON itself stands in the place of a file's name. */
 export function expectInline(text: string): void {
-  if (!text.trimStart().startsWith('{')) throw new UsageError(`${text} (No such file or directory). Put the JSON itself here, in single quotes.`);
+  if (!text.trimStart().startsWith('{'))
+    throw new UsageError(`${text} (No such file or directory). Put the JSON itself here, in single quotes.`);
 }
 
 /** By topic and partition, as the tool tells of them. */
@@ -16,7 +21,10 @@ export function inOrder(plan: ReassignmentPlan): ReassignmentPlan {
 }
 
 export function planAsJson(plan: ReassignmentPlan): string {
-  return JSON.stringify({ version: 1, partitions: inOrder(plan).map((row) => ({ ...row, log_dirs: row.replicas.map(() => 'any') })) });
+  return JSON.stringify({
+    version: 1,
+    partitions: inOrder(plan).map((row) => ({ ...row, log_dirs: row.replicas.map(() => 'any') })),
+  });
 }
 
 /** All partitions of these topics as they are; a topic that is not there has none. */
@@ -24,7 +32,8 @@ export function* presentOf(topics: readonly string[]): Asking<ReassignmentPlan> 
   const rows: ReassignmentPlan[number][] = [];
   const known = expectDone(yield { type: 'listTopics' }).split('\n');
   for (const topic of new Set(topics))
-    if (known.includes(topic)) for (const [partition, replicas] of yield* assignmentOf(topic)) rows.push({ topic, partition, replicas });
+    if (known.includes(topic))
+      for (const [partition, replicas] of yield* assignmentOf(topic)) rows.push({ topic, partition, replicas });
   return rows;
 }
 
@@ -32,7 +41,8 @@ export function* presentOf(topics: readonly string[]): Asking<ReassignmentPlan> 
 export function* existingOf(topics: readonly string[]): Asking<ReassignmentPlan> {
   const current = yield* presentOf(topics);
   const missing = topics.find((topic) => !current.some((row) => row.topic === topic));
-  if (missing !== undefined) throw new ToolError('UnknownTopicOrPartitionException', `Topic ${missing} not found.`, 'cluster');
+  if (missing !== undefined)
+    throw new ToolError('UnknownTopicOrPartitionException', `Topic ${missing} not found.`, 'cluster');
   return current;
 }
 

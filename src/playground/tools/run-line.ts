@@ -21,7 +21,11 @@ export function readsALine(line: string): boolean {
  * Runs a command line on the cluster of the page and answers with what the tool prints. Its commands are those that the menus give, so they are part of the run and can be undone.
  * It waits for as long as the cluster does; a run that ends ends it, too.
  */
-export async function runLine(terminal: Terminal, line: string, typed: string | null = null): Promise<readonly string[]> {
+export async function runLine(
+  terminal: Terminal,
+  line: string,
+  typed: string | null = null,
+): Promise<readonly string[]> {
   const { tool, words } = readCommandLine(line);
   try {
     if (tool === 'zookeeper-shell') return await runZookeeperShell(terminal, words);
@@ -44,7 +48,11 @@ const PORT = 9092;
 function siteOf(store: PlaygroundStore): ToolSite {
   const { view } = store.getState();
   const brokerIds = view.truth.liveBrokers;
-  const time = new Date(EPOCH_MS + Math.floor(view.nowUs / 1000)).toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
+  const time = new Date(EPOCH_MS + Math.floor(view.nowUs / 1000))
+    .toISOString()
+    .replace('T', ' ')
+    .replace('.', ',')
+    .slice(0, -1);
   return {
     bootstrapServer: `${view.brokers[0]?.host ?? 'localhost'}:${PORT}`,
     brokerIds,
@@ -87,8 +95,14 @@ async function runZookeeperShell(terminal: Terminal, words: readonly string[]): 
   const { store } = terminal;
   const { servers } = store.getState().view.ensemble;
   const name = words[0]?.split(':')[0] ?? '';
-  const host = name === 'localhost' || name === '127.0.0.1' ? servers[0]?.host : servers.find((server) => server.host === name)?.host;
-  if (host === undefined) return name === '' ? ['USAGE: zookeeper-shell zookeeper_host:port[/path] [args...]'] : [`java.net.UnknownHostException: ${name}`];
+  const host =
+    name === 'localhost' || name === '127.0.0.1'
+      ? servers[0]?.host
+      : servers.find((server) => server.host === name)?.host;
+  if (host === undefined)
+    return name === ''
+      ? ['USAGE: zookeeper-shell zookeeper_host:port[/path] [args...]']
+      : [`java.net.UnknownHostException: ${name}`];
   const before = store.getState().znodes?.head.host ?? null;
   const find = ({ znodes }: PlaygroundState): ZnodesView | null => (znodes?.head.host === host ? znodes : null);
   if (before === host) return zookeeperShell(words, await when(store, find));

@@ -3,7 +3,15 @@ import { kafkaConsumerGroups } from './kafka-consumer-groups.ts';
 import { kafkaReassignPartitions } from './kafka-reassign-partitions.ts';
 import { kafkaTopics } from './kafka-topics.ts';
 import { kafkaConsoleProducer, kafkaGetOffsets, kafkaLeaderElection } from './other-tools.ts';
-import { optionsOf, readCommandLine, TOOL_NAMES, ToolOptions, UsageError, type CommandLine, type ToolName } from './tool-options.ts';
+import {
+  optionsOf,
+  readCommandLine,
+  TOOL_NAMES,
+  ToolOptions,
+  UsageError,
+  type CommandLine,
+  type ToolName,
+} from './tool-options.ts';
 import { ToolError, type ToolRun, type ToolSite } from './tool.ts';
 
 /** Begins what a command line asks for, such as `kafka-topics.sh --list`; null for a tool that is not known here. `typed` is what it gets to read, unless the line says. */

@@ -29,11 +29,17 @@ export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): Asking<voi
         .flatMap((one) => (one.topic === topic ? one[side].map((brokerId) => `${one.partition}:${brokerId}`) : []))
         .toSorted((a, b) => (a < b ? -1 : 1))
         .join(',');
-    const set = { 'leader.replication.throttled.replicas': replicas('sources'), 'follower.replication.throttled.replicas': replicas('destinations') };
+    const set = {
+      'leader.replication.throttled.replicas': replicas('sources'),
+      'follower.replication.throttled.replicas': replicas('destinations'),
+    };
     return { type: 'alterConfig', topic, set };
   });
   yield* askAll(ofTopics);
-  const set = { 'leader.replication.throttled.rate': String(bytesPerSecond), 'follower.replication.throttled.rate': String(bytesPerSecond) };
+  const set = {
+    'leader.replication.throttled.rate': String(bytesPerSecond),
+    'follower.replication.throttled.rate': String(bytesPerSecond),
+  };
   const brokers = new Set(all.flatMap(({ sources, destinations }) => [...sources, ...destinations]));
   yield* askAll([...brokers].sort((a, b) => a - b).map((broker) => ({ type: 'alterConfig', broker, set })));
 }
@@ -41,7 +47,8 @@ export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): Asking<voi
 function copyingOf({ plan, current, underWay }: Moves): readonly Copying[] {
   const all = new Map<string, Copying>();
   for (const [name, move] of underWay) {
-    const ids = (label: string): readonly number[] => new RegExp(`${label}: ([\\d,]+)`).exec(move)?.[1]?.split(',').map(Number) ?? [];
+    const ids = (label: string): readonly number[] =>
+      new RegExp(`${label}: ([\\d,]+)`).exec(move)?.[1]?.split(',').map(Number) ?? [];
     const destinations = ids('adding');
     const dash = name.lastIndexOf('-');
     const sources = ids('replicas').filter((id) => !destinations.includes(id));

@@ -106,7 +106,17 @@ export type ToolName = keyof typeof TOOL_OPTIONS;
 /** Options of Kafka's tools that operators reach for and that do nothing here: to call them unknown would not be true. */
 const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config', 'command-config'],
-  'kafka-consumer-groups': ['delete', 'delete-offsets', 'to-datetime', 'by-duration', 'from-file', 'export', 'type', 'timeout', 'command-config'],
+  'kafka-consumer-groups': [
+    'delete',
+    'delete-offsets',
+    'to-datetime',
+    'by-duration',
+    'from-file',
+    'export',
+    'type',
+    'timeout',
+    'command-config',
+  ],
   'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger', 'command-config'],
   'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout', 'command-config'],
   'kafka-leader-election': ['path-to-json-file', 'admin.config'],
@@ -172,8 +182,10 @@ export class ToolOptions {
       if (value === 'nothing') continue;
       if (value === 'optionalText' && given === undefined && (words[i + 1] ?? '-').startsWith('-')) continue;
       const text = given ?? words[++i];
-      if (text === undefined || (given === undefined && text.startsWith('--'))) throw new UsageError(`Option ${name} requires an argument`);
-      if (value === 'number' && !isNumberFor(name, text)) throw new UsageError(`Cannot parse argument '${text}' of option ${name}`);
+      if (text === undefined || (given === undefined && text.startsWith('--')))
+        throw new UsageError(`Option ${name} requires an argument`);
+      if (value === 'number' && !isNumberFor(name, text))
+        throw new UsageError(`Cannot parse argument '${text}' of option ${name}`);
       list.push(text);
     }
   }
@@ -194,7 +206,8 @@ export class ToolOptions {
   /** `UsageError` when it was given twice. */
   one(name: string): string | null {
     const [value = null, another] = this.all(name);
-    if (another !== undefined) throw new UsageError(`Found multiple arguments for option ${name}, but you asked for only one`);
+    if (another !== undefined)
+      throw new UsageError(`Found multiple arguments for option ${name}, but you asked for only one`);
     return value;
   }
 
@@ -213,7 +226,8 @@ export class ToolOptions {
   /** `UsageError` when the option was given together with one of the others (CommandLineUtils.checkInvalidArgs). */
   forbid(name: string, others: readonly string[]): void {
     const other = others.find((one) => this.has(one));
-    if (this.has(name) && other !== undefined) throw new UsageError(`Option "[${name}]" can't be used with option "[${other}]"`);
+    if (this.has(name) && other !== undefined)
+      throw new UsageError(`Option "[${name}]" can't be used with option "[${other}]"`);
   }
 
   /** `UsageError` unless all of these were given. */
@@ -235,5 +249,9 @@ export interface CommandLine {
 export function readCommandLine(line: string): CommandLine {
   const [, echoed, rest] = /^\s*echo\s+((?:'[^']*'|"[^"]*"|[^|'"])*)\|(.*)$/s.exec(line) ?? [];
   const [typed = '', ...words] = wordsOf(rest ?? line);
-  return { tool: typed.replace(/^.*\//, '').replace(/\.sh$/, ''), words, input: echoed === undefined ? null : wordsOf(echoed).join(' ') };
+  return {
+    tool: typed.replace(/^.*\//, '').replace(/\.sh$/, ''),
+    words,
+    input: echoed === undefined ? null : wordsOf(echoed).join(' '),
+  };
 }

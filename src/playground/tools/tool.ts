@@ -2,7 +2,9 @@ import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ReplicaView, View } from '../../projection/view.ts';
 
 /** What a tool's request came to, in the words of the admin client. */
-export type ToolAnswer = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly error: string; readonly message: string };
+export type ToolAnswer =
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly error: string; readonly message: string };
 
 /** A part of a tool's run, with what it finds out. */
 export type Asking<Found> = Generator<Command, Found, ToolAnswer>;
@@ -48,8 +50,14 @@ export class ToolError extends Error {
 }
 
 function packageOf(exception: string): string {
-  if (exception === 'IllegalArgumentException' || exception === 'RuntimeException' || exception === 'NumberFormatException') return 'java.lang.';
-  if (exception === 'AdminCommandFailedException' || exception === 'AdminOperationException') return 'org.apache.kafka.server.common.';
+  if (
+    exception === 'IllegalArgumentException' ||
+    exception === 'RuntimeException' ||
+    exception === 'NumberFormatException'
+  )
+    return 'java.lang.';
+  if (exception === 'AdminCommandFailedException' || exception === 'AdminOperationException')
+    return 'org.apache.kafka.server.common.';
   return exception === 'ConfigException' ? 'org.apache.kafka.common.config.' : 'org.apache.kafka.common.errors.';
 }
 

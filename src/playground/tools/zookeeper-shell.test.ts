@@ -3,7 +3,15 @@ import { applyZnodes } from '../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow, ZnodesHead } from '../../projection/znodes/znodes-view.ts';
 import { zookeeperShell } from './zookeeper-shell.ts';
 
-const HEAD: ZnodesHead = { host: 'zk1', isUp: true, isServing: true, lastZxid: 2, leader: null, sessions: [], transactions: [] };
+const HEAD: ZnodesHead = {
+  host: 'zk1',
+  isUp: true,
+  isServing: true,
+  lastZxid: 2,
+  leader: null,
+  sessions: [],
+  transactions: [],
+};
 const STAT = {
   czxid: 1,
   mzxid: 2,
@@ -16,20 +24,42 @@ const STAT = {
   dataLength: 0,
   numChildren: 0,
 };
-const PATHS = ['/', '/controller', '/brokers', '/brokers/topics', '/brokers/topics/a', '/brokers/ids', '/brokers/ids/2', '/brokers/ids/10'];
+const PATHS = [
+  '/',
+  '/controller',
+  '/brokers',
+  '/brokers/topics',
+  '/brokers/topics/a',
+  '/brokers/ids',
+  '/brokers/ids/2',
+  '/brokers/ids/10',
+];
 
 /** What the shell prints once it is connected. */
 function printed(line: string): readonly string[] {
-  const rows = PATHS.map((path): ZnodeRow => ({ path, presence: 'here', data: '', stat: STAT, changedAtUs: 0, leaderHas: null, watchers: [] }));
+  const rows = PATHS.map((path): ZnodeRow => ({
+    path,
+    presence: 'here',
+    data: '',
+    stat: STAT,
+    changedAtUs: 0,
+    leaderHas: null,
+    watchers: [],
+  }));
   const znodes = applyZnodes(null, { whole: true, head: HEAD, rows, removed: [] });
   if (znodes === null) throw new Error('a whole delta makes a tree');
   return zookeeperShell(['zk1:2181', ...line.split(' ')], znodes).slice(2);
 }
 
 describe('zookeeper-shell', () => {
-  test.each(['delete', 'deleteall', 'set', 'create', 'getAcl'])("[R9] %s is ZooKeeper's, and is said to be left out", (command) => {
-    expect(printed(`${command} /controller`)).toEqual([`ZooKeeper's shell has ${command}, but Highwater's has not; it has get, ls, stat.`]);
-  });
+  test.each(['delete', 'deleteall', 'set', 'create', 'getAcl'])(
+    "[R9] %s is ZooKeeper's, and is said to be left out",
+    (command) => {
+      expect(printed(`${command} /controller`)).toEqual([
+        `ZooKeeper's shell has ${command}, but Highwater's has not; it has get, ls, stat.`,
+      ]);
+    },
+  );
 
   test('[R9] a command that ZooKeeper has not either is not found', () => {
     expect(printed('rmr /controller')).toEqual(['Command not found: Command not found rmr']);

@@ -37,17 +37,24 @@ const LEFT_OUT: readonly string[] = [
 export function zookeeperShell(words: readonly string[], znodes: ZnodesView): readonly string[] {
   const [server = '', typed = '', ...rest] = words;
   const head = [`Connecting to ${server}`, ''];
-  if (LEFT_OUT.includes(typed)) return [...head, `ZooKeeper's shell has ${typed}, but Highwater's has not; it has ${COMMANDS.join(', ')}.`];
+  if (LEFT_OUT.includes(typed))
+    return [...head, `ZooKeeper's shell has ${typed}, but Highwater's has not; it has ${COMMANDS.join(', ')}.`];
   if (!znodes.head.isServing) return [...head, 'KeeperErrorCode = ConnectionLoss'];
   const command = COMMANDS.find((name) => name === typed);
   const path = rest.find((word) => word.startsWith('/'));
   if (command === undefined) return [...head, `Command not found: Command not found ${typed}`];
-  if (path === undefined) return [...head, `${command} ${command === 'ls' ? '[-s] [-R]' : command === 'get' ? '[-s]' : ''} path`.replace('  ', ' ')];
+  if (path === undefined)
+    return [
+      ...head,
+      `${command} ${command === 'ls' ? '[-s] [-R]' : command === 'get' ? '[-s]' : ''} path`.replace('  ', ' '),
+    ];
   const row = rowAt(znodes, path);
   if (row?.presence !== 'here' || row.stat === null) return [...head, `Node does not exist: ${path}`];
   const stat = rest.includes('-s') || command === 'stat' ? statLines(row) : [];
   const children = (of: string): readonly string[] =>
-    (mapGet(znodes.children, of) ?? []).filter((name) => rowAt(znodes, under(of, name))?.presence === 'here').toSorted();
+    (mapGet(znodes.children, of) ?? [])
+      .filter((name) => rowAt(znodes, under(of, name))?.presence === 'here')
+      .toSorted();
   if (command === 'get') return [...head, row.data === '' ? 'null' : row.data, ...stat];
   if (command === 'stat') return [...head, ...stat];
   if (rest.includes('-R')) return [...head, path, ...allBelow(path, children)];

@@ -28,7 +28,11 @@ export function electionOutlook(view: Pick<View, 'brokers' | 'truth'>, partition
   return { preferred: { brokerId: first, outcome: preferred }, unclean: uncleanOutlook(brokers, partition, isAlive) };
 }
 
-function uncleanOutlook(brokers: readonly BrokerView[], partition: PartitionView, isAlive: (id: BrokerId) => boolean): UncleanOutlook {
+function uncleanOutlook(
+  brokers: readonly BrokerView[],
+  partition: PartitionView,
+  isAlive: (id: BrokerId) => boolean,
+): UncleanOutlook {
   const { leader, replicas, isr } = partition;
   if (leader !== null && leader >= 0 && isAlive(leader)) return { outcome: 'notNeeded', brokerId: leader };
   const alive = replicas.filter(isAlive);
@@ -39,9 +43,15 @@ function uncleanOutlook(brokers: readonly BrokerView[], partition: PartitionView
   // A log end in the ISR promises nothing while the ISR is too small; a high watermark, wherever it is still known, does.
   const committed = Math.max(0, ...replicas.flatMap((id) => replicaOn(brokers, id, partition)?.highWatermark ?? []));
   const own = replicaOn(brokers, next, partition);
-  return { outcome: 'unclean', brokerId: next, lostCount: Math.max(0, committed - (own === null ? 0 : (own.divergedFrom ?? own.logEndOffset))) };
+  return {
+    outcome: 'unclean',
+    brokerId: next,
+    lostCount: Math.max(0, committed - (own === null ? 0 : (own.divergedFrom ?? own.logEndOffset))),
+  };
 }
 
 function replicaOn(brokers: readonly BrokerView[], id: BrokerId, partition: PartitionView): ReplicaView | null {
-  return brokers.find((broker) => broker.brokerId === id)?.replicas.find((replica) => replica.key === partition.key) ?? null;
+  return (
+    brokers.find((broker) => broker.brokerId === id)?.replicas.find((replica) => replica.key === partition.key) ?? null
+  );
 }

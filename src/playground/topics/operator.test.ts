@@ -14,7 +14,9 @@ import { latestMove, planMove } from './reassignment.ts';
 /** A run with what the page would know of it. */
 function watched(scenario: Scenario): { readonly player: Player; view(): View } {
   let events: readonly EventView[] = [];
-  const player = newPlayer(scenario, { onTrace: (record) => (isTold(record) ? (events = withTold(events, record, [])) : undefined) });
+  const player = newPlayer(scenario, {
+    onTrace: (record) => (isTold(record) ? (events = withTold(events, record, [])) : undefined),
+  });
   return { player, view: () => projectView({ world: player.world, ghosts: player.checker.ghosts, events }) };
 }
 
@@ -29,7 +31,11 @@ const FAR = firstLook.cluster.brokers.map((broker) => ({ ...broker, rack: 'a' })
 
 describe('moving replicas', () => {
   test('[R3] what is said before it comes true: who comes copies first, who goes leaves last, in three epochs', () => {
-    const { player, view } = watched({ ...firstLook, cluster: { ...firstLook.cluster, brokers: FAR }, commands: [{ atMs: 21_000, command: ADD_4 }] });
+    const { player, view } = watched({
+      ...firstLook,
+      cluster: { ...firstLook.cluster, brokers: FAR },
+      commands: [{ atMs: 21_000, command: ADD_4 }],
+    });
     playUntil(player, 30_000);
     const before = view();
     const target = [2, 3, 4];
@@ -42,9 +48,18 @@ describe('moving replicas', () => {
       awaited: [],
       onlyRack: null,
     });
-    expect(planMove(partitionOf(before, 'orders-0'), [1, 2, 4], { ...cluster, liveBrokers: [1, 3] })).toMatchObject({ refused: [4], awaited: [2] });
-    expect(planMove(partitionOf(before, 'orders-0'), [1, 2, 3], cluster)).toMatchObject({ isSame: true, onlyRack: 'a' });
-    player.pending.push({ atMs: 30_000, command: { type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: target } });
+    expect(planMove(partitionOf(before, 'orders-0'), [1, 2, 4], { ...cluster, liveBrokers: [1, 3] })).toMatchObject({
+      refused: [4],
+      awaited: [2],
+    });
+    expect(planMove(partitionOf(before, 'orders-0'), [1, 2, 3], cluster)).toMatchObject({
+      isSame: true,
+      onlyRack: 'a',
+    });
+    player.pending.push({
+      atMs: 30_000,
+      command: { type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: target },
+    });
     const seen = new Set<string>();
     for (let ms = 30_000; ms < 50_000; ms += 50) {
       playUntil(player, ms);
@@ -64,12 +79,18 @@ describe('moving replicas', () => {
 });
 
 describe('an election', () => {
-  const kill = (machine: string, atMs: number): Scenario['commands'][number] => ({ atMs, command: { type: 'killProcess', machine } });
+  const kill = (machine: string, atMs: number): Scenario['commands'][number] => ({
+    atMs,
+    command: { type: 'killProcess', machine },
+  });
 
   test('[R4] an unclean one costs what was said before: committed records that the new leader lacks', () => {
     const { player, view } = watched({
       ...firstLook,
-      cluster: { ...firstLook.cluster, topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }] },
+      cluster: {
+        ...firstLook.cluster,
+        topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
+      },
       commands: [kill('b2', 24_000), kill('b1', 44_000), { atMs: 46_000, command: { type: 'start', machine: 'b2' } }],
     });
     playUntil(player, 43_000);
@@ -87,18 +108,32 @@ describe('an election', () => {
     const reallyLost = water - (now.brokers[1]?.replicas[0]?.logEndOffset ?? 0);
     expect(lost).toBeGreaterThan(10);
     expect(lost).toBeLessThanOrEqual(reallyLost);
-    player.pending.push({ atMs: 62_000, command: { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 } });
+    player.pending.push({
+      atMs: 62_000,
+      command: { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 },
+    });
     playUntil(player, 66_000);
     expect(partitionOf(view(), 'orders-0').leader).toBe(2);
-    expect(electionOutlook(now, { ...partitionOf(now, 'orders-0'), isr: [2] }).unclean).toEqual({ outcome: 'inSync', brokerId: 2 });
+    expect(electionOutlook(now, { ...partitionOf(now, 'orders-0'), isr: [2] }).unclean).toEqual({
+      outcome: 'inSync',
+      brokerId: 2,
+    });
   });
 });
 
 test('[R4] records that too small an ISR took are not called committed', () => {
-  const kill = (machine: string, atMs: number): Scenario['commands'][number] => ({ atMs, command: { type: 'killProcess', machine } });
+  const kill = (machine: string, atMs: number): Scenario['commands'][number] => ({
+    atMs,
+    command: { type: 'killProcess', machine },
+  });
   const { player, view } = watched({
     ...firstLook,
-    commands: [kill('b2', 24_000), kill('b3', 24_000), kill('b1', 44_000), { atMs: 46_000, command: { type: 'start', machine: 'b2' } }],
+    commands: [
+      kill('b2', 24_000),
+      kill('b3', 24_000),
+      kill('b1', 44_000),
+      { atMs: 46_000, command: { type: 'start', machine: 'b2' } },
+    ],
   });
   playUntil(player, 43_990);
   const leader = view().brokers[0]?.replicas[0];
@@ -107,20 +142,30 @@ test('[R4] records that too small an ISR took are not called committed', () => {
   const { unclean } = electionOutlook(now, partitionOf(now, 'orders-0'));
   const end = now.brokers[1]?.replicas[0]?.logEndOffset ?? 0;
   expect(unclean).toMatchObject({ outcome: 'unclean', brokerId: 2 });
-  expect(unclean.outcome === 'unclean' ? unclean.lostCount : -1).toBeLessThanOrEqual(Math.max(0, (leader?.highWatermark ?? 0) - end));
+  expect(unclean.outcome === 'unclean' ? unclean.lostCount : -1).toBeLessThanOrEqual(
+    Math.max(0, (leader?.highWatermark ?? 0) - end),
+  );
 });
 
 describe('racks', () => {
   test('[R5] a topic shows on how many racks each partition is, and which are on one alone', () => {
     const { player, view } = watched({
       ...firstLook,
-      cluster: { ...firstLook.cluster, brokers: [1, 2, 3].map((brokerId) => ({ brokerId, rack: brokerId === 3 ? 'b' : 'a' })) },
-      commands: [{ atMs: 20_000, command: { type: 'createTopic', topic: 'poor', assignment: { 0: [1, 2], 1: [1, 3] } } }],
+      cluster: {
+        ...firstLook.cluster,
+        brokers: [1, 2, 3].map((brokerId) => ({ brokerId, rack: brokerId === 3 ? 'b' : 'a' })),
+      },
+      commands: [
+        { atMs: 20_000, command: { type: 'createTopic', topic: 'poor', assignment: { 0: [1, 2], 1: [1, 3] } } },
+      ],
     });
     playUntil(player, 24_000);
     const { brokers, partitions } = view();
     expect(rackSpread(brokers, partitions, 'orders')).toMatchObject({ racks: ['a', 'b'], poor: [], leastRacks: 2 });
-    expect(rackSpread(brokers, partitions, 'poor')).toMatchObject({ poor: ['poor-0'], rows: [{ replicas: [[1, 2], []] }, { replicas: [[1], [3]] }] });
+    expect(rackSpread(brokers, partitions, 'poor')).toMatchObject({
+      poor: ['poor-0'],
+      rows: [{ replicas: [[1, 2], []] }, { replicas: [[1], [3]] }],
+    });
     expect(rackSpread(brokers, partitions, 'nothing')).toBeNull();
     const bare = brokers.map((broker) => (broker.brokerId === 3 ? broker : { ...broker, rack: null }));
     expect(rackSpread(bare, partitions, 'poor')).toMatchObject({ poor: [], leastRacks: 0 });
@@ -135,7 +180,10 @@ describe('racks', () => {
   });
 
   test('[R5] a partition may have a replica on a broker that nobody knows; the others lead and are shown', () => {
-    const { player, view } = watched({ ...firstLook, commands: [{ atMs: 20_000, command: { type: 'createTopic', topic: 'odd', assignment: { 0: [9, 2] } } }] });
+    const { player, view } = watched({
+      ...firstLook,
+      commands: [{ atMs: 20_000, command: { type: 'createTopic', topic: 'odd', assignment: { 0: [9, 2] } } }],
+    });
     playUntil(player, 30_000);
     expect(partitionOf(view(), 'odd-0')).toMatchObject({ replicas: [9, 2], leader: 2, isr: [2] });
   });

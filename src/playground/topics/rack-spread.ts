@@ -20,7 +20,11 @@ export interface SpreadRow {
 }
 
 /** Null where no broker has a rack, or there is no such topic. */
-export function rackSpread(brokers: readonly BrokerOutline[], partitions: readonly PartitionView[], topic: string): RackSpread | null {
+export function rackSpread(
+  brokers: readonly BrokerOutline[],
+  partitions: readonly PartitionView[],
+  topic: string,
+): RackSpread | null {
   const rackOf = new Map(brokers.map((broker) => [broker.brokerId, broker.rack]));
   const named = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].toSorted();
   const own = partitions.filter((partition) => partition.topic === topic);
@@ -33,11 +37,14 @@ export function rackSpread(brokers: readonly BrokerOutline[], partitions: readon
   }));
   // Where a broker without a rack stands, nobody knows.
   const isKnown = (row: SpreadRow): boolean => row.replicas.every((ids, i) => racks[i] !== null || ids.length === 0);
-  const rackCount = (row: SpreadRow): number => row.replicas.filter((ids, i) => racks[i] !== null && ids.length > 0).length;
+  const rackCount = (row: SpreadRow): number =>
+    row.replicas.filter((ids, i) => racks[i] !== null && ids.length > 0).length;
   return {
     racks,
     rows,
-    poor: rows.filter((row) => isKnown(row) && rackCount(row) === 1 && row.replicas.some((ids) => ids.length > 1)).map((row) => row.key),
+    poor: rows
+      .filter((row) => isKnown(row) && rackCount(row) === 1 && row.replicas.some((ids) => ids.length > 1))
+      .map((row) => row.key),
     leastRacks: Math.min(...rows.map(rackCount)),
   };
 }
@@ -46,7 +53,9 @@ export function rackSpread(brokers: readonly BrokerOutline[], partitions: readon
 export function rackForNewBroker(brokers: readonly Pick<BrokerOutline, 'rack'>[]): string {
   const counts = new Map<string, number>();
   for (const { rack } of brokers) if (rack !== null) counts.set(rack, (counts.get(rack) ?? 0) + 1);
-  const [fewest] = [...counts].toSorted(([a, brokersOnA], [b, brokersOnB]) => brokersOnA - brokersOnB || (a < b ? -1 : 1));
+  const [fewest] = [...counts].toSorted(
+    ([a, brokersOnA], [b, brokersOnB]) => brokersOnA - brokersOnB || (a < b ? -1 : 1),
+  );
   return fewest?.[0] ?? '';
 }
 

@@ -55,8 +55,12 @@ export interface MoveEpoch {
 }
 
 /** The latest move of a partition, from what was told since it began; null when there was none. */
-export function latestMove(events: readonly EventView[], { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>): Move | null {
-  const own = (told: EventView): boolean => 'partition' in told.event && told.event.topic === topic && told.event.partition === partition;
+export function latestMove(
+  events: readonly EventView[],
+  { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
+): Move | null {
+  const own = (told: EventView): boolean =>
+    'partition' in told.event && told.event.topic === topic && told.event.partition === partition;
   const at = events.findLastIndex((told) => told.event.type === 'ReassignmentStarted' && own(told));
   const start = events[at]?.event;
   if (start?.type !== 'ReassignmentStarted') return null;
@@ -86,12 +90,17 @@ export function latestMove(events: readonly EventView[], { topic, partition }: P
 function stepOf(event: EventView['event']): MoveEpoch | null {
   switch (event.type) {
     case 'LeaderEpochRaised':
-      return { leaderEpoch: event.leaderEpoch, step: { type: event.adding.length + event.removing.length > 0 ? 'copies' : 'told' } };
+      return {
+        leaderEpoch: event.leaderEpoch,
+        step: { type: event.adding.length + event.removing.length > 0 ? 'copies' : 'told' },
+      };
     case 'LeaderElected':
       return { leaderEpoch: event.leaderEpoch, step: { type: 'leads', leader: event.leader } };
     case 'IsrChanged': {
       const brokers = event.previousIsr.filter((id) => !event.isr.includes(id));
-      return event.by === 'controller' && brokers.length > 0 ? { leaderEpoch: event.leaderEpoch, step: { type: 'leaves', brokers } } : null;
+      return event.by === 'controller' && brokers.length > 0
+        ? { leaderEpoch: event.leaderEpoch, step: { type: 'leaves', brokers } }
+        : null;
     }
     default:
       return null;

@@ -52,13 +52,21 @@ export function parseLines(lines: string): TopicSettings {
 export function alterCommand(topic: string, before: TopicSettings, after: TopicSettings): Command | null {
   const set: Record<string, string> = {};
   for (const [name, value] of Object.entries(after)) if (value !== '' && before[name] !== value) set[name] = value;
-  for (const [name, value] of Object.entries(parsedWithoutValue(after))) if (before[name] === undefined) set[name] = value;
+  for (const [name, value] of Object.entries(parsedWithoutValue(after)))
+    if (before[name] === undefined) set[name] = value;
   const remove = Object.keys(before).filter((name) => (after[name] ?? '') === '');
   if (Object.keys(set).length === 0 && remove.length === 0) return null;
-  return { type: 'alterConfig', topic, ...(Object.keys(set).length === 0 ? {} : { set }), ...(remove.length === 0 ? {} : { remove }) };
+  return {
+    type: 'alterConfig',
+    topic,
+    ...(Object.keys(set).length === 0 ? {} : { set }),
+    ...(remove.length === 0 ? {} : { remove }),
+  };
 }
 
 /** Names typed by hand without a value are sent as they are: an empty field of the form is no such name. */
 function parsedWithoutValue(settings: TopicSettings): TopicSettings {
-  return Object.fromEntries(Object.entries(settings).filter(([name, value]) => value === '' && !SHOWN_CONFIGS.some((shown) => shown === name)));
+  return Object.fromEntries(
+    Object.entries(settings).filter(([name, value]) => value === '' && !SHOWN_CONFIGS.some((shown) => shown === name)),
+  );
 }

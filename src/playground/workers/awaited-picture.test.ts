@@ -8,7 +8,8 @@ test('[R9] machines wait for the picture, also for one that was drawn already, a
   const [early, late, never] = [awaitedPicture(), awaitedPicture(), awaitedPicture()];
   const started: string[] = [];
   early.drawn();
-  for (const [name, picture] of Object.entries({ early, late, never })) void picture.wait().then(() => started.push(name));
+  for (const [name, picture] of Object.entries({ early, late, never }))
+    void picture.wait().then(() => started.push(name));
   await vi.advanceTimersByTimeAsync(100);
   expect(started).toEqual(['early']);
   late.drawn();

@@ -2,13 +2,27 @@ import { describe, expect, test } from 'vitest';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { Branches, type BranchLine } from './branches.ts';
 
-const kill = (id: number, atUs: number, machine: string): IssuedCommand => ({ id, atUs, command: { type: 'killProcess', machine } });
+const kill = (id: number, atUs: number, machine: string): IssuedCommand => ({
+  id,
+  atUs,
+  command: { type: 'killProcess', machine },
+});
 
 /** Run to 60: the scenario killed b1 at 10, the reader b2 at 30 and b3 at 50; the scenario has something to do at 70. */
 function lived(): Branches {
   const commands = [kill(0, 10, 'b1'), kill(1, 30, 'b2'), kill(2, 50, 'b3')];
   const pending = [{ atUs: 70, command: { type: 'start', machine: 'b1' } as const }];
-  const first: BranchLine = { id: 0, parent: null, forkUs: 0, name: '', edgeUs: 60, commands, sharedCount: 0, pending, scriptFromUs: 0 };
+  const first: BranchLine = {
+    id: 0,
+    parent: null,
+    forkUs: 0,
+    name: '',
+    edgeUs: 60,
+    commands,
+    sharedCount: 0,
+    pending,
+    scriptFromUs: 0,
+  };
   return new Branches([first], 0, [kill(0, 10, 'b1'), ...pending]);
 }
 
@@ -16,7 +30,15 @@ describe('the futures of a run', () => {
   test('[R1] a branch has none of the commands that came after its fork; what the scenario has yet to do comes in it, too', () => {
     const branches = lived();
     const line = branches.forkAt(40);
-    expect(line).toMatchObject({ id: 1, parent: 0, forkUs: 40, edgeUs: 40, sharedCount: 2, scriptFromUs: 60, pending: [{ atUs: 70 }] });
+    expect(line).toMatchObject({
+      id: 1,
+      parent: 0,
+      forkUs: 40,
+      edgeUs: 40,
+      sharedCount: 2,
+      scriptFromUs: 60,
+      pending: [{ atUs: 70 }],
+    });
     branches.begin(line);
     line.commands.push(kill(2, 45, 'b1'));
     expect(branches.line(0).commands).toHaveLength(3);
@@ -34,7 +56,11 @@ describe('the futures of a run', () => {
     branches.undoing({ from: 1, made: 2 });
     expect(branches.lastOwn()).toBeNull();
     expect(branches.status()).toMatchObject({ canUndo: false, canRedo: true });
-    expect([branches.redo(), branches.redo(), branches.redo()]).toEqual([{ from: 1, made: 2 }, { from: 0, made: 1 }, null]);
+    expect([branches.redo(), branches.redo(), branches.redo()]).toEqual([
+      { from: 1, made: 2 },
+      { from: 0, made: 1 },
+      null,
+    ]);
   });
 
   test('[R3] a branch goes with all that grew from it; never the open one, nor what that came from', () => {

@@ -113,7 +113,11 @@ export class Branches {
 
   /** The reader's last command in the open branch; null when there is none to undo. */
   lastOwn(): IssuedCommand | null {
-    return this.open.commands.findLast((issued) => !CHANGES_NOTHING.has(issued.command.type) && !isAmong(this.script, issued)) ?? null;
+    return (
+      this.open.commands.findLast(
+        (issued) => !CHANGES_NOTHING.has(issued.command.type) && !isAmong(this.script, issued),
+      ) ?? null
+    );
   }
 
   undoing(undone: Undone): void {
@@ -145,7 +149,9 @@ export class Branches {
         1,
       );
       // A later branch may get the same number.
-      this.undone = this.undone.filter(({ from }) => from !== id).map(({ from, made }) => ({ from, made: made === id ? null : made }));
+      this.undone = this.undone
+        .filter(({ from }) => from !== id)
+        .map(({ from, made }) => ({ from, made: made === id ? null : made }));
     }
   }
 

@@ -3,6 +3,24 @@ import type { SharedRun } from '../sharing/shared-run.ts';
 import type { GivenRun } from './messages.ts';
 
 /** The run of a link or a file. Where it names no moment, that at which a scenario opens. */
-export function givenRun({ scenario, seed, script, commands, momentUs, traceHash, branch, standsStill = false }: SharedRun): GivenRun {
-  return { scenario, seed, script, commands, momentUs: momentUs === 0 && script === 'played' ? OPENING_MOMENT_US : momentUs, traceHash, branch, standsStill };
+export function givenRun({
+  scenario,
+  seed,
+  script,
+  commands,
+  momentUs,
+  traceHash,
+  branch,
+  standsStill = false,
+}: SharedRun): GivenRun {
+  return {
+    scenario,
+    seed,
+    script,
+    commands,
+    momentUs: momentUs === 0 && script === 'played' ? OPENING_MOMENT_US : momentUs,
+    traceHash,
+    branch,
+    standsStill,
+  };
 }

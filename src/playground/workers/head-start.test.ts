@@ -21,7 +21,11 @@ function historyExpecting(expected: GivenRun | null, traced: () => void = () => 
   const told: FromHistory[] = [];
   const opened = vi.fn<() => void>();
   conductor.onMessage((message) => told.push(message));
-  serveHistory(withHeadStart(end, expected), { opened, traced, advanced: () => undefined, failed: () => undefined }, codecs);
+  serveHistory(
+    withHeadStart(end, expected),
+    { opened, traced, advanced: () => undefined, failed: () => undefined },
+    codecs,
+  );
   const ask = async (message: ToHistory): Promise<FromHistory | undefined> => {
     conductor.post(message);
     await vi.waitUntil(() => told.length > 0);
@@ -42,7 +46,11 @@ async function hashOf(run: GivenRun): Promise<string | null> {
 test('[R11] the run of a link is replayed before its conductor asks, and not again when it does', async () => {
   const history = historyExpecting(runOf(LINK));
   expect(history.opened).toHaveBeenCalledTimes(1);
-  expect(await history.open(runOf(LINK))).toMatchObject({ type: 'opened', request: 7, hash: await hashOf(runOf(LINK)) });
+  expect(await history.open(runOf(LINK))).toMatchObject({
+    type: 'opened',
+    request: 7,
+    hash: await hashOf(runOf(LINK)),
+  });
   expect(history.opened).toHaveBeenCalledTimes(1);
   expect(await history.ask({ type: 'checkpoint', request: 8 })).toMatchObject({ type: 'opened', request: 8 });
 });
@@ -66,5 +74,10 @@ test('[R11] what went wrong meanwhile is told when the conductor asks', async ()
 });
 
 test('[R11] nothing is expected of an address that leads to no run', () => {
-  expect(['', '#top', '#/1/lesson/acks', '#/1/first-look?panel=tarot'].map(runOfLink)).toEqual([null, null, null, null]);
+  expect(['', '#top', '#/1/lesson/acks', '#/1/first-look?panel=tarot'].map(runOfLink)).toEqual([
+    null,
+    null,
+    null,
+    null,
+  ]);
 });

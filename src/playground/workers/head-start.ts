@@ -13,7 +13,10 @@ const OWN_REQUEST = 0;
  * The history's port to a conductor that has yet to load its script and open its storage. The run that is expected is replayed meanwhile; if the
  * conductor then asks for just that, it gets the answer that is there. Any other run is opened as if nothing had been expected.
  */
-export function withHeadStart(port: Port<FromHistory, ToHistory>, expected: GivenRun | null): Port<FromHistory, ToHistory> {
+export function withHeadStart(
+  port: Port<FromHistory, ToHistory>,
+  expected: GivenRun | null,
+): Port<FromHistory, ToHistory> {
   if (expected === null) return port;
   const open = openOf(expected);
   let answered: ((answer: FromHistory) => void) | null = null;
@@ -42,10 +45,19 @@ export function runOfLink(link: string): GivenRun | null {
 
 function openOf(expected: GivenRun): Open {
   const { scenario, seed, momentUs } = expected;
-  return { type: 'open', request: OWN_REQUEST, scenario, seed, line: 0, commands: commandsUpToMoment(expected), atUs: momentUs };
+  return {
+    type: 'open',
+    request: OWN_REQUEST,
+    scenario,
+    seed,
+    line: 0,
+    commands: commandsUpToMoment(expected),
+    atUs: momentUs,
+  };
 }
 
 function isSame(one: Open, other: Open): boolean {
-  const textOf = ({ scenario, seed, line, commands, atUs }: Open): string => JSON.stringify([scenario, seed, line, commands, atUs]);
+  const textOf = ({ scenario, seed, line, commands, atUs }: Open): string =>
+    JSON.stringify([scenario, seed, line, commands, atUs]);
   return textOf(one) === textOf(other);
 }

@@ -39,7 +39,8 @@ export class Keeping {
     this.reason = kept.problem !== null ? reasonOf(kept.problem) : newsOf(kept.plan);
     ({ branch: this.branch, disks: this.disks } = kept.plan.open);
     this.journal = {
-      appendCommands: (issued) => this.write((store, run) => store.appendCommands({ run, branch: this.branch }, issued)),
+      appendCommands: (issued) =>
+        this.write((store, run) => store.appendCommands({ run, branch: this.branch }, issued)),
       mark: (mark) => this.write((store, run) => store.putMark({ run, branch: this.branch }, mark)),
     };
   }
@@ -56,7 +57,9 @@ export class Keeping {
     if (this.storage === 'memory' || runId === null) return { kind: 'memory' };
     const database = machineDatabaseName(runId, host, this.disks);
     const flushSequence = !this.asLeft || plan.evicted.includes(host) ? undefined : plan.flushSequences?.[host];
-    return flushSequence === undefined ? { kind: 'indexeddb', database, fresh: true } : { kind: 'indexeddb', database, fresh: false, flushSequence };
+    return flushSequence === undefined
+      ? { kind: 'indexeddb', database, fresh: true }
+      : { kind: 'indexeddb', database, fresh: false, flushSequence };
   }
 
   /** From here on machines get new disks, and what is written down is of that branch. */
@@ -65,7 +68,10 @@ export class Keeping {
     this.disks += 1;
     if (isNew) {
       const { forkUs, name, scriptFromUs, parent, sharedCount } = line;
-      await this.write(async (store, run) => void (await store.fork({ run, branch: parent ?? 0 }, sharedCount, { forkUs, name, scriptFromUs })));
+      await this.write(
+        async (store, run) =>
+          void (await store.fork({ run, branch: parent ?? 0 }, sharedCount, { forkUs, name, scriptFromUs })),
+      );
     }
     this.branch = line.id;
   }
@@ -91,7 +97,8 @@ export class Keeping {
 
   async forget(branches: readonly number[]): Promise<void> {
     // Those that grew from others first.
-    for (const branch of branches.slice().reverse()) await this.write((store, run) => store.deleteBranch({ run, branch }));
+    for (const branch of branches.slice().reverse())
+      await this.write((store, run) => store.deleteBranch({ run, branch }));
   }
 
   /** A run whose storage fails goes on in memory. */

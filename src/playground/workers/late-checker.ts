@@ -107,7 +107,9 @@ function* recordsAgain(line: Line, untilUs: InstantUs): Generator<TraceRecord[]>
   const world = line.replay(0, 0);
   while (world.nowUs < untilUs) {
     const records: TraceRecord[] = [];
-    runWithCommands(world, line.world.commands, Math.min(untilUs, world.nowUs + REPLAYED_US), { trace: (record) => records.push(record) });
+    runWithCommands(world, line.world.commands, Math.min(untilUs, world.nowUs + REPLAYED_US), {
+      trace: (record) => records.push(record),
+    });
     yield records;
   }
 }

@@ -17,7 +17,8 @@ import type { Readings, ReadingsWatch } from './readings.ts';
 import type { BranchId, ComparedDelta, KeptHistory, TimeStatus } from '../session/time.ts';
 
 /** What to open: the run an earlier page left if there is one, or a given run at a given moment. */
-export type RunChoice = { readonly kind: 'resume'; readonly otherwise: GivenRun } | ({ readonly kind: 'given' } & GivenRun);
+export type RunChoice =
+  { readonly kind: 'resume'; readonly otherwise: GivenRun } | ({ readonly kind: 'given' } & GivenRun);
 
 export interface GivenRun {
   readonly scenario: Scenario;
@@ -35,7 +36,8 @@ export interface GivenRun {
 
 /** The two channels of a run, in place of those it had, and what its conductor will most likely ask for; or a question, whose number it answers with when it has nothing else to do. */
 export type ToHistoryWorker =
-  { readonly conductor: MessagePort; readonly view: MessagePort; readonly expected?: GivenRun | null } | { readonly isFree: number };
+  | { readonly conductor: MessagePort; readonly view: MessagePort; readonly expected?: GivenRun | null }
+  | { readonly isFree: number };
 
 export type ToRunWorker =
   | {
@@ -61,7 +63,11 @@ export type ToRunWorker =
   /** `pastUs`: the reader gives it at that moment of the past, which begins a branch. */
   | { readonly type: 'command'; readonly request: number; readonly command: Command; readonly pastUs: InstantUs | null }
   /** `past`: the moment that is shown, with its trace hash, when that is not the edge. */
-  | { readonly type: 'share'; readonly request: number; readonly past: { readonly atUs: InstantUs; readonly hash: string } | null }
+  | {
+      readonly type: 'share';
+      readonly request: number;
+      readonly past: { readonly atUs: InstantUs; readonly hash: string } | null;
+    }
   /** Begins a branch at that moment and plays there. */
   | { readonly type: 'branch'; readonly atUs: InstantUs }
   | { readonly type: 'openBranch'; readonly id: BranchId }
@@ -90,13 +96,17 @@ export type FromRunWorker =
   | {
       readonly type: 'commandDone';
       readonly request: number;
-      readonly outcome: { readonly ok: true; readonly commandId: number } | { readonly ok: false; readonly reason: string };
+      readonly outcome:
+        { readonly ok: true; readonly commandId: number } | { readonly ok: false; readonly reason: string };
     }
   | { readonly type: 'shared'; readonly request: number; readonly run: SharedRun }
   | { readonly type: 'failed'; readonly failure: SessionFailure }
   | { readonly type: 'closed' };
 
-export type RunStatus = Pick<SessionStatus, 'playing' | 'speed' | 'reachedSpeed' | 'host' | 'storage' | 'storageReason'> & {
+export type RunStatus = Pick<
+  SessionStatus,
+  'playing' | 'speed' | 'reachedSpeed' | 'host' | 'storage' | 'storageReason'
+> & {
   /** It plays, or is on its way to the next event. */
   readonly needsFrames: boolean;
 };
@@ -124,7 +134,9 @@ export type ToViewPort =
   | { readonly type: 'askWhy'; readonly request: number; readonly question: WhyQuestion };
 /** A moment, or the one just after the event before or after what is shown. */
 export type LookAt =
-  { readonly kind: 'moment'; readonly atUs: InstantUs } | { readonly kind: 'edge' } | { readonly kind: 'previousEvent' | 'nextEvent'; readonly of: EventsOf };
+  | { readonly kind: 'moment'; readonly atUs: InstantUs }
+  | { readonly kind: 'edge' }
+  | { readonly kind: 'previousEvent' | 'nextEvent'; readonly of: EventsOf };
 
 export type FromViewPort =
   | { readonly type: 'delta'; readonly delta: ViewDelta; readonly sent: Grown<number> }

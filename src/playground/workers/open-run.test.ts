@@ -20,11 +20,21 @@ import { spawnMachine } from './spawn-workers.ts';
 
 vi.mock('./spawn-workers.ts');
 vi.mock('./history-port.ts');
-vi.stubGlobal('navigator', { locks: { request: (_name: string, _options: unknown, held: () => Promise<void>) => held() } });
+vi.stubGlobal('navigator', {
+  locks: { request: (_name: string, _options: unknown, held: () => Promise<void>) => held() },
+});
 beforeEach(() => void vi.stubGlobal('indexedDB', new IDBFactory()));
 
 const MOMENT_US = 40_000_000;
-const given: GivenRun = { scenario: firstLook, seed: 1, script: 'replaced', commands: [], momentUs: MOMENT_US, traceHash: null, branch: null };
+const given: GivenRun = {
+  scenario: firstLook,
+  seed: 1,
+  script: 'replaced',
+  commands: [],
+  momentUs: MOMENT_US,
+  traceHash: null,
+  branch: null,
+};
 const killOf = (machine: string, atUs: number): SharedCommand => ({ atUs, command: { type: 'killProcess', machine } });
 const linkWith = (...commands: SharedCommand[]): RunChoice => ({ kind: 'given', ...given, commands });
 const RELOAD: RunChoice = { kind: 'resume', otherwise: given };
@@ -38,7 +48,8 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
     const [port, end] = portPair<ToMachine, FromMachine>();
     serveMachine(end, {
       openDevice: async (boot) => {
-        if (slow(host) && (await booting) === 'full' && boot.storage.kind !== 'memory') throw new StorageError({ kind: 'quota', message: 'no room' });
+        if (slow(host) && (await booting) === 'full' && boot.storage.kind !== 'memory')
+          throw new StorageError({ kind: 'quota', message: 'no room' });
         return openDevice(boot).finally(() => booted.push(host));
       },
       codecsFor,
@@ -47,7 +58,11 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
     return port;
   });
   const [history, historyEnd] = portPair<ToHistory, FromHistory>();
-  serveHistory(historyEnd, { opened: () => undefined, traced: () => undefined, advanced: () => undefined, failed: () => undefined }, codecs);
+  serveHistory(
+    historyEnd,
+    { opened: () => undefined, traced: () => undefined, advanced: () => undefined, failed: () => undefined },
+    codecs,
+  );
   vi.mocked(historyPort).mockReturnValue({ over: () => history, died: () => undefined });
   const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
   const told: FromRunWorker[] = [];
@@ -56,7 +71,8 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
   const unused = new MessageChannel().port1;
   page.post({ type: 'open', choice, historyPort: unused, inMemory: false }, [unused]);
   page.post({ type: 'drawn' });
-  const heard = (is: (message: FromRunWorker) => boolean): Promise<FromRunWorker> => vi.waitUntil(() => told.findLast(is), 20_000);
+  const heard = (is: (message: FromRunWorker) => boolean): Promise<FromRunWorker> =>
+    vi.waitUntil(() => told.findLast(is), 20_000);
   await heard(({ type }) => type === 'opened');
   let [wallMs, request] = [-100, 0];
   return {
@@ -72,7 +88,8 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
         await new Promise((resolve) => setTimeout(resolve));
       }
     },
-    seated: () => heard((message) => message.type === 'failed' || (message.type === 'status' && message.status.host === 'workers')),
+    seated: () =>
+      heard((message) => message.type === 'failed' || (message.type === 'status' && message.status.host === 'workers')),
     shared: async (past: { atUs: number; hash: string } | null = null): Promise<SharedRun | null> => {
       page.post({ type: 'share', request: ++request, past });
       const answer = await heard((message) => message.type === 'shared' && message.request === request);
@@ -96,7 +113,10 @@ test('[R18] a machine whose disk was not written yet at a reload keeps what it h
   const untilUs = MOMENT_US + 5_000_000;
   again.page.post({ type: 'runTo', atUs: untilUs });
   while (((await again.shared())?.momentUs ?? untilUs) < untilUs) await again.frames(1);
-  const player = newPlayer({ ...firstLook, commands: [{ atMs: MOMENT_US / 1000, command: { type: 'siteReload', flushSequences: {} } }] }, { seed: 1 });
+  const player = newPlayer(
+    { ...firstLook, commands: [{ atMs: MOMENT_US / 1000, command: { type: 'siteReload', flushSequences: {} } }] },
+    { seed: 1 },
+  );
   playUntil(player, untilUs / 1000);
   expect(await again.shared()).toMatchObject({ momentUs: untilUs, traceHash: hashOf(player) });
 });

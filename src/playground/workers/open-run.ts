@@ -42,7 +42,11 @@ export interface Opened {
 }
 
 /** Opens what was chosen: in IndexedDB if that can be had, else in memory, with the reason kept for the reader. */
-export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, history: Port<ToHistory, FromHistory>, events: OpenEvents): Promise<Opened> {
+export async function openRun(
+  message: Extract<ToRunWorker, { type: 'open' }>,
+  history: Port<ToHistory, FromHistory>,
+  events: OpenEvents,
+): Promise<Opened> {
   const kept = await prepareRun(message);
   const { plan } = kept;
   /** The way into memory, while it is being gone. */
@@ -76,7 +80,13 @@ export async function openRun(message: Extract<ToRunWorker, { type: 'open' }>, h
   const replayed = await halfway.promise;
   branches.open.commands.splice(0, Infinity, ...replayed.commands);
   live.openingUs = null;
-  return { live, hash: replayed.hash, resumed: plan.runId !== null, passedOver: withoutIssued(plan.commands, replayed.commands), seated };
+  return {
+    live,
+    hash: replayed.hash,
+    resumed: plan.runId !== null,
+    passedOver: withoutIssued(plan.commands, replayed.commands),
+    seated,
+  };
 }
 
 interface Boot {
@@ -86,7 +96,11 @@ interface Boot {
 }
 
 /** Resolves when every machine runs. When only storage fails on the way, they run in memory. */
-async function bootRun(conductor: Conductor, { given, commands, atUs, open }: Plan, { prepare, movingToMemory }: Boot): Promise<void> {
+async function bootRun(
+  conductor: Conductor,
+  { given, commands, atUs, open }: Plan,
+  { prepare, movingToMemory }: Boot,
+): Promise<void> {
   try {
     await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, prepare);
   } catch (error) {
@@ -102,7 +116,11 @@ async function writeDown({ journal }: Keeping, plan: Plan, replayed: OpenedRun):
 }
 
 /** `Promise.withResolvers`, which Node 20 has not. */
-function awaited<T>(): { readonly promise: Promise<T>; readonly resolve: (value: T) => void; readonly reject: (error: unknown) => void } {
+function awaited<T>(): {
+  readonly promise: Promise<T>;
+  readonly resolve: (value: T) => void;
+  readonly reject: (error: unknown) => void;
+} {
   let resolve: (value: T) => void = () => undefined;
   let reject: (error: unknown) => void = () => undefined;
   const promise = new Promise<T>((...settle) => ([resolve, reject] = settle));

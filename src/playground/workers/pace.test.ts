@@ -4,7 +4,12 @@ import { Pace } from './pace.ts';
 const FRAME_MS = 16;
 
 /** A run whose computer gives it so many virtual microseconds a frame at most, played for so many frames. */
-async function played(pace: { readonly speed: 1 | 10; readonly mostUs: number; readonly frames: number; readonly hiddenMs?: number }): Promise<Pace> {
+async function played(pace: {
+  readonly speed: 1 | 10;
+  readonly mostUs: number;
+  readonly frames: number;
+  readonly hiddenMs?: number;
+}): Promise<Pace> {
   let nowUs = 0;
   const run = new Pace({
     nowUs: () => nowUs,
@@ -39,7 +44,12 @@ test('[R5] a tab that was hidden is no slow computer', async () => {
 test('[R8] a run is sent ahead in short stretches and stands exactly there; a pause calls it off', async () => {
   const edges = [0];
   const nowUs = (): number => edges.at(-1) ?? 0;
-  const run = new Pace({ nowUs, advance: async (toUs) => void edges.push(toUs), changed: () => undefined, hasStopped: () => false });
+  const run = new Pace({
+    nowUs,
+    advance: async (toUs) => void edges.push(toUs),
+    changed: () => undefined,
+    hasStopped: () => false,
+  });
   let wallMs = 0;
   const frames = async (count: number): Promise<void> => {
     for (let frame = 0; frame < count; frame++) {
@@ -60,7 +70,12 @@ test('[R8] a run is sent ahead in short stretches and stands exactly there; a pa
 
 test('[R17] frames that the page left out count in full, one that took long does not', async () => {
   let nowUs = 0;
-  const run = new Pace({ nowUs: () => nowUs, advance: async (toUs) => void (nowUs = toUs), changed: () => undefined, hasStopped: () => false });
+  const run = new Pace({
+    nowUs: () => nowUs,
+    advance: async (toUs) => void (nowUs = toUs),
+    changed: () => undefined,
+    hasStopped: () => false,
+  });
   const after = async (wallMs: number): Promise<number> => {
     run.frame({ wallMs, leftOutMs: 70 });
     await new Promise((resolve) => setImmediate(resolve));

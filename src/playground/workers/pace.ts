@@ -131,7 +131,8 @@ export class Pace {
     const nowUs = this.options.nowUs();
     const { since } = this;
     // A tab that was hidden had no frames: that says nothing of the computer.
-    if (since === null || frameMs >= MEASURED_MS || this.options.isStarting?.() === true) this.since = { wallMs, nowUs };
+    if (since === null || frameMs >= MEASURED_MS || this.options.isStarting?.() === true)
+      this.since = { wallMs, nowUs };
     else if (wallMs - since.wallMs >= MEASURED_MS) {
       const speed = (nowUs - since.nowUs) / 1000 / (wallMs - since.wallMs);
       const reached = speed < SHORT_OF * this.speed ? Number(speed.toPrecision(1)) : null;

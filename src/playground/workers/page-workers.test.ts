@@ -32,9 +32,16 @@ class IdleWorker extends EventTarget {
 
 function page() {
   const [runs, histories, deaths]: [IdleWorker[], IdleWorker[], string[]] = [[], [], []];
-  const spawnInto = (all: IdleWorker[]) => (link?: string) => all[all.push(new IdleWorker(link)) - 1] as unknown as Worker;
+  const spawnInto = (all: IdleWorker[]) => (link?: string) =>
+    all[all.push(new IdleWorker(link)) - 1] as unknown as Worker;
   const workers = pageWorkers(spawnInto(runs), spawnInto(histories));
-  return { runs, histories, deaths, startAhead: workers.startAhead, take: () => workers.take(null, (message) => deaths.push(message)) };
+  return {
+    runs,
+    histories,
+    deaths,
+    startAhead: workers.startAhead,
+    take: () => workers.take(null, (message) => deaths.push(message)),
+  };
 }
 
 beforeEach(() => void vi.useFakeTimers());
@@ -91,11 +98,14 @@ test('[R12] that the history of the run before dies is nothing to the run that w
   expect(histories.map((one) => one.runCount())).toEqual([1, 1]);
 });
 
-test.each(['runs', 'histories'] as const)('[R12] where one of the %s died before it was taken, the run gets new Workers and the old ones end', (kind) => {
-  const all = page();
-  all.startAhead('');
-  all[kind][0]?.die('no such script');
-  expect(all.take().run).toBe(all.runs[1]);
-  expect(all.runs[0]?.hasEnded).toBe(true);
-  expect(all.deaths).toEqual([]);
-});
+test.each(['runs', 'histories'] as const)(
+  '[R12] where one of the %s died before it was taken, the run gets new Workers and the old ones end',
+  (kind) => {
+    const all = page();
+    all.startAhead('');
+    all[kind][0]?.die('no such script');
+    expect(all.take().run).toBe(all.runs[1]);
+    expect(all.runs[0]?.hasEnded).toBe(true);
+    expect(all.deaths).toEqual([]);
+  },
+);

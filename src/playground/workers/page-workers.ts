@@ -20,7 +20,10 @@ export interface PageWorkers {
 const PATIENCE_MS = 300;
 
 /** Each run has a Worker of its own to drive it. The history Worker stays from run to run: it has the engine compiled, and replays twice as fast. */
-export function pageWorkers(spawnRun: () => Worker = spawnRunWorker, spawnHistory: (link: string) => Worker = spawnHistoryWorker): PageWorkers {
+export function pageWorkers(
+  spawnRun: () => Worker = spawnRunWorker,
+  spawnHistory: (link: string) => Worker = spawnHistoryWorker,
+): PageWorkers {
   let ahead: RunWorkers | null = null;
   let history: Worker | null = null;
   /** Tells the run that the history serves; null while it serves none. */
@@ -46,7 +49,10 @@ export function pageWorkers(spawnRun: () => Worker = spawnRunWorker, spawnHistor
       clearTimeout(waiting);
       worker.onmessage = null;
       died = historyDied;
-      worker.postMessage({ conductor: conductor.port2, view: view.port2, expected } satisfies ToHistoryWorker, [conductor.port2, view.port2]);
+      worker.postMessage({ conductor: conductor.port2, view: view.port2, expected } satisfies ToHistoryWorker, [
+        conductor.port2,
+        view.port2,
+      ]);
     };
     const known = history;
     died = null;

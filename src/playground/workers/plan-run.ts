@@ -1,6 +1,12 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { destroyMachineDatabases } from '../../host/storage/open-runs.ts';
-import { OPENED_AS_IT_WAS, type OpenBranch, type RunId, type RunsStore, type StoredBranch } from '../../host/storage/runs-contract.ts';
+import {
+  OPENED_AS_IT_WAS,
+  type OpenBranch,
+  type RunId,
+  type RunsStore,
+  type StoredBranch,
+} from '../../host/storage/runs-contract.ts';
 import { ENGINE_VERSION } from '../engine-version.ts';
 import type { SharedCommand } from '../sharing/shared-run.ts';
 import type { BranchLine } from './branches.ts';
@@ -57,7 +63,9 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
     evicted: left.evicted,
     commands: [...lived, { atUs: left.atUs, command: left.reload }],
     open,
-    branches: left.stored.branches.map((stored) => lineOf(stored, script, stored.branch === open.branch ? left.atUs : edgeOf(stored))),
+    branches: left.stored.branches.map((stored) =>
+      lineOf(stored, script, stored.branch === open.branch ? left.atUs : edgeOf(stored)),
+    ),
   };
 }
 
@@ -67,7 +75,17 @@ function lineOf(
   edgeUs: InstantUs,
 ): BranchLine {
   const pending = stillToCome(script, { edgeUs, scriptFromUs, commands });
-  return { id: branch, parent, forkUs, name, edgeUs, commands: commands.slice(), sharedCount: commandCount, pending, scriptFromUs };
+  return {
+    id: branch,
+    parent,
+    forkUs,
+    name,
+    edgeUs,
+    commands: commands.slice(),
+    sharedCount: commandCount,
+    pending,
+    scriptFromUs,
+  };
 }
 
 function planOfGiven(given: GivenRun): Plan {
@@ -99,7 +117,12 @@ function planOfGiven(given: GivenRun): Plan {
 
 /** Writes a new run down, and lets the oldest go. */
 export async function newRun(store: RunsStore, given: GivenRun): Promise<RunId> {
-  const { run, forgotten } = await store.createRun({ engineVersion: ENGINE_VERSION, seed: given.seed, scenario: given.scenario, script: scriptOf(given) });
+  const { run, forgotten } = await store.createRun({
+    engineVersion: ENGINE_VERSION,
+    seed: given.seed,
+    scenario: given.scenario,
+    script: scriptOf(given),
+  });
   for (const id of forgotten) await destroyMachineDatabases(id);
   return run.id;
 }

@@ -43,7 +43,11 @@ function playedFor(seconds: number, openedAtSeconds: number) {
 
 /** Sums that began at another time are rounded otherwise. */
 function rounded({ first, timesUs, series }: MetricsHistory): unknown {
-  return { first, timesUs, series: new Map(Array.from(series, ([name, values]) => [name, values.slice().map((value) => value?.toFixed(6))])) };
+  return {
+    first,
+    timesUs,
+    series: new Map(Array.from(series, ([name, values]) => [name, values.slice().map((value) => value?.toFixed(6))])),
+  };
 }
 
 test('[R13] a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
@@ -74,7 +78,11 @@ test('[R13] what clients did is whole whenever it is asked for', () => {
 test('[R19] what was packed tells the same: records, metrics, and what clients did, also in a branch', () => {
   const [loose, packed] = [playedFor(260, 0), playedFor(260, 0)];
   for (let i = 0; i < 50; i++) packed.recorded.pack();
-  expect(Array.from(packed.recorded.atEdge().metrics.whole().series.values(), (values) => values.looseCount).filter((count) => count >= 480)).toEqual([]);
+  expect(
+    Array.from(packed.recorded.atEdge().metrics.whole().series.values(), (values) => values.looseCount).filter(
+      (count) => count >= 480,
+    ),
+  ).toEqual([]);
   const [told, toldOfPacked] = [loose, packed].map(({ line, recorded }) => {
     const branch = recording(line.fork(100 * SECOND_US), recorded);
     branch.runTo(105);
@@ -89,26 +97,29 @@ test('[R19] what was packed tells the same: records, metrics, and what clients d
   expect(toldOfPacked).toEqual(told);
 });
 
-test.each([60, 190])('[R19] where the oldest records are let go and the rest is packed, a branch from %d s checks its whole past, once', (forkSeconds) => {
-  const [whole, thinned] = [undefined, 1200].map((mostRecords) => {
-    const run = recording(new Line(newWorld(firstLook)), null, 0, mostRecords);
-    for (let seconds = 10; seconds <= 200; seconds += 10) {
-      run.runTo(seconds);
-      run.recorded.pack();
-    }
-    const branch = recording(run.line.fork(forkSeconds * SECOND_US), run.recorded);
-    // Only who has read what was acknowledged before the fork can miss it.
-    for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'powerOff', machine });
-    branch.runTo(forkSeconds + 1);
-    for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'start', machine });
-    branch.runTo(forkSeconds + 60);
-    while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
-    return {
-      hasBeginning: run.recorded.recordsBetween(0, 70 * SECOND_US).length > 0,
-      losses: branch.recorded.losses(),
-      breaches: branch.recorded.atEdge().breaches,
-    };
-  });
-  expect(whole?.losses).not.toEqual([]);
-  expect(thinned).toEqual({ ...whole, hasBeginning: false });
-});
+test.each([60, 190])(
+  '[R19] where the oldest records are let go and the rest is packed, a branch from %d s checks its whole past, once',
+  (forkSeconds) => {
+    const [whole, thinned] = [undefined, 1200].map((mostRecords) => {
+      const run = recording(new Line(newWorld(firstLook)), null, 0, mostRecords);
+      for (let seconds = 10; seconds <= 200; seconds += 10) {
+        run.runTo(seconds);
+        run.recorded.pack();
+      }
+      const branch = recording(run.line.fork(forkSeconds * SECOND_US), run.recorded);
+      // Only who has read what was acknowledged before the fork can miss it.
+      for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'powerOff', machine });
+      branch.runTo(forkSeconds + 1);
+      for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'start', machine });
+      branch.runTo(forkSeconds + 60);
+      while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
+      return {
+        hasBeginning: run.recorded.recordsBetween(0, 70 * SECOND_US).length > 0,
+        losses: branch.recorded.losses(),
+        breaches: branch.recorded.atEdge().breaches,
+      };
+    });
+    expect(whole?.losses).not.toEqual([]);
+    expect(thinned).toEqual({ ...whole, hasBeginning: false });
+  },
+);

@@ -4,7 +4,14 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { isTold } from '../../engine/world/markers.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { Line } from '../../host/history/line.ts';
-import { newClientsMemory, rememberBatch, rememberTrace, sentBatches, type ClientsMemory, type SentBatch } from '../../projection/clients/memory.ts';
+import {
+  newClientsMemory,
+  rememberBatch,
+  rememberTrace,
+  sentBatches,
+  type ClientsMemory,
+  type SentBatch,
+} from '../../projection/clients/memory.ts';
 import { LateRecorder } from '../../projection/metrics/late-recorder.ts';
 import { withTold } from '../../projection/narration/told-events.ts';
 import { newToldOnce } from '../../projection/narration/told-once.ts';
@@ -171,7 +178,10 @@ export class RecordedRun {
 
   /** All that machines said in a stretch, its end not included, as far back as it is kept. */
   recordsBetween(fromUs: InstantUs, untilUs: InstantUs): readonly TraceRecord[] {
-    return this.records.slice(this.records.countBelow(timeOfRecord, fromUs), this.records.countBelow(timeOfRecord, untilUs));
+    return this.records.slice(
+      this.records.countBelow(timeOfRecord, fromUs),
+      this.records.countBelow(timeOfRecord, untilUs),
+    );
   }
 
   /** What was told before a moment, in order. */

@@ -26,8 +26,13 @@ interface Played {
 }
 
 /** What a script has yet to do in a branch. What is due at the very edge may have been given or not. */
-export function stillToCome(script: readonly SharedCommand[], { edgeUs, scriptFromUs, commands }: Played): SharedCommand[] {
-  return script.filter((one) => one.atUs > scriptFromUs && (one.atUs > edgeUs || (one.atUs === edgeUs && !isAmong(commands, one))));
+export function stillToCome(
+  script: readonly SharedCommand[],
+  { edgeUs, scriptFromUs, commands }: Played,
+): SharedCommand[] {
+  return script.filter(
+    (one) => one.atUs > scriptFromUs && (one.atUs > edgeUs || (one.atUs === edgeUs && !isAmong(commands, one))),
+  );
 }
 
 export function isAmong(commands: readonly SharedCommand[], { atUs, command }: SharedCommand): boolean {

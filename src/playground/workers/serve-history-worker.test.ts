@@ -17,7 +17,11 @@ afterEach(() => ports.splice(0).forEach((port) => port.close()));
 /** A history Worker, started at an address. `begin` gives it the channels of a run; the page asks for a view whenever it hears that there is more to come. */
 function historyAt(link: string) {
   const [answers, deaths]: [number[], unknown[]] = [[], []];
-  const take = serveHistoryWorker({ link, answer: (question) => answers.push(question), die: (error) => deaths.push(error) });
+  const take = serveHistoryWorker({
+    link,
+    answer: (question) => answers.push(question),
+    die: (error) => deaths.push(error),
+  });
   const begin = (expected: string) => {
     const [conductor, view] = [new MessageChannel(), new MessageChannel()];
     const shown: FromViewPort[] = [];
@@ -86,12 +90,21 @@ test('[R14] the picture of a long past comes before its invariants are checked, 
   expect([first?.invariants, first?.lostRecordCount]).toEqual([[], 0]);
   const watched = historyAt('').begin('');
   const given = runOfLink('#/1/acks1-loses-data?t=90s');
-  watched.conductor.postMessage({ ...given, type: 'open', request: 1, line: 0, commands: given === null ? [] : commandsUpToMoment(given), atUs: 0 });
+  watched.conductor.postMessage({
+    ...given,
+    type: 'open',
+    request: 1,
+    line: 0,
+    commands: given === null ? [] : commandsUpToMoment(given),
+    atUs: 0,
+  });
   watched.conductor.postMessage({ type: 'advance', toUs: 90_000_000 });
   watched.conductor.postMessage({ type: 'checkpoint', request: 2 });
   await vi.waitUntil(() => watched.told.length === 2, 20_000);
   await watched.moment();
-  const whole = watched.shown.flatMap((one) => (one.type === 'delta' ? [one.delta] : [])).reduce(applyDelta, EMPTY_VIEW);
+  const whole = watched.shown
+    .flatMap((one) => (one.type === 'delta' ? [one.delta] : []))
+    .reduce(applyDelta, EMPTY_VIEW);
   expect(whole.lostRecordCount).toBeGreaterThan(0);
   expect(checked).toEqual(whole);
 });

@@ -44,12 +44,20 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   const refuse = ({ request }: CommandMessage): void =>
     port.post({ type: 'commandDone', request, outcome: { ok: false, reason: 'The cluster did not start.' } });
   const notOpened = (error: unknown): void => {
-    if (!failureTold) port.post({ type: 'failed', failure: { kind: 'assertion', where: 'start', message: messageOf(error), atUs: 0, replayLink: null } });
+    if (!failureTold)
+      port.post({
+        type: 'failed',
+        failure: { kind: 'assertion', where: 'start', message: messageOf(error), atUs: 0, replayLink: null },
+      });
     failureTold = true;
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
-    const opened = await openRun(message, history.over(message.historyPort), { failed, movedToMemory: tell, drawn: picture.wait });
+    const opened = await openRun(message, history.over(message.historyPort), {
+      failed,
+      movedToMemory: tell,
+      drawn: picture.wait,
+    });
     const { live: run, hash, resumed, passedOver, seated } = opened;
     live = run;
     pace.begin(earlyPlay ?? playsAtOnce(message.choice));
@@ -96,7 +104,14 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
           const run = live;
           serveOpen(port, { run, pace }, message).catch((error: unknown) => {
             // What went wrong first says why; this only came of it.
-            if (!failureTold) failed(run, { kind: 'assertion', where: message.type, message: messageOf(error), atUs: run.conductor.nowUs, problem: null });
+            if (!failureTold)
+              failed(run, {
+                kind: 'assertion',
+                where: message.type,
+                message: messageOf(error),
+                atUs: run.conductor.nowUs,
+                problem: null,
+              });
           });
         }
     }
@@ -120,7 +135,20 @@ interface Driven {
 
 type OpenMessage = Exclude<
   ToRunWorker,
-  { type: 'open' | 'historyDied' | 'drawn' | 'frame' | 'play' | 'pause' | 'hold' | 'release' | 'speed' | 'close' | 'command' }
+  {
+    type:
+      | 'open'
+      | 'historyDied'
+      | 'drawn'
+      | 'frame'
+      | 'play'
+      | 'pause'
+      | 'hold'
+      | 'release'
+      | 'speed'
+      | 'close'
+      | 'command';
+  }
 >;
 
 /** What only a run that is open can do. */
@@ -160,7 +188,11 @@ interface Travel {
 }
 
 /** Takes the run to another line of commands; the page is told when it is there, or has stayed where it was. What is thrown on the way ends the run. */
-async function travel(port: Port<FromRunWorker, ToRunWorker>, { run, pace }: Driven, { playOn, go }: Travel): Promise<void> {
+async function travel(
+  port: Port<FromRunWorker, ToRunWorker>,
+  { run, pace }: Driven,
+  { playOn, go }: Travel,
+): Promise<void> {
   let arrived = false;
   try {
     // A command that still waits for the machines came first: it is the one to undo.
@@ -173,7 +205,11 @@ async function travel(port: Port<FromRunWorker, ToRunWorker>, { run, pace }: Dri
 }
 
 /** The run up to the moment that is shown, with the trace hash there; one that has stopped has none to give. */
-async function share(port: Port<FromRunWorker, ToRunWorker>, run: Live, { request, past }: Extract<ToRunWorker, { type: 'share' }>): Promise<void> {
+async function share(
+  port: Port<FromRunWorker, ToRunWorker>,
+  run: Live,
+  { request, past }: Extract<ToRunWorker, { type: 'share' }>,
+): Promise<void> {
   const at = past ?? (await run.conductor.hashes().catch(() => ({ atUs: run.conductor.nowUs, hash: null })));
   port.post({ type: 'shared', request, run: runUpTo(run, at.atUs, at.hash) });
 }
@@ -192,18 +228,31 @@ async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailur
   // Most of this Worker's script would be for links. Where they are not to be had at once, the failure is told without one.
   const encoded = import('../sharing/link.ts').then(({ encodeLink }) => encodeLink(shared)).catch(() => null);
   const link = await Promise.race([encoded, new Promise<null>((giveUp) => setTimeout(giveUp, LINK_PATIENCE_MS, null))]);
-  return { kind: failure.kind, where: failure.where, message: failure.message, atUs, replayLink: link?.ok === true ? link.link : null };
+  return {
+    kind: failure.kind,
+    where: failure.where,
+    message: failure.message,
+    atUs,
+    replayLink: link?.ok === true ? link.link : null,
+  };
 }
 
 type CommandMessage = Extract<ToRunWorker, { type: 'command' }>;
 
 /** One that is given in the past begins a branch there. */
-async function answerCommand(port: Port<FromRunWorker, ToRunWorker>, { run, pace }: Driven, { request, command, pastUs }: CommandMessage): Promise<void> {
+async function answerCommand(
+  port: Port<FromRunWorker, ToRunWorker>,
+  { run, pace }: Driven,
+  { request, command, pastUs }: CommandMessage,
+): Promise<void> {
   const give = async (): Promise<CommandDone['outcome']> => {
     const begun = pastUs === null ? { ok: true as const } : await beginBranch(run, pastUs, command);
     return begun.ok ? giveCommand(run, command) : begun;
   };
-  const outcome = await (pastUs === null ? give() : pace.travel(give)).catch((error: unknown) => ({ ok: false as const, reason: messageOf(error) }));
+  const outcome = await (pastUs === null ? give() : pace.travel(give)).catch((error: unknown) => ({
+    ok: false as const,
+    reason: messageOf(error),
+  }));
   if (outcome.ok) run.branches.forgetUndone();
   if (outcome.ok && pastUs !== null) pace.play(true);
   port.post({ type: 'commandDone', request, outcome });
@@ -243,5 +292,15 @@ function runUpTo(run: Live, momentUs: InstantUs, traceHash: string | null): Shar
   const { scenario, seed, branch } = run.given;
   const { open } = run.branches;
   const commands = [...open.commands.map(({ atUs, command }) => ({ atUs, command })), ...open.pending];
-  return { scenario, seed, script: 'replaced', commands, momentUs, engineVersion: ENGINE_VERSION, traceHash, branch, look: {} };
+  return {
+    scenario,
+    seed,
+    script: 'replaced',
+    commands,
+    momentUs,
+    engineVersion: ENGINE_VERSION,
+    traceHash,
+    branch,
+    look: {},
+  };
 }

@@ -12,10 +12,15 @@ import { RunShow } from './show-run.ts';
 test('[R10] a branch that is compared after another one has nothing of that one', () => {
   let beside = EMPTY_VIEW;
   const post = (message: FromViewPort): void => {
-    if (message.type === 'compared') beside = message.compared === null ? EMPTY_VIEW : applyDelta(beside, message.compared.delta);
+    if (message.type === 'compared')
+      beside = message.compared === null ? EMPTY_VIEW : applyDelta(beside, message.compared.delta);
   };
   const show = new RunShow({ post, onMessage: () => undefined, close: () => undefined });
-  const [cut, whole, open] = [new Line(newWorld(firstLook)), new Line(newWorld(firstLook)), new Line(newWorld(firstLook))];
+  const [cut, whole, open] = [
+    new Line(newWorld(firstLook)),
+    new Line(newWorld(firstLook)),
+    new Line(newWorld(firstLook)),
+  ];
   issueCommand(cut.world, { type: 'cutLink', from: 'b1', to: 'b2' });
   for (const line of [cut, whole, open]) {
     show.opened(line, null);
@@ -36,13 +41,18 @@ function watchedShow() {
     page.view = applyDelta(page.view, message.delta);
     page.traffic.take(message.sent);
   };
-  const show = new RunShow({ post, onMessage: (listener) => void page.ask.mockImplementation(listener), close: () => undefined });
+  const show = new RunShow({
+    post,
+    onMessage: (listener) => void page.ask.mockImplementation(listener),
+    close: () => undefined,
+  });
   const play = (line: Line, untilUs: number): void => {
     line.run(untilUs, { packets: (packets) => show.sent(line.world, packets) });
     page.ask({ type: 'want' });
     show.advanced();
   };
-  const swell = (): number[] => Array.from({ length: 20_000_000 / SENT_STRETCH_US }, (_, i) => page.traffic.counts()[i] ?? 0);
+  const swell = (): number[] =>
+    Array.from({ length: 20_000_000 / SENT_STRETCH_US }, (_, i) => page.traffic.counts()[i] ?? 0);
   return { page, show, play, swell };
 }
 

@@ -107,7 +107,11 @@ export class RunShow implements HistoryObserver {
       case 'watchMessages':
         return this.watchMessages(message.which);
       case 'askWhy':
-        return this.port.post({ type: 'whyAnswered', request: message.request, answer: shown?.explain(message.question) ?? null });
+        return this.port.post({
+          type: 'whyAnswered',
+          request: message.request,
+          answer: shown?.explain(message.question) ?? null,
+        });
       case 'watchReadings':
         this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
         return shown === null || this.readings === null ? undefined : this.read(shown, shown.project());
@@ -185,7 +189,14 @@ export class RunShow implements HistoryObserver {
     const { moments } = line;
     const kept = { momentCount: moments.kept.length, bytes: bytesOf(moments), longestGapUs: longestGapUs(moments) };
     const world = shown.world();
-    this.port.post({ type: 'looked', atUs: world.nowUs, atEdge: shown.lookedUs === null, edgeUs: line.world.nowUs, hash: traceHash(world), kept });
+    this.port.post({
+      type: 'looked',
+      atUs: world.nowUs,
+      atEdge: shown.lookedUs === null,
+      edgeUs: line.world.nowUs,
+      hash: traceHash(world),
+      kept,
+    });
   }
 }
 

@@ -46,12 +46,20 @@ export class ShownLine {
   project(): View {
     const { events, breaches } = this.written();
     const world = this.world();
-    return projectView({ world, ghosts: { breaches: breaches.slice(), losses: this.losses().slice(), forfeits: this.forfeits() }, events });
+    return projectView({
+      world,
+      ghosts: { breaches: breaches.slice(), losses: this.losses().slice(), forfeits: this.forfeits() },
+      events,
+    });
   }
 
   /** The edge without a word on invariants and losses. */
   projectUnchecked(): View {
-    const view = projectView({ world: this.line.world, ghosts: { breaches: [], losses: [], forfeits: [] }, events: this.recorded.events });
+    const view = projectView({
+      world: this.line.world,
+      ghosts: { breaches: [], losses: [], forfeits: [] },
+      events: this.recorded.events,
+    });
     return { ...view, invariants: [] };
   }
 
@@ -73,7 +81,13 @@ export class ShownLine {
     const world = this.world();
     const told = this.recorded.toldBefore(world.nowUs);
     const lost = [...this.losses(), ...this.forfeits()];
-    return newInquiry({ world, view: this.project(), told, lost, replay: (...stretch) => this.line.replay(...stretch) });
+    return newInquiry({
+      world,
+      view: this.project(),
+      told,
+      lost,
+      replay: (...stretch) => this.line.replay(...stretch),
+    });
   }
 }
 

@@ -3,9 +3,18 @@ import { deathOf, portOf } from './worker-port.ts';
 
 /** Starts the Worker of a machine. */
 export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
-  const worker = new Worker(new URL('./machine-worker.ts', import.meta.url), { type: 'module', name: `machine ${host}` });
+  const worker = new Worker(new URL('./machine-worker.ts', import.meta.url), {
+    type: 'module',
+    name: `machine ${host}`,
+  });
   const port = portOf<ToMachine, FromMachine>(worker, () => worker.terminate());
-  return withDeath(port, worker, (message) => ({ type: 'failed', kind: 'assertion', problem: null, message, stack: '' }));
+  return withDeath(port, worker, (message) => ({
+    type: 'failed',
+    kind: 'assertion',
+    problem: null,
+    message,
+    stack: '',
+  }));
 }
 
 /** A Worker that dies says so itself no longer. Whoever listens only later is told then. */

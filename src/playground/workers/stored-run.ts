@@ -3,7 +3,12 @@ import type { Command } from '../../engine/world/command.ts';
 import { buildCluster } from '../../engine/world/cluster.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { leftPosition } from '../../host/storage/device-keeper.ts';
-import { machineDatabaseName, type RunsStore, type StoredBranch, type StoredRun } from '../../host/storage/runs-contract.ts';
+import {
+  machineDatabaseName,
+  type RunsStore,
+  type StoredBranch,
+  type StoredRun,
+} from '../../host/storage/runs-contract.ts';
 
 /** How far an earlier page had brought a run, and how far each machine's device. */
 export interface LeftBehind {
@@ -18,7 +23,10 @@ export interface LeftBehind {
 }
 
 /** The newest run of this browser, if this engine can go on with it; `other-engine` where another version made it. */
-export async function findLeftBehind(store: RunsStore, engineVersion: number): Promise<LeftBehind | 'other-engine' | null> {
+export async function findLeftBehind(
+  store: RunsStore,
+  engineVersion: number,
+): Promise<LeftBehind | 'other-engine' | null> {
   const newest = (await store.listRuns())[0];
   if (newest === undefined) return null;
   if (newest.engineVersion !== engineVersion) return 'other-engine';

@@ -4,7 +4,9 @@ import type { SharedRun } from '../sharing/shared-run.ts';
 
 /** Entry of the Worker that plays a run again and writes down its trace. It is told one run, and ends with its page's interest in it. */
 export type FromTraceWorker =
-  { readonly type: 'lines'; readonly text: string; readonly atUs: number } | { readonly type: 'done' } | { readonly type: 'failed'; readonly message: string };
+  | { readonly type: 'lines'; readonly text: string; readonly atUs: number }
+  | { readonly type: 'done' }
+  | { readonly type: 'failed'; readonly message: string };
 
 const post = (message: FromTraceWorker): void => self.postMessage(message);
 
@@ -22,5 +24,7 @@ self.onmessage = (event: MessageEvent) => {
       });
       post({ type: 'done' });
     })
-    .catch((error: unknown) => post({ type: 'failed', message: error instanceof Error ? error.message : String(error) }));
+    .catch((error: unknown) =>
+      post({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
+    );
 };

@@ -20,7 +20,10 @@ async function opened(link: string) {
   const store = new MemoryRuns();
   const open = async (choice: RunChoice) => {
     const plan = await planOf(choice, store);
-    const keeping = new Keeping({ store, plan, runId: plan.runId ?? (await newRun(store, plan.given)), problem: null }, () => undefined);
+    const keeping = new Keeping(
+      { store, plan, runId: plan.runId ?? (await newRun(store, plan.given)), problem: null },
+      () => undefined,
+    );
     const branches = new Branches(plan.branches, plan.open.branch, plan.script);
     const conductor = {
       nowUs: plan.atUs,
@@ -40,7 +43,8 @@ async function opened(link: string) {
     for (const { atUs, command } of plan.commands.slice(plan.journalled)) await issue(atUs, command);
     const playTo = async (atUs: number): Promise<void> => {
       const { pending } = branches.open;
-      for (const due of pending.splice(0, pending.filter((one) => one.atUs <= atUs).length)) await issue(due.atUs, due.command);
+      for (const due of pending.splice(0, pending.filter((one) => one.atUs <= atUs).length))
+        await issue(due.atUs, due.command);
       conductor.nowUs = atUs;
       await keeping.journal.mark({ atUs, flushSequences: {} });
     };
@@ -63,18 +67,23 @@ async function opened(link: string) {
 describe('undo', () => {
   const SCRIPT = ['26s killProcess', '46s start'];
 
-  test.each([24, 26])('[R2] of what was done at %i s leaves the scenario its commands, also behind a reload', async (atSeconds) => {
-    const page = await opened(`kill-the-leader?t=${atSeconds}s`);
-    await page.kill('consumer-1');
-    await page.playTo(30);
-    await undo(page.run);
-    expect(page.run.branches.open.commands).toEqual([]);
-    expect(page.toCome().slice(0, 2)).toEqual(SCRIPT);
-    expect((await page.reload()).toCome()).toEqual(page.toCome());
-  });
+  test.each([24, 26])(
+    '[R2] of what was done at %i s leaves the scenario its commands, also behind a reload',
+    async (atSeconds) => {
+      const page = await opened(`kill-the-leader?t=${atSeconds}s`);
+      await page.kill('consumer-1');
+      await page.playTo(30);
+      await undo(page.run);
+      expect(page.run.branches.open.commands).toEqual([]);
+      expect(page.toCome().slice(0, 2)).toEqual(SCRIPT);
+      expect((await page.reload()).toCome()).toEqual(page.toCome());
+    },
+  );
 
   test('[R2] [R6] knows the scenario’s commands where a link spells them out', async () => {
-    const page = await opened('kill-the-leader?script=off&do=24s:killProcess(b3)&do=26s:killProcess(b1)&do=46s:start(b1)&t=30s');
+    const page = await opened(
+      'kill-the-leader?script=off&do=24s:killProcess(b3)&do=26s:killProcess(b1)&do=46s:start(b1)&t=30s',
+    );
     const again = await page.reload();
     await undo(again.run);
     expect([again.run.conductor.nowUs, again.toCome()]).toEqual([24 * SECOND_US, SCRIPT]);
@@ -135,10 +144,13 @@ describe('redo', () => {
   });
 });
 
-test.each(['', 'script=off&'])('[R6] what a link has for after its moment is still to come after a reload (%s)', async (script) => {
-  const page = await opened(`kill-the-leader?${script}do=60s:killProcess(b2)&t=24s`);
-  await page.playTo(30);
-  const again = await page.reload();
-  expect(again.toCome()).toContain('60s killProcess');
-  expect(again.toCome()).toEqual(page.toCome());
-});
+test.each(['', 'script=off&'])(
+  '[R6] what a link has for after its moment is still to come after a reload (%s)',
+  async (script) => {
+    const page = await opened(`kill-the-leader?${script}do=60s:killProcess(b2)&t=24s`);
+    await page.playTo(30);
+    const again = await page.reload();
+    expect(again.toCome()).toContain('60s killProcess');
+    expect(again.toCome()).toEqual(page.toCome());
+  },
+);

@@ -13,7 +13,10 @@ import type { Recorded } from './recorded-run.ts';
 /** What panels that are open look at, told whenever it would look different. A panel that is closed costs nothing. */
 export interface WatchedPanels {
   /** Takes a message that concerns a panel. */
-  readonly take: (message: Exclude<ToViewPort, { type: 'want' | 'look' | 'askWhy' | 'watchReadings' | 'watchMessages' }>, world: World | null) => void;
+  readonly take: (
+    message: Exclude<ToViewPort, { type: 'want' | 'look' | 'askWhy' | 'watchReadings' | 'watchMessages' }>,
+    world: World | null,
+  ) => void;
   readonly show: (world: World) => void;
   /** Another run: what was told before means nothing. */
   readonly forget: () => void;
@@ -21,7 +24,11 @@ export interface WatchedPanels {
   readonly forgetSamples: () => void;
 }
 
-export function watchedPanels(post: (message: FromViewPort) => void, recorded: () => Recorded, past: Past): WatchedPanels {
+export function watchedPanels(
+  post: (message: FromViewPort) => void,
+  recorded: () => Recorded,
+  past: Past,
+): WatchedPanels {
   const flow = flowPanel(post, past);
   let files: { readonly watch: FilesWatch; readonly shown: string | null } | null = null;
   let znodes: { readonly host: string; readonly image: ZnodesImage | null } | null = null;
@@ -58,7 +65,10 @@ export function watchedPanels(post: (message: FromViewPort) => void, recorded: (
     clients = { ...clients, image };
   };
   const showMetrics = (): void => {
-    const delta = metrics === null ? null : metricsSince(recorded().metrics.soFar(), metrics.series, metrics.known, recorded().untilUs);
+    const delta =
+      metrics === null
+        ? null
+        : metricsSince(recorded().metrics.soFar(), metrics.series, metrics.known, recorded().untilUs);
     if (metrics === null || delta === null) return;
     metrics = { ...metrics, known: delta.from + delta.timesUs.length };
     post({ type: 'metrics', delta });

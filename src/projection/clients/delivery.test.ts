@@ -22,13 +22,20 @@ function afterACrash(commit: 'beforeProcessing' | 'afterProcessing'): DeliveryVi
     { atMs: 44_000, command: { type: 'killProcess', machine: 'consumer-2' } as const },
     { atMs: 44_500, command: { type: 'start', machine: 'consumer-2' } as const },
   ];
-  const player = newPlayer({ ...firstLook, commands }, { onTrace: (record) => rememberTrace(memory, record), unchecked: true, unhashed: true });
+  const player = newPlayer(
+    { ...firstLook, commands },
+    { onTrace: (record) => rememberTrace(memory, record), unchecked: true, unhashed: true },
+  );
   playUntil(player, 72_000);
   return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view.delivery;
 }
 
 /** What these events come to; `a` had the partition, and `b` takes it over. */
-function afterHandover(works: boolean, byA: readonly TraceRecord['event'][], byB: readonly TraceRecord['event'][]): DeliveryView | null {
+function afterHandover(
+  works: boolean,
+  byA: readonly TraceRecord['event'][],
+  byB: readonly TraceRecord['event'][],
+): DeliveryView | null {
   const deliveries = newDeliveries();
   const given = (client: string): TraceRecord['event'] => ({
     type: 'PartitionsAssigned',
@@ -40,11 +47,17 @@ function afterHandover(works: boolean, byA: readonly TraceRecord['event'][], byB
     added: ['orders-0'],
     works,
   });
-  for (const event of [given('a'), ...byA, given('b'), ...byB]) noteDelivery(deliveries, { id: { atUs: 0, machine: 0, step: 0 }, host: 'c', event });
+  for (const event of [given('a'), ...byA, given('b'), ...byB])
+    noteDelivery(deliveries, { id: { atUs: 0, machine: 0, step: 0 }, host: 'c', event });
   return deliveryOf(deliveries, 'g');
 }
 
-function polled(client: string, baseOffset: number, nextOffset: number, values: readonly string[]): TraceRecord['event'] {
+function polled(
+  client: string,
+  baseOffset: number,
+  nextOffset: number,
+  values: readonly string[],
+): TraceRecord['event'] {
   const common = { topic: 'orders', partition: 0, highWatermark: nextOffset, isolation: 'read_committed' } as const;
   return { type: 'RecordsConsumed', client, baseOffset, nextOffset, values, ...common };
 }
@@ -55,7 +68,11 @@ function processed(client: string, offset: number): TraceRecord['event'] {
 
 describe('what a group did with its records', () => {
   test('[R5] markers of transactions are no records: who takes over behind one has skipped nothing', () => {
-    const quick = afterHandover(false, [polled('a', 0, 2, ['x', 'y']), polled('a', 2, 3, [])], [polled('b', 3, 4, ['z'])]);
+    const quick = afterHandover(
+      false,
+      [polled('a', 0, 2, ['x', 'y']), polled('a', 2, 3, [])],
+      [polled('b', 3, 4, ['z'])],
+    );
     expect(quick).toEqual({ processed: 3, repeated: 0, skipped: 0 });
     const atWork = afterHandover(
       true,
@@ -63,7 +80,11 @@ describe('what a group did with its records', () => {
       [polled('b', 4, 5, ['z']), processed('b', 4)],
     );
     expect(atWork).toEqual({ processed: 3, repeated: 0, skipped: 0 });
-    const crashed = afterHandover(true, [polled('a', 0, 3, ['x', 'y', 'z']), processed('a', 0)], [polled('b', 3, 4, ['z']), processed('b', 3)]);
+    const crashed = afterHandover(
+      true,
+      [polled('a', 0, 3, ['x', 'y', 'z']), processed('a', 0)],
+      [polled('b', 3, 4, ['z']), processed('b', 3)],
+    );
     expect(crashed).toEqual({ processed: 2, repeated: 0, skipped: 2 });
   });
 
@@ -81,11 +102,18 @@ describe('what a group did with its records', () => {
     const config = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' };
     const commands = [
       { atMs: 22_000, command: { type: 'addConsumer', name: 'quick', config } as const },
-      { atMs: 45_000, command: { type: 'addConsumer', name: 'slow', config: { ...config, processingMs: 200 } } as const },
+      {
+        atMs: 45_000,
+        command: { type: 'addConsumer', name: 'slow', config: { ...config, processingMs: 200 } } as const,
+      },
     ];
-    const player = newPlayer({ ...firstLook, commands }, { onTrace: (record) => rememberTrace(memory, record), unchecked: true, unhashed: true });
+    const player = newPlayer(
+      { ...firstLook, commands },
+      { onTrace: (record) => rememberTrace(memory, record), unchecked: true, unhashed: true },
+    );
     playUntil(player, 44_000);
-    const delivery = (): DeliveryView | null => projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view.delivery;
+    const delivery = (): DeliveryView | null =>
+      projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view.delivery;
     const alone = delivery()?.processed ?? 0;
     expect(alone).toBeGreaterThan(10);
     playUntil(player, 80_000);

@@ -34,7 +34,8 @@ export function noteDelivery(deliveries: Deliveries, { event }: TraceRecord): vo
   if (event.type === 'PartitionsAssigned') {
     const { client, group, works } = event;
     deliveries.members.set(client, { group, works });
-    for (const key of event.added) Object.assign(partitionOf(deliveries, group, key), { isFresh: true, polled: NOTHING_POLLED });
+    for (const key of event.added)
+      Object.assign(partitionOf(deliveries, group, key), { isFresh: true, polled: NOTHING_POLLED });
   } else if (event.type === 'RecordProcessed' || event.type === 'RecordsConsumed') {
     const member = deliveries.members.get(event.client);
     if (member === undefined) return;
@@ -54,19 +55,30 @@ export function noteDelivery(deliveries: Deliveries, { event }: TraceRecord): vo
 /** Who has worked on all that it was given is done with markers and aborted records behind it, too: they are nobody's work. */
 function notePolled(partition: PartitionDelivery, polled: PartitionDelivery['polled']): void {
   partition.polled = polled;
-  if (polled.left === 0 && partition.next !== null && !partition.isFresh) partition.next = Math.max(partition.next, polled.end);
+  if (polled.left === 0 && partition.next !== null && !partition.isFresh)
+    partition.next = Math.max(partition.next, polled.end);
 }
 
 function partitionOf({ byGroup }: Deliveries, group: string, key: string): PartitionDelivery {
   const partitions = byGroup.get(group) ?? new Map<string, PartitionDelivery>();
   byGroup.set(group, partitions);
-  const known = partitions.get(key) ?? { next: null, isFresh: true, polled: NOTHING_POLLED, processed: 0, repeated: 0, skipped: 0 };
+  const known = partitions.get(key) ?? {
+    next: null,
+    isFresh: true,
+    polled: NOTHING_POLLED,
+    processed: 0,
+    repeated: 0,
+    skipped: 0,
+  };
   partitions.set(key, known);
   return known;
 }
 
 /** So many records in [from, to): fewer than offsets where some are control records, or were cleaned away. */
-function noteDone(partition: PartitionDelivery, { from, to, count }: { readonly from: Offset; readonly to: Offset; readonly count: number }): void {
+function noteDone(
+  partition: PartitionDelivery,
+  { from, to, count }: { readonly from: Offset; readonly to: Offset; readonly count: number },
+): void {
   const next = partition.next ?? from;
   partition.processed += count;
   partition.repeated += Math.min(count, Math.max(0, Math.min(next, to) - from));

@@ -46,11 +46,27 @@ describe('the journey of a record', () => {
     const last = journey(record);
     expect(last.key).toBe('orders-0');
     expect(last.offset).toBeGreaterThan(0);
-    expect(typesOf(last)).toEqual(['handedOver', 'sent', 'appended', 'appended', 'appended', 'committed', 'acknowledged', 'read']);
-    expect(last.steps.filter((step) => step.type === 'appended').map((step) => step.role)).toEqual(['leader', 'follower', 'follower']);
+    expect(typesOf(last)).toEqual([
+      'handedOver',
+      'sent',
+      'appended',
+      'appended',
+      'appended',
+      'committed',
+      'acknowledged',
+      'read',
+    ]);
+    expect(last.steps.filter((step) => step.type === 'appended').map((step) => step.role)).toEqual([
+      'leader',
+      'follower',
+      'follower',
+    ]);
     // It grew step by step, and no step was ever taken back but the wait in a batch.
-    for (const [i, now] of seen.entries()) expect(typesOf(last).join(' ').startsWith(now.replace(' batched', ''))).toBe(i >= 0);
-    expect(journey({ kind: 'offset', key: 'orders-0', offset: last.offset ?? -1 }).steps.slice(1)).toEqual(last.steps.slice(1));
+    for (const [i, now] of seen.entries())
+      expect(typesOf(last).join(' ').startsWith(now.replace(' batched', ''))).toBe(i >= 0);
+    expect(journey({ kind: 'offset', key: 'orders-0', offset: last.offset ?? -1 }).steps.slice(1)).toEqual(
+      last.steps.slice(1),
+    );
   });
 
   test('[R7] a record of an aborted transaction is read by read_uncommitted alone; read_committed passes over it', () => {
@@ -58,7 +74,10 @@ describe('the journey of a record', () => {
     playUntil(player, 44_000);
     expect(journey({ kind: 'offset', key: 'credits-0', offset: 0 }).transaction).toBe('open');
     playUntil(player, 84_000);
-    expect([0, 2].map((offset) => journey({ kind: 'offset', key: 'credits-0', offset }).transaction)).toEqual([null, 'aborted']);
+    expect([0, 2].map((offset) => journey({ kind: 'offset', key: 'credits-0', offset }).transaction)).toEqual([
+      null,
+      'aborted',
+    ]);
     // transfer-1 and its marker stand before it.
     const readers = (offset: number): unknown =>
       journey({ kind: 'offset', key: 'credits-0', offset }).steps.flatMap((step) =>

@@ -24,10 +24,18 @@ type SentWatch = Extract<RecordWatch, { kind: 'sent' }>;
 function journeyOfOffset(memory: ClientsMemory, world: World, { key, offset }: OffsetWatch): JourneyView {
   const transaction = transactionOf(world, { key, offset });
   const steps = stepsInLogs(memory, { key, offset, isAborted: transaction === 'aborted' });
-  const appended = memory.steps.items.find((one) => one.event.type === 'RecordsAppended' && one.event.role === 'leader' && isAt(one, { key, offset }));
+  const appended = memory.steps.items.find(
+    (one) => one.event.type === 'RecordsAppended' && one.event.role === 'leader' && isAt(one, { key, offset }),
+  );
   const crc = appended?.event.type === 'RecordsAppended' ? appended.event.batchCrc : null;
   const sent = crc === null ? [] : memory.batches.items.filter((one) => one.crc === crc && one.key === key);
-  return { key, offset, steps: inOrder([...batched(world, sent[0]), ...sent.map(sentStep), ...steps]), isForgotten: sent.length === 0, transaction };
+  return {
+    key,
+    offset,
+    steps: inOrder([...batched(world, sent[0]), ...sent.map(sentStep), ...steps]),
+    isForgotten: sent.length === 0,
+    transaction,
+  };
 }
 
 /** A record that a person sent: in a queue, under way, or in a log, where it has an offset. */
@@ -38,10 +46,15 @@ function journeyOfSent(memory: ClientsMemory, world: World, watch: SentWatch): J
   if (place !== null) {
     const journey = journeyOfOffset(memory, world, place);
     // Its own beginning is known better than that of its batch.
-    return { ...journey, steps: [begun, ...journey.steps.filter((step) => step.type !== 'batched')], isForgotten: false };
+    return {
+      ...journey,
+      steps: [begun, ...journey.steps.filter((step) => step.type !== 'batched')],
+      isForgotten: false,
+    };
   }
   const failed = memory.steps.items.find(
-    ({ id, event }) => event.type === 'RecordsFailed' && event.client === client && id.atUs >= atUs && event.values.includes(value),
+    ({ id, event }) =>
+      event.type === 'RecordsFailed' && event.client === client && id.atUs >= atUs && event.values.includes(value),
   );
   if (failed?.event.type === 'RecordsFailed') {
     const { topic, partition, error } = failed.event;
@@ -57,23 +70,44 @@ function journeyOfSent(memory: ClientsMemory, world: World, watch: SentWatch): J
   if (held === null) return { key: null, offset: null, steps: [begun], isForgotten: false, transaction: null };
   const { batch, index } = held;
   const key = `${batch.topic}-${batch.partition}`;
-  const sent = memory.batches.items.filter((one) => one.client === client && one.key === key && one.sentUs >= atUs && one.recordCount === batch.records.length);
+  const sent = memory.batches.items.filter(
+    (one) => one.client === client && one.key === key && one.sentUs >= atUs && one.recordCount === batch.records.length,
+  );
   const crc = held.isUnderWay ? sent.at(-1)?.crc : undefined;
-  const appended = memory.steps.items.find(({ event }) => event.type === 'RecordsAppended' && event.role === 'leader' && event.batchCrc === crc);
+  const appended = memory.steps.items.find(
+    ({ event }) => event.type === 'RecordsAppended' && event.role === 'leader' && event.batchCrc === crc,
+  );
   if (appended?.event.type === 'RecordsAppended') {
     const journey = journeyOfOffset(memory, world, { kind: 'offset', key, offset: appended.event.baseOffset + index });
-    return { ...journey, steps: [begun, ...journey.steps.filter((step) => step.type !== 'batched')], isForgotten: false };
+    return {
+      ...journey,
+      steps: [begun, ...journey.steps.filter((step) => step.type !== 'batched')],
+      isForgotten: false,
+    };
   }
-  const waits: JourneyStep = { type: 'batched', client, recordCount: batch.records.length, atUs: Math.max(atUs, batch.createdUs) };
-  return { key, offset: null, steps: [begun, waits, ...(held.isUnderWay ? sent.map(sentStep) : [])], isForgotten: false, transaction: null };
+  const waits: JourneyStep = {
+    type: 'batched',
+    client,
+    recordCount: batch.records.length,
+    atUs: Math.max(atUs, batch.createdUs),
+  };
+  return {
+    key,
+    offset: null,
+    steps: [begun, waits, ...(held.isUnderWay ? sent.map(sentStep) : [])],
+    isForgotten: false,
+    transaction: null,
+  };
 }
 
 /** Where the acknowledgement said that it is. */
 function placeInLog({ steps }: ClientsMemory, { client, value, atUs }: SentWatch): OffsetWatch | null {
   for (const { id, event } of steps.items) {
-    if (event.type !== 'RecordsAcknowledged' || event.client !== client || id.atUs < atUs || event.baseOffset < 0) continue;
+    if (event.type !== 'RecordsAcknowledged' || event.client !== client || id.atUs < atUs || event.baseOffset < 0)
+      continue;
     const index = event.values.indexOf(value);
-    if (index >= 0) return { kind: 'offset', key: `${event.topic}-${event.partition}`, offset: event.baseOffset + index };
+    if (index >= 0)
+      return { kind: 'offset', key: `${event.topic}-${event.partition}`, offset: event.baseOffset + index };
   }
   return null;
 }
@@ -88,7 +122,8 @@ function heldBatch(
   const find = (batches: readonly ProducerBatch[], isUnderWay: boolean): ReturnType<typeof heldBatch> => {
     for (const batch of batches) {
       const index = arrayToList(batch.records).findIndex(
-        (one) => one.value === value && one.record.timestamp >= world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
+        (one) =>
+          one.value === value && one.record.timestamp >= world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
       );
       if (index >= 0) return { batch, index, isUnderWay };
     }
@@ -106,7 +141,14 @@ function heldBatch(
 function batched({ scenario }: World, first: SentBatch | undefined): JourneyStep[] {
   if (first === undefined) return [];
   const { client, recordCount, baseTimestampMs, sentUs } = first;
-  return [{ type: 'batched', client, recordCount, atUs: Math.min(sentUs, (baseTimestampMs - scenario.cluster.epochMs) * US_PER_MS) }];
+  return [
+    {
+      type: 'batched',
+      client,
+      recordCount,
+      atUs: Math.min(sentUs, (baseTimestampMs - scenario.cluster.epochMs) * US_PER_MS),
+    },
+  ];
 }
 
 function sentStep({ client, broker, recordCount, sentUs }: SentBatch, attempt: number): JourneyStep {
@@ -130,8 +172,11 @@ function transactionOf(world: World, { key, offset }: Place): 'open' | 'aborted'
   const id = producerId(batch);
   const openFrom = findProducer(log.producers.producers, id)?.currentTxnFirstOffset ?? -1;
   if (openFrom >= 0 && openFrom <= offset) return 'open';
-  const isWithin = (txn: { readonly firstOffset: Offset; readonly lastOffset: Offset }): boolean => txn.firstOffset <= offset && offset <= txn.lastOffset;
-  return abortedBetween(log, offset, offset + 1).some((txn) => txn.producerId === id && isWithin(txn)) ? 'aborted' : null;
+  const isWithin = (txn: { readonly firstOffset: Offset; readonly lastOffset: Offset }): boolean =>
+    txn.firstOffset <= offset && offset <= txn.lastOffset;
+  return abortedBetween(log, offset, offset + 1).some((txn) => txn.producerId === id && isWithin(txn))
+    ? 'aborted'
+    : null;
 }
 
 /** From the first log that has it to whoever has read it; each broker, client and group tells of it once. */
@@ -151,7 +196,9 @@ function stepOf(told: TraceRecord, { key, offset, isAborted: aborted }: PlaceRea
   const { atUs } = id;
   if (event.type === 'OffsetsCommitted') {
     const committed = event.offsets.find((one) => `${one.topic}-${one.partition}` === key && one.offset > offset);
-    return committed === undefined ? null : { type: 'offsetCommitted', group: event.groupId, offset: committed.offset, atUs };
+    return committed === undefined
+      ? null
+      : { type: 'offsetCommitted', group: event.groupId, offset: committed.offset, atUs };
   }
   if (!('partition' in event) || !('topic' in event) || `${event.topic}-${event.partition}` !== key) return null;
   switch (event.type) {
@@ -167,14 +214,23 @@ function stepOf(told: TraceRecord, { key, offset, isAborted: aborted }: PlaceRea
         : null;
     case 'RecordsConsumed':
       if (event.baseOffset > offset || offset >= event.nextOffset) return null;
-      return { type: aborted && event.isolation === 'read_committed' ? 'passedOver' : 'read', client: event.client, atUs };
+      return {
+        type: aborted && event.isolation === 'read_committed' ? 'passedOver' : 'read',
+        client: event.client,
+        atUs,
+      };
     default:
       return null;
   }
 }
 
 function isAt({ event }: TraceRecord, { key, offset }: Place): boolean {
-  return event.type === 'RecordsAppended' && `${event.topic}-${event.partition}` === key && event.baseOffset <= offset && offset < event.logEndOffset;
+  return (
+    event.type === 'RecordsAppended' &&
+    `${event.topic}-${event.partition}` === key &&
+    event.baseOffset <= offset &&
+    offset < event.logEndOffset
+  );
 }
 
 const ORDER: readonly JourneyStep['type'][] = [

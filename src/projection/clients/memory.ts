@@ -54,7 +54,12 @@ const GROUP_EVENTS: ReadonlySet<TraceRecord['event']['type']> = new Set([
 ]);
 
 export function newClientsMemory(): ClientsMemory {
-  return { steps: newRing(KEPT_STEPS), batches: newRing(KEPT_BATCHES), groups: newRing(KEPT_GROUP_EVENTS), deliveries: newDeliveries() };
+  return {
+    steps: newRing(KEPT_STEPS),
+    batches: newRing(KEPT_BATCHES),
+    groups: newRing(KEPT_GROUP_EVENTS),
+    deliveries: newDeliveries(),
+  };
 }
 
 export function rememberTrace({ steps, groups, deliveries }: ClientsMemory, record: TraceRecord): void {

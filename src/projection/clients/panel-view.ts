@@ -80,7 +80,13 @@ export type JourneyStep = { readonly atUs: InstantUs } & (
   | { readonly type: 'handedOver'; readonly client: HostName }
   /** In a batch that began then; so many records are in it. */
   | { readonly type: 'batched'; readonly client: HostName; readonly recordCount: number }
-  | { readonly type: 'sent'; readonly client: HostName; readonly broker: HostName; readonly recordCount: number; readonly attempt: number }
+  | {
+      readonly type: 'sent';
+      readonly client: HostName;
+      readonly broker: HostName;
+      readonly recordCount: number;
+      readonly attempt: number;
+    }
   | { readonly type: 'appended'; readonly broker: HostName; readonly role: 'leader' | 'follower' }
   | { readonly type: 'committed'; readonly broker: HostName; readonly highWatermark: Offset }
   | { readonly type: 'acknowledged'; readonly client: HostName; readonly acks: -1 | 0 | 1 }

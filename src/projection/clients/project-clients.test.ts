@@ -8,8 +8,15 @@ import { projectClients, type ClientsImage } from './project-clients.ts';
 
 test('[R3] what did not change keeps its identity from one look to the next, whatever else did', () => {
   const memory = newClientsMemory();
-  const reader = { type: 'addConsumer', name: 'consumer-2', config: { configs: {}, topic: 'orders', group: 'readers' } } as const;
-  const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: reader }] }, { onTrace: (record) => rememberTrace(memory, record) });
+  const reader = {
+    type: 'addConsumer',
+    name: 'consumer-2',
+    config: { configs: {}, topic: 'orders', group: 'readers' },
+  } as const;
+  const player = newPlayer(
+    { ...firstLook, commands: [{ atMs: 22_000, command: reader }] },
+    { onTrace: (record) => rememberTrace(memory, record) },
+  );
   const watch = { producer: 'producer-1', group: 'readers', record: null };
   const look = (ms: number, before: ClientsImage | null): ClientsImage => {
     playUntil(player, ms);
@@ -30,7 +37,12 @@ test('[R8] every page knows how the transaction of a producer stands, as its pan
   for (let ms = 20_000; ms <= 46_000; ms += 1000) {
     run.playTo(ms);
     for (const { host, transactionState } of run.view().producers) {
-      const { producer } = projectClients(run.world, newClientsMemory(), { producer: host, group: null, record: null }, null).view;
+      const { producer } = projectClients(
+        run.world,
+        newClientsMemory(),
+        { producer: host, group: null, record: null },
+        null,
+      ).view;
       expect(transactionState).toBe(producer?.transaction?.state ?? null);
       seen.add(transactionState);
     }

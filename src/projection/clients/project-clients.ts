@@ -14,7 +14,12 @@ export interface ClientsImage {
 }
 
 /** What a Clients panel shows; the view is the very same object as before when it would look the same. */
-export function projectClients(world: World, memory: ClientsMemory, watch: ClientsWatch, before: ClientsImage | null): ClientsImage {
+export function projectClients(
+  world: World,
+  memory: ClientsMemory,
+  watch: ClientsWatch,
+  before: ClientsImage | null,
+): ClientsImage {
   const producer = watch.producer === null ? null : projectProducer(world, watch.producer, before?.producer ?? null);
   const view: ClientsView = {
     producer: producer?.view ?? null,

@@ -1,13 +1,26 @@
 import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { NEW_APPLICATION } from '../../engine/client/consumer/application-state.ts';
 import type { ConsumerSettings } from '../../engine/client/consumer/consumer-settings.ts';
-import { NOT_TOLD, type ConsumedPartition, type ConsumerConfig, type ConsumerState } from '../../engine/client/consumer/consumer-state.ts';
+import {
+  NOT_TOLD,
+  type ConsumedPartition,
+  type ConsumerConfig,
+  type ConsumerState,
+} from '../../engine/client/consumer/consumer-state.ts';
 import { coordinatorId } from '../../engine/client/consumer/group/coordinator-lookup.ts';
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
 import { isGone } from '../../engine/world/client-machines.ts';
-import type { ApplicationView, BelievedLeader, CompressionView, ConsumerView, MemberView, PositionView, ProducerView } from './machines-view.ts';
+import type {
+  ApplicationView,
+  BelievedLeader,
+  CompressionView,
+  ConsumerView,
+  MemberView,
+  PositionView,
+  ProducerView,
+} from './machines-view.ts';
 import type { ProcessView } from '../view.ts';
 
 /** A producer's machine as the page shows it; of any other machine nothing. */
@@ -24,7 +37,11 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
     state === null
       ? []
       : mapValues(state.metadata.topics).flatMap((topic) =>
-          topic.partitions.map((part) => ({ key: `${topic.name}-${part.partition}`, leader: part.leader, leaderEpoch: part.leaderEpoch })),
+          topic.partitions.map((part) => ({
+            key: `${topic.name}-${part.partition}`,
+            leader: part.leader,
+            leaderEpoch: part.leaderEpoch,
+          })),
         );
   const acks = config.configs['acks'] === '0' ? 0 : config.configs['acks'] === '1' ? 1 : -1;
   return [
@@ -50,7 +67,11 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
 }
 
 /** Keys come round again: while the application goes on making them, a partition that had a batch (and so has a queue) is about to get the next. */
-function hasRecordsFor({ queues, requests, grid, config }: ProducerState, leaders: readonly BelievedLeader[], id: BrokerId): boolean {
+function hasRecordsFor(
+  { queues, requests, grid, config }: ProducerState,
+  leaders: readonly BelievedLeader[],
+  id: BrokerId,
+): boolean {
   if (mapValues(requests).some(({ nodeId }) => nodeId === id)) return true;
   const goesOn = grid !== null && config.workload.recordsPerSecond > 0 && config.workload.keyCount > 0;
   return leaders.some(({ key, leader }) => {
@@ -80,7 +101,9 @@ export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[]
       group: program.config.group ?? null,
       member: state === null ? null : memberOf(state),
       application: applicationOf(state, program.config),
-      isolation: state?.settings.isolation ?? (program.config.configs['isolation.level'] === 'read_committed' ? 'read_committed' : 'read_uncommitted'),
+      isolation:
+        state?.settings.isolation ??
+        (program.config.configs['isolation.level'] === 'read_committed' ? 'read_committed' : 'read_uncommitted'),
       consumedCount: parts.reduce((sum, [, part]) => sum + part.consumed, state?.consumedBefore ?? 0),
       positions: state === null ? [] : parts.map(([key, part]) => positionOf(state, key, part)),
     },
@@ -102,10 +125,22 @@ function memberOf({ group }: ConsumerState): MemberView | null {
   };
 }
 
-function applicationOf(state: ConsumerState | null, { processingMs = 0, failEvery = 0, commit, configs }: ConsumerConfig): ApplicationView {
+function applicationOf(
+  state: ConsumerState | null,
+  { processingMs = 0, failEvery = 0, commit, configs }: ConsumerConfig,
+): ApplicationView {
   const otherwise = configs['enable.auto.commit'] === 'false' ? 'never' : 'auto';
   const { status, isPaused, records, next, processedCount, failedCount } = state?.application ?? NEW_APPLICATION;
-  return { status, isPaused, waitingCount: records.length - next, processingMs, failEvery, commit: commit ?? otherwise, processedCount, failedCount };
+  return {
+    status,
+    isPaused,
+    waitingCount: records.length - next,
+    processingMs,
+    failEvery,
+    commit: commit ?? otherwise,
+    processedCount,
+    failedCount,
+  };
 }
 
 function positionOf(state: ConsumerState, key: string, part: ConsumedPartition): PositionView {
@@ -127,7 +162,11 @@ function positionOf(state: ConsumerState, key: string, part: ConsumedPartition):
  */
 export function lagOf(
   { isolation }: Pick<ConsumerSettings, 'isolation'>,
-  { position, highWatermark, lastStableOffset }: Pick<ConsumedPartition, 'position' | 'highWatermark' | 'lastStableOffset'>,
+  {
+    position,
+    highWatermark,
+    lastStableOffset,
+  }: Pick<ConsumedPartition, 'position' | 'highWatermark' | 'lastStableOffset'>,
 ): number | null {
   const end = isolation === 'read_committed' ? lastStableOffset : highWatermark;
   // A position behind what the last fetch told is that of a reset since.

@@ -7,7 +7,11 @@ import { newClientsMemory, rememberTrace } from './memory.ts';
 import { projectClients } from './project-clients.ts';
 
 function addReader(name: string): Command {
-  return { type: 'addConsumer', name, config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' } };
+  return {
+    type: 'addConsumer',
+    name,
+    config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' },
+  };
 }
 
 describe('the latest rebalance of a group', () => {
@@ -21,11 +25,14 @@ describe('the latest rebalance of a group', () => {
     const player = newPlayer({ ...firstLook, commands }, { onTrace: (record) => rememberTrace(memory, record) });
     const lookAt = (ms: number): RebalanceView | null => {
       playUntil(player, ms);
-      return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view.rebalance;
+      return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view
+        .rebalance;
     };
     const first = lookAt(44_000);
     expect(first).toMatchObject({ reason: 'memberJoined', client: 'consumer-2' });
-    expect(first?.members).toMatchObject([{ client: 'consumer-2', isLeader: true, before: [], after: ['orders-0', 'orders-1', 'orders-2'] }]);
+    expect(first?.members).toMatchObject([
+      { client: 'consumer-2', isLeader: true, before: [], after: ['orders-0', 'orders-1', 'orders-2'] },
+    ]);
     const second = lookAt(69_000);
     expect(second).toMatchObject({ reason: 'memberJoined', client: 'consumer-3' });
     for (const { joiningUs, joinedUs, assignedUs, before, after } of second?.members ?? []) {
@@ -33,7 +40,11 @@ describe('the latest rebalance of a group', () => {
       expect(joinedUs ?? Infinity).toBeLessThan(assignedUs ?? -1);
       expect(before.length + (after?.length ?? 0)).toBeGreaterThan(0);
     }
-    expect(second?.members.flatMap((member) => member.after ?? []).toSorted()).toEqual(['orders-0', 'orders-1', 'orders-2']);
+    expect(second?.members.flatMap((member) => member.after ?? []).toSorted()).toEqual([
+      'orders-0',
+      'orders-1',
+      'orders-2',
+    ]);
     const third = lookAt(130_000);
     expect(third).toMatchObject({ reason: 'sessionExpired', client: 'consumer-2' });
     expect(third?.members).toMatchObject([

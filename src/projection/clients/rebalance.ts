@@ -7,7 +7,9 @@ type Told<Type extends TraceRecord['event']['type']> = Extract<TraceRecord['even
 
 /** The latest rebalance of a group, as its coordinator and its members lived it; null when none is remembered. */
 export function rebalanceOf({ groups }: ClientsMemory, groupId: string): RebalanceView | null {
-  const own = groups.items.filter(({ event }) => ('groupId' in event && event.groupId === groupId) || ('group' in event && event.group === groupId));
+  const own = groups.items.filter(
+    ({ event }) => ('groupId' in event && event.groupId === groupId) || ('group' in event && event.group === groupId),
+  );
   const at = own.findLastIndex(({ event }) => event.type === 'GroupRebalanceStarted');
   const start = own[at];
   if (start?.event.type !== 'GroupRebalanceStarted') return null;
@@ -21,7 +23,10 @@ export function rebalanceOf({ groups }: ClientsMemory, groupId: string): Rebalan
     client: start.event.clientId,
     generationUs: generation?.id.atUs ?? null,
     assignedUs: assigned?.id.atUs ?? null,
-    members: membersOf(own.slice(0, at), later, { before: assignmentOf(before), after: assigned === undefined ? null : assignmentOf(assigned) }),
+    members: membersOf(own.slice(0, at), later, {
+      before: assignmentOf(before),
+      after: assigned === undefined ? null : assignmentOf(assigned),
+    }),
   };
 }
 
@@ -34,7 +39,9 @@ function assignmentOf(record: TraceRecord | undefined): Partitions {
 
 /** When a member joined whose JoinGroup was there before the rebalance began, or began it. */
 function alreadyJoining(earlier: readonly TraceRecord[], client: string): InstantUs | null {
-  const latest = earlier.findLast(({ event }) => (event.type === 'GroupJoining' || event.type === 'GenerationJoined') && event.client === client);
+  const latest = earlier.findLast(
+    ({ event }) => (event.type === 'GroupJoining' || event.type === 'GenerationJoined') && event.client === client,
+  );
   return latest?.event.type === 'GroupJoining' ? latest.id.atUs : null;
 }
 
@@ -44,21 +51,29 @@ interface Around {
 }
 
 /** By name: all that were there before, and all that have joined since. */
-function membersOf(earlier: readonly TraceRecord[], later: readonly TraceRecord[], { before, after }: Around): RebalanceMember[] {
+function membersOf(
+  earlier: readonly TraceRecord[],
+  later: readonly TraceRecord[],
+  { before, after }: Around,
+): RebalanceMember[] {
   const names = new Set([...before.keys(), ...(after?.keys() ?? [])]);
-  for (const { event } of later) if (event.type === 'GroupJoining' || event.type === 'GenerationJoined') names.add(event.client);
+  for (const { event } of later)
+    if (event.type === 'GroupJoining' || event.type === 'GenerationJoined') names.add(event.client);
   return [...names].toSorted().map((client) => {
     const when = (type: 'GroupJoining' | 'GenerationJoined' | 'PartitionsAssigned'): InstantUs | null =>
       later.find(({ event }) => event.type === type && event.client === client)?.id.atUs ?? null;
     const comings = [...earlier, ...later].filter(
-      ({ event }) => (event.type === 'GroupMemberAdded' || event.type === 'GroupMemberRemoved') && event.clientId === client,
+      ({ event }) =>
+        (event.type === 'GroupMemberAdded' || event.type === 'GroupMemberRemoved') && event.clientId === client,
     );
     return {
       client,
       joiningUs: when('GroupJoining') ?? alreadyJoining(earlier, client),
       joinedUs: when('GenerationJoined'),
       assignedUs: when('PartitionsAssigned'),
-      isLeader: later.some(({ event }) => event.type === 'GenerationJoined' && event.client === client && event.isLeader),
+      isLeader: later.some(
+        ({ event }) => event.type === 'GenerationJoined' && event.client === client && event.isLeader,
+      ),
       isGone: comings.at(-1)?.event.type === 'GroupMemberRemoved',
       before: before.get(client) ?? [],
       after: after === null ? null : (after.get(client) ?? []),

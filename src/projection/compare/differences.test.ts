@@ -22,7 +22,9 @@ describe('two futures', () => {
       brokers: here.brokers.map((one) => ({
         ...one,
         process: one.brokerId === 2 ? ('killed' as const) : one.process,
-        replicas: one.replicas.map((replica) => (replica.key === part.key ? { ...replica, highWatermark: 3 } : replica)),
+        replicas: one.replicas.map((replica) =>
+          replica.key === part.key ? { ...replica, highWatermark: 3 } : replica,
+        ),
       })),
     };
     const found = differencesOf(here, there);
@@ -37,7 +39,12 @@ describe('two futures', () => {
       return run.view();
     });
     if (lossy === undefined || calm === undefined) throw new Error('two views expected');
-    expect(differencesOf(lossy, calm)).toContainEqual({ type: 'lost', key: 'payments-0', fromOffset: 4, where: 'here' });
+    expect(differencesOf(lossy, calm)).toContainEqual({
+      type: 'lost',
+      key: 'payments-0',
+      fromOffset: 4,
+      where: 'here',
+    });
     expect(differencesOf(lossy, structuredClone(lossy))).toEqual([]);
   });
 });

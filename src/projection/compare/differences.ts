@@ -3,13 +3,28 @@ import type { LossView, PartitionKey, PartitionView, ProcessView, View } from '.
 
 /** What is otherwise in another future; `here` is the open branch. */
 export type Difference =
-  | { readonly type: 'process'; readonly host: string; readonly here: ProcessView | null; readonly there: ProcessView | null }
+  | {
+      readonly type: 'process';
+      readonly host: string;
+      readonly here: ProcessView | null;
+      readonly there: ProcessView | null;
+    }
   | { readonly type: 'controller'; readonly here: BrokerId | null; readonly there: BrokerId | null }
   | { readonly type: 'leader'; readonly key: PartitionKey; readonly here: Led; readonly there: Led }
-  | { readonly type: 'isr'; readonly key: PartitionKey; readonly here: readonly BrokerId[]; readonly there: readonly BrokerId[] }
+  | {
+      readonly type: 'isr';
+      readonly key: PartitionKey;
+      readonly here: readonly BrokerId[];
+      readonly there: readonly BrokerId[];
+    }
   | { readonly type: 'highWatermark'; readonly key: PartitionKey; readonly here: Offset; readonly there: Offset }
   /** Acknowledged records from that offset on are gone in that future, and not the same ones in the other. */
-  | { readonly type: 'lost'; readonly key: PartitionKey; readonly fromOffset: Offset; readonly where: 'here' | 'there' };
+  | {
+      readonly type: 'lost';
+      readonly key: PartitionKey;
+      readonly fromOffset: Offset;
+      readonly where: 'here' | 'there';
+    };
 
 export interface Led {
   /** -1 or null: nobody. */
@@ -19,7 +34,12 @@ export interface Led {
 
 /** What differs between two futures at one virtual time, the weightiest first. */
 export function differencesOf(here: View, there: View): Difference[] {
-  return [...processes(here, there), ...lost(here, there), ...controllers(here, there), ...here.partitions.flatMap((part) => ofPartition(part, here, there))];
+  return [
+    ...processes(here, there),
+    ...lost(here, there),
+    ...controllers(here, there),
+    ...here.partitions.flatMap((part) => ofPartition(part, here, there)),
+  ];
 }
 
 /** Brokers that a difference is about, to be marked on the stage. */
@@ -28,7 +48,9 @@ export function hostsThatDiffer(differences: readonly Difference[]): ReadonlySet
   for (const one of differences) {
     if (one.type === 'process') hosts.add(one.host);
     else if (one.type === 'leader') for (const { leader } of [one.here, one.there]) hosts.add(`b${leader}`);
-    else if (one.type === 'isr') for (const id of [...one.here, ...one.there]) if (one.here.includes(id) !== one.there.includes(id)) hosts.add(`b${id}`);
+    else if (one.type === 'isr')
+      for (const id of [...one.here, ...one.there])
+        if (one.here.includes(id) !== one.there.includes(id)) hosts.add(`b${id}`);
   }
   return hosts;
 }
@@ -51,13 +73,20 @@ function processes(here: View, there: View): Difference[] {
 function lost({ losses: here }: View, { losses: there }: View): Difference[] {
   const only = (own: readonly LossView[], other: readonly LossView[], where: 'here' | 'there'): Difference[] =>
     own
-      .filter((loss) => !other.some((one) => one.key === loss.key && one.fromOffset === loss.fromOffset && one.recordCount >= loss.recordCount))
+      .filter(
+        (loss) =>
+          !other.some(
+            (one) => one.key === loss.key && one.fromOffset === loss.fromOffset && one.recordCount >= loss.recordCount,
+          ),
+      )
       .map((loss) => ({ type: 'lost', key: loss.key, fromOffset: loss.fromOffset, where }));
   return [...only(here, there, 'here'), ...only(there, here, 'there')];
 }
 
 function controllers({ truth: here }: View, { truth: there }: View): Difference[] {
-  return here.controller === there.controller ? [] : [{ type: 'controller', here: here.controller, there: there.controller }];
+  return here.controller === there.controller
+    ? []
+    : [{ type: 'controller', here: here.controller, there: there.controller }];
 }
 
 function ofPartition(part: PartitionView, here: View, there: View): Difference[] {
@@ -66,16 +95,22 @@ function ofPartition(part: PartitionView, here: View, there: View): Difference[]
   const { key } = part;
   const found: Difference[] = [];
   if (part.leader !== other.leader) found.push({ type: 'leader', key, here: part, there: other });
-  if (part.isr.slice().sort(ascending).join() !== other.isr.slice().sort(ascending).join()) found.push({ type: 'isr', key, here: part.isr, there: other.isr });
+  if (part.isr.slice().sort(ascending).join() !== other.isr.slice().sort(ascending).join())
+    found.push({ type: 'isr', key, here: part.isr, there: other.isr });
   const [own, others] = [committed(here, part), committed(there, other)];
   if (own !== others) found.push({ type: 'highWatermark', key, here: own, there: others });
   return found;
 }
 
 function committed(view: View, { key, leader }: PartitionView): Offset {
-  const replicas = view.brokers.flatMap((broker) => broker.replicas.filter((one) => one.key === key).map((replica) => ({ id: broker.brokerId, replica })));
+  const replicas = view.brokers.flatMap((broker) =>
+    broker.replicas.filter((one) => one.key === key).map((replica) => ({ id: broker.brokerId, replica })),
+  );
   const leading = replicas.find((one) => one.id === leader);
-  return leading?.replica.highWatermark ?? replicas.reduce((greatest, one) => Math.max(greatest, one.replica.highWatermark), 0);
+  return (
+    leading?.replica.highWatermark ??
+    replicas.reduce((greatest, one) => Math.max(greatest, one.replica.highWatermark), 0)
+  );
 }
 
 function ascending(a: number, b: number): number {

@@ -1,4 +1,9 @@
-import { PARTITION_CHART, REPLICA_CHART, type PartitionState, type ReplicaState } from '../../engine/controller/charts.ts';
+import {
+  PARTITION_CHART,
+  REPLICA_CHART,
+  type PartitionState,
+  type ReplicaState,
+} from '../../engine/controller/charts.ts';
 import type { ControllerEvent } from '../../engine/controller/state.ts';
 import type { BrokerId, ControllerEpoch, HostName } from '../../engine/kernel/units.ts';
 

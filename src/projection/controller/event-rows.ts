@@ -18,7 +18,9 @@ function aboutOf(event: ControllerEvent): string {
     case 'TopicDeletionStopReplicaResponseReceived':
       return `broker ${event.brokerId}`;
     case 'Request':
-      return 'brokerId' in event.frame.body ? `${event.frame.api}, broker ${event.frame.body.brokerId}` : event.frame.api;
+      return 'brokerId' in event.frame.body
+        ? `${event.frame.api}, broker ${event.frame.body.brokerId}`
+        : event.frame.api;
     default:
       return '';
   }
@@ -57,7 +59,9 @@ export function stepText(task: Task): string {
     case 'stopFollowers':
       return `StopReplica ${task.brokerId}`;
     case 'reassign':
-      return isBeingReassigned(task.assignment) ? `onPartitionReassignment ${task.key}` : `cancel reassignment ${task.key}`;
+      return isBeingReassigned(task.assignment)
+        ? `onPartitionReassignment ${task.key}`
+        : `cancel reassignment ${task.key}`;
     case 'writeAssignment':
     case 'assignInMemory':
       return `${task.key}: replicas ${task.assignment.replicas.join(', ')}`;

@@ -23,7 +23,8 @@ describe('what a controller does', () => {
       const [view] = image.view;
       const current = view?.current ?? null;
       if (current !== null && current.awaits !== null) awaited.add(`${current.type}: ${current.awaits.operation}`);
-      for (const { brokerId, sending } of view?.channels ?? []) if (sending !== null) sent.add(`${sending.api} to ${brokerId}`);
+      for (const { brokerId, sending } of view?.channels ?? [])
+        if (sending !== null) sent.add(`${sending.api} to ${brokerId}`);
       longest = Math.max(longest, view?.queuedCount ?? 0);
       if (ms % 1000 === 0) expect(image.view).toEqual(projectControllers(player.world, 'orders-0', null).view);
     }
@@ -31,7 +32,11 @@ describe('what a controller does', () => {
     expect([...awaited].some((one) => one.startsWith('BrokerChange: '))).toBe(true);
     expect([...sent].toSorted()).toContain('LeaderAndIsr to 2');
     expect(longest).toBeGreaterThan(0);
-    expect(image?.view[0]).toMatchObject({ isElected: true, epoch: 1, partitionCounts: { OnlinePartition: 7, OfflinePartition: 0 } });
+    expect(image?.view[0]).toMatchObject({
+      isElected: true,
+      epoch: 1,
+      partitionCounts: { OnlinePartition: 7, OfflinePartition: 0 },
+    });
     expect(image?.view[0]?.focus).toEqual({
       key: 'orders-0',
       partition: 'OnlinePartition',
@@ -51,7 +56,8 @@ describe('what a controller does', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 22_000);
     const first = projectControllers(player.world, null, null).view[0]?.brokerId ?? 0;
-    for (const to of ['zk1', 'zk2', 'zk3', 'b1', 'b2', 'b3']) if (to !== `b${first}`) give(player, { type: 'cutLink', from: `b${first}`, to });
+    for (const to of ['zk1', 'zk2', 'zk3', 'b1', 'b2', 'b3'])
+      if (to !== `b${first}`) give(player, { type: 'cutLink', from: `b${first}`, to });
     playUntil(player, 45_000);
     const { view } = projectControllers(player.world, null, null);
     expect(view.toSorted((a, b) => a.epoch - b.epoch).map((one) => [one.brokerId, one.epoch, one.isElected])).toEqual([

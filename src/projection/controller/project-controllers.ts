@@ -1,5 +1,11 @@
 import type { PartitionState, ReplicaState } from '../../engine/controller/charts.ts';
-import { replicaKey, type ActiveController, type BrokerChannel, type ChannelRequest, type ControllerState } from '../../engine/controller/state.ts';
+import {
+  replicaKey,
+  type ActiveController,
+  type BrokerChannel,
+  type ChannelRequest,
+  type ControllerState,
+} from '../../engine/controller/state.ts';
 import { changedKeys } from '../../engine/kernel/map-changes.ts';
 import { emptyMap, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { KafkaServerState } from '../../engine/process/kafka-server-state.ts';
@@ -32,7 +38,11 @@ interface CountedStates {
  * All brokers that believe to be the controller. `focus` is the partition whose states are told by themselves. Parts of the view that are as they
  * were in `before` are the same objects, and so is the view when nothing changed.
  */
-export function projectControllers(world: World, focus: string | null, before: ControllersImage | null): ControllersImage {
+export function projectControllers(
+  world: World,
+  focus: string | null,
+  before: ControllersImage | null,
+): ControllersImage {
   const counted = new Map<string, CountedStates>();
   const views: ControllerView[] = [];
   let elected: number | null | undefined;
@@ -61,7 +71,12 @@ export function projectControllers(world: World, focus: string | null, before: C
   return { view: share(before?.view, views), counted };
 }
 
-const NO_PARTITIONS: CountedStates['partitions'] = { NonExistentPartition: 0, NewPartition: 0, OnlinePartition: 0, OfflinePartition: 0 };
+const NO_PARTITIONS: CountedStates['partitions'] = {
+  NonExistentPartition: 0,
+  NewPartition: 0,
+  OnlinePartition: 0,
+  OfflinePartition: 0,
+};
 const NO_REPLICAS: CountedStates['replicas'] = {
   NonExistentReplica: 0,
   NewReplica: 0,
@@ -109,7 +124,10 @@ function queueOf(server: KafkaServerState): Pick<ControllerView, 'current' | 'qu
 }
 
 /** The answers that the event waits for are those that the session still owes to its call. */
-function awaitedOf({ session }: KafkaServerState, { awaiting }: NonNullable<ControllerState['current']>): AwaitedAnswers | null {
+function awaitedOf(
+  { session }: KafkaServerState,
+  { awaiting }: NonNullable<ControllerState['current']>,
+): AwaitedAnswers | null {
   const pending = awaiting === null ? undefined : session.calls.find(({ call }) => call.tag === awaiting.tag);
   if (pending === undefined) return null;
   const { operations } = pending.call;
@@ -124,7 +142,12 @@ function awaitedOf({ session }: KafkaServerState, { awaiting }: NonNullable<Cont
             .filter(Boolean)
             .join(', ')
         : next.path;
-  return { operation: `${next?.op ?? ''} ${path}`, answeredCount, askedCount: operations.length, isConnected: session.status === 'connected' };
+  return {
+    operation: `${next?.op ?? ''} ${path}`,
+    answeredCount,
+    askedCount: operations.length,
+    isConnected: session.status === 'connected',
+  };
 }
 
 function focusOf(active: ActiveController, key: string | null): ControllerView['focus'] {

@@ -10,7 +10,11 @@ import { cutPart, filesSignature, PART_BYTES, type FilesView } from './files-vie
 function log(batchCount: number, valueBytes: number): Uint8Array {
   const value = utf8Encode('x'.repeat(valueBytes));
   const batches = Array.from({ length: batchCount }, (_, i) =>
-    buildBatch([{ timestamp: 1, key: null, value, headers: [] }], { baseOffset: i }, (sizeBytes) => new Uint8Array(sizeBytes)),
+    buildBatch(
+      [{ timestamp: 1, key: null, value, headers: [] }],
+      { baseOffset: i },
+      (sizeBytes) => new Uint8Array(sizeBytes),
+    ),
   );
   const whole = new Uint8Array(batches.reduce((sum, batch) => sum + batch.length, 0));
   let at = 0;
@@ -56,14 +60,20 @@ describe('parts of a file', () => {
       expect(starts.map((start) => start % entryBytes)).toEqual(starts.map(() => 0));
       expect([starts.length, joined.length]).toEqual([3, whole.length]);
     }
-    for (const name of ['1.snapshot', 'replication-offset-checkpoint', 'meta.properties']) expect(partsOf(name, whole).starts).toEqual([0]);
+    for (const name of ['1.snapshot', 'replication-offset-checkpoint', 'meta.properties'])
+      expect(partsOf(name, whole).starts).toEqual([0]);
   });
 
   test('[R2] of other files are pieces of one size; past the end comes the last', () => {
     const whole = new Uint8Array(PART_BYTES * 2 + 1);
     expect(partsOf('x.index', whole).starts).toEqual([0, PART_BYTES, PART_BYTES * 2]);
     expect(cutPart('x.index', whole, 1e9).from).toBe(PART_BYTES * 2);
-    expect(cutPart('x.index', new Uint8Array(), 0)).toEqual({ from: 0, bytes: new Uint8Array(), previous: null, next: null });
+    expect(cutPart('x.index', new Uint8Array(), 0)).toEqual({
+      from: 0,
+      bytes: new Uint8Array(),
+      previous: null,
+      next: null,
+    });
   });
 });
 
@@ -71,12 +81,24 @@ describe('where the bytes of a file are', () => {
   test('[R1] what the device has is told byte for byte; a new name, a new size and other content wait for it', () => {
     const first = appendToFile(emptyTree(), 'a', new Uint8Array(5000));
     const disk = emptyDisk(first);
-    expect(fileStatus(disk, 'a')).toMatchObject({ dataEnd: 5000, onDeviceUpTo: 5000, journalOnly: false, dirtySinceUs: null });
-    const grown = { ...disk, cache: appendToFile(first, 'a', new Uint8Array(4000)), dirtySinceUs: mapSet(disk.dirtySinceUs, 'a', 7) };
+    expect(fileStatus(disk, 'a')).toMatchObject({
+      dataEnd: 5000,
+      onDeviceUpTo: 5000,
+      journalOnly: false,
+      dirtySinceUs: null,
+    });
+    const grown = {
+      ...disk,
+      cache: appendToFile(first, 'a', new Uint8Array(4000)),
+      dirtySinceUs: mapSet(disk.dirtySinceUs, 'a', 7),
+    };
     const status = fileStatus(grown, 'a');
     expect(status).toMatchObject({ dataEnd: 9000, onDeviceUpTo: 5000, journalOnly: true, dirtySinceUs: 7 });
     expect(status === null ? null : dirtyPages(status)).toEqual({ first: 1, end: 3 });
-    expect(fileStatus({ ...disk, device: mapDelete(disk.device, 'a') }, 'a')).toMatchObject({ onDeviceUpTo: 0, journalOnly: true });
+    expect(fileStatus({ ...disk, device: mapDelete(disk.device, 'a') }, 'a')).toMatchObject({
+      onDeviceUpTo: 0,
+      journalOnly: true,
+    });
     const other = mapGet(first, 'a');
     if (other === undefined) throw new Error('a file expected');
     expect(fileStatus({ ...disk, cache: mapSet(first, 'a', { ...other, generation: 9 }) }, 'a')?.onDeviceUpTo).toBe(0);
@@ -90,7 +112,17 @@ describe('where the bytes of a file are', () => {
   });
 
   test('[R3] the signature tells every difference that is shown', () => {
-    const file = { path: 'a', sizeBytes: 1, dataEnd: 1, onDeviceUpTo: 0, journalOnly: true, dirtySinceUs: 3, flushing: false, coldPages: [], version: '1.1.1' };
+    const file = {
+      path: 'a',
+      sizeBytes: 1,
+      dataEnd: 1,
+      onDeviceUpTo: 0,
+      journalOnly: true,
+      dirtySinceUs: 3,
+      flushing: false,
+      coldPages: [],
+      version: '1.1.1',
+    };
     const view: FilesView = {
       host: 'b1',
       files: [file],

@@ -62,8 +62,12 @@ export function readFilesOf(world: World, host: HostName, prefix: string): reado
   if (runner === undefined) return [];
   const { cache } = runner.state.disk;
   return allFileStatuses(runner.state.disk)
-    .filter(({ path }) => path === prefix || path.startsWith(prefix.endsWith('/') || prefix === '' ? prefix : `${prefix}/`))
-    .flatMap(({ path }) => (mapGet(cache, path) === undefined ? [] : [{ path, bytes: Uint8Array.from(readFile(cache, path) ?? []) }]));
+    .filter(
+      ({ path }) => path === prefix || path.startsWith(prefix.endsWith('/') || prefix === '' ? prefix : `${prefix}/`),
+    )
+    .flatMap(({ path }) =>
+      mapGet(cache, path) === undefined ? [] : [{ path, bytes: Uint8Array.from(readFile(cache, path) ?? []) }],
+    );
 }
 
 function partOf(cache: FileTree, status: FileStatus, from: number): FilePart {
@@ -72,13 +76,22 @@ function partOf(cache: FileTree, status: FileStatus, from: number): FilePart {
 }
 
 /** The part of a file that holds `from`, copied; past the end it is the last part. */
-export function cutPart(path: string, whole: Uint8Array, from: number): Pick<FilePart, 'from' | 'bytes' | 'previous' | 'next'> {
+export function cutPart(
+  path: string,
+  whole: Uint8Array,
+  from: number,
+): Pick<FilePart, 'from' | 'bytes' | 'previous' | 'next'> {
   const starts = startsOfParts(path, whole);
   let at = 0;
   while (at + 1 < starts.length && (starts[at + 1] ?? 0) <= from) at += 1;
   const start = starts[at] ?? 0;
   const next = starts[at + 1] ?? null;
-  return { from: start, bytes: whole.slice(start, next ?? whole.length), previous: at === 0 ? null : (starts[at - 1] ?? null), next };
+  return {
+    from: start,
+    bytes: whole.slice(start, next ?? whole.length),
+    previous: at === 0 ? null : (starts[at - 1] ?? null),
+    next,
+  };
 }
 
 /** Each part must make sense by itself: it begins at a batch or at an entry. What has a checksum or a count over all of it stays whole. */
@@ -138,7 +151,8 @@ function coldText({ coldPages }: FileStatus): string {
 export function filesSignature(view: FilesView | null): string {
   if (view === null) return '';
   const files = view.files.map(
-    (file) => `${file.path} ${file.version} ${file.onDeviceUpTo} ${file.journalOnly} ${file.dirtySinceUs} ${file.flushing} ${coldText(file)}`,
+    (file) =>
+      `${file.path} ${file.version} ${file.onDeviceUpTo} ${file.journalOnly} ${file.dirtySinceUs} ${file.flushing} ${coldText(file)}`,
   );
   const part = view.chosen === null ? '' : `${view.chosen.path} ${view.chosen.from} ${view.chosen.version}`;
   return `${view.host}|${part}|${files.join('|')}`;

@@ -2,7 +2,9 @@ import { utf8Decode } from '../../engine/kernel/bytes.ts';
 import type { Time } from './fields.ts';
 
 /** Bytes of a key, value or header for a reader: as text, or as hexadecimal numbers where they are no text. */
-export type Content = { readonly is: 'null' } | { readonly is: 'text' | 'hex'; readonly shown: string; readonly sizeBytes: number; readonly isCut: boolean };
+export type Content =
+  | { readonly is: 'null' }
+  | { readonly is: 'text' | 'hex'; readonly shown: string; readonly sizeBytes: number; readonly isCut: boolean };
 
 const SHOWN_CHARACTERS = 200;
 const SHOWN_BYTES = 64;

@@ -17,7 +17,12 @@ interface Golden {
 
 const GOLDENS: readonly Golden[] = readdirSync(SEGMENTS)
   .filter((name) => statSync(SEGMENTS + name).isDirectory())
-  .flatMap((dir) => readdirSync(SEGMENTS + dir).map((name) => ({ path: `${dir}/${name}`, bytes: new Uint8Array(readFileSync(`${SEGMENTS}${dir}/${name}`)) })));
+  .flatMap((dir) =>
+    readdirSync(SEGMENTS + dir).map((name) => ({
+      path: `${dir}/${name}`,
+      bytes: new Uint8Array(readFileSync(`${SEGMENTS}${dir}/${name}`)),
+    })),
+  );
 const PLAIN = GOLDENS.filter(({ path }) => !/gzip|snappy|lz4|zstd/.test(path));
 
 /** Every byte has its place, once. */
@@ -25,7 +30,8 @@ function coversAll(spans: readonly FileSpan[], from: number, to: number): boolea
   let at = from;
   for (const span of spans) {
     if (span.from !== at || span.to <= span.from) return false;
-    if (span.decompressed !== true && span.children.length > 0 && !coversAll(span.children, span.from, span.to)) return false;
+    if (span.decompressed !== true && span.children.length > 0 && !coversAll(span.children, span.from, span.to))
+      return false;
     at = span.to;
   }
   return at === to;
@@ -40,7 +46,9 @@ interface SeenRecord {
 function recordsOf(decoded: DecodedFile): SeenRecord[] {
   return decoded.spans
     .flatMap((batch) => batch.children)
-    .flatMap((child) => (child.field === 'record' ? [{ offset: child.value.offset, content: JSON.stringify(child.value.text) }] : []));
+    .flatMap((child) =>
+      child.field === 'record' ? [{ offset: child.value.offset, content: JSON.stringify(child.value.text) }] : [],
+    );
 }
 
 describe('files of a real broker', () => {
@@ -57,18 +65,30 @@ describe('files of a real broker', () => {
   });
 
   test('[R1] say what a broker wrote: records, aborted transactions, producers, epochs', () => {
-    const read = (path: string): DecodedFile => decodeFile(path, GOLDENS.find((golden) => golden.path === path)?.bytes ?? new Uint8Array(), NO_CODECS);
+    const read = (path: string): DecodedFile =>
+      decodeFile(path, GOLDENS.find((golden) => golden.path === path)?.bytes ?? new Uint8Array(), NO_CODECS);
     const txn = read('g-txn-0/00000000000000000004.log');
     expect(recordsOf(txn).some(({ content }) => content === '{"control":"ABORT"}')).toBe(true);
-    expect(read('g-txn-0/00000000000000000004.txnindex').spans.map((span) => span.field)).toEqual(['abortedTxn', 'abortedTxn']);
-    expect(read('g-txn-0/00000000000000000004.snapshot').spans.filter((span) => span.field === 'producerEntry')).toHaveLength(2);
-    expect(read('g-none-0/00000000000000000120.index').spans[0]).toMatchObject({ field: 'indexEntry', value: { offset: 159n, position: 1499 } });
+    expect(read('g-txn-0/00000000000000000004.txnindex').spans.map((span) => span.field)).toEqual([
+      'abortedTxn',
+      'abortedTxn',
+    ]);
+    expect(
+      read('g-txn-0/00000000000000000004.snapshot').spans.filter((span) => span.field === 'producerEntry'),
+    ).toHaveLength(2);
+    expect(read('g-none-0/00000000000000000120.index').spans[0]).toMatchObject({
+      field: 'indexEntry',
+      value: { offset: 159n, position: 1499 },
+    });
     expect(read('g-none-0/leader-epoch-checkpoint').spans).toMatchObject([
       { field: 'checkpointVersion', value: '0' },
       { field: 'checkpointCount', value: '1' },
       { field: 'epochEntry', value: { epoch: '0', startOffset: '0' } },
     ]);
-    expect(read('g-none-0/partition.metadata').spans[1]).toMatchObject({ field: 'topicId', value: 'cvXMsO8qR52gAHeD9V7_cw' });
+    expect(read('g-none-0/partition.metadata').spans[1]).toMatchObject({
+      field: 'topicId',
+      value: 'cvXMsO8qR52gAHeD9V7_cw',
+    });
   });
 });
 
@@ -78,7 +98,10 @@ test('[R5] an index of a running broker: its entries, then zeros to its full siz
     const bytes = new Uint8Array(name.endsWith('.index') ? 10_485_760 : 10_485_756);
     bytes.set(entries);
     const { spans, problem } = decodeFile(name, bytes, NO_CODECS);
-    expect({ problem, fields: spans.map((one) => one.field).slice(3) }).toEqual({ problem: null, fields: ['preallocated'] });
+    expect({ problem, fields: spans.map((one) => one.field).slice(3) }).toEqual({
+      problem: null,
+      fields: ['preallocated'],
+    });
     expect(coversAll(spans, 0, bytes.length)).toBe(true);
   }
 });
@@ -88,7 +111,10 @@ test('[R5] what a cut left behind the entries of a running broker is told as suc
   const offsets = new DataView(bytes.buffer);
   for (const [i, offset] of [5, 9, 7, 11].entries()) offsets.setInt32(i * 8, offset);
   const { spans, problem } = decodeFile('orders-0/00000000000000000000.index', bytes, NO_CODECS);
-  expect({ problem, fields: spans.map((one) => one.field) }).toEqual({ problem: null, fields: ['indexEntry', 'indexEntry', 'leftover', 'preallocated'] });
+  expect({ problem, fields: spans.map((one) => one.field) }).toEqual({
+    problem: null,
+    fields: ['indexEntry', 'indexEntry', 'leftover', 'preallocated'],
+  });
   expect(coversAll(spans, 0, bytes.length)).toBe(true);
 });
 
@@ -105,7 +131,8 @@ describe('bad bytes', () => {
           const decoded = decodeFile(path, bad, NO_CODECS);
           if (!coversAll(decoded.spans, 0, bad.length)) faults.push(`${path}: a gap after a change at ${at}`);
           // A wrong base offset, epoch or magic lies outside the CRC, so the records' offsets may differ, never their content.
-          for (const { content } of recordsOf(decoded)) if (!sound.has(content)) faults.push(`${path}: ${content} after a change at ${at}`);
+          for (const { content } of recordsOf(decoded))
+            if (!sound.has(content)) faults.push(`${path}: ${content} after a change at ${at}`);
         }
       }
     }
@@ -146,6 +173,8 @@ describe('bad bytes', () => {
     });
     expect(decodeFile('x/1.index', new Uint8Array(9), NO_CODECS).problem?.error).toBe('CorruptIndexException');
     expect(decodeFile('x/1.snapshot', new Uint8Array(20), NO_CODECS).problem?.error).toBe('CorruptSnapshotException');
-    expect(decodeFile('x/leader-epoch-checkpoint', new Uint8Array([48, 10, 50, 10]), NO_CODECS).problem).toMatchObject({ error: 'IOException' });
+    expect(decodeFile('x/leader-epoch-checkpoint', new Uint8Array([48, 10, 50, 10]), NO_CODECS).problem).toMatchObject({
+      error: 'IOException',
+    });
   });
 });

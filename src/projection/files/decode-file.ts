@@ -4,7 +4,13 @@ import { offsetIndexSpans, timeIndexSpans, txnIndexSpans } from './index-spans.t
 import { logSpans } from './log-spans.ts';
 import { snapshotSpans } from './snapshot-spans.ts';
 import { span, type DecodedFile, type FileKind } from './span.ts';
-import { epochCheckpointSpans, isOffsetCheckpoint, jsonSpans, offsetCheckpointSpans, propertySpans } from './text-spans.ts';
+import {
+  epochCheckpointSpans,
+  isOffsetCheckpoint,
+  jsonSpans,
+  offsetCheckpointSpans,
+  propertySpans,
+} from './text-spans.ts';
 
 /** What a file of a log dir is, by its name; a file that waits to be deleted or swapped in is what it was. */
 export function fileKindOf(path: string): FileKind {
@@ -64,7 +70,8 @@ export function decodeFile(path: string, bytes: Uint8Array, codecs: Codecs, from
     case 'unknown':
       return {
         kind,
-        spans: bytes.length === 0 ? [] : [span({ from, to: from + bytes.length }, 'foreign', { sizeBytes: bytes.length })],
+        spans:
+          bytes.length === 0 ? [] : [span({ from, to: from + bytes.length }, 'foreign', { sizeBytes: bytes.length })],
         problem: null,
       };
   }

@@ -56,7 +56,12 @@ export type RecordText = { readonly key: Content; readonly value: Content } | { 
 /** Everything that bytes of a log dir can mean, each with the type of its value. Words for them are the page's, in each language. */
 export interface FieldValues {
   // Record batches, as in Kafka's description of the format.
-  readonly batch: { readonly first: bigint; readonly last: bigint; readonly recordCount: number; readonly isControl: boolean };
+  readonly batch: {
+    readonly first: bigint;
+    readonly last: bigint;
+    readonly recordCount: number;
+    readonly isControl: boolean;
+  };
   readonly baseOffset: bigint;
   readonly batchLength: number;
   readonly partitionLeaderEpoch: number;
@@ -171,9 +176,14 @@ export interface ReasonValues {
 export type ReasonId = keyof ReasonValues;
 
 /** One reason with its values. */
-export type Reason<R extends ReasonId = ReasonId> = { readonly [K in R]: { readonly reason: K; readonly values: ReasonValues[K] } }[R];
+export type Reason<R extends ReasonId = ReasonId> = {
+  readonly [K in R]: { readonly reason: K; readonly values: ReasonValues[K] };
+}[R];
 
-const named = <Name extends string | null>(name: Name, kind: SpanKind): { readonly name: Name; readonly kind: SpanKind } => ({ name, kind });
+const named = <Name extends string | null>(
+  name: Name,
+  kind: SpanKind,
+): { readonly name: Name; readonly kind: SpanKind } => ({ name, kind });
 
 /** Kafka's name of each field, which is the same in every language, and its colour. Null: Kafka has no name for it, so that each language has a word. */
 export const FIELDS = {

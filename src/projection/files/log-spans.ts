@@ -41,7 +41,10 @@ export function logSpans(bytes: Uint8Array, origin: number, codecs: Codecs): Dec
 }
 
 function corrupt(reason: Reason, at: number): FileProblem {
-  const kafkaSays = reason.reason === 'wrongCrc' ? `Record is corrupt (stored crc = ${reason.values.stored}, computed crc = ${reason.values.computed})` : null;
+  const kafkaSays =
+    reason.reason === 'wrongCrc'
+      ? `Record is corrupt (stored crc = ${reason.values.stored}, computed crc = ${reason.values.computed})`
+      : null;
   return { error: 'CORRUPT_MESSAGE', reason, at, kafkaSays };
 }
 
@@ -51,13 +54,19 @@ function wholeBatch(bytes: Uint8Array, at: number): WholeBatch {
   const leftBytes = bytes.length - at;
   if (leftBytes < LOG_OVERHEAD_BYTES) return { ok: false, reason: { reason: 'tooFewForBatch', values: { leftBytes } } };
   const sizeBytes = batchSizeBytes(bytes.subarray(at, at + LOG_OVERHEAD_BYTES));
-  if (sizeBytes < SMALLEST_BATCH_BYTES) return { ok: false, reason: { reason: 'batchTooShort', values: { batchLength: sizeBytes - LOG_OVERHEAD_BYTES } } };
-  if (sizeBytes > leftBytes) return { ok: false, reason: { reason: 'batchCut', values: { saidBytes: sizeBytes, leftBytes } } };
+  if (sizeBytes < SMALLEST_BATCH_BYTES)
+    return { ok: false, reason: { reason: 'batchTooShort', values: { batchLength: sizeBytes - LOG_OVERHEAD_BYTES } } };
+  if (sizeBytes > leftBytes)
+    return { ok: false, reason: { reason: 'batchCut', values: { saidBytes: sizeBytes, leftBytes } } };
   const magic = bytes[at + MAGIC_AT] ?? 0;
   return magic === 2 ? { ok: true, sizeBytes } : { ok: false, reason: { reason: 'otherMagic', values: { magic } } };
 }
 
-function batchSpan(batch: Uint8Array, origin: number, codecs: Codecs): { readonly span: FileSpan; readonly problem: FileProblem | null } {
+function batchSpan(
+  batch: Uint8Array,
+  origin: number,
+  codecs: Codecs,
+): { readonly span: FileSpan; readonly problem: FileProblem | null } {
   const crc = { stored: storedCrc(batch), computed: crc32c(batch, CRC_FROM) >>> 0 };
   const isSound = crc.stored === crc.computed;
   const header = headerFields(batch, origin, crc);
@@ -81,7 +90,11 @@ interface HeaderFields {
   readonly lastOffsetDelta: number;
 }
 
-function headerFields(batch: Uint8Array, origin: number, crc: { readonly stored: number; readonly computed: number }): HeaderFields {
+function headerFields(
+  batch: Uint8Array,
+  origin: number,
+  crc: { readonly stored: number; readonly computed: number },
+): HeaderFields {
   const read = new FieldReader(batch, 0, origin);
   const baseOffset = read.field('baseOffset', read.int64());
   read.field('batchLength', read.int32());
@@ -118,7 +131,10 @@ function brokenRecords(batch: Uint8Array, origin: number, reason: Reason): reado
 function contentSpans(batch: Uint8Array, origin: number, codecs: Codecs): Decoded {
   const codec = codecOf(batch);
   const place = { from: origin + BATCH_OVERHEAD_BYTES, to: origin + batch.length };
-  const broken = (reason: Reason): Decoded => ({ spans: brokenRecords(batch, origin, reason), problem: corrupt(reason, place.from) });
+  const broken = (reason: Reason): Decoded => ({
+    spans: brokenRecords(batch, origin, reason),
+    problem: corrupt(reason, place.from),
+  });
   if (codec === null) return broken({ reason: 'unknownCodec', values: { codec: (batch[22] ?? 0) & 0x07 } });
   if (codec === 'none') {
     const read = recordSpans(batch, { bytes: batch, at: BATCH_OVERHEAD_BYTES }, { origin });

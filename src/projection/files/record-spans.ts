@@ -5,14 +5,23 @@ import { contentOf } from './content.ts';
 import type { FieldId, FieldValues, Reason, RecordText } from './fields.ts';
 import { span, type FileSpan, type Place } from './span.ts';
 
-const CONTROL_TYPES = ['ABORT', 'COMMIT', 'LEADER_CHANGE', 'SNAPSHOT_HEADER', 'SNAPSHOT_FOOTER', 'KRAFT_VERSION', 'KRAFT_VOTERS'];
+const CONTROL_TYPES = [
+  'ABORT',
+  'COMMIT',
+  'LEADER_CHANGE',
+  'SNAPSHOT_HEADER',
+  'SNAPSHOT_FOOTER',
+  'KRAFT_VERSION',
+  'KRAFT_VOTERS',
+];
 const CONTROL_KEY_BYTES = 4;
 const MARKER_BYTES = 6;
 
 /** Where records are: their bytes begin at `origin` of the file, or all have the place of the compressed stretch that they came from. */
 export type RecordsPlace = { readonly origin: number } | { readonly place: Place };
 
-export type RecordSpans = { readonly ok: true; readonly spans: readonly FileSpan[] } | { readonly ok: false; readonly reason: Reason };
+export type RecordSpans =
+  { readonly ok: true; readonly spans: readonly FileSpan[] } | { readonly ok: false; readonly reason: Reason };
 
 /** The records of a batch from `cursor` to the end of its bytes. */
 export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPlace): RecordSpans {
@@ -26,7 +35,9 @@ export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPla
     throw error;
   }
   const leftBytes = cursor.bytes.length - cursor.at;
-  return leftBytes === 0 ? { ok: true, spans } : { ok: false, reason: { reason: 'bytesAfterLast', values: { leftBytes } } };
+  return leftBytes === 0
+    ? { ok: true, spans }
+    : { ok: false, reason: { reason: 'bytesAfterLast', values: { leftBytes } } };
 }
 
 /** Thrown and caught in this file alone. */
@@ -76,14 +87,18 @@ class RecordReader {
     const start = cursor.at;
     const sizeBytes = readVarint(cursor);
     const end = cursor.at + sizeBytes;
-    if (sizeBytes < 0 || end > cursor.bytes.length) throw new BrokenRecord({ reason: 'recordSize', values: { sizeBytes, at: start } });
+    if (sizeBytes < 0 || end > cursor.bytes.length)
+      throw new BrokenRecord({ reason: 'recordSize', values: { sizeBytes, at: start } });
     this.put(start, 'recordLength', sizeBytes);
     const attributesAt = cursor.at;
     cursor.at += 1;
     this.put(attributesAt, 'recordAttributes', cursor.bytes[attributesAt] ?? 0);
     const timeAt = cursor.at;
     const timeDelta = readVarlong(cursor);
-    this.put(timeAt, 'timestampDelta', { delta: timeDelta, time: { epochMs: facts.appendTime ?? facts.baseTimestamp + BigInt(timeDelta) } });
+    this.put(timeAt, 'timestampDelta', {
+      delta: timeDelta,
+      time: { epochMs: facts.appendTime ?? facts.baseTimestamp + BigInt(timeDelta) },
+    });
     const offsetAt = cursor.at;
     const delta = readVarint(cursor);
     const offset = facts.baseOffset + BigInt(delta);
@@ -123,10 +138,12 @@ class RecordReader {
     const { cursor } = this;
     const countAt = cursor.at;
     const count = readVarint(cursor);
-    if (count < 0 || count > cursor.bytes.length - cursor.at) throw new BrokenRecord({ reason: 'headerCount', values: { count } });
+    if (count < 0 || count > cursor.bytes.length - cursor.at)
+      throw new BrokenRecord({ reason: 'headerCount', values: { count } });
     this.put(countAt, 'headersCount', count);
     for (let i = 0; i < count; i++) {
-      if (this.bytes('headerKeyLength', 'headerKey') === null) throw new BrokenRecord({ reason: 'headerWithoutKey', values: null });
+      if (this.bytes('headerKeyLength', 'headerKey') === null)
+        throw new BrokenRecord({ reason: 'headerWithoutKey', values: null });
       this.bytes('headerValueLength', 'headerValue');
     }
   }

@@ -18,7 +18,11 @@ export function snapshotSpans(bytes: Uint8Array, origin: number): Decoded {
   const crc = read.field('snapshotCrc', { stored: read.uint32(), computed: crc32c(bytes, CRC_FROM) >>> 0 });
   const count = read.field('producerCount', read.int32());
   const reason = problemOf({ version, crc, count, sizeBytes: bytes.length });
-  if (reason !== null) return { spans: [...read.spans, ...brokenRest(bytes, origin, HEADER_BYTES, reason)], problem: corrupt(reason, origin) };
+  if (reason !== null)
+    return {
+      spans: [...read.spans, ...brokenRest(bytes, origin, HEADER_BYTES, reason)],
+      problem: corrupt(reason, origin),
+    };
   const entries = Array.from({ length: count }, (_, i) => entrySpan(bytes, HEADER_BYTES + i * ENTRY_BYTES, origin));
   return { spans: [...read.spans, ...entries], problem: null };
 }
@@ -33,7 +37,9 @@ interface Header {
 function problemOf({ version, crc, count, sizeBytes }: Header): Reason | null {
   if (version !== VERSION) return { reason: 'snapshotVersion', values: { version } };
   if (crc.stored !== crc.computed) return { reason: 'wrongCrc', values: crc };
-  return count * ENTRY_BYTES === sizeBytes - HEADER_BYTES ? null : { reason: 'snapshotCount', values: { count, sizeBytes } };
+  return count * ENTRY_BYTES === sizeBytes - HEADER_BYTES
+    ? null
+    : { reason: 'snapshotCount', values: { count, sizeBytes } };
 }
 
 function corrupt(reason: Reason, at: number): FileProblem {
@@ -56,7 +62,12 @@ function entrySpan(bytes: Uint8Array, at: number, origin: number): FileSpan {
   read.field('lastTimestamp', { epochMs: read.int64() });
   read.field('snapshotCoordinatorEpoch', read.int32());
   read.field('currentTxnFirstOffset', read.int64());
-  return span({ from: origin + at, to: origin + at + ENTRY_BYTES }, 'producerEntry', { producerId, epoch, lastOffset }, read.spans);
+  return span(
+    { from: origin + at, to: origin + at + ENTRY_BYTES },
+    'producerEntry',
+    { producerId, epoch, lastOffset },
+    read.spans,
+  );
 }
 
 function brokenRest(bytes: Uint8Array, origin: number, at: number, reason: Reason): readonly FileSpan[] {

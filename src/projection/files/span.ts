@@ -1,7 +1,9 @@
 import { FIELDS, type FieldId, type FieldValues, type Reason, type SpanKind } from './fields.ts';
 
 /** A field with its value: what a stretch of bytes says. */
-export type Told<F extends FieldId = FieldId> = { readonly [K in F]: { readonly field: K; readonly value: FieldValues[K] } }[F];
+export type Told<F extends FieldId = FieldId> = {
+  readonly [K in F]: { readonly field: K; readonly value: FieldValues[K] };
+}[F];
 
 export interface Place {
   readonly from: number;
@@ -37,11 +39,26 @@ export interface DecodedFile extends Decoded {
 }
 
 export type FileKind =
-  'log' | 'index' | 'timeindex' | 'txnindex' | 'snapshot' | 'offsetCheckpoint' | 'epochCheckpoint' | 'metadata' | 'properties' | 'json' | 'unknown';
+  | 'log'
+  | 'index'
+  | 'timeindex'
+  | 'txnindex'
+  | 'snapshot'
+  | 'offsetCheckpoint'
+  | 'epochCheckpoint'
+  | 'metadata'
+  | 'properties'
+  | 'json'
+  | 'unknown';
 
 const NO_CHILDREN: readonly FileSpan[] = [];
 
-export function span<F extends FieldId>(place: Place, field: F, value: FieldValues[F], children = NO_CHILDREN): FileSpan {
+export function span<F extends FieldId>(
+  place: Place,
+  field: F,
+  value: FieldValues[F],
+  children = NO_CHILDREN,
+): FileSpan {
   // The compiler cannot see that a field and its own value make one of the union.
   return { from: place.from, to: place.to, field, value, kind: FIELDS[field].kind, children } as unknown as FileSpan;
 }

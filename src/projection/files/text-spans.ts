@@ -33,10 +33,16 @@ function lineSpans(bytes: Uint8Array, origin: number, name: Naming): FileSpan[] 
 }
 
 /** Version, count, then topic, partition and offset. */
-export function offsetCheckpointSpans(bytes: Uint8Array, origin: number, file: { readonly name: OffsetCheckpointName; readonly path: string }): Decoded {
+export function offsetCheckpointSpans(
+  bytes: Uint8Array,
+  origin: number,
+  file: { readonly name: OffsetCheckpointName; readonly path: string },
+): Decoded {
   const spans = lineSpans(bytes, origin, (place, text, index) => {
     const [topic = '', partition = '', offset = ''] = text.split(' ');
-    return index < 2 ? heading(place, text, index) : span(place, CHECKPOINTS[file.name], { partition: `${topic}-${partition}`, offset });
+    return index < 2
+      ? heading(place, text, index)
+      : span(place, CHECKPOINTS[file.name], { partition: `${topic}-${partition}`, offset });
   });
   return { spans, problem: problemOf(decodeOffsetCheckpoint(utf8Decode(bytes), file.path), origin) };
 }
@@ -54,8 +60,13 @@ function heading(place: Place, text: string, index: number): FileSpan {
   return span(place, index === 0 ? 'checkpointVersion' : 'checkpointCount', text);
 }
 
-function problemOf(read: { readonly ok: true } | { readonly ok: false; readonly message: string }, at: number): FileProblem | null {
-  return read.ok ? null : { error: 'IOException', reason: { reason: 'checkpoint', values: null }, at, kafkaSays: read.message };
+function problemOf(
+  read: { readonly ok: true } | { readonly ok: false; readonly message: string },
+  at: number,
+): FileProblem | null {
+  return read.ok
+    ? null
+    : { error: 'IOException', reason: { reason: 'checkpoint', values: null }, at, kafkaSays: read.message };
 }
 
 const PROPERTIES = {

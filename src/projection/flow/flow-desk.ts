@@ -54,7 +54,11 @@ export class FlowDesk {
   }
 
   /** A message that was sent before this moment, wherever the reader found it; null when that is too long ago. */
-  find(again: RunAgain, id: number, nowUs: InstantUs): { readonly sent: SentMessage; readonly recording: FlowRecording } | null {
+  find(
+    again: RunAgain,
+    id: number,
+    nowUs: InstantUs,
+  ): { readonly sent: SentMessage; readonly recording: FlowRecording } | null {
     for (const recording of [this.projector?.recording, this.searched]) {
       if (recording === undefined || recording === null || recording.find(id) === null) continue;
       recording.extend(nowUs);
@@ -79,10 +83,17 @@ export class FlowDesk {
     return openMessage(found.recording.world, found.sent, this.because.steps, nowUs);
   }
 
-  private recorded(again: RunAgain, { fromUs, untilUs }: { readonly fromUs: InstantUs; readonly untilUs: InstantUs }): FlowRecording {
+  private recorded(
+    again: RunAgain,
+    { fromUs, untilUs }: { readonly fromUs: InstantUs; readonly untilUs: InstantUs },
+  ): FlowRecording {
     const known = this.projector?.recording;
     const spanUs = untilUs - fromUs;
-    const isOfUse = known !== undefined && known.fromUs <= fromUs && known.untilUs >= fromUs && untilUs - known.fromUs <= MOST_SPANS * spanUs;
+    const isOfUse =
+      known !== undefined &&
+      known.fromUs <= fromUs &&
+      known.untilUs >= fromUs &&
+      untilUs - known.fromUs <= MOST_SPANS * spanUs;
     const recording = isOfUse ? known : new FlowRecording(again, fromUs);
     recording.extend(untilUs);
     return recording;

@@ -21,15 +21,25 @@ const WATCH: FlowWatch = {
 };
 
 function recorded(scenario: Scenario, fromS: number, toS: number): FlowRecording {
-  const recording = new FlowRecording(playedFlow(scenario, { keptMs: fromS * 1000, untilMs: toS * 1000 }), fromS * SECOND_US);
+  const recording = new FlowRecording(
+    playedFlow(scenario, { keptMs: fromS * 1000, untilMs: toS * 1000 }),
+    fromS * SECOND_US,
+  );
   recording.extend(toS * SECOND_US);
   return recording;
 }
 
 function wayOf({ from, to, fate, said }: FlowMessage): string {
   const about =
-    'recordCount' in said ? 'Produce' : 'leader' in said ? `leader ${said.leader}${said.isStale ? ', stale' : ''}` : 'path' in said ? said.path : '';
-  const what = said.type === 'request' ? `${said.api} ${said.leaderEpoch ?? ''}`.trim() : about === '' ? said.type : about;
+    'recordCount' in said
+      ? 'Produce'
+      : 'leader' in said
+        ? `leader ${said.leader}${said.isStale ? ', stale' : ''}`
+        : 'path' in said
+          ? said.path
+          : '';
+  const what =
+    said.type === 'request' ? `${said.api} ${said.leaderEpoch ?? ''}`.trim() : about === '' ? said.type : about;
   return `${from} > ${to}: ${what}${fate === 'lost' ? ' (lost)' : ''}`;
 }
 
@@ -65,7 +75,9 @@ describe('the flow of a leader that is killed', () => {
       'producer-1 > b2: Produce',
       'b2 > b3: records',
     ]);
-    expect(view.messages.map(({ sentUs }) => sentUs)).toEqual(view.messages.map(({ sentUs }) => sentUs).sort((a, b) => a - b));
+    expect(view.messages.map(({ sentUs }) => sentUs)).toEqual(
+      view.messages.map(({ sentUs }) => sentUs).sort((a, b) => a - b),
+    );
   });
 
   test('[R2] unfolds the time around each event, and says what is in the rest', () => {
@@ -95,7 +107,9 @@ describe('the flow of a leader that is killed', () => {
     const then = projector.project(WATCH, 26 * SECOND_US);
     expect(then.messages.every(({ sentUs }) => sentUs < 26 * SECOND_US)).toBe(true);
     expect(then.messages.filter(({ fate }) => fate === 'lost')).toEqual([]);
-    const onItsWay = then.messages.find((one) => one.from === 'producer-1' && one.said.type === 'produce' && one.fate === 'underWay');
+    const onItsWay = then.messages.find(
+      (one) => one.from === 'producer-1' && one.said.type === 'produce' && one.fate === 'underWay',
+    );
     expect(onItsWay).toBeDefined();
     expect(view.messages.find(({ id }) => id === onItsWay?.id)?.fate).toBe('lost');
   });
@@ -110,7 +124,8 @@ describe('the flow of a leader that is killed', () => {
   test('[R6] leaves out the columns and kinds that nobody wants to see', () => {
     const less = projector.project({ ...WATCH, screens: 4, hidden: ['b3'], groups: ['produce'] }, 40 * SECOND_US);
     expect(less.messages.length).toBeGreaterThan(0);
-    for (const { from, to, kind } of less.messages) expect([from === 'b3' || to === 'b3', kind]).toEqual([false, 'produce']);
+    for (const { from, to, kind } of less.messages)
+      expect([from === 'b3' || to === 'b3', kind]).toEqual([false, 'produce']);
     const apart = projector.project({ ...WATCH, serversApart: true }, 36 * SECOND_US);
     expect(apart.messages.some(({ from, to }) => from.startsWith('zk') && to.startsWith('zk'))).toBe(true);
   });

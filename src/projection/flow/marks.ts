@@ -30,5 +30,7 @@ export function isToldInFlow(record: TraceRecord): boolean {
 
 /** The partition that an event is about; null: it is about a machine, or about several. */
 export function partitionOf(event: TraceRecord['event']): string | null {
-  return 'topic' in event && 'partition' in event && typeof event.topic === 'string' ? `${event.topic}-${String(event.partition)}` : null;
+  return 'topic' in event && 'partition' in event && typeof event.topic === 'string'
+    ? `${event.topic}-${String(event.partition)}`
+    : null;
 }

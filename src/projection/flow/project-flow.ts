@@ -27,7 +27,10 @@ const LEAST_TRAFFIC_WEIGHT = 4;
 const EVENTS_US = 10_000_000;
 
 /** Where a recording must begin to show this. */
-export function flowFromUs({ screenUs, screens }: Pick<FlowWatch, 'screenUs' | 'screens'>, nowUs: InstantUs): InstantUs {
+export function flowFromUs(
+  { screenUs, screens }: Pick<FlowWatch, 'screenUs' | 'screens'>,
+  nowUs: InstantUs,
+): InstantUs {
   const stepUs = Math.max(EVENTS_US / 2, 4 * screenUs);
   // In steps, so that the drawing stands still between them.
   return Math.max(0, Math.floor((nowUs - screens * Math.max(EVENTS_US, 2 * screenUs)) / stepUs) * stepUs);
@@ -59,7 +62,9 @@ export class FlowProjector {
     const { screenUs, screens, unfolded } = watch;
     const spans = stretchesOf({
       events: marks.map((mark) => mark.atUs),
-      traffic: drawn.filter(({ saying }) => saying.weight >= LEAST_TRAFFIC_WEIGHT).map(({ sent }) => spanOf(sent, screenUs, nowUs)),
+      traffic: drawn
+        .filter(({ saying }) => saying.weight >= LEAST_TRAFFIC_WEIGHT)
+        .map(({ sent }) => spanOf(sent, screenUs, nowUs)),
       fromUs,
       nowUs,
       screenUs,
@@ -67,17 +72,25 @@ export class FlowProjector {
       unfolded,
     });
     const open = spans.filter(({ isOpen }) => isOpen);
-    const inSight = drawn.filter(({ sent }) => open.some((span) => isWithin(span, sent.sentUs) || isWithin(span, arrivalOf(sent))));
+    const inSight = drawn.filter(({ sent }) =>
+      open.some((span) => isWithin(span, sent.sentUs) || isWithin(span, arrivalOf(sent))),
+    );
     const messages = weightiest(inSight).map((shown) => this.message(shown, nowUs));
     return {
       focus: this.focus,
-      stretches: spans.map((span): FlowStretch => ({ fromUs: span.fromUs, toUs: span.toUs, folded: span.isOpen ? null : countsOf(all, span) })),
+      stretches: spans.map((span): FlowStretch => ({
+        fromUs: span.fromUs,
+        toUs: span.toUs,
+        folded: span.isOpen ? null : countsOf(all, span),
+      })),
       messages,
       unseenCount: inSight.length - messages.length,
       reigns:
         this.focus === null
           ? []
-          : this.recording.reigns.of(this.focus, nowUs).filter(({ host, toUs }) => !watch.hidden.includes(host) && (toUs ?? nowUs) > fromUs),
+          : this.recording.reigns
+              .of(this.focus, nowUs)
+              .filter(({ host, toUs }) => !watch.hidden.includes(host) && (toUs ?? nowUs) > fromUs),
       waits: this.waits(drawn, open, nowUs),
       marks,
       downtimes: this.recording.downtimes
@@ -139,7 +152,8 @@ export class FlowProjector {
     const waits: FlowWait[] = [];
     for (const { sent, saying, to } of drawn) {
       const wait = waitOf(this.recording, sent, nowUs);
-      if (wait === null || !open.some((span) => wait.fromUs < span.toUs && (wait.toUs ?? nowUs) > span.fromUs)) continue;
+      if (wait === null || !open.some((span) => wait.fromUs < span.toUs && (wait.toUs ?? nowUs) > span.fromUs))
+        continue;
       waits.push({ id: sent.id, host: to, kind: this.kindOf(sent, saying), ...wait });
     }
     return waits;
@@ -151,7 +165,9 @@ export class FlowProjector {
       const { id, host, event } = record;
       if (id.atUs < fromUs || id.atUs >= nowUs || !isAboutFocus(record, this.focus)) return [];
       const column = columnOfHost(host, surroundings.kinds[id.machine] === 'zookeeper', watch);
-      return column === null ? [] : [{ key: `${id.atUs} ${id.machine} ${id.step} ${event.type}`, column, atUs: id.atUs, event, host }];
+      return column === null
+        ? []
+        : [{ key: `${id.atUs} ${id.machine} ${id.step} ${event.type}`, column, atUs: id.atUs, event, host }];
     });
   }
 }
@@ -200,7 +216,11 @@ const PARKED: ReadonlySet<string> = new Set([
 ]);
 
 /** How long a request lay in a purgatory; null for one that was answered by the step that took it. */
-function waitOf(recording: FlowRecording, sent: SentMessage, nowUs: InstantUs): { readonly fromUs: InstantUs; readonly toUs: InstantUs | null } | null {
+function waitOf(
+  recording: FlowRecording,
+  sent: SentMessage,
+  nowUs: InstantUs,
+): { readonly fromUs: InstantUs; readonly toUs: InstantUs | null } | null {
   const { message, takenStep, answer, arrivesUs, to } = sent;
   if (message.kind !== 'request' || !PARKED.has(message.api) || takenStep === null || arrivesUs >= nowUs) return null;
   if (message.api === 'Produce' && message.body.acks === 0) return null;
@@ -230,5 +250,7 @@ function countsOf(shown: readonly Shown[], { fromUs, toUs }: Span): readonly Fol
     add(saying.group);
     if (sent.lostUs !== null && sent.lostUs < toUs) add('lost');
   }
-  return [...counts].map(([what, count]) => ({ what, count })).sort((a, b) => Number(a.what === 'lost') - Number(b.what === 'lost') || b.count - a.count);
+  return [...counts]
+    .map(([what, count]) => ({ what, count }))
+    .sort((a, b) => Number(a.what === 'lost') - Number(b.what === 'lost') || b.count - a.count);
 }

@@ -70,7 +70,8 @@ export class FlowRecording {
     this.world = again.worldAt(fromUs);
     this.reigns = new Reigns(this.world);
     for (const { environment, state } of this.world.runners)
-      if (!ALIVE.has(state.process.status)) this.downtimes.push({ host: environment.spec.host, fromUs: -Infinity, toUs: Infinity });
+      if (!ALIVE.has(state.process.status))
+        this.downtimes.push({ host: environment.spec.host, fromUs: -Infinity, toUs: Infinity });
     this.sink = {
       beforeStep: (runner, event) => this.arrives(runner, event),
       packets: (packets) => packets.forEach((packet) => this.sends(packet)),
@@ -121,7 +122,10 @@ export class FlowRecording {
       lostUs: null,
       sentStep: (this.world.runners[from]?.state.stepCount ?? 0) - 1,
       takenStep: null,
-      session: message.kind === 'request' && message.api === 'Fetch' ? sessionOf(this.world.runners[to], message.body.sessionId) : null,
+      session:
+        message.kind === 'request' && message.api === 'Fetch'
+          ? sessionOf(this.world.runners[to], message.body.sessionId)
+          : null,
       request: null,
       answer: null,
     };
@@ -175,7 +179,10 @@ export class FlowRecording {
         if (this.held.has(packet.message)) continue;
         const known = this.known.get(messageId(packet));
         if (known !== undefined) continue;
-        this.held.set(packet.message, Object.assign(this.note(packet, packet.message, Infinity), { heldUntilUs: Infinity }));
+        this.held.set(
+          packet.message,
+          Object.assign(this.note(packet, packet.message, Infinity), { heldUntilUs: Infinity }),
+        );
         this.version += 1;
       }
     });
@@ -202,7 +209,9 @@ function sessionOf(broker: Runner | undefined, sessionId: number): readonly Fetc
 /** What an answer has in common with its request: the client's socket and the number that the client gave it. */
 function questionKey(packet: Packet, message: WireMessage): { readonly key: string; readonly asks: boolean } | null {
   const own = (asks: boolean, number: number | string): { readonly key: string; readonly asks: boolean } => ({
-    key: asks ? `${packet.from} ${packet.fromSocket} ${packet.to} ${number}` : `${packet.to} ${packet.toSocket} ${packet.from} ${number}`,
+    key: asks
+      ? `${packet.from} ${packet.fromSocket} ${packet.to} ${number}`
+      : `${packet.to} ${packet.toSocket} ${packet.from} ${number}`,
     asks,
   });
   switch (message.kind) {

@@ -24,7 +24,15 @@ export class Reigns {
       if (broker === null) continue;
       const { host } = environment.spec;
       for (const { key, role, leaderEpoch } of mapValues(broker.partitions))
-        if (role.kind === 'leader') this.all.push({ key, host, brokerId: broker.identity.brokerId, leaderEpoch, fromUs: -Infinity, toUs: Infinity });
+        if (role.kind === 'leader')
+          this.all.push({
+            key,
+            host,
+            brokerId: broker.identity.brokerId,
+            leaderEpoch,
+            fromUs: -Infinity,
+            toUs: Infinity,
+          });
     }
   }
 
@@ -33,7 +41,14 @@ export class Reigns {
       case 'BecameLeader': {
         const key = `${event.topic}-${event.partition}`;
         this.end(host, atUs, (one) => one.key === key);
-        this.all.push({ key, host, brokerId: event.brokerId, leaderEpoch: event.leaderEpoch, fromUs: atUs, toUs: Infinity });
+        this.all.push({
+          key,
+          host,
+          brokerId: event.brokerId,
+          leaderEpoch: event.leaderEpoch,
+          fromUs: atUs,
+          toUs: Infinity,
+        });
         return;
       }
       case 'BecameFollower':
@@ -54,15 +69,26 @@ export class Reigns {
   of(key: PartitionKey, nowUs: InstantUs): readonly FlowReign[] {
     const reigns = this.all.filter((one) => one.key === key && one.fromUs < nowUs);
     return reigns.map(({ host, leaderEpoch, fromUs, toUs }) => {
-      const laterUs = Math.min(...reigns.filter((other) => other.leaderEpoch > leaderEpoch).map((other) => other.fromUs));
-      return { host, leaderEpoch, fromUs, toUs: toUs < nowUs ? toUs : null, staleFromUs: laterUs < Math.min(toUs, nowUs) ? laterUs : null };
+      const laterUs = Math.min(
+        ...reigns.filter((other) => other.leaderEpoch > leaderEpoch).map((other) => other.fromUs),
+      );
+      return {
+        host,
+        leaderEpoch,
+        fromUs,
+        toUs: toUs < nowUs ? toUs : null,
+        staleFromUs: laterUs < Math.min(toUs, nowUs) ? laterUs : null,
+      };
     });
   }
 
   /** Whether a broker really led a partition at a moment: it ran, and nobody led in a later epoch. */
   wasLeader(key: PartitionKey, brokerId: BrokerId, atUs: InstantUs): boolean {
     const then = this.all.filter((one) => one.key === key && one.fromUs <= atUs && atUs < one.toUs);
-    const latest = then.reduce<Reign | null>((best, one) => (best === null || one.leaderEpoch > best.leaderEpoch ? one : best), null);
+    const latest = then.reduce<Reign | null>(
+      (best, one) => (best === null || one.leaderEpoch > best.leaderEpoch ? one : best),
+      null,
+    );
     return latest?.brokerId === brokerId;
   }
 

@@ -18,12 +18,20 @@ export interface Saying {
   readonly weight: number;
 }
 
-const PULSES: ReadonlySet<string> = new Set(['zkPing', 'zkPong', 'zabPing', 'zabPong', 'Heartbeat', 'ConsumerGroupHeartbeat']);
+const PULSES: ReadonlySet<string> = new Set([
+  'zkPing',
+  'zkPong',
+  'zabPing',
+  'zabPong',
+  'Heartbeat',
+  'ConsumerGroupHeartbeat',
+]);
 
 export function sayingOf(recording: FlowRecording, sent: SentMessage, focus: PartitionKey | null): Saying | null {
   const { message } = sent;
   if (message.kind === 'request') {
-    if (PULSES.has(message.api)) return { said: { type: 'request', api: message.api, leaderEpoch: null }, group: 'pulse', weight: 0 };
+    if (PULSES.has(message.api))
+      return { said: { type: 'request', api: message.api, leaderEpoch: null }, group: 'pulse', weight: 0 };
     return requestSaying(recording, sent, message, focus);
   }
   if (message.kind === 'response') {
@@ -33,7 +41,12 @@ export function sayingOf(recording: FlowRecording, sent: SentMessage, focus: Par
   return zooKeeperSaying(message);
 }
 
-function requestSaying(recording: FlowRecording, sent: SentMessage, frame: RequestFrame, focus: PartitionKey | null): Saying | null {
+function requestSaying(
+  recording: FlowRecording,
+  sent: SentMessage,
+  frame: RequestFrame,
+  focus: PartitionKey | null,
+): Saying | null {
   switch (frame.api) {
     case 'Produce': {
       const counts = frame.body.topicData.flatMap((topic) =>
@@ -41,7 +54,9 @@ function requestSaying(recording: FlowRecording, sent: SentMessage, frame: Reque
           .filter((part) => isAbout(focus, `${topic.name}-${part.index}`))
           .map((part) => (part.records ?? []).reduce((sum, batch) => sum + recordCount(batch), 0)),
       );
-      return counts.length === 0 ? null : { said: { type: 'produce', recordCount: counts.reduce((a, b) => a + b, 0) }, group: 'produce', weight: 6 };
+      return counts.length === 0
+        ? null
+        : { said: { type: 'produce', recordCount: counts.reduce((a, b) => a + b, 0) }, group: 'produce', weight: 6 };
     }
     case 'Fetch':
       return fetchSaying(recording, sent, frame, focus);
@@ -50,36 +65,68 @@ function requestSaying(recording: FlowRecording, sent: SentMessage, frame: Reque
         topic.partitionStates.filter((part) => isAbout(focus, `${topic.topicName}-${part.partitionIndex}`)),
       );
       const leaderEpoch = parts.length === 0 ? null : Math.max(...parts.map((part) => part.leaderEpoch));
-      return { said: { type: 'request', api: frame.api, leaderEpoch }, group: 'control', weight: leaderEpoch === null ? 5 : 9 };
+      return {
+        said: { type: 'request', api: frame.api, leaderEpoch },
+        group: 'control',
+        weight: leaderEpoch === null ? 5 : 9,
+      };
     }
     case 'Metadata':
     case 'FindCoordinator':
     case 'InitProducerId':
-      return { said: { type: 'request', api: frame.api, leaderEpoch: null }, group: groupOf(recording, sent), weight: 4 };
+      return {
+        said: { type: 'request', api: frame.api, leaderEpoch: null },
+        group: groupOf(recording, sent),
+        weight: 4,
+      };
     default:
-      return { said: { type: 'request', api: frame.api, leaderEpoch: null }, group: groupOf(recording, sent), weight: frame.api === 'ApiVersions' ? 2 : 5 };
+      return {
+        said: { type: 'request', api: frame.api, leaderEpoch: null },
+        group: groupOf(recording, sent),
+        weight: frame.api === 'ApiVersions' ? 2 : 5,
+      };
   }
 }
 
 /** A fetch names only what is new; the rest its session knows. */
-function fetchSaying(recording: FlowRecording, { session }: SentMessage, frame: RequestFrameOf<'Fetch'>, focus: PartitionKey | null): Saying | null {
+function fetchSaying(
+  recording: FlowRecording,
+  { session }: SentMessage,
+  frame: RequestFrameOf<'Fetch'>,
+  focus: PartitionKey | null,
+): Saying | null {
   const named = frame.body.topics.flatMap((topic) =>
-    topic.partitions.map((part) => ({ key: `${topicName(recording, topic)}-${part.partition}`, offset: part.fetchOffset })),
+    topic.partitions.map((part) => ({
+      key: `${topicName(recording, topic)}-${part.partition}`,
+      offset: part.fetchOffset,
+    })),
   );
   const known = (session ?? []).map(({ key, fetch }) => ({ key, offset: fetch.fetchOffset }));
-  const asked = focus === null ? (named[0] ?? (known.length === 1 ? known[0] : undefined)) : [...named, ...known].find(({ key }) => key === focus);
+  const asked =
+    focus === null
+      ? (named[0] ?? (known.length === 1 ? known[0] : undefined))
+      : [...named, ...known].find(({ key }) => key === focus);
   if (focus !== null && asked === undefined) return null;
   return { said: { type: 'fetch', offset: asked?.offset ?? null }, group: 'fetch', weight: 3 };
 }
 
-function responseSaying(recording: FlowRecording, sent: SentMessage, frame: ResponseFrame, focus: PartitionKey | null): Saying | null {
+function responseSaying(
+  recording: FlowRecording,
+  sent: SentMessage,
+  frame: ResponseFrame,
+  focus: PartitionKey | null,
+): Saying | null {
   switch (frame.api) {
     case 'Produce': {
-      const parts = frame.body.responses.flatMap((topic) => topic.partitionResponses.filter((part) => isAbout(focus, `${topic.name}-${part.index}`)));
+      const parts = frame.body.responses.flatMap((topic) =>
+        topic.partitionResponses.filter((part) => isAbout(focus, `${topic.name}-${part.index}`)),
+      );
       const refused = parts.find((part) => part.errorCode !== 0);
       if (refused !== undefined) return refusal(refused.errorCode, 'produce');
       const first = parts[0];
-      return first === undefined ? null : { said: { type: 'acknowledged', offset: first.baseOffset }, group: 'produce', weight: 5 };
+      return first === undefined
+        ? null
+        : { said: { type: 'acknowledged', offset: first.baseOffset }, group: 'produce', weight: 5 };
     }
     case 'Fetch':
       return fetchedSaying(recording, sent, frame, focus);
@@ -97,10 +144,17 @@ function refusal(code: number, group: FlowGroup): Saying {
   return { said: { type: 'refused', error: errorName(code) }, group, weight: 8 };
 }
 
-function fetchedSaying(recording: FlowRecording, sent: SentMessage, frame: ResponseFrameOf<'Fetch'>, focus: PartitionKey | null): Saying | null {
+function fetchedSaying(
+  recording: FlowRecording,
+  sent: SentMessage,
+  frame: ResponseFrameOf<'Fetch'>,
+  focus: PartitionKey | null,
+): Saying | null {
   const { errorCode, responses } = frame.body;
   if (errorCode !== 0) return refusal(errorCode, 'fetch');
-  const parts = responses.flatMap((topic) => topic.partitions.filter((part) => isAbout(focus, `${topicName(recording, topic)}-${part.partitionIndex}`)));
+  const parts = responses.flatMap((topic) =>
+    topic.partitions.filter((part) => isAbout(focus, `${topicName(recording, topic)}-${part.partitionIndex}`)),
+  );
   const refused = parts.find((part) => part.errorCode !== 0);
   if (refused !== undefined) return refusal(refused.errorCode, 'fetch');
   const batches = parts.flatMap((part) => part.records ?? []).filter((batch) => batch.length >= WHOLE_HEADER_BYTES);
@@ -110,12 +164,21 @@ function fetchedSaying(recording: FlowRecording, sent: SentMessage, frame: Respo
   // An answer about nothing new ends the wait of the one who asked, whatever he asked for.
   const asked = sent.request === null ? null : sayingOf(recording, sent.request, focus);
   if (parts.length === 0 && focus !== null && asked === null) return null;
-  return { said: { type: 'noRecords', highWatermark: parts.length === 1 ? (parts[0]?.highWatermark ?? null) : null }, group: 'fetch', weight: 2 };
+  return {
+    said: { type: 'noRecords', highWatermark: parts.length === 1 ? (parts[0]?.highWatermark ?? null) : null },
+    group: 'fetch',
+    weight: 2,
+  };
 }
 
 const WHOLE_HEADER_BYTES = 61;
 
-function leaderSaying(recording: FlowRecording, sent: SentMessage, frame: ResponseFrameOf<'Metadata'>, focus: PartitionKey | null): Saying {
+function leaderSaying(
+  recording: FlowRecording,
+  sent: SentMessage,
+  frame: ResponseFrameOf<'Metadata'>,
+  focus: PartitionKey | null,
+): Saying {
   const group = groupOf(recording, sent);
   for (const topic of frame.body.topics) {
     for (const part of topic.partitions) {
@@ -151,7 +214,8 @@ function groupOf({ world }: FlowRecording, { from, to }: Pick<SentMessage, 'from
 
 function zooKeeperSaying(message: ZooKeeperMessage): Saying {
   const plain = (text: string, weight = 1): Saying => ({ said: { type: 'zooKeeper', text }, group: 'zk', weight });
-  if (PULSES.has(message.kind)) return { ...plain(message.kind.replace(/^(zk|zab)/, '').toLowerCase(), 0), group: 'pulse' };
+  if (PULSES.has(message.kind))
+    return { ...plain(message.kind.replace(/^(zk|zab)/, '').toLowerCase(), 0), group: 'pulse' };
   switch (message.kind) {
     case 'zkRequest':
       return znodeSaying(message.operation);
@@ -176,5 +240,9 @@ function znodeSaying(operation: WireOperation): Saying {
   const change = operation.op === 'multi' ? operation.operations.find((one) => one.op !== 'check') : operation;
   if (change?.op === 'multi') return znodeSaying(change);
   const { op } = change ?? operation;
-  return { said: { type: 'znode', op, path: change !== undefined && 'path' in change ? change.path : '' }, group: 'zk', weight: CHANGES.has(op) ? 6 : 2 };
+  return {
+    said: { type: 'znode', op, path: change !== undefined && 'path' in change ? change.path : '' },
+    group: 'zk',
+    weight: CHANGES.has(op) ? 6 : 2,
+  };
 }

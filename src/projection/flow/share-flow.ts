@@ -14,7 +14,11 @@ export function shareFlow(before: FlowView | null, next: FlowView): FlowView {
   };
 }
 
-function shareItems<Item>(before: readonly Item[], next: readonly Item[], keyOf: (item: Item) => string | number): readonly Item[] {
+function shareItems<Item>(
+  before: readonly Item[],
+  next: readonly Item[],
+  keyOf: (item: Item) => string | number,
+): readonly Item[] {
   const known = new Map(before.map((item) => [keyOf(item), item]));
   const shared = next.map((item) => share(known.get(keyOf(item)), item));
   return shared.length === before.length && shared.every((item, i) => item === before[i]) ? before : shared;

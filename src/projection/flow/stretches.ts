@@ -44,7 +44,8 @@ export function stretchesOf(time: OpenTime): readonly (Span & { readonly isOpen:
   const put = (toUs: InstantUs, isOpen: boolean): void => {
     if (toUs <= at) return;
     const last = stretches.at(-1);
-    const isWanted = isOpen || toUs - at < SHORTEST_FOLD * screenUs || unfolded.some((moment) => moment >= at && moment < toUs);
+    const isWanted =
+      isOpen || toUs - at < SHORTEST_FOLD * screenUs || unfolded.some((moment) => moment >= at && moment < toUs);
     if (last !== undefined && last.isOpen === isWanted) stretches[stretches.length - 1] = { ...last, toUs };
     else stretches.push({ fromUs: at, toUs, isOpen: isWanted });
     at = toUs;

@@ -16,10 +16,23 @@ function recorded(command: string): readonly string[] {
 
 function member(n: number, assignment: readonly string[]): GroupMemberView {
   const memberId = `console-consumer-${UUIDS[n]}`;
-  return { memberId, clientId: 'console-consumer', host: '127.0.0.1', groupInstanceId: null, isLeader: n === 0, waitsFor: null, assignment };
+  return {
+    memberId,
+    clientId: 'console-consumer',
+    host: '127.0.0.1',
+    groupInstanceId: null,
+    isLeader: n === 0,
+    waitsFor: null,
+    assignment,
+  };
 }
 
-function offset(partition: number, end: number, committedOffset: number | null, memberId: string | null): GroupOffsetView {
+function offset(
+  partition: number,
+  end: number,
+  committedOffset: number | null,
+  memberId: string | null,
+): GroupOffsetView {
   const lag = committedOffset === null ? null : end - committedOffset;
   return { key: `shop-${partition}`, topic: 'shop', partition, committedOffset, logEndOffset: end, lag, memberId };
 }
@@ -34,13 +47,22 @@ const BILLING: GroupView = {
   generationId: 1,
   protocolName: 'range',
   members: MEMBERS,
-  offsets: [12, 18, 0, 0].map((end, partition) => offset(partition, end, null, MEMBERS[partition >> 1]?.memberId ?? null)),
+  offsets: [12, 18, 0, 0].map((end, partition) =>
+    offset(partition, end, null, MEMBERS[partition >> 1]?.memberId ?? null),
+  ),
   lag: 0,
 };
-const LEFT: GroupView = { ...BILLING, state: 'Empty', members: [], offsets: [12, 18, 0, 0].map((end, partition) => offset(partition, end, end, null)) };
+const LEFT: GroupView = {
+  ...BILLING,
+  state: 'Empty',
+  members: [],
+  offsets: [12, 18, 0, 0].map((end, partition) => offset(partition, end, end, null)),
+};
 
 function printed(group: GroupView, report: GroupReport): readonly string[] {
-  return describeGroup('billing', group, report, '127.0.0.1:9092').map((line) => line.replace(UUIDS[0] ?? '', '<uuid-1>').replace(UUIDS[1] ?? '', '<uuid-2>'));
+  return describeGroup('billing', group, report, '127.0.0.1:9092').map((line) =>
+    line.replace(UUIDS[0] ?? '', '<uuid-1>').replace(UUIDS[1] ?? '', '<uuid-2>'),
+  );
 }
 
 describe('a group as kafka-consumer-groups prints it', () => {

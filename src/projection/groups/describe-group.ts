@@ -12,7 +12,12 @@ const MISSING = '-';
  * A group as `kafka-consumer-groups --describe` prints it (ConsumerGroupCommand), line by line, an empty line before each part. `group` null: there is none.
  * `coordinator`: its address, as the tool shows it.
  */
-export function describeGroup(groupId: string, group: GroupView | null, report: GroupReport, coordinator: string): readonly string[] {
+export function describeGroup(
+  groupId: string,
+  group: GroupView | null,
+  report: GroupReport,
+  coordinator: string,
+): readonly string[] {
   if (group === null || group.state === 'Dead') return ['', `Error: Consumer group '${groupId}' does not exist.`];
   const told = group.state === 'Stable' || group.protocol === 'consumer' ? group : withoutAssignment(group);
   const warning = stateLine(group);
@@ -25,29 +30,47 @@ export function describeGroup(groupId: string, group: GroupView | null, report: 
 /** While a classic group rebalances its coordinator tells nobody what its members own. */
 function withoutAssignment(group: GroupView): GroupView {
   const members = group.members.map((member) => ({ ...member, assignment: [] }));
-  const offsets = group.offsets.filter((offset) => offset.committedOffset !== null).map((offset) => ({ ...offset, memberId: null }));
+  const offsets = group.offsets
+    .filter((offset) => offset.committedOffset !== null)
+    .map((offset) => ({ ...offset, memberId: null }));
   return { ...group, members, offsets };
 }
 
 function stateLine({ groupId, state }: GroupView): string | null {
   if (state === 'Stable' || state === 'Dead') return null;
-  return state === 'Empty' ? `Consumer group '${groupId}' has no active members.` : `Warning: Consumer group '${groupId}' is rebalancing.`;
+  return state === 'Empty'
+    ? `Consumer group '${groupId}' has no active members.`
+    : `Warning: Consumer group '${groupId}' is rebalancing.`;
 }
 
 function offsetLines(group: GroupView): readonly string[] {
   const rows = offsetRows(group);
   if (rows.length === 0) return [];
-  const head = ['GROUP', 'TOPIC', 'PARTITION', 'CURRENT-OFFSET', 'LOG-END-OFFSET', 'LAG', 'CONSUMER-ID', 'HOST', 'CLIENT-ID'];
+  const head = [
+    'GROUP',
+    'TOPIC',
+    'PARTITION',
+    'CURRENT-OFFSET',
+    'LOG-END-OFFSET',
+    'LAG',
+    'CONSUMER-ID',
+    'HOST',
+    'CLIENT-ID',
+  ];
   const widths = [widest(rows, 0), widest(rows, 1), 10, 15, 15, 15, widest(rows, 6), widest(rows, 7)];
   return ['', ...[head, ...rows].map((row) => columns(row, widths))];
 }
 
 /** First what members own, those with most before the others; then what is committed and nobody's. */
 function offsetRows(group: GroupView): readonly (readonly string[])[] {
-  const owners = group.members.filter((member) => member.assignment.length > 0).sort((a, b) => b.assignment.length - a.assignment.length);
+  const owners = group.members
+    .filter((member) => member.assignment.length > 0)
+    .sort((a, b) => b.assignment.length - a.assignment.length);
   const owned = owners.flatMap((member) => {
     const offsets = group.offsets.filter((offset) => offset.memberId === member.memberId);
-    return inPrintedOrder(offsets).map((offset) => offsetRow(group.groupId, offset, [member.memberId, `/${member.host}`, member.clientId]));
+    return inPrintedOrder(offsets).map((offset) =>
+      offsetRow(group.groupId, offset, [member.memberId, `/${member.host}`, member.clientId]),
+    );
   });
   const others = inPrintedOrder(group.offsets.filter((offset) => offset.memberId === null));
   return [...owned, ...others.map((offset) => offsetRow(group.groupId, offset, [MISSING, MISSING, MISSING]))];
@@ -55,11 +78,21 @@ function offsetRows(group: GroupView): readonly (readonly string[])[] {
 
 function offsetRow(groupId: string, offset: GroupOffsetView, owner: readonly string[]): readonly string[] {
   const number = (value: number | null): string => (value === null ? MISSING : String(value));
-  return [groupId, offset.topic, String(offset.partition), number(offset.committedOffset), number(offset.logEndOffset), number(offset.lag), ...owner];
+  return [
+    groupId,
+    offset.topic,
+    String(offset.partition),
+    number(offset.committedOffset),
+    number(offset.logEndOffset),
+    number(offset.lag),
+    ...owner,
+  ];
 }
 
 /** The tool hands them through a hash map of partitions (TopicPartition.hashCode). */
-export function inPrintedOrder<Place extends { readonly topic: string; readonly partition: PartitionId }>(offsets: readonly Place[]): readonly Place[] {
+export function inPrintedOrder<Place extends { readonly topic: string; readonly partition: PartitionId }>(
+  offsets: readonly Place[],
+): readonly Place[] {
   const sorted = [...offsets].sort((a, b) => a.partition - b.partition);
   return hashOrderBy(sorted, ({ topic, partition }) => (Math.imul(31, 31 + partition) + javaHashCode(topic)) | 0);
 }
@@ -70,11 +103,29 @@ function memberLines(group: GroupView): readonly string[] {
   const withInstances = members.some((member) => member.groupInstanceId !== null);
   const rowOf = (member: GroupMemberView): readonly string[] => {
     const instance = withInstances ? [member.groupInstanceId ?? ''] : [];
-    return [groupId, member.memberId, ...instance, `/${member.host}`, member.clientId, String(member.assignment.length), assignmentText(member)];
+    return [
+      groupId,
+      member.memberId,
+      ...instance,
+      `/${member.host}`,
+      member.clientId,
+      String(member.assignment.length),
+      assignmentText(member),
+    ];
   };
   const rows = members.map(rowOf);
-  const head = ['GROUP', 'CONSUMER-ID', ...(withInstances ? ['GROUP-INSTANCE-ID'] : []), 'HOST', 'CLIENT-ID', '#PARTITIONS', 'ASSIGNMENT'];
-  const widths = head.slice(0, -1).map((name, i) => (name === '#PARTITIONS' ? 15 : widest(rows, i, name === 'GROUP-INSTANCE-ID' ? 17 : 15)));
+  const head = [
+    'GROUP',
+    'CONSUMER-ID',
+    ...(withInstances ? ['GROUP-INSTANCE-ID'] : []),
+    'HOST',
+    'CLIENT-ID',
+    '#PARTITIONS',
+    'ASSIGNMENT',
+  ];
+  const widths = head
+    .slice(0, -1)
+    .map((name, i) => (name === '#PARTITIONS' ? 15 : widest(rows, i, name === 'GROUP-INSTANCE-ID' ? 17 : 15)));
   return ['', ...[head, ...rows].map((row) => columns(row, widths))];
 }
 

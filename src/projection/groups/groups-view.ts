@@ -4,7 +4,10 @@ import type { BrokerId, HostName, Offset, PartitionId } from '../../engine/kerne
 import type { PartitionKey } from '../view.ts';
 
 export { GROUP_CHART, type GroupState } from '../../engine/broker/group-coordinator/charts.ts';
-export { CONSUMER_GROUP_CHART, type ConsumerGroupState } from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
+export {
+  CONSUMER_GROUP_CHART,
+  type ConsumerGroupState,
+} from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
 
 /** One group of consumers: its members and how far it has read. */
 export interface GroupView {

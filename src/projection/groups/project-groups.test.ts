@@ -7,7 +7,10 @@ import { groupsOf } from './project-groups.ts';
 const READERS = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' };
 
 function played(untilMs: number): Player {
-  const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: { type: 'addConsumer', name: 'consumer-2', config: READERS } }] });
+  const player = newPlayer({
+    ...firstLook,
+    commands: [{ atMs: 22_000, command: { type: 'addConsumer', name: 'consumer-2', config: READERS } }],
+  });
   playUntil(player, untilMs);
   return player;
 }

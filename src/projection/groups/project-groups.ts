@@ -2,7 +2,11 @@ import type { BrokerState } from '../../engine/broker/broker-state.ts';
 import { GROUP_METADATA_TOPIC } from '../../engine/broker/coordinators/internal-topics.ts';
 import { membersOf, type Group } from '../../engine/broker/group-coordinator/group.ts';
 import { readGroups } from '../../engine/broker/group-coordinator/load-groups.ts';
-import { consumerGroupState, namesOf, type ConsumerGroup } from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
+import {
+  consumerGroupState,
+  namesOf,
+  type ConsumerGroup,
+} from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
 import { readConsumerGroups } from '../../engine/broker/group-coordinator/modern/load-consumer-groups.ts';
 import { preferredAssignor } from '../../engine/broker/group-coordinator/modern/target-assignment.ts';
 import { assignedPartitions } from '../../engine/broker/group-coordinator/subscriptions.ts';
@@ -27,18 +31,25 @@ export function groupsOf(world: World): readonly GroupView[] {
   const views: GroupView[] = [];
   for (const [partition, holders] of keptPartitions(brokers)) {
     const coordinator = coordinatorOf(holders, partition);
-    const { classic, modern } = coordinator === null ? groupsInLogs(holders, partition, world) : groupsOfCoordinator(coordinator, partition);
+    const { classic, modern } =
+      coordinator === null ? groupsInLogs(holders, partition, world) : groupsOfCoordinator(coordinator, partition);
     const at = { coordinator: coordinator === null ? null : coordinator.identity.brokerId, brokers };
     const isModern = new Set(modern.map(({ groupId }) => groupId));
     for (const group of classic) if (!isModern.has(group.groupId)) views.push(classicView(group, at));
-    for (const group of modern) views.push(modernView(group, classic.find(({ groupId }) => groupId === group.groupId)?.offsets ?? emptyMap(), at));
+    for (const group of modern)
+      views.push(
+        modernView(group, classic.find(({ groupId }) => groupId === group.groupId)?.offsets ?? emptyMap(), at),
+      );
   }
   return views.sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
 function groupsOfCoordinator({ groupCoordinator }: BrokerState, partition: PartitionId): KeptGroups {
   const isOwn = (group: { readonly partition: PartitionId }): boolean => group.partition === partition;
-  return { classic: mapValues(groupCoordinator.groups).filter(isOwn), modern: mapValues(groupCoordinator.consumerGroups).filter(isOwn) };
+  return {
+    classic: mapValues(groupCoordinator.groups).filter(isOwn),
+    modern: mapValues(groupCoordinator.consumerGroups).filter(isOwn),
+  };
 }
 
 /** Partitions of `__consumer_offsets` with the brokers that have a replica. */
@@ -61,7 +72,8 @@ function coordinatorOf(holders: readonly BrokerState[], partition: PartitionId):
   let latest: { readonly broker: BrokerState; readonly epoch: number } | null = null;
   for (const broker of holders) {
     const loaded = mapGet(broker.coordinatorPartitions, `${GROUP_METADATA_TOPIC}-${partition}`);
-    if (loaded?.state === 'Loaded' && (latest === null || loaded.coordinatorEpoch > latest.epoch)) latest = { broker, epoch: loaded.coordinatorEpoch };
+    if (loaded?.state === 'Loaded' && (latest === null || loaded.coordinatorEpoch > latest.epoch))
+      latest = { broker, epoch: loaded.coordinatorEpoch };
   }
   return latest?.broker ?? null;
 }
@@ -102,7 +114,15 @@ function classicView(group: Group, { coordinator, brokers }: ViewPlace): GroupVi
     const { memberId, clientId, clientHost, groupInstanceId, join, sync } = member;
     const waitsFor = join !== null ? 'generation' : sync !== null ? 'assignment' : null;
     const assignment = assignedPartitions(member.assignment);
-    return { memberId, clientId, host: hostOf(clientHost), groupInstanceId, isLeader: group.leaderId === memberId, waitsFor, assignment };
+    return {
+      memberId,
+      clientId,
+      host: hostOf(clientHost),
+      groupInstanceId,
+      isLeader: group.leaderId === memberId,
+      waitsFor,
+      assignment,
+    };
   });
   const read = offsetsOf(group.offsets, members, brokers);
   return { groupId, coordinator, partition, protocol: 'classic', state, generationId, protocolName, members, ...read };
@@ -113,11 +133,29 @@ function modernView(group: ConsumerGroup, offsets: Group['offsets'], { coordinat
   const members = mapValues(group.members).map((member): GroupMemberView => {
     const { memberId, clientId, clientHost, instanceId, assigned } = member;
     const waitsFor = member.state === 'UNRELEASED_PARTITIONS' ? 'assignment' : null;
-    return { memberId, clientId, host: hostOf(clientHost), groupInstanceId: instanceId, isLeader: false, waitsFor, assignment: namesOf(group, assigned) };
+    return {
+      memberId,
+      clientId,
+      host: hostOf(clientHost),
+      groupInstanceId: instanceId,
+      isLeader: false,
+      waitsFor,
+      assignment: namesOf(group, assigned),
+    };
   });
   const protocolName = members.length === 0 ? null : preferredAssignor({ group });
   const read = offsetsOf(offsets, members, brokers);
-  return { groupId, coordinator, partition, protocol: 'consumer', state: consumerGroupState(group), generationId: groupEpoch, protocolName, members, ...read };
+  return {
+    groupId,
+    coordinator,
+    partition,
+    protocol: 'consumer',
+    state: consumerGroupState(group),
+    generationId: groupEpoch,
+    protocolName,
+    members,
+    ...read,
+  };
 }
 
 /** Java shows an address without a name as `/10.0.0.1`. */
@@ -132,14 +170,25 @@ function offsetsOf(
 ): { readonly offsets: readonly GroupOffsetView[]; readonly lag: number } {
   const owners = new Map<PartitionKey, string>();
   for (const { memberId, assignment } of members) for (const key of assignment) owners.set(key, memberId);
-  const keys = new Set([...owners.keys(), ...mapValues(committed).map(({ topic, partition }) => `${topic}-${partition}`)]);
+  const keys = new Set([
+    ...owners.keys(),
+    ...mapValues(committed).map(({ topic, partition }) => `${topic}-${partition}`),
+  ]);
   const offsets = [...keys]
     .map((key): GroupOffsetView => {
       const at = key.lastIndexOf('-');
       const committedOffset = mapGet(committed, key)?.offset ?? null;
       const logEndOffset = leaderOf(brokers, key)?.log.highWatermark ?? null;
       const lag = committedOffset === null || logEndOffset === null ? null : logEndOffset - committedOffset;
-      return { key, topic: key.slice(0, at), partition: Number(key.slice(at + 1)), committedOffset, logEndOffset, lag, memberId: owners.get(key) ?? null };
+      return {
+        key,
+        topic: key.slice(0, at),
+        partition: Number(key.slice(at + 1)),
+        committedOffset,
+        logEndOffset,
+        lag,
+        memberId: owners.get(key) ?? null,
+      };
     })
     .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
   return { offsets, lag: offsets.reduce((sum, offset) => sum + (offset.lag ?? 0), 0) };

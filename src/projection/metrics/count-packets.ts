@@ -22,19 +22,31 @@ export function countPacket(tally: Tally, open: OpenRequests, world: World, pack
   else if (message.kind === 'response') countResponse(tally, open, world, { packet, frame: message });
 }
 
-function countRequest(tally: Tally, open: OpenRequests, world: World, { packet, frame }: { readonly packet: Packet; readonly frame: RequestFrame }): void {
+function countRequest(
+  tally: Tally,
+  open: OpenRequests,
+  world: World,
+  { packet, frame }: { readonly packet: Packet; readonly frame: RequestFrame },
+): void {
   const { hosts, kinds } = world.surroundings;
   const sender = countsOf(tally, hosts[packet.from] ?? '');
   if (open.size >= GREATEST_OPEN) open.clear();
-  open.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, { sentUs: packet.sentUs, arrivesUs: packet.arrivesUs });
-  count(countsOf(tally, hosts[packet.to] ?? ''), ofApi('requests', requestName(frame.api, kinds[packet.from] === 'broker')));
+  open.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, {
+    sentUs: packet.sentUs,
+    arrivesUs: packet.arrivesUs,
+  });
+  count(
+    countsOf(tally, hosts[packet.to] ?? ''),
+    ofApi('requests', requestName(frame.api, kinds[packet.from] === 'broker')),
+  );
   if (kinds[packet.from] !== 'client') return;
   count(sender, 'requests');
   count(sender, ofApi('requests', frame.api));
   count(sender, 'bytesSent', frame.sizeBytes);
   if (frame.api !== 'Produce') return;
   for (const topic of frame.body.topicData) {
-    for (const part of topic.partitionData) for (const batch of part.records ?? []) countBatch(sender, { batch, sentMs: msOf(world, packet.sentUs) });
+    for (const part of topic.partitionData)
+      for (const batch of part.records ?? []) countBatch(sender, { batch, sentMs: msOf(world, packet.sentUs) });
   }
 }
 
@@ -45,7 +57,12 @@ function countBatch(sender: Counts, { batch, sentMs }: { readonly batch: Uint8Ar
   count(sender, 'queueMs', Math.max(0, sentMs - baseTimestamp(batch)));
 }
 
-function countResponse(tally: Tally, open: OpenRequests, world: World, { packet, frame }: { readonly packet: Packet; readonly frame: ResponseFrame }): void {
+function countResponse(
+  tally: Tally,
+  open: OpenRequests,
+  world: World,
+  { packet, frame }: { readonly packet: Packet; readonly frame: ResponseFrame },
+): void {
   const { hosts, kinds } = world.surroundings;
   const key = `${packet.to} ${packet.toSocket} ${frame.correlationId}`;
   const asked = open.get(key);
@@ -64,7 +81,8 @@ function countResponse(tally: Tally, open: OpenRequests, world: World, { packet,
   }
   if (frame.api !== 'Fetch') return;
   let bytes = 0;
-  for (const topic of frame.body.responses) for (const part of topic.partitions) for (const batch of part.records ?? []) bytes += batch.length;
+  for (const topic of frame.body.responses)
+    for (const part of topic.partitions) for (const batch of part.records ?? []) bytes += batch.length;
   if (bytes === 0) return;
   count(broker, toBroker ? 'replicationBytesOut' : 'bytesOut', bytes);
   if (!toBroker) count(client, 'bytesFetched', bytes);

@@ -31,7 +31,11 @@ export function sampleCount({ first, timesUs }: MetricsHistory): number {
 }
 
 /** Adds a sample; `write` may name a series once. */
-export function addSample(history: MetricsHistory, atUs: number, fill: (write: (series: string, value: number) => void) => void): void {
+export function addSample(
+  history: MetricsHistory,
+  atUs: number,
+  fill: (write: (series: string, value: number) => void) => void,
+): void {
   const at = history.timesUs.length;
   history.timesUs.push(atUs);
   fill((name, value) => {
@@ -48,7 +52,11 @@ export function addSample(history: MetricsHistory, atUs: number, fill: (write: (
 }
 
 /** A series from one index of `timesUs` up to another. NaN where it had not begun, or has a gap. */
-export function valuesOf({ series }: MetricsHistory, name: string, { from, to }: { readonly from: number; readonly to: number }): number[] {
+export function valuesOf(
+  { series }: MetricsHistory,
+  name: string,
+  { from, to }: { readonly from: number; readonly to: number },
+): number[] {
   const values = series.get(name)?.slice(from, to) ?? [];
   return Array.from({ length: to - from }, (_, i) => values[i] ?? Number.NaN);
 }

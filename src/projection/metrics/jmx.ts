@@ -35,17 +35,26 @@ function yammer(mbean: string, fields: Omit<Metric, 'owner' | 'mbean' | 'attribu
 
 const topicMetric = (name: string): string => `kafka.server:type=BrokerTopicMetrics,name=${name}`;
 const replicaManager = (name: string): string => `kafka.server:type=ReplicaManager,name=${name}`;
-const requestMetric = (name: string, request: string): string => `kafka.network:type=RequestMetrics,name=${name},request=${request}`;
+const requestMetric = (name: string, request: string): string =>
+  `kafka.network:type=RequestMetrics,name=${name},request=${request}`;
 /** Counted by the version of the request: that which clients and brokers of 3.9 speak. */
 const requestRate = (request: 'Produce' | 'FetchConsumer' | 'FetchFollower'): string =>
   `${requestMetric('RequestsPerSec', request)},version=${request === 'Produce' ? 11 : 17}`;
-const purgatory = (operation: string): string => `kafka.server:type=DelayedOperationPurgatory,name=PurgatorySize,delayedOperation=${operation}`;
+const purgatory = (operation: string): string =>
+  `kafka.server:type=DelayedOperationPurgatory,name=PurgatorySize,delayedOperation=${operation}`;
 
 const groupManager = (name: string): string => `kafka.coordinator.group:type=GroupMetadataManager,name=${name}`;
 
 /** Attributes of one MBean of Kafka's own metrics library, which clients have as well. */
 function groupCoordinator(attribute: string, counter: string): Metric {
-  return { id: attribute, owner: 'broker', mbean: 'kafka.server:type=group-coordinator-metrics', attribute, unit: 'perSecond', from: rate(counter) };
+  return {
+    id: attribute,
+    owner: 'broker',
+    mbean: 'kafka.server:type=group-coordinator-metrics',
+    attribute,
+    unit: 'perSecond',
+    from: rate(counter),
+  };
 }
 
 const BROKER: readonly Metric[] = [
@@ -58,8 +67,14 @@ const BROKER: readonly Metric[] = [
   yammer(requestRate('FetchConsumer'), { unit: 'perSecond', from: rate('requests.FetchConsumer') }),
   yammer(requestRate('FetchFollower'), { unit: 'perSecond', from: rate('requests.FetchFollower') }),
   yammer(requestMetric('TotalTimeMs', 'Produce'), { unit: 'ms', from: average('totalMs.Produce', 'answers.Produce') }),
-  yammer(requestMetric('TotalTimeMs', 'FetchConsumer'), { unit: 'ms', from: average('totalMs.FetchConsumer', 'answers.FetchConsumer') }),
-  yammer(requestMetric('TotalTimeMs', 'FetchFollower'), { unit: 'ms', from: average('totalMs.FetchFollower', 'answers.FetchFollower') }),
+  yammer(requestMetric('TotalTimeMs', 'FetchConsumer'), {
+    unit: 'ms',
+    from: average('totalMs.FetchConsumer', 'answers.FetchConsumer'),
+  }),
+  yammer(requestMetric('TotalTimeMs', 'FetchFollower'), {
+    unit: 'ms',
+    from: average('totalMs.FetchFollower', 'answers.FetchFollower'),
+  }),
   yammer(purgatory('Produce'), { unit: 'count', from: gauge }),
   yammer(purgatory('Fetch'), { unit: 'count', from: gauge }),
   yammer(replicaManager('LeaderCount'), { unit: 'count', from: gauge }),
@@ -85,11 +100,24 @@ const BROKER: readonly Metric[] = [
   yammer('kafka.controller:type=KafkaController,name=ActiveControllerCount', { unit: 'count', from: gauge }),
   yammer('kafka.controller:type=KafkaController,name=OfflinePartitionsCount', { unit: 'count', from: gauge }),
   yammer('kafka.controller:type=ControllerEventManager,name=EventQueueSize', { unit: 'count', from: gauge }),
-  yammer('kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec', { unit: 'perSecond', from: rate('uncleanElections') }),
+  yammer('kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec', {
+    unit: 'perSecond',
+    from: rate('uncleanElections'),
+  }),
 ];
 
-function client(owner: 'producer' | 'consumer', type: string): (attribute: string, unit: MetricUnit, from: MetricSource) => Metric {
-  return (attribute, unit, from) => ({ id: attribute, owner, mbean: `kafka.${owner}:type=${type},client-id={client}`, attribute, unit, from });
+function client(
+  owner: 'producer' | 'consumer',
+  type: string,
+): (attribute: string, unit: MetricUnit, from: MetricSource) => Metric {
+  return (attribute, unit, from) => ({
+    id: attribute,
+    owner,
+    mbean: `kafka.${owner}:type=${type},client-id={client}`,
+    attribute,
+    unit,
+    from,
+  });
 }
 
 const producer = client('producer', 'producer-metrics');
@@ -125,7 +153,11 @@ const CONSUMER: readonly Metric[] = [
 ];
 
 /** Everything that is measured, in the order in which it is shown. */
-export const METRICS: Readonly<Record<MetricOwner, readonly Metric[]>> = { broker: BROKER, producer: PRODUCER, consumer: CONSUMER };
+export const METRICS: Readonly<Record<MetricOwner, readonly Metric[]>> = {
+  broker: BROKER,
+  producer: PRODUCER,
+  consumer: CONSUMER,
+};
 
 /** What a consumer says of each partition that it has. */
 export function partitionMetrics(partition: string): readonly Metric[] {

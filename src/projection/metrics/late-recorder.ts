@@ -18,7 +18,11 @@ export class LateRecorder {
   /** Takes them, a stretch at a time; null until somebody has asked for them. */
   private filling: Generator<void, MetricsHistory> | null = null;
 
-  private constructor(past: RunAgain, history: MetricsHistory, { missing, countsFromUs }: { readonly missing: number; readonly countsFromUs: InstantUs }) {
+  private constructor(
+    past: RunAgain,
+    history: MetricsHistory,
+    { missing, countsFromUs }: { readonly missing: number; readonly countsFromUs: InstantUs },
+  ) {
     this.past = past;
     this.recorder = newMetricsRecorder(history);
     this.missing = missing;
@@ -38,7 +42,9 @@ export class LateRecorder {
     const history = isKept ? historyUntil(this.recorder.history, atUs) : newHistory(missing);
     const fork = new LateRecorder(past, history, { missing, countsFromUs: 0 });
     // Rates and averages are of the last seconds.
-    Array.from(playInto(fork.recorder, past, { fromUs: Math.max(0, samplesUntil(atUs - WINDOW_US) * SAMPLE_US), untilUs: atUs }));
+    Array.from(
+      playInto(fork.recorder, past, { fromUs: Math.max(0, samplesUntil(atUs - WINDOW_US) * SAMPLE_US), untilUs: atUs }),
+    );
     return fork;
   }
 
@@ -57,7 +63,8 @@ export class LateRecorder {
 
   /** The samples that have been taken. Those before them come with `catchUp`, once somebody has asked for these. */
   soFar(): MetricsHistory {
-    if (this.missing > 0) this.filling ??= playInto(newMetricsRecorder(), this.past, { fromUs: 0, untilUs: this.missing * SAMPLE_US });
+    if (this.missing > 0)
+      this.filling ??= playInto(newMetricsRecorder(), this.past, { fromUs: 0, untilUs: this.missing * SAMPLE_US });
     return this.recorder.history;
   }
 

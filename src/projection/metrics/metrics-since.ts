@@ -6,8 +6,14 @@ import type { MetricsDelta } from './metrics-view.ts';
 const SHOWN_SAMPLES = 1200;
 
 /** Samples of these series from number `known` on, up to a moment; null when there is none. */
-export function metricsSince(history: MetricsHistory, names: readonly string[], known: number, untilUs: InstantUs = Infinity): MetricsDelta | null {
-  const end = untilUs === Infinity ? history.timesUs.length : history.timesUs.findLastIndex((atUs) => atUs <= untilUs) + 1;
+export function metricsSince(
+  history: MetricsHistory,
+  names: readonly string[],
+  known: number,
+  untilUs: InstantUs = Infinity,
+): MetricsDelta | null {
+  const end =
+    untilUs === Infinity ? history.timesUs.length : history.timesUs.findLastIndex((atUs) => atUs <= untilUs) + 1;
   if (end === 0 || history.first + end <= known) return null;
   const first = Math.max(history.first, history.first + end - SHOWN_SAMPLES);
   const from = Math.max(known, first);

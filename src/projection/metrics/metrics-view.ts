@@ -17,13 +17,19 @@ export interface MetricsDelta {
 }
 
 export function applyMetrics(view: MetricsView | null, delta: MetricsDelta): MetricsView {
-  if (view === null || delta.from <= view.first) return { first: delta.from, timesUs: delta.timesUs, series: delta.series };
+  if (view === null || delta.from <= view.first)
+    return { first: delta.from, timesUs: delta.timesUs, series: delta.series };
   const from = Math.max(0, delta.first - view.first);
   const to = delta.from - view.first;
-  const joined = (before: readonly number[], added: readonly number[]): readonly number[] => [...before.slice(from, to), ...added];
+  const joined = (before: readonly number[], added: readonly number[]): readonly number[] => [
+    ...before.slice(from, to),
+    ...added,
+  ];
   return {
     first: view.first + from,
     timesUs: joined(view.timesUs, delta.timesUs),
-    series: Object.fromEntries(Object.entries(delta.series).map(([name, added]) => [name, joined(view.series[name] ?? [], added)])),
+    series: Object.fromEntries(
+      Object.entries(delta.series).map(([name, added]) => [name, joined(view.series[name] ?? [], added)]),
+    ),
   };
 }

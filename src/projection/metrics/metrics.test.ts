@@ -55,11 +55,17 @@ function counted(events: readonly TraceRecord['event'][], name: string): number 
 
 describe('metrics', () => {
   test('[R2] every MBean and attribute is one of a real Kafka', () => {
-    const names = new Set(readFileSync(new URL('../../testing/goldens/metrics/names.txt', import.meta.url), 'utf8').split('\n'));
+    const names = new Set(
+      readFileSync(new URL('../../testing/goldens/metrics/names.txt', import.meta.url), 'utf8').split('\n'),
+    );
     const all = [...METRICS.broker, ...METRICS.producer, ...METRICS.consumer, ...partitionMetrics('orders-0')];
-    const unknown = all.map(({ mbean, owner, attribute }) => `${mbean.replace('{client}', `${owner}-1`)} ${attribute}`).filter((name) => !names.has(name));
+    const unknown = all
+      .map(({ mbean, owner, attribute }) => `${mbean.replace('{client}', `${owner}-1`)} ${attribute}`)
+      .filter((name) => !names.has(name));
     // It comes with the first fetch of a follower, and the recorded broker was alone.
-    expect(unknown).toEqual(['kafka.network:type=RequestMetrics,name=RequestsPerSec,request=FetchFollower,version=17 OneMinuteRate']);
+    expect(unknown).toEqual([
+      'kafka.network:type=RequestMetrics,name=RequestsPerSec,request=FetchFollower,version=17 OneMinuteRate',
+    ]);
   });
 
   test('[R3] [R5] what a producer sends, its leader takes in, followers copy and a consumer reads; a dead broker says nothing', () => {
@@ -67,13 +73,19 @@ describe('metrics', () => {
     run.play(45_000);
     const rate = firstLook.cluster.producers[0]?.config.recordsPerSecond ?? 0;
     expect(run.at(30_000, seriesOf('producer-1', 'record-send-rate'))).toBeCloseTo(rate, 0);
-    const messagesIn = ['b1', 'b2', 'b3'].reduce((sum, host) => sum + (run.at(30_000, seriesOf(host, 'MessagesInPerSec')) ?? 0), 0);
+    const messagesIn = ['b1', 'b2', 'b3'].reduce(
+      (sum, host) => sum + (run.at(30_000, seriesOf(host, 'MessagesInPerSec')) ?? 0),
+      0,
+    );
     expect(messagesIn).toBeCloseTo(rate, 0);
-    const bytes = (name: string): number => ['b1', 'b2', 'b3'].reduce((sum, host) => sum + (run.at(30_000, seriesOf(host, name)) ?? 0), 0);
+    const bytes = (name: string): number =>
+      ['b1', 'b2', 'b3'].reduce((sum, host) => sum + (run.at(30_000, seriesOf(host, name)) ?? 0), 0);
     expect(bytes('ReplicationBytesInPerSec') / bytes('BytesInPerSec')).toBeCloseTo(2, 0);
     expect(run.at(30_000, seriesOf('consumer-1', 'records-consumed-rate'))).toBeCloseTo(rate, 0);
     // There and back, and in between each follower has to fetch twice.
-    expect(run.at(30_000, seriesOf('producer-1', 'request-latency-avg'))).toBeGreaterThan(run.at(30_000, seriesOf('b1', 'TotalTimeMs.Produce')) ?? Infinity);
+    expect(run.at(30_000, seriesOf('producer-1', 'request-latency-avg'))).toBeGreaterThan(
+      run.at(30_000, seriesOf('b1', 'TotalTimeMs.Produce')) ?? Infinity,
+    );
     expect(run.at(30_000, seriesOf('b2', 'UnderReplicatedPartitions'))).toBe(0);
     expect(run.at(45_000, seriesOf('b2', 'UnderReplicatedPartitions'))).toBeGreaterThan(0);
     expect(run.at(45_000, seriesOf('b1', 'LeaderCount'))).toBeUndefined();
@@ -101,11 +113,29 @@ describe('metrics', () => {
         errors.map((error) => refusal(api, error)),
         `failed.${api}`,
       );
-    expect(failed('Produce', 'NOT_LEADER_OR_FOLLOWER', 'UNKNOWN_TOPIC_OR_PARTITION', 'MESSAGE_TOO_LARGE', 'CORRUPT_MESSAGE', 'KAFKA_STORAGE_ERROR')).toBe(0);
+    expect(
+      failed(
+        'Produce',
+        'NOT_LEADER_OR_FOLLOWER',
+        'UNKNOWN_TOPIC_OR_PARTITION',
+        'MESSAGE_TOO_LARGE',
+        'CORRUPT_MESSAGE',
+        'KAFKA_STORAGE_ERROR',
+      ),
+    ).toBe(0);
     // Written, or never looked at: no append failed.
     expect(failed('Produce', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'REQUEST_TIMED_OUT', 'INVALID_REQUIRED_ACKS')).toBe(0);
     expect(failed('Produce', 'NOT_ENOUGH_REPLICAS', 'OUT_OF_ORDER_SEQUENCE_NUMBER', 'INVALID_PRODUCER_EPOCH')).toBe(3);
-    expect(failed('Fetch', 'NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'UNKNOWN_LEADER_EPOCH', 'OFFSET_OUT_OF_RANGE', 'INCONSISTENT_TOPIC_ID')).toBe(0);
+    expect(
+      failed(
+        'Fetch',
+        'NOT_LEADER_OR_FOLLOWER',
+        'FENCED_LEADER_EPOCH',
+        'UNKNOWN_LEADER_EPOCH',
+        'OFFSET_OUT_OF_RANGE',
+        'INCONSISTENT_TOPIC_ID',
+      ),
+    ).toBe(0);
     expect(failed('Fetch', 'CORRUPT_MESSAGE')).toBe(1);
   });
 

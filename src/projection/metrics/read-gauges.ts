@@ -24,7 +24,8 @@ export function readGauges(world: World, write: Write): void {
     write(offsetSeries(key, 'lastStable'), lastStableOffset(log));
   }
   for (const { groupId, offsets } of groupsOf(world)) {
-    for (const { key, committedOffset } of offsets) if (committedOffset !== null) write(committedSeries(key, groupId), committedOffset);
+    for (const { key, committedOffset } of offsets)
+      if (committedOffset !== null) write(committedSeries(key, groupId), committedOffset);
   }
   for (const { environment, state } of world.runners) {
     const process = state.process.state;
@@ -36,10 +37,17 @@ export function readGauges(world: World, write: Write): void {
   }
 }
 
-function readBroker({ broker, controller }: KafkaServerState, leaders: ReadonlyMap<string, Partition>, own: Write): void {
+function readBroker(
+  { broker, controller }: KafkaServerState,
+  leaders: ReadonlyMap<string, Partition>,
+  own: Write,
+): void {
   const { active } = controller;
   own('ActiveControllerCount', active === null ? 0 : 1);
-  own('OfflinePartitionsCount', active === null ? 0 : mapValues(active.partitions).filter((one) => one.state === 'OfflinePartition').length);
+  own(
+    'OfflinePartitionsCount',
+    active === null ? 0 : mapValues(active.partitions).filter((one) => one.state === 'OfflinePartition').length,
+  );
   own('EventQueueSize', controller.queue.length);
   if (broker === null) return;
   let leaderCount = 0;
@@ -84,7 +92,10 @@ function readProducer({ compressed, requests, settings, usedBytes, blocked }: Pr
   own('waiting-threads', blocked.length > 0 ? 1 : 0);
 }
 
-function readConsumer(state: ConsumerState, { own, write, host }: { readonly own: Write; readonly write: Write; readonly host: string }): void {
+function readConsumer(
+  state: ConsumerState,
+  { own, write, host }: { readonly own: Write; readonly write: Write; readonly host: string },
+): void {
   let greatestLag = 0;
   for (const [key, part] of mapEntries(state.partitions)) {
     const lag = lagOf(state.settings, part);

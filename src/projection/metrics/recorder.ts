@@ -46,7 +46,11 @@ export function newMetricsRecorder(history: MetricsHistory = newHistory()): Metr
   };
 }
 
-function writeCounted(world: World, tally: Tally, { sample, write }: { readonly sample: number; readonly write: Write }): void {
+function writeCounted(
+  world: World,
+  tally: Tally,
+  { sample, write }: { readonly sample: number; readonly write: Write },
+): void {
   for (const { environment, state } of world.runners) {
     const { host } = environment.spec;
     const kind = state.process.state?.kind;

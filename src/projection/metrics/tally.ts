@@ -33,5 +33,6 @@ export function risen(counts: Counts, name: string, sample: number): number {
 
 /** Ends a sample: the window moves on. */
 export function moveWindow(tally: Tally, sample: number): void {
-  for (const counts of tally.values()) for (const known of counts.values()) known.past[sample % WINDOW_SAMPLES] = known.total;
+  for (const counts of tally.values())
+    for (const known of counts.values()) known.past[sample % WINDOW_SAMPLES] = known.total;
 }

@@ -9,7 +9,8 @@ const READ_REPLICA_REASONS = {
 
 /** What consumers trace, told in English. */
 export const consumersInEnglish = {
-  RecordsConsumed: (event) => say`${event.client} reads ${offsetRange(event.baseOffset, event.nextOffset)} of ${partitionName(event)}.`,
+  RecordsConsumed: (event) =>
+    say`${event.client} reads ${offsetRange(event.baseOffset, event.nextOffset)} of ${partitionName(event)}.`,
   ReadReplicaChanged: (event) =>
     event.reason === 'closest'
       ? say`${event.client} reads ${partitionName(event)} from broker ${event.replica} from now on: it is in its own rack.`

@@ -9,11 +9,14 @@ const READ_REPLICA_REASONS = {
 
 /** What consumers trace, told in Korean. */
 export const consumersInKorean = {
-  RecordsConsumed: (event) => malhae`${event.client}(이)가 ${partitionName(event)}의 ${offsetRange(event.baseOffset, event.nextOffset)}(을)를 읽었습니다.`,
+  RecordsConsumed: (event) =>
+    malhae`${event.client}(이)가 ${partitionName(event)}의 ${offsetRange(event.baseOffset, event.nextOffset)}(을)를 읽었습니다.`,
   ReadReplicaChanged: (event) =>
     event.reason === 'closest'
       ? malhae`${event.client}(은)는 이제 ${partitionName(event)}(을)를 같은 랙에 있는 브로커 ${event.replica}에서 읽습니다.`
       : malhae`${event.client}(이)가 ${partitionName(event)}의 리더로 돌아갑니다(${READ_REPLICA_REASONS[event.reason]}).`,
-  PositionReset: (event) => malhae`${event.client}(이)가 ${partitionName(event)}(을)를 ${event.offset}부터 읽습니다(${event.reason}).`,
-  FetchFailed: (event) => malhae`${event.client}(이)가 ${partitionName(event)}(을)를 가져오지 못했습니다: ${event.error}.`,
+  PositionReset: (event) =>
+    malhae`${event.client}(이)가 ${partitionName(event)}(을)를 ${event.offset}부터 읽습니다(${event.reason}).`,
+  FetchFailed: (event) =>
+    malhae`${event.client}(이)가 ${partitionName(event)}(을)를 가져오지 못했습니다: ${event.error}.`,
 } satisfies Partial<Templates>;

@@ -7,6 +7,8 @@ function coordinates(topic: string): string {
 }
 
 export const coordinatorsInEnglish: Pick<Templates, CoordinatorTrace['type']> = {
-  CoordinatorLoaded: (event) => say`Broker ${event.brokerId} has read ${partitionName(event)} and coordinates ${coordinates(event.topic)} kept there.`,
-  CoordinatorResigned: (event) => say`Broker ${event.brokerId} no longer coordinates ${coordinates(event.topic)} kept in ${partitionName(event)}.`,
+  CoordinatorLoaded: (event) =>
+    say`Broker ${event.brokerId} has read ${partitionName(event)} and coordinates ${coordinates(event.topic)} kept there.`,
+  CoordinatorResigned: (event) =>
+    say`Broker ${event.brokerId} no longer coordinates ${coordinates(event.topic)} kept in ${partitionName(event)}.`,
 };

@@ -83,10 +83,13 @@ export const english: Templates = {
     say`The tab was reloaded: ${span('out', 'a power cut of the whole site')}. ${event.lostBytes === 0 ? 'All that was written was on the disks' : span('out', `${byteSize(event.lostBytes)} that were only in page caches are gone`)}; every machine starts again from what IndexedDB held.`,
   ProcessStarting: (_, host) => say`${Machine(host)} starts.`,
   ProcessStarted: (_, host) => say`The process of ${machine(host)} runs.`,
-  ProcessKilled: (_, host) => say`${Machine(host)} was ${span('out', 'killed')} (SIGKILL). Its sockets close; what it wrote stays in the page cache.`,
+  ProcessKilled: (_, host) =>
+    say`${Machine(host)} was ${span('out', 'killed')} (SIGKILL). Its sockets close; what it wrote stays in the page cache.`,
   ProcessStopping: (_, host) => say`${Machine(host)} is told to stop (SIGTERM).`,
-  ProcessExited: (event, host) => say`${Machine(host)} ended with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
-  ProcessPaused: (_, host) => say`${Machine(host)} ${span('out', 'stands still')} (SIGSTOP). Its sockets stay open and fill up.`,
+  ProcessExited: (event, host) =>
+    say`${Machine(host)} ended with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
+  ProcessPaused: (_, host) =>
+    say`${Machine(host)} ${span('out', 'stands still')} (SIGSTOP). Its sockets stay open and fill up.`,
   ProcessResumed: (event, host) =>
     say`${Machine(host)} goes on (SIGCONT); ${event.waitingInputs === 0 ? 'nothing waits for it' : `${many(event.waitingInputs, 'message')} waited`}.`,
   PoweredOff: (event, host) =>
@@ -97,30 +100,37 @@ export const english: Templates = {
   MachineRetired: (_, host) => say`${Machine(host)} is gone for good.`,
   LinkCut: (event, host) => say`The cable from ${machine(host)} to ${machine(event.to)} is ${span('out', 'cut')}.`,
   LinkHealed: (event, host) => say`The cable from ${machine(host)} to ${machine(event.to)} is whole again.`,
-  LinksCut: (event, host) => say`${Machine(host)} is ${span('out', 'cut off')} from ${peers(event.peers)}: neither side hears of the other.`,
+  LinksCut: (event, host) =>
+    say`${Machine(host)} is ${span('out', 'cut off')} from ${peers(event.peers)}: neither side hears of the other.`,
   LinksHealed: (event, host) => say`${Machine(host)} reaches ${peers(event.peers)} again.`,
   LinkChanged: (event, host) => say`The link from ${machine(host)} to ${machine(event.to)} has other settings.`,
-  ConnectionClosed: (event, host) => say`${Machine(host)} lost a connection to ${machine(event.peer)} (${event.reason}).`,
+  ConnectionClosed: (event, host) =>
+    say`${Machine(host)} lost a connection to ${machine(event.peer)} (${event.reason}).`,
   DiskFilled: (event, host) =>
     event.freeBytes === 0
       ? say`The disk of ${machine(host)} is ${span('out', 'full')}: the next write gets ENOSPC.`
       : say`The disk of ${machine(host)} has only ${span('out', byteSize(event.freeBytes))} left.`,
   DiskFreed: (_, host) => say`The disk of ${machine(host)} has room again.`,
-  DiskBroken: (event, host) => say`The disk of ${machine(host)}${under(event.dir)} ${span('out', 'fails')}: every access gets EIO.`,
+  DiskBroken: (event, host) =>
+    say`The disk of ${machine(host)}${under(event.dir)} ${span('out', 'fails')}: every access gets EIO.`,
   DiskHealed: (event, host) => say`The disk of ${machine(host)}${under(event.dir)} works again.`,
   DiskSlowed: (event, host) =>
-    event.factor === 1 ? say`The disk of ${machine(host)} is as fast as before.` : say`The disk of ${machine(host)} is ${`${event.factor} times`} slower.`,
+    event.factor === 1
+      ? say`The disk of ${machine(host)} is as fast as before.`
+      : say`The disk of ${machine(host)} is ${`${event.factor} times`} slower.`,
   PageCorrupted: (event, host) =>
     say`A bit of ${event.path} ${span('out', 'flipped')} on the disk of ${machine(host)} (page ${event.page}, byte ${event.position}).`,
   LogDirFailed: (event) =>
     say`Broker ${event.brokerId} takes its log directory ${event.dir} ${span('out', 'offline')}: ${event.error}.${event.partitions.length === 0 ? '' : ` With it go ${event.partitions.join(', ')}.`}`,
-  DiskFailed: (event, host) => say`The disk of ${machine(host)} ${span('out', 'failed')} at ${event.path}: ${event.error}.`,
+  DiskFailed: (event, host) =>
+    say`The disk of ${machine(host)} ${span('out', 'failed')} at ${event.path}: ${event.error}.`,
 
   BrokerStarting: (event) =>
     event.logCount === 0
       ? say`Broker ${event.brokerId} begins with no logs.`
       : say`Broker ${event.brokerId} loads ${many(event.logCount, 'log')}; ${event.cleanShutdownFound ? 'it had been shut down in order' : 'it had not been shut down in order, so it recovers them'}.`,
-  BrokerRegistered: (event) => say`Broker ${event.brokerId} is registered in ZooKeeper, broker epoch ${event.brokerEpoch}.`,
+  BrokerRegistered: (event) =>
+    say`Broker ${event.brokerId} is registered in ZooKeeper, broker epoch ${event.brokerEpoch}.`,
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
       ? say`Broker ${event.brokerId} learns that its ZooKeeper session has ${span('out', 'expired')}.`
@@ -129,7 +139,8 @@ export const english: Templates = {
     event.state === 'established'
       ? say`Broker ${event.brokerId} has a new ZooKeeper session.`
       : say`Broker ${event.brokerId} is connected to ZooKeeper again, in the same session.`,
-  ControlledShutdownStarted: (event) => say`Broker ${event.brokerId} asks the controller to move its leaders before it stops.`,
+  ControlledShutdownStarted: (event) =>
+    say`Broker ${event.brokerId} asks the controller to move its leaders before it stops.`,
   BrokerStopped: (event) =>
     event.clean
       ? say`Broker ${event.brokerId} has stopped in order and says so on its disk.`
@@ -140,9 +151,12 @@ export const english: Templates = {
       : say`Broker ${event.brokerId} has recovered ${partitionName(event)} up to offset ${event.logEndOffset}; what came next ${CUT_REASONS[event.cutReason]}, so ${span('out', byteSize(event.discardedBytes))} are gone.`,
   BecameLeader: (event) =>
     say`${span('leader', `Broker ${event.brokerId}`)} takes up leading ${partitionName(event)} in ${epoch(event.leaderEpoch)}, ISR ${idList(event.isr, 'empty')}.`,
-  BecameFollower: (event) => say`Broker ${event.brokerId} follows ${leader(event.leader)} for ${partitionName(event)}, ${epoch(event.leaderEpoch)}.`,
-  ReplicaStopped: (event) => say`Broker ${event.brokerId} ${event.deleted ? 'deletes its replica' : 'stops its replica'} of ${partitionName(event)}.`,
-  RecordsAppended: (event) => say`Broker ${event.brokerId} appends ${offsetRange(event.baseOffset, event.logEndOffset)} to ${partitionName(event)}.`,
+  BecameFollower: (event) =>
+    say`Broker ${event.brokerId} follows ${leader(event.leader)} for ${partitionName(event)}, ${epoch(event.leaderEpoch)}.`,
+  ReplicaStopped: (event) =>
+    say`Broker ${event.brokerId} ${event.deleted ? 'deletes its replica' : 'stops its replica'} of ${partitionName(event)}.`,
+  RecordsAppended: (event) =>
+    say`Broker ${event.brokerId} appends ${offsetRange(event.baseOffset, event.logEndOffset)} to ${partitionName(event)}.`,
   SegmentsDeleted: (event) =>
     say`Broker ${event.brokerId} deletes ${many(event.baseOffsets.length, 'segment')} of ${partitionName(event)}, ${DELETION_REASONS[event.reason]}: its log starts at ${event.logStartOffset} now.`,
   LogStartOffsetIncremented: (event) =>
@@ -153,15 +167,18 @@ export const english: Templates = {
     say`The cleaner of broker ${event.brokerId} keeps ${event.kept} of ${many(event.records, 'record')} of ${partitionName(event)}, the newest of each key${event.tombstones === 0 ? '' : `, ${many(event.tombstones, 'tombstone')} among them`}: ${byteSize(event.bytesBefore)} in ${many(event.segments.length, 'segment')} become ${byteSize(event.bytesAfter)} in ${event.cleanedSegments.length}.`,
   LogUncleanable: (event) =>
     say`The cleaner of broker ${event.brokerId} finds a batch of ${partitionName(event)} that ${span('out', 'cannot be read')} and leaves the log alone until the broker starts again.`,
-  LogCleaningAborted: (event) => say`The cleaner of broker ${event.brokerId} gives up on ${partitionName(event)}: its log changes below it.`,
-  SegmentRolled: (event) => say`Broker ${event.brokerId} opens a new segment of ${partitionName(event)} at ${event.baseOffset}.`,
+  LogCleaningAborted: (event) =>
+    say`The cleaner of broker ${event.brokerId} gives up on ${partitionName(event)}: its log changes below it.`,
+  SegmentRolled: (event) =>
+    say`Broker ${event.brokerId} opens a new segment of ${partitionName(event)} at ${event.baseOffset}.`,
   HighWatermarkAdvanced: (event) =>
     say`On broker ${event.brokerId} the water of ${partitionName(event)} rises to ${span('water', event.highWatermark)}${event.role === 'leader' ? '' : ', as its leader told it'}.`,
   LogTruncated: (event) =>
     say`Broker ${event.brokerId} ${span('out', 'cuts')} ${partitionName(event)} from ${event.from} back to ${span('out', event.to)}, ${TRUNCATION_REASONS[event.reason]}${discarded(event)}.`,
   IsrChangeRequested: (event) =>
     say`Broker ${event.brokerId} asks the controller to ${event.change === 'shrink' ? 'take' : 'let'} ${brokers(event.replicas)} ${event.change === 'shrink' ? 'out of' : 'into'} the ISR of ${partitionName(event)}.`,
-  IsrChangeRefused: (event) => say`The ISR that broker ${event.brokerId} asked for on ${partitionName(event)} is refused: ${span('out', event.error)}.`,
+  IsrChangeRefused: (event) =>
+    say`The ISR that broker ${event.brokerId} asked for on ${partitionName(event)} is refused: ${span('out', event.error)}.`,
   IsrShrunk: (event) =>
     say`Broker ${event.brokerId}, the leader, has it confirmed that broker ${idList(event.removed, '?')} left the ISR of ${partitionName(event)}: ${span('isr', idList(event.isr, 'empty'))}.`,
   IsrExpanded: (event) =>
@@ -174,14 +191,16 @@ export const english: Templates = {
       : say`Broker ${event.brokerId} refuses ${event.api} of controller ${event.controllerId}: ${span('out', event.error)}. It was meant for an earlier registration.`,
   BrokerConfigChanged: (event) =>
     say`Broker ${event.brokerId} now goes by ${event.changes.join(', ')}, set for ${event.forAll ? 'the whole cluster' : 'it alone'}.`,
-  TopicConfigChanged: (event) => say`Broker ${event.brokerId} now goes by ${event.changes.join(', ')} for topic ${event.topic}.`,
+  TopicConfigChanged: (event) =>
+    say`Broker ${event.brokerId} now goes by ${event.changes.join(', ')} for topic ${event.topic}.`,
   ...coordinatorsInEnglish,
   ...groupsInEnglish,
   HighWatermarksCheckpointed: (event) => say`Broker ${event.brokerId} writes its high watermarks to its disk.`,
 
   ControllerElected: (event) =>
     say`${span('control', `Broker ${event.brokerId}`)} is the controller, ${span('control', `controller epoch ${event.controllerEpoch}`)}.`,
-  ControllerResigned: (event) => say`Broker ${event.brokerId} is no longer the controller (epoch ${event.controllerEpoch}).`,
+  ControllerResigned: (event) =>
+    say`Broker ${event.brokerId} is no longer the controller (epoch ${event.controllerEpoch}).`,
   BrokerFailureHandled: (event) =>
     say`The controller sees that ${brokers(event.brokerIds)} ${event.brokerIds.length === 1 ? 'is' : 'are'} ${span('out', 'gone')} from ZooKeeper and looks after ${event.brokerIds.length === 1 ? 'its' : 'their'} partitions.`,
   BrokerStartupHandled: (event) =>
@@ -198,13 +217,16 @@ export const english: Templates = {
       return say`${span('out', `Broker ${idList(removed, '?')}`)} is out of the ISR of ${partitionName(event)}; it is now ${span('isr', idList(event.isr, 'empty'))}.`;
     if (added.length > 0 && removed.length === 0)
       return say`${span('isr', `Broker ${idList(added, '?')}`)} caught up and is in the ISR of ${partitionName(event)}: ${span('isr', idList(event.isr, 'empty'))}.`;
-    if (removed.length === 0) return say`The ISR of ${partitionName(event)} stays ${span('isr', idList(event.isr, 'empty'))}.`;
+    if (removed.length === 0)
+      return say`The ISR of ${partitionName(event)} stays ${span('isr', idList(event.isr, 'empty'))}.`;
     return say`The ISR of ${partitionName(event)} goes from ${idList(event.previousIsr, 'empty')} to ${span('isr', idList(event.isr, 'empty'))}.`;
   },
-  TopicCreated: (event) => say`Topic ${span('strong', event.topic)} exists, with ${many(event.partitionCount, 'partition')}.`,
+  TopicCreated: (event) =>
+    say`Topic ${span('strong', event.topic)} exists, with ${many(event.partitionCount, 'partition')}.`,
   LeaderEpochRaised: (event) =>
     say`${partitionName(event)} is in ${epoch(event.leaderEpoch)} now, led by ${event.leader < 0 ? 'nobody' : leader(event.leader)} as before: so all its replicas hear who they are, ${idList(event.replicas, 'none')}.`,
-  PartitionsAdded: (event) => say`Topic ${span('strong', event.topic)} has ${many(event.partitionCount, 'partition')} more.`,
+  PartitionsAdded: (event) =>
+    say`Topic ${span('strong', event.topic)} has ${many(event.partitionCount, 'partition')} more.`,
   TopicDeletionQueued: (event) =>
     say`Topic ${span('strong', event.topic)} is to be ${span('out', 'deleted')}: the controller begins when all its replicas can be reached.`,
   TopicDeletionHalted: (event) =>
@@ -215,7 +237,8 @@ export const english: Templates = {
     event.adding.length + event.removing.length === 0
       ? say`The controller takes back the move of ${partitionName(event)}: its replicas are to be ${span('strong', idList(event.replicas, 'none'))}, as before.`
       : say`The controller moves ${partitionName(event)}${event.adding.length === 0 ? '' : `, ${brokers(event.adding)} ${event.adding.length === 1 ? 'comes' : 'come'}`}${event.removing.length === 0 ? '' : `, ${brokers(event.removing)} ${event.removing.length === 1 ? 'goes' : 'go'}`}: until that is done its replicas are ${span('strong', idList(event.replicas, 'none'))}.`,
-  ReassignmentCompleted: (event) => say`${partitionName(event)} is no longer on the move: its replicas are ${span('isr', idList(event.replicas, 'none'))}.`,
+  ReassignmentCompleted: (event) =>
+    say`${partitionName(event)} is no longer on the move: its replicas are ${span('isr', idList(event.replicas, 'none'))}.`,
 
   ZooKeeperLooking: (event) => say`zk${event.server} looks for a leader, round ${event.round}.`,
   ZooKeeperVoted: (event) => say`zk${event.server} votes for zk${event.forServer} in round ${event.round}.`,
@@ -228,9 +251,11 @@ export const english: Templates = {
     say`zk${event.server} ${span('out', 'is out of the quorum')} and answers nobody. ZooKeeper works only while a majority of its servers is together.`,
   ZooKeeperDiskRefused: (event) =>
     say`The disk of zk${event.server} ${span('out', 'refuses a write')} (${event.error}): it serves nobody until the disk takes writes again. The others go on while they are a majority.`,
-  ZooKeeperTransactionApplied: (event) => say`zk${event.server} applies ${event.kind}${event.path === null ? '' : ` ${event.path}`}.`,
+  ZooKeeperTransactionApplied: (event) =>
+    say`zk${event.server} applies ${event.kind}${event.path === null ? '' : ` ${event.path}`}.`,
   ZooKeeperSessionCreated: (event) => say`A ZooKeeper session begins, with a time-out of ${event.timeoutMs} ms.`,
-  ZooKeeperSessionExpiring: () => say`ZooKeeper has not heard from a session for too long and ${span('out', 'expires')} it.`,
+  ZooKeeperSessionExpiring: () =>
+    say`ZooKeeper has not heard from a session for too long and ${span('out', 'expires')} it.`,
   ZooKeeperSessionClosed: (event) =>
     say`${registeredBroker(event) === null ? 'A ZooKeeper session' : `The ZooKeeper session of broker ${registeredBroker(event)}`} ${event.expired ? span('out', 'expired') : 'was closed'}${event.ephemerals.length === 0 ? '' : `; gone with it: ${event.ephemerals.join(', ')}`}.`,
 
@@ -247,7 +272,15 @@ function under(dir: string): string {
 }
 
 /** A log that is out of range may begin anew elsewhere: its two ends do not tell what went. */
-function discarded({ from, to, reason }: { readonly from: number; readonly to: number; readonly reason: keyof typeof TRUNCATION_REASONS }): string {
+function discarded({
+  from,
+  to,
+  reason,
+}: {
+  readonly from: number;
+  readonly to: number;
+  readonly reason: keyof typeof TRUNCATION_REASONS;
+}): string {
   if (reason === 'outOfRange' || to >= from) return '';
   return `, and discards ${from - to === 1 ? 'record' : 'records'} ${offsetRange(to, from)}`;
 }

@@ -1,9 +1,15 @@
 /** What the errors that people meet most say, in a few words; others have Kafka's name alone. One that means something else in each API stands behind that API's name. */
 const REASONS: Readonly<Record<string, { readonly en: string; readonly ko: string }>> = {
   NOT_ENOUGH_REPLICAS: { en: 'too few replicas are in sync', ko: '동기화된 복제본이 모자람' },
-  NOT_ENOUGH_REPLICAS_AFTER_APPEND: { en: 'too few replicas stayed in sync', ko: '쓰는 동안 동기화된 복제본이 모자라게 됨' },
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: {
+    en: 'too few replicas stayed in sync',
+    ko: '쓰는 동안 동기화된 복제본이 모자라게 됨',
+  },
   NOT_LEADER_OR_FOLLOWER: { en: 'the broker does not lead that partition', ko: '그 파티션의 리더가 아님' },
-  'Produce REQUEST_TIMED_OUT': { en: 'acks=all waited in vain for a replica in the ISR', ko: 'acks=all인데 ISR의 복제본이 제때 받아 가지 않음' },
+  'Produce REQUEST_TIMED_OUT': {
+    en: 'acks=all waited in vain for a replica in the ISR',
+    ko: 'acks=all인데 ISR의 복제본이 제때 받아 가지 않음',
+  },
   FENCED_LEADER_EPOCH: { en: 'a newer leader epoch has begun', ko: '더 새로운 리더에포크가 시작됨' },
   UNKNOWN_TOPIC_OR_PARTITION: { en: 'the broker has not heard of that partition', ko: '그 파티션을 아직 모름' },
   OUT_OF_ORDER_SEQUENCE_NUMBER: { en: 'records before these are missing', ko: '앞선 레코드가 빠져 있음' },

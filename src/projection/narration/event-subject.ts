@@ -1,7 +1,17 @@
 import type { EventView, ToldEvent } from '../view.ts';
 
 /** What an event is about, for whoever looks for one. */
-export const EVENT_SUBJECTS = ['machines', 'network', 'disks', 'zookeeper', 'replication', 'topics', 'clients', 'groups', 'transactions'] as const;
+export const EVENT_SUBJECTS = [
+  'machines',
+  'network',
+  'disks',
+  'zookeeper',
+  'replication',
+  'topics',
+  'clients',
+  'groups',
+  'transactions',
+] as const;
 export type EventSubject = (typeof EVENT_SUBJECTS)[number];
 
 const SUBJECTS: Readonly<Record<ToldEvent['type'], EventSubject>> = {

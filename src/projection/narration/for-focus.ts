@@ -14,13 +14,23 @@ export interface LostLeader {
 /** The kill or the power cut of a broker, for whoever watches a partition that it led. */
 export function narrateLoss(language: Language, told: EventView, { key, producer }: LostLeader): Sentence {
   const isEnglish = language === 'en';
-  const lost = isEnglish ? say`${key} has ${span('out', 'lost its leader')}.` : malhae`${key}(이)가 ${span('out', '리더를 잃었습니다')}.`;
+  const lost = isEnglish
+    ? say`${key} has ${span('out', 'lost its leader')}.`
+    : malhae`${key}(이)가 ${span('out', '리더를 잃었습니다')}.`;
   // What a power cut took must be told, and leaves no room for the producer.
   if (told.event.type !== 'ProcessKilled') return [...narrate(language, told), ...say` `, ...lost];
   const id = brokerIdOf(told.host) ?? '';
-  const killed = isEnglish ? say`Broker ${id} was ${span('out', 'killed')} (SIGKILL): ` : malhae`브로커 ${id}(이)가 ${span('out', '강제 종료')}되어(SIGKILL) `;
+  const killed = isEnglish
+    ? say`Broker ${id} was ${span('out', 'killed')} (SIGKILL): `
+    : malhae`브로커 ${id}(이)가 ${span('out', '강제 종료')}되어(SIGKILL) `;
   if (producer === null) return [...killed, ...lost];
-  return [...killed, ...lost, ...(isEnglish ? say` ${producer} cannot reach it and keeps trying.` : malhae` ${producer}(은)는 연결이 안 되어 재시도합니다.`)];
+  return [
+    ...killed,
+    ...lost,
+    ...(isEnglish
+      ? say` ${producer} cannot reach it and keeps trying.`
+      : malhae` ${producer}(은)는 연결이 안 되어 재시도합니다.`),
+  ];
 }
 
 const MOST_NAMED = 2;
@@ -30,10 +40,18 @@ export function likewise(language: Language, { event }: EventView, keys: readonl
   if (keys.length === 0 || event.type !== 'IsrChanged') return [];
   const { removed, added } = isrChange(event);
   const isEnglish = language === 'en';
-  const names = keys.length <= MOST_NAMED ? keys.join(', ') : isEnglish ? `${keys.length} more partitions` : `다른 파티션 ${keys.length}개`;
+  const names =
+    keys.length <= MOST_NAMED
+      ? keys.join(', ')
+      : isEnglish
+        ? `${keys.length} more partitions`
+        : `다른 파티션 ${keys.length}개`;
   const who = removed.length + added.length === 1 ? 'It' : 'They';
-  if (removed.length > 0 && added.length === 0) return isEnglish ? say` ${who} also left the ISR of ${names}.` : say` ${names}의 ISR에서도 빠졌습니다.`;
-  if (added.length > 0 && removed.length === 0) return isEnglish ? say` ${who} also joined the ISR of ${names}.` : say` ${names}의 ISR에도 들어왔습니다.`;
-  if (added.length === 0) return isEnglish ? say` Nor does that of ${names} change.` : say` ${names}의 ISR도 바뀌지 않습니다.`;
+  if (removed.length > 0 && added.length === 0)
+    return isEnglish ? say` ${who} also left the ISR of ${names}.` : say` ${names}의 ISR에서도 빠졌습니다.`;
+  if (added.length > 0 && removed.length === 0)
+    return isEnglish ? say` ${who} also joined the ISR of ${names}.` : say` ${names}의 ISR에도 들어왔습니다.`;
+  if (added.length === 0)
+    return isEnglish ? say` Nor does that of ${names} change.` : say` ${names}의 ISR도 바뀌지 않습니다.`;
   return isEnglish ? say` The ISR of ${names} changed too.` : say` ${names}의 ISR도 바뀌었습니다.`;
 }

@@ -34,9 +34,12 @@ export const groupsInEnglish = {
   GroupMemberRemoved: (event) => {
     const member = event.clientId;
     if (event.reason === 'left') return say`${member} leaves group ${event.groupId}.`;
-    if (event.reason === 'revocationExpired') return say`Group ${event.groupId} counts ${span('out', member)} out: it did not give up its partitions in time.`;
-    if (event.reason === 'sessionExpired') return say`Group ${event.groupId} counts ${span('out', member)} out: it was silent for its session timeout.`;
-    if (event.reason === 'joinExpired') return say`Group ${event.groupId} goes on without ${span('out', member)}, which did not join again in time.`;
+    if (event.reason === 'revocationExpired')
+      return say`Group ${event.groupId} counts ${span('out', member)} out: it did not give up its partitions in time.`;
+    if (event.reason === 'sessionExpired')
+      return say`Group ${event.groupId} counts ${span('out', member)} out: it was silent for its session timeout.`;
+    if (event.reason === 'joinExpired')
+      return say`Group ${event.groupId} goes on without ${span('out', member)}, which did not join again in time.`;
     return say`Group ${event.groupId} goes on without ${span('out', member)}, which did not ask for its assignment in time.`;
   },
   GroupGenerationStarted: (event) =>
@@ -54,7 +57,8 @@ export const groupsInEnglish = {
       ? say`Group ${event.groupId} is assigned anew in epoch ${event.groupEpoch}, by ${event.assignor}, to ${many(event.assignment.length, 'member')}. Nobody has to stop.`
       : say`Group ${event.groupId} is assigned anew in epoch ${event.groupEpoch}, by ${event.assignor}: ${event.assignment.map(assignedTo).join('; ')}. Nobody has to stop.`,
   GroupMemberReconciled: (event) => {
-    if (event.state === 'UNREVOKED_PARTITIONS') return say`${event.clientId} is asked to give up ${event.revoking.join(', ')}.`;
+    if (event.state === 'UNREVOKED_PARTITIONS')
+      return say`${event.clientId} is asked to give up ${event.revoking.join(', ')}.`;
     const has =
       event.partitions.length === 0
         ? 'nothing'

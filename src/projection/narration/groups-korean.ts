@@ -34,10 +34,13 @@ export const groupsInKorean = {
   GroupMemberAdded: (event) => malhae`${event.clientId}(이)가 그룹 ${event.groupId}에 들어옵니다.`,
   GroupMemberRemoved: (event) => {
     const member = event.clientId;
-    if (event.reason === 'revocationExpired') return malhae`파티션을 제때 내놓지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
+    if (event.reason === 'revocationExpired')
+      return malhae`파티션을 제때 내놓지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
     if (event.reason === 'left') return malhae`${member}(이)가 그룹 ${event.groupId}에서 나갑니다.`;
-    if (event.reason === 'sessionExpired') return malhae`세션 타임아웃 동안 소식이 없어 그룹 ${event.groupId}에서 ${span('out', member)}(을)를 뺍니다.`;
-    if (event.reason === 'joinExpired') return malhae`제때 다시 들어오지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
+    if (event.reason === 'sessionExpired')
+      return malhae`세션 타임아웃 동안 소식이 없어 그룹 ${event.groupId}에서 ${span('out', member)}(을)를 뺍니다.`;
+    if (event.reason === 'joinExpired')
+      return malhae`제때 다시 들어오지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
     return malhae`제때 할당을 받아 가지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
   },
   GroupGenerationStarted: (event) =>
@@ -55,16 +58,22 @@ export const groupsInKorean = {
       ? malhae`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 멤버 ${event.assignment.length}명에게 새로 할당했습니다. 아무도 멈추지 않습니다.`
       : malhae`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 새로 할당했습니다. ${event.assignment.map(assignedTo).join('; ')}. 아무도 멈추지 않습니다.`,
   GroupMemberReconciled: (event) => {
-    if (event.state === 'UNREVOKED_PARTITIONS') return malhae`${event.clientId}에 ${event.revoking.join(', ')}(을)를 내놓으라고 합니다.`;
+    if (event.state === 'UNREVOKED_PARTITIONS')
+      return malhae`${event.clientId}에 ${event.revoking.join(', ')}(을)를 내놓으라고 합니다.`;
     const has =
-      event.partitions.length === 0 ? '없음' : event.partitions.length > GREATEST_NAMED ? `${event.partitions.length}개` : event.partitions.join(', ');
+      event.partitions.length === 0
+        ? '없음'
+        : event.partitions.length > GREATEST_NAMED
+          ? `${event.partitions.length}개`
+          : event.partitions.join(', ');
     return event.state === 'STABLE'
       ? malhae`${event.clientId}(이)가 그룹 ${event.groupId}의 에포크 ${event.memberEpoch}에 이르렀습니다. 맡은 파티션: ${has}.`
       : malhae`${event.clientId}(은)는 그룹 ${event.groupId}에서 다른 멤버가 아직 내놓지 않은 파티션을 기다립니다. 맡은 파티션: ${has}.`;
   },
   GroupEmptied: (event) => malhae`그룹 ${event.groupId}에 멤버가 없습니다. 커밋한 오프셋은 남습니다.`,
   GroupDeleted: (event) => malhae`그룹 ${event.groupId}(이)가 사라졌습니다.`,
-  OffsetsCommitted: (event) => malhae`그룹 ${event.groupId}(이)가 오프셋을 커밋합니다: ${offsetsInKorean(event.offsets)}.`,
+  OffsetsCommitted: (event) =>
+    malhae`그룹 ${event.groupId}(이)가 오프셋을 커밋합니다: ${offsetsInKorean(event.offsets)}.`,
   OffsetsRemoved: (event) =>
     malhae`그룹 ${event.groupId}의 오프셋(${event.partitions.length > GREATEST_NAMED ? `파티션 ${event.partitions.length}개` : event.partitions.join(', ')})을 ${event.reason === 'expired' ? '보관 기간이 지나 지웁니다' : event.reason === 'deleted' ? '지웁니다' : '토픽과 함께 지웁니다'}.`,
 } satisfies Pick<Templates, GroupTrace['type']>;

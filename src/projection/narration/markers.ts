@@ -23,7 +23,9 @@ type Words = Readonly<Record<Language, string>>;
 /** The mark an event leaves on the timeline, or null for one that leaves none. */
 export function markerOf(language: Language, told: Pick<EventView, 'event' | 'host'>): Marker | null {
   const marker = markerWords(told.event, shortHost(told.host));
-  return marker === null ? null : { shape: marker.shape, tone: marker.tone, weight: marker.weight, label: marker.words[language] };
+  return marker === null
+    ? null
+    : { shape: marker.shape, tone: marker.tone, weight: marker.weight, label: marker.words[language] };
 }
 
 interface MarkerWords {
@@ -63,11 +65,18 @@ function markerWords(event: ToldEvent, who: string): MarkerWords | null {
     case 'DiskHealed':
       return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `disk of ${who} works`, ko: `${who} 디스크 복구` } };
     case 'ProcessStarting':
-      return event.incarnation <= 1 ? null : { shape: 'plus', tone: 'isr', weight: 8, words: { en: `start ${who}`, ko: `${who} 시작` } };
+      return event.incarnation <= 1
+        ? null
+        : { shape: 'plus', tone: 'isr', weight: 8, words: { en: `start ${who}`, ko: `${who} 시작` } };
     case 'ProcessResumed':
       return { shape: 'plus', tone: 'isr', weight: 8, words: { en: `resume ${who}`, ko: `${who} 재개` } };
     case 'LinkHealed':
-      return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `heal ${who} – ${shortHost(event.to)}`, ko: `${who} – ${shortHost(event.to)} 이음` } };
+      return {
+        shape: 'plus',
+        tone: 'isr',
+        weight: 7,
+        words: { en: `heal ${who} – ${shortHost(event.to)}`, ko: `${who} – ${shortHost(event.to)} 이음` },
+      };
     default:
       return clusterMarker(event, who);
   }
@@ -77,18 +86,31 @@ function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
   switch (event.type) {
     case 'LeaderElected':
       if (event.leader < 0)
-        return { shape: 'minus', tone: 'out', weight: 7, words: { en: `${partitionName(event)} leaderless`, ko: `${partitionName(event)} 리더 없음` } };
+        return {
+          shape: 'minus',
+          tone: 'out',
+          weight: 7,
+          words: { en: `${partitionName(event)} leaderless`, ko: `${partitionName(event)} 리더 없음` },
+        };
       if (event.strategy === 'newPartition') return null;
       return {
         shape: 'crown',
         tone: 'leader',
         weight: 8,
-        words: { en: `${event.leader} leads ${partitionName(event)}`, ko: `${partitionName(event)} 리더 ${event.leader}` },
+        words: {
+          en: `${event.leader} leads ${partitionName(event)}`,
+          ko: `${partitionName(event)} 리더 ${event.leader}`,
+        },
       };
     case 'IsrChanged':
       return isrMarker(isrChange(event));
     case 'ControllerElected':
-      return { shape: 'diamond', tone: 'control', weight: 6, words: { en: `controller ${event.brokerId}`, ko: `컨트롤러 ${event.brokerId}` } };
+      return {
+        shape: 'diamond',
+        tone: 'control',
+        weight: 6,
+        words: { en: `controller ${event.brokerId}`, ko: `컨트롤러 ${event.brokerId}` },
+      };
     case 'ControlRequestRefused':
       return {
         shape: 'minus',
@@ -97,44 +119,107 @@ function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
         words: { en: `old controller ${event.controllerId} refused`, ko: `옛 컨트롤러 ${event.controllerId} 거절` },
       };
     case 'ZooKeeperLeaderEstablished':
-      return { shape: 'diamond', tone: 'control', weight: 5, words: { en: `zk${event.server} leads`, ko: `zk${event.server} 리더` } };
+      return {
+        shape: 'diamond',
+        tone: 'control',
+        weight: 5,
+        words: { en: `zk${event.server} leads`, ko: `zk${event.server} 리더` },
+      };
     case 'ZooKeeperSessionClosed':
       return event.expired && registeredBroker(event) !== null
-        ? { shape: 'minus', tone: 'out', weight: 7, words: { en: `session ${registeredBroker(event)} expired`, ko: `세션 ${registeredBroker(event)} 만료` } }
+        ? {
+            shape: 'minus',
+            tone: 'out',
+            weight: 7,
+            words: { en: `session ${registeredBroker(event)} expired`, ko: `세션 ${registeredBroker(event)} 만료` },
+          }
         : null;
     case 'ZooKeeperQuorumLost':
-      return { shape: 'minus', tone: 'out', weight: 6, words: { en: `zk${event.server} out of quorum`, ko: `zk${event.server} 쿼럼 이탈` } };
+      return {
+        shape: 'minus',
+        tone: 'out',
+        weight: 6,
+        words: { en: `zk${event.server} out of quorum`, ko: `zk${event.server} 쿼럼 이탈` },
+      };
     case 'BrokerFailureHandled':
-      return { shape: 'minus', tone: 'out', weight: 5, words: { en: `${idList(event.brokerIds, '?')} gone`, ko: `${idList(event.brokerIds, '?')} 사라짐` } };
+      return {
+        shape: 'minus',
+        tone: 'out',
+        weight: 5,
+        words: { en: `${idList(event.brokerIds, '?')} gone`, ko: `${idList(event.brokerIds, '?')} 사라짐` },
+      };
     case 'LogDirFailed':
-      return { shape: 'minus', tone: 'out', weight: 7, words: { en: `${event.dir} offline`, ko: `${event.dir} 오프라인` } };
+      return {
+        shape: 'minus',
+        tone: 'out',
+        weight: 7,
+        words: { en: `${event.dir} offline`, ko: `${event.dir} 오프라인` },
+      };
     case 'LogTruncated':
-      return { shape: 'minus', tone: 'out', weight: 6, words: { en: `${who} truncates to ${event.to}`, ko: `브로커 ${who}: ${event.to}부터 삭제` } };
+      return {
+        shape: 'minus',
+        tone: 'out',
+        weight: 6,
+        words: { en: `${who} truncates to ${event.to}`, ko: `브로커 ${who}: ${event.to}부터 삭제` },
+      };
     case 'SegmentsDeleted':
       return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'old records go', ko: '오래된 레코드 삭제' } };
     case 'LogCleaned':
       return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'log cleaned', ko: '로그 컴팩션' } };
     case 'TopicCreated':
-      return { shape: 'plus', tone: 'plain', weight: 6, words: { en: `topic ${event.topic}`, ko: `토픽 ${event.topic}` } };
+      return {
+        shape: 'plus',
+        tone: 'plain',
+        weight: 6,
+        words: { en: `topic ${event.topic}`, ko: `토픽 ${event.topic}` },
+      };
     case 'PartitionsAdded':
-      return { shape: 'plus', tone: 'plain', weight: 6, words: { en: `${event.topic} grows`, ko: `${event.topic} 늘어남` } };
+      return {
+        shape: 'plus',
+        tone: 'plain',
+        weight: 6,
+        words: { en: `${event.topic} grows`, ko: `${event.topic} 늘어남` },
+      };
     case 'TopicDeletionQueued':
-      return { shape: 'minus', tone: 'out', weight: 6, words: { en: `delete ${event.topic}`, ko: `${event.topic} 삭제` } };
+      return {
+        shape: 'minus',
+        tone: 'out',
+        weight: 6,
+        words: { en: `delete ${event.topic}`, ko: `${event.topic} 삭제` },
+      };
     case 'TopicDeletionHalted':
       return { shape: 'dot', tone: 'out', weight: 5, words: { en: 'deletion waits', ko: '삭제 대기' } };
     case 'TopicDeleted':
-      return { shape: 'cross', tone: 'out', weight: 6, words: { en: `${event.topic} gone`, ko: `${event.topic} 사라짐` } };
+      return {
+        shape: 'cross',
+        tone: 'out',
+        weight: 6,
+        words: { en: `${event.topic} gone`, ko: `${event.topic} 사라짐` },
+      };
     case 'ReassignmentStarted':
-      return { shape: 'diamond', tone: 'control', weight: 6, words: { en: `${partitionName(event)} moves`, ko: `${partitionName(event)} 이동` } };
+      return {
+        shape: 'diamond',
+        tone: 'control',
+        weight: 6,
+        words: { en: `${partitionName(event)} moves`, ko: `${partitionName(event)} 이동` },
+      };
     case 'ReassignmentCompleted':
       return {
         shape: 'diamond',
         tone: 'isr',
         weight: 6,
-        words: { en: `${partitionName(event)} on ${idList(event.replicas, '?')}`, ko: `${partitionName(event)}: ${idList(event.replicas, '?')}` },
+        words: {
+          en: `${partitionName(event)} on ${idList(event.replicas, '?')}`,
+          ko: `${partitionName(event)}: ${idList(event.replicas, '?')}`,
+        },
       };
     case 'GroupRebalanceStarted':
-      return { shape: 'diamond', tone: 'control', weight: 5, words: { en: `${event.groupId} rebalances`, ko: `${event.groupId} 리밸런스` } };
+      return {
+        shape: 'diamond',
+        tone: 'control',
+        weight: 5,
+        words: { en: `${event.groupId} rebalances`, ko: `${event.groupId} 리밸런스` },
+      };
     case 'TransactionAborted':
       return { shape: 'cross', tone: 'plain', weight: 4, words: { en: 'transaction aborted', ko: '트랜잭션 중단' } };
     case 'RecordsFailed':
@@ -147,7 +232,10 @@ function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
   }
 }
 
-function isrMarker(change: { readonly removed: readonly number[]; readonly added: readonly number[] }): MarkerWords | null {
+function isrMarker(change: {
+  readonly removed: readonly number[];
+  readonly added: readonly number[];
+}): MarkerWords | null {
   if (change.removed.length > 0)
     return {
       shape: 'minus',
@@ -156,7 +244,12 @@ function isrMarker(change: { readonly removed: readonly number[]; readonly added
       words: { en: `ISR loses ${idList(change.removed, '?')}`, ko: `ISR에서 ${idList(change.removed, '?')} 빠짐` },
     };
   if (change.added.length > 0)
-    return { shape: 'plus', tone: 'isr', weight: 5, words: { en: `ISR gains ${idList(change.added, '?')}`, ko: `ISR에 ${idList(change.added, '?')} 들어옴` } };
+    return {
+      shape: 'plus',
+      tone: 'isr',
+      weight: 5,
+      words: { en: `ISR gains ${idList(change.added, '?')}`, ko: `ISR에 ${idList(change.added, '?')} 들어옴` },
+    };
   return null;
 }
 

@@ -9,8 +9,10 @@ function partitions(keys: readonly string[]): string {
 
 /** What members of consumer groups trace, told in English. */
 export const membersInEnglish: Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> = {
-  CoordinatorFound: (event) => say`${event.client} finds the coordinator of group ${event.group}: broker ${brokerIdOf(event.host) ?? event.host}.`,
-  GroupJoining: (event) => say`${event.client} asks to join group ${event.group}${event.reason === '' ? '' : ` (${event.reason})`}.`,
+  CoordinatorFound: (event) =>
+    say`${event.client} finds the coordinator of group ${event.group}: broker ${brokerIdOf(event.host) ?? event.host}.`,
+  GroupJoining: (event) =>
+    say`${event.client} asks to join group ${event.group}${event.reason === '' ? '' : ` (${event.reason})`}.`,
   GenerationJoined: (event) =>
     event.isLeader
       ? say`${event.client} is in generation ${event.generation} of group ${event.group} and leads it: it assigns the partitions to ${many(event.memberCount, 'member')} by ${event.protocol}.`
@@ -18,8 +20,10 @@ export const membersInEnglish: Pick<Templates, MemberTrace['type'] | 'RecordProc
   PartitionsAssigned: (event) => {
     if (event.partitions.length === 0)
       return say`${event.client} has ${span('out', 'no partition')} in generation ${event.generation} of group ${event.group}.`;
-    if (event.added.length === 0) return say`${event.client} keeps ${partitions(event.partitions)} in generation ${event.generation}.`;
-    if (event.added.length === event.partitions.length) return say`${event.client} is given ${partitions(event.added)} in generation ${event.generation}.`;
+    if (event.added.length === 0)
+      return say`${event.client} keeps ${partitions(event.partitions)} in generation ${event.generation}.`;
+    if (event.added.length === event.partitions.length)
+      return say`${event.client} is given ${partitions(event.added)} in generation ${event.generation}.`;
     return say`${event.client} is given ${partitions(event.added)} in generation ${event.generation}, beside what it had.`;
   },
   PartitionsRevoked: (event) => say`${event.client} gives up ${partitions(event.partitions)}.`,
@@ -38,6 +42,8 @@ export const membersInEnglish: Pick<Templates, MemberTrace['type'] | 'RecordProc
       ? say`${event.client} ${span('out', 'could not commit')} its offsets (CommitFailedException): it is out of its group, and whoever has its partitions reads these records again.`
       : say`${event.client} could not commit its offsets: ${event.error}.`,
   ConsumerFailed: (event) => say`${event.client} ${span('out', 'ends')} with ${event.error}: ${event.message}`,
-  RecordProcessed: (event) => say`${event.client} has processed offset ${event.offset} of ${event.topic}-${event.partition}.`,
-  ProcessingFailed: (event) => say`${event.client} fails to process offset ${event.offset} of ${event.topic}-${event.partition} and will read it again.`,
+  RecordProcessed: (event) =>
+    say`${event.client} has processed offset ${event.offset} of ${event.topic}-${event.partition}.`,
+  ProcessingFailed: (event) =>
+    say`${event.client} fails to process offset ${event.offset} of ${event.topic}-${event.partition} and will read it again.`,
 };

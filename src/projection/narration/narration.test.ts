@@ -19,7 +19,16 @@ const ELECTED: TraceEvent = {
   controllerEpoch: 5,
   strategy: 'offline',
 };
-const TRUNCATED: TraceEvent = { type: 'LogTruncated', brokerId: 1, topic: 'orders', partition: 0, from: 18, to: 16, leaderEpoch: 4, reason: 'divergingEpoch' };
+const TRUNCATED: TraceEvent = {
+  type: 'LogTruncated',
+  brokerId: 1,
+  topic: 'orders',
+  partition: 0,
+  from: 18,
+  to: 16,
+  leaderEpoch: 4,
+  reason: 'divergingEpoch',
+};
 
 describe('Korean particles', () => {
   test.each([
@@ -66,9 +75,15 @@ describe('sentences', () => {
   });
 
   test('[R3] one event, two languages', () => {
-    expect(plainText(narrate('en', { event: ELECTED, host: 'b2' }))).toBe('The controller chose broker 2 to lead orders-0 in epoch 4, from the ISR.');
-    expect(plainText(narrate('ko', { event: ELECTED, host: 'b2' }))).toBe('컨트롤러가 ISR에서 브로커 2를 orders-0의 리더로 선출했습니다(에포크 4).');
-    expect(plainText(narrate('en', { event: TRUNCATED, host: 'b1' }))).toMatch(/back to 16, .* discards records 16–17\.$/);
+    expect(plainText(narrate('en', { event: ELECTED, host: 'b2' }))).toBe(
+      'The controller chose broker 2 to lead orders-0 in epoch 4, from the ISR.',
+    );
+    expect(plainText(narrate('ko', { event: ELECTED, host: 'b2' }))).toBe(
+      '컨트롤러가 ISR에서 브로커 2를 orders-0의 리더로 선출했습니다(에포크 4).',
+    );
+    expect(plainText(narrate('en', { event: TRUNCATED, host: 'b1' }))).toMatch(
+      /back to 16, .* discards records 16–17\.$/,
+    );
     expect(plainText(narrate('ko', { event: TRUNCATED, host: 'b1' }))).toBe(
       '브로커 1이 orders-0의 로그를 잘라 오프셋 16–17의 레코드를 버립니다. 거기서부터 리더의 로그와 다르기 때문입니다.',
     );
@@ -88,7 +103,9 @@ describe('sentences', () => {
     const tell = (language: 'en' | 'ko', acks: 0 | 1, baseOffset: number): string =>
       plainText(narrate(language, { host: 'p', event: { ...acknowledged, acks, baseOffset } }));
     expect(tell('en', 0, -1)).toBe('p: 1 record for orders-0 sent; with acks=0 nobody says whether it arrived.');
-    expect(tell('ko', 0, -1)).toBe('p: orders-0에 레코드 1개를 보냈습니다. acks=0이라 도착했는지는 아무도 알려 주지 않습니다.');
+    expect(tell('ko', 0, -1)).toBe(
+      'p: orders-0에 레코드 1개를 보냈습니다. acks=0이라 도착했는지는 아무도 알려 주지 않습니다.',
+    );
     expect(tell('en', 1, 4)).toBe('p: 1 record for orders-0 acknowledged by the leader alone, from offset 4.');
   });
 
@@ -122,10 +139,20 @@ describe('what is told', () => {
   });
 
   test('[R4] an aborted transaction is the news, not the records that were never sent because of it', () => {
-    const failed = { type: 'RecordsFailed', client: 'producer-1', topic: 'orders', partition: 0, recordCount: 1, values: ['a'], message: '' } as const;
+    const failed = {
+      type: 'RecordsFailed',
+      client: 'producer-1',
+      topic: 'orders',
+      partition: 0,
+      recordCount: 1,
+      values: ['a'],
+      message: '',
+    } as const;
     expect(importanceOf({ ...failed, error: 'TimeoutException' })).toBe('headline');
     expect(importanceOf({ ...failed, error: 'TransactionAbortedException' })).toBe('line');
-    expect(markerOf('en', { host: 'producer-1', event: { ...failed, error: 'TransactionAbortedException' } })).toBeNull();
+    expect(
+      markerOf('en', { host: 'producer-1', event: { ...failed, error: 'TransactionAbortedException' } }),
+    ).toBeNull();
   });
 
   test('[R4] records that are given up before they had a partition are told by their topic', () => {
@@ -137,7 +164,9 @@ describe('what is told', () => {
     const registered = { ...session, ephemerals: ['/brokers/ids/1', '/controller'] };
     expect(importanceOf(registered)).toBe('headline');
     expect(importanceOf({ ...session, ephemerals: [] })).toBe('line');
-    expect(plainText(narrate('en', { host: 'zk1', event: registered }))).toMatch(/^The ZooKeeper session of broker 1 expired/);
+    expect(plainText(narrate('en', { host: 'zk1', event: registered }))).toMatch(
+      /^The ZooKeeper session of broker 1 expired/,
+    );
     expect(plainText(narrate('ko', { host: 'zk1', event: registered }))).toMatch(/^브로커 1의 ZooKeeper 세션이 만료/);
     expect(markerOf('en', { host: 'zk1', event: registered })?.label).toBe('session 1 expired');
   });
@@ -156,20 +185,39 @@ describe('what is told', () => {
       controllerEpoch: 1,
       by: 'leader',
     });
-    expect(plainText(narrate('en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' }))).toBe('Broker 3 is out of the ISR of orders-0; it is now 1, 2.');
+    expect(plainText(narrate('en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' }))).toBe(
+      'Broker 3 is out of the ISR of orders-0; it is now 1, 2.',
+    );
     expect(plainText(narrate('ko', { event: changed([1, 2, 3], [1, 2]), host: 'b1' }))).toBe(
       '브로커 3이 따라잡아 orders-0의 ISR에 들어왔습니다. ISR은 1, 2, 3입니다.',
     );
     expect(plainText(narrate('en', { event: changed([2], [2]), host: 'b1' }))).toBe('The ISR of orders-0 stays 2.');
     expect(plainText(narrate('ko', { event: changed([2], [2]), host: 'b1' }))).toBe('orders-0의 ISR은 그대로 2입니다.');
-    expect(markerOf('en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' })).toMatchObject({ shape: 'minus', label: 'ISR loses 3' });
+    expect(markerOf('en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' })).toMatchObject({
+      shape: 'minus',
+      label: 'ISR loses 3',
+    });
     expect(markerOf('en', { event: changed([2, 1], [1, 2]), host: 'b1' })).toBeNull();
-    expect(importanceOf({ type: 'IsrShrunk', brokerId: 1, topic: 'o', partition: 0, isr: [1], removed: [2], leaderEpoch: 0, partitionEpoch: 1 })).toBe('line');
+    expect(
+      importanceOf({
+        type: 'IsrShrunk',
+        brokerId: 1,
+        topic: 'o',
+        partition: 0,
+        isr: [1],
+        removed: [2],
+        leaderEpoch: 0,
+        partitionEpoch: 1,
+      }),
+    ).toBe('line');
   });
 
   test('[R5] markers: a crown for a leader, a cross for a fault, none for the first leaders of a topic', () => {
     expect(markerOf('en', { event: ELECTED, host: 'b2' })).toMatchObject({ shape: 'crown', label: '2 leads orders-0' });
-    expect(markerOf('ko', { event: { type: 'ProcessKilled' }, host: 'b1' })).toMatchObject({ shape: 'cross', label: '1 강제 종료' });
+    expect(markerOf('ko', { event: { type: 'ProcessKilled' }, host: 'b1' })).toMatchObject({
+      shape: 'cross',
+      label: '1 강제 종료',
+    });
     expect(markerOf('en', { event: { ...ELECTED, strategy: 'newPartition' }, host: 'b2' })).toBeNull();
   });
 });
@@ -184,14 +232,11 @@ describe('what several machines tell', () => {
       ephemerals: ['/brokers/ids/1'],
     });
     const told = newToldOnce();
-    expect([closed(3, 'a'), closed(1, 'a'), closed(2, 'b'), closed(2, 'a'), TRUNCATED, TRUNCATED].map((event) => told.isNews(event))).toEqual([
-      true,
-      false,
-      true,
-      false,
-      true,
-      true,
-    ]);
+    expect(
+      [closed(3, 'a'), closed(1, 'a'), closed(2, 'b'), closed(2, 'a'), TRUNCATED, TRUNCATED].map((event) =>
+        told.isNews(event),
+      ),
+    ).toEqual([true, false, true, false, true, true]);
   });
 
   test('[R3] one broker or several, none of their logs or some: the sentence agrees', () => {
@@ -202,9 +247,19 @@ describe('what several machines tell', () => {
     expect(tell({ type: 'BrokerFailureHandled', brokerIds: [1], controllerEpoch: 1 })).toBe(
       'The controller sees that broker 1 is gone from ZooKeeper and looks after its partitions.',
     );
-    expect(tell({ type: 'BrokerStarting', brokerId: 1, cleanShutdownFound: false, logCount: 0 })).toBe('Broker 1 begins with no logs.');
-    expect(tell({ type: 'RequestRefused', brokerId: 1, topic: '', partition: 0, api: 'Fetch', error: 'UNKNOWN_TOPIC_ID', from: 'broker-3' })).toBe(
-      'Broker 1 refuses Fetch of broker-3 for a topic it has not heard of yet: UNKNOWN_TOPIC_ID.',
+    expect(tell({ type: 'BrokerStarting', brokerId: 1, cleanShutdownFound: false, logCount: 0 })).toBe(
+      'Broker 1 begins with no logs.',
     );
+    expect(
+      tell({
+        type: 'RequestRefused',
+        brokerId: 1,
+        topic: '',
+        partition: 0,
+        api: 'Fetch',
+        error: 'UNKNOWN_TOPIC_ID',
+        from: 'broker-3',
+      }),
+    ).toBe('Broker 1 refuses Fetch of broker-3 for a topic it has not heard of yet: UNKNOWN_TOPIC_ID.');
   });
 });

@@ -12,13 +12,29 @@ const RIEUL = 8;
 const UNIT_WORDS = /^[KMG]iB$/;
 
 /** 영 일 이 삼 사 오 육 칠 팔 구 */
-const DIGIT_SOUNDS: readonly FinalSound[] = ['consonant', 'rieul', 'vowel', 'consonant', 'vowel', 'vowel', 'consonant', 'rieul', 'rieul', 'vowel'];
+const DIGIT_SOUNDS: readonly FinalSound[] = [
+  'consonant',
+  'rieul',
+  'vowel',
+  'consonant',
+  'vowel',
+  'vowel',
+  'consonant',
+  'rieul',
+  'rieul',
+  'vowel',
+];
 
 /**
  * Written forms of a particle, as templates spell them after a piece: `${name}(이)가`. First the form after a consonant,
  * then after a vowel.
  */
-const PARTICLES: readonly { readonly written: string; readonly consonant: string; readonly vowel: string; readonly rieulAsVowel: boolean }[] = [
+const PARTICLES: readonly {
+  readonly written: string;
+  readonly consonant: string;
+  readonly vowel: string;
+  readonly rieulAsVowel: boolean;
+}[] = [
   { written: '(이)가', consonant: '이', vowel: '가', rieulAsVowel: false },
   { written: '(은)는', consonant: '은', vowel: '는', rieulAsVowel: false },
   { written: '(을)를', consonant: '을', vowel: '를', rieulAsVowel: false },
@@ -94,5 +110,7 @@ export function malhae(strings: TemplateStringsArray, ...pieces: readonly Piece[
 
 function fitted(before: string, literal: string): string {
   const particle = PARTICLES.find((candidate) => literal.startsWith(candidate.written));
-  return particle === undefined ? literal : particleAfter(before, particle.written) + literal.slice(particle.written.length);
+  return particle === undefined
+    ? literal
+    : particleAfter(before, particle.written) + literal.slice(particle.written.length);
 }

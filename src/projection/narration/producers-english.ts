@@ -23,15 +23,18 @@ function onPartitions(partitions: readonly string[]): string {
 export const producersInEnglish = {
   RecordsAcknowledged: (event) => {
     const records = `${many(event.recordCount, 'record')} for ${partitionName(event)}`;
-    if (event.acks === 0) return say`${event.client}: ${records} sent; with acks=0 nobody says whether ${event.recordCount === 1 ? 'it' : 'they'} arrived.`;
+    if (event.acks === 0)
+      return say`${event.client}: ${records} sent; with acks=0 nobody says whether ${event.recordCount === 1 ? 'it' : 'they'} arrived.`;
     // The broker knew a repeated batch, and not where it stands.
     const place = event.baseOffset < 0 ? '' : `, from offset ${event.baseOffset}`;
     return say`${event.client}: ${records} acknowledged ${ACKS[event.acks]}${place}.`;
   },
   RecordsFailed: (event) =>
     say`${event.client} gives up ${many(event.recordCount, 'record')} for ${partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en')}.`,
-  ProduceRetried: (event) => say`${event.client} sends again to ${partitionName(event)} after ${event.error}, attempt ${event.attempt}.`,
-  ProducerReplaced: (event) => say`${event.client} has closed its producer and begins with a new one: a producer keeps the configs that it was made with.`,
+  ProduceRetried: (event) =>
+    say`${event.client} sends again to ${partitionName(event)} after ${event.error}, attempt ${event.attempt}.`,
+  ProducerReplaced: (event) =>
+    say`${event.client} has closed its producer and begins with a new one: a producer keeps the configs that it was made with.`,
   BatchSplit: (event) =>
     event.pieceCount === 1
       ? say`${partitionName(event)} takes no batch as large as ${event.client}’s ${many(event.recordCount, 'record')}, and batch.size makes no smaller ones: it sends the very same again.`

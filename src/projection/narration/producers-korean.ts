@@ -30,8 +30,10 @@ export const producersInKorean = {
   },
   RecordsFailed: (event) =>
     malhae`${event.client}(이)가 ${partitionName(event)}에 보낼 레코드 ${event.recordCount}개를 포기했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,
-  ProduceRetried: (event) => malhae`${event.client}(이)가 ${event.error} 때문에 ${partitionName(event)}에 다시 보냅니다(${event.attempt}번째 시도).`,
-  ProducerReplaced: (event) => malhae`${event.client}(이)가 프로듀서를 닫고 새로 만들었습니다. 프로듀서 설정은 만들 때 정해지고 나중에 바꿀 수 없습니다.`,
+  ProduceRetried: (event) =>
+    malhae`${event.client}(이)가 ${event.error} 때문에 ${partitionName(event)}에 다시 보냅니다(${event.attempt}번째 시도).`,
+  ProducerReplaced: (event) =>
+    malhae`${event.client}(이)가 프로듀서를 닫고 새로 만들었습니다. 프로듀서 설정은 만들 때 정해지고 나중에 바꿀 수 없습니다.`,
   BatchSplit: (event) =>
     event.pieceCount === 1
       ? malhae`${partitionName(event)}(은)는 ${event.client}의 레코드 ${event.recordCount}개짜리 배치를 너무 크다고 거절했지만 batch.size 기준으로는 더 나눌 수 없어 똑같은 배치를 다시 보냅니다.`
@@ -55,7 +57,8 @@ export const producersInKorean = {
   TransactionBegun: (event) => malhae`${event.client}(이)가 트랜잭션을 시작합니다.`,
   TransactionOffsetsSent: (event) =>
     malhae`${event.client}(이)가 그룹 ${event.group}의 오프셋을 트랜잭션에 함께 넣습니다: ${offsetsInKorean(event.offsets)}. 트랜잭션이 커밋돼야 효력이 생깁니다.`,
-  TransactionCommitted: (event) => malhae`${event.client}(이)가 트랜잭션을 커밋했습니다${onPartitions(event.partitions)}.`,
+  TransactionCommitted: (event) =>
+    malhae`${event.client}(이)가 트랜잭션을 커밋했습니다${onPartitions(event.partitions)}.`,
   TransactionAborted: (event) =>
     malhae`${event.client}(이)가 트랜잭션을 중단했습니다${onPartitions(event.partitions)}. 레코드는 로그에 남지만 read_committed 컨슈머에게는 전달되지 않습니다.`,
 } satisfies Partial<Templates>;

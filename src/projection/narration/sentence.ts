@@ -19,7 +19,9 @@ export function span(tone: Tone, text: string | number): Span {
 
 /** A tagged template that keeps the tones of its pieces and joins plain text. */
 export function say(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Sentence {
-  return joinPlain(strings.flatMap((text, i) => [plain(text), ...(i < pieces.length ? [toSpan(pieces[i] ?? '')] : [])]));
+  return joinPlain(
+    strings.flatMap((text, i) => [plain(text), ...(i < pieces.length ? [toSpan(pieces[i] ?? '')] : [])]),
+  );
 }
 
 export function toSpan(piece: Piece): Span {
@@ -36,7 +38,8 @@ export function joinPlain(spans: readonly Span[]): Sentence {
   for (const next of spans) {
     const last = joined[joined.length - 1];
     if (next.text === '') continue;
-    if (last !== undefined && last.tone === next.tone) joined[joined.length - 1] = { text: last.text + next.text, tone: last.tone };
+    if (last !== undefined && last.tone === next.tone)
+      joined[joined.length - 1] = { text: last.text + next.text, tone: last.tone };
     else joined.push(next);
   }
   return joined;

@@ -25,16 +25,31 @@ const CUTS = ['b1', 'b2', 'producer-1'].flatMap((host, i) => [
 ]);
 
 describe('a machine that is isolated by one press', () => {
-  const commands = ['zk1', 'b2', 'producer-1'].map((to, id): IssuedCommand => ({ id, atUs: 7000, command: { type: 'cutLink', from: 'b1', to } }));
+  const commands = ['zk1', 'b2', 'producer-1'].map((to, id): IssuedCommand => ({
+    id,
+    atUs: 7000,
+    command: { type: 'cutLink', from: 'b1', to },
+  }));
   const ends = commands.flatMap(({ command }) =>
-    command.type === 'cutLink' ? [record(7000, 'b1', { type: 'LinkCut', to: command.to }), record(7000, command.to, { type: 'LinkCut', to: 'b1' })] : [],
+    command.type === 'cutLink'
+      ? [
+          record(7000, 'b1', { type: 'LinkCut', to: command.to }),
+          record(7000, command.to, { type: 'LinkCut', to: 'b1' }),
+        ]
+      : [],
   );
 
   test('[R8] is told once, by its own name', () => {
     const events = tell(ends, commands);
-    expect(events).toMatchObject([{ id: 0, host: 'b1', event: { type: 'LinksCut', peers: ['zk1', 'b2', 'producer-1'] } }]);
-    expect(plainText(narrate('en', events[0] as EventView))).toBe('Broker 1 is cut off from zk1, broker 2 and producer-1: neither side hears of the other.');
-    expect(plainText(narrate('ko', events[0] as EventView))).toContain('브로커 1과 zk1, 브로커 2, producer-1 사이의 선이 모두 끊겼습니다');
+    expect(events).toMatchObject([
+      { id: 0, host: 'b1', event: { type: 'LinksCut', peers: ['zk1', 'b2', 'producer-1'] } },
+    ]);
+    expect(plainText(narrate('en', events[0] as EventView))).toBe(
+      'Broker 1 is cut off from zk1, broker 2 and producer-1: neither side hears of the other.',
+    );
+    expect(plainText(narrate('ko', events[0] as EventView))).toContain(
+      '브로커 1과 zk1, 브로커 2, producer-1 사이의 선이 모두 끊겼습니다',
+    );
   });
 
   test('[R8] a single cable is told of itself', () => {
@@ -54,37 +69,60 @@ describe('a reload of the tab', () => {
   });
 
   test('[R7] a single power cut is told of its machine', () => {
-    expect(tell(CUTS.slice(0, 3), []).map((told) => told.event.type)).toEqual(['PoweredOff', 'PoweredOn', 'ProcessStarting']);
+    expect(tell(CUTS.slice(0, 3), []).map((told) => told.event.type)).toEqual([
+      'PoweredOff',
+      'PoweredOn',
+      'ProcessStarting',
+    ]);
   });
 });
 
 describe('an election', () => {
   test('[R9] after the death of a leader that was the controller says where epoch 1 went', () => {
-    const run = askedRun({ ...firstLook, commands: [{ atMs: 25_000, command: { type: 'killProcess', machine: 'b1' } }] });
+    const run = askedRun({
+      ...firstLook,
+      commands: [{ atMs: 25_000, command: { type: 'killProcess', machine: 'b1' } }],
+    });
     run.playTo(38_000);
     const last = run.view().events.findLast(({ event }) => event.type === 'LeaderElected') as EventView;
     expect(plainText(narrate('en', last))).toBe(
       'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old leader was removed in epoch 1.',
     );
-    expect(plainText(narrate('ko', last))).toContain('선출했습니다(에포크 2). 이전 리더는 에포크 1에서 먼저 빠졌습니다.');
+    expect(plainText(narrate('ko', last))).toContain(
+      '선출했습니다(에포크 2). 이전 리더는 에포크 1에서 먼저 빠졌습니다.',
+    );
   });
 
   test('[R9] says so too when the removal of a dead follower took one more epoch', () => {
-    const run = askedRun({ ...firstLook, commands: ['b1', 'b2'].map((machine) => ({ atMs: 25_000, command: { type: 'killProcess', machine } })) });
+    const run = askedRun({
+      ...firstLook,
+      commands: ['b1', 'b2'].map((machine) => ({ atMs: 25_000, command: { type: 'killProcess', machine } })),
+    });
     run.playTo(42_000);
     expect(run.view().events.map((told) => plainText(narrate('en', told)))).toContain(
       'The controller chose broker 3 to lead orders-0 in epoch 3, from the ISR. The old leader was removed in epoch 1.',
     );
   });
 
-  const facts = { type: 'LeaderElected', topic: 'orders', topicId: '', isr: [2], replicas: [1, 2], controllerEpoch: 2, strategy: 'offline' } as const;
+  const facts = {
+    type: 'LeaderElected',
+    topic: 'orders',
+    topicId: '',
+    isr: [2],
+    replicas: [1, 2],
+    controllerEpoch: 2,
+    strategy: 'offline',
+  } as const;
   test.each([
     ['another leader had the epoch before', { atUs: 9_900_000, partition: 0, leader: 1 }],
     ['another partition lost its leader', { atUs: 9_900_000, partition: 1, leader: -1 }],
     ['the partition was without a leader for long', { atUs: 1_000_000, partition: 0, leader: -1 }],
   ])('[R9] says no more when %s', (_, { atUs, ...before }) => {
     const events = tell(
-      [record(atUs, 'b3', { ...facts, ...before, leaderEpoch: 1 }), record(10_000_000, 'b3', { ...facts, partition: 0, leader: 2, leaderEpoch: 2 })],
+      [
+        record(atUs, 'b3', { ...facts, ...before, leaderEpoch: 1 }),
+        record(10_000_000, 'b3', { ...facts, partition: 0, leader: 2, leaderEpoch: 2 }),
+      ],
       [],
     );
     expect(plainText(narrate('en', events[1] as EventView))).toMatch(/from the ISR\.$/);

@@ -6,27 +6,42 @@ import type { Elected, EventView } from '../view.ts';
 const UNREAD_US = 5_000_000;
 
 /** The list with one record more. What one press does to many machines at its instant is melted into one event. */
-export function withTold(events: readonly EventView[], record: TraceRecord, commands: readonly IssuedCommand[]): readonly EventView[] {
+export function withTold(
+  events: readonly EventView[],
+  record: TraceRecord,
+  commands: readonly IssuedCommand[],
+): readonly EventView[] {
   const { atUs } = record.id;
   const cables = cablesOf(record, commands);
   if (cables !== null)
-    return events.some((told) => told.event.type === cables.event.type && told.atUs === atUs && told.host === cables.host)
+    return events.some(
+      (told) => told.event.type === cables.event.type && told.atUs === atUs && told.host === cables.host,
+    )
       ? events
       : [...events, { id: events.length, atUs, ...cables }];
-  if (record.event.type === 'LeaderElected') return [...events, { id: events.length, atUs, host: record.host, event: withRemoval(events, record.event, atUs) }];
-  if (!isOfReload(record, commands)) return [...events, { id: events.length, atUs, host: record.host, event: record.event }];
+  if (record.event.type === 'LeaderElected')
+    return [...events, { id: events.length, atUs, host: record.host, event: withRemoval(events, record.event, atUs) }];
+  if (!isOfReload(record, commands))
+    return [...events, { id: events.length, atUs, host: record.host, event: record.event }];
   const lostBytes = record.event.type === 'PoweredOff' ? record.event.lostBytes : 0;
   const at = events.findLastIndex((told) => told.event.type === 'SiteReloaded' && told.atUs === atUs);
   const before = events[at]?.event;
-  if (before?.type !== 'SiteReloaded') return [...events, { id: events.length, atUs, host: record.host, event: { type: 'SiteReloaded', lostBytes } }];
-  return lostBytes === 0 ? events : events.map((told, i) => (i === at ? { ...told, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : told));
+  if (before?.type !== 'SiteReloaded')
+    return [...events, { id: events.length, atUs, host: record.host, event: { type: 'SiteReloaded', lostBytes } }];
+  return lostBytes === 0
+    ? events
+    : events.map((told, i) =>
+        i === at ? { ...told, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : told,
+      );
 }
 
 /** Names the epoch that went by unread: a new controller removes a leader that is gone before it elects (KafkaController.onControllerFailover). */
 function withRemoval(events: readonly EventView[], elected: Elected, atUs: number): Elected {
   const { topic, partition } = elected;
   const found = events.findLast(
-    ({ atUs: thenUs, event }) => thenUs < atUs - UNREAD_US || (event.type === 'LeaderElected' && event.topic === topic && event.partition === partition),
+    ({ atUs: thenUs, event }) =>
+      thenUs < atUs - UNREAD_US ||
+      (event.type === 'LeaderElected' && event.topic === topic && event.partition === partition),
   );
   if (found?.event.type !== 'LeaderElected' || found.atUs < atUs - UNREAD_US || found.event.leader >= 0) return elected;
   return { ...elected, removalEpoch: found.event.leaderEpoch };
@@ -39,7 +54,10 @@ function isOfReload(record: TraceRecord, commands: readonly IssuedCommand[]): bo
 }
 
 /** The event that stands for all the cables of one machine, when `record` is of one of several that were cut or healed together. */
-function cablesOf({ id, host, event }: TraceRecord, commands: readonly IssuedCommand[]): Pick<EventView, 'host' | 'event'> | null {
+function cablesOf(
+  { id, host, event }: TraceRecord,
+  commands: readonly IssuedCommand[],
+): Pick<EventView, 'host' | 'event'> | null {
   if (event.type !== 'LinkCut' && event.type !== 'LinkHealed') return null;
   const type = event.type === 'LinkCut' ? 'cutLink' : 'healLink';
   for (const centre of [host, event.to]) {
@@ -47,9 +65,11 @@ function cablesOf({ id, host, event }: TraceRecord, commands: readonly IssuedCom
     for (let i = commands.length - 1; i >= 0; i--) {
       const issued = commands[i];
       if (issued === undefined || issued.atUs < id.atUs) break;
-      if (issued.atUs === id.atUs && issued.command.type === type && issued.command.from === centre) peers.unshift(issued.command.to);
+      if (issued.atUs === id.atUs && issued.command.type === type && issued.command.from === centre)
+        peers.unshift(issued.command.to);
     }
-    if (peers.length > 1) return { host: centre, event: { type: event.type === 'LinkCut' ? 'LinksCut' : 'LinksHealed', peers } };
+    if (peers.length > 1)
+      return { host: centre, event: { type: event.type === 'LinkCut' ? 'LinksCut' : 'LinksHealed', peers } };
   }
   return null;
 }

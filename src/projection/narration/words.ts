@@ -55,7 +55,11 @@ export function idRanges(ids: readonly number[]): string {
     if (range !== undefined && range[1] === id - 1) range[1] = id;
     else ranges.push([id, id]);
   }
-  return ranges.map(([first, last]) => (last - first < 2 ? (last === first ? String(first) : `${first}, ${last}`) : `${first}–${last}`)).join(', ');
+  return ranges
+    .map(([first, last]) =>
+      last - first < 2 ? (last === first ? String(first) : `${first}, ${last}`) : `${first}–${last}`,
+    )
+    .join(', ');
 }
 
 /** Who went and who came between two ISRs. */
@@ -63,7 +67,10 @@ export function isrChange(event: { readonly isr: readonly number[]; readonly pre
   readonly removed: readonly number[];
   readonly added: readonly number[];
 } {
-  return { removed: event.previousIsr.filter((id) => !event.isr.includes(id)), added: event.isr.filter((id) => !event.previousIsr.includes(id)) };
+  return {
+    removed: event.previousIsr.filter((id) => !event.isr.includes(id)),
+    added: event.isr.filter((id) => !event.previousIsr.includes(id)),
+  };
 }
 
 /** `1 to 3` as `1–3`; the end is exclusive. */

@@ -1,4 +1,7 @@
-import { TRANSACTION_MANAGER_CHART, type TransactionManagerState } from '../../engine/client/producer/transaction-manager.ts';
+import {
+  TRANSACTION_MANAGER_CHART,
+  type TransactionManagerState,
+} from '../../engine/client/producer/transaction-manager.ts';
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey } from '../view.ts';
 

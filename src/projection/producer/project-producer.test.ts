@@ -26,8 +26,16 @@ test('[R1] a running producer shows its batches, requests and sequences, and kee
 test('[R2] a batch that only grows older is no news: times are instants, and what looks the same is the same', () => {
   const [producer] = firstLook.cluster.producers;
   if (producer === undefined) throw new Error('expected a producer');
-  const config = { ...producer.config, recordsPerSecond: 0.5, configs: { ...producer.config.configs, 'linger.ms': '20000' } };
-  const player = newPlayer({ ...firstLook, commands: [], cluster: { ...firstLook.cluster, producers: [{ ...producer, config }] } });
+  const config = {
+    ...producer.config,
+    recordsPerSecond: 0.5,
+    configs: { ...producer.config.configs, 'linger.ms': '20000' },
+  };
+  const player = newPlayer({
+    ...firstLook,
+    commands: [],
+    cluster: { ...firstLook.cluster, producers: [{ ...producer, config }] },
+  });
   const images: ProducerImage[] = [];
   for (let atMs = 26_000; atMs < 36_000; atMs += 500) {
     playUntil(player, atMs);

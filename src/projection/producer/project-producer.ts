@@ -6,7 +6,13 @@ import { partitionOf } from '../../engine/client/shared/metadata.ts';
 import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
-import type { AccumulatorView, BatchView, ProducerIdView, ProducerInsideView, TransactionView } from './producer-view.ts';
+import type {
+  AccumulatorView,
+  BatchView,
+  ProducerIdView,
+  ProducerInsideView,
+  TransactionView,
+} from './producer-view.ts';
 
 /** The state that a view was made of, so that an unchanged producer costs one comparison. */
 export interface ProducerImage {
@@ -69,7 +75,9 @@ function accumulatorOf(state: ProducerState, key: string, queue: readonly Produc
 
 function batchOf(state: ProducerState, batch: ProducerBatch): BatchView {
   const inFlight =
-    state.transactionManager === null ? [] : (mapGet(state.transactionManager.partitions, queueKey(batch.topic, batch.partition))?.inFlight ?? []);
+    state.transactionManager === null
+      ? []
+      : (mapGet(state.transactionManager.partitions, queueKey(batch.topic, batch.partition))?.inFlight ?? []);
   return {
     id: batch.id,
     recordCount: batch.records.length,

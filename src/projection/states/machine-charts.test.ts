@@ -8,23 +8,26 @@ import { PROCESS_CHART, SESSION_CHART } from './machine-charts.ts';
 
 const SEEN_EVERY_MS = 20;
 
-test.each([killTheLeader, rollingRestart, zombieController])('[R10] processes and sessions go no way that their charts do not have: $name', (scenario) => {
-  const run = askedRun(scenario);
-  const before = new Map<string, string>();
-  const ways = new Set<string>();
-  const see = <State extends string>(name: string, chart: Chart<State>, state: State): void => {
-    const from = before.get(name) as State | undefined;
-    before.set(name, state);
-    if (from === undefined || from === state) return;
-    ways.add(`${from} ${state}`);
-    expect(Object.values(chart.states[from].on), `${name}: ${from} to ${state}`).toContain(state);
-  };
-  for (let ms = 0; ms < 60_000; ms += SEEN_EVERY_MS) {
-    run.playTo(ms);
-    for (const { host, process, session } of run.view().brokers) {
-      see(`process ${host}`, PROCESS_CHART, process);
-      see(`session ${host}`, SESSION_CHART, session);
+test.each([killTheLeader, rollingRestart, zombieController])(
+  '[R10] processes and sessions go no way that their charts do not have: $name',
+  (scenario) => {
+    const run = askedRun(scenario);
+    const before = new Map<string, string>();
+    const ways = new Set<string>();
+    const see = <State extends string>(name: string, chart: Chart<State>, state: State): void => {
+      const from = before.get(name) as State | undefined;
+      before.set(name, state);
+      if (from === undefined || from === state) return;
+      ways.add(`${from} ${state}`);
+      expect(Object.values(chart.states[from].on), `${name}: ${from} to ${state}`).toContain(state);
+    };
+    for (let ms = 0; ms < 60_000; ms += SEEN_EVERY_MS) {
+      run.playTo(ms);
+      for (const { host, process, session } of run.view().brokers) {
+        see(`process ${host}`, PROCESS_CHART, process);
+        see(`session ${host}`, SESSION_CHART, session);
+      }
     }
-  }
-  expect(ways.size).toBeGreaterThan(3);
-});
+    expect(ways.size).toBeGreaterThan(3);
+  },
+);

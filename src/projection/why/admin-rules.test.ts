@@ -7,13 +7,21 @@ import type { Language } from '../narration/sentence.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const KILLED = 'Broker 1 was killed (SIGKILL).';
-const create = (topic: string, replicationFactor = 1): Command => ({ type: 'createTopic', topic, partitionCount: 1, replicationFactor });
+const create = (topic: string, replicationFactor = 1): Command => ({
+  type: 'createTopic',
+  topic,
+  partitionCount: 1,
+  replicationFactor,
+});
 const elect = (electionType: 'PREFERRED' | 'UNCLEAN'): Command => ({ type: 'electLeaders', electionType, ...ORDERS });
 
 /** Why the command of that second was refused. */
 function why(run: AskedRun, atS: number, language: Language = 'en'): readonly string[] {
-  const answer = run.askEvent('CommandRefused', { commandId: run.world.commands.find(({ atUs }) => atUs === atS * 1_000_000)?.id });
-  for (const { event, message } of answer.steps) expect(event !== null && run.hasStep(event) && (message === null || run.hasMessage(message.id))).toBe(true);
+  const answer = run.askEvent('CommandRefused', {
+    commandId: run.world.commands.find(({ atUs }) => atUs === atS * 1_000_000)?.id,
+  });
+  for (const { event, message } of answer.steps)
+    expect(event !== null && run.hasStep(event) && (message === null || run.hasMessage(message.id))).toBe(true);
   return told(answer, language);
 }
 
@@ -42,20 +50,36 @@ describe('commands that a broker refuses, asked about when all has changed', () 
 
   test('[R11] a topic is there, is being deleted, or never was; another one that was created with it is no cause', () => {
     const refused = 'Broker 3 refused the CreateTopics request.';
-    expect(why(run, 25)).toEqual([refused, 'Topic orders was created.', 'That belongs to the beginning of this scenario.']);
-    expect(why(run, 56)).toEqual([refused, 'The controller began to delete topic orders.', 'Somebody deleted topic orders.']);
+    expect(why(run, 25)).toEqual([
+      refused,
+      'Topic orders was created.',
+      'That belongs to the beginning of this scenario.',
+    ]);
+    expect(why(run, 56)).toEqual([
+      refused,
+      'The controller began to delete topic orders.',
+      'Somebody deleted topic orders.',
+    ]);
     expect(why(run, 27, 'ko')).toEqual(['브로커 3이 DeleteTopics 요청을 거절했습니다.', '토픽 nothing이 없었습니다.']);
   });
 
   test('[R11] a broker that was down is blamed only where it would have been enough', () => {
-    expect(why(run, 49).slice(1)).toEqual(['Each of 3 replicas needs a broker of its own, and 2 brokers were registered.', KILLED]);
-    expect(why(run, 50, 'ko').slice(1)).toEqual(['복제본 4개는 저마다 다른 브로커에 있어야 하는데, 등록된 브로커는 2대였습니다.']);
+    expect(why(run, 49).slice(1)).toEqual([
+      'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
+      KILLED,
+    ]);
+    expect(why(run, 50, 'ko').slice(1)).toEqual([
+      '복제본 4개는 저마다 다른 브로커에 있어야 하는데, 등록된 브로커는 2대였습니다.',
+    ]);
   });
 
   test('[R11] the preferred leader leads already, or is out', () => {
     expect(why(run, 26)[1]).toBe('Broker 1 led orders-0 already, so there was nothing to elect.');
     const out = why(run, 48);
-    expect([out[1], out.at(-1)]).toEqual(['Broker 1 is the preferred leader, and may lead only while it is at work and in the ISR.', KILLED]);
+    expect([out[1], out.at(-1)]).toEqual([
+      'Broker 1 is the preferred leader, and may lead only while it is at work and in the ISR.',
+      KILLED,
+    ]);
   });
 
   test('[R11] a group has members', () => {
@@ -67,7 +91,10 @@ describe('commands that a broker refuses, asked about when all has changed', () 
   });
 
   test('[R11] what is wrong in itself ends at the command, and is not told as done', () => {
-    expect(why(run, 28)).toEqual(['Broker 3 refused the CreatePartitions request.', 'Somebody had given the command createPartitions at 00:28.000.']);
+    expect(why(run, 28)).toEqual([
+      'Broker 3 refused the CreatePartitions request.',
+      'Somebody had given the command createPartitions at 00:28.000.',
+    ]);
   });
 });
 
@@ -83,14 +110,21 @@ test('[R11] the only replica is dead: nobody can be elected, its move does not e
     ],
     { producers: [], topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [1] } }] },
   );
-  expect(why(run, 36).slice(1)).toEqual(['No replica of orders-0 was at work, so even an unclean election had nobody to choose.', KILLED]);
+  expect(why(run, 36).slice(1)).toEqual([
+    'No replica of orders-0 was at work, so even an unclean election had nobody to choose.',
+    KILLED,
+  ]);
   expect(why(run, 40).at(-1)).toBe('Somebody moved the replicas of orders-0.');
   expect(why(run, 42)).toEqual(['The admin client gave up after 60 s (default.api.timeout.ms).', KILLED]);
 });
 
 test.each<[string, Command, string]>([
   ['ZooKeeper is dead', kill('zk1'), 'zk1이 강제 종료되었습니다(SIGKILL).'],
-  ['the controller is out of reach', { type: 'cutLink', from: 'admin', to: 'b3' }, '브로커 3과 admin 사이의 선이 끊겼습니다.'],
+  [
+    'the controller is out of reach',
+    { type: 'cutLink', from: 'admin', to: 'b3' },
+    '브로커 3과 admin 사이의 선이 끊겼습니다.',
+  ],
 ])('[R4] [R11] a topic is not created in time: %s', (_, fault, cause) => {
   const answer = why(
     played(
@@ -104,7 +138,11 @@ test.each<[string, Command, string]>([
     26,
     'ko',
   );
-  expect([answer.length, answer[0], answer.at(-1)]).toEqual([3, '어드민 클라이언트가 60초 만에 포기했습니다(default.api.timeout.ms).', cause]);
+  expect([answer.length, answer[0], answer.at(-1)]).toEqual([
+    3,
+    '어드민 클라이언트가 60초 만에 포기했습니다(default.api.timeout.ms).',
+    cause,
+  ]);
 });
 
 test('[R11] a description waits for the controller, too', () => {
@@ -131,7 +169,10 @@ test('[R11] offsets are not reset while the coordinator of their group is out of
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [2] } }],
     },
   );
-  expect([run.view().groups[0]?.coordinator, why(run, 32).at(-1)]).toEqual([1, 'The cable between broker 1 and admin was cut.']);
+  expect([run.view().groups[0]?.coordinator, why(run, 32).at(-1)]).toEqual([
+    1,
+    'The cable between broker 1 and admin was cut.',
+  ]);
 });
 
 describe('a dead broker stands in the way of commands that do not name it', () => {
@@ -163,6 +204,9 @@ describe('a dead broker stands in the way of commands that do not name it', () =
   });
 
   test.each([41, 42])('[R11] replicas that the command at %i s does not count are too many all the same', (atS) => {
-    expect(why(run, atS).slice(1)).toEqual(['Each of 3 replicas needs a broker of its own, and 2 brokers were registered.', KILLED]);
+    expect(why(run, atS).slice(1)).toEqual([
+      'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
+      KILLED,
+    ]);
   });
 });

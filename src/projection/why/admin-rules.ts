@@ -5,7 +5,18 @@ import type { ClientCommand, Command } from '../../engine/world/command.ts';
 import { projectView } from '../project.ts';
 import type { MessageView, PartitionView } from '../view.ts';
 import { partitionOf } from './evidence.ts';
-import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, newInquiry, type Inquiry, type RecordOf } from './inquiry.ts';
+import {
+  causesOfEvent,
+  eventStep,
+  factStep,
+  hostOfBroker,
+  keyOf,
+  lastTold,
+  messageInto,
+  newInquiry,
+  type Inquiry,
+  type RecordOf,
+} from './inquiry.ts';
 import { explainReplica } from './isr-rules.ts';
 import { epochSteps, leaderless, quorumSteps } from './leader-rules.ts';
 import { absenceStory, brokerConfig, silenceStory, storyOf } from './story.ts';
@@ -33,12 +44,18 @@ export function explainAdminRefusal(inquiry: Inquiry, refused: RecordOf<'Command
   const message = step === null ? null : messageInto(inquiry, step);
   const answered = step === null || message === null ? null : causes.causeOf(step, null);
   const first = endOf(event.error, message, (id.atUs - issued.atUs) / US_PER_MS);
-  const answer = first === null ? [] : [factStep(inquiry, first, { host: 'host' in first ? first.host : host, key: null, by: step ?? refused })];
+  const answer =
+    first === null
+      ? []
+      : [factStep(inquiry, first, { host: 'host' in first ? first.host : host, key: null, by: step ?? refused })];
   const reasons = reasonsOf({ then: inquiryAt(inquiry, answered?.id.atUs ?? id.atUs), command, refused });
   if (reasons.length > 0) return [...answer, ...reasons];
   const isGiven = ({ origin }: CausedStep): boolean => origin.type === 'command' && origin.commandId === issued.id;
   const by = causes.lastStep(isGiven, { atUs: id.atUs + 1, withinUs: id.atUs + 1 - issued.atUs }) ?? refused;
-  return [...answer, factStep(inquiry, { type: 'commandGiven', name: command.type, atUs: issued.atUs }, { host, key: null, by })];
+  return [
+    ...answer,
+    factStep(inquiry, { type: 'commandGiven', name: command.type, atUs: issued.atUs }, { host, key: null, by }),
+  ];
 }
 
 /** How the call ended. An answer to these two refuses nothing: the tool reads it, and stops by itself. */
@@ -46,7 +63,9 @@ function endOf(error: string, message: MessageView | null, waitedMs: number): Ad
   const isRead = message?.api === 'Metadata' || message?.api === 'DescribeGroups';
   const isLate = error === 'TimeoutException';
   if (isLate && (message === null || isRead)) return { type: 'gaveUp', waitedMs };
-  return message === null ? null : { type: isLate ? 'answeredLate' : isRead ? 'stoppedAt' : 'turnedDown', host: message.from, api: message.api };
+  return message === null
+    ? null
+    : { type: isLate ? 'answeredLate' : isRead ? 'stoppedAt' : 'turnedDown', host: message.from, api: message.api };
 }
 
 /** Others name the client or the machine that they are for, and those for the whole site are never refused. */
@@ -70,7 +89,10 @@ function reasonsOf(refusal: Refusal): readonly WhyStep[] {
     case 'TimeoutException':
       return unanswered(refusal, partition);
     case 'TopicExistsException':
-      return storyIf(then, deletionOf(then, topic) ?? lastTold(then.told, 'TopicCreated', (one) => one.topic === topic));
+      return storyIf(
+        then,
+        deletionOf(then, topic) ?? lastTold(then.told, 'TopicCreated', (one) => one.topic === topic),
+      );
     case 'InvalidTopicException':
       return storyIf(then, deletionOf(then, topic));
     case 'UnknownTopicOrPartitionException':
@@ -85,7 +107,9 @@ function reasonsOf(refusal: Refusal): readonly WhyStep[] {
     case 'PreferredLeaderNotAvailableException':
       return partition === null ? [] : preferredIsOut(refusal, partition);
     case 'EligibleLeadersNotAvailableException':
-      return partition === null ? [] : [say(refusal, { type: 'noReplicaAlive', key: partition.key }), ...absences(then, partition.replicas)];
+      return partition === null
+        ? []
+        : [say(refusal, { type: 'noReplicaAlive', key: partition.key }), ...absences(then, partition.replicas)];
     default:
       return command.type === 'resetOffsets' ? activeGroup(refusal, command.group) : [];
   }
@@ -101,25 +125,32 @@ function storyIf(then: Inquiry, record: TraceRecord | null): readonly WhyStep[] 
 
 /** What took those of these brokers away that ZooKeeper does not count. */
 function absences(then: Inquiry, brokerIds: readonly number[]): readonly WhyStep[] {
-  return brokerIds.filter((brokerId) => !then.view.truth.liveBrokers.includes(brokerId)).flatMap((brokerId) => absenceStory(then, brokerId));
+  return brokerIds
+    .filter((brokerId) => !then.view.truth.liveBrokers.includes(brokerId))
+    .flatMap((brokerId) => absenceStory(then, brokerId));
 }
 
 /** The deletion of the latest topic of this name. */
 function deletionOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
-  const last = told.findLast(({ event }) => (event.type === 'TopicCreated' || event.type === 'TopicDeletionQueued') && event.topic === topic);
+  const last = told.findLast(
+    ({ event }) => (event.type === 'TopicCreated' || event.type === 'TopicDeletionQueued') && event.topic === topic,
+  );
   return last?.event.type === 'TopicDeletionQueued' ? last : null;
 }
 
 /** The start of a move that has not ended. */
 function moveOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
   const isOver = (move: object, { id }: TraceRecord): boolean =>
-    lastTold(told, 'ReassignmentCompleted', (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs) !== null;
+    lastTold(told, 'ReassignmentCompleted', (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs) !==
+    null;
   return lastTold(told, 'ReassignmentStarted', (one, record) => one.topic === topic && !isOver(one, record));
 }
 
 function unknownTopic(refusal: Refusal, topics: readonly string[]): readonly WhyStep[] {
   const { then } = refusal;
-  const topic = topics.find((name) => deletionOf(then, name) !== null || !then.view.topics.some((row) => row.topic === name));
+  const topic = topics.find(
+    (name) => deletionOf(then, name) !== null || !then.view.topics.some((row) => row.topic === name),
+  );
   if (topic === undefined) return [];
   const deleted = deletionOf(then, topic);
   return deleted === null ? [say(refusal, { type: 'noSuchTopic', topic })] : storyOf(then, deleted);
@@ -129,7 +160,9 @@ function unknownTopic(refusal: Refusal, topics: readonly string[]): readonly Why
 function replicasAsked({ then, command }: Refusal): number {
   if (command.type === 'createPartitions') return partitionOf(then, `${command.topic}-0`)?.replicas.length ?? 0;
   if (command.type !== 'createTopic') return 0;
-  return command.replicationFactor ?? brokerConfig(then, then.view.truth.controller ?? -1)?.defaultReplicationFactor ?? 0;
+  return (
+    command.replicationFactor ?? brokerConfig(then, then.view.truth.controller ?? -1)?.defaultReplicationFactor ?? 0
+  );
 }
 
 function tooFewBrokers(refusal: Refusal, replicationFactor: number): readonly WhyStep[] {
@@ -143,7 +176,9 @@ function tooFewBrokers(refusal: Refusal, replicationFactor: number): readonly Wh
 
 function ledAlready(refusal: Refusal, partition: PartitionView): readonly WhyStep[] {
   const { key, leader } = partition;
-  return leader === null || leader < 0 ? [] : [say(refusal, { type: 'ledAlready', key, leader }), ...epochSteps(refusal.then, partition)];
+  return leader === null || leader < 0
+    ? []
+    : [say(refusal, { type: 'ledAlready', key, leader }), ...epochSteps(refusal.then, partition)];
 }
 
 function preferredIsOut(refusal: Refusal, partition: PartitionView): readonly WhyStep[] {
@@ -151,15 +186,28 @@ function preferredIsOut(refusal: Refusal, partition: PartitionView): readonly Wh
   const [brokerId] = partition.replicas;
   if (brokerId === undefined) return [];
   const fact = say(refusal, { type: 'preferredUnfit', brokerId });
-  return [fact, ...(partition.isr.includes(brokerId) ? absenceStory(then, brokerId) : explainReplica(then, partition, brokerId).steps)];
+  return [
+    fact,
+    ...(partition.isr.includes(brokerId)
+      ? absenceStory(then, brokerId)
+      : explainReplica(then, partition, brokerId).steps),
+  ];
 }
 
 function activeGroup(refusal: Refusal, group: string): readonly WhyStep[] {
   const { then, refused } = refusal;
   if (refused.event.error !== 'Error') return [];
   const stays = (memberId: string, { id }: TraceRecord): boolean =>
-    lastTold(then.told, 'GroupMemberRemoved', (one, record) => one.memberId === memberId && record.id.atUs >= id.atUs) === null;
-  const added = lastTold(then.told, 'GroupMemberAdded', (one, record) => one.groupId === group && stays(one.memberId, record));
+    lastTold(
+      then.told,
+      'GroupMemberRemoved',
+      (one, record) => one.memberId === memberId && record.id.atUs >= id.atUs,
+    ) === null;
+  const added = lastTold(
+    then.told,
+    'GroupMemberAdded',
+    (one, record) => one.groupId === group && stays(one.memberId, record),
+  );
   return [say(refusal, { type: 'groupActive', group }), ...(added === null ? [] : [eventStep(added)])];
 }
 
@@ -170,8 +218,10 @@ const OF_ANY_BROKER: ReadonlySet<AdminCommand['type']> = new Set(['listTopics', 
 function unanswered(refusal: Refusal, partition: PartitionView | null): readonly WhyStep[] {
   const { then, command, refused } = refusal;
   const { view, world, told } = then;
-  const silence = (brokerId: number | null): readonly WhyStep[] => silenceStory(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
-  const ofLeader = (row: PartitionView): readonly WhyStep[] => ((row.leader ?? -1) < 0 ? leaderless(then, row) : silence(row.leader));
+  const silence = (brokerId: number | null): readonly WhyStep[] =>
+    silenceStory(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
+  const ofLeader = (row: PartitionView): readonly WhyStep[] =>
+    (row.leader ?? -1) < 0 ? leaderless(then, row) : silence(row.leader);
   if (command.type === 'deleteRecords' || command.type === 'listOffsets' || command.type === 'resetOffsets') {
     // The coordinator of a group leads its partition of __consumer_offsets, and is asked first.
     const group = view.groups.find(({ groupId }) => 'group' in command && groupId === command.group);
@@ -190,5 +240,7 @@ function unanswered(refusal: Refusal, partition: PartitionView | null): readonly
   if (undecided !== null || command.type === 'alterConfig') return undecided ?? [];
   const controller = lastTold(told, 'ControllerElected', () => true)?.event.brokerId ?? null;
   const silent = silence(controller);
-  return controller === null || silent.length === 0 ? [] : [say(refusal, { type: 'controllerNeeded', brokerId: controller }), ...silent];
+  return controller === null || silent.length === 0
+    ? []
+    : [say(refusal, { type: 'controllerNeeded', brokerId: controller }), ...silent];
 }

@@ -54,7 +54,8 @@ export function brokersIn(event: ToldEvent): readonly number[] {
 /** The event of a step that says most of the way to here, when it says anything. */
 export function weightiest(traces: readonly TraceRecord[], concern: Concern): TraceRecord | null {
   let best: TraceRecord | null = null;
-  for (const record of traces) if (bearing(record.event, concern) > (best === null ? 0 : bearing(best.event, concern))) best = record;
+  for (const record of traces)
+    if (bearing(record.event, concern) > (best === null ? 0 : bearing(best.event, concern))) best = record;
   return best;
 }
 

@@ -22,16 +22,31 @@ export function explainProducer(inquiry: Inquiry, { host }: ProducerView): Expla
   if (waiting !== null) return { subject: { type: 'produceWaits', host }, steps: produceWaits(inquiry, host, waiting) };
   const manager = state?.transactionManager ?? null;
   if (manager !== null && manager.awaited !== null) {
-    const fact = { type: 'awaitsCoordinator', transactionalId: manager.transactionalId ?? '', operation: manager.awaited.operation } as const;
-    return { subject: { type: 'produceWaits', host }, steps: [factStep(inquiry, fact, { host, key: null, by: lastStepOf(inquiry, host, () => true) })] };
+    const fact = {
+      type: 'awaitsCoordinator',
+      transactionalId: manager.transactionalId ?? '',
+      operation: manager.awaited.operation,
+    } as const;
+    return {
+      subject: { type: 'produceWaits', host },
+      steps: [factStep(inquiry, fact, { host, key: null, by: lastStepOf(inquiry, host, () => true) })],
+    };
   }
   const failed = lastTold(inquiry.told, 'RecordsFailed', (event) => event.client === host);
-  const acknowledged = lastStepOf(inquiry, host, ({ traces }) => traces.some(({ event }) => event.type === 'RecordsAcknowledged'));
-  if (failed !== null && (acknowledged === null || acknowledged.id.atUs < failed.id.atUs)) return explainRefusal(inquiry, failed);
-  const done = factStep(inquiry, { type: 'allAcknowledged', client: host, count: state?.acknowledged ?? 0 }, { host, key: null, by: acknowledged });
+  const acknowledged = lastStepOf(inquiry, host, ({ traces }) =>
+    traces.some(({ event }) => event.type === 'RecordsAcknowledged'),
+  );
+  if (failed !== null && (acknowledged === null || acknowledged.id.atUs < failed.id.atUs))
+    return explainRefusal(inquiry, failed);
+  const done = factStep(
+    inquiry,
+    { type: 'allAcknowledged', client: host, count: state?.acknowledged ?? 0 },
+    { host, key: null, by: acknowledged },
+  );
   const told = acknowledged?.traces.find(({ event }) => event.type === 'RecordsAcknowledged')?.event;
   const partition = told?.type === 'RecordsAcknowledged' ? partitionOf(inquiry, keyOf(told) ?? '') : null;
-  const written = partition === null || told?.type !== 'RecordsAcknowledged' ? [] : writeStory(inquiry, partition, told.baseOffset);
+  const written =
+    partition === null || told?.type !== 'RecordsAcknowledged' ? [] : writeStory(inquiry, partition, told.baseOffset);
   return { subject: { type: 'produceDone', host }, steps: [done, ...written] };
 }
 
@@ -42,8 +57,12 @@ interface WaitingBatch {
 }
 
 function oldestBatch(state: ProducerState): WaitingBatch | null {
-  const sent = mapValues(state.requests).flatMap(({ nodeId, batches }) => batches.map((batch): WaitingBatch => ({ batch, nodeId })));
-  const queued = mapEntries(state.queues).flatMap(([, batches]) => batches.map((batch): WaitingBatch => ({ batch, nodeId: null })));
+  const sent = mapValues(state.requests).flatMap(({ nodeId, batches }) =>
+    batches.map((batch): WaitingBatch => ({ batch, nodeId })),
+  );
+  const queued = mapEntries(state.queues).flatMap(([, batches]) =>
+    batches.map((batch): WaitingBatch => ({ batch, nodeId: null })),
+  );
   return [...sent, ...queued].reduce<WaitingBatch | null>(
     (oldest, one) => (oldest === null || one.batch.createdUs < oldest.batch.createdUs ? one : oldest),
     null,
@@ -60,19 +79,39 @@ function produceWaits(inquiry: Inquiry, host: string, { batch, nodeId }: Waiting
   const leader = nodeId ?? partition.leader ?? -1;
   const leaderHost = hostOfBroker(inquiry, leader);
   const isDown = leaderHost === null || downBy(inquiry.told, leaderHost, inquiry.world.nowUs) !== null;
-  if (isDown) return [waits, ...(partition.leader === leader ? leaderless(inquiry, partition) : silenceStory(inquiry, leaderHost ?? '', inquiry.world.nowUs))];
+  if (isDown)
+    return [
+      waits,
+      ...(partition.leader === leader
+        ? leaderless(inquiry, partition)
+        : silenceStory(inquiry, leaderHost ?? '', inquiry.world.nowUs)),
+    ];
   const cut = silenceStory(inquiry, leaderHost, inquiry.world.nowUs, [host]);
   if (cut.length > 0) return [waits, ...cut];
   if (nodeId === null) return [waits, factStep(inquiry, { type: 'lingers', client: host }, { host, key, by: sent })];
-  const arrival = lastStepOf(inquiry, leaderHost, (step) => isRequest(step, { from: rankOf(inquiry, host), api: 'Produce' }));
+  const arrival = lastStepOf(inquiry, leaderHost, (step) =>
+    isRequest(step, { from: rankOf(inquiry, host), api: 'Produce' }),
+  );
   const required = requiredOffset(inquiry, leader, { key, client: host });
   const highWatermark = replicaOn(inquiry, leader, key)?.highWatermark ?? 0;
   if (required === null || required <= highWatermark)
     return [
       waits,
-      withRequest(inquiry, factStep(inquiry, { type: 'requestAt', client: host, brokerId: leader, key }, { host: leaderHost, key, by: arrival }), host),
+      withRequest(
+        inquiry,
+        factStep(
+          inquiry,
+          { type: 'requestAt', client: host, brokerId: leader, key },
+          { host: leaderHost, key, by: arrival },
+        ),
+        host,
+      ),
     ];
-  const parked = factStep(inquiry, { type: 'acksAll', brokerId: leader, requiredOffset: required, highWatermark }, { host: leaderHost, key, by: arrival });
+  const parked = factStep(
+    inquiry,
+    { type: 'acksAll', brokerId: leader, requiredOffset: required, highWatermark },
+    { host: leaderHost, key, by: arrival },
+  );
   return [waits, parked, ...waterSteps(inquiry, partition)];
 }
 
@@ -83,13 +122,20 @@ function withRequest(inquiry: Inquiry, step: WhyStep, host: string): WhyStep {
 }
 
 /** The high watermark that a request of this client waits for in the leader's purgatory (DelayedProduce). */
-function requiredOffset({ world }: Inquiry, leader: number, { key, client }: { readonly key: PartitionKey; readonly client: string }): number | null {
+function requiredOffset(
+  { world }: Inquiry,
+  leader: number,
+  { key, client }: { readonly key: PartitionKey; readonly client: string },
+): number | null {
   for (const { state } of world.runners) {
     const process = state.process.state;
     const broker = process?.kind === 'kafka' ? process.state.broker : null;
     if (broker?.identity.brokerId !== leader) continue;
     for (const { requester, partitions } of broker.delayedProduce.operations) {
-      const status = requester.kind === 'client' && requester.clientId === client ? partitions.find((one) => one.key === key && one.acksPending) : undefined;
+      const status =
+        requester.kind === 'client' && requester.clientId === client
+          ? partitions.find((one) => one.key === key && one.acksPending)
+          : undefined;
       if (status !== undefined) return status.requiredOffset;
     }
   }
@@ -101,9 +147,11 @@ export function explainRefusal(inquiry: Inquiry, failed: RecordOf<'RecordsFailed
   const { client, error } = failed.event;
   const subject = { type: 'produceRefused', host: client, error } as const;
   const story = storyOf(inquiry, failed);
-  if (error === 'TimeoutException') return { subject, steps: [story[0] as WhyStep, ...leaderAtFailure(inquiry, failed)] };
+  if (error === 'TimeoutException')
+    return { subject, steps: [story[0] as WhyStep, ...leaderAtFailure(inquiry, failed)] };
   if (isFence(error)) return { subject, steps: [...refusals(story), ...fencedProducer(inquiry, client, failed)] };
-  const isIt = (event: RecordOf<'RequestRefused'>['event']): boolean => event.error === error && event.from === client && keyOf(event) === keyOf(failed.event);
+  const isIt = (event: RecordOf<'RequestRefused'>['event']): boolean =>
+    event.error === error && event.from === client && keyOf(event) === keyOf(failed.event);
   const refused = lastTold(inquiry.told, 'RequestRefused', isIt, failed.id.atUs);
   return { subject, steps: refused === null ? story : [...refusals(story), ...explainRequest(inquiry, refused)] };
 }
@@ -122,8 +170,16 @@ function leaderAtFailure(inquiry: Inquiry, { event, id }: RecordOf<'RecordsFaile
   const key = keyOf(event);
   if (host === null) return word === null ? [] : storyOf(inquiry, word);
   const silence = silenceStory(inquiry, host, id.atUs, [event.client]);
-  if (silence.length > 0) return [factStep(inquiry, { type: 'leaderDown', leader }, { host, key, by: word }), ...silence];
+  if (silence.length > 0)
+    return [factStep(inquiry, { type: 'leaderDown', leader }, { host, key, by: word }), ...silence];
   // The leader was there and could be reached: what it answered last is the reason.
-  const refused = lastTold(inquiry.told, 'RequestRefused', (one) => one.from === event.client && keyOf(one) === key, id.atUs);
-  return refused === null || id.atUs - refused.id.atUs > RETRIED_US ? [] : [eventStep(refused), ...explainRequest(inquiry, refused)];
+  const refused = lastTold(
+    inquiry.told,
+    'RequestRefused',
+    (one) => one.from === event.client && keyOf(one) === key,
+    id.atUs,
+  );
+  return refused === null || id.atUs - refused.id.atUs > RETRIED_US
+    ? []
+    : [eventStep(refused), ...explainRequest(inquiry, refused)];
 }

@@ -20,25 +20,39 @@ export function replicaOn({ view }: Inquiry, brokerId: BrokerId | null, key: Par
 }
 
 /** The controller's last word on who leads and who is in sync. */
-export function lastWordOn({ told }: Pick<Inquiry, 'told'>, { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>): TraceRecord | null {
-  const isIt = (event: { readonly topic: string; readonly partition: number }): boolean => event.topic === topic && event.partition === partition;
+export function lastWordOn(
+  { told }: Pick<Inquiry, 'told'>,
+  { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
+): TraceRecord | null {
+  const isIt = (event: { readonly topic: string; readonly partition: number }): boolean =>
+    event.topic === topic && event.partition === partition;
   const changed = lastTold(told, 'IsrChanged', isIt);
   const elected = lastTold(told, 'LeaderElected', isIt);
   return changed !== null && (elected === null || changed.id.atUs > elected.id.atUs) ? changed : elected;
 }
 
 /** The latest change of a partition's znode, or of its topic's, that ZooKeeper has committed, whether or not the controller has heard of it. */
-export function lastCommitOn(inquiry: Inquiry, { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>): TraceRecord | null {
+export function lastCommitOn(
+  inquiry: Inquiry,
+  { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
+): TraceRecord | null {
   const paths = [statePath(topic, partition), topicPath(topic)];
-  const isIt = ({ event }: TraceRecord): boolean => event.type === 'ZooKeeperTransactionApplied' && event.changes.some((change) => paths.includes(change.path));
-  const step = inquiry.recent.lastStep(({ traces }) => traces.some(isIt), { atUs: inquiry.world.nowUs, withinUs: SEARCHED_US });
+  const isIt = ({ event }: TraceRecord): boolean =>
+    event.type === 'ZooKeeperTransactionApplied' && event.changes.some((change) => paths.includes(change.path));
+  const step = inquiry.recent.lastStep(({ traces }) => traces.some(isIt), {
+    atUs: inquiry.world.nowUs,
+    withinUs: SEARCHED_US,
+  });
   return step?.traces.find(isIt) ?? null;
 }
 
 /** The latest step of a machine that is like this. */
 export function lastStepOf(inquiry: Inquiry, host: string, isIt: (step: CausedStep) => boolean): CausedStep | null {
   const rank = rankOf(inquiry, host);
-  return inquiry.recent.lastStep((step) => step.id.machine === rank && isIt(step), { atUs: inquiry.world.nowUs, withinUs: SEARCHED_US });
+  return inquiry.recent.lastStep((step) => step.id.machine === rank && isIt(step), {
+    atUs: inquiry.world.nowUs,
+    withinUs: SEARCHED_US,
+  });
 }
 
 /** The latest rise of a leader's high watermark. */
@@ -46,7 +60,9 @@ export function lastRise(inquiry: Inquiry, { key, leader }: PartitionView): Caus
   const host = hostOfBroker(inquiry, leader ?? -1);
   return host === null
     ? null
-    : lastStepOf(inquiry, host, ({ traces }) => traces.some(({ event }) => event.type === 'HighWatermarkAdvanced' && keyOf(event) === key));
+    : lastStepOf(inquiry, host, ({ traces }) =>
+        traces.some(({ event }) => event.type === 'HighWatermarkAdvanced' && keyOf(event) === key),
+      );
 }
 
 /** The last that a leader heard of a follower. */
@@ -57,7 +73,10 @@ export function lastFetch(inquiry: Inquiry, { leader }: PartitionView, brokerId:
 }
 
 /** Whether a step handled a request of that machine. */
-export function isRequest({ input }: CausedStep, { from, api }: { readonly from: number; readonly api: string }): boolean {
+export function isRequest(
+  { input }: CausedStep,
+  { from, api }: { readonly from: number; readonly api: string },
+): boolean {
   const message = input.type === 'packet' && input.packet.from === from ? input.packet.message : null;
   return message?.kind === 'request' && message.api === api;
 }
@@ -67,6 +86,9 @@ export function lastWordToZooKeeper(inquiry: Inquiry, host: string): CausedStep 
   const from = rankOf(inquiry, host);
   const servers = inquiry.view.ensemble.servers.map((server) => rankOf(inquiry, server.host));
   const isIt = ({ id, input }: CausedStep): boolean =>
-    servers.includes(id.machine) && input.type === 'packet' && input.packet.from === from && input.packet.message !== null;
+    servers.includes(id.machine) &&
+    input.type === 'packet' &&
+    input.packet.from === from &&
+    input.packet.message !== null;
   return inquiry.recent.lastStep(isIt, { atUs: inquiry.world.nowUs, withinUs: SEARCHED_US });
 }

@@ -21,7 +21,9 @@ import type { Explained, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
 /** The answer to Why?, of the moment at which the world stands. Null when there is no such thing any more. */
 export function explain(inquiry: Inquiry, question: WhyQuestion): WhyAnswer | null {
   const explained = answerTo(inquiry, question);
-  return explained === null ? null : { question, atUs: inquiry.world.nowUs, ...explained, steps: shorten(explained.steps) };
+  return explained === null
+    ? null
+    : { question, atUs: inquiry.world.nowUs, ...explained, steps: shorten(explained.steps) };
 }
 
 function answerTo(inquiry: Inquiry, question: WhyQuestion): Explained | null {
@@ -62,19 +64,29 @@ function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
     case 'RecordsFailed':
       return explainRefusal(inquiry, record as RecordOf<'RecordsFailed'>);
     case 'RequestRefused':
-      return { subject, steps: orOrdinary(inquiry, record, explainRequest(inquiry, record as RecordOf<'RequestRefused'>)) };
+      return {
+        subject,
+        steps: orOrdinary(inquiry, record, explainRequest(inquiry, record as RecordOf<'RequestRefused'>)),
+      };
     case 'ControlRequestRefused': {
       const rule = event.error === 'STALE_CONTROLLER_EPOCH' ? staleController : staleBroker;
-      return { subject, steps: orOrdinary(inquiry, record, rule(inquiry, record as RecordOf<'ControlRequestRefused'>)) };
+      return {
+        subject,
+        steps: orOrdinary(inquiry, record, rule(inquiry, record as RecordOf<'ControlRequestRefused'>)),
+      };
     }
     case 'IsrChangeRefused': {
-      const steps = (event.error === 'INELIGIBLE_REPLICA' ? ineligibleReplica : staleLeader)(inquiry, record as RecordOf<'IsrChangeRefused'>);
+      const steps = (event.error === 'INELIGIBLE_REPLICA' ? ineligibleReplica : staleLeader)(
+        inquiry,
+        record as RecordOf<'IsrChangeRefused'>,
+      );
       if (steps.length > 0) return { subject, steps };
       break;
     }
     case 'ProducerFailed':
     case 'CommandRefused': {
-      const ofAdmin = event.type === 'CommandRefused' ? explainAdminRefusal(inquiry, record as RecordOf<'CommandRefused'>) : null;
+      const ofAdmin =
+        event.type === 'CommandRefused' ? explainAdminRefusal(inquiry, record as RecordOf<'CommandRefused'>) : null;
       const steps = ofAdmin ?? (isFence(event.error) ? fencedProducer(inquiry, event.client, record) : []);
       if (steps.length > 0) return { subject, steps };
       break;
@@ -83,7 +95,12 @@ function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
       return explainTruncation(inquiry, record as RecordOf<'LogTruncated'>);
     case 'GroupAssigned':
     case 'GroupGenerationStarted': {
-      const started = lastTold(inquiry.told, 'GroupRebalanceStarted', (other) => other.groupId === event.groupId, record.id.atUs + 1);
+      const started = lastTold(
+        inquiry.told,
+        'GroupRebalanceStarted',
+        (other) => other.groupId === event.groupId,
+        record.id.atUs + 1,
+      );
       return { subject, steps: started === null ? storyOf(inquiry, record) : storyOf(inquiry, started) };
     }
     default:
@@ -96,7 +113,11 @@ function withoutItself(inquiry: Inquiry, record: TraceRecord): readonly WhyStep[
   const story = storyOf(inquiry, record).slice(1);
   const origin = story.length > 0 ? undefined : causesOfEvent(inquiry, record.id.atUs).stepOf(record.id)?.origin;
   const issued = origin?.type === 'command' ? inquiry.world.commands[origin.commandId] : undefined;
-  return orOrdinary(inquiry, record, issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }]);
+  return orOrdinary(
+    inquiry,
+    record,
+    issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }],
+  );
 }
 
 const REFUSALS: ReadonlySet<TraceRecord['event']['type']> = new Set([
@@ -111,7 +132,13 @@ const REFUSALS: ReadonlySet<TraceRecord['event']['type']> = new Set([
 function orOrdinary(inquiry: Inquiry, record: TraceRecord, steps: readonly WhyStep[]): readonly WhyStep[] {
   return steps.length > 0
     ? steps
-    : [factStep(inquiry, { type: REFUSALS.has(record.event.type) ? 'untraced' : 'ordinary' }, { host: record.host, key: null, by: record })];
+    : [
+        factStep(
+          inquiry,
+          { type: REFUSALS.has(record.event.type) ? 'untraced' : 'ordinary' },
+          { host: record.host, key: null, by: record },
+        ),
+      ];
 }
 
 function explainController(inquiry: Inquiry): Explained {
@@ -137,18 +164,21 @@ function explainMachine(inquiry: Inquiry, host: string): Explained | null {
   const { view, told, world } = inquiry;
   if (!world.surroundings.hosts.includes(host)) return null;
   const silence = downBy(told, host, world.nowUs);
-  if (silence !== null) return { subject: { type: 'machineDown', host }, steps: silenceStory(inquiry, host, world.nowUs) };
+  if (silence !== null)
+    return { subject: { type: 'machineDown', host }, steps: silenceStory(inquiry, host, world.nowUs) };
   const producer = view.producers.find((row) => row.host === host);
   if (producer !== undefined) return explainProducer(inquiry, producer);
   const consumer = view.consumers.find((row) => row.host === host);
   if (consumer !== undefined) return explainConsumer(inquiry, consumer);
   const broker = view.brokers.find((row) => row.host === host);
   const isOut = view.partitions.find(
-    ({ replicas, isr, leader }) => leader !== null && broker !== undefined && replicas.includes(broker.brokerId) && !isr.includes(broker.brokerId),
+    ({ replicas, isr, leader }) =>
+      leader !== null && broker !== undefined && replicas.includes(broker.brokerId) && !isr.includes(broker.brokerId),
   );
   if (broker !== undefined && isOut !== undefined) return explainReplica(inquiry, isOut, broker.brokerId);
   if (view.ensemble.servers.some((server) => server.host === host)) return explainQuorum(inquiry);
   const started =
-    lastTold(told, 'BrokerRegistered', (_, record) => record.host === host) ?? lastTold(told, 'ProcessStarting', (_, record) => record.host === host);
+    lastTold(told, 'BrokerRegistered', (_, record) => record.host === host) ??
+    lastTold(told, 'ProcessStarting', (_, record) => record.host === host);
   return { subject: { type: 'machineUp', host }, steps: started === null ? [] : storyOf(inquiry, started) };
 }

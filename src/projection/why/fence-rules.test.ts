@@ -10,7 +10,11 @@ import { tellSubject } from './tell-why.ts';
 test('[R3] [R10] behind a stale controller epoch stands what ended that controller', () => {
   const run = askedRun(zombieController);
   run.playTo(46_000);
-  const answer = run.askEvent('ControlRequestRefused', { error: 'STALE_CONTROLLER_EPOCH', brokerId: 2, api: 'UpdateMetadata' });
+  const answer = run.askEvent('ControlRequestRefused', {
+    error: 'STALE_CONTROLLER_EPOCH',
+    brokerId: 2,
+    api: 'UpdateMetadata',
+  });
   expect(told(answer)).toEqual([
     'Broker 1 had sent it as the controller of epoch 1.',
     'Broker 2 had heard from the controller of epoch 2, and obeys no older one.',
@@ -37,7 +41,9 @@ test('[R3] [R10] behind a stale broker epoch stands what ended the earlier regis
     ],
     { producers: [] },
   );
-  const [before, after] = run.log.flatMap(({ event }) => (event.type === 'BrokerRegistered' && event.brokerId === 1 ? [event.brokerEpoch] : []));
+  const [before, after] = run.log.flatMap(({ event }) =>
+    event.type === 'BrokerRegistered' && event.brokerId === 1 ? [event.brokerEpoch] : [],
+  );
   const answer = run.askEvent('ControlRequestRefused', { error: 'STALE_BROKER_EPOCH' });
   expect(told(answer)).toEqual([
     `Broker 3 had addressed it to broker 1 in its broker epoch ${before}.`,
@@ -45,31 +51,38 @@ test('[R3] [R10] behind a stale broker epoch stands what ended the earlier regis
     'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
     'Broker 1 was killed (SIGKILL).',
   ]);
-  expect(told(answer, 'ko')[1]).toMatch(new RegExp(`^브로커 1은 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${after}[을를] 받았습니다.$`));
+  expect(told(answer, 'ko')[1]).toMatch(
+    new RegExp(`^브로커 1은 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${after}[을를] 받았습니다.$`),
+  );
   expect(answer.steps[0]?.message?.from).toBe('b3');
   expect(linked(run, answer)).not.toEqual([]);
 });
 
-test.each([{}, { isrWriter: 'leader' }] as const)('[R10] the ISR of a deposed leader is refused for what deposed it, not for its return: %o', (features) => {
-  const run = played(
-    60,
-    [
-      [25, { type: 'pauseProcess', machine: 'b1' }],
-      [45, { type: 'resumeProcess', machine: 'b1' }],
-      // One that asks no controller would hear from it too soon.
-      ...('isrWriter' in features ? [[45, { type: 'cutLink', from: 'b3', to: 'b1' }] as const] : []),
-    ],
-    { features, producers: producerWith(ACKS_1) },
-  );
-  const answer = run.askEvent('IsrChangeRefused');
-  expect([told(answer)[0], told(answer)[1], told(answer).at(-1)]).toEqual([
-    'Broker 1 had asked in a leader epoch of orders-0 that was over.',
-    'The controller made broker 2 the leader of orders-0, in epoch 1.',
-    'Broker 1 was stopped where it stood (SIGSTOP).',
-  ]);
-  expect(plainText(tellSubject('en', answer.subject))).toMatch(/^The ISR that broker 1 asked for on orders-0 is refused/);
-  expect(told(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
-});
+test.each([{}, { isrWriter: 'leader' }] as const)(
+  '[R10] the ISR of a deposed leader is refused for what deposed it, not for its return: %o',
+  (features) => {
+    const run = played(
+      60,
+      [
+        [25, { type: 'pauseProcess', machine: 'b1' }],
+        [45, { type: 'resumeProcess', machine: 'b1' }],
+        // One that asks no controller would hear from it too soon.
+        ...('isrWriter' in features ? [[45, { type: 'cutLink', from: 'b3', to: 'b1' }] as const] : []),
+      ],
+      { features, producers: producerWith(ACKS_1) },
+    );
+    const answer = run.askEvent('IsrChangeRefused');
+    expect([told(answer)[0], told(answer)[1], told(answer).at(-1)]).toEqual([
+      'Broker 1 had asked in a leader epoch of orders-0 that was over.',
+      'The controller made broker 2 the leader of orders-0, in epoch 1.',
+      'Broker 1 was stopped where it stood (SIGSTOP).',
+    ]);
+    expect(plainText(tellSubject('en', answer.subject))).toMatch(
+      /^The ISR that broker 1 asked for on orders-0 is refused/,
+    );
+    expect(told(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
+  },
+);
 
 describe('a fenced producer', () => {
   const transactional = (configs = {}) => producerByHand('orders', { 'transactional.id': 'payments', ...configs });
@@ -80,12 +93,20 @@ describe('a fenced producer', () => {
   const opened = (untilS: number, commands: Parameters<typeof played>[1], configs = {}): AskedRun =>
     played(untilS, [[25, begin], [25.5, send], ...commands], {
       brokers: [{ brokerId: 1 }],
-      brokerConfigs: { 'transaction.state.log.replication.factor': '1', 'transaction.state.log.min.isr': '1', 'transaction.state.log.num.partitions': '1' },
+      brokerConfigs: {
+        'transaction.state.log.replication.factor': '1',
+        'transaction.state.log.min.isr': '1',
+        'transaction.state.log.num.partitions': '1',
+      },
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
       producers: [{ name: 'first', config: transactional(configs) }],
     });
   const OLD = 'first still had epoch 0 of payments, and only the newest epoch may write.';
-  const TAKEN = [OLD, 'second had asked for payments too (InitProducerId), so the coordinator raised the epoch.', 'second was started.'];
+  const TAKEN = [
+    OLD,
+    'second had asked for payments too (InitProducerId), so the coordinator raised the epoch.',
+    'second was started.',
+  ];
 
   test('[R3] [R10] another one took its id: so are told its end, and each call and record after it', () => {
     const run = opened(47, [
@@ -121,13 +142,20 @@ describe('a fenced producer', () => {
       ],
       { 'transaction.timeout.ms': '3000' },
     );
-    expect(told(run.askEvent('ProducerFailed'))).toEqual([OLD, expect.stringContaining('transaction.timeout.ms is 3000'), 'first began a transaction.']);
+    expect(told(run.askEvent('ProducerFailed'))).toEqual([
+      OLD,
+      expect.stringContaining('transaction.timeout.ms is 3000'),
+      'first began a transaction.',
+    ]);
   });
 });
 
 describe('the leader is killed', () => {
   const after = (controller: number, ...others: readonly number[]): AskedRun =>
-    played(38, [[25, { type: 'killProcess', machine: 'b1' }]], { brokers: controllerFirst(controller, ...others), producers: [] });
+    played(38, [[25, { type: 'killProcess', machine: 'b1' }]], {
+      brokers: controllerFirst(controller, ...others),
+      producers: [],
+    });
 
   test('[R12] it was the controller too: the next one takes two epochs, and says what for', () => {
     const run = after(1, 2, 3);
@@ -138,9 +166,13 @@ describe('the leader is killed', () => {
       'A new controller first removes a leader that is gone, and elects only then: the removal took epoch 1.',
     ]);
     expect(told(answer).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
-    expect(told(answer, 'ko')[2]).toBe('새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.');
+    expect(told(answer, 'ko')[2]).toBe(
+      '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.',
+    );
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
-    expect(plainText(tellSubject('en', subject))).toContain('Removing a leader takes an epoch, and so does electing one.');
+    expect(plainText(tellSubject('en', subject))).toContain(
+      'Removing a leader takes an epoch, and so does electing one.',
+    );
     expect(plainText(tellSubject('ko', subject))).toContain('에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.');
   });
 

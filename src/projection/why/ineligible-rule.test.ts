@@ -5,7 +5,10 @@ import { cut, heal, kill, linked, played, stop, told } from '../../testing/playe
 import type { WhyAnswer } from './why-view.ts';
 
 /** Broker 2 is out of the ISR and catches up; the request to take it in is long on its way to the controller, and meanwhile this happens. */
-function refused(...meanwhile: readonly (readonly [number, Command])[]): { readonly run: AskedRun; readonly answer: WhyAnswer } {
+function refused(...meanwhile: readonly (readonly [number, Command])[]): {
+  readonly run: AskedRun;
+  readonly answer: WhyAnswer;
+} {
   const catchesUp: typeof meanwhile = [
     [22, cut('b1', 'b2')],
     [39, { type: 'slowLink', from: 'b1', to: 'b3', latencyMs: 1500 }],
@@ -28,7 +31,9 @@ test('[R3] [R13] the follower was shutting down when the controller answered, th
     'To the controller broker 2 was shutting down, and it accepts no ISR with such a broker.',
     'Broker 2 was told to stop (SIGTERM).',
   ]);
-  expect(told(answer, 'ko')[1]).toBe('컨트롤러가 보기에 브로커 2는 종료하는 중이었고, 그런 브로커가 든 ISR은 받아 주지 않습니다.');
+  expect(told(answer, 'ko')[1]).toBe(
+    '컨트롤러가 보기에 브로커 2는 종료하는 중이었고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
+  );
   expect(linked(run, answer)).toEqual(['AlterPartition', 'ControlledShutdown']);
 });
 
@@ -41,7 +46,9 @@ test('[R3] [R4] [R13] the follower fetches on without a session, and its leader 
     'ZooKeeper had no word from broker 2 for 6 s and ended its session.',
     expect.stringMatching(/^The cable between (broker 2 and zk1|zk1 and broker 2) was cut/),
   ]);
-  expect(told(answer, 'ko')[1]).toBe('컨트롤러가 보기에 브로커 2는 등록되어 있지 않았고, 그런 브로커가 든 ISR은 받아 주지 않습니다.');
+  expect(told(answer, 'ko')[1]).toBe(
+    '컨트롤러가 보기에 브로커 2는 등록되어 있지 않았고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
+  );
   expect(linked(run, answer)[0]).toBe('AlterPartition');
 });
 

@@ -3,7 +3,17 @@ import type { BrokerId, InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { CausedStep, Causes } from '../../engine/world/causes.ts';
 import { registeredBroker } from '../narration/words.ts';
-import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry, type RecordOf } from './inquiry.ts';
+import {
+  causesOfEvent,
+  eventStep,
+  factStep,
+  hostOfBroker,
+  keyOf,
+  lastTold,
+  messageInto,
+  type Inquiry,
+  type RecordOf,
+} from './inquiry.ts';
 import { storyOf } from './story.ts';
 import type { WhyStep } from './why-view.ts';
 
@@ -23,7 +33,9 @@ export function ineligibleReplica(inquiry: Inquiry, refused: RecordOf<'IsrChange
   if (heard === null || answered === null) return [];
   const asks = (one: TraceRecord): one is RecordOf<'IsrChangeRequested'> =>
     one.event.type === 'IsrChangeRequested' && one.host === host && keyOf(one.event) === key;
-  const asked = causes.lastStep(({ traces }) => traces.some(asks), { atUs: answered.id.atUs, withinUs: SEARCHED_US })?.traces.find(asks);
+  const asked = causes
+    .lastStep(({ traces }) => traces.some(asks), { atUs: answered.id.atUs, withinUs: SEARCHED_US })
+    ?.traces.find(asks);
   if (asked === undefined) return [];
   // In the step that answers, the controller may go on to its next event; only where that step also ended the one before does it tell more afterwards.
   for (const atUs of [answered.id.atUs, answered.id.atUs + 1]) {
@@ -31,7 +43,11 @@ export function ineligibleReplica(inquiry: Inquiry, refused: RecordOf<'IsrChange
     const brokerId = active === null ? undefined : asked.event.isr.find((member) => !isLive(active, member));
     if (active === null || brokerId === undefined) continue;
     const isStopping = isRegistered(active, brokerId);
-    const judged = factStep(inquiry, { type: 'ineligible', brokerId, isStopping }, { host: hostOfBroker(inquiry, brokerId), key, by: answered });
+    const judged = factStep(
+      inquiry,
+      { type: 'ineligible', brokerId, isStopping },
+      { host: hostOfBroker(inquiry, brokerId), key, by: answered },
+    );
     return [
       eventStep(asked),
       { ...judged, message: messageInto(inquiry, heard) },
@@ -60,7 +76,12 @@ function shutdownSteps(inquiry: Inquiry, causes: Causes, { brokerId, atUs }: Unf
   };
   const heard = causes.lastStep(tells, { atUs, withinUs: SEARCHED_US });
   const host = hostOfBroker(inquiry, brokerId);
-  const stopped = lastTold(inquiry.told, 'ProcessStopping', (_, record) => record.host === host, heard?.id.atUs ?? atUs);
+  const stopped = lastTold(
+    inquiry.told,
+    'ProcessStopping',
+    (_, record) => record.host === host,
+    heard?.id.atUs ?? atUs,
+  );
   return stopped === null ? [] : [eventStep(stopped, heard === null ? null : messageInto(inquiry, heard))];
 }
 
@@ -69,6 +90,11 @@ function goneSteps(inquiry: Inquiry, { brokerId, atUs }: Unfit): readonly WhySte
   const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, atUs);
   if (closed === null) return [];
   // A controller that was elected after that has never seen it go.
-  const seen = lastTold(inquiry.told, 'BrokerFailureHandled', (one, { id }) => one.brokerIds.includes(brokerId) && id.atUs > closed.id.atUs, atUs);
+  const seen = lastTold(
+    inquiry.told,
+    'BrokerFailureHandled',
+    (one, { id }) => one.brokerIds.includes(brokerId) && id.atUs > closed.id.atUs,
+    atUs,
+  );
   return [...(seen === null ? [] : [eventStep(seen)]), ...storyOf(inquiry, closed).slice(closed.event.expired ? 1 : 0)];
 }

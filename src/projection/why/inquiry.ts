@@ -44,7 +44,8 @@ export function lastTold<Type extends TraceRecord['event']['type']>(
 ): RecordOf<Type> | null {
   for (let i = told.length - 1; i >= 0; i--) {
     const record = told[i] as TraceRecord;
-    if (record.id.atUs < beforeUs && record.event.type === type && isIt(record.event as EventOf<Type>, record)) return record as RecordOf<Type>;
+    if (record.id.atUs < beforeUs && record.event.type === type && isIt(record.event as EventOf<Type>, record))
+      return record as RecordOf<Type>;
   }
   return null;
 }
@@ -69,8 +70,17 @@ export interface About {
 
 /** A sentence that tells a fact of the engine's state. */
 export function factStep(inquiry: Inquiry, fact: WhyFact, { host, key, by }: About): WhyStep {
-  const source = by ?? inquiry.told.findLast((record) => (host === null ? keyOf(record.event) === key : record.host === host)) ?? null;
-  return { fact, event: source?.id ?? null, host, key, message: source === null || 'event' in source ? null : messageInto(inquiry, source) };
+  const source =
+    by ??
+    inquiry.told.findLast((record) => (host === null ? keyOf(record.event) === key : record.host === host)) ??
+    null;
+  return {
+    fact,
+    event: source?.id ?? null,
+    host,
+    key,
+    message: source === null || 'event' in source ? null : messageInto(inquiry, source),
+  };
 }
 
 /** The message that a step handled, when it came from another machine. */

@@ -42,10 +42,15 @@ function inside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId):
       ...leaderless(inquiry, partition),
     ];
   const behind = waterFacts(inquiry.view, partition).find((fact) => 'brokerId' in fact && fact.brokerId === brokerId);
-  const silence = host === null ? [] : silenceStory(inquiry, host, inquiry.world.nowUs, [hostOfBroker(inquiry, leader)]);
+  const silence =
+    host === null ? [] : silenceStory(inquiry, host, inquiry.world.nowUs, [hostOfBroker(inquiry, leader)]);
   // Nobody leaves the ISR while nothing can be written to ZooKeeper.
   const undecided = silence.length === 0 ? [] : (quorumSteps(inquiry) ?? []);
-  const joined = isrChange(inquiry, partition, (before, after) => !before.includes(brokerId) && after.includes(brokerId));
+  const joined = isrChange(
+    inquiry,
+    partition,
+    (before, after) => !before.includes(brokerId) && after.includes(brokerId),
+  );
   const story = silence.length > 0 || joined === null ? undecided : storyOf(inquiry, joined);
   if (behind !== undefined && 'brokerId' in behind) return [...followerBehind(inquiry, partition, behind), ...story];
   const by = lastFetch(inquiry, partition, brokerId);
@@ -59,32 +64,56 @@ function outside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId)
   const runs = host !== null && silencedBy(inquiry.told, host, inquiry.world.nowUs) === null;
   const now = runs ? comesBack(inquiry, partition, brokerId) : [];
   // ZooKeeper has a change before the controller, which tells of it, has the answer.
-  const commit = lastWord(inquiry, partition)?.isr.includes(brokerId) === true ? lastCommitOn(inquiry, partition) : null;
+  const commit =
+    lastWord(inquiry, partition)?.isr.includes(brokerId) === true ? lastCommitOn(inquiry, partition) : null;
   if (commit !== null) return [...now, ...storyOf(inquiry, commit).slice(1)];
-  const change = isrChange(inquiry, partition, (before, after) => before.includes(brokerId) && !after.includes(brokerId));
+  const change = isrChange(
+    inquiry,
+    partition,
+    (before, after) => before.includes(brokerId) && !after.includes(brokerId),
+  );
   // Who never was in the ISR is out for what keeps him from fetching.
-  return [...now, ...(change === null ? silenceStory(inquiry, host ?? '', inquiry.world.nowUs) : storyOf(inquiry, change))];
+  return [
+    ...now,
+    ...(change === null ? silenceStory(inquiry, host ?? '', inquiry.world.nowUs) : storyOf(inquiry, change)),
+  ];
 }
 
 /** Who leads and who is in sync, as the controller told it last. */
-function lastWord(inquiry: Inquiry, partition: PartitionView): { readonly leader: BrokerId; readonly isr: readonly BrokerId[] } | null {
+function lastWord(
+  inquiry: Inquiry,
+  partition: PartitionView,
+): { readonly leader: BrokerId; readonly isr: readonly BrokerId[] } | null {
   const event = lastWordOn(inquiry, partition)?.event;
   return event?.type === 'IsrChanged' || event?.type === 'LeaderElected' ? event : null;
 }
 
 /** An in-sync replica that lacks records: how far it has fetched, how long it may lag, and why it says nothing. */
-export function followerBehind(inquiry: Inquiry, partition: PartitionView, fact: Extract<WaterFact, { readonly brokerId: BrokerId }>): readonly WhyStep[] {
+export function followerBehind(
+  inquiry: Inquiry,
+  partition: PartitionView,
+  fact: Extract<WaterFact, { readonly brokerId: BrokerId }>,
+): readonly WhyStep[] {
   const { key, leader } = partition;
   const host = hostOfBroker(inquiry, fact.brokerId);
   const leaderHost = hostOfBroker(inquiry, leader ?? -1);
   if (host === null || leaderHost === null) return [];
-  const step = factStep(inquiry, fact, { host, key, by: lastFetch(inquiry, partition, fact.brokerId) ?? lastWordOn(inquiry, partition) });
+  const step = factStep(inquiry, fact, {
+    host,
+    key,
+    by: lastFetch(inquiry, partition, fact.brokerId) ?? lastWordOn(inquiry, partition),
+  });
   // A follower that runs is about to ask, or to be answered: that message is the one to look at.
   const message = inquiry.view.messages.find(
-    ({ api, from, to, held }) => api === 'Fetch' && !held && ((from === host && to === leaderHost) || (from === leaderHost && to === host)),
+    ({ api, from, to, held }) =>
+      api === 'Fetch' && !held && ((from === host && to === leaderHost) || (from === leaderHost && to === host)),
   );
   const silence = silenceStory(inquiry, host, inquiry.world.nowUs, [leaderHost]);
-  return [silence.length > 0 || message === undefined ? step : { ...step, message }, ...patience(inquiry, partition, fact.brokerId), ...silence];
+  return [
+    silence.length > 0 || message === undefined ? step : { ...step, message },
+    ...patience(inquiry, partition, fact.brokerId),
+    ...silence,
+  ];
 }
 
 /** How long a leader waits for a follower: until when, for one that is silent. */
@@ -98,7 +127,9 @@ function patience(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId
   if (replicaOn(inquiry, leader, key)?.isr.includes(brokerId) !== true) return [];
   const untilUs = (Math.max(0, caughtUpMs - world.scenario.cluster.epochMs) + maxLagMs) * US_PER_MS;
   const isSilent = silencedBy(told, host, world.nowUs, [hostOfBroker(inquiry, leader ?? -1)]) !== null;
-  const fact: WhyFact = isSilent ? { type: 'mayLag', brokerId, maxLagMs, untilUs, isOver: untilUs <= world.nowUs } : { type: 'staysWhile', maxLagMs };
+  const fact: WhyFact = isSilent
+    ? { type: 'mayLag', brokerId, maxLagMs, untilUs, isOver: untilUs <= world.nowUs }
+    : { type: 'staysWhile', maxLagMs };
   return [factStep(inquiry, fact, { host, key, by: lastFetch(inquiry, partition, brokerId) })];
 }
 
@@ -152,7 +183,12 @@ function isrChange(
   for (let i = told.length - 1; i >= 0; i--) {
     const record = told[i] as TraceRecord;
     const { event } = record;
-    if ((event.type !== 'IsrChanged' && event.type !== 'LeaderElected') || event.topic !== topic || event.partition !== partition) continue;
+    if (
+      (event.type !== 'IsrChanged' && event.type !== 'LeaderElected') ||
+      event.topic !== topic ||
+      event.partition !== partition
+    )
+      continue;
     if (after !== null && did(event.isr, after.isr)) return after.record;
     after = { isr: event.isr, record };
   }

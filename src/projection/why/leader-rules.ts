@@ -13,21 +13,33 @@ export function explainLeader(inquiry: Inquiry, partition: PartitionView): Expla
   const leads = host !== null && leader !== null && downBy(inquiry.told, host, inquiry.world.nowUs) === null;
   if (!leads) return { subject: { type: 'nobodyLeads', key }, steps: leaderless(inquiry, partition) };
   const hasHeard = replicaOn(inquiry, leader, key)?.role === 'leader';
-  return { subject: { type: 'leads', key, leader, leaderEpoch }, steps: hasHeard ? epochSteps(inquiry, partition) : unheard(inquiry, partition) };
+  return {
+    subject: { type: 'leads', key, leader, leaderEpoch },
+    steps: hasHeard ? epochSteps(inquiry, partition) : unheard(inquiry, partition),
+  };
 }
 
 /** What began the epoch in force: an election, a new assignment, or a replica that the controller took out. Behind the latter stands who had been elected. */
-export function epochSteps(inquiry: Inquiry, { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>, beforeUs = Infinity): readonly WhyStep[] {
+export function epochSteps(
+  inquiry: Inquiry,
+  { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
+  beforeUs = Infinity,
+): readonly WhyStep[] {
   const words = inquiry.told.flatMap((record) => {
     const { event, id } = record;
     const isWord = event.type === 'LeaderElected' || event.type === 'LeaderEpochRaised' || event.type === 'IsrChanged';
-    return isWord && event.topic === topic && event.partition === partition && id.atUs < beforeUs ? [{ record, event }] : [];
+    return isWord && event.topic === topic && event.partition === partition && id.atUs < beforeUs
+      ? [{ record, event }]
+      : [];
   });
   const epoch = words.at(-1)?.event.leaderEpoch;
   const began = words.find(({ event }) => event.leaderEpoch === epoch);
   const elected = words.findLast(({ event }) => event.type === 'LeaderElected');
   if (began === undefined) return [];
-  return [...storyOf(inquiry, began.record), ...(elected === undefined || elected === began ? [] : [eventStep(elected.record)])];
+  return [
+    ...storyOf(inquiry, began.record),
+    ...(elected === undefined || elected === began ? [] : [eventStep(elected.record)]),
+  ];
 }
 
 /** Elected, and about to hear of it: the message is on its way, or the controller has yet to send it. */
@@ -36,9 +48,13 @@ export function unheard(inquiry: Inquiry, partition: PartitionView): readonly Wh
   const host = hostOfBroker(inquiry, leader ?? -1);
   if (replicaOn(inquiry, leader, key)?.role === 'failed') {
     const failed = lastTold(inquiry.told, 'LogDirFailed', (_, record) => record.host === host);
-    return [factStep(inquiry, { type: 'logOffline', leader: leader ?? -1 }, { host, key, by: failed }), ...(failed === null ? [] : storyOf(inquiry, failed))];
+    return [
+      factStep(inquiry, { type: 'logOffline', leader: leader ?? -1 }, { host, key, by: failed }),
+      ...(failed === null ? [] : storyOf(inquiry, failed)),
+    ];
   }
-  if (inquiry.view.brokers.some((broker) => broker.host === host && broker.process === 'starting')) return leaderless(inquiry, partition);
+  if (inquiry.view.brokers.some((broker) => broker.host === host && broker.process === 'starting'))
+    return leaderless(inquiry, partition);
   const by = lastCommitOn(inquiry, partition) ?? lastWordOn(inquiry, partition);
   const step = factStep(inquiry, { type: 'hearsLater', leader: leader ?? -1, leaderEpoch }, { host, key, by });
   const message = inquiry.view.messages.find(({ api, to }) => api === 'LeaderAndIsr' && to === host);
@@ -68,7 +84,15 @@ export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly
   if (quorum !== null) return [down, ...silence, ...quorum];
   const timeoutMs = sessionTimeoutMs(inquiry, leader);
   if (!view.truth.liveBrokers.includes(leader) || timeoutMs === null || host === null) return [down, ...silence];
-  return [down, factStep(inquiry, { type: 'sessionLasts', brokerId: leader, timeoutMs }, { host, key, by: lastWordToZooKeeper(inquiry, host) }), ...silence];
+  return [
+    down,
+    factStep(
+      inquiry,
+      { type: 'sessionLasts', brokerId: leader, timeoutMs },
+      { host, key, by: lastWordToZooKeeper(inquiry, host) },
+    ),
+    ...silence,
+  ];
 }
 
 /** Why ZooKeeper decides nothing; null while it has a majority. */
@@ -79,8 +103,14 @@ export function quorumSteps(inquiry: Inquiry): readonly WhyStep[] | null {
   const { told, world } = inquiry;
   const hosts = servers.map(({ host }) => host);
   const up = hosts.filter((host) => downBy(told, host, world.nowUs) === null);
-  const running = Math.max(0, ...up.map((host) => up.filter((other) => silencedBy(told, other, world.nowUs, [host]) === null).length));
+  const running = Math.max(
+    0,
+    ...up.map((host) => up.filter((other) => silencedBy(told, other, world.nowUs, [host]) === null).length),
+  );
   const by = lastTold(told, 'ZooKeeperQuorumLost', () => true);
   const fact: WhyFact = { type: 'quorum', running, servers: servers.length, needed };
-  return [factStep(inquiry, fact, { host: by?.host ?? null, key: null, by }), ...hosts.flatMap((host) => silenceStory(inquiry, host, world.nowUs, hosts))];
+  return [
+    factStep(inquiry, fact, { host: by?.host ?? null, key: null, by }),
+    ...hosts.flatMap((host) => silenceStory(inquiry, host, world.nowUs, hosts)),
+  ];
 }

@@ -3,7 +3,20 @@ import type { Command } from '../../engine/world/command.ts';
 import { acks1LosesData } from '../../playground/scenarios/acks1-loses-data.ts';
 import { producerByHand } from '../../playground/scenarios/building-blocks.ts';
 import { askedRun } from '../../testing/asked-run.ts';
-import { ACKS_1, cut, heal, kill, linked, ONLY_COPY, played, playedPowerCut, powerOff, producerWith, start, told } from '../../testing/played-causes.ts';
+import {
+  ACKS_1,
+  cut,
+  heal,
+  kill,
+  linked,
+  ONLY_COPY,
+  played,
+  playedPowerCut,
+  powerOff,
+  producerWith,
+  start,
+  told,
+} from '../../testing/played-causes.ts';
 
 const LOST = { kind: 'lost', key: 'orders-0' } as const;
 const PAIR = { topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } };
@@ -27,7 +40,11 @@ test('[R3] [R8] a lost record is explained before anybody has cut it off', () =>
 
 test('[R8] the only copy goes with the page cache: the power cut is told, not a start that failed after it', () => {
   const run = playedPowerCut(55);
-  expect(told(run.ask(LOST))).toEqual([expect.stringContaining('had lost its copy'), 'Broker 1 lost power.', expect.stringContaining('(acks=all)')]);
+  expect(told(run.ask(LOST))).toEqual([
+    expect.stringContaining('had lost its copy'),
+    'Broker 1 lost power.',
+    expect.stringContaining('(acks=all)'),
+  ]);
 });
 
 test('[R4] [R8] behind what a deposed leader acknowledged stands what deposed it', () => {
@@ -52,7 +69,14 @@ test('[R8] a topic that was made anew loses records under its own name', () => {
   expect(told(run.ask(LOST))).toContain('fresh asked for acks=1, so broker 1 alone said that offset 0 was kept.');
 });
 
-const send = (value: string): Command => ({ type: 'produce', client: 'p', topic: 'orders', partition: 0, key: null, value });
+const send = (value: string): Command => ({
+  type: 'produce',
+  client: 'p',
+  topic: 'orders',
+  partition: 0,
+  key: null,
+  value,
+});
 
 test('[R3] [R8] a partition that has lost records twice tells each loss by its own cause, though the offsets are the same', () => {
   const run = played(
@@ -75,7 +99,10 @@ test('[R3] [R8] a partition that has lost records twice tells each loss by its o
   expect(first.losses?.map(({ recordCount }) => recordCount)).toEqual([1, 2]);
   expect(second.losses).toEqual(first.losses);
   expect(first.subject).toMatchObject({ offset: 0, end: 1 });
-  expect(told(first).slice(1, 3)).toEqual(['Broker 2 had no copy of offset 0, and was in the ISR all the same.', 'Broker 1 was killed (SIGKILL).']);
+  expect(told(first).slice(1, 3)).toEqual([
+    'Broker 2 had no copy of offset 0, and was in the ISR all the same.',
+    'Broker 1 was killed (SIGKILL).',
+  ]);
   expect(second.subject).toMatchObject({ offset: 0, end: 2 });
   expect(told(second).slice(1, 4)).toEqual([
     'Broker 1 had no copy of offsets 0–1, and was in the ISR all the same.',
@@ -88,11 +115,22 @@ test('[R3] [R8] a partition that has lost records twice tells each loss by its o
 });
 
 test('[R8] two power cuts of the only copy are two losses, each with its own', () => {
-  const producer = (name: string): Command[] => (ONLY_COPY.producers ?? []).map(({ config }) => ({ type: 'addProducer', name, config }));
-  const cutAt = (atS: number, client: string) => [[atS - 2.5, kill(client)] as const, [atS, powerOff('b1')] as const, [atS + 1.5, start('b1')] as const];
-  const run = played(78, [...cutAt(35.5, 'p'), ...producer('q').map((command) => [52, command] as const), ...cutAt(62, 'q')], ONLY_COPY);
+  const producer = (name: string): Command[] =>
+    (ONLY_COPY.producers ?? []).map(({ config }) => ({ type: 'addProducer', name, config }));
+  const cutAt = (atS: number, client: string) => [
+    [atS - 2.5, kill(client)] as const,
+    [atS, powerOff('b1')] as const,
+    [atS + 1.5, start('b1')] as const,
+  ];
+  const run = played(
+    78,
+    [...cutAt(35.5, 'p'), ...producer('q').map((command) => [52, command] as const), ...cutAt(62, 'q')],
+    ONLY_COPY,
+  );
   const answers = [1, 2].map((nth) => run.ask({ ...LOST, nth }));
-  const powerCuts = answers.map(({ steps }) => steps.find(({ fact }) => fact.type === 'event' && fact.event.type === 'PoweredOff')?.event?.atUs);
+  const powerCuts = answers.map(
+    ({ steps }) => steps.find(({ fact }) => fact.type === 'event' && fact.event.type === 'PoweredOff')?.event?.atUs,
+  );
   expect(powerCuts).toEqual([35_500_000, 62_000_000]);
   expect(answers.map((answer) => told(answer).at(-1)?.[0])).toEqual(['p', 'q']);
 });
@@ -104,7 +142,9 @@ test('[R8] all that a deposed leader goes on acknowledging is one loss, and is t
   const answer = run.ask(LOST);
   expect(answer.losses).toMatchObject([{ recordCount }]);
   expect(answer.subject).toMatchObject({ offset: fromOffset, end: fromOffset + recordCount });
-  expect(told(answer)).toContain(`p asked for acks=1, so broker 1 alone said that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`);
+  expect(told(answer)).toContain(
+    `p asked for acks=1, so broker 1 alone said that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`,
+  );
 });
 
 test('[R8] a word that arrives when its broker leads again is lost by the election in between', () => {
@@ -123,7 +163,16 @@ test('[R8] a word that arrives when its broker leads again is lost by the electi
     ],
     {
       topics: [PAIR],
-      producers: [{ name: 'p', config: producerByHand('orders', { ...ACKS_1, 'request.timeout.ms': '30000', 'delivery.timeout.ms': '60000' }) }],
+      producers: [
+        {
+          name: 'p',
+          config: producerByHand('orders', {
+            ...ACKS_1,
+            'request.timeout.ms': '30000',
+            'delivery.timeout.ms': '60000',
+          }),
+        },
+      ],
     },
   );
   expect(run.view().partitions[0]?.leader).toBe(1);
@@ -146,9 +195,15 @@ test('[R1] [R8] a leader that was elected uncleanly, and later loses what it wro
       // No controller has seen it go: it leads on in its epoch.
       [80, start('b2')],
     ],
-    { brokers: [{ brokerId: 1 }, { brokerId: 2 }], topics: [PAIR], producers: [{ name: 'p', config: producerByHand('orders', ACKS_1) }] },
+    {
+      brokers: [{ brokerId: 1 }, { brokerId: 2 }],
+      topics: [PAIR],
+      producers: [{ name: 'p', config: producerByHand('orders', ACKS_1) }],
+    },
   );
-  expect(run.log.findLast(({ event }) => event.type === 'LeaderElected' && event.topic === 'orders')?.event).toMatchObject({ strategy: 'unclean' });
+  expect(
+    run.log.findLast(({ event }) => event.type === 'LeaderElected' && event.topic === 'orders')?.event,
+  ).toMatchObject({ strategy: 'unclean' });
   expect(told(run.ask(LOST))[0]).toBe('Broker 2 was in the ISR, but had lost its copy of offset 0.');
 });
 
@@ -156,7 +211,13 @@ test.each([
   ['a power cut', powerOff('b1')],
   ['a kill', kill('b1')],
 ])('[R8] what was on the disk and is corrupt after %s is lost to the flipped bit, and no check fails', (_, end) => {
-  const rot: Command = { type: 'corruptPage', machine: 'b1', path: 'orders-0/00000000000000000000.log', page: 0, byte: 100 };
+  const rot: Command = {
+    type: 'corruptPage',
+    machine: 'b1',
+    path: 'orders-0/00000000000000000000.log',
+    page: 0,
+    byte: 100,
+  };
   const run = played(
     70,
     [

@@ -25,7 +25,14 @@ export function lostStretches(inquiry: Inquiry, key: PartitionKey): readonly Los
   for (const { at, fromOffset: offset, recordCount } of lost.toSorted((a, b) => a.at.atUs - b.at.atUs)) {
     const began = beginnings.findLast(({ id }) => id.atUs <= at.atUs);
     const isAfterStart = began?.event.type === 'ProcessStarting';
-    const before = stretches.get(began) ?? { atUs: at.atUs, recordCount: 0, offset, end: offset, foundUs: at.atUs, isAfterStart };
+    const before = stretches.get(began) ?? {
+      atUs: at.atUs,
+      recordCount: 0,
+      offset,
+      end: offset,
+      foundUs: at.atUs,
+      isAfterStart,
+    };
     stretches.set(began, {
       ...before,
       ...(offset < before.offset ? { offset, foundUs: at.atUs } : {}),
@@ -40,7 +47,8 @@ export function lostStretches(inquiry: Inquiry, key: PartitionKey): readonly Los
 function beginningsOf(inquiry: Inquiry, key: PartitionKey): readonly TraceRecord[] {
   let leader: string | null = null;
   return inquiry.told.filter(({ event, host }) => {
-    if (event.type !== 'LeaderElected' || keyOf(event) !== key) return event.type === 'ProcessStarting' && host === leader;
+    if (event.type !== 'LeaderElected' || keyOf(event) !== key)
+      return event.type === 'ProcessStarting' && host === leader;
     leader = hostOfBroker(inquiry, event.leader);
     return leader !== null;
   });

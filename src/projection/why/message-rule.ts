@@ -22,9 +22,24 @@ export function explainMessage(inquiry: Inquiry, id: number): Explained | null {
   const sender = recent.causeOf(arrival, null);
   // Much is said again and again: the one before is as far back as anybody would look.
   const isOver = ({ input }: CausedStep): boolean => input.type === 'packet' && isSame(input.packet, packet);
-  const story = wayFrom(inquiry, recent, { start: arrival, record: null, concern: { key: null, isAnswer: true }, isOver });
-  const ordinary = { ...factStep(inquiry, { type: message.answer ? 'answers' : 'saysAgain', from, api }, { host: from, key: null, by: sender }), message };
-  return { subject: { type: 'message', from, to, api: labelOf(message), answer: message.answer }, steps: story.length > 0 ? story : [ordinary] };
+  const story = wayFrom(inquiry, recent, {
+    start: arrival,
+    record: null,
+    concern: { key: null, isAnswer: true },
+    isOver,
+  });
+  const ordinary = {
+    ...factStep(
+      inquiry,
+      { type: message.answer ? 'answers' : 'saysAgain', from, api },
+      { host: from, key: null, by: sender },
+    ),
+    message,
+  };
+  return {
+    subject: { type: 'message', from, to, api: labelOf(message), answer: message.answer },
+    steps: story.length > 0 ? story : [ordinary],
+  };
 }
 
 function labelOf({ kind, label, api }: MessageView): string {
@@ -46,7 +61,12 @@ function arrivalOf(packet: Packet, receiver: Runner): CausedStep {
 }
 
 function isSame({ message, from, to }: Packet, other: Packet): boolean {
-  return from === other.from && to === other.to && message?.kind === other.message?.kind && whatIsAsked(message) === whatIsAsked(other.message);
+  return (
+    from === other.from &&
+    to === other.to &&
+    message?.kind === other.message?.kind &&
+    whatIsAsked(message) === whatIsAsked(other.message)
+  );
 }
 
 /** ZooKeeper is asked for everything by one kind of message. */
@@ -58,9 +78,14 @@ function whatIsAsked(message: Packet['message']): string | undefined {
 /** On its way, held by a cut cable, or handled not long ago. */
 function packetOf({ world, recent }: Inquiry, id: number): Packet | null {
   for (const runner of world.runners) {
-    for (const { input } of runner.heap.items) if (input.type === 'packet' && messageId(input.packet) === id) return input.packet;
-    for (const { link } of unusualLinksOf(runner)) for (const packet of link.held) if (messageId(packet) === id) return packet;
+    for (const { input } of runner.heap.items)
+      if (input.type === 'packet' && messageId(input.packet) === id) return input.packet;
+    for (const { link } of unusualLinksOf(runner))
+      for (const packet of link.held) if (messageId(packet) === id) return packet;
   }
-  const handled = recent.lastStep(({ input }) => input.type === 'packet' && messageId(input.packet) === id, { atUs: world.nowUs, withinUs: SEARCHED_US });
+  const handled = recent.lastStep(({ input }) => input.type === 'packet' && messageId(input.packet) === id, {
+    atUs: world.nowUs,
+    withinUs: SEARCHED_US,
+  });
   return handled?.input.type === 'packet' ? handled.input.packet : null;
 }

@@ -16,15 +16,28 @@ export function riseStory(inquiry: Inquiry, partition: PartitionView, rise: Caus
   const fetch = messageInto(inquiry, rise);
   if (fetch?.api !== 'Fetch') return storyOf(inquiry, told);
   const brokerId = brokerIdOf(fetch.from) ?? -1;
-  const copied = factStep(inquiry, { type: 'lastToCopy', brokerId, offset: highWatermark - 1 }, { host: fetch.from, key, by: rise });
+  const copied = factStep(
+    inquiry,
+    { type: 'lastToCopy', brokerId, offset: highWatermark - 1 },
+    { host: fetch.from, key, by: rise },
+  );
   return [eventStep(told), copied, ...writeStory(inquiry, partition, highWatermark - 1)];
 }
 
 /** Who wrote a record, and who had sent it. */
-export function writeStory(inquiry: Inquiry, { key, leader }: Pick<PartitionView, 'key' | 'leader'>, offset: Offset): readonly WhyStep[] {
+export function writeStory(
+  inquiry: Inquiry,
+  { key, leader }: Pick<PartitionView, 'key' | 'leader'>,
+  offset: Offset,
+): readonly WhyStep[] {
   const host = hostOfBroker(inquiry, leader ?? -1);
   const isIt = ({ event }: CausedStep['traces'][number]): boolean =>
-    event.type === 'RecordsAppended' && event.role === 'leader' && keyOf(event) === key && event.baseOffset <= offset && event.logEndOffset > offset;
-  const append = host === null ? undefined : lastStepOf(inquiry, host, ({ traces }) => traces.some(isIt))?.traces.find(isIt);
+    event.type === 'RecordsAppended' &&
+    event.role === 'leader' &&
+    keyOf(event) === key &&
+    event.baseOffset <= offset &&
+    event.logEndOffset > offset;
+  const append =
+    host === null ? undefined : lastStepOf(inquiry, host, ({ traces }) => traces.some(isIt))?.traces.find(isIt);
   return append === undefined ? [] : storyOf(inquiry, append);
 }

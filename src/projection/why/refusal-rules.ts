@@ -11,7 +11,16 @@ import type { Causes } from '../../engine/world/causes.ts';
 import { runningBrokers } from '../leaders.ts';
 import { lastWordOn } from './evidence.ts';
 import { fencedProducer } from './fence-rules.ts';
-import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
+import {
+  causesOfEvent,
+  eventStep,
+  factStep,
+  hostOfBroker,
+  keyOf,
+  lastTold,
+  type Inquiry,
+  type RecordOf,
+} from './inquiry.ts';
 import { epochSteps } from './leader-rules.ts';
 import { endedStory, silenceStory, storyOf } from './story.ts';
 import { tooFewInSync } from './water-facts.ts';
@@ -75,7 +84,10 @@ function toldUpTo({ told }: Inquiry, { id }: Refused): Pick<Inquiry, 'told'> {
 
 function outOfDate(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
-  return [factStep(inquiry, { type: 'outOfDate', from: event.from }, { host, key: keyOf(event), by: refused }), ...epochSteps(inquiry, event, id.atUs)];
+  return [
+    factStep(inquiry, { type: 'outOfDate', from: event.from }, { host, key: keyOf(event), by: refused }),
+    ...epochSteps(inquiry, event, id.atUs),
+  ];
 }
 
 /** The sender asked the wrong broker, or the right one before that had heard of it, or for a topic that is being deleted. */
@@ -84,13 +96,27 @@ function notLeader(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const key = keyOf(event) ?? '';
   const elected = lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === key, id.atUs);
   if (elected?.event.leader !== event.brokerId) return outOfDate(inquiry, refused);
-  const deleted = lastTold(inquiry.told, 'TopicDeletionQueued', (one, record) => one.topic === event.topic && record.id.atUs > elected.id.atUs, id.atUs);
+  const deleted = lastTold(
+    inquiry.told,
+    'TopicDeletionQueued',
+    (one, record) => one.topic === event.topic && record.id.atUs > elected.id.atUs,
+    id.atUs,
+  );
   if (deleted !== null) return storyOf(inquiry, deleted);
   const broker = refuser(inquiry, refused);
-  if (broker === undefined || mapGet(broker.partitions, key)?.role.kind === 'leader') return epochSteps(inquiry, event, id.atUs);
+  if (broker === undefined || mapGet(broker.partitions, key)?.role.kind === 'leader')
+    return epochSteps(inquiry, event, id.atUs);
   const unaware = factStep(inquiry, { type: 'leadsUnawares', brokerId: event.brokerId }, { host, key, by: refused });
-  const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > elected.id.atUs, id.atUs);
-  return [unaware, ...(started === null ? storyOf(inquiry, elected) : [eventStep(started), ...endedStory(inquiry, host, id.atUs)])];
+  const started = lastTold(
+    inquiry.told,
+    'ProcessStarting',
+    (_, record) => record.host === host && record.id.atUs > elected.id.atUs,
+    id.atUs,
+  );
+  return [
+    unaware,
+    ...(started === null ? storyOf(inquiry, elected) : [eventStep(started), ...endedStory(inquiry, host, id.atUs)]),
+  ];
 }
 
 /** How many were in sync and how many were asked for, as the leader had both when it refused; and who was missing because of what. */
@@ -102,7 +128,11 @@ function tooFew(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   if (leader === undefined || then?.role.kind !== 'leader') return [];
   const isr = then.role.committedIsr;
   const by = lastWordOn(toldUpTo(inquiry, refused), event);
-  const lack = tooFewInSync({ count: isr.length, needed: effectiveMinIsr(then, leader.features), minIsr: then.log.config.minInsyncReplicas });
+  const lack = tooFewInSync({
+    count: isr.length,
+    needed: effectiveMinIsr(then, leader.features),
+    minIsr: then.log.config.minInsyncReplicas,
+  });
   const fact = factStep(inquiry, lack, { host, key, by });
   const missing = then.replicas
     .filter((brokerId) => !isr.includes(brokerId))
@@ -138,17 +168,25 @@ function timedOut(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   if (leader.features.holdsBelowMinIsr && isUnderMinIsr(then, then.role, leader.features))
     return [fact, factStep(inquiry, { type: 'waterHeld' }, { host, key, by: refused }), ...tooFew(inquiry, refused)];
   const isr = maximalIsr(then.role);
-  const behind = then.role.followers.filter(({ brokerId, logEndOffset }) => isr.includes(brokerId) && logEndOffset < then.log.logEndOffset);
+  const behind = then.role.followers.filter(
+    ({ brokerId, logEndOffset }) => isr.includes(brokerId) && logEndOffset < then.log.logEndOffset,
+  );
   const silences = behind.flatMap(({ brokerId }) => {
     const follower = hostOfBroker(inquiry, brokerId) ?? '';
     const silence = silenceStory(inquiry, follower, id.atUs, [host]);
-    return silence.length > 0 || brokers.some(({ identity }) => identity.brokerId === brokerId) ? silence : endedStory(inquiry, follower, id.atUs);
+    return silence.length > 0 || brokers.some(({ identity }) => identity.brokerId === brokerId)
+      ? silence
+      : endedStory(inquiry, follower, id.atUs);
   });
   return [fact, ...silences];
 }
 
 /** These say that a batch was written, or only repeat that another one was not. */
-const LEAVE_NO_GAP: ReadonlySet<string> = new Set(['OUT_OF_ORDER_SEQUENCE_NUMBER', 'REQUEST_TIMED_OUT', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND']);
+const LEAVE_NO_GAP: ReadonlySet<string> = new Set([
+  'OUT_OF_ORDER_SEQUENCE_NUMBER',
+  'REQUEST_TIMED_OUT',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+]);
 
 /** A gap in a producer's sequence: what a leader had written is not in this log, or a batch was refused since, or never arrived. */
 function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
@@ -158,10 +196,19 @@ function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const gap = factStep(inquiry, { type: 'sequenceGap', brokerId, client: from }, { host, key, by: refused });
   const written = lastWritten(inquiry, refused);
   if (written !== null && !remembers(inquiry, refused, written)) {
-    const lacks = factStep(inquiry, { type: 'lacksBatch', brokerId, writer: written.event.brokerId }, { host: written.host, key, by: written });
+    const lacks = factStep(
+      inquiry,
+      { type: 'lacksBatch', brokerId, writer: written.event.brokerId },
+      { host: written.host, key, by: written },
+    );
     const isSince = (record: TraceRecord): boolean => record.id.atUs > written.id.atUs;
     const off = lastTold(inquiry.told, 'PoweredOff', (_, record) => record.host === host && isSince(record), id.atUs);
-    const elected = lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === key && one.leader === brokerId, id.atUs);
+    const elected = lastTold(
+      inquiry.told,
+      'LeaderElected',
+      (one) => keyOf(one) === key && one.leader === brokerId,
+      id.atUs,
+    );
     const story = elected === null || (off !== null && written.host === host) ? [] : storyOf(inquiry, elected);
     return [gap, lacks, ...story, ...(off === null ? [] : [eventStep(off)])];
   }
@@ -169,7 +216,8 @@ function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const sinceUs = written?.id.atUs ?? id.atUs - RETRIED_US;
   // Of several batches that were refused together the first may be written by now: then the way here tells that they are still being tried.
   const isOpen = (record: TraceRecord): boolean =>
-    record.id.atUs >= sinceUs || story.some((step) => step.event?.machine === record.id.machine && step.event.step === record.id.step);
+    record.id.atUs >= sinceUs ||
+    story.some((step) => step.event?.machine === record.id.machine && step.event.step === record.id.step);
   const isIt = (one: Refused['event'], record: TraceRecord): boolean =>
     one.api === 'Produce' && one.from === from && keyOf(one) === key && !LEAVE_NO_GAP.has(one.error) && isOpen(record);
   const causes = causesOfEvent(inquiry, id.atUs);
@@ -193,20 +241,31 @@ function sequenceOf(causes: Causes, { event, id }: Refused): number | null {
   const input = causes.stepOf(id)?.input;
   const message = input?.type === 'packet' ? input.packet.message : null;
   if (message?.kind !== 'request' || message.api !== 'Produce') return null;
-  const data = message.body.topicData.find(({ name }) => name === event.topic)?.partitionData.find(({ index }) => index === event.partition);
+  const data = message.body.topicData
+    .find(({ name }) => name === event.topic)
+    ?.partitionData.find(({ index }) => index === event.partition);
   const batch = data?.records?.[0];
   return batch === undefined ? null : producerHeader(batch).baseSequence;
 }
 
 /** The last batch of this producer that any leader of the partition wrote. */
 function lastWritten(inquiry: Inquiry, { event, id }: Refused): RecordOf<'RecordsAppended'> | null {
-  const producerId = lastTold(inquiry.told, 'ProducerIdAssigned', ({ client }) => client === event.from, id.atUs)?.event.producerId;
+  const producerId = lastTold(inquiry.told, 'ProducerIdAssigned', ({ client }) => client === event.from, id.atUs)?.event
+    .producerId;
   if (producerId === undefined) return null;
   const isIt = (record: TraceRecord): record is RecordOf<'RecordsAppended'> => {
     const one = record.event;
-    return one.type === 'RecordsAppended' && one.role === 'leader' && keyOf(one) === keyOf(event) && one.producer?.producerId === producerId;
+    return (
+      one.type === 'RecordsAppended' &&
+      one.role === 'leader' &&
+      keyOf(one) === keyOf(event) &&
+      one.producer?.producerId === producerId
+    );
   };
-  const step = causesOfEvent(inquiry, id.atUs).lastStep(({ traces }) => traces.some(isIt), { atUs: id.atUs, withinUs: RETRIED_US });
+  const step = causesOfEvent(inquiry, id.atUs).lastStep(({ traces }) => traces.some(isIt), {
+    atUs: id.atUs,
+    withinUs: RETRIED_US,
+  });
   return step?.traces.findLast(isIt) ?? null;
 }
 
@@ -214,9 +273,12 @@ function lastWritten(inquiry: Inquiry, { event, id }: Refused): RecordOf<'Record
 function remembers(inquiry: Inquiry, refused: Refused, { event: { producer } }: RecordOf<'RecordsAppended'>): boolean {
   const broker = refuser(inquiry, refused);
   const log = broker === undefined ? undefined : mapGet(broker.partitions, keyOf(refused.event) ?? '')?.log;
-  const entry = log === undefined || producer === null ? undefined : findProducer(log.producers.producers, producer.producerId);
+  const entry =
+    log === undefined || producer === null ? undefined : findProducer(log.producers.producers, producer.producerId);
   if (entry === undefined || producer === null) return true;
-  return entry.producerEpoch === producer.producerEpoch ? lastSequence(entry) >= producer.baseSequence : entry.producerEpoch > producer.producerEpoch;
+  return entry.producerEpoch === producer.producerEpoch
+    ? lastSequence(entry) >= producer.baseSequence
+    : entry.producerEpoch > producer.producerEpoch;
 }
 
 /** A partition that is not in a broker's metadata: there is none such any more, or the controller's word of it has yet to come. */
@@ -225,18 +287,46 @@ function unknownPartition(inquiry: Inquiry, refused: Refused): readonly WhyStep[
   const { brokerId } = event;
   const meant = meantBy(inquiry, refused);
   if (meant === null)
-    return event.topic === '' ? [] : [factStep(inquiry, { type: 'noSuchPartition', brokerId, key: keyOf(event) ?? '' }, { host, key: null, by: refused })];
+    return event.topic === ''
+      ? []
+      : [
+          factStep(
+            inquiry,
+            { type: 'noSuchPartition', brokerId, key: keyOf(event) ?? '' },
+            { host, key: null, by: refused },
+          ),
+        ];
   const { topic, topicId } = meant.event;
   const key = keyOf(meant.event) ?? '';
   const about = { host, key, by: refused };
   const first =
-    inquiry.told.find((record) => record.event.type === 'LeaderElected' && record.event.topicId === topicId && keyOf(record.event) === key) ?? meant;
-  const deleted = lastTold(inquiry.told, 'TopicDeletionQueued', (one, record) => one.topic === topic && record.id.atUs > first.id.atUs, id.atUs + 1);
-  if (deleted !== null) return [factStep(inquiry, { type: 'noSuchPartition', brokerId, key }, about), ...storyOf(inquiry, deleted)];
+    inquiry.told.find(
+      (record) =>
+        record.event.type === 'LeaderElected' && record.event.topicId === topicId && keyOf(record.event) === key,
+    ) ?? meant;
+  const deleted = lastTold(
+    inquiry.told,
+    'TopicDeletionQueued',
+    (one, record) => one.topic === topic && record.id.atUs > first.id.atUs,
+    id.atUs + 1,
+  );
+  if (deleted !== null)
+    return [factStep(inquiry, { type: 'noSuchPartition', brokerId, key }, about), ...storyOf(inquiry, deleted)];
   const unheard = factStep(inquiry, { type: 'unheardOf', brokerId, key }, about);
-  const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > first.id.atUs, id.atUs);
-  if (started === null) return [unheard, ...storyOf(inquiry, first), ...silenceStory(inquiry, first.host, id.atUs, [host])];
-  return [unheard, factStep(inquiry, { type: 'startsBlank' }, { host, key, by: started }), eventStep(started), ...endedStory(inquiry, host, id.atUs)];
+  const started = lastTold(
+    inquiry.told,
+    'ProcessStarting',
+    (_, record) => record.host === host && record.id.atUs > first.id.atUs,
+    id.atUs,
+  );
+  if (started === null)
+    return [unheard, ...storyOf(inquiry, first), ...silenceStory(inquiry, first.host, id.atUs, [host])];
+  return [
+    unheard,
+    factStep(inquiry, { type: 'startsBlank' }, { host, key, by: started }),
+    eventStep(started),
+    ...endedStory(inquiry, host, id.atUs),
+  ];
 }
 
 /** The latest election of the partition that was asked for. A fetch names it by its topic's id, or not at all where its session has it: null where that leaves a doubt. */
@@ -253,16 +343,29 @@ function meantBy(inquiry: Inquiry, refused: Refused): RecordOf<'LeaderElected'> 
   };
   const named = (fetchOf(inquiry, refused)?.topics ?? [])
     .filter(({ partitions }) => partitions.some(({ partition }) => partition === event.partition))
-    .flatMap(({ topicId }) => lastTold(inquiry.told, 'LeaderElected', (one) => isUnknown(one) && one.topicId === uuidToBase64(topicId), id.atUs) ?? []);
+    .flatMap(
+      ({ topicId }) =>
+        lastTold(
+          inquiry.told,
+          'LeaderElected',
+          (one) => isUnknown(one) && one.topicId === uuidToBase64(topicId),
+          id.atUs,
+        ) ?? [],
+    );
   // Refusals of one fetch that read alike come in the order in which it names their topics.
   const alike = inquiry.told.filter(
     (record) =>
-      record.id.machine === id.machine && record.id.step === id.step && record.event.type === 'RequestRefused' && keyOf(record.event) === keyOf(event),
+      record.id.machine === id.machine &&
+      record.id.step === id.step &&
+      record.event.type === 'RequestRefused' &&
+      keyOf(record.event) === keyOf(event),
   );
   if (named.length === alike.length) return named[alike.indexOf(refused)] ?? null;
   const latest = lastTold(inquiry.told, 'LeaderElected', isUnknown, id.atUs);
   const isRival = (one: RecordOf<'LeaderElected'>['event']): boolean =>
-    isUnknown(one) && one.topic !== latest?.event.topic && lastTold(inquiry.told, 'TopicDeletionQueued', ({ topic }) => topic === one.topic, id.atUs) === null;
+    isUnknown(one) &&
+    one.topic !== latest?.event.topic &&
+    lastTold(inquiry.told, 'TopicDeletionQueued', ({ topic }) => topic === one.topic, id.atUs) === null;
   return lastTold(inquiry.told, 'LeaderElected', isRival, id.atUs) === null ? latest : null;
 }
 
@@ -296,11 +399,17 @@ function outOfRange(inquiry: Inquiry, refused: Refused): readonly WhyStep[] | nu
   if (offset === undefined || (offset >= log.logStartOffset && offset <= log.logEndOffset)) return null;
   const isAbove = offset > log.logEndOffset;
   const bound = isAbove ? log.logEndOffset : log.logStartOffset;
-  const fact = factStep(inquiry, { type: 'outOfRange', from: event.from, brokerId: event.brokerId, offset, bound }, { host, key, by: refused });
+  const fact = factStep(
+    inquiry,
+    { type: 'outOfRange', from: event.from, brokerId: event.brokerId, offset, bound },
+    { host, key, by: refused },
+  );
   if (isAbove) return [fact, ...beyondEnd(inquiry, refused, offset)];
   const deleted = toldUpTo(inquiry, refused).told.findLast(
     (record) =>
-      record.host === host && keyOf(record.event) === key && (record.event.type === 'SegmentsDeleted' || record.event.type === 'LogStartOffsetIncremented'),
+      record.host === host &&
+      keyOf(record.event) === key &&
+      (record.event.type === 'SegmentsDeleted' || record.event.type === 'LogStartOffsetIncremented'),
   );
   return [fact, ...(deleted === undefined ? [] : [eventStep(deleted)])];
 }
@@ -309,17 +418,30 @@ function outOfRange(inquiry: Inquiry, refused: Refused): readonly WhyStep[] | nu
 function beyondEnd(inquiry: Inquiry, refused: Refused, offset: number): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
-  const leaders = brokersAt(inquiry, refused).filter(({ partitions }) => mapGet(partitions, key)?.role.kind === 'leader');
+  const leaders = brokersAt(inquiry, refused).filter(
+    ({ partitions }) => mapGet(partitions, key)?.role.kind === 'leader',
+  );
   if (!leaders.some(({ identity }) => identity.brokerId === event.brokerId)) {
     const isThere = leaders.some(({ partitions }) => (mapGet(partitions, key)?.log.logEndOffset ?? 0) >= offset);
-    return isThere ? [factStep(inquiry, { type: 'followsBehind', brokerId: event.brokerId }, { host, key, by: refused })] : [];
+    return isThere
+      ? [factStep(inquiry, { type: 'followsBehind', brokerId: event.brokerId }, { host, key, by: refused })]
+      : [];
   }
-  const reaches = ({ event: one }: TraceRecord): boolean => one.type === 'RecordsAppended' && keyOf(one) === key && one.logEndOffset >= offset;
+  const reaches = ({ event: one }: TraceRecord): boolean =>
+    one.type === 'RecordsAppended' && keyOf(one) === key && one.logEndOffset >= offset;
   const causes = causesOfEvent(inquiry, id.atUs);
   const before = { atUs: id.atUs, withinUs: RETRIED_US };
   if (causes.lastStep(({ traces }) => traces.some(reaches), before) === null) return [];
   const own = causes.lastStep((step) => step.id.machine === id.machine && step.traces.some(reaches), before);
-  const off = own === null ? null : lastTold(inquiry.told, 'PoweredOff', (_, record) => record.host === host && record.id.atUs >= own.id.atUs, id.atUs);
+  const off =
+    own === null
+      ? null
+      : lastTold(
+          inquiry.told,
+          'PoweredOff',
+          (_, record) => record.host === host && record.id.atUs >= own.id.atUs,
+          id.atUs,
+        );
   // A leader that has lost the end of its own log may go on in the epoch that it had.
   return off === null ? epochSteps(inquiry, event, id.atUs) : [eventStep(off)];
 }

@@ -12,11 +12,19 @@ import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
 import { plainText, type Language } from '../narration/sentence.ts';
 import { tellFact } from './tell-why.ts';
 
-function lessonRun(id: string, commands: readonly (readonly [number, Command])[], cluster: Partial<Scenario['cluster']> = {}): AskedRun {
+function lessonRun(
+  id: string,
+  commands: readonly (readonly [number, Command])[],
+  cluster: Partial<Scenario['cluster']> = {},
+): AskedRun {
   const lesson = lessonOf(id);
   if (lesson === undefined) throw new Error(`no lesson ${id}`);
   const scenario = scenarioOf(lesson);
-  return askedRun({ ...scenario, cluster: { ...scenario.cluster, ...cluster }, commands: commands.map(([atS, command]) => ({ atMs: atS * 1000, command })) });
+  return askedRun({
+    ...scenario,
+    cluster: { ...scenario.cluster, ...cluster },
+    commands: commands.map(([atS, command]) => ({ atMs: atS * 1000, command })),
+  });
 }
 
 /** Why the latest request that got this error was refused. */
@@ -48,7 +56,10 @@ describe('a batch out of order', () => {
     const run = askedRun(addABroker);
     run.playTo(65_000);
     const answer = why(run, OUT_OF_ORDER);
-    expect([answer[1], answer.at(-1)]).toEqual(['Broker 2 had refused an earlier batch: NOT_LEADER_OR_FOLLOWER.', 'Somebody moved the replicas of orders-1.']);
+    expect([answer[1], answer.at(-1)]).toEqual([
+      'Broker 2 had refused an earlier batch: NOT_LEADER_OR_FOLLOWER.',
+      'Somebody moved the replicas of orders-1.',
+    ]);
   });
 
   test('[R9] the one before it was lost with the page cache', () => {
@@ -57,7 +68,10 @@ describe('a batch out of order', () => {
       [37, { type: 'start', machine: 'b1' }],
     ]);
     run.playTo(46_000);
-    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual(['Broker 1 had written it, and had lost it since.', 'Broker 1 lost power.']);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
+      'Broker 1 had written it, and had lost it since.',
+      'Broker 1 lost power.',
+    ]);
   });
 
   test('[R9] the one before it was written by a leader whom an unclean election replaced', () => {
@@ -95,14 +109,20 @@ describe('a partition that the broker does not know', () => {
       '브로커 1은 컨트롤러에게서 아직 orders-0의 메타데이터를 받지 못했습니다(UpdateMetadata).',
       '브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.',
     ]);
-    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual(['Broker 1 had refused an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.', ...unknown]);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
+      'Broker 1 had refused an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.',
+      ...unknown,
+    ]);
   });
 
   test('[R9] its topic was deleted', () => {
     const run = lessonRun('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
     run.playTo(30_000);
     const answer = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
-    expect([answer[0], answer.at(-1)]).toEqual(['Broker 1 knew no partition orders-0.', 'Somebody deleted topic orders.']);
+    expect([answer[0], answer.at(-1)]).toEqual([
+      'Broker 1 knew no partition orders-0.',
+      'Somebody deleted topic orders.',
+    ]);
   });
 });
 
@@ -113,7 +133,10 @@ describe('a controller that stands still', () => {
     run.playTo(32_000);
     const answer = why(run, 'UNKNOWN_TOPIC_ID');
     expect(answer[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
-    expect(answer.slice(-2)).toEqual(['Somebody created topic payments.', 'Broker 1 was stopped where it stood (SIGSTOP).']);
+    expect(answer.slice(-2)).toEqual([
+      'Somebody created topic payments.',
+      'Broker 1 was stopped where it stood (SIGSTOP).',
+    ]);
   });
 
   test('[R9] goes on as a leader from which nobody fetches, and lets a request time out', () => {
@@ -134,7 +157,9 @@ test('[R9] a consumer asks the new leader for an offset that only the old one ha
     'consumer-1 asked for offset 2, and the log of broker 2 ended at 1.',
     'The controller made broker 2 the leader of payments-0, in epoch 2.',
   ]);
-  expect(why(run, 'OFFSET_OUT_OF_RANGE', 'ko')[0]).toBe('consumer-1은 오프셋 2를 요청했지만, 브로커 2의 로그는 1에서 끝났습니다.');
+  expect(why(run, 'OFFSET_OUT_OF_RANGE', 'ko')[0]).toBe(
+    'consumer-1은 오프셋 2를 요청했지만, 브로커 2의 로그는 1에서 끝났습니다.',
+  );
 });
 
 test('[R9] a follower that is starting again is still missed, for what had ended it', () => {
@@ -158,18 +183,26 @@ describe('two brokers at one instant', () => {
     return fact === undefined ? '' : plainText(tellFact('en', fact));
   };
 
-  test.each([1, 3] as const)('[R5] each is out by its own end and back by its own start, with %i ZooKeeper servers', (zookeeperServers) => {
-    const run = lessonRun('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], { zookeeperServers });
-    run.playTo(45_000);
-    expect([2, 3].map((brokerId) => lastOfReplica(run, brokerId))).toEqual(['Broker 2 lost power.', 'Broker 3 lost power.']);
-    run.playTo(66_000);
-    for (const brokerId of [2, 3]) {
-      expect(lastOfReplica(run, brokerId)).toBe(`Broker ${brokerId} was started.`);
-      expect(last(run, 'LogRecovered', { brokerId })).toBe(`Broker ${brokerId} was started.`);
-      const started = run.view().events.findLast(({ host, event }) => host === `b${brokerId}` && event.type === 'ProcessStarting');
-      expect(run.ask({ kind: 'event', id: started?.id ?? -1 }).steps.map(({ fact }) => fact)).toEqual([
-        { type: 'command', command: { type: 'start', machine: `b${brokerId}` } },
+  test.each([1, 3] as const)(
+    '[R5] each is out by its own end and back by its own start, with %i ZooKeeper servers',
+    (zookeeperServers) => {
+      const run = lessonRun('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], { zookeeperServers });
+      run.playTo(45_000);
+      expect([2, 3].map((brokerId) => lastOfReplica(run, brokerId))).toEqual([
+        'Broker 2 lost power.',
+        'Broker 3 lost power.',
       ]);
-    }
-  });
+      run.playTo(66_000);
+      for (const brokerId of [2, 3]) {
+        expect(lastOfReplica(run, brokerId)).toBe(`Broker ${brokerId} was started.`);
+        expect(last(run, 'LogRecovered', { brokerId })).toBe(`Broker ${brokerId} was started.`);
+        const started = run
+          .view()
+          .events.findLast(({ host, event }) => host === `b${brokerId}` && event.type === 'ProcessStarting');
+        expect(run.ask({ kind: 'event', id: started?.id ?? -1 }).steps.map(({ fact }) => fact)).toEqual([
+          { type: 'command', command: { type: 'start', machine: `b${brokerId}` } },
+        ]);
+      }
+    },
+  );
 });

@@ -24,5 +24,7 @@ const WEIGHT_OF_FACTS = 5;
 function weightOf({ fact, key }: WhyStep): number {
   if (fact.type !== 'event') return WEIGHT_OF_FACTS;
   const { event } = fact;
-  return event.type === 'SiteReloaded' || event.type === 'LinksCut' || event.type === 'LinksHealed' ? WEIGHT_OF_FACTS : bearing(event, { key, isAnswer: true });
+  return event.type === 'SiteReloaded' || event.type === 'LinksCut' || event.type === 'LinksHealed'
+    ? WEIGHT_OF_FACTS
+    : bearing(event, { key, isAnswer: true });
 }

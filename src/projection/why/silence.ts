@@ -5,14 +5,22 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
  * Why nothing was heard from a machine at an instant: the event that ended, stopped or cut it off, and that nobody had undone by then. Null when it ran
  * and could be reached. `peers`: only cables to these count; without it, any.
  */
-export function silencedBy(told: readonly TraceRecord[], host: HostName, atUs: InstantUs, peers?: readonly (HostName | null)[]): TraceRecord | null {
+export function silencedBy(
+  told: readonly TraceRecord[],
+  host: HostName,
+  atUs: InstantUs,
+  peers?: readonly (HostName | null)[],
+): TraceRecord | null {
   let gone: TraceRecord | null = null;
   const cuts = new Map<string, TraceRecord>();
   const counts = (peer: HostName): boolean => peers?.includes(peer) ?? true;
   for (const record of told) {
     const { event } = record;
     if (record.id.atUs > atUs) break;
-    if (event.type === 'LinkCut' && ((record.host === host && counts(event.to)) || (event.to === host && counts(record.host))))
+    if (
+      event.type === 'LinkCut' &&
+      ((record.host === host && counts(event.to)) || (event.to === host && counts(record.host)))
+    )
       cuts.set(`${record.host} ${event.to}`, record);
     else if (event.type === 'LinkHealed') cuts.delete(`${record.host} ${event.to}`);
     if (record.host !== host) continue;

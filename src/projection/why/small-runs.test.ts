@@ -15,9 +15,17 @@ const SCENARIO: Scenario = {
   title: { en: 'Why', ko: '왜' },
   seed: 11,
   cluster: smallCluster({
-    producers: [{ name: 'p', config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 3, keyCount: 0, valueBytes: 10 } }],
+    producers: [
+      {
+        name: 'p',
+        config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 3, keyCount: 0, valueBytes: 10 },
+      },
+    ],
     consumers: [
-      { name: 'slow', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'slow', processingMs: 1000 } },
+      {
+        name: 'slow',
+        config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'slow', processingMs: 1000 },
+      },
       { name: 'idle', config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' } },
     ],
   }),
@@ -64,8 +72,12 @@ test('[R1] a transactional producer that has no id yet waits for its coordinator
   run.playTo(14_000);
   const answer = run.ask({ kind: 'machine', host: 'transfer' });
   expect([answer.subject.type, ...types(answer)]).toEqual(['produceWaits', 'awaitsCoordinator']);
-  expect(last(answer, 'en')).toBe('It waits for the coordinator of payments-app to answer InitProducerId; no record leaves before that.');
-  expect(last(answer, 'ko')).toBe('payments-app의 코디네이터가 InitProducerId에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.');
+  expect(last(answer, 'en')).toBe(
+    'It waits for the coordinator of payments-app to answer InitProducerId; no record leaves before that.',
+  );
+  expect(last(answer, 'ko')).toBe(
+    'payments-app의 코디네이터가 InitProducerId에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.',
+  );
 });
 
 test('[R1] read_committed waits for a transaction, and the answer says for which', () => {
@@ -80,12 +92,20 @@ test('[R1] who joins a cooperative group waits, and the others read on; in an ea
   const run = askedRun(rebalance);
   let ms = 44_000;
   const hasBegun = (groupId: string): boolean =>
-    run.log.some(({ event, id }) => event.type === 'GroupRebalanceStarted' && event.groupId === groupId && id.atUs > 44_000_000);
+    run.log.some(
+      ({ event, id }) => event.type === 'GroupRebalanceStarted' && event.groupId === groupId && id.atUs > 44_000_000,
+    );
   while (!hasBegun('cooperative') || !hasBegun('eager')) run.playTo((ms += 200));
   const waits = (host: string, language: 'en' | 'ko'): string =>
-    run.ask({ kind: 'machine', host }).steps.flatMap(({ fact }) => (fact.type === 'rebalancing' ? [plainText(tellFact(language, fact))] : []))[0] ?? '';
-  expect(waits('coop-3', 'en')).toBe('Group cooperative is rebalancing; its members read on meanwhile, and give up only what moves.');
-  expect(waits('coop-3', 'ko')).toBe('그룹 cooperative가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.');
+    run
+      .ask({ kind: 'machine', host })
+      .steps.flatMap(({ fact }) => (fact.type === 'rebalancing' ? [plainText(tellFact(language, fact))] : []))[0] ?? '';
+  expect(waits('coop-3', 'en')).toBe(
+    'Group cooperative is rebalancing; its members read on meanwhile, and give up only what moves.',
+  );
+  expect(waits('coop-3', 'ko')).toBe(
+    '그룹 cooperative가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.',
+  );
   expect(waits('eager-3', 'en')).toBe('Group eager is rebalancing, and nobody has partitions until that is done.');
 });
 

@@ -5,7 +5,17 @@ import type { Command } from '../../engine/world/command.ts';
 import type { MessageView, ToldEvent, TraceEvent } from '../view.ts';
 import { registeredBroker } from '../narration/words.ts';
 import { brokersIn, concernOf, SAYS_ITS_COMMAND, weightiest, type Concern } from './bearing.ts';
-import { causesOfEvent, eventStep, factStep, hostOfBroker, keyOf, lastTold, messageInto, type Inquiry, type RecordOf } from './inquiry.ts';
+import {
+  causesOfEvent,
+  eventStep,
+  factStep,
+  hostOfBroker,
+  keyOf,
+  lastTold,
+  messageInto,
+  type Inquiry,
+  type RecordOf,
+} from './inquiry.ts';
 import { silencedBy } from './silence.ts';
 import type { WhyStep } from './why-view.ts';
 
@@ -18,7 +28,15 @@ const LONGEST_WAY = 400;
  */
 export function storyOf(inquiry: Inquiry, record: TraceRecord): WhyStep[] {
   const causes = causesOfEvent(inquiry, record.id.atUs);
-  return withRemoval(inquiry, wayFrom(inquiry, causes, { start: causes.stepOf(record.id), record, concern: concernOf(record), isOver: () => false }));
+  return withRemoval(
+    inquiry,
+    wayFrom(inquiry, causes, {
+      start: causes.stepOf(record.id),
+      record,
+      concern: concernOf(record),
+      isOver: () => false,
+    }),
+  );
 }
 
 /**
@@ -30,7 +48,8 @@ function withRemoval(inquiry: Inquiry, story: WhyStep[]): WhyStep[] {
   const step = story[at - 1];
   if (step?.fact.type !== 'event' || step.fact.event.type !== 'LeaderElected' || step.event === null) return story;
   const { controllerEpoch } = step.fact.event;
-  const isIt = (one: RecordOf<'LeaderElected'>['event']): boolean => keyOf(one) === step.key && one.leader < 0 && one.controllerEpoch === controllerEpoch;
+  const isIt = (one: RecordOf<'LeaderElected'>['event']): boolean =>
+    keyOf(one) === step.key && one.leader < 0 && one.controllerEpoch === controllerEpoch;
   const removed = lastTold(inquiry.told, 'LeaderElected', isIt, step.event.atUs + 1);
   if (removed === null) return story;
   const fact = { type: 'removedFirst', leaderEpoch: removed.event.leaderEpoch } as const;
@@ -58,7 +77,12 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
     const cause = causes.causeOf(step, effect, concern.key);
     const isOwn = effect === null || !tookUpWaiting(step, cause);
     const isStart = step.origin.type === 'start';
-    const news = effect === null ? record : isOwn && !isStart ? ownExpiry(inquiry, causes, told, weightiest(step.traces, concern)) : null;
+    const news =
+      effect === null
+        ? record
+        : isOwn && !isStart
+          ? ownExpiry(inquiry, causes, told, weightiest(step.traces, concern))
+          : null;
     if (news !== null && isAnotherTopic(news, told)) return [...told, ...beginning(inquiry, step, told)];
     if (news !== null) {
       giveMessage(told, carried);
@@ -82,11 +106,28 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
       const { commandId } = step.origin;
       const command = inquiry.world.commands[commandId]?.command;
       // A machine that is killed, stopped or cut off says so itself.
-      if (command !== undefined && !createsAnother(command, told) && (news === null || !SAYS_ITS_COMMAND.has(news.event.type)))
-        told.push({ fact: { type: 'command', command }, event: step.id, host: hostOf(inquiry, step), key: null, message: null });
+      if (
+        command !== undefined &&
+        !createsAnother(command, told) &&
+        (news === null || !SAYS_ITS_COMMAND.has(news.event.type))
+      )
+        told.push({
+          fact: { type: 'command', command },
+          event: step.id,
+          host: hostOf(inquiry, step),
+          key: null,
+          message: null,
+        });
       return told;
     }
-    if (isStart) told.push({ fact: { type: 'scenarioBegan' }, event: step.id, host: hostOf(inquiry, step), key: null, message: null });
+    if (isStart)
+      told.push({
+        fact: { type: 'scenarioBegan' },
+        event: step.id,
+        host: hostOf(inquiry, step),
+        key: null,
+        message: null,
+      });
     if (cause === null || isOver(cause)) break;
     if (repeats(step, cause, since)) {
       told.push(...beginning(inquiry, step, told));
@@ -100,18 +141,31 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
 }
 
 /** Sessions expire together, at a tick. Of those the one is meant that the way has just told of: by its id, by its broker, or as the last controller's. */
-function ownExpiry(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[], news: TraceRecord | null): TraceRecord | null {
+function ownExpiry(
+  inquiry: Inquiry,
+  causes: Causes,
+  told: readonly WhyStep[],
+  news: TraceRecord | null,
+): TraceRecord | null {
   const seen = told.at(-1)?.fact;
   if (news?.event.type !== 'ZooKeeperSessionExpiring' || seen?.type !== 'event') return news;
   const { event } = seen;
   const isMeant = (closed: RecordOf<'ZooKeeperSessionClosed'>['event']): boolean => {
     if ('sessionId' in event) return closed.sessionId === event.sessionId;
-    return event.type === 'ControllerElected' ? closed.ephemerals.includes(CONTROLLER_PATH) : brokersIn(event).includes(registeredBroker(closed) ?? -1);
+    return event.type === 'ControllerElected'
+      ? closed.ephemerals.includes(CONTROLLER_PATH)
+      : brokersIn(event).includes(registeredBroker(closed) ?? -1);
   };
-  const closed = inquiry.told.find(({ id, event: one }) => id.atUs >= news.id.atUs && one.type === 'ZooKeeperSessionClosed' && isMeant(one))?.event;
+  const closed = inquiry.told.find(
+    ({ id, event: one }) => id.atUs >= news.id.atUs && one.type === 'ZooKeeperSessionClosed' && isMeant(one),
+  )?.event;
   if (closed?.type !== 'ZooKeeperSessionClosed') return news;
-  const isIt = ({ event: one }: TraceRecord): boolean => one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.sessionId;
-  return causes.lastStep(({ traces }) => traces.some(isIt), { atUs: news.id.atUs + 1, withinUs: 2 })?.traces.find(isIt) ?? news;
+  const isIt = ({ event: one }: TraceRecord): boolean =>
+    one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.sessionId;
+  return (
+    causes.lastStep(({ traces }) => traces.some(isIt), { atUs: news.id.atUs + 1, withinUs: 2 })?.traces.find(isIt) ??
+    news
+  );
 }
 
 /**
@@ -123,16 +177,28 @@ function brokerStories(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[
   if (seen?.fact.type !== 'event' || seen.event === null) return [];
   const { event } = seen.fact;
   if (event.type !== 'BrokerStartupHandled' && event.type !== 'BrokerFailureHandled') return [];
-  const meant = told.flatMap(({ fact }) => (fact.type === 'event' ? brokersIn(fact.event) : [])).find((brokerId) => event.brokerIds.includes(brokerId));
+  const meant = told
+    .flatMap(({ fact }) => (fact.type === 'event' ? brokersIn(fact.event) : []))
+    .find((brokerId) => event.brokerIds.includes(brokerId));
   const before = { atUs: seen.event.atUs, withinUs: NOTICED_US };
   const way = { concern: { key: null, isAnswer: false }, isOver: () => false };
   return (meant === undefined ? event.brokerIds : [meant]).flatMap((brokerId) => {
     if (event.type === 'BrokerStartupHandled')
-      return wayFrom(inquiry, causes, { ...way, start: causes.lastStep((step) => registers(step, brokerId), before), record: null });
-    const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, before.atUs);
+      return wayFrom(inquiry, causes, {
+        ...way,
+        start: causes.lastStep((step) => registers(step, brokerId), before),
+        record: null,
+      });
+    const closed = lastTold(
+      inquiry.told,
+      'ZooKeeperSessionClosed',
+      (one) => registeredBroker(one) === brokerId,
+      before.atUs,
+    );
     if (closed === null) return [];
     if (!closed.event.expired) return silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', closed.id.atUs, []);
-    const isIt = ({ event: one }: TraceRecord): boolean => one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.event.sessionId;
+    const isIt = ({ event: one }: TraceRecord): boolean =>
+      one.type === 'ZooKeeperSessionExpiring' && one.sessionId === closed.event.sessionId;
     const start = causes.lastStep(({ traces }) => traces.some(isIt), before);
     return wayFrom(inquiry, causes, { ...way, start, record: start?.traces.find(isIt) ?? null });
   });
@@ -144,20 +210,31 @@ const NOTICED_US = 30_000_000;
 /** Whether a ZooKeeper server was asked in this step to make the broker's znode. */
 function registers({ input }: CausedStep, brokerId: number): boolean {
   const message = input.type === 'packet' ? input.packet.message : null;
-  const operations = message?.kind === 'zkRequest' && message.operation.op === 'multi' ? message.operation.operations : [];
+  const operations =
+    message?.kind === 'zkRequest' && message.operation.op === 'multi' ? message.operation.operations : [];
   return operations.some((one) => one.op === 'create' && one.path === brokerPath(brokerId));
 }
 
 /** The controller reads all new topics at the watch that fired for the first. */
 function createsAnother(command: Command, told: readonly WhyStep[]): boolean {
   const last = told.at(-1)?.fact;
-  return command.type === 'createTopic' && last?.type === 'event' && last.event.type === 'TopicCreated' && last.event.topic !== command.topic;
+  return (
+    command.type === 'createTopic' &&
+    last?.type === 'event' &&
+    last.event.type === 'TopicCreated' &&
+    last.event.topic !== command.topic
+  );
 }
 
 /** A topic that was created just before is no cause either: the controller only looked again when it was done with that one. */
 function isAnotherTopic({ event }: TraceRecord, told: readonly WhyStep[]): boolean {
   const last = told.at(-1)?.fact;
-  return event.type === 'TopicCreated' && last?.type === 'event' && last.event.type === 'TopicCreated' && last.event.topic !== event.topic;
+  return (
+    event.type === 'TopicCreated' &&
+    last?.type === 'event' &&
+    last.event.type === 'TopicCreated' &&
+    last.event.topic !== event.topic
+  );
 }
 
 function hostOf({ world }: Inquiry, { id }: CausedStep): string | null {
@@ -166,19 +243,30 @@ function hostOf({ world }: Inquiry, { id }: CausedStep): string | null {
 
 /** What somebody did to the disk of a machine whose log dir failed. */
 function faultOf({ told }: Inquiry, { host, id }: TraceRecord): readonly WhyStep[] {
-  const fault = told.findLast((record) => record.host === host && record.id.atUs <= id.atUs && DISK_FAULTS.has(record.event.type));
+  const fault = told.findLast(
+    (record) => record.host === host && record.id.atUs <= id.atUs && DISK_FAULTS.has(record.event.type),
+  );
   return fault === undefined ? [] : [eventStep(fault)];
 }
 
 const DISK_FAULTS: ReadonlySet<TraceEvent['type']> = new Set(['DiskBroken', 'DiskFilled', 'PageCorrupted']);
 
 /** What silenced a machine, and what led to that. */
-export function silenceStory(inquiry: Inquiry, host: string, atUs: number, peers?: readonly (string | null)[]): WhyStep[] {
+export function silenceStory(
+  inquiry: Inquiry,
+  host: string,
+  atUs: number,
+  peers?: readonly (string | null)[],
+): WhyStep[] {
   const silence = silencedBy(inquiry.told, host, atUs, peers);
   if (silence === null) return [];
   if (SAYS_ITS_COMMAND.has(silence.event.type)) return [eventStep(silence)];
   // A broker ends in the very step in which its last log dir fails.
-  const failed = lastTold(inquiry.told, 'LogDirFailed', (_, { id }) => id.machine === silence.id.machine && id.step === silence.id.step);
+  const failed = lastTold(
+    inquiry.told,
+    'LogDirFailed',
+    (_, { id }) => id.machine === silence.id.machine && id.step === silence.id.step,
+  );
   return failed === null ? storyOf(inquiry, silence) : [eventStep(silence), ...storyOf(inquiry, failed)];
 }
 
@@ -194,7 +282,12 @@ function missedStory(inquiry: Inquiry, host: string, timeOut: TraceRecord): WhyS
   const silence = silenceStory(inquiry, host, id.atUs, waitersOf(inquiry, timeOut));
   if (silence.length > 0 || event.type !== 'ZooKeeperSessionExpiring') return silence;
   const sinceUs = id.atUs - 1000 * (sessionTimeoutMs(inquiry, brokerOfSession(inquiry, event.sessionId) ?? -1) ?? 0);
-  const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > sinceUs, id.atUs);
+  const started = lastTold(
+    inquiry.told,
+    'ProcessStarting',
+    (_, record) => record.host === host && record.id.atUs > sinceUs,
+    id.atUs,
+  );
   return started === null ? [] : endedStory(inquiry, host, id.atUs);
 }
 
@@ -205,23 +298,37 @@ export function absenceStory(inquiry: Inquiry, brokerId: number): WhyStep[] {
   const started = lastTold(told, 'ProcessStarting', (_, record) => record.host === host);
   const isStarting = view.brokers.some((broker) => broker.brokerId === brokerId && broker.process === 'starting');
   if (!isStarting || started === null) return silenceStory(inquiry, host, world.nowUs);
-  return [factStep(inquiry, { type: 'starts', brokerId }, { host, key: null, by: started }), ...endedStory(inquiry, host, world.nowUs)];
+  return [
+    factStep(inquiry, { type: 'starts', brokerId }, { host, key: null, by: started }),
+    ...endedStory(inquiry, host, world.nowUs),
+  ];
 }
 
 /** The step only made room for work that had waited: what it told has nothing to do with that. */
 function tookUpWaiting({ origin }: CausedStep, cause: CausedStep | null): boolean {
   if (cause === null || origin.type !== 'step') return false;
-  return cause.id.machine !== origin.machine || origin.sequence < cause.firstSequence || origin.sequence >= cause.endSequence;
+  return (
+    cause.id.machine !== origin.machine || origin.sequence < cause.firstSequence || origin.sequence >= cause.endSequence
+  );
 }
 
 /**
  * A timer that sets itself again and again has no other cause than time; and where the same is said between the same machines again and again and nothing
  * was news for long, the way only goes round in a circle.
  */
-function repeats({ id, input }: CausedStep, cause: CausedStep, { atUs, said }: { readonly atUs: number; readonly said: Set<string> }): boolean {
+function repeats(
+  { id, input }: CausedStep,
+  cause: CausedStep,
+  { atUs, said }: { readonly atUs: number; readonly said: Set<string> },
+): boolean {
   const before = cause.input;
   if (input.type === 'processTimer')
-    return before.type === 'processTimer' && input.name === before.name && input.owner === before.owner && cause.traces.length === 0;
+    return (
+      before.type === 'processTimer' &&
+      input.name === before.name &&
+      input.owner === before.owner &&
+      cause.traces.length === 0
+    );
   const message = input.type === 'packet' ? input.packet.message : null;
   if (input.type !== 'packet' || (message?.kind !== 'request' && message?.kind !== 'response')) return false;
   const words = `${input.packet.from} ${input.packet.to} ${message.kind} ${message.api}`;
@@ -232,13 +339,23 @@ function repeats({ id, input }: CausedStep, cause: CausedStep, { atUs, said }: {
 
 const LONG_US = 10_000_000;
 
-const BEGINNINGS: ReadonlySet<ToldEvent['type']> = new Set(['TopicCreated', 'LeaderElected', 'ControllerElected', 'ZooKeeperLeaderEstablished']);
+const BEGINNINGS: ReadonlySet<ToldEvent['type']> = new Set([
+  'TopicCreated',
+  'LeaderElected',
+  'ControllerElected',
+  'ZooKeeperLeaderEstablished',
+]);
 
 /** Before anybody has given a command, all comes from what the scenario begins with. */
 function beginning(inquiry: Inquiry, step: CausedStep, told: readonly WhyStep[]): readonly WhyStep[] {
   const last = told.at(-1)?.fact;
-  const isOfIt = last?.type === 'event' && BEGINNINGS.has(last.event.type) && inquiry.world.commands.every(({ atUs }) => atUs > step.id.atUs);
-  return isOfIt ? [{ fact: { type: 'scenarioBegan' }, event: step.id, host: hostOf(inquiry, step), key: null, message: null }] : [];
+  const isOfIt =
+    last?.type === 'event' &&
+    BEGINNINGS.has(last.event.type) &&
+    inquiry.world.commands.every(({ atUs }) => atUs > step.id.atUs);
+  return isOfIt
+    ? [{ fact: { type: 'scenarioBegan' }, event: step.id, host: hostOf(inquiry, step), key: null, message: null }]
+    : [];
 }
 
 function stepFor(inquiry: Inquiry, record: TraceRecord): WhyStep {
@@ -253,7 +370,8 @@ function stepFor(inquiry: Inquiry, record: TraceRecord): WhyStep {
   const late = event.type === 'IsrChangeRequested' && event.change === 'shrink' ? event.replicas[0] : undefined;
   if (event.type === 'IsrChangeRequested' && late !== undefined) {
     const maxLagMs = brokerConfig(inquiry, event.brokerId)?.replicaLagTimeMaxMs;
-    if (maxLagMs !== undefined) return { ...plain, fact: { type: 'lagged', brokerId: late, leader: event.brokerId, maxLagMs } };
+    if (maxLagMs !== undefined)
+      return { ...plain, fact: { type: 'lagged', brokerId: late, leader: event.brokerId, maxLagMs } };
   }
   return plain;
 }
@@ -298,7 +416,9 @@ function isTimeOut(event: TraceEvent): boolean {
 /** Who waited, where that is known: a cable to anybody else is not the reason. */
 function waitersOf({ view }: Inquiry, { event, host }: TraceRecord): readonly string[] | undefined {
   if (event.type === 'IsrChangeRequested') return [host];
-  return event.type === 'ZooKeeperSessionExpiring' || event.type === 'ZooKeeperQuorumLost' ? view.ensemble.servers.map((server) => server.host) : undefined;
+  return event.type === 'ZooKeeperSessionExpiring' || event.type === 'ZooKeeperQuorumLost'
+    ? view.ensemble.servers.map((server) => server.host)
+    : undefined;
 }
 
 /** Who was waited for in vain. */
@@ -316,7 +436,9 @@ function silentHosts(inquiry: Inquiry, { event, id }: TraceRecord): readonly str
     case 'GroupRebalanceStarted':
       return [event.clientId];
     case 'ZooKeeperQuorumLost':
-      return inquiry.view.ensemble.servers.flatMap(({ host }) => (silencedBy(inquiry.told, host, id.atUs) === null ? [] : [host]));
+      return inquiry.view.ensemble.servers.flatMap(({ host }) =>
+        silencedBy(inquiry.told, host, id.atUs) === null ? [] : [host],
+      );
     default:
       return [];
   }

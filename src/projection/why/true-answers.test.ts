@@ -20,17 +20,30 @@ import type { WhyAnswer } from './why-view.ts';
 const KEY = 'orders-0';
 
 function told({ subject, steps }: WhyAnswer, language: Language = 'en'): string {
-  return [tellSubject(language, subject), ...steps.map(({ fact }) => tellFact(language, fact))].map(plainText).join(' ');
+  return [tellSubject(language, subject), ...steps.map(({ fact }) => tellFact(language, fact))]
+    .map(plainText)
+    .join(' ');
 }
 
 /** Broker 3 is the controller and broker 1 leads; commands by their second. */
-function runOf(commands: readonly (readonly [number, Command])[], cluster: Partial<Scenario['cluster']> = {}): AskedRun {
+function runOf(
+  commands: readonly (readonly [number, Command])[],
+  cluster: Partial<Scenario['cluster']> = {},
+): AskedRun {
   const lesson = scenarioOf(uncleanElection);
-  return askedRun({ ...lesson, cluster: { ...lesson.cluster, ...cluster }, commands: commands.map(([atS, command]) => ({ atMs: atS * 1000, command })) });
+  return askedRun({
+    ...lesson,
+    cluster: { ...lesson.cluster, ...cluster },
+    commands: commands.map(([atS, command]) => ({ atMs: atS * 1000, command })),
+  });
 }
 
 /** The labels of all answers of an API that are on the stage in a stretch of time. */
-function labelsOf(run: AskedRun, api: string, { fromMs, untilMs }: { readonly fromMs: number; readonly untilMs: number }): readonly string[] {
+function labelsOf(
+  run: AskedRun,
+  api: string,
+  { fromMs, untilMs }: { readonly fromMs: number; readonly untilMs: number },
+): readonly string[] {
   const labels = new Set<string>();
   for (let ms = fromMs; ms <= untilMs; ms += 50) {
     run.playTo(ms);
@@ -60,8 +73,12 @@ describe('an unclean election', () => {
     run.playTo(76_000);
     const answer = run.askEvent('LogTruncated');
     expect(answer.subject).toEqual({ type: 'recordLost', key: KEY, offset: 9, end: 9 + run.view().lostRecordCount });
-    expect(told(answer)).toContain('by an unclean election. Broker 2 had no copy of offsets 9–17, and was not in the ISR.');
-    expect(told(answer, 'ko')).toContain('언클린 선출했습니다(에포크 3). 브로커 2에는 오프셋 9–17의 사본이 없었고, ISR에도 들어 있지 않았습니다.');
+    expect(told(answer)).toContain(
+      'by an unclean election. Broker 2 had no copy of offsets 9–17, and was not in the ISR.',
+    );
+    expect(told(answer, 'ko')).toContain(
+      '언클린 선출했습니다(에포크 3). 브로커 2에는 오프셋 9–17의 사본이 없었고, ISR에도 들어 있지 않았습니다.',
+    );
   });
 });
 
@@ -74,7 +91,9 @@ test('[R8] the last member of the ISR comes back from a power cut without what i
   ]);
   run.playTo(70_000);
   expect(run.view().lostRecordCount).toBeGreaterThan(0);
-  expect(told(run.askEvent('LogTruncated'))).toMatch(/Broker 1 was in the ISR, but had lost its copy of offsets \d+–\d+\. Broker 1 lost power\./);
+  expect(told(run.askEvent('LogTruncated'))).toMatch(
+    /Broker 1 was in the ISR, but had lost its copy of offsets \d+–\d+\. Broker 1 lost power\./,
+  );
 });
 
 test('[R8] a follower of old cuts to its high watermark, though the leader has the record', () => {
@@ -84,7 +103,9 @@ test('[R8] a follower of old cuts to its high watermark, though the leader has t
   expect(answer).toContain('a follower cuts all above its own high watermark');
   expect(answer).not.toContain('no copy');
   run.playTo(67_000);
-  expect(told(run.askEvent('LogTruncated', { brokerId: 1 }))).toContain('Broker 2 was in the ISR, but had lost its copy of offset 1.');
+  expect(told(run.askEvent('LogTruncated', { brokerId: 1 }))).toContain(
+    'Broker 2 was in the ISR, but had lost its copy of offset 1.',
+  );
 });
 
 describe('a cable between the leader and one follower', () => {
@@ -106,7 +127,8 @@ describe('a cable between the leader and one follower', () => {
   test('[R7] the leader still leads, and its clients hear from it', () => {
     run.playTo(28_000);
     expect(run.ask({ kind: 'leader', key: KEY }).subject.type).toBe('leads');
-    for (const host of ['producer-1', 'consumer-1']) expect(told(run.ask({ kind: 'machine', host }))).not.toContain('says nothing');
+    for (const host of ['producer-1', 'consumer-1'])
+      expect(told(run.ask({ kind: 'machine', host }))).not.toContain('says nothing');
   });
 
   test('[R8] what the other follower cuts was acknowledged by the old leader', () => {
@@ -122,9 +144,12 @@ describe('min.insync.replicas that the topic does not set', () => {
     ['the leader', 1],
     ['all brokers', 'default'],
   ] as const)('[R1] [R13] [R14] of %s', (_, broker) => {
-    const given: readonly (readonly [number, Command])[] = broker === null ? [] : [[22, { type: 'alterConfig', broker, set }]];
+    const given: readonly (readonly [number, Command])[] =
+      broker === null ? [] : [[22, { type: 'alterConfig', broker, set }]];
     const lifted: Command = { type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '1' } };
-    const run = runOf([...given, [25, { type: 'stopProcess', machine: 'b2' }], [40, lifted]], { brokerConfigs: broker === null ? set : {} });
+    const run = runOf([...given, [25, { type: 'stopProcess', machine: 'b2' }], [40, lifted]], {
+      brokerConfigs: broker === null ? set : {},
+    });
     const tooFew = 'Only 1 replica is in sync, and min.insync.replicas asks for 2.';
     expect(labelsOf(run, 'Produce', { fromMs: 37_000, untilMs: 39_000 })).toEqual(['refused']);
     expect(told(run.ask({ kind: 'highWatermark', key: KEY }))).toContain(tooFew);
@@ -151,7 +176,9 @@ describe('cables between ZooKeeper servers', () => {
     const { ensemble, events } = run.view();
     const out = events.filter(({ event }) => event.type === 'ZooKeeperQuorumLost');
     expect(ensemble.inQuorumCount).toBe(2);
-    expect(out.map((one) => plainText(narrate('en', one)))).toEqual([expect.stringMatching(/^zk1 is out of the quorum and answers nobody\./)]);
+    expect(out.map((one) => plainText(narrate('en', one)))).toEqual([
+      expect.stringMatching(/^zk1 is out of the quorum and answers nobody\./),
+    ]);
     expect(out.map((one) => plainText(narrate('ko', one)))).toEqual([expect.stringMatching(/^zk1이 쿼럼에서 빠져/)]);
     expect(out.map((one) => markerOf('en', one)?.label)).toEqual(['zk1 out of quorum']);
   });
@@ -165,18 +192,24 @@ describe('cables between ZooKeeper servers', () => {
 test('[R1] [R14] a new controller finds a member of the ISR alive, and what the old one sends is refused', () => {
   const run = askedRun(zombieController);
   run.playTo(43_000);
-  expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain('The controller left orders-0 without a leader, with the ISR {2');
+  expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
+    'The controller left orders-0 without a leader, with the ISR {2',
+  );
   expect(labelsOf(run, 'UpdateMetadata', { fromMs: 44_000, untilMs: 45_000 })).toContain('UpdateMetadata refused');
 });
 
 test('[R1] a leader whose log directory has failed is not one that has yet to be told', () => {
   const run = askedRun(oneDiskOfTwo);
   run.playTo(28_500);
-  expect(told(run.ask({ kind: 'highWatermark', key: 'orders-1' }))).toContain('Broker 1 is to lead, but its log is in a directory that has failed.');
+  expect(told(run.ask({ kind: 'highWatermark', key: 'orders-1' }))).toContain(
+    'Broker 1 is to lead, but its log is in a directory that has failed.',
+  );
 });
 
 test('[R1] a consumer that has yet to hear of a committed record has not read all', () => {
   const run = askedRun(minIsrRefusal);
   run.playTo(77_000);
-  expect(told(run.ask({ kind: 'machine', host: 'consumer-1' }))).toContain('It has read orders-0 up to 1; the high watermark is at 2.');
+  expect(told(run.ask({ kind: 'machine', host: 'consumer-1' }))).toContain(
+    'It has read orders-0 up to 1; the high watermark is at 2.',
+  );
 });

@@ -2,7 +2,18 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { consumerOf, controllerFirst, ordersTopic } from '../../playground/scenarios/building-blocks.ts';
-import { cut, kill, ONLY_COPY, played, playedPowerCut, powerOff, producerWith, start, stop, told } from '../../testing/played-causes.ts';
+import {
+  cut,
+  kill,
+  ONLY_COPY,
+  played,
+  playedPowerCut,
+  powerOff,
+  producerWith,
+  start,
+  stop,
+  told,
+} from '../../testing/played-causes.ts';
 import type { WhyAnswer } from './why-view.ts';
 
 function withMinIsr(minIsr: number): ClusterSpec['topics'] {
@@ -11,7 +22,11 @@ function withMinIsr(minIsr: number): ClusterSpec['topics'] {
 
 describe('a refusal blames nobody who had no part in it', () => {
   test('[R9] a request does not time out for a replica that left the ISR long ago', () => {
-    const parts = { brokers: controllerFirst(1, 2, 3), topics: withMinIsr(1), producers: producerWith({ acks: 'all', 'request.timeout.ms': '2000' }) };
+    const parts = {
+      brokers: controllerFirst(1, 2, 3),
+      topics: withMinIsr(1),
+      producers: producerWith({ acks: 'all', 'request.timeout.ms': '2000' }),
+    };
     const run = played(
       44,
       [
@@ -20,7 +35,9 @@ describe('a refusal blames nobody who had no part in it', () => {
       ],
       parts,
     );
-    expect(told(run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' })).slice(1)).toEqual(['The cable between broker 1 and broker 3 was cut.']);
+    expect(told(run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' })).slice(1)).toEqual([
+      'The cable between broker 1 and broker 3 was cut.',
+    ]);
   });
 
   test('[R7] [R9] too few in sync hold the water; no more are asked for than there are, and a cable to a client takes nobody out', () => {
@@ -32,10 +49,16 @@ describe('a refusal blames nobody who had no part in it', () => {
       ],
       { topics: withMinIsr(4), producers: producerWith({ acks: 'all', 'request.timeout.ms': '14000' }) },
     );
-    const tooFew = ['Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.', 'The cable between broker 1 and broker 2 was cut.'];
+    const tooFew = [
+      'Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.',
+      'The cable between broker 1 and broker 2 was cut.',
+    ];
     expect(told(run.askEvent('RequestRefused', { error: 'NOT_ENOUGH_REPLICAS' }))).toEqual(tooFew);
     const timedOut = run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' });
-    expect(told(timedOut).slice(1)).toEqual(['The high watermark stands still while too few replicas are in sync.', ...tooFew]);
+    expect(told(timedOut).slice(1)).toEqual([
+      'The high watermark stands still while too few replicas are in sync.',
+      ...tooFew,
+    ]);
     expect(told(timedOut, 'ko').slice(1, 3)).toEqual([
       '동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.',
       '복제본 3개 중 2개만 동기화되어 있는데, min.insync.replicas가 4이므로 모두 필요합니다.',
@@ -47,7 +70,8 @@ describe('a refusal blames nobody who had no part in it', () => {
       [24, cut('b3', 'b2')],
       [25, stop('b1')],
     ]);
-    const why = (brokerId: number): WhyAnswer => run.askEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId });
+    const why = (brokerId: number): WhyAnswer =>
+      run.askEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId });
     expect(told(why(1))[0]).toBe('p still went by what it knew of the leader before.');
     expect(told(why(2))[0]).toBe('Broker 2 had not yet heard that it is the leader (LeaderAndIsr).');
     expect(told(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).');
@@ -57,16 +81,24 @@ describe('a refusal blames nobody who had no part in it', () => {
     const run = played(30, [[25, { type: 'seek', client: 'c', topic: 'orders', partition: 0, to: 5000 }]], {
       consumers: [{ name: 'c', config: consumerOf('orders') }],
     });
-    expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' }))).toEqual([expect.stringContaining('c asked for offset 5000')]);
+    expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' }))).toEqual([
+      expect.stringContaining('c asked for offset 5000'),
+    ]);
   });
 
   test('[R9] no election is the cause of an offset that the leader lost with its page cache', () => {
     const run = playedPowerCut(60, { consumers: [{ name: 'c', config: consumerOf('orders') }] });
-    expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' })).slice(1)).toEqual(['Broker 1 lost power.']);
+    expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' })).slice(1)).toEqual([
+      'Broker 1 lost power.',
+    ]);
   });
 
   test('[R9] a batch is not its own earlier batch, however long ago the missing one was lost', () => {
-    const rate = (recordsPerSecond: number): Command => ({ type: 'alterProducer', client: 'p', workload: { recordsPerSecond } });
+    const rate = (recordsPerSecond: number): Command => ({
+      type: 'alterProducer',
+      client: 'p',
+      workload: { recordsPerSecond },
+    });
     const run = played(
       170,
       [
@@ -79,7 +111,9 @@ describe('a refusal blames nobody who had no part in it', () => {
       ],
       { ...ONLY_COPY, brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' } },
     );
-    expect(told(run.askEvent('RequestRefused', { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }))).toEqual([expect.stringContaining('an earlier one was missing')]);
+    expect(told(run.askEvent('RequestRefused', { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }))).toEqual([
+      expect.stringContaining('an earlier one was missing'),
+    ]);
   });
 
   test('[R9] of two unknown topics in one fetch each refusal names its own', () => {
@@ -95,8 +129,12 @@ describe('a refusal blames nobody who had no part in it', () => {
       ],
       { producers: [], topics: [], brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' } },
     );
-    const refusals = run.view().events.filter(({ event }) => event.type === 'RequestRefused' && event.error === 'UNKNOWN_TOPIC_ID');
-    const together = refusals.filter((one) => refusals.some((other) => other !== one && other.atUs === one.atUs)).slice(0, 2);
+    const refusals = run
+      .view()
+      .events.filter(({ event }) => event.type === 'RequestRefused' && event.error === 'UNKNOWN_TOPIC_ID');
+    const together = refusals
+      .filter((one) => refusals.some((other) => other !== one && other.atUs === one.atUs))
+      .slice(0, 2);
     const named = together.map(({ id }) =>
       [
         ...new Set(
@@ -120,7 +158,10 @@ describe('two brokers that go together', () => {
       ],
       { brokers: controllerFirst(1, 2, 3), topics: [], producers: [] },
     );
-    expect(told(run.askEvent('BrokerFailureHandled'))).toEqual(['Broker 2 was told to stop (SIGTERM).', 'Broker 3 was told to stop (SIGTERM).']);
+    expect(told(run.askEvent('BrokerFailureHandled'))).toEqual([
+      'Broker 2 was told to stop (SIGTERM).',
+      'Broker 3 was told to stop (SIGTERM).',
+    ]);
   });
 
   test('[R5] of two sessions that expire at one tick, the controller’s brings the next controller', () => {

@@ -43,9 +43,15 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
   const { host, event } = cut;
   const key = keyOf(event) ?? '';
   const plain = { type: 'event', host, event } as const;
-  const elected = lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === key && one.leader >= 0 && one.leader !== event.brokerId, cut.id.atUs);
+  const elected = lastTold(
+    inquiry.told,
+    'LeaderElected',
+    (one) => keyOf(one) === key && one.leader >= 0 && one.leader !== event.brokerId,
+    cut.id.atUs,
+  );
   const to = elected === null ? event.from : lackedFrom(inquiry, cut, elected);
-  const rule = event.reason === 'highWatermark' ? [factStep(inquiry, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
+  const rule =
+    event.reason === 'highWatermark' ? [factStep(inquiry, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
   if (elected === null || to >= event.from) {
     const story = storyOf(inquiry, cut);
     return { subject: plain, steps: rule.length + story.length > 1 ? [...rule, ...story.slice(1)] : story };
@@ -56,7 +62,10 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
   const parted = factStep(inquiry, { type: 'epochEnded', leader, offset: to }, { host: leaderHost, key, by: found });
   const lost = promisedBefore(inquiry, cut, { gone: { key, offset: to, end: event.from, atUs: cut.id.atUs }, elected });
   if (lost === null)
-    return { subject: plain, steps: [parted, factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }), ...storyOf(inquiry, elected)] };
+    return {
+      subject: plain,
+      steps: [parted, factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }), ...storyOf(inquiry, elected)],
+    };
   return {
     subject: { type: 'recordLost', key, offset: lost.offset, end: lost.end },
     steps: [eventStep(cut), parted, eventStep(elected), ...lossSteps(inquiry, lost, elected, cut.id.atUs)],
@@ -64,13 +73,25 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
 }
 
 /** Records are lost as soon as one leads who lacks them: nobody has to cut them off for that, and their last copy may never come back. */
-export function explainLoss(inquiry: Inquiry, { key, nth = 1 }: Extract<WhyQuestion, { readonly kind: 'lost' }>): Explained | null {
+export function explainLoss(
+  inquiry: Inquiry,
+  { key, nth = 1 }: Extract<WhyQuestion, { readonly kind: 'lost' }>,
+): Explained | null {
   const stretches = lostStretches(inquiry, key);
   const stretch = stretches[nth - 1];
-  return stretch === undefined ? null : { ...explainStretch(inquiry, key, stretch), losses: stretches.map(({ atUs, recordCount }) => ({ atUs, recordCount })) };
+  return stretch === undefined
+    ? null
+    : {
+        ...explainStretch(inquiry, key, stretch),
+        losses: stretches.map(({ atUs, recordCount }) => ({ atUs, recordCount })),
+      };
 }
 
-function explainStretch(inquiry: Inquiry, key: PartitionKey, { offset, end, foundUs, isAfterStart }: LostStretch): Explained {
+function explainStretch(
+  inquiry: Inquiry,
+  key: PartitionKey,
+  { offset, end, foundUs, isAfterStart }: LostStretch,
+): Explained {
   const reigns = reignsOf(inquiry, key, foundUs + 1);
   const latest = reigns.at(-1);
   const subject = { type: 'recordLost', key, offset, end } as const;
@@ -83,7 +104,10 @@ function explainStretch(inquiry: Inquiry, key: PartitionKey, { offset, end, foun
     const lost = { ...found, end: Math.max(found.end, end) };
     // A word that arrives when its broker leads again is of what it had cut off for the one in between.
     const isBack = lost.brokerId === latest.event.leader && lost.acknowledged.id.atUs > latest.id.atUs;
-    const elected = (isBack ? reigns.find(({ id, event }) => id.atUs > reign.id.atUs && event.leader !== lost.brokerId) : undefined) ?? latest;
+    const elected =
+      (isBack
+        ? reigns.find(({ id, event }) => id.atUs > reign.id.atUs && event.leader !== lost.brokerId)
+        : undefined) ?? latest;
     return {
       subject: { ...subject, end: lost.end },
       steps: [...(reign === elected ? [] : [eventStep(elected)]), ...lossSteps(inquiry, lost, elected, foundUs)],
@@ -123,7 +147,11 @@ function lossSteps(
     factStep(inquiry, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
     ...(as === 'loser' ? corruptionSteps(inquiry, elected, { end, sinceUs: acknowledged.id.atUs, untilUs }) : []),
     ...(ended === null ? [] : [eventStep(ended)]),
-    factStep(inquiry, { type: 'acknowledged', client, brokerId, offset, end, acks }, { host: acknowledged.host, key, by: acknowledged }),
+    factStep(
+      inquiry,
+      { type: 'acknowledged', client, brokerId, offset, end, acks },
+      { host: acknowledged.host, key, by: acknowledged },
+    ),
     // One that ran on, beside a successor that could reach it, was deposed for a reason of its own.
     ...(ended === null && lacked.length === 0 ? storyOf(inquiry, elected).slice(1).slice(-1) : lacked),
   ];
@@ -135,7 +163,8 @@ function corruptionSteps(
   elected: RecordOf<'LeaderElected'>,
   { end, sinceUs, untilUs }: { readonly end: Offset; readonly sinceUs: InstantUs; readonly untilUs: InstantUs },
 ): readonly WhyStep[] {
-  const isOfLog = (event: RecordOf<'LogRecovered'>['event']): boolean => event.brokerId === elected.event.leader && keyOf(event) === keyOf(elected.event);
+  const isOfLog = (event: RecordOf<'LogRecovered'>['event']): boolean =>
+    event.brokerId === elected.event.leader && keyOf(event) === keyOf(elected.event);
   const recovered = lastTold(
     told,
     'LogRecovered',
@@ -144,7 +173,12 @@ function corruptionSteps(
   );
   if (recovered === null) return [];
   const { host, id, event: recovery } = recovered;
-  const flipped = lastTold(told, 'PageCorrupted', ({ path }, record) => record.host === host && stoppedIn(recovery, path), id.atUs);
+  const flipped = lastTold(
+    told,
+    'PageCorrupted',
+    ({ path }, record) => record.host === host && stoppedIn(recovery, path),
+    id.atUs,
+  );
   if (flipped === null) return [];
   // A bit that an earlier recovery has cut off is there no more.
   const earlier = lastTold(
@@ -157,9 +191,17 @@ function corruptionSteps(
 }
 
 /** The first of the offsets that were cut whose record the leader lacks. A follower that goes by its high watermark also cuts what the leader has. */
-function lackedFrom({ replay }: Inquiry, { event }: RecordOf<'LogTruncated'>, elected: RecordOf<'LeaderElected'>): Offset {
+function lackedFrom(
+  { replay }: Inquiry,
+  { event }: RecordOf<'LogTruncated'>,
+  elected: RecordOf<'LeaderElected'>,
+): Offset {
   if (event.reason !== 'highWatermark') return event.reason === 'divergingEpoch' ? event.to : event.from;
-  const last = recordsOfReplica(replay(elected.id.atUs, elected.id.atUs, {}), elected.event.leader, keyOf(event) ?? '')?.at(-1);
+  const last = recordsOfReplica(
+    replay(elected.id.atUs, elected.id.atUs, {}),
+    elected.event.leader,
+    keyOf(event) ?? '',
+  )?.at(-1);
   return Math.max(event.to, (last?.offset ?? -1) + 1);
 }
 
@@ -176,7 +218,8 @@ function promisedBefore(
   for (const reign of reigns.slice(-SEARCHED_REIGNS).toReversed()) {
     const copied = reign === own ? null : promisedIn(inquiry, reign, gone);
     // What was written while the replica was down is not what it has at these offsets.
-    if (copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null) return copied;
+    if (copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null)
+      return copied;
   }
   return null;
 }
@@ -184,7 +227,10 @@ function promisedBefore(
 function reignsOf({ told }: Inquiry, key: PartitionKey, beforeUs: InstantUs): readonly RecordOf<'LeaderElected'>[] {
   return told.filter(
     (record): record is RecordOf<'LeaderElected'> =>
-      record.event.type === 'LeaderElected' && record.event.leader >= 0 && keyOf(record.event) === key && record.id.atUs < beforeUs,
+      record.event.type === 'LeaderElected' &&
+      record.event.leader >= 0 &&
+      keyOf(record.event) === key &&
+      record.id.atUs < beforeUs,
   );
 }
 
@@ -197,12 +243,18 @@ function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Go
   const { ended, atUs } = endOf(inquiry, reign, gone);
   const isIt = (record: TraceRecord): record is RecordOf<'RecordsAcknowledged'> => {
     const { event } = record;
-    return event.type === 'RecordsAcknowledged' && keyOf(event) === key && event.baseOffset < goneEnd && event.baseOffset + event.recordCount > offset;
+    return (
+      event.type === 'RecordsAcknowledged' &&
+      keyOf(event) === key &&
+      event.baseOffset < goneEnd &&
+      event.baseOffset + event.recordCount > offset
+    );
   };
   const found: RecordOf<'RecordsAcknowledged'>[] = [];
   causesOf(replay, atUs).lastStep(
     ({ traces, input }) => {
-      if (input.type === 'packet' && world.surroundings.hosts[input.packet.from] === host) found.push(...traces.filter(isIt));
+      if (input.type === 'packet' && world.surroundings.hosts[input.packet.from] === host)
+        found.push(...traces.filter(isIt));
       return found.some(({ event }) => event.baseOffset <= offset);
     },
     { atUs, withinUs: Math.min(SEARCHED_US, atUs - reign.id.atUs) },
@@ -211,19 +263,31 @@ function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Go
   if (acknowledged === undefined) return null;
   const end = Math.min(goneEnd, Math.max(...found.map(({ event }) => event.baseOffset + event.recordCount)));
   // A start that failed may have ended it once more: what counts is the end of the process that answered.
-  const isNext = (one: TraceRecord): boolean => one.host === host && one.event.type === 'ProcessStarting' && one.id.atUs > acknowledged.id.atUs;
+  const isNext = (one: TraceRecord): boolean =>
+    one.host === host && one.event.type === 'ProcessStarting' && one.id.atUs > acknowledged.id.atUs;
   const started = inquiry.told.find((one) => one.id.atUs < atUs && isNext(one));
   const own = started === undefined ? ended : downBy(inquiry.told, started.host, started.id.atUs - 1);
   return { brokerId, acknowledged, offset: Math.max(offset, acknowledged.event.baseOffset), end, ended: own };
 }
 
 /** A leader acknowledges until it is ended, or else until it hears of the next one, which may be just before the cut. */
-function endOf(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Gone): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
+function endOf(
+  inquiry: Inquiry,
+  reign: RecordOf<'LeaderElected'>,
+  gone: Gone,
+): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
   const { told } = inquiry;
   const host = hostOfBroker(inquiry, reign.event.leader) ?? '';
-  const next = told.find(({ id, event }) => id.atUs > reign.id.atUs && event.type === 'LeaderElected' && keyOf(event) === gone.key);
+  const next = told.find(
+    ({ id, event }) => id.atUs > reign.id.atUs && event.type === 'LeaderElected' && keyOf(event) === gone.key,
+  );
   const nextUs = Math.min(next?.id.atUs ?? Infinity, gone.atUs);
-  const started = lastTold(told, 'ProcessStarting', (_, record) => record.host === host && record.id.atUs > reign.id.atUs, nextUs);
+  const started = lastTold(
+    told,
+    'ProcessStarting',
+    (_, record) => record.host === host && record.id.atUs > reign.id.atUs,
+    nextUs,
+  );
   const ended = downBy(told, host, nextUs) ?? (started === null ? null : downBy(told, host, started.id.atUs - 1));
   if (ended === null) return { ended, atUs: gone.atUs };
   // One that is told to stop goes on until it has handed over.

@@ -13,7 +13,9 @@ function leading(view: View, change: Partial<ReplicaView>): View {
     ...view,
     brokers: view.brokers.map((broker) => ({
       ...broker,
-      replicas: broker.replicas.map((replica) => (broker.brokerId === PARTITION.leader && replica.key === PARTITION.key ? { ...replica, ...change } : replica)),
+      replicas: broker.replicas.map((replica) =>
+        broker.brokerId === PARTITION.leader && replica.key === PARTITION.key ? { ...replica, ...change } : replica,
+      ),
     })),
   };
 }
@@ -39,22 +41,33 @@ describe('what holds the water, told as it changes', () => {
     const behind = leading(VIEW, { followers: [{ brokerId: 3, logEndOffset: 17 }] });
     expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 last asked for offset 17; the leader’s log ends at 20.');
     expect(waterFacts(leading(VIEW, { highWatermark: 20 }), PARTITION)).toEqual([{ type: 'allHave', offset: 20 }]);
-    expect(waterFacts(leading(VIEW, { isr: [2] }), { ...PARTITION, isr: [2] })).toEqual([{ type: 'underMinIsr', count: 1, minIsr: 2 }]);
+    expect(waterFacts(leading(VIEW, { isr: [2] }), { ...PARTITION, isr: [2] })).toEqual([
+      { type: 'underMinIsr', count: 1, minIsr: 2 },
+    ]);
   });
 
   test('[R6] min.insync.replicas asks for no more replicas than the leader knows of', () => {
-    const strict: View = { ...VIEW, topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': '4' } })) };
+    const strict: View = {
+      ...VIEW,
+      topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': '4' } })),
+    };
     const followers = [1, 3].map((brokerId) => ({ brokerId, logEndOffset: 20 }));
     const two = leading(strict, { followers });
-    expect(told(two, PARTITION)).toEqual(['Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.']);
-    expect(told(two, PARTITION, 'ko')).toEqual(['복제본 3개 중 2개만 동기화되어 있는데, min.insync.replicas가 4이므로 모두 필요합니다.']);
+    expect(told(two, PARTITION)).toEqual([
+      'Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.',
+    ]);
+    expect(told(two, PARTITION, 'ko')).toEqual([
+      '복제본 3개 중 2개만 동기화되어 있는데, min.insync.replicas가 4이므로 모두 필요합니다.',
+    ]);
     const all = leading(strict, { followers, isr: [1, 2, 3], highWatermark: 20 });
     expect(waterFacts(all, { ...PARTITION, replicas: [1, 2, 3, 4] })).toEqual([{ type: 'allHave', offset: 20 }]);
   });
 
   test('[R6] nobody leads, the leader is gone, or has not been told', () => {
     expect(waterFacts(VIEW, { ...PARTITION, leader: -1, isr: [1] })).toEqual([{ type: 'noLeader', isr: [1] }]);
-    expect(told(VIEW, { ...PARTITION, leader: -1 })).toEqual(['A member of the ISR is alive, and the controller has yet to elect it.']);
+    expect(told(VIEW, { ...PARTITION, leader: -1 })).toEqual([
+      'A member of the ISR is alive, and the controller has yet to elect it.',
+    ]);
     expect(waterFacts(VIEW, { ...PARTITION, leader: 1 })).toEqual([{ type: 'leaderDown', leader: 1 }]);
     expect(waterFacts(VIEW, { ...PARTITION, leader: 3 })).toEqual([{ type: 'hearsLater', leader: 3, leaderEpoch: 4 }]);
   });

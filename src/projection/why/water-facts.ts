@@ -10,7 +10,10 @@ interface Cluster extends Pick<View, 'topics' | 'configs' | 'run'> {
 
 /** Where the water stands. With nobody of the ISR at work, that is what the files of its last member say. */
 export function waterOf(rows: readonly ReplicaRow[], partition: PartitionView): number {
-  return (leadingReplica(rows, partition) ?? rows.find(({ broker }) => partition.isr.includes(broker.brokerId))?.replica)?.highWatermark ?? 0;
+  return (
+    (leadingReplica(rows, partition) ?? rows.find(({ broker }) => partition.isr.includes(broker.brokerId))?.replica)
+      ?.highWatermark ?? 0
+  );
 }
 
 /**
@@ -33,7 +36,8 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
   const minIsr = minIsrOf(cluster, partition);
   // No more are needed than the leader knows of (Partition.effectiveMinIsr).
   const needed = Math.min(minIsr, replica.followers.length + 1);
-  if (run.features.holdsBelowMinIsr !== false && isr.length < needed) return [tooFewInSync({ count: isr.length, needed, minIsr })];
+  if (run.features.holdsBelowMinIsr !== false && isr.length < needed)
+    return [tooFewInSync({ count: isr.length, needed, minIsr })];
   if (highWatermark >= logEndOffset) return [{ type: 'allHave', offset: highWatermark }];
   const facts: WaterFact[] = [{ type: 'leastEnd', isr, offset: highWatermark }];
   for (const { brokerId, logEndOffset: known } of replica.followers) {
@@ -47,11 +51,24 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
 
 /** Why ZooKeeper names no leader: nobody may lead, or the controller, which has removed the old one, has yet to elect. */
 export function withoutLeader({ brokers, truth }: Cluster, { key, isr }: PartitionView): WaterFact {
-  const roleOn = (id: number): string | undefined => brokers.find(({ brokerId }) => brokerId === id)?.replicas.find((row) => row.key === key)?.role;
-  return isr.some((id) => truth.liveBrokers.includes(id) && roleOn(id) !== 'failed') ? { type: 'electing' } : { type: 'noLeader', isr };
+  const roleOn = (id: number): string | undefined =>
+    brokers.find(({ brokerId }) => brokerId === id)?.replicas.find((row) => row.key === key)?.role;
+  return isr.some((id) => truth.liveBrokers.includes(id) && roleOn(id) !== 'failed')
+    ? { type: 'electing' }
+    : { type: 'noLeader', isr };
 }
 
 /** `needed` is what decides; `minIsr` is what was configured, and may be more than there are replicas. */
-export function tooFewInSync({ count, needed, minIsr }: { readonly count: number; readonly needed: number; readonly minIsr: number }): WaterFact {
-  return needed < minIsr ? { type: 'underAllReplicas', count, replicaCount: needed, minIsr } : { type: 'underMinIsr', count, minIsr };
+export function tooFewInSync({
+  count,
+  needed,
+  minIsr,
+}: {
+  readonly count: number;
+  readonly needed: number;
+  readonly minIsr: number;
+}): WaterFact {
+  return needed < minIsr
+    ? { type: 'underAllReplicas', count, replicaCount: needed, minIsr }
+    : { type: 'underMinIsr', count, minIsr };
 }

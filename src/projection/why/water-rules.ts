@@ -11,7 +11,10 @@ import type { Explained, WaterFact, WhyStep } from './why-view.ts';
 /** The high watermark: what holds it, or what raised it last. */
 export function explainWater(inquiry: Inquiry, partition: PartitionView): Explained {
   const { key } = partition;
-  return { subject: { type: 'waterStands', key, offset: waterOf(replicaRows(inquiry.view.brokers, key), partition) }, steps: waterSteps(inquiry, partition) };
+  return {
+    subject: { type: 'waterStands', key, offset: waterOf(replicaRows(inquiry.view.brokers, key), partition) },
+    steps: waterSteps(inquiry, partition),
+  };
 }
 
 export function waterSteps(inquiry: Inquiry, partition: PartitionView): readonly WhyStep[] {
@@ -32,13 +35,21 @@ function stepsOf(inquiry: Inquiry, partition: PartitionView, fact: WaterFact): r
       return unheard(inquiry, partition);
     case 'underMinIsr':
     case 'underAllReplicas':
-      return [factStep(inquiry, fact, { ...about, by: lastWordOn(inquiry, partition) }), ...outsiders(inquiry, partition)];
+      return [
+        factStep(inquiry, fact, { ...about, by: lastWordOn(inquiry, partition) }),
+        ...outsiders(inquiry, partition),
+      ];
     case 'allHave': {
       const rise = lastRise(inquiry, partition);
-      return [factStep(inquiry, fact, { ...about, by: rise }), ...(rise === null ? [] : riseStory(inquiry, partition, rise))];
+      return [
+        factStep(inquiry, fact, { ...about, by: rise }),
+        ...(rise === null ? [] : riseStory(inquiry, partition, rise)),
+      ];
     }
     case 'leastEnd':
-      return [factStep(inquiry, fact, { ...about, by: lastRise(inquiry, partition) ?? lastWordOn(inquiry, partition) })];
+      return [
+        factStep(inquiry, fact, { ...about, by: lastRise(inquiry, partition) ?? lastWordOn(inquiry, partition) }),
+      ];
     case 'notFetched':
     case 'fetchedUpTo':
       // Followers that keep up need no word about how long they might not.

@@ -1,6 +1,14 @@
 import type { Command } from '../../engine/world/command.ts';
 import { say, span, type Sentence } from '../narration/sentence.ts';
-import { brokerIdOf, idList, isrChange, many, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
+import {
+  brokerIdOf,
+  idList,
+  isrChange,
+  many,
+  offsetRange,
+  partitionName,
+  registeredBroker,
+} from '../narration/words.ts';
 import { isr, leader, Leader, water, waterEnglish } from './water-english.ts';
 import { clock, seconds, type WhyWords } from './words.ts';
 
@@ -48,7 +56,8 @@ const REBALANCE_REASONS = {
 export const whyEnglish: WhyWords = {
   subjects: {
     waterStands: waterEnglish.waterStands,
-    leads: ({ key, leader: id, leaderEpoch }) => say`Why does ${leader(id)} lead ${key}, in ${span('leader', `epoch ${leaderEpoch}`)}?`,
+    leads: ({ key, leader: id, leaderEpoch }) =>
+      say`Why does ${leader(id)} lead ${key}, in ${span('leader', `epoch ${leaderEpoch}`)}?`,
     nobodyLeads: ({ key }) => say`Why does nobody lead ${key}?`,
     inIsr: ({ key, brokerId }) => say`Why is broker ${brokerId} in the ISR of ${key}?`,
     outOfIsr: ({ key, brokerId }) => say`Why is broker ${brokerId} ${span('out', 'out of the ISR')} of ${key}?`,
@@ -64,7 +73,8 @@ export const whyEnglish: WhyWords = {
     noController: () => say`Why is there no controller?`,
     quorum: () => say`Why can ZooKeeper decide?`,
     noQuorum: () => say`Why does ZooKeeper answer nobody?`,
-    message: ({ from, to, api, answer }) => say`Why does ${machine(from)} ${answer ? 'answer' : 'send'} ${api} to ${machine(to)}?`,
+    message: ({ from, to, api, answer }) =>
+      say`Why does ${machine(from)} ${answer ? 'answer' : 'send'} ${api} to ${machine(to)}?`,
     recordLost: (lost) =>
       say`Why ${lost.end - lost.offset === 1 ? 'is the record' : 'are the records'} at ${lostOffsets(lost)} of ${lost.key} ${span('out', 'lost')}?`,
     event: () => [],
@@ -75,7 +85,8 @@ export const whyEnglish: WhyWords = {
       fact.isOver
         ? say`It has been late since ${clock(fact.untilUs)} (replica.lag.time.max.ms, ${seconds(fact.maxLagMs)}), and its leader wants it out.`
         : say`It may stay in the ISR until ${clock(fact.untilUs)} (replica.lag.time.max.ms, ${seconds(fact.maxLagMs)}).`,
-    staysWhile: (fact) => say`It stays in the ISR unless it is behind for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
+    staysWhile: (fact) =>
+      say`It stays in the ISR unless it is behind for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
     scenarioBegan: () => say`That belongs to the beginning of this scenario.`,
     ordinary: () => say`That is the ordinary course of things: nothing special led to it.`,
     untraced: () => say`No earlier event was found that led to it.`,
@@ -92,31 +103,41 @@ export const whyEnglish: WhyWords = {
     outOfDate: (fact) => say`${sender(fact.from)} still went by what it knew of the leader before.`,
     ahead: (fact) => say`${sender(fact.from)} knew of a newer epoch that broker ${fact.brokerId} had not heard of yet.`,
     timedOut: () => say`The request’s time was over before its records were committed (acks=all).`,
-    sequenceGap: (fact) => say`Broker ${fact.brokerId} takes the batches of ${fact.client} only in their order, and an earlier one was missing in its log.`,
+    sequenceGap: (fact) =>
+      say`Broker ${fact.brokerId} takes the batches of ${fact.client} only in their order, and an earlier one was missing in its log.`,
     batchRefused: (fact) => say`Broker ${fact.brokerId} had refused an earlier batch: ${span('out', fact.error)}.`,
     lacksBatch: (fact) =>
       fact.writer === fact.brokerId
         ? say`Broker ${fact.writer} had written it, and had lost it since.`
         : say`Broker ${fact.writer} had written it, but broker ${fact.brokerId} had no copy.`,
-    unheardOf: (fact) => say`Broker ${fact.brokerId} had not yet heard of ${fact.key} from the controller (UpdateMetadata).`,
+    unheardOf: (fact) =>
+      say`Broker ${fact.brokerId} had not yet heard of ${fact.key} from the controller (UpdateMetadata).`,
     noSuchPartition: (fact) => say`Broker ${fact.brokerId} knew no partition ${fact.key}.`,
     waterHeld: () => say`The high watermark stands still while too few replicas are in sync.`,
     leadsUnawares: (fact) => say`Broker ${fact.brokerId} had not yet heard that it is the leader (LeaderAndIsr).`,
     followsBehind: (fact) => say`Broker ${fact.brokerId} was a follower, and had not copied that far yet.`,
     startsBlank: () => say`A broker starts without metadata: it keeps them in memory only.`,
-    deposed: (fact) => say`Broker ${fact.brokerId} had not heard that ${leader(fact.leader)} had taken its place as the leader.`,
+    deposed: (fact) =>
+      say`Broker ${fact.brokerId} had not heard that ${leader(fact.leader)} had taken its place as the leader.`,
     outOfRange: (fact) =>
       say`${sender(fact.from)} asked for offset ${fact.offset}, and the log of broker ${fact.brokerId} ${fact.offset > fact.bound ? 'ended' : 'began'} at ${fact.bound}.`,
-    removedFirst: (fact) => say`A new controller first removes a leader that is gone, and elects only then: the removal took epoch ${fact.leaderEpoch}.`,
-    oldController: (fact) => say`Broker ${fact.brokerId} had sent it as the controller of epoch ${fact.controllerEpoch}.`,
-    newerController: (fact) => say`Broker ${fact.brokerId} had heard from the controller of epoch ${fact.controllerEpoch}, and obeys no older one.`,
-    oldRegistration: (fact) => say`Broker ${fact.controllerId} had addressed it to broker ${fact.brokerId} in its broker epoch ${fact.brokerEpoch}.`,
-    registeredAgain: (fact) => say`Broker ${fact.brokerId} had registered in ZooKeeper again, which gave it broker epoch ${fact.brokerEpoch}.`,
+    removedFirst: (fact) =>
+      say`A new controller first removes a leader that is gone, and elects only then: the removal took epoch ${fact.leaderEpoch}.`,
+    oldController: (fact) =>
+      say`Broker ${fact.brokerId} had sent it as the controller of epoch ${fact.controllerEpoch}.`,
+    newerController: (fact) =>
+      say`Broker ${fact.brokerId} had heard from the controller of epoch ${fact.controllerEpoch}, and obeys no older one.`,
+    oldRegistration: (fact) =>
+      say`Broker ${fact.controllerId} had addressed it to broker ${fact.brokerId} in its broker epoch ${fact.brokerEpoch}.`,
+    registeredAgain: (fact) =>
+      say`Broker ${fact.brokerId} had registered in ZooKeeper again, which gave it broker epoch ${fact.brokerEpoch}.`,
     oldLeader: (fact) => say`Broker ${fact.brokerId} had asked in a leader epoch of ${fact.key} that was over.`,
     ineligible: (fact) =>
       say`To the controller broker ${fact.brokerId} was ${fact.isStopping ? 'shutting down' : 'not registered'}, and it accepts no ISR with such a broker.`,
-    oldProducer: (fact) => say`${fact.client} still had epoch ${fact.producerEpoch} of ${fact.transactionalId}, and only the newest epoch may write.`,
-    idTaken: (fact) => say`${fact.client} had asked for ${fact.transactionalId} too (InitProducerId), so the coordinator raised the epoch.`,
+    oldProducer: (fact) =>
+      say`${fact.client} still had epoch ${fact.producerEpoch} of ${fact.transactionalId}, and only the newest epoch may write.`,
+    idTaken: (fact) =>
+      say`${fact.client} had asked for ${fact.transactionalId} too (InitProducerId), so the coordinator raised the epoch.`,
     turnedDown: (fact) => say`${Machine(fact.host)} refused the ${fact.api} request.`,
     answeredLate: (fact) => say`${Machine(fact.host)} could not finish ${fact.api} within the request’s time.`,
     stoppedAt: (fact) => say`The command stopped at what ${machine(fact.host)} answered to ${fact.api}.`,
@@ -126,13 +147,18 @@ export const whyEnglish: WhyWords = {
     tooFewBrokers: (fact) =>
       say`Each of ${fact.replicationFactor} replicas needs a broker of its own, and ${many(fact.count, 'broker')} ${fact.count === 1 ? 'was' : 'were'} registered.`,
     ledAlready: (fact) => say`${Leader(fact.leader)} led ${fact.key} already, so there was nothing to elect.`,
-    preferredUnfit: (fact) => say`Broker ${fact.brokerId} is the preferred leader, and may lead only while it is at work and in the ISR.`,
-    noReplicaAlive: (fact) => say`No replica of ${fact.key} was at work, so even an unclean election had nobody to choose.`,
+    preferredUnfit: (fact) =>
+      say`Broker ${fact.brokerId} is the preferred leader, and may lead only while it is at work and in the ISR.`,
+    noReplicaAlive: (fact) =>
+      say`No replica of ${fact.key} was at work, so even an unclean election had nobody to choose.`,
     groupActive: (fact) => say`Group ${fact.group} still had members, whose commits would overwrite the new offset.`,
     controllerNeeded: (fact) => say`Only the controller can do this, and that was broker ${fact.brokerId}.`,
-    lagged: (fact) => say`Broker ${fact.brokerId} had not kept up with ${leader(fact.leader)} for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
-    sessionExpired: (fact) => say`ZooKeeper had no word from broker ${fact.brokerId} for ${seconds(fact.timeoutMs)} and ended its session.`,
-    sessionLasts: (fact) => say`ZooKeeper waits ${seconds(fact.timeoutMs)} for a word from it; only then can another one lead.`,
+    lagged: (fact) =>
+      say`Broker ${fact.brokerId} had not kept up with ${leader(fact.leader)} for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
+    sessionExpired: (fact) =>
+      say`ZooKeeper had no word from broker ${fact.brokerId} for ${seconds(fact.timeoutMs)} and ended its session.`,
+    sessionLasts: (fact) =>
+      say`ZooKeeper waits ${seconds(fact.timeoutMs)} for a word from it; only then can another one lead.`,
     needsHighWatermark: (fact) =>
       say`Broker ${fact.brokerId} last asked for offset ${fact.offset}; it gets in once it reaches the high watermark, ${water(fact.highWatermark)}.`,
     caughtUp: (fact) => say`Broker ${fact.brokerId} has all that the leader has, up to ${fact.offset}.`,
@@ -140,8 +166,10 @@ export const whyEnglish: WhyWords = {
       fact.running < fact.needed
         ? say`At most ${fact.running} of ${fact.servers} ZooKeeper servers ${fact.running === 1 ? 'is' : 'are'} together, and a majority is ${fact.needed}.`
         : say`${fact.running} of ${fact.servers} ZooKeeper servers are together, and have yet to agree on a leader.`,
-    epochEnded: (fact) => say`The log of ${leader(fact.leader)}, which leads, does not have these records from ${fact.offset} on.`,
-    cutsToWater: () => say`Without leader epochs a follower cuts all above its own high watermark, whatever the leader has.`,
+    epochEnded: (fact) =>
+      say`The log of ${leader(fact.leader)}, which leads, does not have these records from ${fact.offset} on.`,
+    cutsToWater: () =>
+      say`Without leader epochs a follower cuts all above its own high watermark, whatever the leader has.`,
     notPromised: () => say`Nobody had been told that these records were kept.`,
     notCopied: (fact) =>
       fact.as === 'loser'
@@ -154,16 +182,22 @@ export const whyEnglish: WhyWords = {
         : say`${fact.client} asked for acks=${fact.acks}, so broker ${fact.brokerId} alone said that ${kept}.`;
     },
     requestAt: (fact) => say`Its request for ${fact.key} is with ${leader(fact.brokerId)}, or on the way.`,
-    acksAll: (fact) => say`${Leader(fact.brokerId)} has written the batch, and answers once the high watermark is at ${water(fact.requiredOffset)} (acks=all).`,
-    recordsWait: (fact) => say`${many(fact.count, 'record')} for ${fact.key} ${fact.count === 1 ? 'is' : 'are'} not acknowledged yet.`,
-    awaitsCoordinator: (fact) => say`It waits for the coordinator of ${fact.transactionalId} to answer ${fact.operation}; no record leaves before that.`,
-    lingers: () => say`The batch waits to be filled (linger.ms), for a request that is under way, or to be tried again.`,
+    acksAll: (fact) =>
+      say`${Leader(fact.brokerId)} has written the batch, and answers once the high watermark is at ${water(fact.requiredOffset)} (acks=all).`,
+    recordsWait: (fact) =>
+      say`${many(fact.count, 'record')} for ${fact.key} ${fact.count === 1 ? 'is' : 'are'} not acknowledged yet.`,
+    awaitsCoordinator: (fact) =>
+      say`It waits for the coordinator of ${fact.transactionalId} to answer ${fact.operation}; no record leaves before that.`,
+    lingers: () =>
+      say`The batch waits to be filled (linger.ms), for a request that is under way, or to be tried again.`,
     allAcknowledged: (fact) =>
       fact.count === 0
         ? say`It has sent nothing yet.`
         : say`No record is waiting; ${many(fact.count, 'record')} ${fact.count === 1 ? 'was' : 'were'} acknowledged.`,
-    membersAndPartitions: (fact) => say`Group ${fact.group} has ${many(fact.members, 'member')} for ${many(fact.partitions, 'partition')}.`,
-    assigned: (fact) => say`${fact.partitions.join(', ')} ${fact.partitions.length === 1 ? 'is' : 'are'} given to it, and it is about to hear of that.`,
+    membersAndPartitions: (fact) =>
+      say`Group ${fact.group} has ${many(fact.members, 'member')} for ${many(fact.partitions, 'partition')}.`,
+    assigned: (fact) =>
+      say`${fact.partitions.join(', ')} ${fact.partitions.length === 1 ? 'is' : 'are'} given to it, and it is about to hear of that.`,
     oneMemberEach: () => say`A partition is read by one member alone, so that its order is kept.`,
     readAll: (fact) =>
       fact.position === 0
@@ -172,10 +206,13 @@ export const whyEnglish: WhyWords = {
     dryRecords: (fact) =>
       say`${many(fact.count, 'record')} above ${fact.count === 1 ? 'is' : 'are'} not committed, and nobody may read ${fact.count === 1 ? 'it' : 'them'} yet.`,
     paused: () => say`Its application has paused it: it stays in its group and fetches nothing.`,
-    processing: (fact) => say`Its application takes ${fact.processingMs} ms for each record; ${fact.waiting} ${fact.waiting === 1 ? 'waits' : 'wait'} in it.`,
-    behind: (fact) => say`It has read ${fact.key} up to ${fact.position}; the high watermark is at ${water(fact.highWatermark)}.`,
+    processing: (fact) =>
+      say`Its application takes ${fact.processingMs} ms for each record; ${fact.waiting} ${fact.waiting === 1 ? 'waits' : 'wait'} in it.`,
+    behind: (fact) =>
+      say`It has read ${fact.key} up to ${fact.position}; the high watermark is at ${water(fact.highWatermark)}.`,
     onTheWay: (fact) => say`The next records come with the next answer of ${leader(fact.brokerId)}.`,
-    openTransaction: (fact) => say`A transaction is open from offset ${fact.offset} on, and read_committed waits for its end.`,
+    openTransaction: (fact) =>
+      say`A transaction is open from offset ${fact.offset} on, and read_committed waits for its end.`,
     rebalancing: (fact) =>
       fact.readsOn
         ? say`Group ${fact.group} is rebalancing; its members read on meanwhile, and give up only what moves.`
@@ -191,7 +228,8 @@ export const whyEnglish: WhyWords = {
     ProcessResumed: (_, host) => say`${Machine(host)} went on (SIGCONT).`,
     ProcessStarting: (_, host) => say`${Machine(host)} was started.`,
     PoweredOff: (_, host) => say`${Machine(host)} ${span('out', 'lost power')}.`,
-    LinkCut: (event, host) => say`The cable between ${machine(host)} and ${machine(event.to)} was ${span('out', 'cut')}.`,
+    LinkCut: (event, host) =>
+      say`The cable between ${machine(host)} and ${machine(event.to)} was ${span('out', 'cut')}.`,
     LinkHealed: (event, host) => say`The cable between ${machine(host)} and ${machine(event.to)} was mended.`,
     BrokerFailureHandled: (event, host) =>
       say`The controller, ${machine(host)}, saw that ${brokers(event.brokerIds)} ${event.brokerIds.length === 1 ? 'was' : 'were'} gone.`,
@@ -205,7 +243,8 @@ export const whyEnglish: WhyWords = {
         : say`The controller made ${leader(event.leader)} the leader of ${partitionName(event)}, in epoch ${event.leaderEpoch}${event.strategy === 'unclean' ? ', by an unclean election' : ''}.`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
-      if (removed.length > 0) return say`The ISR of ${partitionName(event)} became ${isr(event.isr)}, without broker ${idList(removed, '?')}.`;
+      if (removed.length > 0)
+        return say`The ISR of ${partitionName(event)} became ${isr(event.isr)}, without broker ${idList(removed, '?')}.`;
       return say`The ISR of ${partitionName(event)} became ${isr(event.isr)}${added.length === 0 ? '' : `, with broker ${idList(added, '?')}`}.`;
     },
     IsrChangeRequested: (event) =>
@@ -217,27 +256,36 @@ export const whyEnglish: WhyWords = {
     LeaderEpochRaised: (event) => say`${partitionName(event)} began epoch ${event.leaderEpoch} under the same leader.`,
     ReassignmentStarted: (event) =>
       say`A move of ${partitionName(event)} began${event.adding.length === 0 ? '' : `, towards ${brokers(event.adding)}`}${event.removing.length === 0 ? '' : `, away from ${brokers(event.removing)}`}.`,
-    LogDirFailed: (event) => say`Broker ${event.brokerId} took its log directory ${event.dir} ${span('out', 'offline')} (${event.error}).`,
+    LogDirFailed: (event) =>
+      say`Broker ${event.brokerId} took its log directory ${event.dir} ${span('out', 'offline')} (${event.error}).`,
     LogDirFailureHandled: () => say`The controller heard that a log directory had failed.`,
     DiskBroken: (_, host) => say`A disk of ${machine(host)} ${span('out', 'broke')}.`,
     DiskFilled: (_, host) => say`The disk of ${machine(host)} was ${span('out', 'full')}.`,
     PageCorrupted: (event, host) => say`A bit of ${event.path} ${span('out', 'flipped')} on ${machine(host)}.`,
     TransactionBegun: (event) => say`${event.client} began a transaction.`,
-    LogTruncated: (event) => say`Broker ${event.brokerId} cut its log of ${partitionName(event)} back from ${event.from} to ${event.to}.`,
+    LogTruncated: (event) =>
+      say`Broker ${event.brokerId} cut its log of ${partitionName(event)} back from ${event.from} to ${event.to}.`,
     RecordsAppended: (event) =>
-      event.role === 'leader' ? say`${Leader(event.brokerId)} wrote ${offsets(event)}.` : say`Broker ${event.brokerId} copied ${offsets(event)}.`,
-    HighWatermarkAdvanced: (event) => say`The high watermark rose from ${event.previous} to ${water(event.highWatermark)}.`,
+      event.role === 'leader'
+        ? say`${Leader(event.brokerId)} wrote ${offsets(event)}.`
+        : say`Broker ${event.brokerId} copied ${offsets(event)}.`,
+    HighWatermarkAdvanced: (event) =>
+      say`The high watermark rose from ${event.previous} to ${water(event.highWatermark)}.`,
     RequestRefused: (event) => say`Broker ${event.brokerId} refused it: ${span('out', event.error)}.`,
     RecordsFailed: (event) => say`${event.client} gave up ${many(event.recordCount, 'record')}.`,
-    ControllerElected: (event) => say`${span('control', `Broker ${event.brokerId}`)} was the first to create /controller.`,
+    ControllerElected: (event) =>
+      say`${span('control', `Broker ${event.brokerId}`)} was the first to create /controller.`,
     ZooKeeperSessionClosed: (event) =>
       say`${registeredBroker(event) === null ? 'A client' : `Broker ${registeredBroker(event)}`} closed its ZooKeeper session.`,
     ZooKeeperQuorumLost: (event) => say`zk${event.server} ${span('out', 'fell out of the quorum')}.`,
     ZooKeeperLeaderEstablished: (event) =>
       say`zk${event.server} was elected, with ${event.followers.length === 0 ? 'nobody' : event.followers.map((id) => `zk${id}`).join(' and ')}.`,
-    GroupRebalanceStarted: (event) => say`${event.clientId} ${REBALANCE_REASONS[event.reason]}, so group ${event.groupId} rebalanced.`,
+    GroupRebalanceStarted: (event) =>
+      say`${event.clientId} ${REBALANCE_REASONS[event.reason]}, so group ${event.groupId} rebalanced.`,
     GroupMemberRemoved: (event) =>
-      event.reason === 'left' ? say`${event.clientId} left group ${event.groupId}.` : say`The coordinator had waited for ${event.clientId} in vain.`,
+      event.reason === 'left'
+        ? say`${event.clientId} left group ${event.groupId}.`
+        : say`The coordinator had waited for ${event.clientId} in vain.`,
   },
   command: commandInEnglish,
 };
@@ -270,7 +318,9 @@ function commandInEnglish(command: Command): Sentence {
     case 'freeDisk':
       return say`Somebody put the disk of ${machine(command.machine)} right.`;
     case 'electLeaders':
-      return command.electionType === 'PREFERRED' ? say`Somebody asked for the preferred leader.` : say`Somebody asked for an unclean election.`;
+      return command.electionType === 'PREFERRED'
+        ? say`Somebody asked for the preferred leader.`
+        : say`Somebody asked for an unclean election.`;
     case 'createTopic':
       return say`Somebody created topic ${command.topic}.`;
     case 'createPartitions':

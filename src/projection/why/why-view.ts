@@ -28,12 +28,21 @@ export type WhySubject =
   | { readonly type: 'leads'; readonly key: PartitionKey; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch }
   | { readonly type: 'nobodyLeads'; readonly key: PartitionKey }
   | { readonly type: 'inIsr' | 'outOfIsr'; readonly key: PartitionKey; readonly brokerId: BrokerId }
-  | { readonly type: 'produceWaits' | 'produceDone' | 'consumerIdle' | 'consumerStands' | 'machineUp' | 'machineDown'; readonly host: HostName }
+  | {
+      readonly type: 'produceWaits' | 'produceDone' | 'consumerIdle' | 'consumerStands' | 'machineUp' | 'machineDown';
+      readonly host: HostName;
+    }
   | { readonly type: 'produceRefused'; readonly host: HostName; readonly error: string }
   | { readonly type: 'consumerLags'; readonly host: HostName; readonly lag: number }
   | { readonly type: 'controller'; readonly brokerId: BrokerId }
   | { readonly type: 'noController' | 'quorum' | 'noQuorum' }
-  | { readonly type: 'message'; readonly from: HostName; readonly to: HostName; readonly api: string; readonly answer: boolean }
+  | {
+      readonly type: 'message';
+      readonly from: HostName;
+      readonly to: HostName;
+      readonly api: string;
+      readonly answer: boolean;
+    }
   | { readonly type: 'recordLost'; readonly key: PartitionKey; readonly offset: Offset; readonly end: Offset }
   | { readonly type: 'event'; readonly host: HostName; readonly event: ToldEvent };
 
@@ -51,12 +60,27 @@ export type WhyFact =
 /** Why the water of a partition stands where it stands. */
 export type WaterFact =
   | { readonly type: 'leastEnd'; readonly isr: readonly BrokerId[]; readonly offset: Offset }
-  | { readonly type: 'notFetched'; readonly brokerId: BrokerId; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch }
-  | { readonly type: 'fetchedUpTo'; readonly brokerId: BrokerId; readonly offset: Offset; readonly logEndOffset: Offset }
+  | {
+      readonly type: 'notFetched';
+      readonly brokerId: BrokerId;
+      readonly leader: BrokerId;
+      readonly leaderEpoch: LeaderEpoch;
+    }
+  | {
+      readonly type: 'fetchedUpTo';
+      readonly brokerId: BrokerId;
+      readonly offset: Offset;
+      readonly logEndOffset: Offset;
+    }
   | { readonly type: 'allHave'; readonly offset: Offset }
   | { readonly type: 'underMinIsr'; readonly count: number; readonly minIsr: number }
   /** min.insync.replicas is more than there are replicas, and so asks for all of them. */
-  | { readonly type: 'underAllReplicas'; readonly count: number; readonly replicaCount: number; readonly minIsr: number }
+  | {
+      readonly type: 'underAllReplicas';
+      readonly count: number;
+      readonly replicaCount: number;
+      readonly minIsr: number;
+    }
   | { readonly type: 'leaderDown'; readonly leader: BrokerId }
   /** The broker that is to lead runs, and the directory with this log has failed. */
   | { readonly type: 'logOffline'; readonly leader: BrokerId }
@@ -70,13 +94,24 @@ export type WaterFact =
 
 export type ClusterFact =
   /** It stays in the ISR for as long as `replica.lag.time.max.ms` lets it. */
-  | { readonly type: 'mayLag'; readonly brokerId: BrokerId; readonly maxLagMs: number; readonly untilUs: InstantUs; readonly isOver: boolean }
+  | {
+      readonly type: 'mayLag';
+      readonly brokerId: BrokerId;
+      readonly maxLagMs: number;
+      readonly untilUs: InstantUs;
+      readonly isOver: boolean;
+    }
   /** A follower was not caught up for `replica.lag.time.max.ms`, and its leader asked to take it out of the ISR. */
   | { readonly type: 'lagged'; readonly brokerId: BrokerId; readonly leader: BrokerId; readonly maxLagMs: number }
   | { readonly type: 'sessionExpired'; readonly brokerId: BrokerId; readonly timeoutMs: number }
   /** ZooKeeper still counts on a broker that says nothing. */
   | { readonly type: 'sessionLasts'; readonly brokerId: BrokerId; readonly timeoutMs: number }
-  | { readonly type: 'needsHighWatermark'; readonly brokerId: BrokerId; readonly offset: Offset; readonly highWatermark: Offset }
+  | {
+      readonly type: 'needsHighWatermark';
+      readonly brokerId: BrokerId;
+      readonly offset: Offset;
+      readonly highWatermark: Offset;
+    }
   | { readonly type: 'caughtUp'; readonly brokerId: BrokerId; readonly offset: Offset }
   /** `running`: the most servers that run and reach one of them. */
   | { readonly type: 'quorum'; readonly running: number; readonly servers: number; readonly needed: number }
@@ -108,7 +143,13 @@ export type ClusterFact =
   /** It named an epoch that the one who was asked had not heard of. */
   | { readonly type: 'ahead'; readonly from: string; readonly brokerId: BrokerId }
   /** Why the new leader lacked them: it was elected from outside the ISR, was in it before it had copied them, or had lost its copy. */
-  | { readonly type: 'notCopied'; readonly brokerId: BrokerId; readonly offset: Offset; readonly end: Offset; readonly as: 'outsider' | 'member' | 'loser' }
+  | {
+      readonly type: 'notCopied';
+      readonly brokerId: BrokerId;
+      readonly offset: Offset;
+      readonly end: Offset;
+      readonly as: 'outsider' | 'member' | 'loser';
+    }
   | {
       readonly type: 'acknowledged';
       readonly client: HostName;
@@ -138,7 +179,13 @@ export type RefusalFact =
   /** The controller did not count it as live: it had asked to shut down, or had no registration. */
   | { readonly type: 'ineligible'; readonly brokerId: BrokerId; readonly isStopping: boolean }
   /** `bound`: the end of the log for an offset above it, else its start. */
-  | { readonly type: 'outOfRange'; readonly from: string; readonly brokerId: BrokerId; readonly offset: Offset; readonly bound: Offset };
+  | {
+      readonly type: 'outOfRange';
+      readonly from: string;
+      readonly brokerId: BrokerId;
+      readonly offset: Offset;
+      readonly bound: Offset;
+    };
 
 /** Whose epoch is over, and who ended it. */
 export type FenceFact =
@@ -146,10 +193,20 @@ export type FenceFact =
   /** `brokerId` is the one that refuses. */
   | { readonly type: 'newerController'; readonly brokerId: BrokerId; readonly controllerEpoch: number }
   /** A request for `brokerId`, by the broker epoch that the controller knew. */
-  | { readonly type: 'oldRegistration'; readonly controllerId: BrokerId; readonly brokerId: BrokerId; readonly brokerEpoch: number }
+  | {
+      readonly type: 'oldRegistration';
+      readonly controllerId: BrokerId;
+      readonly brokerId: BrokerId;
+      readonly brokerEpoch: number;
+    }
   | { readonly type: 'registeredAgain'; readonly brokerId: BrokerId; readonly brokerEpoch: number }
   | { readonly type: 'oldLeader'; readonly brokerId: BrokerId; readonly key: PartitionKey }
-  | { readonly type: 'oldProducer'; readonly client: HostName; readonly transactionalId: string; readonly producerEpoch: number }
+  | {
+      readonly type: 'oldProducer';
+      readonly client: HostName;
+      readonly transactionalId: string;
+      readonly producerEpoch: number;
+    }
   | { readonly type: 'idTaken'; readonly client: HostName; readonly transactionalId: string };
 
 /** What became of a command of the admin client, and what stood in its way. */
@@ -171,13 +228,23 @@ export type AdminFact =
 
 export type ClientFact =
   | { readonly type: 'requestAt'; readonly client: HostName; readonly brokerId: BrokerId; readonly key: PartitionKey }
-  | { readonly type: 'acksAll'; readonly brokerId: BrokerId; readonly requiredOffset: Offset; readonly highWatermark: Offset }
+  | {
+      readonly type: 'acksAll';
+      readonly brokerId: BrokerId;
+      readonly requiredOffset: Offset;
+      readonly highWatermark: Offset;
+    }
   | { readonly type: 'recordsWait'; readonly client: HostName; readonly count: number; readonly key: PartitionKey }
   | { readonly type: 'lingers'; readonly client: HostName }
   /** A call of a transactional producer returns when its coordinator has answered. */
   | { readonly type: 'awaitsCoordinator'; readonly transactionalId: string; readonly operation: string }
   | { readonly type: 'allAcknowledged'; readonly client: HostName; readonly count: number }
-  | { readonly type: 'membersAndPartitions'; readonly group: string; readonly members: number; readonly partitions: number }
+  | {
+      readonly type: 'membersAndPartitions';
+      readonly group: string;
+      readonly members: number;
+      readonly partitions: number;
+    }
   | { readonly type: 'oneMemberEach' }
   /** The coordinator has given it these; it hears of it with the next answer. */
   | { readonly type: 'assigned'; readonly client: HostName; readonly partitions: readonly PartitionKey[] }
@@ -185,7 +252,13 @@ export type ClientFact =
   | { readonly type: 'dryRecords'; readonly key: PartitionKey; readonly count: number }
   | { readonly type: 'paused'; readonly client: HostName }
   | { readonly type: 'processing'; readonly client: HostName; readonly processingMs: number; readonly waiting: number }
-  | { readonly type: 'behind'; readonly client: HostName; readonly key: PartitionKey; readonly position: Offset; readonly highWatermark: Offset }
+  | {
+      readonly type: 'behind';
+      readonly client: HostName;
+      readonly key: PartitionKey;
+      readonly position: Offset;
+      readonly highWatermark: Offset;
+    }
   | { readonly type: 'onTheWay'; readonly client: HostName; readonly brokerId: BrokerId }
   | { readonly type: 'openTransaction'; readonly key: PartitionKey; readonly offset: Offset }
   /** `readsOn`: its members keep their partitions meanwhile, and give up only what moves. */

@@ -24,9 +24,13 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
     expect(run.hasStep(event), JSON.stringify(event)).toBe(true);
     if (message !== null) expect(run.hasMessage(message.id), message.api).toBe(true);
     if (fact.type === 'event')
-      expect(run.log.some((record) => record.event === fact.event || JSON.stringify([record.id, record.event]) === JSON.stringify([event, fact.event]))).toBe(
-        true,
-      );
+      expect(
+        run.log.some(
+          (record) =>
+            record.event === fact.event ||
+            JSON.stringify([record.id, record.event]) === JSON.stringify([event, fact.event]),
+        ),
+      ).toBe(true);
     for (const language of ['en', 'ko'] as const) {
       const text = plainText(tellFact(language, fact));
       expect(text).toMatch(/^[^.].*\.$/);
@@ -36,7 +40,8 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
       expect(text.split(/\. /).length, text).toBeLessThanOrEqual(2);
     }
   }
-  for (const language of ['en', 'ko'] as const) expect(plainText(tellSubject(language, answer.subject))).toMatch(/[.?]$/);
+  for (const language of ['en', 'ko'] as const)
+    expect(plainText(tellSubject(language, answer.subject))).toMatch(/[.?]$/);
   return answer;
 }
 
@@ -45,7 +50,9 @@ function expectTrue(run: AskedRun, fact: WhyFact, key: string): void {
   switch (fact.type) {
     case 'leastEnd': {
       const { log, role } = leaderOf(run, key);
-      const ends = role.followers.filter(({ brokerId }) => role.committedIsr.includes(brokerId)).map(({ logEndOffset }) => logEndOffset);
+      const ends = role.followers
+        .filter(({ brokerId }) => role.committedIsr.includes(brokerId))
+        .map(({ logEndOffset }) => logEndOffset);
       expect(fact).toEqual({ type: 'leastEnd', isr: role.committedIsr, offset: log.highWatermark });
       return expect(Math.min(log.logEndOffset, ...ends)).toBeGreaterThanOrEqual(log.highWatermark);
     }
@@ -61,7 +68,8 @@ function expectTrue(run: AskedRun, fact: WhyFact, key: string): void {
     case 'acksAll':
       return expect(leaderOf(run, key).log.highWatermark).toBeLessThan(fact.requiredOffset);
     case 'readAll': {
-      const process = run.world.runners.find(({ environment }) => environment.spec.host === fact.client)?.state.process.state;
+      const process = run.world.runners.find(({ environment }) => environment.spec.host === fact.client)?.state.process
+        .state;
       const part = process?.kind === 'consumer' ? mapGet(process.state.partitions, fact.key) : undefined;
       return expect(part?.position).toBe(fact.position);
     }
@@ -69,7 +77,10 @@ function expectTrue(run: AskedRun, fact: WhyFact, key: string): void {
   }
 }
 
-function factOf<Type extends WhyFact['type']>({ steps }: WhyAnswer, type: Type): Extract<WhyFact, { readonly type: Type }> {
+function factOf<Type extends WhyFact['type']>(
+  { steps }: WhyAnswer,
+  type: Type,
+): Extract<WhyFact, { readonly type: Type }> {
   const found = steps.find(({ fact }) => fact.type === type)?.fact;
   if (found === undefined) throw new Error(`no ${type}`);
   return found as Extract<WhyFact, { readonly type: Type }>;
@@ -79,7 +90,10 @@ function factOf<Type extends WhyFact['type']>({ steps }: WhyAnswer, type: Type):
 function leaderOf(run: AskedRun, key: string) {
   for (const { state } of run.world.runners) {
     const process = state.process.state;
-    const partition = process?.kind === 'kafka' && process.state.broker !== null ? mapGet(process.state.broker.partitions, key) : undefined;
+    const partition =
+      process?.kind === 'kafka' && process.state.broker !== null
+        ? mapGet(process.state.broker.partitions, key)
+        : undefined;
     if (partition?.role.kind === 'leader') return { log: partition.log, role: partition.role };
   }
   throw new Error(`nobody leads ${key}`);
@@ -115,9 +129,19 @@ describe('kill the leader', () => {
   });
 
   test('[R4] [R5] a message on its way comes from the election that it tells of, not from the request before it', () => {
-    for (let ms = 35_640; ms < 37_000 && !run.view().messages.some(({ api }) => api === 'LeaderAndIsr'); ms += 50) run.playTo(ms);
-    const ask = (api: string): WhyAnswer => sound(run, run.ask({ kind: 'message', id: run.view().messages.find((message) => message.api === api)?.id ?? -1 }));
-    expect(types(ask('LeaderAndIsr'))).toEqual(['LeaderElected', 'BrokerFailureHandled', 'sessionExpired', 'ProcessKilled']);
+    for (let ms = 35_640; ms < 37_000 && !run.view().messages.some(({ api }) => api === 'LeaderAndIsr'); ms += 50)
+      run.playTo(ms);
+    const ask = (api: string): WhyAnswer =>
+      sound(
+        run,
+        run.ask({ kind: 'message', id: run.view().messages.find((message) => message.api === api)?.id ?? -1 }),
+      );
+    expect(types(ask('LeaderAndIsr'))).toEqual([
+      'LeaderElected',
+      'BrokerFailureHandled',
+      'sessionExpired',
+      'ProcessKilled',
+    ]);
     expect(types(ask('Metadata'))).toEqual(['saysAgain']);
   });
 
@@ -138,7 +162,11 @@ describe('kill the leader', () => {
       '브로커 1이 강제 종료되었습니다(SIGKILL).',
     ]);
     expect(answer.steps.at(-1)?.event?.atUs).toBe(26_000_000);
-    expect(types(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 })))).toEqual(['IsrChanged', 'lagged', 'ProcessKilled']);
+    expect(types(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 })))).toEqual([
+      'IsrChanged',
+      'lagged',
+      'ProcessKilled',
+    ]);
     sound(run, run.askEvent('BrokerFailureHandled'));
     expect(types(sound(run, run.askEvent('ProcessKilled')))).toEqual(['command']);
   });
@@ -159,14 +187,18 @@ test('[R1] the water has moved: who was the last to copy, and who wrote', () => 
   const answer = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
   const { highWatermark } = leaderOf(run, 'orders-0').log;
   const offset = highWatermark - 1;
-  const copies = run.log.flatMap(({ event }) => (event.type === 'RecordsAppended' && event.logEndOffset === highWatermark ? [event.brokerId] : []));
+  const copies = run.log.flatMap(({ event }) =>
+    event.type === 'RecordsAppended' && event.logEndOffset === highWatermark ? [event.brokerId] : [],
+  );
   expect(copies).toHaveLength(3);
   expect(told(answer).slice(1)).toEqual([
     `The high watermark rose from ${offset} to ${highWatermark}.`,
     `Broker ${copies.at(-1)} was the last in the ISR to copy offset ${offset}.`,
     `Broker 1 wrote offset ${offset}.`,
   ]);
-  expect(told(answer, 'ko')[2]).toMatch(new RegExp(`^ISR에서 브로커 ${copies.at(-1)}[이가] 마지막으로 오프셋 ${offset}[을를] 복제했습니다.$`));
+  expect(told(answer, 'ko')[2]).toMatch(
+    new RegExp(`^ISR에서 브로커 ${copies.at(-1)}[이가] 마지막으로 오프셋 ${offset}[을를] 복제했습니다.$`),
+  );
   expect(answer.steps[2]?.message).toMatchObject({ api: 'Fetch', from: `b${copies.at(-1)}` });
 });
 
@@ -186,12 +218,25 @@ test('[R1] a record is refused, and water stands, as two of three were told to s
   run.playTo(54_000);
   const refused = sound(run, run.askEvent('RecordsFailed'));
   expect(refused.subject).toEqual({ type: 'produceRefused', host: 'producer-all', error: 'NOT_ENOUGH_REPLICAS' });
-  expect(types(refused)).toEqual(['RecordsFailed', 'RequestRefused', 'underMinIsr', 'ProcessStopping', 'ProcessStopping']);
+  expect(types(refused)).toEqual([
+    'RecordsFailed',
+    'RequestRefused',
+    'underMinIsr',
+    'ProcessStopping',
+    'ProcessStopping',
+  ]);
   expect(factOf(refused, 'underMinIsr')).toEqual({ type: 'underMinIsr', count: 1, minIsr: 2 });
-  expect(types(sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' })))).toEqual(['underMinIsr', 'ProcessStopping', 'ProcessStopping']);
+  expect(types(sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' })))).toEqual([
+    'underMinIsr',
+    'ProcessStopping',
+    'ProcessStopping',
+  ]);
   const idle = sound(run, run.ask({ kind: 'machine', host: 'consumer-1' }));
   expect(factOf(idle, 'dryRecords').count).toBe(1);
-  expect(types(sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 3 })))).toEqual(['IsrChanged', 'ProcessStopping']);
+  expect(types(sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 3 })))).toEqual([
+    'IsrChanged',
+    'ProcessStopping',
+  ]);
 });
 
 test('[R4] no quorum: nobody can decide, and each missing server has its own reason', () => {
@@ -201,7 +246,13 @@ test('[R4] no quorum: nobody can decide, and each missing server has its own rea
   expect(answer.subject.type).toBe('noQuorum');
   expect(factOf(answer, 'quorum')).toEqual({ type: 'quorum', running: 1, servers: 3, needed: 2 });
   expect(answer.steps.slice(1).map(({ host }) => host)).toEqual(['zk1', 'zk2']);
-  expect(types(sound(run, run.ask({ kind: 'leader', key: 'orders-0' })))).toEqual(['leaderDown', 'ProcessKilled', 'quorum', 'ProcessKilled', 'ProcessKilled']);
+  expect(types(sound(run, run.ask({ kind: 'leader', key: 'orders-0' })))).toEqual([
+    'leaderDown',
+    'ProcessKilled',
+    'quorum',
+    'ProcessKilled',
+    'ProcessKilled',
+  ]);
   sound(run, run.askEvent('ZooKeeperQuorumLost'));
 });
 
@@ -210,7 +261,12 @@ test('[R1] a consumer is idle: more members than partitions; and one lags as its
   run.playTo(50_000);
   const answer = sound(run, run.ask({ kind: 'machine', host: 'consumer-4' }));
   expect(answer.subject).toEqual({ type: 'consumerIdle', host: 'consumer-4' });
-  expect(factOf(answer, 'membersAndPartitions')).toEqual({ type: 'membersAndPartitions', group: 'billing', members: 4, partitions: 3 });
+  expect(factOf(answer, 'membersAndPartitions')).toEqual({
+    type: 'membersAndPartitions',
+    group: 'billing',
+    members: 4,
+    partitions: 3,
+  });
   expect(types(answer)).toContain('GroupRebalanceStarted');
   run.playTo(75_000);
   expect(types(sound(run, run.askEvent('GroupMemberRemoved')))).toEqual(['ProcessKilled']);

@@ -8,10 +8,19 @@ type StateFact = Exclude<WhyFact, { readonly type: 'event' | 'command' }>;
 /** All that an answer says, in one language. A missing fact is a type error. */
 export interface WhyWords {
   /** What is asked, as a heading. */
-  readonly subjects: { readonly [Type in WhySubject['type']]: (subject: Extract<WhySubject, { readonly type: Type }>) => Sentence };
-  readonly facts: { readonly [Type in StateFact['type']]: (fact: Extract<StateFact, { readonly type: Type }>) => Sentence };
+  readonly subjects: {
+    readonly [Type in WhySubject['type']]: (subject: Extract<WhySubject, { readonly type: Type }>) => Sentence;
+  };
+  readonly facts: {
+    readonly [Type in StateFact['type']]: (fact: Extract<StateFact, { readonly type: Type }>) => Sentence;
+  };
   /** Events as links of a chain, shorter than the narrator has them; what is absent is told in his words. */
-  readonly events: { readonly [Type in ToldEvent['type']]?: (event: Extract<ToldEvent, { readonly type: Type }>, host: string) => Sentence };
+  readonly events: {
+    readonly [Type in ToldEvent['type']]?: (
+      event: Extract<ToldEvent, { readonly type: Type }>,
+      host: string,
+    ) => Sentence;
+  };
   readonly command: (command: Command) => Sentence;
 }
 

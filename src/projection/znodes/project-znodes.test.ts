@@ -71,7 +71,11 @@ describe('a server’s tree', () => {
       playUntil(player, ms);
       for (const row of panel.look()?.rows ?? []) told.add(row.path);
     }
-    expect([...told].toSorted()).toEqual(['/config/changes', '/config/changes/config_change_0000000000', '/config/topics/orders']);
+    expect([...told].toSorted()).toEqual([
+      '/config/changes',
+      '/config/changes/config_change_0000000000',
+      '/config/topics/orders',
+    ]);
   });
 
   test('[R1] a server that is cut off has the tree of then, and what the leader has otherwise is marked', () => {
@@ -84,7 +88,11 @@ describe('a server’s tree', () => {
     give(player, { type: 'createTopic', topic: 'payments', partitionCount: 1, replicationFactor: 1 });
     playUntil(player, 27_000);
     const view = wholeOf(player, behind);
-    expect(rowAt(view, '/config/topics/orders')).toMatchObject({ presence: 'here', stat: { version: 0 }, leaderHas: { version: 1 } });
+    expect(rowAt(view, '/config/topics/orders')).toMatchObject({
+      presence: 'here',
+      stat: { version: 0 },
+      leaderHas: { version: 1 },
+    });
     expect(rowAt(view, '/brokers/topics/payments')).toMatchObject({ presence: 'ahead' });
     expect(rowAt(view, '/controller')).toMatchObject({ presence: 'here', leaderHas: null });
     expect(view.head.lastZxid).toBeLessThan(view.head.leader?.lastZxid ?? 0);
@@ -97,10 +105,17 @@ describe('a server’s tree', () => {
     panel.look();
     const owner = rowAt(panel.view(), '/brokers/ids/1')?.stat?.ephemeralOwner;
     expect(panel.view().head.sessions.find((session) => session.sessionId === owner)).toMatchObject({ client: 'b1' });
-    expect(rowAt(panel.view(), '/controller')?.watchers.map((one) => `${one.client} ${one.list}`)).toEqual(['b1 data', 'b2 data', 'b3 data']);
+    expect(rowAt(panel.view(), '/controller')?.watchers.map((one) => `${one.client} ${one.list}`)).toEqual([
+      'b1 data',
+      'b2 data',
+      'b3 data',
+    ]);
     const controller = `b${(JSON.parse(rowAt(panel.view(), '/controller')?.data ?? '{}') as { brokerid?: number }).brokerid}`;
     expect(rowAt(panel.view(), '/brokers/ids')?.watchers).toMatchObject([{ client: controller, list: 'child' }]);
-    expect(rowAt(panel.view(), '/admin/reassign_partitions')).toMatchObject({ presence: 'awaited', watchers: [{ client: controller }] });
+    expect(rowAt(panel.view(), '/admin/reassign_partitions')).toMatchObject({
+      presence: 'awaited',
+      watchers: [{ client: controller }],
+    });
     give(player, { type: 'killProcess', machine: 'b1' });
     const seen: string[] = [];
     for (let ms = 22_000; ms < 45_000; ms += 100) {
@@ -116,11 +131,16 @@ describe('a server’s tree', () => {
 });
 
 test('[R1] lines are the children of what is open, numbers by their size', () => {
-  const player = newPlayer({ ...firstLook, commands: [{ atMs: 21_000, command: { type: 'createPartitions', topic: 'orders', totalCount: 12 } }] });
+  const player = newPlayer({
+    ...firstLook,
+    commands: [{ atMs: 21_000, command: { type: 'createPartitions', topic: 'orders', totalCount: 12 } }],
+  });
   playUntil(player, 26_000);
   const { children } = wholeOf(player, 'zk1');
   const open = new Set(['/brokers', '/brokers/topics', '/brokers/topics/orders', '/brokers/topics/orders/partitions']);
   const lines = treeLines(children, (path) => open.has(path));
-  expect(lines.filter((line) => line.level === 5).map((line) => line.name)).toEqual(Array.from({ length: 12 }, (_, i) => String(i)));
+  expect(lines.filter((line) => line.level === 5).map((line) => line.name)).toEqual(
+    Array.from({ length: 12 }, (_, i) => String(i)),
+  );
   expect(lines.find((line) => line.path === '/brokers/ids')).toMatchObject({ childCount: 3, isOpen: false, level: 2 });
 });

@@ -42,7 +42,8 @@ export function projectZnodes(
   const chosen = servers.find((server) => server.host === host);
   if (chosen === undefined) return null;
   const image = before?.host === host ? before : null;
-  if (image !== null && image.gone.size === 0 && image.servers.every((server, i) => server.state === servers[i]?.state)) return { image, delta: null };
+  if (image !== null && image.gone.size === 0 && image.servers.every((server, i) => server.state === servers[i]?.state))
+    return { image, delta: null };
   const leader = servers.find((server) => server.state?.leading?.stage === 'broadcast') ?? null;
   const tree = chosen.state?.tree ?? null;
   const leaderTree = leader === null || leader === chosen ? null : (leader.state?.tree ?? null);
@@ -77,7 +78,12 @@ function seenZxid({ servers }: ZnodesImage): Zxid {
 function serversOf(world: World): Server[] {
   return world.runners.flatMap(({ environment, state }) =>
     environment.spec.process.kind === 'zooKeeper'
-      ? [{ host: environment.spec.host, state: state.process.state?.kind === 'zooKeeper' ? state.process.state.state : null }]
+      ? [
+          {
+            host: environment.spec.host,
+            state: state.process.state?.kind === 'zooKeeper' ? state.process.state.state : null,
+          },
+        ]
       : [],
   );
 }
@@ -102,11 +108,14 @@ function changedPaths(image: ZnodesImage | null, sight: Sight): readonly string[
   const isOther = (before: ZnodeTree | null, now: ZnodeTree | null): boolean => (before === null) !== (now === null);
   if (image !== null && (isOther(image.leaderTree, sight.leaderTree) || isOther(image.tree, sight.tree))) {
     // Whom to compare with, or whether there is anything to compare, is another question now: every path is asked anew.
-    for (const tree of [image.leaderTree, sight.leaderTree, sight.tree]) for (const path of mapKeys(nodesOf(tree))) paths.add(path);
-    for (const { state } of sight.servers) for (const key of mapKeys(state?.watches ?? NO_WATCHES)) paths.add(key.slice(key.indexOf(':') + 1));
+    for (const tree of [image.leaderTree, sight.leaderTree, sight.tree])
+      for (const path of mapKeys(nodesOf(tree))) paths.add(path);
+    for (const { state } of sight.servers)
+      for (const key of mapKeys(state?.watches ?? NO_WATCHES)) paths.add(key.slice(key.indexOf(':') + 1));
   } else for (const path of changedKeys(nodesOf(image?.leaderTree), nodesOf(sight.leaderTree))) paths.add(path);
   sight.servers.forEach(({ state }, i) => {
-    for (const key of changedKeys(image?.servers[i]?.state?.watches ?? NO_WATCHES, state?.watches ?? NO_WATCHES)) paths.add(key.slice(key.indexOf(':') + 1));
+    for (const key of changedKeys(image?.servers[i]?.state?.watches ?? NO_WATCHES, state?.watches ?? NO_WATCHES))
+      paths.add(key.slice(key.indexOf(':') + 1));
   });
   return [...paths];
 }
@@ -117,7 +126,8 @@ function rowOf(sight: Sight, path: string): ZnodeRow | null {
   const watchers = watchersOf(sight.servers, path);
   const node = own ?? theirs;
   if (sight.tree === null || (node === undefined && watchers.length === 0)) return null;
-  if (node === undefined) return { path, presence: 'awaited', data: '', stat: null, changedAtUs: null, leaderHas: null, watchers };
+  if (node === undefined)
+    return { path, presence: 'awaited', data: '', stat: null, changedAtUs: null, leaderHas: null, watchers };
   return {
     path,
     presence: own === undefined ? 'ahead' : 'here',
@@ -138,7 +148,15 @@ function differenceOf(own: Znode, theirs: Znode | undefined): ZnodeRow['leaderHa
 function goneRow(image: ZnodesImage | null, path: string, nowUs: InstantUs): ZnodeRow | null {
   const node = image === null || image.tree === null ? undefined : mapGet(image.tree.nodes, path);
   if (node === undefined) return image?.gone.get(path) ?? null;
-  return { path, presence: 'gone', data: node.data, stat: statOf(node), changedAtUs: nowUs, leaderHas: null, watchers: [] };
+  return {
+    path,
+    presence: 'gone',
+    data: node.data,
+    stat: statOf(node),
+    changedAtUs: nowUs,
+    leaderHas: null,
+    watchers: [],
+  };
 }
 
 function watchersOf(servers: readonly Server[], path: string): readonly Watcher[] {

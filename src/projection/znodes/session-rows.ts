@@ -37,7 +37,11 @@ function registeredId(body: TransactionBody): string | null {
 }
 
 /** Who has a session, as the server knows it; when it ends is known to the leader alone. */
-export function sessionsOf(tree: ZnodeTree, tracked: PersistentMap<TrackedSession> | null, names: ClientNames): readonly SessionRow[] {
+export function sessionsOf(
+  tree: ZnodeTree,
+  tracked: PersistentMap<TrackedSession> | null,
+  names: ClientNames,
+): readonly SessionRow[] {
   return mapEntries(tree.sessions).map(([sessionId, timeoutMs]) => ({
     sessionId,
     client: names.get(sessionId) ?? null,
@@ -51,13 +55,21 @@ const SHOWN_TRANSACTIONS = 24;
 const SHOWN_STEPS = 8;
 
 /** The end of the transaction log, as far as it is applied. */
-export function transactionsOf({ log, tree }: ZooKeeperState, facts: { readonly names: ClientNames; readonly epochMs: number }): readonly TransactionRow[] {
+export function transactionsOf(
+  { log, tree }: ZooKeeperState,
+  facts: { readonly names: ClientNames; readonly epochMs: number },
+): readonly TransactionRow[] {
   const rows: TransactionRow[] = [];
   for (let i = log.transactions.length - 1; i >= 0 && rows.length < SHOWN_TRANSACTIONS; i--) {
     const entry = arrayGet(log.transactions, i);
     if (entry === undefined || entry.transaction.zxid > tree.lastZxid) continue;
     const { zxid, timeMs, sessionId, xid, body } = entry.transaction;
-    rows.push({ zxid, atUs: (timeMs - facts.epochMs) * 1000, client: facts.names.get(sessionId) ?? null, steps: stepsOf(body, xid).slice(0, SHOWN_STEPS) });
+    rows.push({
+      zxid,
+      atUs: (timeMs - facts.epochMs) * 1000,
+      client: facts.names.get(sessionId) ?? null,
+      steps: stepsOf(body, xid).slice(0, SHOWN_STEPS),
+    });
   }
   return rows;
 }

@@ -10,12 +10,27 @@ function layOut(value: unknown, indent: string): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map((item) => layOut(item, indent)).join(', ')}]`;
   const inner = `${indent}  `;
-  const fields = Object.entries(value).map(([name, field]) => `${inner}${JSON.stringify(name)}: ${layOut(field, inner)}`);
+  const fields = Object.entries(value).map(
+    ([name, field]) => `${inner}${JSON.stringify(name)}: ${layOut(field, inner)}`,
+  );
   return fields.length === 0 ? '{}' : `{\n${fields.join(',\n')}\n${indent}}`;
 }
 
 /** What says most of a znode, in this order; Kafka writes fields in that of a hash map. */
-const TELLING = ['leader', 'isr', 'leader_epoch', 'brokerid', 'host', 'port', 'rack', 'partitions', 'adding_replicas', 'removing_replicas', 'config', 'id'];
+const TELLING = [
+  'leader',
+  'isr',
+  'leader_epoch',
+  'brokerid',
+  'host',
+  'port',
+  'rack',
+  'partitions',
+  'adding_replicas',
+  'removing_replicas',
+  'config',
+  'id',
+];
 
 /** What a line of the tree has room for: names with their values, the telling ones first, without the version of the format. */
 export function briefText(data: string): string {

@@ -13,11 +13,13 @@ export interface ZnodesView {
 /** The tree after a delta; null before the first whole one. */
 export function applyZnodes(before: ZnodesView | null, delta: ZnodesDelta): ZnodesView | null {
   if (before === null && !delta.whole) return null;
-  let { rows, children } = before === null || delta.whole ? { rows: emptyMap<ZnodeRow>(), children: emptyMap<readonly string[]>() } : before;
+  let { rows, children } =
+    before === null || delta.whole ? { rows: emptyMap<ZnodeRow>(), children: emptyMap<readonly string[]>() } : before;
   const came = new Map<string, string[]>();
   const went = new Map<string, Set<string>>();
   for (const row of delta.rows) {
-    if (mapGet(rows, row.path) === undefined && row.path !== '/') listAt(came, parentPath(row.path)).push(nameOfPath(row.path));
+    if (mapGet(rows, row.path) === undefined && row.path !== '/')
+      listAt(came, parentPath(row.path)).push(nameOfPath(row.path));
     rows = mapSet(rows, row.path, row);
   }
   for (const path of delta.removed) {
@@ -26,7 +28,8 @@ export function applyZnodes(before: ZnodesView | null, delta: ZnodesDelta): Znod
     went.set(parentPath(path), names);
     rows = mapDelete(rows, path);
   }
-  for (const [path, names] of came) children = mapSet(children, path, [...(mapGet(children, path) ?? []), ...names].toSorted(byNumberThenName));
+  for (const [path, names] of came)
+    children = mapSet(children, path, [...(mapGet(children, path) ?? []), ...names].toSorted(byNumberThenName));
   for (const [path, names] of went) {
     const left = (mapGet(children, path) ?? []).filter((name) => !names.has(name));
     children = left.length === 0 ? mapDelete(children, path) : mapSet(children, path, left);

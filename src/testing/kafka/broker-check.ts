@@ -41,7 +41,11 @@ interface Site {
  * A real ZooKeeper starts on the disk of our ZooKeeper server, a real broker on that of our broker; a real consumer reads everything; a real
  * producer adds to it; and our log loads what the real broker leaves.
  */
-export async function checkBroker(classPath: string, run: { readonly folder: string; readonly logDirs: readonly string[] }, checks: Checks): Promise<void> {
+export async function checkBroker(
+  classPath: string,
+  run: { readonly folder: string; readonly logDirs: readonly string[] },
+  checks: Checks,
+): Promise<void> {
   const { folder } = run;
   const disks = join(folder, 'disks');
   // The only log dir is the whole disk.
@@ -51,18 +55,32 @@ export async function checkBroker(classPath: string, run: { readonly folder: str
   const zooKeeperPort = await freePort();
   const brokerPort = await freePort();
   const site: Site = { classPath, disks, logDirs, folder, address: `127.0.0.1:${brokerPort}` };
-  const zooKeeper = Server.start('ZooKeeper', { program: 'java', words: zooKeeperWords(site, zooKeeperPort) }, join(folder, 'zookeeper.txt'));
+  const zooKeeper = Server.start(
+    'ZooKeeper',
+    { program: 'java', words: zooKeeperWords(site, zooKeeperPort) },
+    join(folder, 'zookeeper.txt'),
+  );
   let broker: Server | null = null;
   try {
     await zooKeeper.said(/Snapshot loaded/, START_MS);
-    checks.check('the real ZooKeeper comes to the digests that our transactions name', linesWith(zooKeeper.log, /Digests? (are|is) not matching|mismatch/i));
-    broker = Server.start('Kafka', { program: 'java', words: brokerWords(site, zooKeeperPort, brokerPort) }, join(folder, 'kafka.txt'));
+    checks.check(
+      'the real ZooKeeper comes to the digests that our transactions name',
+      linesWith(zooKeeper.log, /Digests? (are|is) not matching|mismatch/i),
+    );
+    broker = Server.start(
+      'Kafka',
+      { program: 'java', words: brokerWords(site, zooKeeperPort, brokerPort) },
+      join(folder, 'kafka.txt'),
+    );
     await broker.said(/\[KafkaServer id=1\] started/, START_MS);
     checkStart(broker, checks);
     checkGroup(site, checks);
     checkServed(site, checks, 'what we wrote');
     checkWrites(site, checks);
-    checks.check('the real broker stops in order', (await broker.stop(STOP_MS)) ? null : `it did not end in ${STOP_MS} ms`);
+    checks.check(
+      'the real broker stops in order',
+      (await broker.stop(STOP_MS)) ? null : `it did not end in ${STOP_MS} ms`,
+    );
     for (const dir of logDirs) for (const { title, problem } of loadRealLogs(dir)) checks.check(title, problem);
   } finally {
     broker?.kill();
@@ -70,11 +88,17 @@ export async function checkBroker(classPath: string, run: { readonly folder: str
   }
 }
 
-function playHandover({ folder, logDirs }: { readonly folder: string; readonly logDirs: readonly string[] }, disks: string): string | null {
+function playHandover(
+  { folder, logDirs }: { readonly folder: string; readonly logDirs: readonly string[] },
+  disks: string,
+): string | null {
   const path = join(folder, 'handover.json');
   writeFileSync(path, JSON.stringify(handoverScenario(Date.now(), logDirs)));
   const said: string[] = [];
-  const status = runCli(['run', path, '--disk-out', disks], { out: (line) => said.push(line), err: (line) => said.push(line) });
+  const status = runCli(['run', path, '--disk-out', disks], {
+    out: (line) => said.push(line),
+    err: (line) => said.push(line),
+  });
   return status === 0 ? null : said.slice(-5).join('\n');
 }
 
@@ -104,11 +128,18 @@ function logsOf(logDir: string, topic: string): readonly string[] {
 
 function zooKeeperWords({ classPath, disks, folder }: Site, port: number): readonly string[] {
   const config = join(folder, 'zoo.cfg');
-  writeFileSync(config, `tickTime=2000\ndataDir=${join(disks, 'zk1')}\nclientPort=${port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n`);
+  writeFileSync(
+    config,
+    `tickTime=2000\ndataDir=${join(disks, 'zk1')}\nclientPort=${port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n`,
+  );
   return ['-Xmx256m', '-cp', classPath, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', config];
 }
 
-function brokerWords({ classPath, logDirs, folder, address }: Site, zooKeeperPort: number, brokerPort: number): readonly string[] {
+function brokerWords(
+  { classPath, logDirs, folder, address }: Site,
+  zooKeeperPort: number,
+  brokerPort: number,
+): readonly string[] {
   const config = join(folder, 'server.properties');
   const lines = [
     'broker.id=1',
@@ -138,7 +169,10 @@ function checkStart(broker: Server, checks: Checks): void {
     skippedCount(lines) === partitions ? null : `it skips recovery of ${skippedCount(lines)} logs of ${partitions}`,
   );
   const complaints = lines.filter((line) => COMPLAINT.test(line) && !/Skipping recovery/.test(line));
-  checks.check('the real broker has no complaint of our files', complaints.length === 0 ? null : complaints.slice(0, 5).join('\n'));
+  checks.check(
+    'the real broker has no complaint of our files',
+    complaints.length === 0 ? null : complaints.slice(0, 5).join('\n'),
+  );
 }
 
 /** Logs whose recovery is skipped; a broker says it for each log dir. */
@@ -149,16 +183,26 @@ function skippedCount(lines: readonly string[]): number {
 /** The group that our coordinator wrote down: its members with what they own, and its offsets, as a real coordinator reads them. */
 function checkGroup(site: Site, checks: Checks): void {
   const logDir = site.logDirs.find((dir) => logsOf(dir, GROUP_METADATA_TOPIC).length > 0) ?? '';
-  const [group] = readGroups(batchesOf(logDir, { topic: GROUP_METADATA_TOPIC, partition: 0 }), { partition: 0, nowMs: 0, codecs: NO_CODECS });
+  const [group] = readGroups(batchesOf(logDir, { topic: GROUP_METADATA_TOPIC, partition: 0 }), {
+    partition: 0,
+    nowMs: 0,
+    codecs: NO_CODECS,
+  });
   const title = 'a real coordinator takes over the group that ours wrote down';
-  if (group === undefined || group.members.size !== 2 || group.offsets.size === 0) return checks.check(title, 'there is no group with two members and offsets');
+  if (group === undefined || group.members.size !== 2 || group.offsets.size === 0)
+    return checks.check(title, 'there is no group with two members and offsets');
   const members = membersOf(group).map(({ memberId, clientId, clientHost, assignment }) =>
     [memberId, clientId, clientHost, assignedPartitions(assignment).toSorted().join(',')].join(' '),
   );
-  const offsets = mapValues(group.offsets).map(({ topic, partition, offset, leaderEpoch }) => `${topic}-${partition} ${offset} ${leaderEpoch}`);
+  const offsets = mapValues(group.offsets).map(
+    ({ topic, partition, offset, leaderEpoch }) => `${topic}-${partition} ${offset} ${leaderEpoch}`,
+  );
   const told = client(site, ['group', site.address, '0', HANDOVER_GROUP]);
   const expected = [`${group.state} ${group.protocolName}`, ...members, ...offsets].join('\n');
-  checks.check(title, told.status === 0 ? difference(sorted(told.out), sorted(expected)) : told.err.split('\n').slice(-5).join('\n'));
+  checks.check(
+    title,
+    told.status === 0 ? difference(sorted(told.out), sorted(expected)) : told.err.split('\n').slice(-5).join('\n'),
+  );
 }
 
 /** Everything the logs hold, by our own reading, beside what a real consumer is served. */
@@ -169,7 +213,11 @@ function checkServed(site: Site, checks: Checks, what: string): void {
     const expected = recordLines(site.logDirs.flatMap((dir) => logsOf(dir, topic)));
     const title = `a real consumer is served ${what}: ${expected.length} records of ${topic}`;
     if (served.status !== 0) checks.check(title, served.err.split('\n').slice(-5).join('\n'));
-    else checks.check(title, expected.length === 0 ? 'there are none' : difference(sorted(served.out), sorted(expected.join('\n'))));
+    else
+      checks.check(
+        title,
+        expected.length === 0 ? 'there are none' : difference(sorted(served.out), sorted(expected.join('\n'))),
+      );
   }
 }
 
@@ -182,11 +230,21 @@ function sorted(lines: string): string {
 }
 
 function checkWrites(site: Site, checks: Checks): void {
-  const { status, err } = client(site, ['write', site.address, String(WRITTEN_COUNT), ...ALL_CODECS.map((codec) => `${topicOf(codec)}=${codec}`)]);
-  checks.check('a real producer adds to our logs, in all codecs', status === 0 ? null : err.split('\n').slice(-5).join('\n'));
+  const { status, err } = client(site, [
+    'write',
+    site.address,
+    String(WRITTEN_COUNT),
+    ...ALL_CODECS.map((codec) => `${topicOf(codec)}=${codec}`),
+  ]);
+  checks.check(
+    'a real producer adds to our logs, in all codecs',
+    status === 0 ? null : err.split('\n').slice(-5).join('\n'),
+  );
   checkServed(site, checks, 'both');
 }
 
 function client({ classPath }: Site, words: readonly string[]): ReturnType<typeof runProgram> {
-  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, CLIENT, ...words], { timeoutMs: CLIENT_MS });
+  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, CLIENT, ...words], {
+    timeoutMs: CLIENT_MS,
+  });
 }

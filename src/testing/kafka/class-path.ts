@@ -34,14 +34,28 @@ export function missingPrograms(): string | null {
 
 /** The class path of a real Kafka, resolved by Maven into its own cache; where the answer is kept lies outside of this project too. */
 export function kafkaClassPath(): string {
-  const folder = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'highwater', `kafka-${KAFKA_VERSION}-with-tools`);
+  const folder = join(
+    process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),
+    'highwater',
+    `kafka-${KAFKA_VERSION}-with-tools`,
+  );
   const answer = join(folder, 'class-path.txt');
   const kept = existsSync(answer) ? readFileSync(answer, 'utf8').trim() : '';
   if (kept !== '' && kept.split(':').every((jar) => existsSync(jar))) return kept;
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'pom.xml'), POM);
-  const words = ['-B', '-q', '-f', join(folder, 'pom.xml'), 'dependency:build-classpath', `-Dmdep.outputFile=${answer}`];
+  const words = [
+    '-B',
+    '-q',
+    '-f',
+    join(folder, 'pom.xml'),
+    'dependency:build-classpath',
+    `-Dmdep.outputFile=${answer}`,
+  ];
   const { status, out, err } = runProgram('mvn', words, { timeoutMs: RESOLVE_MS });
-  if (status !== 0) throw new Error(`Maven could not resolve Kafka ${KAFKA_VERSION}:\n${(out + err).split('\n').slice(0, 8).join('\n')}`);
+  if (status !== 0)
+    throw new Error(
+      `Maven could not resolve Kafka ${KAFKA_VERSION}:\n${(out + err).split('\n').slice(0, 8).join('\n')}`,
+    );
   return readFileSync(answer, 'utf8').trim();
 }

@@ -1,7 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { brokerProperties } from '../../playground/export/compose-file.ts';
 import type { RealCluster } from '../../playground/export/real-cluster.ts';
-import { configsCommand, consumerCommand, producerCommand, topicCommand } from '../../playground/export/tool-commands.ts';
+import {
+  configsCommand,
+  consumerCommand,
+  producerCommand,
+  topicCommand,
+} from '../../playground/export/tool-commands.ts';
 import { builtInScenarios } from '../../playground/scenarios/built-in-scenarios.ts';
 import { runProgram } from './java-process.ts';
 import type { Checks } from './report.ts';
@@ -10,13 +15,25 @@ const BOOTSTRAP = 'b1:9092,b2:9092';
 
 /** What a docker-compose file of every shipped scenario calls, read by Kafka's own tools; and one call with a wrong option, which they must refuse. */
 export function checkComposeCommands(classPath: string, checks: Checks): void {
-  const altered = (['default', 1] as const).map((broker) => configsCommand({ broker, configs: { 'log.cleanup.policy': 'compact,delete' } }, BOOTSTRAP));
-  const calls = [...builtInScenarios.flatMap(({ cluster }) => callsOf(cluster)), ...altered.map(({ tool, words }) => [tool, ...words])];
-  const program = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-cp', classPath, fileURLToPath(new URL('ToolOptions.java', import.meta.url))];
+  const altered = (['default', 1] as const).map((broker) =>
+    configsCommand({ broker, configs: { 'log.cleanup.policy': 'compact,delete' } }, BOOTSTRAP),
+  );
+  const calls = [
+    ...builtInScenarios.flatMap(({ cluster }) => callsOf(cluster)),
+    ...altered.map(({ tool, words }) => [tool, ...words]),
+  ];
+  const program = [
+    '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
+    '-cp',
+    classPath,
+    fileURLToPath(new URL('ToolOptions.java', import.meta.url)),
+  ];
   const lines = [...calls, ['kafka-topics.sh', '--create', '--replicas', '1']].map((call) => JSON.stringify(call));
   const { out, err } = runProgram('java', program, { timeoutMs: 180_000, input: `${lines.join('\n')}\n` });
   const verdicts = out.trimEnd().split('\n');
-  const refused = calls.flatMap((call, i) => (verdicts[i] === 'ok' ? [] : [`${call.join(' ')}: ${verdicts[i] ?? err}`]));
+  const refused = calls.flatMap((call, i) =>
+    verdicts[i] === 'ok' ? [] : [`${call.join(' ')}: ${verdicts[i] ?? err}`],
+  );
   checks.check(
     `Kafka's tools take the ${calls.length} commands that rebuild the shipped scenarios`,
     refused.length === 0 ? null : refused.slice(0, 5).join('\n'),

@@ -57,13 +57,19 @@ const PROBES = [
 /** Kafka's own definitions beside the recorded ones, its judgement of values beside ours, and the recorded calls given to a real broker again. */
 export async function checkConfigs(classPath: string, folder: string, checks: Checks): Promise<void> {
   const definitions = java(classPath, [pathOf('KafkaConfigs.java'), 'definitions']);
-  checks.check('the table of configs is what Kafka defines', difference(definitions.out, readFileSync(pathOf('../goldens/configs/definitions.jsonl'), 'utf8')));
+  checks.check(
+    'the table of configs is what Kafka defines',
+    difference(definitions.out, readFileSync(pathOf('../goldens/configs/definitions.jsonl'), 'utf8')),
+  );
   checkJudgement(java(classPath, [pathOf('KafkaConfigs.java'), 'judge', ...PROBES]).out, checks);
   await checkCalls(classPath, folder, checks);
 }
 
 function java(classPath: string, words: readonly string[], input = ''): ReturnType<typeof runProgram> {
-  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-cp', classPath, ...words], { timeoutMs: CALLS_MS, input });
+  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-cp', classPath, ...words], {
+    timeoutMs: CALLS_MS,
+    input,
+  });
 }
 
 /** Classes are not loaded here, and a few validators of KRaft and tiered storage are code of their own. */
@@ -80,13 +86,18 @@ function checkJudgement(verdicts: string, checks: Checks): void {
       PROBES.forEach((probe, i) => {
         count += 1;
         const ours = judgeConfig(def, probe);
-        if (ours !== (theirs[i] ?? null)) problems.push(`${owner} ${name}=${probe}\nKafka:     ${theirs[i]}\nHighwater: ${ours}`);
+        if (ours !== (theirs[i] ?? null))
+          problems.push(`${owner} ${name}=${probe}\nKafka:     ${theirs[i]}\nHighwater: ${ours}`);
       });
   }
   const title = `${count} values are judged as Kafka judges them, and in its words`;
   checks.check(
     title,
-    count < 10_000 ? `only ${count} could be compared` : problems.length === 0 ? null : `${problems.length} are not\n${problems.slice(0, 5).join('\n')}`,
+    count < 10_000
+      ? `only ${count} could be compared`
+      : problems.length === 0
+        ? null
+        : `${problems.length} are not\n${problems.slice(0, 5).join('\n')}`,
   );
 }
 
@@ -115,17 +126,29 @@ async function checkCalls(classPath: string, folder: string, checks: Checks): Pr
       .join(''),
   );
   const start = (name: string, words: readonly string[]): Server =>
-    Server.start(name, { program: 'java', words: ['-Xmx400m', '-cp', classPath, ...words] }, join(folder, `${name}.txt`));
+    Server.start(
+      name,
+      { program: 'java', words: ['-Xmx400m', '-cp', classPath, ...words] },
+      join(folder, `${name}.txt`),
+    );
   const zooKeeper = start('ZooKeeper', ['org.apache.zookeeper.server.quorum.QuorumPeerMain', join(folder, 'zoo.cfg')]);
   let broker: Server | null = null;
   try {
     await zooKeeper.said(/binding to port|Snapshot loaded/, START_MS);
     broker = start('Kafka', ['kafka.Kafka', join(folder, 'server.properties')]);
     await broker.said(/\[KafkaServer id=1\] started/, START_MS);
-    const calls = lines.map((line) => JSON.stringify({ ...(JSON.parse(line) as object), answer: undefined })).join('\n');
+    const calls = lines
+      .map((line) => JSON.stringify({ ...(JSON.parse(line) as object), answer: undefined }))
+      .join('\n');
     const { out, err } = java(classPath, [pathOf('KafkaAdmin.java'), `127.0.0.1:${brokerPort}`], `${calls}\n`);
-    const asRecorded = Object.entries(site).reduce((text, [name, here]) => text.replaceAll(here, server[name] ?? here), out);
-    checks.check(`${lines.length} calls about configs are answered as recorded`, out === '' ? err : difference(asRecorded.trim(), lines.join('\n')));
+    const asRecorded = Object.entries(site).reduce(
+      (text, [name, here]) => text.replaceAll(here, server[name] ?? here),
+      out,
+    );
+    checks.check(
+      `${lines.length} calls about configs are answered as recorded`,
+      out === '' ? err : difference(asRecorded.trim(), lines.join('\n')),
+    );
     await broker.stop(STOP_MS);
   } finally {
     broker?.kill();

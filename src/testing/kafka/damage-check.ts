@@ -45,7 +45,9 @@ export function checkDamage(classPath: string, folder: string, checks: Checks): 
     const damaged = join(folder, `damage-${lost}`);
     cpSync(join(folder, 'damage'), damaged, { recursive: true });
     writeFileSync(join(damaged, segment.paths.log), bytes);
-    const theirs = runProgram('java', ['-cp', classPath, READER, join(damaged, FOLDER), String(log.logEndOffset)], { timeoutMs: READ_MS });
+    const theirs = runProgram('java', ['-cp', classPath, READER, join(damaged, FOLDER), String(log.logEndOffset)], {
+      timeoutMs: READ_MS,
+    });
     const title = `a batch with a damaged length at offset ${lost}: the same offsets can be read`;
     checks.check(title, theirs.status === 0 ? difference(theirs.out, ourReads(filesIn(damaged))) : theirs.err);
   }
@@ -70,21 +72,33 @@ export function checkRecovery(classPath: string, folder: string, checks: Checks)
     const at = (i * 7919 + 13) % log.length;
     if (i < FLIPS && isOutsideCrc(log, at)) continue;
     const name = `${String(i).padStart(3, '0')}-${i < FLIPS ? 'flip' : 'cut'}-${at}`;
-    const bytes = i < FLIPS ? log.map((byte, place) => (place === at ? byte ^ (1 << (i % 8)) : byte)) : log.slice(0, at);
+    const bytes =
+      i < FLIPS ? log.map((byte, place) => (place === at ? byte ^ (1 << (i % 8)) : byte)) : log.slice(0, at);
     mkdirSync(join(cases, name), { recursive: true });
     for (const suffix of ['.index', '.timeindex', '.txnindex'])
       if (existsSync(join(folder, 'recovery', STEM + suffix)))
-        copyFileSync(join(folder, 'recovery', STEM + suffix), join(cases, name, `${STEM.slice(FOLDER.length)}${suffix}`));
+        copyFileSync(
+          join(folder, 'recovery', STEM + suffix),
+          join(cases, name, `${STEM.slice(FOLDER.length)}${suffix}`),
+        );
     writeFileSync(join(cases, name, `${STEM.slice(FOLDER.length)}.log`), bytes);
     ours.push(`${name} ${recovered(filesOf(join(cases, name)))}\n`);
   }
   const theirs = runProgram('java', ['-cp', classPath, RECOVERER, cases], { timeoutMs: READ_MS });
-  checks.check(`${ours.length} damaged segments: recovery leaves the same bytes`, theirs.status === 0 ? difference(theirs.out, ours.join('')) : theirs.err);
+  checks.check(
+    `${ours.length} damaged segments: recovery leaves the same bytes`,
+    theirs.status === 0 ? difference(theirs.out, ours.join('')) : theirs.err,
+  );
 }
 
 function isOutsideCrc(log: Uint8Array, at: number): boolean {
   let start = 0;
-  for (let batch = batchBytesAt(log, start); batch !== null && start + batch.length <= at; batch = batchBytesAt(log, start)) start += batch.length;
+  for (
+    let batch = batchBytesAt(log, start);
+    batch !== null && start + batch.length <= at;
+    batch = batchBytesAt(log, start)
+  )
+    start += batch.length;
   const place = at - start;
   return place < 8 || (place >= 12 && place < 16);
 }
@@ -121,5 +135,8 @@ function filesIn(folder: string): FileTree {
 
 /** A partition's folder, under whatever name, as that of our log. */
 function filesOf(folder: string): FileTree {
-  return readdirSync(folder).reduce((files, name) => replaceFile(files, `${FOLDER}/${name}`, new Uint8Array(readFileSync(join(folder, name)))), emptyTree());
+  return readdirSync(folder).reduce(
+    (files, name) => replaceFile(files, `${FOLDER}/${name}`, new Uint8Array(readFileSync(join(folder, name)))),
+    emptyTree(),
+  );
 }

@@ -25,13 +25,21 @@ export function checkDumps(classPath: string, folder: string, checks: Checks): v
   for (const codec of ALL_CODECS) {
     const files = writeSegments(codec, join(folder, `written-${codec}`)).filter((path) => DUMPED.test(path));
     for (const options of codec === 'none' || codec === 'zstd' ? OPTIONS : OPTIONS.slice(0, 1))
-      compareDumps(`${files.length} files of our own, codec ${codec}, ${options.join(' ') || 'no option'}`, { classPath, files, options }, checks);
+      compareDumps(
+        `${files.length} files of our own, codec ${codec}, ${options.join(' ') || 'no option'}`,
+        { classPath, files, options },
+        checks,
+      );
   }
   for (const topic of readdirSync(GOLDENS).filter((name) => statSync(join(GOLDENS, name)).isDirectory())) {
     const files = readdirSync(join(GOLDENS, topic))
       .filter((name) => DUMPED.test(name))
       .map((name) => join(GOLDENS, topic, name));
-    compareDumps(`${files.length} recorded files of ${topic}`, { classPath, files, options: ['--print-data-log'] }, checks);
+    compareDumps(
+      `${files.length} recorded files of ${topic}`,
+      { classPath, files, options: ['--print-data-log'] },
+      checks,
+    );
   }
   checkSpoiltFiles(classPath, folder, checks);
 }
@@ -69,7 +77,10 @@ function theirDump({ classPath, files, options }: Dump): { readonly out: string;
 function ourDump({ files, options }: Dump): { readonly out: string; readonly err: string } {
   const out: string[] = [];
   const err: string[] = [];
-  runCli(['dump-log', '--files', files.join(','), ...options], { out: (line) => out.push(line), err: (line) => err.push(line) });
+  runCli(['dump-log', '--files', files.join(','), ...options], {
+    out: (line) => out.push(line),
+    err: (line) => err.push(line),
+  });
   return { out: out.map((line) => `${line}\n`).join(''), err: err.join('\n') };
 }
 
@@ -82,7 +93,11 @@ const flipped =
 
 const SPOILT: readonly (readonly [string, string, Spoil])[] = [
   ['a flipped bit in a record', 'g-none-0/00000000000000000120.log', flipped(900)],
-  ['a batch length of nothing', 'g-none-0/00000000000000000120.log', (bytes) => bytes.map((byte, i) => (i >= 8 && i < 12 ? 0 : byte))],
+  [
+    'a batch length of nothing',
+    'g-none-0/00000000000000000120.log',
+    (bytes) => bytes.map((byte, i) => (i >= 8 && i < 12 ? 0 : byte)),
+  ],
   ['a cut log', 'g-none-0/00000000000000000120.log', (bytes) => bytes.slice(0, 1700)],
   ['a wrong offset in an index', 'g-none-0/00000000000000000120.index', flipped(3)],
   ['a position beyond the log', 'g-none-0/00000000000000000120.index', flipped(4)],

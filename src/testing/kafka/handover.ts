@@ -46,7 +46,11 @@ export function handoverScenario(nowMs: number, logDirs: readonly string[]): Sce
       // Their sessions outlast the move.
       consumers: ['consumer-1', 'consumer-2'].map((name) => ({
         name,
-        config: { configs: { 'session.timeout.ms': '1200000', 'auto.offset.reset': 'earliest' }, topic: topicOf('none'), group: HANDOVER_GROUP },
+        config: {
+          configs: { 'session.timeout.ms': '1200000', 'auto.offset.reset': 'earliest' },
+          topic: topicOf('none'),
+          group: HANDOVER_GROUP,
+        },
       })),
     },
     commands: [

@@ -9,9 +9,19 @@ export interface Ended {
 }
 
 /** Runs a program to its end, or until its time is over (status null). */
-export function runProgram(program: string, words: readonly string[], options: { readonly timeoutMs: number; readonly input?: string }): Ended {
+export function runProgram(
+  program: string,
+  words: readonly string[],
+  options: { readonly timeoutMs: number; readonly input?: string },
+): Ended {
   const { timeoutMs, input = '' } = options;
-  const ended = spawnSync(program, words, { encoding: 'utf8', timeout: timeoutMs, killSignal: 'SIGKILL', input, maxBuffer: 1 << 28 });
+  const ended = spawnSync(program, words, {
+    encoding: 'utf8',
+    timeout: timeoutMs,
+    killSignal: 'SIGKILL',
+    input,
+    maxBuffer: 1 << 28,
+  });
   return {
     status: ended.status,
     out: ended.stdout ?? '',
@@ -31,7 +41,11 @@ export class Server {
     this.logPath = logPath;
   }
 
-  static start(name: string, command: { readonly program: string; readonly words: readonly string[] }, logPath: string): Server {
+  static start(
+    name: string,
+    command: { readonly program: string; readonly words: readonly string[] },
+    logPath: string,
+  ): Server {
     const log = openSync(logPath, 'w');
     const child = spawn(command.program, command.words, { stdio: ['ignore', log, log] });
     closeSync(log);
@@ -50,8 +64,10 @@ export class Server {
   async said(pattern: RegExp, timeoutMs: number): Promise<void> {
     const untilMs = performance.now() + timeoutMs;
     while (!pattern.test(this.log)) {
-      if (this.hasEnded) throw new Error(`${this.name} ended before it said ${pattern.source}:\n${lastLines(this.log)}`);
-      if (performance.now() > untilMs) throw new Error(`${this.name} did not say ${pattern.source} in ${timeoutMs} ms:\n${lastLines(this.log)}`);
+      if (this.hasEnded)
+        throw new Error(`${this.name} ended before it said ${pattern.source}:\n${lastLines(this.log)}`);
+      if (performance.now() > untilMs)
+        throw new Error(`${this.name} did not say ${pattern.source} in ${timeoutMs} ms:\n${lastLines(this.log)}`);
       await pause(100);
     }
   }

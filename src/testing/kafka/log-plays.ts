@@ -27,7 +27,12 @@ const PLAYER = fileURLToPath(new URL('PlayLog.java', import.meta.url));
 const PLAY_MS = 400_000;
 const PLAYS = 30;
 const STEPS = 200;
-const SMALL: ConfigTexts = { 'segment.bytes': '900', 'index.interval.bytes': '150', 'segment.index.bytes': '96', 'file.delete.delay.ms': '1000' };
+const SMALL: ConfigTexts = {
+  'segment.bytes': '900',
+  'index.interval.bytes': '150',
+  'segment.index.bytes': '96',
+  'file.delete.delay.ms': '1000',
+};
 /** What is set besides, in turn. */
 const CONFIGS: readonly ConfigTexts[] = [
   { 'retention.ms': '20000' },
@@ -35,7 +40,12 @@ const CONFIGS: readonly ConfigTexts[] = [
   { 'message.timestamp.type': 'LogAppendTime', 'segment.ms': '5000' },
   { 'flush.messages': '7' },
   { 'cleanup.policy': 'compact', 'delete.retention.ms': '9000' },
-  { 'cleanup.policy': 'compact,delete', 'retention.ms': '30000', 'min.compaction.lag.ms': '2000', 'max.compaction.lag.ms': '9000' },
+  {
+    'cleanup.policy': 'compact,delete',
+    'retention.ms': '30000',
+    'min.compaction.lag.ms': '2000',
+    'max.compaction.lag.ms': '9000',
+  },
   { 'message.timestamp.before.max.ms': '2500', 'message.timestamp.after.max.ms': '2500', 'max.message.bytes': '300' },
 ];
 
@@ -44,16 +54,25 @@ const CONFIGS: readonly ConfigTexts[] = [
  * byte, after each.
  */
 export function checkPlays(classPath: string, folder: string, checks: Checks, count = PLAYS): void {
-  const plays = Array.from({ length: count }, (_, i) => playOne(join(folder, 'plays', String(i + 1).padStart(3, '0')), i + 1));
-  const { status, err } = runProgram('java', [...QUIETLY, '-cp', classPath, PLAYER, join(folder, 'plays')], { timeoutMs: PLAY_MS });
-  if (status !== 0) return checks.check('operations by chance on a log', status === null ? `no end after ${PLAY_MS} ms` : err);
-  for (const { title, own, answers } of plays) checks.check(title, difference(readFileSync(join(own, 'answers'), 'utf8'), answers));
+  const plays = Array.from({ length: count }, (_, i) =>
+    playOne(join(folder, 'plays', String(i + 1).padStart(3, '0')), i + 1),
+  );
+  const { status, err } = runProgram('java', [...QUIETLY, '-cp', classPath, PLAYER, join(folder, 'plays')], {
+    timeoutMs: PLAY_MS,
+  });
+  if (status !== 0)
+    return checks.check('operations by chance on a log', status === null ? `no end after ${PLAY_MS} ms` : err);
+  for (const { title, own, answers } of plays)
+    checks.check(title, difference(readFileSync(join(own, 'answers'), 'utf8'), answers));
 }
 
 const QUIETLY = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off'];
 
 /** Our half of a play, and the script for the other. */
-function playOne(own: string, seed: number): { readonly title: string; readonly own: string; readonly answers: string } {
+function playOne(
+  own: string,
+  seed: number,
+): { readonly title: string; readonly own: string; readonly answers: string } {
   const configs = { ...SMALL, ...CONFIGS[seed % CONFIGS.length] };
   const play = new Play(seed, configs);
   const script = [
@@ -103,7 +122,8 @@ class Play {
   /** An operation that makes sense now, most of the time. */
   next(): string {
     const { log } = this;
-    const offset = (): number => Math.max(0, log.logStartOffset - 2) + this.draw(log.logEndOffset - log.logStartOffset + 4);
+    const offset = (): number =>
+      Math.max(0, log.logStartOffset - 2) + this.draw(log.logEndOffset - log.logStartOffset + 4);
     if (this.compacts && this.draw(15) === 0) return 'clean';
     const chance = this.draw(100);
     if (chance < 45) return `leader ${this.epoch} ${hexOf(this.clientBatch())}`;
@@ -131,7 +151,10 @@ class Play {
     const expected = this.sequences.get(producerId) ?? 0;
     const baseSequence = Math.max(0, expected - (this.draw(8) === 0 ? count : 0) + (this.draw(20) === 0 ? 1 : 0));
     if (producerId >= 0 && baseSequence === expected) this.sequences.set(producerId, expected + count);
-    return this.batch(count, producerId < 0 ? {} : { producerId, producerEpoch: 0, baseSequence, isTransactional: producerId === 8 });
+    return this.batch(
+      count,
+      producerId < 0 ? {} : { producerId, producerEpoch: 0, baseSequence, isTransactional: producerId === 8 },
+    );
   }
 
   private batch(count: number, fields: BatchFields): Uint8Array {
@@ -145,8 +168,16 @@ class Play {
   }
 
   private marker(): Uint8Array {
-    const ends = { producerId: 8, producerEpoch: 0, coordinatorEpoch: 0, result: this.draw(2) === 0 ? ('COMMIT' as const) : ('ABORT' as const) };
-    return buildEndTxnMarker({ ...ends, timestampMs: this.disk.scope.context.nowMs, baseOffset: 0, partitionLeaderEpoch: -1 }, allocate);
+    const ends = {
+      producerId: 8,
+      producerEpoch: 0,
+      coordinatorEpoch: 0,
+      result: this.draw(2) === 0 ? ('COMMIT' as const) : ('ABORT' as const),
+    };
+    return buildEndTxnMarker(
+      { ...ends, timestampMs: this.disk.scope.context.nowMs, baseOffset: 0, partitionLeaderEpoch: -1 },
+      allocate,
+    );
   }
 
   /** Up to three batches as a leader would give them, the first at the end of the log, seldom behind or before it. */
@@ -179,7 +210,14 @@ class Play {
     switch (what) {
       case 'leader':
       case 'marker':
-        return this.appended(appendAsLeader(log, batchesOf(words[1]), { leaderEpoch: number, origin: what === 'leader' ? 'client' : 'coordinator' }, scope));
+        return this.appended(
+          appendAsLeader(
+            log,
+            batchesOf(words[1]),
+            { leaderEpoch: number, origin: what === 'leader' ? 'client' : 'coordinator' },
+            scope,
+          ),
+        );
       case 'follower':
         return this.appended(appendAsFollower(log, batchesOf(words[1]), scope, number));
       case 'hw':
@@ -208,7 +246,12 @@ class Play {
       case 'clean': {
         const cleanable = cleanableOf(log, this.cleaned, scope.context.nowMs);
         if (cleanable.cleanableBytes === 0) return 'nothing to clean';
-        const { log: cleaned, endOffset } = cleanLog(log, cleanable, { ...CLEANER_DEFAULTS, dedupeBufferBytes: 24_000 }, scope);
+        const { log: cleaned, endOffset } = cleanLog(
+          log,
+          cleanable,
+          { ...CLEANER_DEFAULTS, dedupeBufferBytes: 24_000 },
+          scope,
+        );
         this.log = cleaned;
         this.cleaned = endOffset;
         return `cleaned ${endOffset}`;
@@ -220,17 +263,29 @@ class Play {
       case 'stop':
         closeLog(log, scope);
         perform(disk);
-        this.log = reload(disk, { cleanShutdown: true, logStartOffset: log.logStartOffset, recoveryPoint: log.logEndOffset, configs: this.configs }).log;
+        this.log = reload(disk, {
+          cleanShutdown: true,
+          logStartOffset: log.logStartOffset,
+          recoveryPoint: log.logEndOffset,
+          configs: this.configs,
+        }).log;
         return 'started again';
       default:
-        this.log = reload(disk, { cleanShutdown: false, logStartOffset: log.logStartOffset, recoveryPoint: log.recoveryPoint, configs: this.configs }).log;
+        this.log = reload(disk, {
+          cleanShutdown: false,
+          logStartOffset: log.logStartOffset,
+          recoveryPoint: log.recoveryPoint,
+          configs: this.configs,
+        }).log;
         return 'recovered';
     }
   }
 
   private appended(result: AppendResult): string {
     this.log = result.log;
-    return result.error === null ? `appended ${result.info.firstOffset}-${result.info.lastOffset}` : (EXCEPTIONS[result.error] ?? result.error);
+    return result.error === null
+      ? `appended ${result.info.firstOffset}-${result.info.lastOffset}`
+      : (EXCEPTIONS[result.error] ?? result.error);
   }
 
   private listing(): string {

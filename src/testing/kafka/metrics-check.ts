@@ -12,12 +12,18 @@ const RUN_MS = 300_000;
 
 const KINDS =
   /^kafka\.(server:type=(BrokerTopicMetrics,name=\w+ |ReplicaManager|ReplicaFetcherManager|DelayedOperationPurgatory|group-coordinator-metrics)|network:type=RequestMetrics,name=(RequestsPerSec|TotalTimeMs),request=(Produce|Fetch(Consumer|Follower))\b|controller:type=(KafkaController|ControllerEventManager|ControllerStats,name=Unclean)|coordinator\.group:|producer:type=producer-metrics|consumer:type=consumer-(coordinator|fetch-manager)-metrics)/;
-const OTHER_ATTRIBUTES = / (\d+thPercentile|(Fifteen|Five)MinuteRate|MeanRate|Count|EventType|RateUnit|LatencyUnit|Max|Min|StdDev)$/;
+const OTHER_ATTRIBUTES =
+  / (\d+thPercentile|(Fifteen|Five)MinuteRate|MeanRate|Count|EventType|RateUnit|LatencyUnit|Max|Min|StdDev)$/;
 
 /** Holds the recorded names of metrics against those of a real broker, producer and consumer; with `records` they are written anew instead. */
-export async function checkMetrics(site: { readonly classPath: string; readonly folder: string; readonly records: boolean }, checks: Checks): Promise<void> {
+export async function checkMetrics(
+  site: { readonly classPath: string; readonly folder: string; readonly records: boolean },
+  checks: Checks,
+): Promise<void> {
   const words = [mkdtempSync(join(site.folder, 'metrics-')), String(await freePort()), String(await freePort())];
-  const { status, out, err } = runProgram('java', ['-Xmx512m', '-cp', site.classPath, PROGRAM, ...words], { timeoutMs: RUN_MS });
+  const { status, out, err } = runProgram('java', ['-Xmx512m', '-cp', site.classPath, PROGRAM, ...words], {
+    timeoutMs: RUN_MS,
+  });
   if (status !== 0) throw new Error(`KafkaMetricNames: ${err.split('\n').slice(0, 8).join('\n')}`);
   const names = `${out
     .split('\n')

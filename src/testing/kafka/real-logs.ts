@@ -23,7 +23,10 @@ export function loadRealLogs(logDir: string): readonly Loaded[] {
   );
   if (!checkpoint.ok) return [{ title: 'we read the checkpoint of a real broker', problem: checkpoint.message }];
   const properties = readMetaProperties(files);
-  const first: Loaded = { title: 'we read meta.properties of a real broker', problem: properties.ok ? null : properties.message };
+  const first: Loaded = {
+    title: 'we read meta.properties of a real broker',
+    problem: properties.ok ? null : properties.message,
+  };
   const partitions = checkpoint.entries.map(({ topic, partition, offset }): Loaded => {
     const title = `our log loads ${topic}-${partition} as a real broker left it, to offset ${offset}`;
     return { title, problem: loadProblem(files, { topic, partition, offset }) };
@@ -31,23 +34,42 @@ export function loadRealLogs(logDir: string): readonly Loaded[] {
   return [first, ...partitions];
 }
 
-function loadProblem(files: FileTree, log: { readonly topic: string; readonly partition: number; readonly offset: number }): string | null {
+function loadProblem(
+  files: FileTree,
+  log: { readonly topic: string; readonly partition: number; readonly offset: number },
+): string | null {
   const { topic, partition, offset } = log;
   for (const cleanShutdown of [true, false]) {
     const disk = newTestDisk(files);
-    const options = { topic, partition, logId: 1, config: testConfig(), cleanShutdown, recoveryPoint: cleanShutdown ? offset : 0, logStartOffset: 0 };
+    const options = {
+      topic,
+      partition,
+      logId: 1,
+      config: testConfig(),
+      cleanShutdown,
+      recoveryPoint: cleanShutdown ? offset : 0,
+      logStartOffset: 0,
+    };
     const loaded = loadLog(disk.files, options, disk.scope);
     if (!loaded.ok) return loaded.message;
     perform(disk);
-    if (loaded.log.logEndOffset !== offset) return `it ends at ${loaded.log.logEndOffset}${cleanShutdown ? '' : ' after recovery'}`;
+    if (loaded.log.logEndOffset !== offset)
+      return `it ends at ${loaded.log.logEndOffset}${cleanShutdown ? '' : ' after recovery'}`;
   }
   return null;
 }
 
 /** All batches of one partition in a log dir, as our log loads it. */
-export function batchesOf(logDir: string, at: { readonly topic: string; readonly partition: number }): readonly Uint8Array[] {
+export function batchesOf(
+  logDir: string,
+  at: { readonly topic: string; readonly partition: number },
+): readonly Uint8Array[] {
   const disk = newTestDisk(treeOf(logDir));
-  const loaded = loadLog(disk.files, { ...at, logId: 1, config: testConfig(), cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0 }, disk.scope);
+  const loaded = loadLog(
+    disk.files,
+    { ...at, logId: 1, config: testConfig(), cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0 },
+    disk.scope,
+  );
   if (!loaded.ok) throw new Error(loaded.message);
   return batchesBetween(loaded.log, 0, loaded.log.logEndOffset);
 }
@@ -58,7 +80,8 @@ function treeOf(logDir: string): FileTree {
     const path = join(logDir, name);
     if (!statSync(path).isDirectory()) files = replaceFile(files, name, new Uint8Array(readFileSync(path)));
     else if (parseLogDirName(name) !== null)
-      for (const file of readdirSync(path)) files = replaceFile(files, `${name}/${file}`, new Uint8Array(readFileSync(join(path, file))));
+      for (const file of readdirSync(path))
+        files = replaceFile(files, `${name}/${file}`, new Uint8Array(readFileSync(join(path, file))));
   }
   return files;
 }

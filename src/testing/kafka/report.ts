@@ -7,7 +7,11 @@ export class Checks {
   check(title: string, problem: string | null): void {
     if (problem === null) this.passed += 1;
     else this.failed += 1;
-    say(problem === null ? `  ok      ${title}` : `  FAILED  ${title}\n          ${problem.split('\n').join('\n          ')}`);
+    say(
+      problem === null
+        ? `  ok      ${title}`
+        : `  FAILED  ${title}\n          ${problem.split('\n').join('\n          ')}`,
+    );
   }
 }
 

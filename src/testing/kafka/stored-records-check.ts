@@ -8,9 +8,15 @@ const PROGRAM = fileURLToPath(new URL('StoredRecords.java', import.meta.url));
 const RUN_MS = 120_000;
 
 /** Holds the recorded keys and values of the coordinators' topics against what Kafka's classes write; with `records` they are written anew. */
-export function checkStoredRecords(site: { readonly classPath: string; readonly records: boolean }, checks: Checks): void {
+export function checkStoredRecords(
+  site: { readonly classPath: string; readonly records: boolean },
+  checks: Checks,
+): void {
   const { status, out, err } = runProgram('java', ['-cp', site.classPath, PROGRAM], { timeoutMs: RUN_MS });
   if (status !== 0) throw new Error(`StoredRecords: ${err.split('\n').slice(0, 8).join('\n')}`);
   if (site.records) writeFileSync(RECORDS, out);
-  checks.check('the recorded keys and values are those that its coordinators write', difference(out, readFileSync(RECORDS, 'utf8')));
+  checks.check(
+    'the recorded keys and values are those that its coordinators write',
+    difference(out, readFileSync(RECORDS, 'utf8')),
+  );
 }

@@ -22,7 +22,9 @@ process.exitCode = await testKafka();
 async function testKafka(): Promise<number> {
   const missing = missingPrograms();
   if (missing !== null) {
-    say(`SKIPPED: test:kafka starts a real Kafka ${KAFKA_VERSION}, which needs Java and Maven, and there is no ${missing} here.`);
+    say(
+      `SKIPPED: test:kafka starts a real Kafka ${KAFKA_VERSION}, which needs Java and Maven, and there is no ${missing} here.`,
+    );
     return 0;
   }
   const folder = mkdtempSync(join(tmpdir(), 'highwater-kafka-'));
@@ -62,7 +64,9 @@ async function checkFiles(classPath: string, folder: string, checks: Checks): Pr
 
 async function checkClusters(classPath: string, folder: string, checks: Checks): Promise<void> {
   for (const logDirs of [['data'], ['data-1', 'data-2']]) {
-    say(`Kafka ${KAFKA_VERSION} and its ZooKeeper on the disks of a run, ${logDirs.length === 1 ? 'one log dir' : 'two log dirs'}`);
+    say(
+      `Kafka ${KAFKA_VERSION} and its ZooKeeper on the disks of a run, ${logDirs.length === 1 ? 'one log dir' : 'two log dirs'}`,
+    );
     await checkBroker(classPath, { folder: mkdtempSync(join(folder, 'broker-')), logDirs }, checks);
   }
   say(`Kafka ${KAFKA_VERSION}: the znodes of a cluster that starts on nothing`);

@@ -61,7 +61,11 @@ function batchOf(i: number, codec: AnyCodec, baseOffset: number): Uint8Array {
       ? { producerId: 5, producerEpoch: 1, baseSequence: sequenceBefore(i, 5) }
       : {};
   const appendTime = i % 4 === 1 ? { logAppendTimeMs: START_MS + i * 1000 + 500 } : {};
-  const plain = buildBatch(records, { baseOffset, partitionLeaderEpoch: i < 30 ? 0 : 2, ...producer, ...appendTime }, allocate);
+  const plain = buildBatch(
+    records,
+    { baseOffset, partitionLeaderEpoch: i < 30 ? 0 : 2, ...producer, ...appendTime },
+    allocate,
+  );
   return compressBatch(plain, { codec, level: i % 2 === 0 ? null : (LEVELS[codec] ?? null) }, { codecs, allocate });
 }
 
@@ -81,7 +85,10 @@ function recordOf(i: number, j: number): RecordToWrite {
   return {
     timestamp: START_MS + i * 1000 + (j % 3 === 2 ? -700 : j * 10),
     key: j % 4 === 3 ? null : utf8Encode(`key-${(i * 7 + j) % 11}`),
-    value: j % 5 === 4 ? null : utf8Encode(`{"batch":${i},"record":${j},"what":"${j % 2 === 0 ? 'order placed' : '주문 접수'}"}`),
+    value:
+      j % 5 === 4
+        ? null
+        : utf8Encode(`{"batch":${i},"record":${j},"what":"${j % 2 === 0 ? 'order placed' : '주문 접수'}"}`),
     headers:
       j % 6 === 5
         ? [

@@ -16,16 +16,29 @@ function goldenPath(name: string): string {
 }
 
 /** Holds the recorded znodes against a real Kafka that starts on nothing; with `records` they are written anew instead. */
-export async function checkZnodes(site: { readonly classPath: string; readonly folder: string; readonly records: boolean }, checks: Checks): Promise<void> {
+export async function checkZnodes(
+  site: { readonly classPath: string; readonly folder: string; readonly records: boolean },
+  checks: Checks,
+): Promise<void> {
   const compare = (title: string, path: string, text: string): void => {
     if (site.records) writeFileSync(path, text);
     checks.check(title, difference(text, readFileSync(path, 'utf8')));
   };
-  compare('the recorded texts of znodes are what its encoders write', TEXTS, java(site.classPath, 'ZnodeTexts.java', []));
+  compare(
+    'the recorded texts of znodes are what its encoders write',
+    TEXTS,
+    java(site.classPath, 'ZnodeTexts.java', []),
+  );
   compare('the recorded znodes are those of a cluster that starts on nothing', TREES, await treesOf(site));
 }
 
-async function treesOf({ classPath, folder }: { readonly classPath: string; readonly folder: string }): Promise<string> {
+async function treesOf({
+  classPath,
+  folder,
+}: {
+  readonly classPath: string;
+  readonly folder: string;
+}): Promise<string> {
   const [zooKeeperPort, brokerPort] = [await freePort(), await freePort()];
   const [zooKeeperAddress, brokerAddress] = [`127.0.0.1:${zooKeeperPort}`, `127.0.0.1:${brokerPort}`];
   const start = (name: string, main: string, config: readonly string[]): Server => {
@@ -63,9 +76,13 @@ async function treesOf({ classPath, folder }: { readonly classPath: string; read
 
 function java(classPath: string, program: string, words: readonly string[]): string {
   const path = fileURLToPath(new URL(program, import.meta.url));
-  const { status, out, err } = runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, path, ...words], {
-    timeoutMs: STEPS_MS,
-  });
+  const { status, out, err } = runProgram(
+    'java',
+    ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, path, ...words],
+    {
+      timeoutMs: STEPS_MS,
+    },
+  );
   if (status !== 0) throw new Error(`${program}: ${err.split('\n').slice(0, 8).join('\n')}`);
   return out;
 }

@@ -62,7 +62,14 @@ function PlayButton() {
   const label = isPlaying ? words.timeline.pause : words.timeline.play;
   const press = (): void => (isPlaying ? playground.session.pause() : playground.session.play());
   return (
-    <button type="button" className="btn pri play" disabled={phase === 'loading' || phase === 'failed'} aria-label={label} title={label} onClick={press}>
+    <button
+      type="button"
+      className="btn pri play"
+      disabled={phase === 'loading' || phase === 'failed'}
+      aria-label={label}
+      title={label}
+      onClick={press}
+    >
       <Icon name={isPlaying ? 'pause' : 'play'} size={16} />
     </button>
   );
@@ -74,7 +81,10 @@ function WholePage() {
   const words = useWords();
   const clock = usePlayground((state) => clockText(state.view.nowUs, 'seconds'));
   const open = async (): Promise<void> => {
-    const [{ encodeLink }, { runNow }] = await Promise.all([import('../../playground/sharing/link.ts'), import('../../playground/sharing/run-now.ts')]);
+    const [{ encodeLink }, { runNow }] = await Promise.all([
+      import('../../playground/sharing/link.ts'),
+      import('../../playground/sharing/run-now.ts'),
+    ]);
     const encoded = await runNow(playground).then(encodeLink, () => null);
     window.open(pageAddress() + (encoded?.ok === true ? encoded.link : ''), '_blank', 'noopener');
   };

@@ -44,7 +44,10 @@ function RunTitle() {
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
   const facts = usePlayground((state) => state.view.run.facts);
   // What the checks say takes room, and a long title then a second line: it is set anew, not moved.
-  const beside = usePlayground(({ view }) => `${view.invariants.filter((row) => row.holds).length} ${view.lostRecordCount > 0} ${view.hasLostToOldBug}`);
+  const beside = usePlayground(
+    ({ view }) =>
+      `${view.invariants.filter((row) => row.holds).length} ${view.lostRecordCount > 0} ${view.hasLostToOldBug}`,
+  );
   return (
     <div key={title + beside} className="crumb" lang={language}>
       <b>{title}</b>
@@ -94,11 +97,19 @@ function AddButtons() {
   const words = useWords();
   return (
     <div className="seg add-buttons">
-      <button type="button" onClick={() => changeLook(playground.store, { dialog: 'createTopic' })} aria-label={words.stage.add(words.stage.topic)}>
+      <button
+        type="button"
+        onClick={() => changeLook(playground.store, { dialog: 'createTopic' })}
+        aria-label={words.stage.add(words.stage.topic)}
+      >
         <Icon name="plus" size={12} />
         {words.stage.topic}
       </button>
-      <button type="button" onClick={() => changeLook(playground.store, { dialog: 'addBroker' })} aria-label={words.stage.add(words.stage.brokerWord)}>
+      <button
+        type="button"
+        onClick={() => changeLook(playground.store, { dialog: 'addBroker' })}
+        aria-label={words.stage.add(words.stage.brokerWord)}
+      >
         <Icon name="plus" size={12} />
         {words.stage.brokerWord}
       </button>
@@ -120,7 +131,9 @@ function TimingSegment() {
           aria-checked={timing === name}
           disabled={timing !== name && !playground.session.can.changeTiming}
           title={words.header.timingHint(words.timing[name])}
-          onClick={() => (timing === name ? undefined : playground.openScenario(timingChoice(playground.store.getState(), name)))}
+          onClick={() =>
+            timing === name ? undefined : playground.openScenario(timingChoice(playground.store.getState(), name))
+          }
         >
           {words.timing[name]}
         </button>
@@ -168,7 +181,12 @@ function LessonsButton() {
   const { playground } = usePage();
   const words = useWords();
   return (
-    <button type="button" className="btn lessons" onClick={() => changeLook(playground.store, { dialog: 'lessons' })} aria-label={words.lessons.title}>
+    <button
+      type="button"
+      className="btn lessons"
+      onClick={() => changeLook(playground.store, { dialog: 'lessons' })}
+      aria-label={words.lessons.title}
+    >
       <Icon name="cap" size={15} />
       <span className="btn-word">{words.lessons.title}</span>
     </button>
@@ -179,7 +197,12 @@ function ScenariosButton() {
   const { playground } = usePage();
   const words = useWords();
   return (
-    <button type="button" className="btn scenarios" onClick={() => changeLook(playground.store, { dialog: 'scenarios' })} aria-label={words.header.scenarios}>
+    <button
+      type="button"
+      className="btn scenarios"
+      onClick={() => changeLook(playground.store, { dialog: 'scenarios' })}
+      aria-label={words.header.scenarios}
+    >
       <Icon name="book" size={15} />
       <span className="btn-word">{words.header.scenarios}</span>
     </button>
@@ -194,7 +217,13 @@ function PanelButton() {
   const turn = (): void => changeLook(playground.store, { panelOpen: !isOpen });
   usePort('panel', { isOn: isOpen, turn });
   return (
-    <button type="button" className="btn icon panel-toggle" aria-label={words.panel.label} aria-expanded={isOpen} onClick={turn}>
+    <button
+      type="button"
+      className="btn icon panel-toggle"
+      aria-label={words.panel.label}
+      aria-expanded={isOpen}
+      onClick={turn}
+    >
       <Icon name="panel" size={16} />
     </button>
   );
@@ -205,7 +234,12 @@ export function ShareButton() {
   const { playground } = usePage();
   const words = useWords();
   return (
-    <button type="button" className="btn pri share" onClick={() => changeLook(playground.store, { dialog: 'share' })} aria-label={words.header.share}>
+    <button
+      type="button"
+      className="btn pri share"
+      onClick={() => changeLook(playground.store, { dialog: 'share' })}
+      aria-label={words.header.share}
+    >
       <Icon name="share" size={15} />
       <span className="btn-word">{words.header.share}</span>
     </button>

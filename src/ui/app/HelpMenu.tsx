@@ -23,8 +23,14 @@ export function HelpMenu() {
         { id: 'palette', icon: 'search', text: words.palette.title },
         { id: 'glossary', icon: 'book', text: words.glossary.title },
         { id: 'shortcuts', icon: 'info', text: words.shortcuts.title },
-        { id: 'projector', icon: projector ? 'check' : 'eye', text: projector ? words.theme.withoutProjector : words.theme.toProjector },
-        ...(playground.session.can.changeTiming ? [{ id: 'timing', icon: 'clock', text: words.palette.timing(words.timing[otherTiming]) } as const] : []),
+        {
+          id: 'projector',
+          icon: projector ? 'check' : 'eye',
+          text: projector ? words.theme.withoutProjector : words.theme.toProjector,
+        },
+        ...(playground.session.can.changeTiming
+          ? [{ id: 'timing', icon: 'clock', text: words.palette.timing(words.timing[otherTiming]) } as const]
+          : []),
       ]}
       onChoose={choose}
     >

@@ -1,6 +1,11 @@
 import { useMemo, useRef, useState } from 'react';
 import { showView } from '../../playground/store/panels.ts';
-import { changeLook, changePreferences, type PanelName, type PlaygroundState } from '../../playground/store/playground-store.ts';
+import {
+  changeLook,
+  changePreferences,
+  type PanelName,
+  type PlaygroundState,
+} from '../../playground/store/playground-store.ts';
 import { focusKey } from '../../playground/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
@@ -105,7 +110,9 @@ interface HeaderProps {
 
 function PhoneHeader({ onLegendPlace }: HeaderProps) {
   // A lesson has its title right below, where there is room for all of it.
-  const title = usePlayground((state) => (state.look.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater'));
+  const title = usePlayground((state) =>
+    state.look.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater',
+  );
   const hasOtherRules = usePlayground((state) => Object.keys(state.view.run.features).length > 0);
   return (
     <header className="top">
@@ -150,13 +157,22 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
   const ofTime: readonly MoreItem[] = [
     { icon: 'undo', text: words.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
     { icon: 'redo', text: words.time.redo, isOff: isBusy || !canRedo, press: () => session.redo() },
-    { icon: 'branch', text: words.time.branchCount(branchCount), isOff: isBusy, press: () => changeLook(playground.store, { dialog: 'branches' }) },
+    {
+      icon: 'branch',
+      text: words.time.branchCount(branchCount),
+      isOff: isBusy,
+      press: () => changeLook(playground.store, { dialog: 'branches' }),
+    },
   ];
   const items: readonly MoreItem[] = [
     ...(session.can.seek ? ofTime : []),
     { icon: 'cap', text: words.lessons.title, press: () => changeLook(playground.store, { dialog: 'lessons' }) },
     { icon: 'book', text: words.header.scenarios, press: () => changeLook(playground.store, { dialog: 'scenarios' }) },
-    { icon: 'open', text: words.sharing.openOwn, press: () => changeLook(playground.store, { dialog: 'open', given: '' }) },
+    {
+      icon: 'open',
+      text: words.sharing.openOwn,
+      press: () => changeLook(playground.store, { dialog: 'open', given: '' }),
+    },
     { icon: 'save', text: words.sharing.saveInstead, press: () => changeLook(playground.store, { dialog: 'save' }) },
     { icon: 'plus', text: words.stage.topic, press: () => changeLook(playground.store, { dialog: 'createTopic' }) },
     { icon: 'plus', text: words.stage.producer, press: () => changeLook(playground.store, { dialog: 'addProducer' }) },
@@ -164,7 +180,11 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
     { icon: 'plus', text: words.stage.brokerWord, press: () => changeLook(playground.store, { dialog: 'addBroker' }) },
     { icon: 'search', text: words.palette.title, press: () => changeLook(playground.store, { dialog: 'palette' }) },
     { icon: 'book', text: words.glossary.title, press: () => changeLook(playground.store, { dialog: 'glossary' }) },
-    { icon: 'layers', text: words.codecs.title, press: () => changeLook(playground.store, { dialog: 'compareCodecs' }) },
+    {
+      icon: 'layers',
+      text: words.codecs.title,
+      press: () => changeLook(playground.store, { dialog: 'compareCodecs' }),
+    },
     { icon: 'antenna', text: words.menu.send, press: () => changeLook(playground.store, { dialog: 'produce' }) },
     {
       icon: preferences.theme === 'dark' ? 'sun' : 'moon',
@@ -176,16 +196,29 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
       text: preferences.projector === true ? words.theme.withoutProjector : words.theme.toProjector,
       press: () => changePreferences(playground.store, { projector: preferences.projector !== true }),
     },
-    { icon: 'info', text: words.language.other, press: () => changePreferences(playground.store, { language: preferences.language === 'en' ? 'ko' : 'en' }) },
+    {
+      icon: 'info',
+      text: words.language.other,
+      press: () => changePreferences(playground.store, { language: preferences.language === 'en' ? 'ko' : 'en' }),
+    },
   ];
   return (
-    <details ref={menu} className="more" onToggle={({ currentTarget }) => setHasLegend(hasLegend && currentTarget.open)}>
+    <details
+      ref={menu}
+      className="more"
+      onToggle={({ currentTarget }) => setHasLegend(hasLegend && currentTarget.open)}
+    >
       <summary className="btn icon" aria-label={words.header.more}>
         <Icon name="dots" size={17} />
       </summary>
       <div className="more-items">
         {hasStage ? (
-          <button type="button" className="menu-item" aria-expanded={hasLegend} onClick={() => setHasLegend(!hasLegend)}>
+          <button
+            type="button"
+            className="menu-item"
+            aria-expanded={hasLegend}
+            onClick={() => setHasLegend(!hasLegend)}
+          >
             <Icon name="info" size={15} />
             <span>{words.stage.legend.label}</span>
           </button>
@@ -217,7 +250,10 @@ function PartitionPicks() {
   const partitions = usePlayground((state) => state.view.partitions);
   const focus = usePlayground(focusKey);
   // Kafka's own topics come last.
-  const inOrder = useMemo(() => partitions.toSorted((a, b) => Number(a.topic.startsWith('__')) - Number(b.topic.startsWith('__'))), [partitions]);
+  const inOrder = useMemo(
+    () => partitions.toSorted((a, b) => Number(a.topic.startsWith('__')) - Number(b.topic.startsWith('__'))),
+    [partitions],
+  );
   return (
     <div className="picks" role="radiogroup" aria-label={words.phone.partitions}>
       {inOrder.map((row) => (

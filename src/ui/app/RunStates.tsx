@@ -87,7 +87,9 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
           <button
             type="button"
             className="btn"
-            onClick={() => playground.openScenario(scenario === '' ? { name: first } : sameChoice(playground.store.getState()))}
+            onClick={() =>
+              playground.openScenario(scenario === '' ? { name: first } : sameChoice(playground.store.getState()))
+            }
           >
             {words.states.newRun}
           </button>
@@ -140,7 +142,12 @@ export function MomentBanner() {
     <div className="banner" role="status">
       <Icon name={isEqual && moment.passedOver.length === 0 ? 'check' : 'warning'} size={15} />
       <span>{texts.join(' ')}</span>
-      <button type="button" className="btn icon ghost small" onClick={() => setDismissed(moment)} aria-label={words.states.dismiss}>
+      <button
+        type="button"
+        className="btn icon ghost small"
+        onClick={() => setDismissed(moment)}
+        aria-label={words.states.dismiss}
+      >
         <Icon name="cross" size={12} />
       </button>
     </div>
@@ -150,10 +157,12 @@ export function MomentBanner() {
 /** What there is to say of a link that was opened. */
 function momentTexts({ said, came, otherEngine, branch, passedOver }: LinkedMoment, { states }: Dictionary): string[] {
   const texts = branch === null ? [] : [states.momentBranch(branch.name, clockText(branch.forkUs, 'tenths'))];
-  if (said !== null) texts.push(said === came ? states.momentEqual(came) : states.momentDiffers({ said, came, otherEngine }));
+  if (said !== null)
+    texts.push(said === came ? states.momentEqual(came) : states.momentDiffers({ said, came, otherEngine }));
   else if (otherEngine) texts.push(states.momentUnknown);
   const [first] = passedOver;
-  if (first !== undefined) texts.push(states.passedOver(passedOver.length, commandText(first.command), clockText(first.atUs, 'tenths')));
+  if (first !== undefined)
+    texts.push(states.passedOver(passedOver.length, commandText(first.command), clockText(first.atUs, 'tenths')));
   return texts;
 }
 
@@ -162,7 +171,9 @@ export function MemoryBanner() {
   const { memoryOnlySinceUs } = usePage();
   const words = useWords();
   const reason = usePlayground((state) => state.status?.storageReason ?? null);
-  const lost = usePlayground((state) => (memoryOnlySinceUs !== null && wasReloaded(state.view.events) ? clockText(memoryOnlySinceUs, 'millis') : null));
+  const lost = usePlayground((state) =>
+    memoryOnlySinceUs !== null && wasReloaded(state.view.events) ? clockText(memoryOnlySinceUs, 'millis') : null,
+  );
   return (
     <>
       {lost === null ? null : <Banner>{words.states.memoryLost(lost)}</Banner>}
@@ -195,7 +206,12 @@ function Banner({ children }: { readonly children: ReactNode }) {
     <div className="banner" role="status">
       <Icon name="disk" size={15} />
       <span>{children}</span>
-      <button type="button" className="btn icon ghost small" onClick={() => setDismissed(true)} aria-label={words.states.dismiss}>
+      <button
+        type="button"
+        className="btn icon ghost small"
+        onClick={() => setDismissed(true)}
+        aria-label={words.states.dismiss}
+      >
         <Icon name="cross" size={12} />
       </button>
     </div>

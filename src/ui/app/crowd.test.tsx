@@ -23,7 +23,10 @@ await fetchWords('en');
 async function shown(part: ReactNode) {
   const asked: MessagesWatch[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
-  const playground = startPlayground({ ...session, watchMessages: (which) => asked.push(which) }, { language: 'en', theme: 'dark' });
+  const playground = startPlayground(
+    { ...session, watchMessages: (which) => asked.push(which) },
+    { language: 'en', theme: 'dark' },
+  );
   const container = document.createElement('div');
   const root = createRoot(container);
   onTestFinished(() => act(() => root.unmount()));
@@ -83,7 +86,9 @@ test.each([
       act(() => applyView(store, { nowUs }));
       return Number(container.textContent);
     };
-    act(() => store.setState(({ status }) => ({ phase: 'playing', status: status === null ? null : { ...status, ...pace } })));
+    act(() =>
+      store.setState(({ status }) => ({ phase: 'playing', status: status === null ? null : { ...status, ...pace } })),
+    );
     expect([0, 0.9, 1.1, 1.5].map((seconds) => at(seconds * secondUs))).toEqual([0, 0, 1.1 * secondUs, 1.1 * secondUs]);
     act(() => store.setState({ phase: 'paused' }));
     expect(Number(container.textContent)).toBe(1.5 * secondUs);
@@ -95,12 +100,17 @@ test('beside a crowd the lens shows records at each second, and at once when the
   const grow = (nowUs: number): void =>
     act(() =>
       store.setState(({ view }) => {
-        const brokers = view.brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, logEndOffset: one.logEndOffset + 1 })) }));
+        const brokers = view.brokers.map((row) => ({
+          ...row,
+          replicas: row.replicas.map((one) => ({ ...one, logEndOffset: one.logEndOffset + 1 })),
+        }));
         return { view: { ...view, nowUs, brokers } };
       }),
     );
-  const play = (speed: 1 | 0.25): void => act(() => store.setState(({ status }) => ({ phase: 'playing', status: status && { ...status, speed } })));
-  const end = (): number => Number(/LEO (\d+)/.exec(container.querySelector('.lens svg')?.getAttribute('aria-label') ?? '')?.[1]);
+  const play = (speed: 1 | 0.25): void =>
+    act(() => store.setState(({ status }) => ({ phase: 'playing', status: status && { ...status, speed } })));
+  const end = (): number =>
+    Number(/LEO (\d+)/.exec(container.querySelector('.lens svg')?.getAttribute('aria-label') ?? '')?.[1]);
   grow(0);
   act(() => changeLook(store, { isCrowd: true }));
   play(1);
@@ -110,7 +120,11 @@ test('beside a crowd the lens shows records at each second, and at once when the
   grow(1_000_000);
   expect(end()).toBe(first + 2);
   grow(1_100_000);
-  act(() => store.setState(({ view }) => ({ view: { ...view, partitions: view.partitions.map((row) => ({ ...row, leaderEpoch: row.leaderEpoch + 1 })) } })));
+  act(() =>
+    store.setState(({ view }) => ({
+      view: { ...view, partitions: view.partitions.map((row) => ({ ...row, leaderEpoch: row.leaderEpoch + 1 })) },
+    })),
+  );
   expect(end()).toBe(first + 3);
   play(0.25);
   grow(1_110_000);

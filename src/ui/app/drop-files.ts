@@ -5,7 +5,8 @@ import { usePage, useWords } from './playground-context.tsx';
 export function useDropFiles(): void {
   const { playground } = usePage();
   const words = useWords();
-  const open = async (file: File): Promise<void> => (await import('../panels/files/open-given-file.ts')).openGivenFile(file, playground, words);
+  const open = async (file: File): Promise<void> =>
+    (await import('../panels/files/open-given-file.ts')).openGivenFile(file, playground, words);
   const latest = useRef(open);
   useEffect(() => {
     latest.current = open;

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { createFrameLoop, type FrameLoop } from './frame-loop.ts';
 
-function harness(): { loop: FrameLoop; state: { playing: boolean; nowUs: number }; pending: () => number; frame: () => void } {
+function harness(): {
+  loop: FrameLoop;
+  state: { playing: boolean; nowUs: number };
+  pending: () => number;
+  frame: () => void;
+} {
   const queue: (() => void)[] = [];
   const state = { playing: false, nowUs: 0 };
   const loop = createFrameLoop({

@@ -15,7 +15,11 @@ import { tellOfSurroundings } from './surroundings.ts';
 import { keepDocking } from '../panels/frame/kept-docking.ts';
 
 /** Puts the page, or its form within another page, into the document and keeps it there until the answer is called. */
-export function mountPage(container: HTMLElement, playground: Playground, embedded: EmbedControls | null = null): () => void {
+export function mountPage(
+  container: HTMLElement,
+  playground: Playground,
+  embedded: EmbedControls | null = null,
+): () => void {
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
     playing: () => playsOn(playground.store.getState()),

@@ -12,7 +12,16 @@ export interface ShownStore {
 }
 
 /** What a run that plays keeps telling, each part in a message of its own. */
-const FEEDS: ReadonlySet<string> = new Set<keyof PlaygroundState>(['view', 'compared', 'files', 'znodes', 'controllers', 'clients', 'metrics', 'flow']);
+const FEEDS: ReadonlySet<string> = new Set<keyof PlaygroundState>([
+  'view',
+  'compared',
+  'files',
+  'znodes',
+  'controllers',
+  'clients',
+  'metrics',
+  'flow',
+]);
 
 /** While the run plays, its news wait for the frame that draws them: one rendering for all that came. Anything else is shown at once, and the news with it. */
 export function onceAFrame(source: PlaygroundStore): ShownStore {
@@ -25,5 +34,7 @@ export function onceAFrame(source: PlaygroundStore): ShownStore {
 }
 
 function onlyFeedsDiffer(state: PlaygroundState, before: PlaygroundState): boolean {
-  return (Object.keys(state) as (keyof PlaygroundState)[]).every((part) => state[part] === before[part] || FEEDS.has(part));
+  return (Object.keys(state) as (keyof PlaygroundState)[]).every(
+    (part) => state[part] === before[part] || FEEDS.has(part),
+  );
 }

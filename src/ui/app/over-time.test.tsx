@@ -32,7 +32,10 @@ afterEach(() => {
 });
 
 async function show(part: ReactNode) {
-  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+  const playground = startPlayground(
+    fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
+    { language: 'en', theme: 'dark' },
+  );
   const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
   root = createRoot(document.body.appendChild(document.createElement('div')));
   act(() =>
@@ -43,7 +46,8 @@ async function show(part: ReactNode) {
     ),
   );
   await act(() => fetchWords('en'));
-  const change = (how: (view: View) => Partial<View>): void => act(() => playground.store.setState(({ view }) => ({ view: { ...view, ...how(view) } })));
+  const change = (how: (view: View) => Partial<View>): void =>
+    act(() => playground.store.setState(({ view }) => ({ view: { ...view, ...how(view) } })));
   return { playground, change };
 }
 
@@ -53,12 +57,19 @@ function wait(ms: number): void {
 
 test('the stage in words is rewritten no faster than one listens, and ends on what is true', async () => {
   const { change } = await show(<StageInWords />);
-  const lines = [...document.querySelectorAll('[role=status] p')].map((line) => ({ line, text: line.textContent, timesMs: [] as number[] }));
+  const lines = [...document.querySelectorAll('[role=status] p')].map((line) => ({
+    line,
+    text: line.textContent,
+    timesMs: [] as number[],
+  }));
   for (let step = 1; step <= 450; step++) {
     change(({ partitions, brokers, nowUs }) => ({
       nowUs: nowUs + 100_000,
       partitions: partitions.map((row) => ({ ...row, leaderEpoch: 4 + step })),
-      brokers: brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, leaderEpoch: 4 + step, logEndOffset: 20 + step })) })),
+      brokers: brokers.map((row) => ({
+        ...row,
+        replicas: row.replicas.map((one) => ({ ...one, leaderEpoch: 4 + step, logEndOffset: 20 + step })),
+      })),
     }));
     wait(100);
     for (const one of lines) {
@@ -66,7 +77,9 @@ test('the stage in words is rewritten no faster than one listens, and ends on wh
       one.text = one.line.textContent;
     }
   }
-  const [whoMs, waterMs] = lines.map(({ timesMs }) => Math.min(...timesMs.slice(1).map((atMs, i) => atMs - (timesMs[i] ?? 0))));
+  const [whoMs, waterMs] = lines.map(({ timesMs }) =>
+    Math.min(...timesMs.slice(1).map((atMs, i) => atMs - (timesMs[i] ?? 0))),
+  );
   // Each is seen up to a step late.
   expect(Math.abs((whoMs ?? 0) - 2000)).toBeLessThanOrEqual(100);
   expect(Math.abs((waterMs ?? 0) - 20_000)).toBeLessThanOrEqual(100);
@@ -82,7 +95,14 @@ test('the count of what was passed over keeps the focus when it grows wider, han
   const happen = (count: number): HTMLElement | null => {
     change(({ events, nowUs }) => ({
       nowUs: nowUs + count * 5e6,
-      events: [...events, ...Array.from({ length: count }, (_, i) => ({ ...news, id: (events.at(-1)?.id ?? 0) + i + 1, atUs: nowUs + (i + 1) * 5e6 }))],
+      events: [
+        ...events,
+        ...Array.from({ length: count }, (_, i) => ({
+          ...news,
+          id: (events.at(-1)?.id ?? 0) + i + 1,
+          atUs: nowUs + (i + 1) * 5e6,
+        })),
+      ],
     }));
     wait(30_000);
     return document.querySelector('.passed-over');
@@ -110,7 +130,9 @@ test('once records are lost and no check fails, the header says that Kafka allow
   expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
   change(() => ({ lostRecordCount: 18 }));
   expect(document.querySelector('.pill-short')?.textContent).toBe('Kafka allows this loss');
-  expect(document.querySelector('.invariants')?.textContent).toMatch(/acks=1.*unclean election.*power cut.*disk corrupts.*reload/);
+  expect(document.querySelector('.invariants')?.textContent).toMatch(
+    /acks=1.*unclean election.*power cut.*disk corrupts.*reload/,
+  );
   expect(document.querySelector('.invariants')?.textContent).not.toContain('older');
   change(({ invariants }) => ({ invariants: invariants.map((row, i) => ({ ...row, holds: i > 0 })) }));
   expect(document.querySelector('.pill-short')?.textContent).toBe('1 check fails');

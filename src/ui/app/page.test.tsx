@@ -71,12 +71,17 @@ describe('a run by older rules', () => {
     expect(document.querySelector('.pill.old')).toBeNull();
     const { view } = playground.store.getState();
     await act(async () => {
-      playground.store.setState({ view: { ...view, run: { ...view.run, features: { truncation: 'highWatermark', isrWriter: 'leader' } } } });
+      playground.store.setState({
+        view: { ...view, run: { ...view.run, features: { truncation: 'highWatermark', isrWriter: 'leader' } } },
+      });
       await Promise.resolve();
     });
     await press(labelled(/Not as in Kafka 3.9: 2 other rules/));
     const rules = Array.from(document.querySelectorAll('.old-rules li')).map((row) => row.textContent);
-    expect(rules).toEqual([expect.stringMatching(/cuts its log.*KIP-101/), expect.stringMatching(/write the ISR to ZooKeeper.*KIP-497/)]);
+    expect(rules).toEqual([
+      expect.stringMatching(/cuts its log.*KIP-101/),
+      expect.stringMatching(/write the ISR to ZooKeeper.*KIP-497/),
+    ]);
   });
 
   test('played by today’s rules it stays so with another timing', async () => {
@@ -89,39 +94,56 @@ describe('a run by older rules', () => {
 test.each([
   ['en', 'reaches 6×', 'Asked for 10×, this computer reaches 6×'],
   ['ko', '실제 6×', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
-] as const)('a run that falls short of the speed that was asked for says which it reaches (%s)', async (language, text, hint) => {
-  const { playground } = await show('failover', language);
-  const tell = (reachedSpeed: number | null): Promise<void> =>
-    act(async () => playground.store.setState(({ status }) => ({ status: status === null ? null : { ...status, speed: 10, reachedSpeed } })));
-  await tell(6);
-  const told = document.querySelector('.reached');
-  expect([told?.textContent, told?.getAttribute('title')]).toEqual([text, hint]);
-  await tell(null);
-  expect(document.querySelector('.reached')).toBeNull();
-});
+] as const)(
+  'a run that falls short of the speed that was asked for says which it reaches (%s)',
+  async (language, text, hint) => {
+    const { playground } = await show('failover', language);
+    const tell = (reachedSpeed: number | null): Promise<void> =>
+      act(async () =>
+        playground.store.setState(({ status }) => ({
+          status: status === null ? null : { ...status, speed: 10, reachedSpeed },
+        })),
+      );
+    await tell(6);
+    const told = document.querySelector('.reached');
+    expect([told?.textContent, told?.getAttribute('title')]).toEqual([text, hint]);
+    await tell(null);
+    expect(document.querySelector('.reached')).toBeNull();
+  },
+);
 
 test.each([
   ['en', /^\d+ more\sevents?$/],
   ['ko', /^이벤트\s\d+건 더$/],
-] as const)('[R26] what came while a sentence was read is counted in words, and leads to the log (%s)', async (language, text) => {
-  const { store } = (await show('failover', language)).playground;
-  const { view } = store.getState();
-  const headline = view.events.find(({ event }) => importanceOf(event) === 'headline');
-  if (headline === undefined) throw new Error('expected a headline');
-  const tell = (ids: readonly number[]): Promise<void> =>
-    act(async () => store.setState({ phase: 'playing', view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: id * 4_000_000 })) } }));
-  await tell([1]);
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
-  await tell([1, 2, 3, 4]);
-  clock.mockRestore();
-  const count = document.querySelector('.passed-over');
-  expect(count?.textContent).toMatch(text);
-  await press(count ?? document.body);
-  expect(store.getState().look.tab).toBe('events');
-});
+] as const)(
+  '[R26] what came while a sentence was read is counted in words, and leads to the log (%s)',
+  async (language, text) => {
+    const { store } = (await show('failover', language)).playground;
+    const { view } = store.getState();
+    const headline = view.events.find(({ event }) => importanceOf(event) === 'headline');
+    if (headline === undefined) throw new Error('expected a headline');
+    const tell = (ids: readonly number[]): Promise<void> =>
+      act(async () =>
+        store.setState({
+          phase: 'playing',
+          view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: id * 4_000_000 })) },
+        }),
+      );
+    await tell([1]);
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+    await tell([1, 2, 3, 4]);
+    clock.mockRestore();
+    const count = document.querySelector('.passed-over');
+    expect(count?.textContent).toMatch(text);
+    await press(count ?? document.body);
+    expect(store.getState().look.tab).toBe('events');
+  },
+);
 
 function labelled(label: RegExp): HTMLElement {
-  const found = Array.from(document.querySelectorAll<HTMLElement>('[aria-label]')).find((element) => label.test(element.getAttribute('aria-label') ?? ''));
+  const found = Array.from(document.querySelectorAll<HTMLElement>('[aria-label]')).find((element) =>
+    label.test(element.getAttribute('aria-label') ?? ''),
+  );
   if (found === undefined) throw new Error(`expected something labelled ${String(label)}`);
   return found;
 }
@@ -129,7 +151,9 @@ function labelled(label: RegExp): HTMLElement {
 async function press(element: Element, key?: string): Promise<void> {
   await act(async () => {
     element.dispatchEvent(
-      key === undefined ? new MouseEvent('click', { bubbles: true }) : new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }),
+      key === undefined
+        ? new MouseEvent('click', { bubbles: true })
+        : new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }),
     );
     await Promise.resolve();
   });
@@ -152,7 +176,9 @@ async function submit(field: HTMLElement, value: string): Promise<void> {
 }
 
 function menuItem(text: string): HTMLElement {
-  const found = Array.from(document.querySelectorAll<HTMLElement>('[role="menuitem"]')).find((item) => item.textContent?.startsWith(text));
+  const found = Array.from(document.querySelectorAll<HTMLElement>('[role="menuitem"]')).find((item) =>
+    item.textContent?.startsWith(text),
+  );
   if (found === undefined) throw new Error(`expected the menu item ${text}`);
   return found;
 }
@@ -187,7 +213,8 @@ describe('the page', () => {
   test('[R2] the focus stays in the buttons of Details, and on the count of invariants, when they are replaced', async () => {
     const { playground } = await show('failover');
     act(() => changeLook(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
-    const button = (text: string) => Array.from(document.querySelectorAll<HTMLElement>('.actions button')).find((one) => one.textContent === text);
+    const button = (text: string) =>
+      Array.from(document.querySelectorAll<HTMLElement>('.actions button')).find((one) => one.textContent === text);
     button(en.menu.kill)?.focus();
     await act(() => playground.session.send({ type: 'pauseProcess', machine: 'b2' }));
     expect(button(en.menu.resume)).toBeDefined();
@@ -212,14 +239,18 @@ describe('the page', () => {
 
   test('[R21] the terms that are written on a broker are explained in its menu, by the keyboard', async () => {
     const { playground } = await show('failover');
-    const written = new Set(Array.from(document.querySelectorAll('[data-host=b2] [data-term]'), (word) => word.getAttribute('data-term')));
+    const written = new Set(
+      Array.from(document.querySelectorAll('[data-host=b2] [data-term]'), (word) => word.getAttribute('data-term')),
+    );
     expect(written.size).toBeGreaterThan(2);
     expect(termsOf(playground.store.getState().view, 'b2')).toEqual(expect.arrayContaining([...written]));
     await press(labelled(/^Broker 2, running/), 'Enter');
     await press(menuItem('Terms'));
     await press(labelled(/^Broker 2: Terms$/), 'ArrowRight');
     expect(document.activeElement?.textContent).toMatch(/^Log end offset/i);
-    expect(document.querySelector('.menu-meanings .chosen')?.id).toBe(document.activeElement?.getAttribute('aria-describedby'));
+    expect(document.querySelector('.menu-meanings .chosen')?.id).toBe(
+      document.activeElement?.getAttribute('aria-describedby'),
+    );
   });
 
   test('[R26] a kill right after the page opened is told at once, also while time runs', async () => {
@@ -247,7 +278,8 @@ describe('the page', () => {
 
   test('[R9] Files stands beside the tabs: those of the leader in focus, or of the machine that was chosen', async () => {
     const { playground } = await show('failover');
-    const files = (): Element => Array.from(document.querySelectorAll('.tabs button')).find((one) => one.textContent === 'Files') ?? document.body;
+    const files = (): Element =>
+      Array.from(document.querySelectorAll('.tabs button')).find((one) => one.textContent === 'Files') ?? document.body;
     await press(files());
     expect(playground.store.getState().look.files?.host).toBe('b2');
     await act(async () => changeLook(playground.store, { files: null, selected: { kind: 'machine', host: 'b3' } }));
@@ -262,12 +294,16 @@ describe('the page', () => {
     const brokers = Array.from(document.querySelectorAll('dialog [role="checkbox"]'));
     expect(brokers.map((pick) => pick.getAttribute('aria-checked'))).toEqual(['true', 'true', 'true']);
     await press(brokers[0] ?? document.body);
-    expect(document.querySelector('dialog .plan')?.textContent).toContain('Broker 1 leaves when the others are in sync');
+    expect(document.querySelector('dialog .plan')?.textContent).toContain(
+      'Broker 1 leaves when the others are in sync',
+    );
     await act(async () => {
       document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true }));
       await Promise.resolve();
     });
-    expect(commands).toEqual([{ type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: [2, 3] }]);
+    expect(commands).toEqual([
+      { type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: [2, 3] },
+    ]);
   });
 
   test('[R3] the menu of a partition moves its leader', async () => {
@@ -275,7 +311,12 @@ describe('the page', () => {
     await press(labelled(/^orders-0: leader/), 'Enter');
     await press(menuItem(en.operator.elect));
     await press(document.querySelector('dialog [role=radio]:last-child') ?? document.body);
-    await act(async () => void document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })));
+    await act(
+      async () =>
+        void document
+          .querySelector('dialog form')
+          ?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })),
+    );
     expect(commands).toEqual([{ type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }]);
   });
 
@@ -316,7 +357,9 @@ describe('the page', () => {
     expect(playground.store.getState().clients).toBeNull();
     await press(labelled(/^producer producer-1/));
     await press(menuItem('Look inside'));
-    const queues = Array.from(document.querySelectorAll('.accumulator li')).map((row) => row.getAttribute('aria-label'));
+    const queues = Array.from(document.querySelectorAll('.accumulator li')).map((row) =>
+      row.getAttribute('aria-label'),
+    );
     expect(queues).toEqual([
       'orders-0: 2 records wait, 1 are in flight to broker 2',
       'orders-1: 8 records wait, 0 are in flight to broker 3',
@@ -324,14 +367,31 @@ describe('the page', () => {
     ]);
     const codec = Array.from(document.querySelectorAll('.choice button')).find((one) => one.textContent === 'gzip');
     await press(codec ?? document.body);
-    expect(commands.at(-1)).toEqual({ type: 'alterProducer', client: 'producer-1', configs: { 'compression.type': 'gzip' } });
-    await press(Array.from(document.querySelectorAll('.choice button')).find((one) => one.textContent === 'bursts') ?? document.body);
-    expect(commands.at(-1)).toEqual({ type: 'alterProducer', client: 'producer-1', workload: { arrivals: { type: 'bursty', burstRecords: 10 } } });
+    expect(commands.at(-1)).toEqual({
+      type: 'alterProducer',
+      client: 'producer-1',
+      configs: { 'compression.type': 'gzip' },
+    });
+    await press(
+      Array.from(document.querySelectorAll('.choice button')).find((one) => one.textContent === 'bursts') ??
+        document.body,
+    );
+    expect(commands.at(-1)).toEqual({
+      type: 'alterProducer',
+      client: 'producer-1',
+      workload: { arrivals: { type: 'bursty', burstRecords: 10 } },
+    });
     await submit(document.querySelector<HTMLElement>('.own-lines textarea') ?? document.body, 'one\n\nthree\n');
-    expect(commands.at(-1)).toEqual({ type: 'alterProducer', client: 'producer-1', workload: { lines: ['one', '', 'three'] } });
+    expect(commands.at(-1)).toEqual({
+      type: 'alterProducer',
+      client: 'producer-1',
+      workload: { lines: ['one', '', 'three'] },
+    });
     await submit(document.querySelector<HTMLElement>('.by-hand input') ?? document.body, 'a-key');
     expect(commands.at(-1)).toMatchObject({ type: 'produce', client: 'producer-1', key: 'a-key', value: 'hello' });
-    expect(document.querySelector('.journey')?.textContent).toMatch(/producer-1 is given it.*Broker 2, the leader, appends it/);
+    expect(document.querySelector('.journey')?.textContent).toMatch(
+      /producer-1 is given it.*Broker 2, the leader, appends it/,
+    );
     await press(document.querySelector('[role=tab]') ?? document.body);
     expect(playground.store.getState().clients).toBeNull();
   });
@@ -343,8 +403,11 @@ describe('the page', () => {
       await Promise.resolve();
     });
     const rowOf = (name: string): string =>
-      Array.from(document.querySelectorAll('.config')).find((row) => row.querySelector('h4')?.textContent === name)?.textContent ?? '';
-    expect(rowOf('replica.lag.time.max.ms')).toMatch(/6000.*leaves the ISR.*from the timing profile.*Kafka: 30000.*Only read at a start/);
+      Array.from(document.querySelectorAll('.config')).find((row) => row.querySelector('h4')?.textContent === name)
+        ?.textContent ?? '';
+    expect(rowOf('replica.lag.time.max.ms')).toMatch(
+      /6000.*leaves the ISR.*from the timing profile.*Kafka: 30000.*Only read at a start/,
+    );
     expect(rowOf('log.retention.ms')).toMatch(/600000.*set for all brokers/);
     expect(rowOf('num.io.threads')).toBe('');
     await press(labelled(/^Change log\.retention\.ms$/));
@@ -360,7 +423,9 @@ describe('the page', () => {
   test('[R5] the language changes every word at once', async () => {
     await show('failover', 'ko');
     expect(labelled(/^브로커 2, 실행 중/)).toBeTruthy();
-    expect(document.querySelector('.narrator-line')?.textContent).toContain('브로커 2를 orders-0의 리더로 선출했습니다');
+    expect(document.querySelector('.narrator-line')?.textContent).toContain(
+      '브로커 2를 orders-0의 리더로 선출했습니다',
+    );
     expect(document.documentElement.lang).toBe('ko');
   });
 
@@ -369,7 +434,9 @@ describe('the page', () => {
     expect(document.querySelector('.overlay')?.textContent).toContain('Starting the cluster');
     act(() => unmount?.());
     await show('failed');
-    expect(document.querySelector('.overlay [role="alert"], .overlay[role="alert"]')?.textContent).toContain('the trace hash of b2 differs');
+    expect(document.querySelector('.overlay [role="alert"], .overlay[role="alert"]')?.textContent).toContain(
+      'the trace hash of b2 differs',
+    );
     expect(document.querySelector('.overlay a')?.getAttribute('href')).toBe('#/1/fixture?t=24.3s');
     act(() => unmount?.());
     await show('memory');
@@ -379,7 +446,9 @@ describe('the page', () => {
   test('[R7] text from a run is only ever text', async () => {
     const { playground } = await show('failover');
     await act(async () =>
-      playground.store.setState((state) => ({ view: { ...state.view, run: { ...state.view.run, title: { en: '<img src=x onerror=alert(1)>', ko: '' } } } })),
+      playground.store.setState((state) => ({
+        view: { ...state.view, run: { ...state.view.run, title: { en: '<img src=x onerror=alert(1)>', ko: '' } } },
+      })),
     );
     expect(document.querySelector('img')).toBeNull();
     expect(document.querySelector('.crumb')?.textContent).toContain('<img src=x');
@@ -390,9 +459,17 @@ test('the timeline draws the latest futures, each leading there, and counts the 
   const gone: number[] = [];
   const { store } = (await show('failover', 'en', { openBranch: (id) => gone.push(id) })).playground;
   const { time, view } = store.getState();
-  const branch = (id: number) => ({ id, parent: 0, forkUs: view.nowUs - id * 100_000, edgeUs: view.nowUs, name: `future ${id}`, firstCommand: null });
+  const branch = (id: number) => ({
+    id,
+    parent: 0,
+    forkUs: view.nowUs - id * 100_000,
+    edgeUs: view.nowUs,
+    name: `future ${id}`,
+    firstCommand: null,
+  });
   const drawn = (): HTMLElement[] => Array.from(document.querySelectorAll('.branch-end'));
-  const having = (ids: readonly number[]): void => act(() => store.setState({ time: { ...time, branches: [...time.branches, ...ids.map(branch)] } }));
+  const having = (ids: readonly number[]): void =>
+    act(() => store.setState({ time: { ...time, branches: [...time.branches, ...ids.map(branch)] } }));
   having([1, 2]);
   expect(drawn().map((one) => one.textContent)).toEqual(['future 1', 'future 2']);
   having([1, 2, 3, 4, 5]);
@@ -406,7 +483,9 @@ test('the timeline draws the latest futures, each leading there, and counts the 
 test('Share says so when the moment is later than any link leads', async () => {
   const decoded = decodeLink('#/1/first-look');
   if (!decoded.ok) throw new Error(decoded.reason);
-  const { store } = (await show('failover', 'ko', { requestRun: () => Promise.resolve({ ...decoded.run, momentUs: 7_200_000_001 }) })).playground;
+  const { store } = (
+    await show('failover', 'ko', { requestRun: () => Promise.resolve({ ...decoded.run, momentUs: 7_200_000_001 }) })
+  ).playground;
   await act(async () => {
     changeLook(store, { dialog: 'share' });
     await Promise.resolve();
@@ -418,7 +497,8 @@ test('Share says so when the moment is later than any link leads', async () => {
 test('[R24] a key that follows the Escape of a dialog at once is the page’s, though the browser has yet to tell of the closing', async () => {
   const { store } = (await show('failover')).playground;
   await act(async () => changeLook(store, { dialog: 'scenarios' }));
-  const cancel = (selector: string): void => act(() => void document.querySelector(selector)?.dispatchEvent(new Event('cancel', { bubbles: true })));
+  const cancel = (selector: string): void =>
+    act(() => void document.querySelector(selector)?.dispatchEvent(new Event('cancel', { bubbles: true })));
   // As a file chooser within it does.
   cancel('dialog form');
   expect(store.getState().look.dialog).toBe('scenarios');

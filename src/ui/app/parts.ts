@@ -10,7 +10,9 @@ export const DetailsPanel = lazyPart(async () => (await import('../panels/Detail
 export const ClientsPanel = lazyPart(async () => (await import('../panels/clients/ClientsPanel.tsx')).ClientsPanel);
 export const MetricsPanel = lazyPart(async () => (await import('../panels/metrics/MetricsPanel.tsx')).MetricsPanel);
 export const ZnodesPanel = lazyPart(async () => (await import('../panels/znodes/ZnodesPanel.tsx')).ZnodesPanel);
-export const ControllerPanel = lazyPart(async () => (await import('../panels/controller/ControllerPanel.tsx')).ControllerPanel);
+export const ControllerPanel = lazyPart(
+  async () => (await import('../panels/controller/ControllerPanel.tsx')).ControllerPanel,
+);
 export const ConfigsPanel = lazyPart(async () => (await import('../panels/ConfigsPanel.tsx')).ConfigsPanel);
 export const FilesPanel = lazyPart(async () => (await import('../panels/files/FilesPanel.tsx')).FilesPanel);
 export const StatesPanel = lazyPart(async () => (await import('../panels/states/StatesPanel.tsx')).StatesPanel);

@@ -7,7 +7,8 @@ export function readPreferences(search: string): Preferences {
   const query = new URLSearchParams(search);
   const kept = keptPreferences();
   const language = query.get('lang') ?? kept.language ?? (navigator.language.startsWith('ko') ? 'ko' : 'en');
-  const theme = query.get('theme') ?? kept.theme ?? (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
+  const theme =
+    query.get('theme') ?? kept.theme ?? (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
   const projector = query.has('projector') ? query.get('projector') !== '0' : kept.projector === true;
   return { language: language === 'ko' ? 'ko' : 'en', theme: theme === 'light' ? 'light' : 'dark', projector };
 }

@@ -24,7 +24,8 @@ export function tellOfSurroundings({ store }: Pick<Playground, 'store'>): () => 
   const onOffline = (): void => tell('offline');
   // Paper is white.
   const onPrint = (event: Event): void => {
-    document.documentElement.dataset['theme'] = event.type === 'beforeprint' ? 'light' : store.getState().preferences.theme;
+    document.documentElement.dataset['theme'] =
+      event.type === 'beforeprint' ? 'light' : store.getState().preferences.theme;
   };
   document.addEventListener('visibilitychange', onVisibility);
   window.addEventListener('offline', onOffline);

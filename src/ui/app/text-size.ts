@@ -64,7 +64,9 @@ const WRITTEN = new WeakMap<MediaList, string>();
 
 function fitQueries(): void {
   // The rules of a sheet from elsewhere, as an extension's, may not be read.
-  const own = [...document.styleSheets].filter(({ href }) => href === null || href.startsWith(`${window.location.origin}/`));
+  const own = [...document.styleSheets].filter(
+    ({ href }) => href === null || href.startsWith(`${window.location.origin}/`),
+  );
   for (const rule of own.flatMap((sheet) => [...sheet.cssRules])) {
     if (!(rule instanceof CSSMediaRule)) continue;
     const written = WRITTEN.get(rule.media) ?? rule.media.mediaText;

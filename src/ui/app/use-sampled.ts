@@ -7,11 +7,23 @@ import { usePlayground } from './playground-context.tsx';
  * A part of the state that changes faster than anybody reads. While the run plays it is looked at once a second, by the whole page in the same frame, as
  * each change of the document has its price whatever it is; while time stands still, and with `pace` `'exact'`, it is what it is. When one of `causes` is another, it is looked at at once.
  */
-export function useSampled<T>(selector: (state: PlaygroundState) => T, pace: Pace = 'sampled', causes: readonly unknown[] = []): T {
-  const kept = useRef<{ readonly sample: number | null; readonly causes: readonly unknown[]; readonly value: T } | null>(null);
+export function useSampled<T>(
+  selector: (state: PlaygroundState) => T,
+  pace: Pace = 'sampled',
+  causes: readonly unknown[] = [],
+): T {
+  const kept = useRef<{
+    readonly sample: number | null;
+    readonly causes: readonly unknown[];
+    readonly value: T;
+  } | null>(null);
   return usePlayground((state) => {
     const sample = pace === 'exact' ? null : secondOf(state);
-    if (sample === null || kept.current?.sample !== sample || kept.current.causes.some((cause, i) => cause !== causes[i]))
+    if (
+      sample === null ||
+      kept.current?.sample !== sample ||
+      kept.current.causes.some((cause, i) => cause !== causes[i])
+    )
       kept.current = { sample, causes, value: selector(state) };
     return kept.current.value;
   });

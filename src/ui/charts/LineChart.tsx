@@ -34,7 +34,15 @@ interface LineChartProps {
 const SAMPLE_STEP: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -10, PageDown: 10 };
 
 /** Lines over the stretch of virtual time that the timeline shows. Point at a moment, or walk to it by the arrow keys, and read all values there. */
-export function LineChart({ label, timesUs, lines, height, fromZero = true, format = shortNumber, right = 62 }: LineChartProps) {
+export function LineChart({
+  label,
+  timesUs,
+  lines,
+  height,
+  fromZero = true,
+  format = shortNumber,
+  right = 62,
+}: LineChartProps) {
   const words = usePanelWords();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
@@ -51,7 +59,9 @@ export function LineChart({ label, timesUs, lines, height, fromZero = true, form
     const value = isRead ? lines[i]?.values[at] : chart.lines[i]?.end?.value;
     return value === undefined || Number.isNaN(value) ? null : value;
   };
-  const text = lines.map((one, i) => `${one.name} ${valueOf(i) === null ? words.metrics.noValue : format(valueOf(i) ?? 0)}`).join(', ');
+  const text = lines
+    .map((one, i) => `${one.name} ${valueOf(i) === null ? words.metrics.noValue : format(valueOf(i) ?? 0)}`)
+    .join(', ');
   const onPointerMove = (event: PointerEvent): void => {
     const sample = sampleAt(chart, timesUs, pointerWithin(event.currentTarget, event).x);
     setReadAtUs(sample === null ? null : (timesUs[sample] ?? null));
@@ -91,16 +101,38 @@ export function LineChart({ label, timesUs, lines, height, fromZero = true, form
             const value = valueOf(i);
             return (
               <g key={one.id}>
-                <path d={one.path} fill="none" stroke={look.color} strokeWidth={look.width ?? 1.6} strokeDasharray={look.dash} strokeLinejoin="round" />
+                <path
+                  d={one.path}
+                  fill="none"
+                  stroke={look.color}
+                  strokeWidth={look.width ?? 1.6}
+                  strokeDasharray={look.dash}
+                  strokeLinejoin="round"
+                />
                 {one.end === null || value === null ? null : (
-                  <SvgText x={width - right + 6} y={one.end.labelY + 4} text={`${name} ${format(value)}`} size={11} color={look.color} room={right - 6} />
+                  <SvgText
+                    x={width - right + 6}
+                    y={one.end.labelY + 4}
+                    text={`${name} ${format(value)}`}
+                    size={11}
+                    color={look.color}
+                    room={right - 6}
+                  />
                 )}
               </g>
             );
           })}
           <g className="over-lines">
             {chart.ticks.map((tick) => (
-              <SvgText key={tick.value} x={1} y={tick.y - 2} text={format(tick.value)} size={10} mono color="var(--ink-3)" />
+              <SvgText
+                key={tick.value}
+                x={1}
+                y={tick.y - 2}
+                text={format(tick.value)}
+                size={10}
+                mono
+                color="var(--ink-3)"
+              />
             ))}
           </g>
           {isRead && readAtUs !== null ? <Reading x={chart.xOf(readAtUs)} height={height} atUs={readAtUs} /> : null}
@@ -115,7 +147,15 @@ function Reading({ x, height, atUs }: { readonly x: number; readonly height: num
   return (
     <g>
       <path d={`M${x} 0V${height}`} stroke="var(--ink-2)" strokeDasharray="2 2" />
-      <SvgText x={toTheLeft ? x - 4 : x + 4} y={10} text={clockText(atUs, 'tenths')} size={10} mono color="var(--ink-2)" anchor={toTheLeft ? 'end' : 'start'} />
+      <SvgText
+        x={toTheLeft ? x - 4 : x + 4}
+        y={10}
+        text={clockText(atUs, 'tenths')}
+        size={10}
+        mono
+        color="var(--ink-2)"
+        anchor={toTheLeft ? 'end' : 'start'}
+      />
     </g>
   );
 }

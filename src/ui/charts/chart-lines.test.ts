@@ -7,7 +7,13 @@ const window = { fromUs: 2_000_000, toUs: 10_000_000 };
 
 describe('a chart', () => {
   test('shows what is in its window of time, on scales that hold it', () => {
-    const chart = placeChart({ timesUs, window, room: ROOM, fromZero: true, lines: [{ id: 'a', values: timesUs.map((_, i) => i) }] });
+    const chart = placeChart({
+      timesUs,
+      window,
+      room: ROOM,
+      fromZero: true,
+      lines: [{ id: 'a', values: timesUs.map((_, i) => i) }],
+    });
     expect([chart.from, chart.to]).toEqual([2, 10]);
     expect(chart.xOf(window.fromUs)).toBe(0);
     expect(chart.xOf(window.toUs)).toBe(ROOM.width - ROOM.right);
@@ -22,10 +28,21 @@ describe('a chart', () => {
     const chart = placeChart({ timesUs, window, room: ROOM, fromZero: true, lines });
     expect(chart.lines[0]?.path.match(/M/g)?.length).toBe(2);
     const labels = chart.lines.map((one) => one.end?.labelY ?? 0).toSorted((a, b) => a - b);
-    expect(Math.min((labels[1] ?? 0) - (labels[0] ?? 0), (labels[2] ?? 0) - (labels[1] ?? 0))).toBeGreaterThanOrEqual(12);
+    expect(Math.min((labels[1] ?? 0) - (labels[0] ?? 0), (labels[2] ?? 0) - (labels[1] ?? 0))).toBeGreaterThanOrEqual(
+      12,
+    );
   });
 
   test('says numbers in few letters', () => {
-    expect([0, 0.25, 3, 12.34, 256, 9999, 12_800, 33_554_432].map(shortNumber)).toEqual(['0', '0.25', '3', '12.3', '256', '9999', '12.8k', '33.6M']);
+    expect([0, 0.25, 3, 12.34, 256, 9999, 12_800, 33_554_432].map(shortNumber)).toEqual([
+      '0',
+      '0.25',
+      '3',
+      '12.3',
+      '256',
+      '9999',
+      '12.8k',
+      '33.6M',
+    ]);
   });
 });

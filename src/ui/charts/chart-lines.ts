@@ -70,14 +70,20 @@ export function placeChart({ timesUs, lines, window, room, fromZero }: ChartInpu
     const last = values.findLast((value) => !Number.isNaN(value));
     return { id: one.id, path: path ?? '', end: last === undefined ? null : { value: last, y: yOf(last) } };
   });
-  const ends = placed.flatMap((one) => (one.end === null ? [] : [{ id: one.id, y: one.end.y }])).toSorted((a, b) => a.y - b.y);
+  const ends = placed
+    .flatMap((one) => (one.end === null ? [] : [{ id: one.id, y: one.end.y }]))
+    .toSorted((a, b) => a.y - b.y);
   const spread = spreadAlong(
     ends.map(({ y }) => ({ centre: y, width: LABEL_HEIGHT })),
     { from: 0, to: room.height, gap: 0 },
   );
   const labelYs = new Map(ends.map(({ id }, i) => [id, spread[i]?.centre ?? 0]));
   return {
-    lines: placed.map(({ id, path, end }) => ({ id, path, end: end === null ? null : { ...end, labelY: labelYs.get(id) ?? end.y } })),
+    lines: placed.map(({ id, path, end }) => ({
+      id,
+      path,
+      end: end === null ? null : { ...end, labelY: labelYs.get(id) ?? end.y },
+    })),
     ticks: yOf.ticks(room.height < HEIGHT_FOR_TICKS ? 1 : 2).map((value) => ({ value, y: yOf(value) })),
     from,
     to,
@@ -106,5 +112,7 @@ export function shortNumber(value: number): string {
 
 function trimmed(value: number): string {
   const size = Math.abs(value);
-  return size >= 100 || Number.isInteger(value) ? String(Math.round(value)) : value.toFixed(size >= 10 ? 1 : 2).replace(/\.?0+$/, '');
+  return size >= 100 || Number.isInteger(value)
+    ? String(Math.round(value))
+    : value.toFixed(size >= 10 ? 1 : 2).replace(/\.?0+$/, '');
 }

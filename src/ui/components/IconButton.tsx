@@ -13,7 +13,15 @@ interface IconButtonProps {
 }
 
 /** A button that shows a picture and no word. */
-export function IconButton({ icon, label, onPress, isOff = false, size = 'usual', keys, className = '' }: IconButtonProps) {
+export function IconButton({
+  icon,
+  label,
+  onPress,
+  isOff = false,
+  size = 'usual',
+  keys,
+  className = '',
+}: IconButtonProps) {
   return (
     <button
       type="button"

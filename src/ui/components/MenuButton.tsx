@@ -22,7 +22,14 @@ interface MenuButtonProps<Id extends string> {
 }
 
 /** A button with a list below it: arrow keys move, Enter chooses, Escape and a press elsewhere close. */
-export function MenuButton<Id extends string>({ className, label, choices, onChoose, opens = 'down', children }: MenuButtonProps<Id>) {
+export function MenuButton<Id extends string>({
+  className,
+  label,
+  choices,
+  onChoose,
+  opens = 'down',
+  children,
+}: MenuButtonProps<Id>) {
   const [isOpen, setIsOpen] = useState(false);
   const whole = useRef<HTMLDivElement>(null);
   const id = useId();
@@ -43,7 +50,12 @@ export function MenuButton<Id extends string>({ className, label, choices, onCho
   const onKeyDown = (event: KeyboardEvent): void => {
     const items = itemsOf(whole.current);
     const at = items.findIndex((item) => item === document.activeElement);
-    const places: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 };
+    const places: Readonly<Record<string, number>> = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1,
+      Home: 0,
+      End: items.length - 1,
+    };
     const next = places[event.key];
     if (event.key === 'Escape' || event.key === 'Tab') close();
     else if (next !== undefined) items[(next + items.length) % items.length]?.focus();
@@ -71,7 +83,14 @@ export function MenuButton<Id extends string>({ className, label, choices, onCho
         {children}
       </button>
       {isOpen ? (
-        <div id={id} className={`menu-list ${opens}`} role="menu" aria-label={label} tabIndex={-1} onKeyDown={onKeyDown}>
+        <div
+          id={id}
+          className={`menu-list ${opens}`}
+          role="menu"
+          aria-label={label}
+          tabIndex={-1}
+          onKeyDown={onKeyDown}
+        >
           {choices.map((choice) => (
             <button
               key={choice.id}

@@ -12,7 +12,12 @@ export function Notices() {
         <div key={notice.id} className={`notice ${notice.kind}`}>
           <Icon name={notice.kind === 'refused' ? 'warning' : 'check'} size={14} />
           <span>{notice.kind === 'refused' ? `${words.states.refusedCommand}: ${notice.text}` : notice.text}</span>
-          <button type="button" className="btn icon ghost small" onClick={() => dropNotice(notice.id)} aria-label={words.states.dismiss}>
+          <button
+            type="button"
+            className="btn icon ghost small"
+            onClick={() => dropNotice(notice.id)}
+            aria-label={words.states.dismiss}
+          >
             <Icon name="cross" size={12} />
           </button>
         </div>

@@ -15,7 +15,11 @@ function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
     told.push(value);
     return { isTaken: Promise.resolve(run === 'takes') };
   };
-  act(() => createRoot(container).render(<StepSlider label="Records" value={0} steps={STEPS} isMixed={isMixed} onChange={onChange} />));
+  act(() =>
+    createRoot(container).render(
+      <StepSlider label="Records" value={0} steps={STEPS} isMixed={isMixed} onChange={onChange} />,
+    ),
+  );
   const input = container.querySelector('input');
   const fire = (type: string): void => act(() => void input?.dispatchEvent(new Event(type, { bubbles: true })));
   const moveTo = (step: number): void => {
@@ -42,15 +46,18 @@ test('[R14] of the values that a slider passes only the one counts where it rest
   expect(told).toEqual([30]);
 });
 
-test.each(['focusout', 'pointerup'])('[R14] what is done next does not overtake a slider: its value counts at %s, and once', (leaving) => {
-  const { told, fire, moveTo } = slider();
-  moveTo(2);
-  fire(leaving);
-  expect(told).toEqual([20]);
-  fire(leaving);
-  rest();
-  expect(told).toEqual([20]);
-});
+test.each(['focusout', 'pointerup'])(
+  '[R14] what is done next does not overtake a slider: its value counts at %s, and once',
+  (leaving) => {
+    const { told, fire, moveTo } = slider();
+    moveTo(2);
+    fire(leaving);
+    expect(told).toEqual([20]);
+    fire(leaving);
+    rest();
+    expect(told).toEqual([20]);
+  },
+);
 
 test('[R14] a slider that comes to rest where it stood tells nothing, though the run has yet to show what it was told', () => {
   const { told, moveTo, shown } = slider();

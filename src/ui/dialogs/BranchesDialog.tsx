@@ -58,7 +58,9 @@ interface Placed {
 }
 
 function inOrder(branches: readonly Branch[], parent: BranchId | null, depth: number): Placed[] {
-  return branches.filter((one) => one.parent === parent).flatMap((branch) => [{ branch, depth }, ...inOrder(branches, branch.id, depth + 1)]);
+  return branches
+    .filter((one) => one.parent === parent)
+    .flatMap((branch) => [{ branch, depth }, ...inOrder(branches, branch.id, depth + 1)]);
 }
 
 function BranchRow({ branch, depth, close }: Placed & { readonly close: () => void }) {

@@ -51,7 +51,12 @@ export function AddProducerDialog() {
       },
     });
   return (
-    <Modal title={words.dialog.addProducer} submit={words.dialog.add} disabled={topic === '' || name === ''} onSubmit={submit}>
+    <Modal
+      title={words.dialog.addProducer}
+      submit={words.dialog.add}
+      disabled={topic === '' || name === ''}
+      onSubmit={submit}
+    >
       <NameField value={name} onChange={setName} />
       <TopicField value={topic} onChange={setTopic} />
       <Field label={words.dialog.acks}>
@@ -75,10 +80,23 @@ export function AddProducerDialog() {
       </button>
       <div className="field-row">
         <Field label={words.dialog.rate} hint={words.dialog.rateHint}>
-          <input type="number" min={0} max={1000} step="any" value={rate} onChange={(event) => setRate(event.currentTarget.value)} />
+          <input
+            type="number"
+            min={0}
+            max={1000}
+            step="any"
+            value={rate}
+            onChange={(event) => setRate(event.currentTarget.value)}
+          />
         </Field>
         <Field label={words.dialog.keys}>
-          <input type="number" min={0} max={1000} value={keys} onChange={(event) => setKeys(event.currentTarget.value)} />
+          <input
+            type="number"
+            min={0}
+            max={1000}
+            value={keys}
+            onChange={(event) => setKeys(event.currentTarget.value)}
+          />
         </Field>
       </div>
       <Field label="transactional.id" hint={words.dialog.transactionalHint}>
@@ -101,7 +119,9 @@ type Commit = 'auto' | 'beforeProcessing' | 'afterProcessing';
 /** The group that the Clients panel shows, else that of the latest consumer that has one, else none yet: one of that name begins. */
 function lookedAtGroup({ look, view }: PlaygroundState): string {
   const { shown } = look.clients;
-  return shown?.kind === 'group' ? shown.group : (view.consumers.findLast((row) => row.group !== null)?.group ?? 'readers');
+  return shown?.kind === 'group'
+    ? shown.group
+    : (view.consumers.findLast((row) => row.group !== null)?.group ?? 'readers');
 }
 
 export function AddConsumerDialog() {
@@ -127,7 +147,9 @@ export function AddConsumerDialog() {
   });
   // With another assignor than theirs the members would not have it (INCONSISTENT_GROUP_PROTOCOL).
   const peer = consumers.find((row) => row.group === group)?.host;
-  const strategy = usePlayground(({ view }) => view.configs.clients.find((row) => row.name === peer)?.configs['partition.assignment.strategy']);
+  const strategy = usePlayground(
+    ({ view }) => view.configs.clients.find((row) => row.name === peer)?.configs['partition.assignment.strategy'],
+  );
   const [processingMs, setProcessingMs] = useState('0');
   const [commit, setCommit] = useState<Commit>('auto');
   const config: ConsumerSpec = {
@@ -151,14 +173,29 @@ export function AddConsumerDialog() {
       <NameField value={name} onChange={setName} />
       <TopicField value={topic} onChange={setTopic} />
       <Field label={words.dialog.group} hint={words.dialog.groupHint}>
-        <input value={group} spellCheck={false} autoComplete="off" onChange={(event) => setGroup(event.currentTarget.value.trim())} />
+        <input
+          value={group}
+          spellCheck={false}
+          autoComplete="off"
+          onChange={(event) => setGroup(event.currentTarget.value.trim())}
+        />
       </Field>
       <div className="field-row">
         <Field label={words.dialog.processing}>
-          <input type="number" min={0} max={60_000} value={processingMs} onChange={(event) => setProcessingMs(event.currentTarget.value)} />
+          <input
+            type="number"
+            min={0}
+            max={60_000}
+            value={processingMs}
+            onChange={(event) => setProcessingMs(event.currentTarget.value)}
+          />
         </Field>
         <Field label={words.dialog.commits}>
-          <select value={commit} disabled={group === ''} onChange={(event) => setCommit(event.currentTarget.value as Commit)}>
+          <select
+            value={commit}
+            disabled={group === ''}
+            onChange={(event) => setCommit(event.currentTarget.value as Commit)}
+          >
             {(['auto', 'beforeProcessing', 'afterProcessing'] as const).map((each) => (
               <option key={each} value={each}>
                 {words.dialog.commitKinds[each]}
@@ -269,7 +306,12 @@ export function ProduceDialog() {
         <input value={key} onChange={(event) => setKey(event.currentTarget.value)} />
       </Field>
       <Field label={words.dialog.value}>
-        <input autoFocus disabled={tombstone} value={tombstone ? 'null' : value} onChange={(event) => setValue(event.currentTarget.value)} />
+        <input
+          autoFocus
+          disabled={tombstone}
+          value={tombstone ? 'null' : value}
+          onChange={(event) => setValue(event.currentTarget.value)}
+        />
       </Field>
       <label className="field check">
         <input type="checkbox" checked={tombstone} onChange={(event) => setTombstone(event.currentTarget.checked)} />
@@ -284,7 +326,12 @@ function NameField({ value, onChange }: { readonly value: string; readonly onCha
   const words = useWords();
   return (
     <Field label={words.dialog.name}>
-      <input value={value} spellCheck={false} autoComplete="off" onChange={(event) => onChange(event.currentTarget.value)} />
+      <input
+        value={value}
+        spellCheck={false}
+        autoComplete="off"
+        onChange={(event) => onChange(event.currentTarget.value)}
+      />
     </Field>
   );
 }

@@ -25,16 +25,39 @@ export function CompareCodecsDialog() {
   const [compared, setCompared] = useState<Comparison | null>(null);
   const compare = (): void => {
     void fileCodecs().then((codecs) =>
-      setCompared(compareCodecs({ text, recordsPerBatch: Math.max(1, Math.floor(Number(perBatch)) || 1) }, codecs, () => performance.now())),
+      setCompared(
+        compareCodecs({ text, recordsPerBatch: Math.max(1, Math.floor(Number(perBatch)) || 1) }, codecs, () =>
+          performance.now(),
+        ),
+      ),
     );
   };
   return (
-    <Modal title={words.codecs.title} submit={words.codecs.compare} dismiss={words.dialog.close} disabled={text.trim() === ''} onSubmit={compare}>
+    <Modal
+      title={words.codecs.title}
+      submit={words.codecs.compare}
+      dismiss={words.dialog.close}
+      disabled={text.trim() === ''}
+      onSubmit={compare}
+    >
       <Field label={words.codecs.text} hint={words.codecs.textHint}>
-        <textarea className="text-lines" wrap="off" rows={6} spellCheck={false} value={text} onChange={(event) => setText(event.currentTarget.value)} />
+        <textarea
+          className="text-lines"
+          wrap="off"
+          rows={6}
+          spellCheck={false}
+          value={text}
+          onChange={(event) => setText(event.currentTarget.value)}
+        />
       </Field>
       <Field label={words.codecs.perBatch} hint={words.codecs.perBatchHint}>
-        <input type="number" min={1} max={10_000} value={perBatch} onChange={(event) => setPerBatch(event.currentTarget.value)} />
+        <input
+          type="number"
+          min={1}
+          max={10_000}
+          value={perBatch}
+          onChange={(event) => setPerBatch(event.currentTarget.value)}
+        />
       </Field>
       {compared === null ? null : <Results compared={compared} />}
     </Modal>
@@ -87,7 +110,15 @@ function speed(mebibytesPerSecond: number): string {
   return mebibytesPerSecond.toFixed(mebibytesPerSecond < 10 ? 1 : 0);
 }
 
-function Cost({ one, ms, plainBytes }: { readonly one: CodecResult; readonly ms: number | null; readonly plainBytes: number }) {
+function Cost({
+  one,
+  ms,
+  plainBytes,
+}: {
+  readonly one: CodecResult;
+  readonly ms: number | null;
+  readonly plainBytes: number;
+}) {
   if (ms === null || one.bytes === 0) return <td className="num">–</td>;
   return (
     <td className="num">

@@ -30,7 +30,8 @@ export function CorruptPageDialog() {
   // A command is judged by the disk as it is, so the bit flips only once the power is gone.
   const awaitsCut = cutsPower && broker?.process !== 'off';
   const rot = useEffectEvent(() => {
-    if (look !== null && segment !== undefined) send([{ type: 'corruptPage', machine: look.host, path: segment.path, page: 0, byte: FIRST_RECORD_AT }]);
+    if (look !== null && segment !== undefined)
+      send([{ type: 'corruptPage', machine: look.host, path: segment.path, page: 0, byte: FIRST_RECORD_AT }]);
     changeLook(store, { dialog: null });
   });
   useEffect(() => {
@@ -49,7 +50,10 @@ export function CorruptPageDialog() {
       onSubmit={onSubmit}
     >
       <Field label={corrupt.segment} hint={corrupt.hint}>
-        <select value={segment?.path ?? ''} onChange={(event) => changeLook(store, { files: { ...look, path: event.currentTarget.value, from: 0 } })}>
+        <select
+          value={segment?.path ?? ''}
+          onChange={(event) => changeLook(store, { files: { ...look, path: event.currentTarget.value, from: 0 } })}
+        >
           {segments.map(({ path }) => (
             <option key={path}>{path}</option>
           ))}
@@ -57,11 +61,23 @@ export function CorruptPageDialog() {
       </Field>
       {isWritten ? (
         <div className="options" role="radiogroup" aria-label={corrupt.when}>
-          <button type="button" role="radio" aria-checked={!cutsPower} className="option" onClick={() => setCutsPower(false)}>
+          <button
+            type="button"
+            role="radio"
+            aria-checked={!cutsPower}
+            className="option"
+            onClick={() => setCutsPower(false)}
+          >
             <b>{corrupt.now}</b>
             <span className={isClean ? 'outlook' : 'outlook bad'}>{isClean ? corrupt.clean : corrupt.dirty}</span>
           </button>
-          <button type="button" role="radio" aria-checked={cutsPower} className="option" onClick={() => setCutsPower(true)}>
+          <button
+            type="button"
+            role="radio"
+            aria-checked={cutsPower}
+            className="option"
+            onClick={() => setCutsPower(true)}
+          >
             <b>{corrupt.afterCut}</b>
             <span className="outlook">{corrupt.cut}</span>
           </button>

@@ -17,7 +17,12 @@ export function CreateTopicDialog() {
   const words = useWords();
   const brokerCount = usePlayground((state) => state.view.brokers.length);
   const { progress, give } = useCommand('byKafka');
-  const [form, setForm] = useState<TopicForm>({ topic: '', partitions: '3', replication: String(Math.min(3, Math.max(1, brokerCount))), minInsync: '' });
+  const [form, setForm] = useState<TopicForm>({
+    topic: '',
+    partitions: '3',
+    replication: String(Math.min(3, Math.max(1, brokerCount))),
+    minInsync: '',
+  });
   const set = (change: Partial<TopicForm>): void => setForm((before) => ({ ...before, ...change }));
   return (
     <Modal
@@ -27,18 +32,37 @@ export function CreateTopicDialog() {
       onSubmit={() => give(commandOf(form))}
     >
       <Field label={words.dialog.topicName}>
-        <input autoFocus value={form.topic} spellCheck={false} autoComplete="off" onChange={(event) => set({ topic: event.currentTarget.value })} />
+        <input
+          autoFocus
+          value={form.topic}
+          spellCheck={false}
+          autoComplete="off"
+          onChange={(event) => set({ topic: event.currentTarget.value })}
+        />
       </Field>
       <div className="field-row">
         <Field label={words.dialog.partitions}>
-          <input type="number" value={form.partitions} onChange={(event) => set({ partitions: event.currentTarget.value })} />
+          <input
+            type="number"
+            value={form.partitions}
+            onChange={(event) => set({ partitions: event.currentTarget.value })}
+          />
         </Field>
         <Field label={words.dialog.replicationFactor}>
-          <input type="number" value={form.replication} onChange={(event) => set({ replication: event.currentTarget.value })} />
+          <input
+            type="number"
+            value={form.replication}
+            onChange={(event) => set({ replication: event.currentTarget.value })}
+          />
         </Field>
       </div>
       <Field label={words.dialog.minInsync} hint={words.dialog.optional}>
-        <input type="number" value={form.minInsync} placeholder="1" onChange={(event) => set({ minInsync: event.currentTarget.value })} />
+        <input
+          type="number"
+          value={form.minInsync}
+          placeholder="1"
+          onChange={(event) => set({ minInsync: event.currentTarget.value })}
+        />
       </Field>
       <Progress progress={progress} />
     </Modal>

@@ -23,7 +23,9 @@ const PaletteDialog = lazy(async () => {
   const [{ PaletteDialog: Part }] = await Promise.all([import('../palette/PaletteDialog.tsx'), fetchWords('en')]);
   return { default: Part };
 });
-const ShortcutsDialog = lazy(async () => ({ default: (await import('../shortcuts/ShortcutsDialog.tsx')).ShortcutsDialog }));
+const ShortcutsDialog = lazy(async () => ({
+  default: (await import('../shortcuts/ShortcutsDialog.tsx')).ShortcutsDialog,
+}));
 
 export function Dialogs() {
   const dialog = usePlayground((state) => state.look.dialog);

@@ -18,20 +18,39 @@ export function ElectLeaderDialog() {
   const { progress, give } = useCommand('byKafka');
   if (partition === null) return null;
   const outlook = electionOutlook(view, partition);
-  const options: readonly { readonly type: ElectionType; readonly title: string; readonly text: string; readonly isBad: boolean }[] = [
+  const options: readonly {
+    readonly type: ElectionType;
+    readonly title: string;
+    readonly text: string;
+    readonly isBad: boolean;
+  }[] = [
     { type: 'PREFERRED', title: words.operator.preferred, text: preferredText(words, outlook.preferred), isBad: false },
-    { type: 'UNCLEAN', title: words.operator.unclean, text: uncleanText(words, outlook.unclean), isBad: outlook.unclean.outcome === 'unclean' },
+    {
+      type: 'UNCLEAN',
+      title: words.operator.unclean,
+      text: uncleanText(words, outlook.unclean),
+      isBad: outlook.unclean.outcome === 'unclean',
+    },
   ];
   return (
     <Modal
       title={words.operator.electOf(partition.key)}
       submit={words.operator.electNow}
       disabled={progress.step === 'waiting'}
-      onSubmit={() => give({ type: 'electLeaders', electionType: type, topic: partition.topic, partition: partition.partition })}
+      onSubmit={() =>
+        give({ type: 'electLeaders', electionType: type, topic: partition.topic, partition: partition.partition })
+      }
     >
       <div className="options" role="radiogroup" aria-label={words.operator.electOf(partition.key)}>
         {options.map((option) => (
-          <button key={option.type} type="button" role="radio" aria-checked={type === option.type} className="option" onClick={() => setType(option.type)}>
+          <button
+            key={option.type}
+            type="button"
+            role="radio"
+            aria-checked={type === option.type}
+            className="option"
+            onClick={() => setType(option.type)}
+          >
             <b>{option.title}</b>
             <span className={option.isBad ? 'outlook bad' : 'outlook'}>{option.text}</span>
           </button>
@@ -44,7 +63,9 @@ export function ElectLeaderDialog() {
 }
 
 function preferredText({ operator }: Dictionary, { brokerId, outcome }: ElectionOutlook['preferred']): string {
-  return { leads: operator.preferredLeads, free: operator.preferredFree, refused: operator.preferredOut }[outcome](brokerId);
+  return { leads: operator.preferredLeads, free: operator.preferredFree, refused: operator.preferredOut }[outcome](
+    brokerId,
+  );
 }
 
 function uncleanText({ operator }: Dictionary, outlook: ElectionOutlook['unclean']): string {
@@ -56,6 +77,8 @@ function uncleanText({ operator }: Dictionary, outlook: ElectionOutlook['unclean
     case 'nobody':
       return operator.uncleanNobody;
     case 'unclean':
-      return outlook.lostCount === 0 ? operator.uncleanCheap(outlook.brokerId) : operator.uncleanCosts(outlook.brokerId, outlook.lostCount);
+      return outlook.lostCount === 0
+        ? operator.uncleanCheap(outlook.brokerId)
+        : operator.uncleanCosts(outlook.brokerId, outlook.lostCount);
   }
 }

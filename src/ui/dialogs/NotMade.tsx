@@ -8,7 +8,13 @@ export function NotMade({ problem }: { readonly problem: unknown }) {
   return (
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />
-      <p>{problem instanceof RunGone ? gone[problem.reason] : problem instanceof Error ? problem.message : String(problem)}</p>
+      <p>
+        {problem instanceof RunGone
+          ? gone[problem.reason]
+          : problem instanceof Error
+            ? problem.message
+            : String(problem)}
+      </p>
     </div>
   );
 }

@@ -30,13 +30,19 @@ export function OpenDialog() {
         wrap="off"
         spellCheck={false}
         value={text}
-        placeholder={'kafka-topics.sh --describe\nkafka-consumer-groups.sh --describe --all-groups\nkafka-reassign-partitions.sh --generate …'}
+        placeholder={
+          'kafka-topics.sh --describe\nkafka-consumer-groups.sh --describe --all-groups\nkafka-reassign-partitions.sh --generate …'
+        }
         onChange={(event) => setText(event.currentTarget.value)}
       />
       <TextFileButton onText={setText} />
       {given?.ok === true && given.kind === 'cluster' ? (
         <label className="field check">
-          <input type="checkbox" checked={withProducers} onChange={(event) => setWithProducers(event.currentTarget.checked)} />
+          <input
+            type="checkbox"
+            checked={withProducers}
+            onChange={(event) => setWithProducers(event.currentTarget.checked)}
+          />
           <span>{words.openProducers}</span>
         </label>
       ) : null}
@@ -78,7 +84,13 @@ function Refusal({ given }: { readonly given: Extract<Given, { ok: false }> }) {
   const words = useWords().sharing;
   const { place, reason } = given;
   const where =
-    place === null ? null : place.kind === 'line' ? words.atLine(place.line) : place.kind === 'character' ? words.atCharacter(place.character) : place.path;
+    place === null
+      ? null
+      : place.kind === 'line'
+        ? words.atLine(place.line)
+        : place.kind === 'character'
+          ? words.atCharacter(place.character)
+          : place.path;
   return (
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />

@@ -16,24 +16,37 @@ export function ReassignDialog() {
   const brokers = usePlayground((state) => state.view.brokers);
   const truth = usePlayground((state) => state.view.truth);
   const liveBrokers = aliveBrokers({ truth, brokers });
-  const [target, setTarget] = useState<readonly number[]>(() => partition?.replicas.filter((id) => !partition.removing.includes(id)) ?? []);
+  const [target, setTarget] = useState<readonly number[]>(
+    () => partition?.replicas.filter((id) => !partition.removing.includes(id)) ?? [],
+  );
   const { progress, give } = useCommand('byKafka');
   if (partition === null) return null;
   const plan = planMove(partition, target, { brokers, liveBrokers });
-  const toggle = (id: number): void => setTarget(target.includes(id) ? target.filter((one) => one !== id) : [...target, id]);
+  const toggle = (id: number): void =>
+    setTarget(target.includes(id) ? target.filter((one) => one !== id) : [...target, id]);
   return (
     <Modal
       title={words.operator.reassignOf(partition.key)}
       submit={words.operator.move}
       disabled={progress.step === 'waiting'}
-      onSubmit={() => give({ type: 'alterPartitionReassignments', topic: partition.topic, partition: partition.partition, replicas: target })}
+      onSubmit={() =>
+        give({
+          type: 'alterPartitionReassignments',
+          topic: partition.topic,
+          partition: partition.partition,
+          replicas: target,
+        })
+      }
     >
       <div className="field" role="group" aria-label={words.operator.pickBrokers}>
         <span>{words.operator.pickBrokers}</span>
         <div className="broker-picks">
           {brokers.map(({ brokerId, rack }) => {
             const place = target.indexOf(brokerId);
-            const notes = [rack === null ? '' : words.operator.onRack(rack), liveBrokers.includes(brokerId) ? '' : words.operator.dead];
+            const notes = [
+              rack === null ? '' : words.operator.onRack(rack),
+              liveBrokers.includes(brokerId) ? '' : words.operator.dead,
+            ];
             return (
               <button
                 key={brokerId}
@@ -43,7 +56,9 @@ export function ReassignDialog() {
                 className={place === 0 ? 'broker-pick first' : 'broker-pick'}
                 onClick={() => toggle(brokerId)}
               >
-                <span className="place">{place === 0 ? <Icon name="crown" size={13} /> : place > 0 ? place + 1 : ''}</span>
+                <span className="place">
+                  {place === 0 ? <Icon name="crown" size={13} /> : place > 0 ? place + 1 : ''}
+                </span>
                 <span>{words.stage.broker(brokerId)}</span>
                 <small>{notes.filter((note) => note !== '').join(', ')}</small>
               </button>
@@ -53,7 +68,10 @@ export function ReassignDialog() {
         <small>{words.operator.pickHint}</small>
       </div>
       <ul className="plan">
-        {planTexts(words, plan, { before: partition.replicas.length - partition.adding.length, after: target.length }).map((text) => (
+        {planTexts(words, plan, {
+          before: partition.replicas.length - partition.adding.length,
+          after: target.length,
+        }).map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>
@@ -62,7 +80,11 @@ export function ReassignDialog() {
   );
 }
 
-function planTexts({ operator }: Dictionary, plan: MovePlan, factor: { readonly before: number; readonly after: number }): readonly string[] {
+function planTexts(
+  { operator }: Dictionary,
+  plan: MovePlan,
+  factor: { readonly before: number; readonly after: number },
+): readonly string[] {
   const ids = (list: readonly number[]): string => list.join(', ');
   return [
     plan.isSame ? operator.sameReplicas : '',

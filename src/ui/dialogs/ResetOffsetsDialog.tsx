@@ -24,7 +24,13 @@ export function ResetOffsetsDialog() {
   const [target, setTarget] = useState<Target>('earliest');
   const [offset, setOffset] = useState('0');
   const to = target === 'offset' ? Number(offset) : target;
-  const commands = (group?.offsets ?? []).map(({ topic, partition }): Command => ({ type: 'resetOffsets', group: group?.groupId ?? '', topic, partition, to }));
+  const commands = (group?.offsets ?? []).map(({ topic, partition }): Command => ({
+    type: 'resetOffsets',
+    group: group?.groupId ?? '',
+    topic,
+    partition,
+    to,
+  }));
   const [first, ...others] = commands;
   const last = others.at(-1);
   const [isFirstDone, setFirstDone] = useState(false);
@@ -42,9 +48,13 @@ export function ResetOffsetsDialog() {
     changeLook(playground.store, { dialog: null });
     return clients.resetDone(group?.groupId ?? '', commands.length, stopped.length);
   });
-  const running = usePlayground(({ view }) => view.consumers.filter((row) => row.group === group?.groupId && isUp(row)).length);
+  const running = usePlayground(
+    ({ view }) => view.consumers.filter((row) => row.group === group?.groupId && isUp(row)).length,
+  );
   const stopAll = (): void => {
-    const members = playground.store.getState().view.consumers.filter((row) => row.group === group?.groupId && isUp(row));
+    const members = playground.store
+      .getState()
+      .view.consumers.filter((row) => row.group === group?.groupId && isUp(row));
     setStopped([...new Set([...stopped, ...members.map(({ host }) => host)])]);
     send(members.map(({ host }) => ({ type: 'stopProcess', machine: host })));
   };

@@ -49,7 +49,15 @@ export function SaveDialog() {
   );
 }
 
-function Way({ title, hint, children }: { readonly title: string; readonly hint: string; readonly children: ReactNode }) {
+function Way({
+  title,
+  hint,
+  children,
+}: {
+  readonly title: string;
+  readonly hint: string;
+  readonly children: ReactNode;
+}) {
   return (
     <li className="way">
       <div>
@@ -130,7 +138,13 @@ function PictureWay({ name }: { readonly name: string }) {
           </button>
         ))}
       </div>
-      <SaveButton onPress={async () => saveFile(`${name}.svg`, await Promise.resolve(new Blob([draw().svg], { type: 'image/svg+xml' })))}>SVG</SaveButton>
+      <SaveButton
+        onPress={async () =>
+          saveFile(`${name}.svg`, await Promise.resolve(new Blob([draw().svg], { type: 'image/svg+xml' })))
+        }
+      >
+        SVG
+      </SaveButton>
       <SaveButton onPress={async () => saveFile(`${name}.png`, await pngOf(draw()))}>PNG</SaveButton>
     </Way>
   );

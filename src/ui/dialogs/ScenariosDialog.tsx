@@ -28,17 +28,32 @@ export function ScenariosDialog() {
         <span id="ensemble-size">{words.dialog.ensemble}</span>
         <div className="seg" role="radiogroup" aria-labelledby="ensemble-size">
           {[null, ...ENSEMBLE_SIZES].map((size) => (
-            <button key={size ?? 0} type="button" role="radio" aria-checked={size === servers} onClick={() => setServers(size)}>
+            <button
+              key={size ?? 0}
+              type="button"
+              role="radio"
+              aria-checked={size === servers}
+              onClick={() => setServers(size)}
+            >
               {size ?? words.dialog.ensembleAsIs}
             </button>
           ))}
         </div>
-        <small>{servers === null ? words.dialog.ensembleHint : words.dialog.ensembleMayLose(servers, Math.floor(servers / 2))}</small>
+        <small>
+          {servers === null
+            ? words.dialog.ensembleHint
+            : words.dialog.ensembleMayLose(servers, Math.floor(servers / 2))}
+        </small>
       </div>
       <ul className="scenario-list">
         {(scenarios ?? []).map((scenario) => (
           <li key={scenario.name}>
-            <button type="button" className="btn" onClick={() => open(scenario.name)} aria-current={scenario.name === current}>
+            <button
+              type="button"
+              className="btn"
+              onClick={() => open(scenario.name)}
+              aria-current={scenario.name === current}
+            >
               <Icon name="play" size={13} />
               <span>
                 <b>{scenario.title[language]}</b>

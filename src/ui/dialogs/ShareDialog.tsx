@@ -23,7 +23,8 @@ export function ShareDialog() {
   const [form, setForm] = useState<Form>('link');
   const [said, setSaid] = useState<'nothing' | 'copied' | 'notCopied'>('nothing');
   const encoded = useMemo(() => (run === null ? null : encodeLink(run)), [run]);
-  const text = encoded === null || !encoded.ok ? '' : form === 'link' ? pageAddress() + encoded.link : embedding(encoded.link);
+  const text =
+    encoded === null || !encoded.ok ? '' : form === 'link' ? pageAddress() + encoded.link : embedding(encoded.link);
   const isTooLate = run !== null && momentProblem(run.momentUs) !== null;
   const problem = isTooLate ? words.tooLate : encoded?.ok === false ? encoded.reason : error;
   const copy = async (): Promise<void> => setSaid((await copyText(text)) ? 'copied' : 'notCopied');
@@ -103,11 +104,26 @@ function Carried({ run, length }: { readonly run: SharedRun; readonly length: st
     [sharing.scenario, sharing.scenarioSeed(run.scenario.title[language], run.seed)],
     [sharing.commands, commandsText(run, words)],
     [sharing.moment, clockText(run.momentUs, 'millis')],
-    [sharing.branch, run.branch === null ? null : sharing.branchFrom(run.branch.name, clockText(run.branch.forkUs, 'millis'))],
+    [
+      sharing.branch,
+      run.branch === null ? null : sharing.branchFrom(run.branch.name, clockText(run.branch.forkUs, 'millis')),
+    ],
     [sharing.looksAt, lookText(run.look, words)],
     [sharing.language, sharing.languageName],
-    [sharing.engine, run.engineVersion === null || run.traceHash === null ? null : sharing.engineHash(run.engineVersion, run.traceHash)],
-    [sharing.size, length === null ? null : length.includes('/~') ? sharing.compressed(length.length) : sharing.readable(length.length)],
+    [
+      sharing.engine,
+      run.engineVersion === null || run.traceHash === null
+        ? null
+        : sharing.engineHash(run.engineVersion, run.traceHash),
+    ],
+    [
+      sharing.size,
+      length === null
+        ? null
+        : length.includes('/~')
+          ? sharing.compressed(length.length)
+          : sharing.readable(length.length),
+    ],
   ];
   return (
     <section className="carried">
@@ -129,7 +145,8 @@ function Carried({ run, length }: { readonly run: SharedRun; readonly length: st
 
 function commandsText(run: SharedRun, { sharing }: Dictionary): string {
   const { given, toCome, last } = contentsOf(run);
-  const done = last === null ? sharing.commandsNone : sharing.commandsLast(given, last.text, clockText(last.atUs, 'tenths'));
+  const done =
+    last === null ? sharing.commandsNone : sharing.commandsLast(given, last.text, clockText(last.atUs, 'tenths'));
   return toCome === 0 ? done : done + sharing.commandsToCome(toCome);
 }
 

@@ -38,7 +38,9 @@ export function DeleteTopicDialog() {
   const liveBrokers = aliveBrokers({ truth, brokers });
   const { progress, give } = useCommand('byKafka');
   const own = partitions.filter((row) => row.topic === topic);
-  const dead = [...new Set(own.flatMap((row) => row.replicas))].filter((id) => !liveBrokers.includes(id)).toSorted((a, b) => a - b);
+  const dead = [...new Set(own.flatMap((row) => row.replicas))]
+    .filter((id) => !liveBrokers.includes(id))
+    .toSorted((a, b) => a - b);
   return (
     <Modal
       title={words.operator.deleteTopicOf(topic)}

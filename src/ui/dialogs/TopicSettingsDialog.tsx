@@ -21,8 +21,12 @@ export function TopicSettingsDialog() {
   const { playground } = usePage();
   const words = useWords();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
-  const [before] = useState<TopicSettings>(() => playground.store.getState().view.topics.find((row) => row.topic === topic)?.configs ?? {});
-  const [form, setForm] = useState<TopicSettings>(() => Object.fromEntries(SHOWN_CONFIGS.map((name) => [name, before[name] ?? ''])));
+  const [before] = useState<TopicSettings>(
+    () => playground.store.getState().view.topics.find((row) => row.topic === topic)?.configs ?? {},
+  );
+  const [form, setForm] = useState<TopicSettings>(() =>
+    Object.fromEntries(SHOWN_CONFIGS.map((name) => [name, before[name] ?? ''])),
+  );
   const [lines, setLines] = useState(() => otherLines(before));
   const { progress, give } = useCommand('byKafka');
   const submit = (): void => {
@@ -31,17 +35,32 @@ export function TopicSettingsDialog() {
     else give(command);
   };
   return (
-    <Modal title={words.dialog.settingsOf(topic)} submit={words.dialog.apply} disabled={progress.step === 'waiting' || topic === ''} onSubmit={submit}>
+    <Modal
+      title={words.dialog.settingsOf(topic)}
+      submit={words.dialog.apply}
+      disabled={progress.step === 'waiting' || topic === ''}
+      onSubmit={submit}
+    >
       <p className="note">{words.dialog.settingsNote}</p>
       <div className="field-row">
         {SHOWN_CONFIGS.map((name) => (
           <Field key={name} label={name} hint={words.dialog.settingHints[name]}>
-            <Value name={name} value={form[name] ?? ''} onChange={(value) => setForm((old) => ({ ...old, [name]: value }))} />
+            <Value
+              name={name}
+              value={form[name] ?? ''}
+              onChange={(value) => setForm((old) => ({ ...old, [name]: value }))}
+            />
           </Field>
         ))}
       </div>
       <Field label={words.dialog.otherSettings} hint={words.dialog.otherSettingsHint}>
-        <textarea className="mono" rows={2} value={lines} spellCheck={false} onChange={(event) => setLines(event.currentTarget.value)} />
+        <textarea
+          className="mono"
+          rows={2}
+          value={lines}
+          spellCheck={false}
+          onChange={(event) => setLines(event.currentTarget.value)}
+        />
       </Field>
       <Progress progress={progress} />
     </Modal>
@@ -58,7 +77,15 @@ function Value({ name, value, onChange }: ValueProps) {
   const standing = usePlayground((state) => valueWithoutOverride(name, state.view.configs));
   const choices = CHOICES[name];
   if (choices === undefined) {
-    return <input className="mono" value={value} placeholder={standing} spellCheck={false} onChange={(event) => onChange(event.currentTarget.value)} />;
+    return (
+      <input
+        className="mono"
+        value={value}
+        placeholder={standing}
+        spellCheck={false}
+        onChange={(event) => onChange(event.currentTarget.value)}
+      />
+    );
   }
   return (
     <select value={value} onChange={(event) => onChange(event.currentTarget.value)}>
@@ -79,7 +106,13 @@ export function DeleteRecordsDialog() {
   const [beforeOffset, setBeforeOffset] = useState('-1');
   const { progress, give } = useCommand('byKafka');
   const submit = (): void => {
-    if (partition !== null) give({ type: 'deleteRecords', topic: partition.topic, partition: partition.partition, beforeOffset: Number(beforeOffset) });
+    if (partition !== null)
+      give({
+        type: 'deleteRecords',
+        topic: partition.topic,
+        partition: partition.partition,
+        beforeOffset: Number(beforeOffset),
+      });
   };
   return (
     <Modal
@@ -89,7 +122,13 @@ export function DeleteRecordsDialog() {
       onSubmit={submit}
     >
       <Field label={words.dialog.beforeOffset} hint={words.dialog.beforeOffsetHint}>
-        <input autoFocus type="number" min={-1} value={beforeOffset} onChange={(event) => setBeforeOffset(event.currentTarget.value)} />
+        <input
+          autoFocus
+          type="number"
+          min={-1}
+          value={beforeOffset}
+          onChange={(event) => setBeforeOffset(event.currentTarget.value)}
+        />
       </Field>
       <Progress progress={progress} />
     </Modal>

@@ -24,7 +24,12 @@ function message(change: Partial<MessageView>): MessageView {
 describe('what a dialog waits for', () => {
   test('[R4] the message of the admin client that is under way, not those of others', () => {
     const mine = message({ id: 2 });
-    expect(awaitedMessage({ admins: ADMINS, messages: [message({ id: 1, from: 'producer-1' }), mine, message({ id: 3, from: 'b1', to: 'b2' })] })).toBe(mine);
+    expect(
+      awaitedMessage({
+        admins: ADMINS,
+        messages: [message({ id: 1, from: 'producer-1' }), mine, message({ id: 3, from: 'b1', to: 'b2' })],
+      }),
+    ).toBe(mine);
     expect(awaitedMessage({ admins: ADMINS, messages: [message({ from: 'producer-1' })] })).toBeNull();
   });
 

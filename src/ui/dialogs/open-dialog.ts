@@ -9,7 +9,8 @@ export function useOpenDialog(): RefObject<HTMLDialogElement | null> {
     const before = opener.current;
     openDialog(dialog.current);
     return () => {
-      if (document.activeElement === document.body && (before instanceof HTMLElement || before instanceof SVGElement)) before.focus();
+      if (document.activeElement === document.body && (before instanceof HTMLElement || before instanceof SVGElement))
+        before.focus();
     };
   }, []);
   return dialog;

@@ -82,16 +82,38 @@ test('[R7] a link that is refused, and one that came out otherwise, are told in 
   const passedOver = [{ atUs: 1, command }];
   const refused = await show(() => listener.linkRefused({ position: 3, reason: EVIL }));
   expect(refused).toContain(EVIL);
-  const status = { playing: false, speed: 1, reachedSpeed: null, host: 'fixture', storage: 'memory', storageReason: null, scenarios: [] } as const;
-  const told = await show(() => listener.opened(status, { said: null, came: '1', otherEngine: true, branch: { name: EVIL, forkUs: 1 }, passedOver }));
+  const status = {
+    playing: false,
+    speed: 1,
+    reachedSpeed: null,
+    host: 'fixture',
+    storage: 'memory',
+    storageReason: null,
+    scenarios: [],
+  } as const;
+  const told = await show(() =>
+    listener.opened(status, {
+      said: null,
+      came: '1',
+      otherEngine: true,
+      branch: { name: EVIL, forkUs: 1 },
+      passedOver,
+    }),
+  );
   expect(told).toContain(`Branch “${EVIL}”`);
-  expect(told).toMatch(/Another version of the engine made this link.*A command of the link made no sense here and was passed over: killProcess\(%3Cimg/);
+  expect(told).toMatch(
+    /Another version of the engine made this link.*A command of the link made no sense here and was passed over: killProcess\(%3Cimg/,
+  );
 });
 
 test('[R7] a link of another engine that this one cannot play says so', async () => {
   const { listener } = await pageWith({});
-  await show(() => listener.failed({ kind: 'otherEngine', where: 'history', message: 'expected an epoch', atUs: 0, replayLink: null }));
-  expect(document.querySelector('[role=alert]')?.textContent).toContain('Another version of the engine made this link, and this one cannot play its run.');
+  await show(() =>
+    listener.failed({ kind: 'otherEngine', where: 'history', message: 'expected an epoch', atUs: 0, replayLink: null }),
+  );
+  expect(document.querySelector('[role=alert]')?.textContent).toContain(
+    'Another version of the engine made this link, and this one cannot play its run.',
+  );
 });
 
 test('[R17] Share writes a frame of 600 by 400 that embeds the same moment', async () => {
@@ -99,7 +121,11 @@ test('[R17] Share writes a frame of 600 by 400 that embeds the same moment', asy
   await show(() => changeLook(playground.store, { dialog: 'share' }));
   const written = (): string => document.querySelector('textarea')?.value ?? '';
   const link = written().slice(written().indexOf('#'));
-  await show(() => [...document.querySelectorAll<HTMLElement>('dialog [role=radio]')].find(({ textContent }) => textContent === 'Embed')?.click());
+  await show(() =>
+    [...document.querySelectorAll<HTMLElement>('dialog [role=radio]')]
+      .find(({ textContent }) => textContent === 'Embed')
+      ?.click(),
+  );
   const [, address = ''] = /^<iframe src="([^"]+)" width="600" height="400"/.exec(written()) ?? [];
   expect(decodeLink(link).ok).toBe(true);
   expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({ search: '?embed=minimal', hash: link });
@@ -112,6 +138,8 @@ test('[R17] a described cluster is shown with what could not be taken over, and 
   expect(text).toContain('2 brokers, 1 topic with 1 partition, 1 client, 1 command.');
   expect(text).toContain('Brokers in no ISR and leading nothing are dead: 2.');
   expect(text).toContain('Line 2 was not understood: hello <b>there</b>');
-  await show(() => document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })));
+  await show(() =>
+    document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })),
+  );
   expect(opened).toMatchObject([{ momentUs: 42_000_000, scenario: { name: 'described-cluster' } }]);
 });

@@ -33,7 +33,8 @@ export function useCommand(answered: 'byKafka' | 'byWorld', onDone?: () => strin
   const answer = usePlayground((state) => (commandId === null ? null : answerTo(state.view.events, commandId)));
   useEffect(() => {
     if (answer === null) return;
-    if (answer.event.type === 'CommandRefused') setProgress({ step: 'refused', error: answer.event.error, message: answer.event.message });
+    if (answer.event.type === 'CommandRefused')
+      setProgress({ step: 'refused', error: answer.event.error, message: answer.event.message });
     else if (answer.event.type === 'CommandDone') {
       setProgress({ step: 'none' });
       const said = done();

@@ -9,7 +9,10 @@ export interface TraceWriting {
 
 /** Has the run played again in a Worker of its own, as JSON Lines; `onProgress` hears the instant that was reached. */
 export function writeTrace(run: SharedRun, onProgress: (atUs: number) => void): TraceWriting {
-  const worker = new Worker(new URL('../../playground/workers/trace-worker.ts', import.meta.url), { type: 'module', name: 'trace' });
+  const worker = new Worker(new URL('../../playground/workers/trace-worker.ts', import.meta.url), {
+    type: 'module',
+    name: 'trace',
+  });
   const parts: string[] = [];
   const whole = new Promise<Blob>((resolve, reject) => {
     worker.onmessage = (event: MessageEvent) => {

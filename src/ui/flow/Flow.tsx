@@ -69,7 +69,12 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const [screens, setScreens] = useState(2);
   const selected = usePlayground((state) => (state.look.selected?.kind === 'message' ? state.look.selected.id : null));
   // Whoever scrolls back, or follows one message, may come upon any of them.
-  const inReach = view === null ? NONE : heldUs === null && selected === null ? lastScreen(view, { height, pixelsPerUs }) : view.messages;
+  const inReach =
+    view === null
+      ? NONE
+      : heldUs === null && selected === null
+        ? lastScreen(view, { height, pixelsPerUs })
+        : view.messages;
   const columns = useSpeakers(wished, inReach, (size.width - AXIS_PIXELS) / GOOD_COLUMN_PIXELS);
   useWatch({ untilUs: heldUs, screens, screenUs: Math.round(height / pixelsPerUs) });
   const width = Math.max(size.width, AXIS_PIXELS + columns.length * LEAST_COLUMN_PIXELS);
@@ -78,7 +83,10 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const scroller = useScroller({ layout, height, aheadPixels, heldUs });
   // While it follows, the present is ahead of what was told last.
   const lastUs = layout.scale.stretches.at(-1)?.stretch.toUs ?? 0;
-  const whole = Math.max(height, Math.ceil(layout.scale.yOf(lastUs) + aheadPixels + (heldUs === null ? height / 4 : 0)));
+  const whole = Math.max(
+    height,
+    Math.ceil(layout.scale.yOf(lastUs) + aheadPixels + (heldUs === null ? height / 4 : 0)),
+  );
 
   const [cursor, setCursor] = useState<number | null>(null);
   const open = useCallback((id: number) => selectMessage(playground, id), [playground]);
@@ -112,8 +120,21 @@ function SizedFlow({ size }: { readonly size: Size }) {
     <>
       <div ref={(element) => scroller.attach(element)} className="flow-scroll" tabIndex={0} onScroll={onScroll}>
         <FlowHeads columns={columns} layout={layout} />
-        <svg className="flow-drawing" data-picture="flow" width={width} height={whole} role="group" aria-label={words.flow.label}>
-          <FlowGround layout={layout} columns={columns} downtimes={view?.downtimes ?? NONE} reigns={view?.reigns ?? NONE} height={whole} />
+        <svg
+          className="flow-drawing"
+          data-picture="flow"
+          width={width}
+          height={whole}
+          role="group"
+          aria-label={words.flow.label}
+        >
+          <FlowGround
+            layout={layout}
+            columns={columns}
+            downtimes={view?.downtimes ?? NONE}
+            reigns={view?.reigns ?? NONE}
+            height={whole}
+          />
           <FlowLines lines={layout.lines} selected={selected} cursor={cursor} onPress={open} />
           {layout.scale.stretches.map((placed) => (
             <FlowFold key={placed.stretch.fromUs} placed={placed} width={width} onOpen={unfold} />
@@ -164,7 +185,16 @@ function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 's
   const focus = usePlayground(focusKey);
   useEffect(() => {
     const groups = FLOW_GROUPS.filter((group) => !without.includes(group));
-    playground.watchFlow({ focus: allPartitions ? null : focus, hidden, groups, serversApart, untilUs, screenUs, screens, unfolded });
+    playground.watchFlow({
+      focus: allPartitions ? null : focus,
+      hidden,
+      groups,
+      serversApart,
+      untilUs,
+      screenUs,
+      screens,
+      unfolded,
+    });
   }, [playground, hidden, without, serversApart, allPartitions, unfolded, focus, untilUs, screenUs, screens]);
   useEffect(() => () => playground.watchFlow(null), [playground]);
 }

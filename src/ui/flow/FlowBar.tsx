@@ -13,7 +13,8 @@ export function FlowBar() {
   const words = useWords();
   const look = usePlayground((state) => state.look.flow);
   const change = (part: Partial<FlowLook>): void => changeLook(playground.store, { flow: { ...look, ...part } });
-  const toggled = <T,>(list: readonly T[], item: T): readonly T[] => (list.includes(item) ? list.filter((one) => one !== item) : [...list, item]);
+  const toggled = <T,>(list: readonly T[], item: T): readonly T[] =>
+    list.includes(item) ? list.filter((one) => one !== item) : [...list, item];
   const zoomAt = FLOW_ZOOMS.findIndex((zoom) => zoom === look.zoom);
   const zoomBy = (by: number): void => change({ zoom: FLOW_ZOOMS[zoomAt + by] ?? look.zoom });
   return (
@@ -31,11 +32,25 @@ export function FlowBar() {
       </div>
       <PartitionPick look={look} change={change} />
       <ColumnPicks look={look} change={change} />
-      {look.unfolded.length === 0 ? null : <Toggle text={words.flow.foldAgain} isOn={false} onPress={() => change({ unfolded: [] })} />}
+      {look.unfolded.length === 0 ? null : (
+        <Toggle text={words.flow.foldAgain} isOn={false} onPress={() => change({ unfolded: [] })} />
+      )}
       <span className="spacer" />
       <div className="flow-zoom">
-        <IconButton icon="minus" label={words.flow.zoomOut} isOff={zoomAt <= 0} onPress={() => zoomBy(-1)} size="small" />
-        <IconButton icon="plus" label={words.flow.zoomIn} isOff={zoomAt >= FLOW_ZOOMS.length - 1} onPress={() => zoomBy(1)} size="small" />
+        <IconButton
+          icon="minus"
+          label={words.flow.zoomOut}
+          isOff={zoomAt <= 0}
+          onPress={() => zoomBy(-1)}
+          size="small"
+        />
+        <IconButton
+          icon="plus"
+          label={words.flow.zoomIn}
+          isOff={zoomAt >= FLOW_ZOOMS.length - 1}
+          onPress={() => zoomBy(1)}
+          size="small"
+        />
       </div>
     </div>
   );
@@ -109,14 +124,20 @@ function ColumnPicks({ look, change }: BarPart) {
                 type="checkbox"
                 checked={isOn}
                 disabled={isOn && shown.length <= 2}
-                onChange={() => change({ hidden: isOn ? [...look.hidden, id] : look.hidden.filter((one) => one !== id) })}
+                onChange={() =>
+                  change({ hidden: isOn ? [...look.hidden, id] : look.hidden.filter((one) => one !== id) })
+                }
               />
               {name}
             </label>
           );
         })}
         <label className="apart">
-          <input type="checkbox" checked={look.serversApart} onChange={() => change({ serversApart: !look.serversApart })} />
+          <input
+            type="checkbox"
+            checked={look.serversApart}
+            onChange={() => change({ serversApart: !look.serversApart })}
+          />
           {words.flow.serversApart}
         </label>
       </div>

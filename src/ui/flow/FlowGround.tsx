@@ -49,7 +49,9 @@ export const FlowGround = memo(function FlowGround({ layout, columns, downtimes,
           height={height}
           gaps={downtimes
             .filter((one) => one.host === column.id)
-            .map((one) => [scale.yOf(Math.max(0, one.fromUs)), one.toUs === null ? height : scale.yOf(one.toUs)] as const)}
+            .map(
+              (one) => [scale.yOf(Math.max(0, one.fromUs)), one.toUs === null ? height : scale.yOf(one.toUs)] as const,
+            )}
         />
       ))}
       <g clipPath="url(#flow-passed)">
@@ -90,7 +92,15 @@ function Lifeline({ x, color, height, gaps }: LifelineProps) {
 }
 
 /** Gold as long as it leads; striped once only it believes so. */
-function Reign({ reign, layout, height }: { readonly reign: FlowReign; readonly layout: FlowLayout; readonly height: number }) {
+function Reign({
+  reign,
+  layout,
+  height,
+}: {
+  readonly reign: FlowReign;
+  readonly layout: FlowLayout;
+  readonly height: number;
+}) {
   const x = layout.columns.get(reign.host);
   if (x === undefined) return null;
   const top = layout.scale.yOf(Math.max(0, reign.fromUs));
@@ -99,7 +109,17 @@ function Reign({ reign, layout, height }: { readonly reign: FlowReign; readonly 
   return (
     <g>
       <rect x={x - 3.5} y={top} width={7} height={Math.max(0, stale - top)} fill="var(--leader-rim)" />
-      {stale < end ? <rect x={x - 4.5} y={stale} width={9} height={end - stale} fill="url(#hatch-stale)" stroke="var(--stale)" strokeDasharray="3 2" /> : null}
+      {stale < end ? (
+        <rect
+          x={x - 4.5}
+          y={stale}
+          width={9}
+          height={end - stale}
+          fill="url(#hatch-stale)"
+          stroke="var(--stale)"
+          strokeDasharray="3 2"
+        />
+      ) : null}
     </g>
   );
 }
@@ -108,7 +128,17 @@ function Wait({ placed, height }: { readonly placed: PlacedWait; readonly height
   const { wait, x, top, bottom } = placed;
   const color = KIND_COLORS[wait.kind];
   return (
-    <rect x={x} y={top} width={7} height={Math.max(3, (bottom ?? height) - top)} rx={3} fill={color} fillOpacity={0.16} stroke={color} strokeWidth={1.3} />
+    <rect
+      x={x}
+      y={top}
+      width={7}
+      height={Math.max(3, (bottom ?? height) - top)}
+      rx={3}
+      fill={color}
+      fillOpacity={0.16}
+      stroke={color}
+      strokeWidth={1.3}
+    />
   );
 }
 
@@ -136,8 +166,19 @@ export const FlowFold = memo(function FlowFold({
   const text = foldText(words, stretch.toUs - stretch.fromUs, stretch.folded);
   const y = (top + bottom) / 2;
   return (
-    <g className="flow-fold" aria-description={words.flow.unfold} {...pressable(() => onOpen((stretch.fromUs + stretch.toUs) / 2))}>
-      <rect className="hit" x={AXIS_PIXELS} y={top + 3} width={width - AXIS_PIXELS} height={bottom - top - 6} fill="var(--bg-2)" />
+    <g
+      className="flow-fold"
+      aria-description={words.flow.unfold}
+      {...pressable(() => onOpen((stretch.fromUs + stretch.toUs) / 2))}
+    >
+      <rect
+        className="hit"
+        x={AXIS_PIXELS}
+        y={top + 3}
+        width={width - AXIS_PIXELS}
+        height={bottom - top - 6}
+        fill="var(--bg-2)"
+      />
       <title>{text}</title>
       <path d={zigzag(width, top + 5)} stroke="var(--line-2)" fill="none" />
       <path d={zigzag(width, bottom - 1)} stroke="var(--line-2)" fill="none" />
@@ -155,7 +196,11 @@ const MOST_COUNTS = 3;
 const SECOND_US = 1_000_000;
 
 /** `3.1 s folded: 41 pings, 12 about fetching, no event`. */
-export function foldText({ flow, ago }: Pick<Dictionary, 'flow' | 'ago'>, spanUs: number, counts: readonly FoldedCount[]): string {
+export function foldText(
+  { flow, ago }: Pick<Dictionary, 'flow' | 'ago'>,
+  spanUs: number,
+  counts: readonly FoldedCount[],
+): string {
   const lasted = ago.seconds(secondsText(spanUs, spanUs >= SECOND_US ? SECOND_US / 10 : SECOND_US / 1000));
   const said = counts.slice(0, MOST_COUNTS).map(({ what, count }) => flow.counts[what](count));
   return flow.folded(lasted, [...(said.length === 0 ? [flow.foldedNothing] : said), flow.noEvent].join(', '));

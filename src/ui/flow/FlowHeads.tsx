@@ -10,7 +10,13 @@ const BOX_HEIGHT = 44;
 const GREATEST_WIDTH = 132;
 
 /** Who the columns are; they stay in sight while time moves below them. */
-export const FlowHeads = memo(function FlowHeads({ columns, layout }: { readonly columns: readonly FlowColumn[]; readonly layout: FlowLayout }) {
+export const FlowHeads = memo(function FlowHeads({
+  columns,
+  layout,
+}: {
+  readonly columns: readonly FlowColumn[];
+  readonly layout: FlowLayout;
+}) {
   const places = columns.map(({ id }) => layout.columns.get(id) ?? 0);
   const gap = places.length < 2 ? GREATEST_WIDTH : (places[1] ?? 0) - (places[0] ?? 0);
   const width = Math.min(GREATEST_WIDTH, gap - 4);
@@ -33,7 +39,10 @@ function Head({ column, x, width }: { readonly column: FlowColumn; readonly x: n
   const isShort = measure(name, { size, bold: true }) > width - 6;
   // An office that would be cut is left out; a client that goes by a letter says what it is.
   const office = isOffice && measure(column.state, { size: 11 }) > width - 4 ? '' : column.state;
-  const what = isShort && (kind === 'producer' || kind === 'consumer') && measure(stage[kind], { size: 11 }) <= width - 4 ? stage[kind] : '';
+  const what =
+    isShort && (kind === 'producer' || kind === 'consumer') && measure(stage[kind], { size: 11 }) <= width - 4
+      ? stage[kind]
+      : '';
   const state = office === '' ? what : office;
   return (
     <g role="img" aria-label={state === '' ? name : `${name}, ${state}`}>
@@ -48,8 +57,19 @@ function Head({ column, x, width }: { readonly column: FlowColumn; readonly x: n
         stroke={isDown ? 'var(--dead)' : 'var(--line)'}
         strokeDasharray={isDown ? '5 4' : undefined}
       />
-      <SvgText x={x} y={state === '' ? 31 : 24} text={isShort ? column.shortName : name} size={size} bold anchor="middle" room={width - 6} isName />
-      {state === '' ? null : <SvgText x={x} y={40} text={state} size={11} color={color} anchor="middle" room={width - 4} />}
+      <SvgText
+        x={x}
+        y={state === '' ? 31 : 24}
+        text={isShort ? column.shortName : name}
+        size={size}
+        bold
+        anchor="middle"
+        room={width - 6}
+        isName
+      />
+      {state === '' ? null : (
+        <SvgText x={x} y={40} text={state} size={11} color={color} anchor="middle" room={width - 4} />
+      )}
     </g>
   );
 }

@@ -28,11 +28,29 @@ export function FlowLegend() {
       )}
       {isStale ? (
         <Entry text={legend.stale}>
-          <rect x={3.5} y={0.5} width={9} height={15} fill="url(#hatch-stale)" stroke="var(--stale)" strokeDasharray="3 2" />
+          <rect
+            x={3.5}
+            y={0.5}
+            width={9}
+            height={15}
+            fill="url(#hatch-stale)"
+            stroke="var(--stale)"
+            strokeDasharray="3 2"
+          />
         </Entry>
       ) : null}
       <Entry text={legend.waits}>
-        <rect x={4.5} y={1} width={7} height={14} rx={3} fill="var(--fetch)" fillOpacity={0.16} stroke="var(--fetch)" strokeWidth={1.3} />
+        <rect
+          x={4.5}
+          y={1}
+          width={7}
+          height={14}
+          rx={3}
+          fill="var(--fetch)"
+          fillOpacity={0.16}
+          stroke="var(--fetch)"
+          strokeWidth={1.3}
+        />
       </Entry>
       <Entry text={legend.lost}>
         <Glyph name="cross" x={2} y={2} size={12} color="var(--out)" weight={2.4} />

@@ -30,12 +30,25 @@ export const FlowLines = memo(function FlowLines({ lines, selected, cursor, onPr
     <g aria-hidden="true">
       <g clipPath="url(#flow-ahead)">
         {ahead.map((line) => (
-          <path key={line.message.id} d={wayOf(line)} stroke={colorOf(line.message)} strokeWidth={1.4} strokeDasharray="2 4" fill="none" />
+          <path
+            key={line.message.id}
+            d={wayOf(line)}
+            stroke={colorOf(line.message)}
+            strokeWidth={1.4}
+            strokeDasharray="2 4"
+            fill="none"
+          />
         ))}
       </g>
       <g clipPath="url(#flow-passed)">
         {lines.map((line) => (
-          <FlowLine key={line.message.id} line={line} isSelected={line.message.id === selected} isCursor={line.message.id === cursor} onPress={onPress} />
+          <FlowLine
+            key={line.message.id}
+            line={line}
+            isSelected={line.message.id === selected}
+            isCursor={line.message.id === cursor}
+            onPress={onPress}
+          />
         ))}
       </g>
       {lines.map((line) => (
@@ -66,10 +79,19 @@ const FlowLine = memo(function FlowLine({ line, isSelected, isCursor = false, on
     <g className="flow-line" data-message={message.id} onClick={() => onPress(message.id)}>
       <path d={wayOf(line)} className="flow-hit" />
       {isSelected ? <path d={wayOf(line)} stroke={color} strokeWidth={9} strokeLinecap="round" opacity={0.24} /> : null}
-      {isCursor ? <path d={wayOf(line)} stroke="var(--focus)" strokeWidth={6} strokeLinecap="round" opacity={0.5} /> : null}
-      <path d={wayOf(line)} stroke={color} strokeWidth={isSelected ? 2.6 : isBold ? 1.8 : 1.3} strokeDasharray={isGone ? '5 3' : undefined} />
+      {isCursor ? (
+        <path d={wayOf(line)} stroke="var(--focus)" strokeWidth={6} strokeLinecap="round" opacity={0.5} />
+      ) : null}
+      <path
+        d={wayOf(line)}
+        stroke={color}
+        strokeWidth={isSelected ? 2.6 : isBold ? 1.8 : 1.3}
+        strokeDasharray={isGone ? '5 3' : undefined}
+      />
       <circle cx={from.x} cy={from.y} r={3.2} fill="var(--bg)" stroke={color} strokeWidth={1.5} />
-      {message.fate === 'taken' ? <path d="M-2 0l-8 -4v8z" fill={color} transform={`translate(${to.x} ${to.y}) rotate(${degrees})`} /> : null}
+      {message.fate === 'taken' ? (
+        <path d="M-2 0l-8 -4v8z" fill={color} transform={`translate(${to.x} ${to.y}) rotate(${degrees})`} />
+      ) : null}
       {isGone ? (
         <g>
           <circle cx={to.x} cy={to.y} r={7} fill="var(--bg)" stroke={color} strokeWidth={1.4} />
@@ -86,9 +108,23 @@ const FlowName = memo(function FlowName({ line, isSelected, onPress }: LineProps
   if (label === null) return null;
   const { halfWidth, halfHeight } = label.box;
   return (
-    <g transform={`translate(${label.at.x.toFixed(1)} ${label.at.y.toFixed(1)}) rotate(${label.degrees.toFixed(2)})`} onClick={() => onPress(message.id)}>
-      <rect className="flow-plate" x={-halfWidth} y={-halfHeight - 4} width={2 * halfWidth} height={2 * halfHeight} rx={4} />
-      <text className={isSelected ? 'flow-name selected' : 'flow-name'} textAnchor="middle" style={{ fill: colorOf(message) }}>
+    <g
+      transform={`translate(${label.at.x.toFixed(1)} ${label.at.y.toFixed(1)}) rotate(${label.degrees.toFixed(2)})`}
+      onClick={() => onPress(message.id)}
+    >
+      <rect
+        className="flow-plate"
+        x={-halfWidth}
+        y={-halfHeight - 4}
+        width={2 * halfWidth}
+        height={2 * halfHeight}
+        rx={4}
+      />
+      <text
+        className={isSelected ? 'flow-name selected' : 'flow-name'}
+        textAnchor="middle"
+        style={{ fill: colorOf(message) }}
+      >
         {label.text}
       </text>
     </g>

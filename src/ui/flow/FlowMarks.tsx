@@ -10,7 +10,14 @@ const TONES: Readonly<Record<MarkLook['tone'], string>> = {
   control: 'var(--control)',
   plain: 'var(--ink-2)',
 };
-const GLYPHS = { cross: 'cross', crown: 'crown', minus: 'minus', plus: 'plus', diamond: 'hexagon', dot: 'info' } as const;
+const GLYPHS = {
+  cross: 'cross',
+  crown: 'crown',
+  minus: 'minus',
+  plus: 'plus',
+  diamond: 'hexagon',
+  dot: 'info',
+} as const;
 
 interface MarksProps {
   readonly marks: readonly PlacedMark[];
@@ -36,11 +43,33 @@ function Mark({ placed, look }: { readonly placed: PlacedMark; readonly look: Ma
   return (
     <g>
       <title>{text}</title>
-      <circle cx={at.x} cy={at.y} r={9} fill={isCrown ? 'var(--leader-fill)' : 'var(--bg)'} stroke={color} strokeWidth={1.6} />
-      <Glyph name={GLYPHS[look.shape]} x={at.x - 6} y={at.y - 6.2} size={12} color={isCrown ? 'var(--on-leader)' : color} weight={2} />
+      <circle
+        cx={at.x}
+        cy={at.y}
+        r={9}
+        fill={isCrown ? 'var(--leader-fill)' : 'var(--bg)'}
+        stroke={color}
+        strokeWidth={1.6}
+      />
+      <Glyph
+        name={GLYPHS[look.shape]}
+        x={at.x - 6}
+        y={at.y - 6.2}
+        size={12}
+        color={isCrown ? 'var(--on-leader)' : color}
+        weight={2}
+      />
       {pill === null ? null : (
         <>
-          <rect x={pill.x + 0.5} y={pill.y + 0.5} width={pill.width - 1} height={pill.height - 1} rx={6} fill="var(--card)" stroke={color} />
+          <rect
+            x={pill.x + 0.5}
+            y={pill.y + 0.5}
+            width={pill.width - 1}
+            height={pill.height - 1}
+            rx={6}
+            fill="var(--card)"
+            stroke={color}
+          />
           <text x={pill.x + 8} y={pill.y + 14.5} style={{ fill: color, fontSize: 12, fontWeight: 700 }}>
             {text}
           </text>

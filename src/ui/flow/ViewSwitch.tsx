@@ -10,7 +10,13 @@ export function ViewSwitch() {
   return (
     <div className="seg view-switch" role="radiogroup" aria-label={words.flow.view}>
       {MAIN_VIEWS.map((name) => (
-        <button key={name} type="button" role="radio" aria-checked={view === name} onClick={() => showView(playground.store, name)}>
+        <button
+          key={name}
+          type="button"
+          role="radio"
+          aria-checked={view === name}
+          onClick={() => showView(playground.store, name)}
+        >
           {words.flow[name]}
         </button>
       ))}

@@ -8,7 +8,12 @@ import { FlowLines } from './FlowLines.tsx';
 test('[R19] a name stands on a plate as large as its box, above all lines', () => {
   const message = { id: 1, fate: 'taken', kind: 'produce', said: { type: 'produce' } } as FlowMessage;
   const label = { text: 'record 3', at: { x: 50, y: 4 }, degrees: 0, box: uprightBox(20, -7, 60, 14) };
-  const lines = [1, 2].map((id) => ({ message: { ...message, id }, from: { x: 0, y: 10 }, to: { x: 100, y: 10 }, label: id === 1 ? label : null }));
+  const lines = [1, 2].map((id) => ({
+    message: { ...message, id },
+    from: { x: 0, y: 10 },
+    to: { x: 100, y: 10 },
+    label: id === 1 ? label : null,
+  }));
   document.body.innerHTML = renderToStaticMarkup(
     <svg>
       <FlowLines lines={lines} selected={null} cursor={null} onPress={() => undefined} />

@@ -43,12 +43,21 @@ export function shortPath(path: string): string {
 export type MarkLook = Pick<Marker, 'shape' | 'tone'> & { readonly text: string };
 
 /** The words of an event beside its column; who it happened to stands above. Null: it has none. */
-export function markLook({ flow }: Pick<Dictionary, 'flow'>, language: Language, { event, host }: FlowMark): MarkLook | null {
+export function markLook(
+  { flow }: Pick<Dictionary, 'flow'>,
+  language: Language,
+  { event, host }: FlowMark,
+): MarkLook | null {
   const marker = markerOf(language, { event, host });
-  const said = (text: string): MarkLook | null => (marker === null ? null : { shape: marker.shape, tone: marker.tone, text });
+  const said = (text: string): MarkLook | null =>
+    marker === null ? null : { shape: marker.shape, tone: marker.tone, text };
   switch (event.type) {
     case 'BecameLeader':
-      return { shape: 'crown', tone: 'leader', text: flow.marks.leads(`${event.topic}-${event.partition}`, event.leaderEpoch) };
+      return {
+        shape: 'crown',
+        tone: 'leader',
+        text: flow.marks.leads(`${event.topic}-${event.partition}`, event.leaderEpoch),
+      };
     case 'ProcessKilled':
       return said(flow.marks.killed);
     case 'ProcessPaused':
@@ -65,7 +74,11 @@ export function markLook({ flow }: Pick<Dictionary, 'flow'>, language: Language,
 }
 
 /** A message in one line, for whoever reads the list of them. */
-export function messageLine(words: Pick<Dictionary, 'flow'>, message: FlowMessage, nameOf: (column: string) => string): string {
+export function messageLine(
+  words: Pick<Dictionary, 'flow'>,
+  message: FlowMessage,
+  nameOf: (column: string) => string,
+): string {
   const { flow } = words;
   const fate = message.fate === 'taken' ? '' : `, ${flow.fates[message.fate]}`;
   return `${saidText(words, message.said)}, ${flow.route(nameOf(message.from), nameOf(message.to))}${fate}`;

@@ -26,21 +26,32 @@ export function useColumns(serversApart: boolean): readonly FlowColumn[] {
 }
 
 /** Where there is little room: the brokers, and of the others those who sent or got one of `messages`. Who has a column once keeps it. */
-export function useSpeakers(columns: readonly FlowColumn[], messages: readonly FlowMessage[], most: number): readonly FlowColumn[] {
+export function useSpeakers(
+  columns: readonly FlowColumn[],
+  messages: readonly FlowMessage[],
+  most: number,
+): readonly FlowColumn[] {
   const [heard, setHeard] = useState<readonly string[]>([]);
   const isTight = columns.length > most;
   const speaks = (id: string): boolean => messages.some(({ from, to }) => from === id || to === id);
   const fresh = isTight ? columns.map(({ id }) => id).filter((id) => !heard.includes(id) && speaks(id)) : [];
   if (fresh.length > 0) setHeard([...heard, ...fresh]);
   return useMemo(
-    () => (isTight ? columns.filter(({ id, kind, isDown }) => kind === 'broker' || isDown || heard.includes(id)) : columns),
+    () =>
+      isTight ? columns.filter(({ id, kind, isDown }) => kind === 'broker' || isDown || heard.includes(id)) : columns,
     [columns, heard, isTight],
   );
 }
 
 function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: boolean): readonly FlowColumn[] {
   const { stage, flow } = words;
-  const column = (id: string, name: string, kind: FlowColumn['kind'], process: keyof typeof stage.processes, special = ''): FlowColumn => ({
+  const column = (
+    id: string,
+    name: string,
+    kind: FlowColumn['kind'],
+    process: keyof typeof stage.processes,
+    special = '',
+  ): FlowColumn => ({
     id,
     name,
     shortName: kind === 'broker' ? id : name,
@@ -52,12 +63,23 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
   const { servers } = view.ensemble;
   const leading = servers.find((server) => server.role === 'leading');
   return [
-    ...view.producers.map((row, i) => ({ ...column(row.host, row.name, 'producer', row.process), shortName: `P${i + 1}` })),
+    ...view.producers.map((row, i) => ({
+      ...column(row.host, row.name, 'producer', row.process),
+      shortName: `P${i + 1}`,
+    })),
     ...view.brokers.map((row) =>
-      column(row.host, stage.broker(row.brokerId), 'broker', row.process, view.truth.controller === row.brokerId ? flow.controller : ''),
+      column(
+        row.host,
+        stage.broker(row.brokerId),
+        'broker',
+        row.process,
+        view.truth.controller === row.brokerId ? flow.controller : '',
+      ),
     ),
     ...(serversApart
-      ? servers.map((row) => column(row.host, row.host, 'zookeeper', row.process, row.role === 'leading' ? stage.roles.leading : ''))
+      ? servers.map((row) =>
+          column(row.host, row.host, 'zookeeper', row.process, row.role === 'leading' ? stage.roles.leading : ''),
+        )
       : [
           {
             id: ENSEMBLE,
@@ -69,7 +91,10 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
             isDown: false,
           },
         ]),
-    ...view.consumers.map((row, i) => ({ ...column(row.host, row.name, 'consumer', row.process), shortName: `C${i + 1}` })),
+    ...view.consumers.map((row, i) => ({
+      ...column(row.host, row.name, 'consumer', row.process),
+      shortName: `C${i + 1}`,
+    })),
     ...view.admins.map((row) => column(row.host, row.name, 'admin', row.process)),
   ];
 }

@@ -32,7 +32,11 @@ function Gallery({ exhibits }: { readonly exhibits: readonly Exhibit[] }) {
             <a href={`?gallery=${exhibit.name}`}>{exhibit.name}</a>
           </h2>
           <div className="gallery-row">
-            {THEMES.flatMap((theme) => LANGUAGES.map((language) => <Frame key={`${theme} ${language}`} exhibit={exhibit} preferences={{ theme, language }} />))}
+            {THEMES.flatMap((theme) =>
+              LANGUAGES.map((language) => (
+                <Frame key={`${theme} ${language}`} exhibit={exhibit} preferences={{ theme, language }} />
+              )),
+            )}
           </div>
         </section>
       ))}
@@ -51,7 +55,10 @@ function Frame({ exhibit, preferences }: { readonly exhibit: Exhibit; readonly p
   const { scene, look, prepare } = exhibit;
   const [shown, setShown] = useState<Shown | null>(null);
   useEffect(() => {
-    const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), { theme, language });
+    const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), {
+      theme,
+      language,
+    });
     if (look !== undefined) changeLook(playground.store, look);
     prepare?.(playground);
     const frames = createFrameLoop({

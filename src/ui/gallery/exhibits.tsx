@@ -69,7 +69,11 @@ const LESSONS = Object.entries(LESSON_STATES).map(([state, open]): Exhibit => ({
 }));
 /** One broker each: running, killed, paused, isolated, without its session, recovering. */
 const BROKER_STATES = { scene: 'cluster:brokers=6,replicas=3,states=1', content: <Stage /> } as const;
-const FLOW = { scene: 'failover', prepare: ({ store }: Playground) => store.setState({ flow: PREPARED_FLOW }), content: <Flow /> } as const;
+const FLOW = {
+  scene: 'failover',
+  prepare: ({ store }: Playground) => store.setState({ flow: PREPARED_FLOW }),
+  content: <Flow />,
+} as const;
 const FILES = { scene: 'failover', ...STAGE, content: <PanelContent panel="files" /> } as const;
 const SEGMENT = { host: 'b2', path: 'orders-0/00000000000000000000.log', from: 0, dropped: null } as const;
 
@@ -89,10 +93,22 @@ export const EXHIBITS: readonly Exhibit[] = [
   { name: 'znodes', scene: 'failover', ...PANEL, content: <ZnodesPanel /> },
   { name: 'metrics', scene: 'failover', ...PANEL, content: <MetricsPanel /> },
   { name: 'details-empty', scene: 'failover', ...PANEL, content: <DetailsPanel /> },
-  { name: 'details-dead-broker', scene: 'failover', ...PANEL, look: { selected: { kind: 'machine', host: 'b1' } }, content: <DetailsPanel /> },
+  {
+    name: 'details-dead-broker',
+    scene: 'failover',
+    ...PANEL,
+    look: { selected: { kind: 'machine', host: 'b1' } },
+    content: <DetailsPanel />,
+  },
   { name: 'configs', scene: 'failover', ...PANEL, content: <ConfigsPanel /> },
   { name: 'controller', scene: 'failover', ...PANEL, content: <ControllerPanel /> },
-  { name: 'states', scene: 'failover', ...PANEL, look: { selected: { kind: 'machine', host: 'b1' } }, content: <StatesPanel /> },
+  {
+    name: 'states',
+    scene: 'failover',
+    ...PANEL,
+    look: { selected: { kind: 'machine', host: 'b1' } },
+    content: <StatesPanel />,
+  },
   { name: 'flow', ...FLOW, width: 1000, height: 660 },
   {
     name: 'flow-empty',
@@ -103,15 +119,33 @@ export const EXHIBITS: readonly Exhibit[] = [
   },
   { name: 'files-segment', ...FILES, look: { files: SEGMENT } },
   { name: 'files-checkpoint', ...FILES, look: { files: { ...SEGMENT, path: 'orders-0/leader-epoch-checkpoint' } } },
-  { name: 'files-narrow', ...FILES, width: 390, look: { files: SEGMENT }, content: <PanelContent panel="files" isPhone /> },
+  {
+    name: 'files-narrow',
+    ...FILES,
+    width: 390,
+    look: { files: SEGMENT },
+    content: <PanelContent panel="files" isPhone />,
+  },
   ...LESSONS,
   { name: 'narrator', scene: 'failover', ...LINE, content: <NarratorLine greeting={null} /> },
-  { name: 'greeting', scene: 'failover', ...LINE, content: <NarratorLine greeting={{ step: 1, onStep: () => undefined }} /> },
+  {
+    name: 'greeting',
+    scene: 'failover',
+    ...LINE,
+    content: <NarratorLine greeting={{ step: 1, onStep: () => undefined }} />,
+  },
   { name: 'menu-broker', ...MENU, look: { menu: { kind: 'machine', host: 'b2', peer: null, at: CORNER } } },
   { name: 'menu-dead-broker', ...MENU, look: { menu: { kind: 'machine', host: 'b1', peer: null, at: CORNER } } },
   { name: 'menu-partition', ...MENU, look: { menu: { kind: 'partition', at: CORNER } } },
   { name: 'palette', scene: 'failover', width: 1000, height: 138, look: { dialog: 'palette' }, content: <Dialogs /> },
-  { name: 'dialog-topic', scene: 'failover', width: 480, height: 460, look: { dialog: 'createTopic' }, content: <Dialogs /> },
+  {
+    name: 'dialog-topic',
+    scene: 'failover',
+    width: 480,
+    height: 460,
+    look: { dialog: 'createTopic' },
+    content: <Dialogs />,
+  },
   { name: 'transport', scene: 'failover', ...LINE, content: <Transport /> },
   { name: 'loading', scene: 'loading', width: 480, height: 260, content: <Loading /> },
   { name: 'memory-only', scene: 'memory', ...LINE, content: <MemoryBanner /> },
@@ -122,7 +156,13 @@ export const EXHIBITS: readonly Exhibit[] = [
     height: 460,
     content: (
       <Failed
-        failure={{ kind: 'assertion', where: 'b2', atUs: 24_310_000, message: 'expected the high watermark not to fall', replayLink: '#/1/fixture?t=24.3s' }}
+        failure={{
+          kind: 'assertion',
+          where: 'b2',
+          atUs: 24_310_000,
+          message: 'expected the high watermark not to fall',
+          replayLink: '#/1/fixture?t=24.3s',
+        }}
       />
     ),
   },

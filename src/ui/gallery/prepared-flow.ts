@@ -7,9 +7,21 @@ function agoUs(ms: number): number {
   return FIXTURE_NOW_US - ms * 1000;
 }
 
-const SENT: readonly (readonly [agoMs: number, message: Pick<FlowMessage, 'kind' | 'from' | 'to' | 'said' | 'fate'>])[] = [
+const SENT: readonly (readonly [
+  agoMs: number,
+  message: Pick<FlowMessage, 'kind' | 'from' | 'to' | 'said' | 'fate'>,
+])[] = [
   [1300, { kind: 'produce', from: 'producer-1', to: 'b1', said: { type: 'produce', recordCount: 2 }, fate: 'lost' }],
-  [1100, { kind: 'control', from: 'b2', to: 'b3', said: { type: 'request', api: 'LeaderAndIsr', leaderEpoch: 4 }, fate: 'taken' }],
+  [
+    1100,
+    {
+      kind: 'control',
+      from: 'b2',
+      to: 'b3',
+      said: { type: 'request', api: 'LeaderAndIsr', leaderEpoch: 4 },
+      fate: 'taken',
+    },
+  ],
   [920, { kind: 'produce', from: 'producer-1', to: 'b2', said: { type: 'produce', recordCount: 2 }, fate: 'taken' }],
   [780, { kind: 'fetch', from: 'b3', to: 'b2', said: { type: 'fetch', offset: 17 }, fate: 'taken' }],
   [620, { kind: 'data', from: 'b2', to: 'b3', said: { type: 'records', first: 17, last: 18 }, fate: 'taken' }],
@@ -22,7 +34,13 @@ const SENT: readonly (readonly [agoMs: number, message: Pick<FlowMessage, 'kind'
 export const PREPARED_FLOW: FlowView = {
   focus: 'orders-0',
   stretches: [{ fromUs: agoUs(1400), toUs: FIXTURE_NOW_US, folded: null }],
-  messages: SENT.map(([ms, message], id) => ({ ...message, id, sentUs: agoUs(ms), arrivesUs: agoUs(ms) + TRAVEL_US, weight: 5 })),
+  messages: SENT.map(([ms, message], id) => ({
+    ...message,
+    id,
+    sentUs: agoUs(ms),
+    arrivesUs: agoUs(ms) + TRAVEL_US,
+    weight: 5,
+  })),
   unseenCount: 0,
   reigns: [{ host: 'b2', leaderEpoch: 4, fromUs: agoUs(1100), toUs: null, staleFromUs: null }],
   waits: [{ id: 2, host: 'b2', kind: 'produce', fromUs: agoUs(920) + TRAVEL_US, toUs: agoUs(300) }],

@@ -7,5 +7,6 @@ test('[R28] the gallery has a lesson in each of its parts, rightly and wrongly p
   const states = Object.values(LESSON_STATES);
   expect(states.map(partAt)).toEqual(['before', 'before', 'doing', 'doing', 'after', 'after']);
   expect(states.slice(-2).map((open) => cameTrue(open) === open.chosen)).toEqual([false, true]);
-  for (const open of states) expect(Object.keys(valuesAt(open))).toEqual(expect.arrayContaining(textsOf(open.lesson).flatMap(neededFor)));
+  for (const open of states)
+    expect(Object.keys(valuesAt(open))).toEqual(expect.arrayContaining(textsOf(open.lesson).flatMap(neededFor)));
 });

@@ -8,7 +8,9 @@ const MISTAKEN = 2;
 
 /** What the run of this lesson would answer. */
 const VALUES: Readonly<Record<string, Value>> = {
-  ...Object.fromEntries(textsOf(highWatermark).flatMap(({ holds, saidAt }) => (holds === undefined ? [] : [[asked(holds, saidAt), true]]))),
+  ...Object.fromEntries(
+    textsOf(highWatermark).flatMap(({ holds, saidAt }) => (holds === undefined ? [] : [[asked(holds, saidAt), true]])),
+  ),
   ...Object.fromEntries(highWatermark.prediction.answers.map(({ holds }, i) => [holds, i === CAME_TRUE])),
   'opening(leader("orders-0"))': 1,
   'opening(size(isr("orders-0")))': 3,

@@ -34,11 +34,21 @@ export function Prose({ text, within = 'paragraph' }: ProseProps) {
   return <Marked parts={parts} within={within} />;
 }
 
-export function Marked({ parts, within }: { readonly parts: readonly MarkedPart[]; readonly within: 'paragraph' | 'control' }) {
+export function Marked({
+  parts,
+  within,
+}: {
+  readonly parts: readonly MarkedPart[];
+  readonly within: 'paragraph' | 'control';
+}) {
   return (
     <>
       {parts.map((part, i) =>
-        part.term === null ? <Unbroken key={i} text={part.text} /> : <Term key={i} id={part.term} text={part.text} isStop={within === 'paragraph'} />,
+        part.term === null ? (
+          <Unbroken key={i} text={part.text} />
+        ) : (
+          <Term key={i} id={part.term} text={part.text} isStop={within === 'paragraph'} />
+        ),
       )}
     </>
   );
@@ -83,7 +93,8 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
         turn(true, 0);
       }, LONG_PRESS_MS);
     },
-    onPointerUp: (event: PointerEvent) => (event.pointerType === 'touch' && !wasLong.current ? clearTimeout(timer.current) : undefined),
+    onPointerUp: (event: PointerEvent) =>
+      event.pointerType === 'touch' && !wasLong.current ? clearTimeout(timer.current) : undefined,
     onContextMenu: (event: MouseEvent) => (wasLong.current ? event.preventDefault() : undefined),
     onClick: (event: MouseEvent) => {
       if (!wasLong.current && !isStop) return;
@@ -98,7 +109,10 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
     'aria-expanded': isOpen,
     'aria-describedby': isOpen ? cardId : undefined,
     onFocus: () => (word?.matches(':focus-visible') === true ? turn(true, 0) : undefined),
-    onBlur: (event: FocusEvent) => (document.getElementById(cardId)?.contains(event.relatedTarget) === true ? undefined : turn(false, CLOSES_AFTER_MS)),
+    onBlur: (event: FocusEvent) =>
+      document.getElementById(cardId)?.contains(event.relatedTarget) === true
+        ? undefined
+        : turn(false, CLOSES_AFTER_MS),
     onKeyDown: (event: KeyboardEvent) => {
       const isPress = event.key === 'Enter' || event.key === ' ';
       if (!isPress && !(event.key === 'Escape' && isOpen)) return;
@@ -116,7 +130,14 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
       </span>
       {isOpen && word !== null ? (
         <Suspense fallback={null}>
-          <TermCard id={cardId} term={id} word={word} onStay={() => clearTimeout(timer.current)} onLeave={() => turn(false, CLOSES_AFTER_MS)} onClose={close} />
+          <TermCard
+            id={cardId}
+            term={id}
+            word={word}
+            onStay={() => clearTimeout(timer.current)}
+            onLeave={() => turn(false, CLOSES_AFTER_MS)}
+            onClose={close}
+          />
         </Suspense>
       ) : null}
     </>
@@ -149,8 +170,10 @@ export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElemen
     // By moving there: a word that comes under a resting pointer, as a menu closes, was not asked about.
     const onMove = ({ target, pointerType, buttons }: globalThis.PointerEvent): void =>
       pointerType === 'touch' || buttons !== 0 ? undefined : explain(target, OPENS_AFTER_MS);
-    const onOver = ({ target }: Event): void => (termOf(target) === undefined ? after(CLOSES_AFTER_MS, close) : undefined);
-    const onClick = ({ target }: Event): void => (target instanceof Element && target.closest('.pressable') === null ? explain(target, 0) : undefined);
+    const onOver = ({ target }: Event): void =>
+      termOf(target) === undefined ? after(CLOSES_AFTER_MS, close) : undefined;
+    const onClick = ({ target }: Event): void =>
+      target instanceof Element && target.closest('.pressable') === null ? explain(target, 0) : undefined;
     drawing.current?.addEventListener('click', onClick, { signal: done.signal });
     drawing.current?.addEventListener('pointermove', onMove, { signal: done.signal });
     drawing.current?.addEventListener('pointerover', onOver, { signal: done.signal });
@@ -163,7 +186,13 @@ export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElemen
   }, [drawing, after, close]);
   return shown === null ? null : (
     <Suspense fallback={null}>
-      <TermCard id={cardId} {...shown} onStay={() => clearTimeout(timer.current)} onLeave={() => after(CLOSES_AFTER_MS, close)} onClose={close} />
+      <TermCard
+        id={cardId}
+        {...shown}
+        onStay={() => clearTimeout(timer.current)}
+        onLeave={() => after(CLOSES_AFTER_MS, close)}
+        onClose={close}
+      />
     </Suspense>
   );
 }

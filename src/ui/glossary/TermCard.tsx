@@ -35,13 +35,19 @@ export function TermCard({ id, term, word, onStay, onLeave, onClose }: TermCardP
     const below = line.bottom + 6;
     const top = below + height + EDGE <= window.innerHeight ? below : Math.max(EDGE, line.top - height - 6);
     const zoom = zoomOf(box.current);
-    setPlace({ left: clamp(line.left - 12, EDGE, Math.max(EDGE, window.innerWidth - width - EDGE)) / zoom, top: top / zoom });
+    setPlace({
+      left: clamp(line.left - 12, EDGE, Math.max(EDGE, window.innerWidth - width - EDGE)) / zoom,
+      top: top / zoom,
+    });
   }, [word, explanation]);
   useEffect(() => {
     const done = new AbortController();
     const isOutside = (event: Event): boolean =>
       !(event.target instanceof Node) || (box.current?.contains(event.target) !== true && !word.contains(event.target));
-    window.addEventListener('pointerdown', (event) => (isOutside(event) ? onClose() : undefined), { signal: done.signal, capture: true });
+    window.addEventListener('pointerdown', (event) => (isOutside(event) ? onClose() : undefined), {
+      signal: done.signal,
+      capture: true,
+    });
     // Whoever sees it by hover closes it by Escape, too; the key is nobody else's then.
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return;
@@ -82,7 +88,15 @@ export function explanationsIn(language: Language): Explanations {
 }
 
 /** What stands under the name of a term; `onLeave` is called before the page shows something else. */
-export function Meaning({ term, text, onLeave }: { readonly term: TermId; readonly text: string; readonly onLeave: () => void }) {
+export function Meaning({
+  term,
+  text,
+  onLeave,
+}: {
+  readonly term: TermId;
+  readonly text: string;
+  readonly onLeave: () => void;
+}) {
   const { playground } = usePage();
   const words = useWords();
   const { kafka, tab } = TERM_FACTS[term];

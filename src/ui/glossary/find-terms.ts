@@ -6,8 +6,12 @@ import { TERM_IDS, type Explanations, type TermId } from './terms.ts';
 export function findTerms(explanations: Explanations, language: Language, wanted: string): readonly TermId[] {
   const part = squeezed(wanted);
   const byName = TERM_IDS.toSorted((a, b) => explanations[a].name.localeCompare(explanations[b].name, language));
-  const isNamed = (id: TermId): boolean => squeezed(`${explanations[id].name} ${TERM_FACTS[id].kafka} ${id}`).includes(part);
-  return [...byName.filter(isNamed), ...byName.filter((id) => !isNamed(id) && squeezed(explanations[id].text).includes(part))];
+  const isNamed = (id: TermId): boolean =>
+    squeezed(`${explanations[id].name} ${TERM_FACTS[id].kafka} ${id}`).includes(part);
+  return [
+    ...byName.filter(isNamed),
+    ...byName.filter((id) => !isNamed(id) && squeezed(explanations[id].text).includes(part)),
+  ];
 }
 
 /** Spaces and capitals do not count: 하이 워터마크 is found as 하이워터마크. */

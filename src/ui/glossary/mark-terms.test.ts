@@ -13,7 +13,10 @@ function marked(language: 'en' | 'ko', text: string): readonly string[] {
 
 describe('terms in a text', () => {
   test('[R1] are marked where they are first used', () => {
-    expect(marked('en', 'The leader dies. Another leader is elected from the ISR.')).toEqual(['leader: leader', 'ISR: isr']);
+    expect(marked('en', 'The leader dies. Another leader is elected from the ISR.')).toEqual([
+      'leader: leader',
+      'ISR: isr',
+    ]);
     expect(marked('ko', '리더가 죽으면 ISR에서 새 리더를 뽑습니다.')).toEqual(['리더: leader', 'ISR: isr']);
   });
 
@@ -23,13 +26,23 @@ describe('terms in a text', () => {
       'controller epoch: controllerEpoch',
       'min.insync.replicas=2: minIsr',
     ]);
-    expect(marked('ko', '리더에포크와 컨슈머 그룹은 다릅니다.')).toEqual(['리더에포크: leaderEpoch', '컨슈머 그룹: consumerGroup']);
+    expect(marked('ko', '리더에포크와 컨슈머 그룹은 다릅니다.')).toEqual([
+      '리더에포크: leaderEpoch',
+      '컨슈머 그룹: consumerGroup',
+    ]);
   });
 
   test('[R2] Korean particles may follow, other syllables may not', () => {
-    expect(marked('ko', '브로커들이 하이워터마크까지 읽습니다')).toEqual(['브로커: broker', '하이워터마크: highWatermark']);
+    expect(marked('ko', '브로커들이 하이워터마크까지 읽습니다')).toEqual([
+      '브로커: broker',
+      '하이워터마크: highWatermark',
+    ]);
     expect(marked('ko', '로그인, 리더십, 세션장, 토픽스')).toEqual([]);
-    expect(marked('ko', '복제본 배치는 랙을 살핍니다. 레코드 배치는 그렇지 않습니다.')).toEqual(['복제본: replica', '랙: rack', '레코드 배치: batch']);
+    expect(marked('ko', '복제본 배치는 랙을 살핍니다. 레코드 배치는 그렇지 않습니다.')).toEqual([
+      '복제본: replica',
+      '랙: rack',
+      '레코드 배치: batch',
+    ]);
   });
 
   test('[R2] names, paths and configs that contain a term are left alone', () => {
@@ -41,7 +54,10 @@ describe('terms in a text', () => {
     const words = language === 'en' ? glossaryEn : glossaryKo;
     const lost = TERM_IDS.filter((id) => !markTerms(language, words[id].name).some((part) => part.term === id));
     // Texts use these in other forms than the heading.
-    const otherForms: Readonly<Record<'en' | 'ko', readonly TermId[]>> = { en: ['watch'], ko: ['truncation', 'retention', 'rack'] };
+    const otherForms: Readonly<Record<'en' | 'ko', readonly TermId[]>> = {
+      en: ['watch'],
+      ko: ['truncation', 'retention', 'rack'],
+    };
     expect(lost).toEqual(otherForms[language]);
   });
 

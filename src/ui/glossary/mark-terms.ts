@@ -9,7 +9,10 @@ export interface MarkedPart {
 
 /** Not within a longer word, a name such as `orders-0`, a path or a config. */
 const BEFORE = '(?<![\\p{L}\\p{N}_/.-])';
-const AFTER = { en: '(?![\\p{L}\\p{N}_/=-]|\\.[\\p{L}\\p{N}])', ko: '(?![\\p{L}\\p{N}_/=-]|\\.[\\p{L}\\p{N}])|(?=PARTICLE)' } as const;
+const AFTER = {
+  en: '(?![\\p{L}\\p{N}_/=-]|\\.[\\p{L}\\p{N}])',
+  ko: '(?![\\p{L}\\p{N}_/=-]|\\.[\\p{L}\\p{N}])|(?=PARTICLE)',
+} as const;
 
 /** What may follow a noun within one Korean word: particles, and the copula. */
 const PARTICLE =

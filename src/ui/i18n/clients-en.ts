@@ -51,7 +51,8 @@ export const clientsEn = {
   leaderOf: (key: string) => `The leader of ${key}, as this producer believes`,
   batch: (batch: { records: number; size: string; of: string; attempts: number }) =>
     `${batch.records} record${batch.records === 1 ? '' : 's'}, ${batch.size} of ${batch.of}${batch.attempts === 0 ? '' : `, sent ${batch.attempts} time${batch.attempts === 1 ? '' : 's'} in vain`}`,
-  blocked: (count: number) => `send() blocks for ${count} record${count === 1 ? '' : 's'}: no metadata, or buffer.memory is full.`,
+  blocked: (count: number) =>
+    `send() blocks for ${count} record${count === 1 ? '' : 's'}: no metadata, or buffer.memory is full.`,
   memory: (used: string, all: string) => `buffer.memory: ${used} of ${all} in use`,
 
   workload: 'What it sends',
@@ -84,12 +85,14 @@ export const clientsEn = {
   dropLines: 'Make records again',
   lineRefusals: {
     tooLarge: (size: string) => `More than ${size} of text is not taken: a run keeps it, and so do its links.`,
-    tooMany: (_size: string, count: number) => `More than ${count} lines are not taken: a run keeps them, and so do its links.`,
+    tooMany: (_size: string, count: number) =>
+      `More than ${count} lines are not taken: a run keeps them, and so do its links.`,
     notText: () => 'That is no text in UTF-8.',
     unreadable: () => 'That cannot be read. A folder, perhaps?',
   },
   configs: 'How it sends',
-  configsNote: 'A KafkaProducer reads its configs once: with others the application closes it, which sends what it holds, and makes a new one.',
+  configsNote:
+    'A KafkaProducer reads its configs once: with others the application closes it, which sends what it holds, and makes a new one.',
   effects: 'What that does',
 
   transaction: 'Transaction',
@@ -100,7 +103,8 @@ export const clientsEn = {
   txnRequest: 'Asks its coordinator',
   txnOffsets: 'Offsets of',
   sendOffsets: 'Send offsets',
-  offsetsNote: 'What the group has read and what was made of it are committed together, or not at all: read, process, write, exactly once.',
+  offsetsNote:
+    'What the group has read and what was made of it are committed together, or not at all: read, process, write, exactly once.',
   stillCommits: (group: string) => `Consumers of ${group} commit by themselves, too.`,
   stopCommits: 'Leave it to the transaction',
   begin: 'Begin',
@@ -179,7 +183,8 @@ export const clientsEn = {
     auto: 'Each auto.commit.interval.ms, in poll(): what was read since is read again after a crash.',
     beforeProcessing: 'Committed before the work: a crash in the midst of it skips records (at most once).',
     afterProcessing: 'Committed after the work: a crash repeats records (at least once).',
-    never: 'They commit nothing. A producer can do it for them, with the transaction that holds their results (exactly once).',
+    never:
+      'They commit nothing. A producer can do it for them, with the transaction that holds their results (exactly once).',
   },
   delivery: { processed: 'processed', repeated: 'repeated', skipped: 'skipped' },
   followOffset: (key: string) => `Record of ${key} at offset`,
@@ -206,10 +211,15 @@ export const clientsEn = {
   assignedBy: {
     classic:
       'One of the members, for all of them (the classic protocol). In the next generation protocol (KIP-848) the coordinator does, and nobody has to stop.',
-    consumer: 'The coordinator; each member comes to its part by itself (KIP-848). Kafka 3.9 has this with KRaft only: no real cluster with ZooKeeper does it.',
+    consumer:
+      'The coordinator; each member comes to its part by itself (KIP-848). Kafka 3.9 has this with KRaft only: no real cluster with ZooKeeper does it.',
   },
-  playOtherProtocol: { classic: 'Play the same with a coordinator that assigns', consumer: 'Play the same with members that assign' },
-  assignorsNote: 'Partitions that change hands; those of the one who goes are not counted. Press a name, and every member starts again with it.',
+  playOtherProtocol: {
+    classic: 'Play the same with a coordinator that assigns',
+    consumer: 'Play the same with members that assign',
+  },
+  assignorsNote:
+    'Partitions that change hands; those of the one who goes are not counted. Press a name, and every member starts again with it.',
   groupStates: 'States of a group',
   withoutGroup: 'It has no group: it assigns partitions to itself, and commits nothing.',
 };

@@ -12,9 +12,11 @@ export const clientsKo: PanelWords['clients'] = {
   filling: '어큐뮬레이터: 파티션별 배치',
   underWay: '전송 중',
   emptyAccumulator: '아직 레코드가 없습니다.',
-  queueAria: (queue) => `${queue.key}: 대기 레코드 ${queue.waiting}개, 브로커 ${queue.leader < 0 ? '미상' : queue.leader} 쪽으로 전송 중 ${queue.underWay}개`,
+  queueAria: (queue) =>
+    `${queue.key}: 대기 레코드 ${queue.waiting}개, 브로커 ${queue.leader < 0 ? '미상' : queue.leader} 쪽으로 전송 중 ${queue.underWay}개`,
   leaderOf: (key) => `이 프로듀서가 아는 ${key}의 리더`,
-  batch: (batch) => `레코드 ${batch.records}개, ${batch.of} 중 ${batch.size}${batch.attempts === 0 ? '' : `, 전송 실패 ${batch.attempts}번`}`,
+  batch: (batch) =>
+    `레코드 ${batch.records}개, ${batch.of} 중 ${batch.size}${batch.attempts === 0 ? '' : `, 전송 실패 ${batch.attempts}번`}`,
   blocked: (count) => `레코드 ${count}개가 send()에서 막혀 있습니다. 메타데이터가 없거나 buffer.memory가 찼습니다.`,
   memory: (used, all) => `buffer.memory: ${all} 중 ${used} 사용`,
 
@@ -53,7 +55,8 @@ export const clientsKo: PanelWords['clients'] = {
     unreadable: () => '읽을 수 없습니다. 혹시 폴더인가요?',
   },
   configs: '보내는 방법',
-  configsNote: 'KafkaProducer는 설정을 한 번만 읽습니다. 설정을 바꾸면 애플리케이션이 남은 레코드를 보내며 프로듀서를 닫고 새로 만듭니다.',
+  configsNote:
+    'KafkaProducer는 설정을 한 번만 읽습니다. 설정을 바꾸면 애플리케이션이 남은 레코드를 보내며 프로듀서를 닫고 새로 만듭니다.',
   effects: '그 결과',
 
   transaction: '트랜잭션',
@@ -64,7 +67,8 @@ export const clientsKo: PanelWords['clients'] = {
   txnRequest: '코디네이터에 보내는 요청',
   txnOffsets: '오프셋을 넣을 그룹',
   sendOffsets: '오프셋 넣기',
-  offsetsNote: '그룹이 어디까지 읽었는지와 그 결과가 함께 커밋되거나 함께 버려집니다. 읽고, 처리하고, 쓰는 일이 정확히 한 번(exactly once) 일어납니다.',
+  offsetsNote:
+    '그룹이 어디까지 읽었는지와 그 결과가 함께 커밋되거나 함께 버려집니다. 읽고, 처리하고, 쓰는 일이 정확히 한 번(exactly once) 일어납니다.',
   stillCommits: (group) => `그룹 ${group}의 컨슈머가 스스로도 커밋하고 있습니다.`,
   stopCommits: '트랜잭션에 맡기기',
   begin: '시작',
@@ -198,12 +202,17 @@ export const clientsKo: PanelWords['clients'] = {
   movedByLeave: '멤버 이탈 시 이동',
   whoAssigns: '누가 할당하는지',
   assignedBy: {
-    classic: '멤버 하나가 모두의 몫을 정합니다(클래식 프로토콜). 차세대 프로토콜(KIP-848)에서는 코디네이터가 정하고, 아무도 멈추지 않아도 됩니다.',
+    classic:
+      '멤버 하나가 모두의 몫을 정합니다(클래식 프로토콜). 차세대 프로토콜(KIP-848)에서는 코디네이터가 정하고, 아무도 멈추지 않아도 됩니다.',
     consumer:
       '코디네이터가 정하고, 멤버는 각자 자기 몫으로 옮겨 갑니다(KIP-848). Kafka 3.9에서는 KRaft에서만 되며, 실제 ZooKeeper 클러스터에서는 쓸 수 없습니다.',
   },
-  playOtherProtocol: { classic: '코디네이터가 할당하는 방식으로 다시 실행', consumer: '멤버가 할당하는 방식으로 다시 실행' },
-  assignorsNote: '주인이 바뀌는 파티션 수이며, 떠나는 멤버의 것은 세지 않습니다. 이름을 누르면 모든 멤버가 그 할당자로 다시 시작합니다.',
+  playOtherProtocol: {
+    classic: '코디네이터가 할당하는 방식으로 다시 실행',
+    consumer: '멤버가 할당하는 방식으로 다시 실행',
+  },
+  assignorsNote:
+    '주인이 바뀌는 파티션 수이며, 떠나는 멤버의 것은 세지 않습니다. 이름을 누르면 모든 멤버가 그 할당자로 다시 시작합니다.',
   groupStates: '그룹의 상태',
   withoutGroup: '그룹이 없어 파티션을 스스로 정하고 아무것도 커밋하지 않습니다.',
 };

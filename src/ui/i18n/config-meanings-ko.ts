@@ -1,6 +1,10 @@
 import type { configMeaningsEn } from './config-meanings-en.ts';
 
-type Meanings = { readonly [Owner in keyof typeof configMeaningsEn]: { readonly [Name in keyof (typeof configMeaningsEn)[Owner]]: string } };
+type Meanings = {
+  readonly [Owner in keyof typeof configMeaningsEn]: {
+    readonly [Name in keyof (typeof configMeaningsEn)[Owner]]: string;
+  };
+};
 
 /** 이곳에서 실제로 효과가 있는 설정이 하는 일, 한 문장씩. */
 export const configMeaningsKo: Meanings = {
@@ -16,23 +20,30 @@ export const configMeaningsKo: Meanings = {
     'retention.ms': '마지막 레코드가 이보다 오래된 세그먼트를 지웁니다. -1이면 지우지 않습니다.',
     'file.delete.delay.ms': '지운 세그먼트의 파일은 .deleted로 이름이 바뀐 채 이만큼 남아 있습니다.',
     'max.message.bytes': '받아들이는 가장 큰 배치입니다. 압축된 채 도착한 크기로 셉니다.',
-    'cleanup.policy': 'delete: 오래되거나 넘친 세그먼트를 지웁니다. compact: 키마다 마지막 레코드만 남깁니다. 함께 쓸 수도 있습니다.',
+    'cleanup.policy':
+      'delete: 오래되거나 넘친 세그먼트를 지웁니다. compact: 키마다 마지막 레코드만 남깁니다. 함께 쓸 수도 있습니다.',
     'delete.retention.ms': '클리닝한 뒤에도 툼스톤을 이만큼 남겨, 읽는 쪽이 삭제된 사실을 알 수 있게 합니다.',
     'min.compaction.lag.ms': '레코드는 이만큼 오래되기 전에는 컴팩션으로 사라지지 않습니다.',
-    'max.compaction.lag.ms': '이만큼 기다린 레코드가 있으면 로그가 클리닝 대상이 됩니다. 실제 클리닝은 더 늦을 수 있습니다.',
+    'max.compaction.lag.ms':
+      '이만큼 기다린 레코드가 있으면 로그가 클리닝 대상이 됩니다. 실제 클리닝은 더 늦을 수 있습니다.',
     'min.cleanable.dirty.ratio': '아직 클리닝하지 않은 부분이 이 비율이 되면 클리너가 시작합니다.',
     'min.insync.replicas': '동기화된 복제본이 이보다 적으면 acks=all 쓰기를 거절합니다.',
-    'unclean.leader.election.enable': '동기화된 복제본이 하나도 없으면 다른 복제본이 리더가 될 수 있습니다. 다시 쓸 수 있지만 레코드를 잃을 수 있습니다.',
+    'unclean.leader.election.enable':
+      '동기화된 복제본이 하나도 없으면 다른 복제본이 리더가 될 수 있습니다. 다시 쓸 수 있지만 레코드를 잃을 수 있습니다.',
     'compression.type': '로그를 압축하는 방식입니다. producer면 배치를 받은 그대로 둡니다.',
     'compression.gzip.level': '브로커가 압축할 때의 gzip 수준입니다. 1은 빠르고 9는 작습니다.',
     'compression.lz4.level': '브로커가 압축할 때의 lz4 수준입니다. 높을수록 작고 느립니다.',
     'compression.zstd.level': '브로커가 압축할 때의 zstd 수준입니다. 높을수록 작고 느립니다.',
-    'message.timestamp.type': '레코드의 타임스탬프를 누구의 시계로 찍는지 정합니다. 프로듀서(CreateTime) 또는 브로커(LogAppendTime)입니다.',
-    'message.timestamp.difference.max.ms': '프로듀서 타임스탬프를 제한하는 아래 두 설정의 옛 이름입니다. 그 둘을 정하지 않았을 때만 쓰입니다.',
+    'message.timestamp.type':
+      '레코드의 타임스탬프를 누구의 시계로 찍는지 정합니다. 프로듀서(CreateTime) 또는 브로커(LogAppendTime)입니다.',
+    'message.timestamp.difference.max.ms':
+      '프로듀서 타임스탬프를 제한하는 아래 두 설정의 옛 이름입니다. 그 둘을 정하지 않았을 때만 쓰입니다.',
     'message.timestamp.before.max.ms': '프로듀서의 타임스탬프가 브로커의 시계보다 이만큼까지 뒤처져도 됩니다.',
     'message.timestamp.after.max.ms': '프로듀서의 타임스탬프가 브로커의 시계보다 이만큼까지 앞서도 됩니다.',
-    'leader.replication.throttled.replicas': '리더가 한도 안에서만 보내는 복제본입니다. 모두면 *, 아니면 파티션:브로커로 적습니다.',
-    'follower.replication.throttled.replicas': '한도 안에서만 가져오는 팔로워입니다. 모두면 *, 아니면 파티션:브로커로 적습니다.',
+    'leader.replication.throttled.replicas':
+      '리더가 한도 안에서만 보내는 복제본입니다. 모두면 *, 아니면 파티션:브로커로 적습니다.',
+    'follower.replication.throttled.replicas':
+      '한도 안에서만 가져오는 팔로워입니다. 모두면 *, 아니면 파티션:브로커로 적습니다.',
   },
   broker: {
     'broker.id': '클러스터 안에서 이 브로커의 번호입니다.',
@@ -41,7 +52,8 @@ export const configMeaningsKo: Meanings = {
     listeners: '브로커가 연결을 받는 주소입니다.',
     'zookeeper.connect': '브로커가 찾아갈 수 있는 ZooKeeper 서버들입니다.',
     'zookeeper.session.timeout.ms': '이 시간 동안 소식이 없으면 ZooKeeper는 브로커가 죽었다고 봅니다.',
-    'zookeeper.connection.timeout.ms': '시작하는 브로커가 ZooKeeper를 기다리는 시간입니다. 정하지 않으면 세션 타임아웃과 같습니다.',
+    'zookeeper.connection.timeout.ms':
+      '시작하는 브로커가 ZooKeeper를 기다리는 시간입니다. 정하지 않으면 세션 타임아웃과 같습니다.',
     'zookeeper.max.in.flight.requests': '브로커가 응답을 기다리지 않고 ZooKeeper에 보내 둘 수 있는 요청 수입니다.',
     'log.dir': 'log.dirs를 정하지 않았을 때 모든 로그가 놓이는 디렉터리입니다.',
     'log.dirs': '로그가 놓이는 디렉터리들입니다. 저마다 다른 디스크로 여깁니다.',
@@ -51,7 +63,8 @@ export const configMeaningsKo: Meanings = {
     'delete.topic.enable': '토픽을 삭제할 수 있는지 정합니다.',
     'auto.leader.rebalance.enable': '컨트롤러가 스스로 선호 복제본에 리더를 돌려주는지 정합니다.',
     'leader.imbalance.check.interval.seconds': '선호 복제본이 리더인지 컨트롤러가 살펴보는 주기입니다.',
-    'leader.imbalance.per.broker.percentage': '어떤 브로커가 이끌어야 할 파티션 중 이 비율 넘게 다른 브로커가 이끌면 바로잡습니다.',
+    'leader.imbalance.per.broker.percentage':
+      '어떤 브로커가 이끌어야 할 파티션 중 이 비율 넘게 다른 브로커가 이끌면 바로잡습니다.',
     'controlled.shutdown.enable': '브로커가 멈추기 전에 리더 자리를 넘겨주는지 정합니다.',
     'controlled.shutdown.max.retries': '리더를 넘겨 달라고 컨트롤러에 다시 요청하는 횟수입니다.',
     'controlled.shutdown.retry.backoff.ms': '다시 요청하기 전에 기다리는 시간입니다.',
@@ -61,26 +74,33 @@ export const configMeaningsKo: Meanings = {
     'replica.lag.time.max.ms': '이 시간 동안 리더를 따라잡지 못한 팔로워는 ISR에서 빠집니다.',
     'replica.fetch.wait.max.ms': '새 레코드가 없을 때 리더가 팔로워의 페치를 붙잡아 두는 최대 시간입니다.',
     'replica.fetch.min.bytes': '팔로워의 페치는 이만큼 모일 때까지 기다립니다.',
-    'replica.fetch.max.bytes': '팔로워가 페치 한 번에 파티션 하나에서 가져오는 최대 크기입니다. 첫 배치는 이보다 커도 가져옵니다.',
-    'replica.fetch.response.max.bytes': '팔로워가 페치 한 번에 모든 파티션을 합쳐 가져오는 최대 크기입니다. 첫 배치는 이보다 커도 가져옵니다.',
+    'replica.fetch.max.bytes':
+      '팔로워가 페치 한 번에 파티션 하나에서 가져오는 최대 크기입니다. 첫 배치는 이보다 커도 가져옵니다.',
+    'replica.fetch.response.max.bytes':
+      '팔로워가 페치 한 번에 모든 파티션을 합쳐 가져오는 최대 크기입니다. 첫 배치는 이보다 커도 가져옵니다.',
     'replica.fetch.backoff.ms': '팔로워는 오류가 난 파티션을 이만큼 쉬었다가 다시 가져옵니다.',
     'replica.socket.timeout.ms': '팔로워가 페치의 응답을 기다리는 시간입니다.',
-    'replica.selector.class': '컨슈머가 읽을 복제본을 고르는 클래스입니다. RackAwareReplicaSelector는 같은 랙의 복제본을 고르고, 없으면 리더에서 읽습니다.',
+    'replica.selector.class':
+      '컨슈머가 읽을 복제본을 고르는 클래스입니다. RackAwareReplicaSelector는 같은 랙의 복제본을 고르고, 없으면 리더에서 읽습니다.',
     'num.replica.fetchers': '다른 브로커 하나에서 복제해 오는 스레드 수입니다.',
-    'leader.replication.throttled.rate': '동기화되지 않은 스로틀 대상 팔로워에게 리더가 1초에 보내는 최대 바이트 수입니다.',
+    'leader.replication.throttled.rate':
+      '동기화되지 않은 스로틀 대상 팔로워에게 리더가 1초에 보내는 최대 바이트 수입니다.',
     'follower.replication.throttled.rate': '동기화되지 않은 스로틀 대상 복제본이 1초에 가져오는 최대 바이트 수입니다.',
     'replication.quota.window.num': '스로틀한 바이트를 평균 내는 시간 구간의 수입니다.',
     'replication.quota.window.size.seconds': '그 구간 하나의 길이입니다.',
-    'max.incremental.fetch.session.cache.slots': '브로커가 기억하는 페치 세션 수입니다. 세션이 있으면 페치에 바뀐 것만 적습니다.',
+    'max.incremental.fetch.session.cache.slots':
+      '브로커가 기억하는 페치 세션 수입니다. 세션이 있으면 페치에 바뀐 것만 적습니다.',
     'replica.high.watermark.checkpoint.interval.ms': '하이워터마크를 디스크에 적는 주기입니다.',
     'log.flush.scheduler.interval.ms': '디스크로 내릴 때가 된 로그가 있는지 살펴보는 주기입니다.',
-    'log.flush.offset.checkpoint.interval.ms': '로그가 어디까지 디스크에 있는지 적어 두는 주기입니다. 비정상 종료 뒤에는 거기서부터 읽어 복구합니다.',
+    'log.flush.offset.checkpoint.interval.ms':
+      '로그가 어디까지 디스크에 있는지 적어 두는 주기입니다. 비정상 종료 뒤에는 거기서부터 읽어 복구합니다.',
     'log.flush.start.offset.checkpoint.interval.ms': '로그가 어디서 시작하는지 적어 두는 주기입니다.',
     'log.retention.check.interval.ms': '지울 세그먼트가 있는지 살펴보는 주기입니다.',
     'log.initial.task.delay.ms': '브로커가 시작한 뒤 이런 점검을 처음 할 때까지의 시간입니다.',
     'log.cleaner.enable': '컴팩션 토픽을 실제로 컴팩션하는지 정합니다.',
     'log.cleaner.backoff.ms': '클리닝할 것이 없을 때 클리너가 쉬는 시간입니다.',
-    'log.cleaner.dedupe.buffer.size': '클리닝 한 번에 키를 담는 메모리입니다. 다 담지 못한 것은 다음 번으로 넘어갑니다.',
+    'log.cleaner.dedupe.buffer.size':
+      '클리닝 한 번에 키를 담는 메모리입니다. 다 담지 못한 것은 다음 번으로 넘어갑니다.',
     'log.cleaner.io.buffer.size': '클리닝하며 읽고 쓰는 데 쓰는 메모리입니다.',
     'log.cleaner.io.buffer.load.factor': '키를 담는 메모리를 어디까지 채우는지 정합니다.',
     'offsets.topic.num.partitions': '그룹과 오프셋을 나눠 맡는 파티션 수입니다. 브로커들이 나눠 맡습니다.',
@@ -100,14 +120,18 @@ export const configMeaningsKo: Meanings = {
     'transaction.state.log.num.partitions': '트랜잭션 ID를 나눠 맡는 파티션 수입니다. 브로커들이 나눠 맡습니다.',
     'transaction.state.log.replication.factor': '트랜잭션 상태의 복제본 수입니다.',
     'transaction.state.log.min.isr': '트랜잭션 코디네이터의 결정을 가지고 있어야 하는 최소 복제본 수입니다.',
-    'transaction.state.log.segment.bytes': '__transaction_state의 세그먼트 크기입니다. 작아야 빨리 컴팩션되고 빨리 읽습니다.',
+    'transaction.state.log.segment.bytes':
+      '__transaction_state의 세그먼트 크기입니다. 작아야 빨리 컴팩션되고 빨리 읽습니다.',
     'transaction.max.timeout.ms': '프로듀서가 요청할 수 있는 transaction.timeout.ms의 최댓값입니다.',
     'producer.id.expiration.ms': '이 시간 동안 아무것도 보내지 않은 프로듀서를 그 시퀀스와 함께 잊습니다.',
     'producer.id.expiration.check.interval.ms': '잊어도 되는 프로듀서가 있는지 브로커가 살펴보는 주기입니다.',
     'transactional.id.expiration.ms': '이 시간 동안 쓰이지 않은 트랜잭션 ID는 잊습니다.',
-    'transaction.abort.timed.out.transaction.cleanup.interval.ms': '너무 오래 열린 트랜잭션이 있는지 코디네이터가 확인하는 간격입니다.',
-    'transaction.remove.expired.transaction.cleanup.interval.ms': '쓰이지 않는 트랜잭션 ID가 있는지 코디네이터가 확인하는 간격입니다.',
-    'transaction.partition.verification.enable': '리더가 트랜잭션의 첫 레코드를 쓰기 전에 그 파티션이 트랜잭션에 속하는지 코디네이터에게 확인합니다.',
+    'transaction.abort.timed.out.transaction.cleanup.interval.ms':
+      '너무 오래 열린 트랜잭션이 있는지 코디네이터가 확인하는 간격입니다.',
+    'transaction.remove.expired.transaction.cleanup.interval.ms':
+      '쓰이지 않는 트랜잭션 ID가 있는지 코디네이터가 확인하는 간격입니다.',
+    'transaction.partition.verification.enable':
+      '리더가 트랜잭션의 첫 레코드를 쓰기 전에 그 파티션이 트랜잭션에 속하는지 코디네이터에게 확인합니다.',
   },
   producer: {
     acks: '레코드를 누가 받아야 보낸 것으로 치는지 정합니다. 0은 아무도, 1은 리더만, all은 동기화된 복제본 모두입니다.',
@@ -123,34 +147,44 @@ export const configMeaningsKo: Meanings = {
     'compression.gzip.level': 'gzip 수준입니다. 1은 빠르고 9는 작습니다.',
     'compression.lz4.level': 'lz4 수준입니다. 높을수록 작고 느립니다.',
     'compression.zstd.level': 'zstd 수준입니다. 높을수록 작고 느립니다.',
-    'enable.idempotence': '배치마다 번호를 붙여 브로커가 이미 쓴 배치를 알아보게 합니다. acks, retries, 동시 요청 수가 맞지 않으면 꺼집니다.',
-    'transactional.id': '프로듀서가 재시작한 뒤에도 트랜잭션을 이어 가는 이름입니다. 같은 이름으로 새로 시작하면 이전 프로듀서는 펜싱됩니다.',
+    'enable.idempotence':
+      '배치마다 번호를 붙여 브로커가 이미 쓴 배치를 알아보게 합니다. acks, retries, 동시 요청 수가 맞지 않으면 꺼집니다.',
+    'transactional.id':
+      '프로듀서가 재시작한 뒤에도 트랜잭션을 이어 가는 이름입니다. 같은 이름으로 새로 시작하면 이전 프로듀서는 펜싱됩니다.',
     'transaction.timeout.ms': '이보다 오래 열려 있는 트랜잭션은 코디네이터가 중단합니다.',
-    'partitioner.class': '파티션을 고르는 클래스입니다. 비워 두면 Kafka 기본 방식이고, RoundRobinPartitioner는 키와 상관없이 차례로 돌립니다.',
+    'partitioner.class':
+      '파티션을 고르는 클래스입니다. 비워 두면 Kafka 기본 방식이고, RoundRobinPartitioner는 키와 상관없이 차례로 돌립니다.',
     'partitioner.ignore.keys': '키가 있는 레코드도 키가 없는 레코드처럼 파티션을 고릅니다.',
     'partitioner.adaptive.partitioning.enable': '키가 없는 레코드를 밀려 있는 브로커의 파티션에는 덜 보냅니다.',
-    'partitioner.availability.timeout.ms': '이 시간 동안 아무것도 받지 않은 브로커의 파티션에는 키 없는 레코드를 보내지 않습니다. 0이면 계속 기다립니다.',
+    'partitioner.availability.timeout.ms':
+      '이 시간 동안 아무것도 받지 않은 브로커의 파티션에는 키 없는 레코드를 보내지 않습니다. 0이면 계속 기다립니다.',
   },
   consumer: {
     'client.rack': '컨슈머가 있는 랙입니다. 랙을 살피는 브로커는 그 랙의 복제본에서 읽게 합니다.',
     'allow.auto.create.topics': '없는 토픽을 찾을 때 만들어도 되는지 정합니다. 브로커도 허용해야 합니다.',
-    'auto.offset.reset': '읽을 위치가 없거나 그 레코드가 이미 없을 때 어디서 시작할지 정합니다. earliest, latest, 또는 none(오류)입니다.',
-    'group.instance.id': '재시작해도 유지되는 이름입니다. 세션이 끝나기 전에 돌아오면 리밸런스 없이 같은 파티션을 다시 받습니다.',
-    'group.protocol': 'classic이면 멤버끼리 할당하고, consumer면 코디네이터가 할당합니다(KIP-848). 여기서는 실행에서 허용한 경우에만 브로커가 받습니다.',
+    'auto.offset.reset':
+      '읽을 위치가 없거나 그 레코드가 이미 없을 때 어디서 시작할지 정합니다. earliest, latest, 또는 none(오류)입니다.',
+    'group.instance.id':
+      '재시작해도 유지되는 이름입니다. 세션이 끝나기 전에 돌아오면 리밸런스 없이 같은 파티션을 다시 받습니다.',
+    'group.protocol':
+      'classic이면 멤버끼리 할당하고, consumer면 코디네이터가 할당합니다(KIP-848). 여기서는 실행에서 허용한 경우에만 브로커가 받습니다.',
     'group.remote.assignor': 'group.protocol=consumer일 때 코디네이터가 할당하는 방식입니다. uniform 또는 range입니다.',
     'partition.assignment.strategy': '파티션을 나누는 방식입니다. 쓸 수 있는 할당자를 원하는 순서대로 적습니다.',
     'session.timeout.ms': '이 시간 동안 소식이 없는 컨슈머는 그룹에서 빠지고, 그 파티션은 다른 멤버가 받습니다.',
     'heartbeat.interval.ms': '코디네이터에 하트비트를 보내는 주기입니다. 리밸런스도 이때 알게 됩니다.',
-    'max.poll.interval.ms': 'poll 사이가 이보다 길어지면 컨슈머가 그룹을 떠납니다. 리밸런스도 멤버를 이만큼 기다립니다.',
+    'max.poll.interval.ms':
+      'poll 사이가 이보다 길어지면 컨슈머가 그룹을 떠납니다. 리밸런스도 멤버를 이만큼 기다립니다.',
     'max.poll.records': 'poll 한 번에 애플리케이션에 주는 최대 레코드 수입니다.',
     'enable.auto.commit': '처리 여부와 관계없이 주기적으로 오프셋을 커밋할지 정합니다.',
     'auto.commit.interval.ms': '자동으로 커밋하는 주기입니다.',
-    'isolation.level': 'read_committed면 중단된 트랜잭션의 레코드는 건너뛰고, 아직 열린 트랜잭션은 끝날 때까지 기다립니다.',
+    'isolation.level':
+      'read_committed면 중단된 트랜잭션의 레코드는 건너뛰고, 아직 열린 트랜잭션은 끝날 때까지 기다립니다.',
     'default.api.timeout.ms': '커밋 같은 호출이 실패하기까지 기다리는 최대 시간입니다.',
     'fetch.min.bytes': '페치는 이만큼 모일 때까지 기다립니다.',
     'fetch.max.wait.ms': '페치가 기다리는 최대 시간입니다.',
     'fetch.max.bytes': '페치 한 번에 가져오는 최대 크기입니다. 첫 배치는 이보다 커도 가져옵니다.',
-    'max.partition.fetch.bytes': '페치 한 번에 파티션 하나에서 가져오는 최대 크기입니다. 첫 배치는 이보다 커도 가져옵니다.',
+    'max.partition.fetch.bytes':
+      '페치 한 번에 파티션 하나에서 가져오는 최대 크기입니다. 첫 배치는 이보다 커도 가져옵니다.',
   },
   client: {
     'request.timeout.ms': '응답을 기다리는 시간입니다. 넘으면 그 요청을 포기합니다.',

@@ -1,7 +1,11 @@
 /** Words of the Configs panel in English. */
 export const configsEn = {
   whose: 'Configs of',
-  subjects: { cluster: 'all brokers', broker: (id: number) => `broker ${id}`, topic: (topic: string) => `topic ${topic}` },
+  subjects: {
+    cluster: 'all brokers',
+    broker: (id: number) => `broker ${id}`,
+    topic: (topic: string) => `topic ${topic}`,
+  },
   search: 'Search configs',
   searchHint: 'Name or meaning',
   shown: (shown: number, all: number) => `${shown} of ${all}`,

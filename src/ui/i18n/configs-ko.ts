@@ -3,7 +3,11 @@ import { withParticle } from '../../projection/narration/particles.ts';
 /** 설정 패널의 말. */
 export const configsKo = {
   whose: '누구의 설정',
-  subjects: { cluster: '모든 브로커', broker: (id: number) => `브로커 ${id}`, topic: (topic: string) => `토픽 ${topic}` },
+  subjects: {
+    cluster: '모든 브로커',
+    broker: (id: number) => `브로커 ${id}`,
+    topic: (topic: string) => `토픽 ${topic}`,
+  },
   search: '설정 찾기',
   searchHint: '이름이나 뜻',
   shown: (shown: number, all: number) => `${all}개 중 ${shown}개`,

@@ -7,7 +7,8 @@ export const controllerKo: ControllerWords = {
   pick: '컨트롤러',
   epoch: '컨트롤러 에포크',
   elected: 'ZooKeeper의 /controller에도 이 브로커가 적혀 있습니다.',
-  zombie: 'ZooKeeper에는 다른 브로커가 적혀 있습니다. 이 브로커는 그 사실을 아직 모르고, 에포크가 낡아 보내는 요청마다 거부됩니다.',
+  zombie:
+    'ZooKeeper에는 다른 브로커가 적혀 있습니다. 이 브로커는 그 사실을 아직 모르고, 에포크가 낡아 보내는 요청마다 거부됩니다.',
   now: '지금 하는 일',
   idle: '없음: 큐가 비었습니다.',
   waitsFor: 'ZooKeeper를 기다리는 중',

@@ -19,6 +19,7 @@ export const crowdEn = {
   matrixCaption: 'Replication: the broker of a row copies from that of a column.',
   matrixAria: (pairs: number, behind: number, cut: number) =>
     `Who copies from whom: ${pairs} pairs of brokers, ${behind} of them out of sync, ${cut} cables cut.`,
-  pair: (follower: number, leader: number, count: number) => `Broker ${follower} copies ${count} partitions from broker ${leader}`,
+  pair: (follower: number, leader: number, count: number) =>
+    `Broker ${follower} copies ${count} partitions from broker ${leader}`,
   pairBehind: (count: number) => `${count} out of sync`,
 };

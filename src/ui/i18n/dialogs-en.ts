@@ -10,7 +10,8 @@ export const dialogsEn = {
   clusterStopped: 'The run is paused: no answer comes before it plays on.',
   onTheWay: (api: string, to: string) => `${api} is under way to ${to}…`,
   answerFrom: (api: string, from: string) => `${from} has answered ${api}; the answer is under way…`,
-  heldUp: (api: string, peer: string) => `${api} waits at a cut cable to ${peer}. The admin client gives up in time and asks another broker.`,
+  heldUp: (api: string, peer: string) =>
+    `${api} waits at a cut cable to ${peer}. The admin client gives up in time and asks another broker.`,
   createTopic: 'Create a topic',
   topicName: 'Name',
   partitions: 'Partitions',
@@ -42,7 +43,11 @@ export const dialogsEn = {
   groupHint: 'empty: none; it then reads every partition by itself',
   processing: 'Work for each record, ms',
   commits: 'Commits',
-  commitKinds: { auto: 'each auto.commit.interval.ms', beforeProcessing: 'before it works: may skip', afterProcessing: 'after its work: may repeat' },
+  commitKinds: {
+    auto: 'each auto.commit.interval.ms',
+    beforeProcessing: 'before it works: may skip',
+    afterProcessing: 'after its work: may repeat',
+  },
   offsetReset: 'auto.offset.reset',
   scenarios: 'Scenarios',
   scenariosHint: 'Each begins a new run. What you have now stays in its link.',
@@ -51,7 +56,9 @@ export const dialogsEn = {
   ensembleAsIs: 'as the scenario has it',
   ensembleHint: 'A majority must live: 1 of 1, 2 of 3, 3 of 5.',
   ensembleMayLose: (servers: number, spare: number) =>
-    spare === 0 ? 'One server: without it nothing can be elected or created.' : `${servers} servers: ${spare} may be lost, and all goes on.`,
+    spare === 0
+      ? 'One server: without it nothing can be elected or created.'
+      : `${servers} servers: ${spare} may be lost, and all goes on.`,
   settingsOf: (topic: string) => `Settings of topic ${topic}`,
   settingsNote: 'What is empty goes by the broker or by Kafka’s default, shown in grey. Brokers obey a change at once.',
   settingHints: {

@@ -12,7 +12,8 @@ export const dialogsKo: Dictionary['dialog'] = {
   clusterStopped: '멈춰 있습니다. 다시 재생해야 응답이 옵니다.',
   onTheWay: (api, to) => `${api} 요청이 ${to} 쪽으로 가고 있습니다…`,
   answerFrom: (api, from) => `${from}의 ${api} 응답이 오고 있습니다…`,
-  heldUp: (api, peer) => `${api} 메시지가 ${peer} 쪽의 끊긴 선에 막혀 있습니다. 관리 클라이언트는 때가 되면 포기하고 다른 브로커에 묻습니다.`,
+  heldUp: (api, peer) =>
+    `${api} 메시지가 ${peer} 쪽의 끊긴 선에 막혀 있습니다. 관리 클라이언트는 때가 되면 포기하고 다른 브로커에 묻습니다.`,
   createTopic: '토픽 만들기',
   topicName: '이름',
   partitions: '파티션 수',
@@ -44,7 +45,11 @@ export const dialogsKo: Dictionary['dialog'] = {
   groupHint: '비우면 그룹 없이 모든 파티션을 혼자 읽습니다',
   processing: '레코드당 처리 시간, ms',
   commits: '커밋',
-  commitKinds: { auto: 'auto.commit.interval.ms마다', beforeProcessing: '처리 전: 건너뛸 수 있음', afterProcessing: '처리 후: 중복될 수 있음' },
+  commitKinds: {
+    auto: 'auto.commit.interval.ms마다',
+    beforeProcessing: '처리 전: 건너뛸 수 있음',
+    afterProcessing: '처리 후: 중복될 수 있음',
+  },
   offsetReset: 'auto.offset.reset',
   scenarios: '시나리오',
   scenariosHint: '고르면 새로 시작합니다. 지금 상태는 링크로 남길 수 있습니다.',
@@ -53,7 +58,9 @@ export const dialogsKo: Dictionary['dialog'] = {
   ensembleAsIs: '시나리오대로',
   ensembleHint: '과반이 살아 있어야 합니다: 1대 중 1, 3대 중 2, 5대 중 3.',
   ensembleMayLose: (servers, spare) =>
-    spare === 0 ? '한 대뿐이라 그것을 잃으면 선출도 생성도 못 합니다.' : `${servers}대 중 ${spare}대까지 잃어도 그대로 돌아갑니다.`,
+    spare === 0
+      ? '한 대뿐이라 그것을 잃으면 선출도 생성도 못 합니다.'
+      : `${servers}대 중 ${spare}대까지 잃어도 그대로 돌아갑니다.`,
   settingsOf: (topic) => `토픽 ${topic} 설정`,
   settingsNote: '빈 칸은 브로커 설정이나 회색으로 보이는 카프카 기본값을 따릅니다. 바꾸면 브로커가 바로 적용합니다.',
   settingHints: {

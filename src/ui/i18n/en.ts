@@ -19,7 +19,12 @@ import { timeEn } from './time-en.ts';
 export const en = {
   appName: 'highwater',
   language: { other: '한국어', switch: '한국어: switch to Korean' },
-  theme: { toLight: 'Light theme', toDark: 'Dark theme', toProjector: 'Projector mode', withoutProjector: 'Without projector mode' },
+  theme: {
+    toLight: 'Light theme',
+    toDark: 'Dark theme',
+    toProjector: 'Projector mode',
+    withoutProjector: 'Without projector mode',
+  },
   header: {
     scenarios: 'Scenarios',
     share: 'Share',

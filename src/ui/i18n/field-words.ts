@@ -1,5 +1,12 @@
 import type { Content } from '../../projection/files/content.ts';
-import type { FieldId, FieldValues, NamelessField, ReasonId, ReasonValues, Time } from '../../projection/files/fields.ts';
+import type {
+  FieldId,
+  FieldValues,
+  NamelessField,
+  ReasonId,
+  ReasonValues,
+  Time,
+} from '../../projection/files/fields.ts';
 
 /** Values that read the same in every language. */
 export type Plain = string | number | bigint | Time | Content;

@@ -4,7 +4,8 @@ import type { FieldWords } from './field-words.ts';
 const plural = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;
 const checksum = ({ stored, computed }: { readonly stored: number; readonly computed: number }): string =>
   stored === computed ? `${stored}, right` : `${stored}, but the bytes give ${computed}`;
-const relative = ({ delta, offset }: { readonly delta: number; readonly offset: bigint }): string => `${delta}: offset ${offset}`;
+const relative = ({ delta, offset }: { readonly delta: number; readonly offset: bigint }): string =>
+  `${delta}: offset ${offset}`;
 
 /** The meaning of bytes in English. */
 export const fieldsEn: FieldWords = {
@@ -72,13 +73,16 @@ export const fieldsEn: FieldWords = {
     batch: 'Records that a producer sent together: they are compressed, checked and copied as one piece.',
     baseOffset: 'Offset of the first record. The leader fills it in when it appends the batch.',
     batchLength: 'How many bytes of the batch follow. A reader jumps from batch to batch by it.',
-    partitionLeaderEpoch: 'Under which leader the batch was appended. Replicas compare it to find where their logs part.',
+    partitionLeaderEpoch:
+      'Under which leader the batch was appended. Replicas compare it to find where their logs part.',
     magic: 'Version of this format: 2 since Kafka 0.11.',
     crc: 'Checksum of everything behind it: one flipped bit, and the batch is refused.',
-    attributes: 'Switches for the whole batch: how it is compressed, whose clock it goes by, whether a transaction wrote it.',
+    attributes:
+      'Switches for the whole batch: how it is compressed, whose clock it goes by, whether a transaction wrote it.',
     lastOffsetDelta: 'How far the last record is above baseOffset. It stays when the cleaner takes records out.',
     baseTimestamp: 'Time of the first record. All others store only how much later they are.',
-    deleteHorizon: 'Holds another time since the cleaner was here: from then on it may drop the tombstones and markers in this batch.',
+    deleteHorizon:
+      'Holds another time since the cleaner was here: from then on it may drop the tombstones and markers in this batch.',
     maxTimestamp: 'The latest time in the batch, by which searches by time and retention.ms go.',
     producerId: 'Number of the producer that sent it, given by a broker. -1: neither idempotent nor transactional.',
     producerEpoch: 'Which life of that producer it was. An older one that wakes up again is turned away.',
@@ -114,9 +118,11 @@ export const fieldsEn: FieldWords = {
     abortedProducerId: 'Whose transaction it was. Records of other producers in between are not touched.',
     firstOffset: 'The first record of the transaction.',
     lastOffset: 'The marker that ended it.',
-    lastStableOffset: 'Up to here all transactions had ended when the entry was written. It tells a reader when it has searched far enough.',
+    lastStableOffset:
+      'Up to here all transactions had ended when the entry was written. It tells a reader when it has searched far enough.',
     preallocated: 'Room for entries to come: the broker maps the whole file into memory once.',
-    leftover: 'Entries of records that were cut off. They stay until new ones are written over them; the broker does not read them.',
+    leftover:
+      'Entries of records that were cut off. They stay until new ones are written over them; the broker does not read them.',
     snapshotVersion: 'Version of the snapshot’s format.',
     snapshotCrc: 'Checksum of the snapshot. If it is wrong, the broker reads the producers out of the log again.',
     producerCount: 'How many producers follow.',
@@ -131,7 +137,8 @@ export const fieldsEn: FieldWords = {
     currentTxnFirstOffset: 'Where its open transaction began. -1: none is open.',
     checkpointVersion: 'Version of this file of text. There is only 0.',
     checkpointCount: 'So many lines must follow: a file that was cut off is noticed.',
-    highWatermark: 'Up to here the partition was committed when the file was written. A restarted broker begins with it.',
+    highWatermark:
+      'Up to here the partition was committed when the file was written. A restarted broker begins with it.',
     recoveryPoint: 'What lies below is safe on the device. After a crash only the rest is checked.',
     logStartOffset: 'What lies below was deleted, even where the bytes are still in the first segment.',
     cleanedOffset: 'Below it each key was cleaned up once. The cleaner’s next round begins here.',
@@ -152,20 +159,26 @@ export const fieldsEn: FieldWords = {
   reasons: {
     tooFewForBatch: ({ leftBytes }) => `${plural(leftBytes, 'byte')} at the end are too few for a batch.`,
     batchTooShort: ({ batchLength }) => `A batchLength of ${batchLength} is less than the header of a batch takes.`,
-    batchCut: ({ saidBytes, leftBytes }) => `The batch says it has ${saidBytes} bytes, but the file ends after ${leftBytes}.`,
-    otherMagic: ({ magic }) => `magic is ${magic}. Only record batches of magic 2 are read here, which Kafka writes since 0.11.`,
-    wrongCrc: ({ stored, computed }) => `The checksum in the file is ${stored}, the bytes give ${computed}: at least one bit has changed.`,
+    batchCut: ({ saidBytes, leftBytes }) =>
+      `The batch says it has ${saidBytes} bytes, but the file ends after ${leftBytes}.`,
+    otherMagic: ({ magic }) =>
+      `magic is ${magic}. Only record batches of magic 2 are read here, which Kafka writes since 0.11.`,
+    wrongCrc: ({ stored, computed }) =>
+      `The checksum in the file is ${stored}, the bytes give ${computed}: at least one bit has changed.`,
     behindWrongCrc: () => 'The checksum is wrong, so what these bytes say cannot be trusted.',
     unknownCodec: ({ codec }) => `No codec has the number ${codec}.`,
     notDecompressed: ({ codec }) => `This is not what ${codec} writes: it cannot be decompressed.`,
     bytesAfterLast: ({ leftBytes }) => `${plural(leftBytes, 'byte')} too many behind the last record.`,
-    recordSize: ({ sizeBytes, at }) => `The record at byte ${at} of the batch says it has ${sizeBytes} bytes, and that is not so.`,
-    fieldSize: ({ field, sizeBytes, at }) => `${field} says ${sizeBytes} at byte ${at} of the batch, which is more than there is.`,
+    recordSize: ({ sizeBytes, at }) =>
+      `The record at byte ${at} of the batch says it has ${sizeBytes} bytes, and that is not so.`,
+    fieldSize: ({ field, sizeBytes, at }) =>
+      `${field} says ${sizeBytes} at byte ${at} of the batch, which is more than there is.`,
     headerCount: ({ count }) => `A record cannot have ${count} headers.`,
     headerWithoutKey: () => 'A header has no name.',
     endlessNumber: () => 'A number does not end where it should.',
     entryNotAscending: ({ entry }) => `Entry ${entry} does not come after the one before it.`,
-    partOfEntry: ({ entryBytes, leftBytes }) => `An entry has ${entryBytes} bytes, and at the end only ${leftBytes} are left.`,
+    partOfEntry: ({ entryBytes, leftBytes }) =>
+      `An entry has ${entryBytes} bytes, and at the end only ${leftBytes} are left.`,
     snapshotTooShort: ({ sizeBytes }) => `${plural(sizeBytes, 'byte')} are too few for a snapshot of producers.`,
     snapshotVersion: ({ version }) => `Version ${version} is unknown to Kafka 3.9.`,
     snapshotCount: ({ count, sizeBytes }) => `${plural(count, 'producer')} do not fit a file of ${sizeBytes} bytes.`,

@@ -3,7 +3,8 @@ import type { FieldWords } from './field-words.ts';
 
 const checksum = ({ stored, computed }: { readonly stored: number; readonly computed: number }): string =>
   stored === computed ? `${stored}, 맞음` : `${stored}, 바이트로 계산하면 ${computed}`;
-const relative = ({ delta, offset }: { readonly delta: number; readonly offset: bigint }): string => `${delta}: 오프셋 ${offset}`;
+const relative = ({ delta, offset }: { readonly delta: number; readonly offset: bigint }): string =>
+  `${delta}: 오프셋 ${offset}`;
 
 /** The meaning of bytes in Korean. */
 export const fieldsKo: FieldWords = {
@@ -77,7 +78,8 @@ export const fieldsKo: FieldWords = {
     attributes: '배치 전체에 대한 스위치입니다. 압축 방식, 시각의 기준, 트랜잭션 여부를 담습니다.',
     lastOffsetDelta: '마지막 레코드가 baseOffset보다 얼마나 뒤인지입니다. 클리너가 레코드를 빼도 그대로입니다.',
     baseTimestamp: '첫 레코드의 시각입니다. 나머지는 이보다 얼마나 늦은지만 적습니다.',
-    deleteHorizon: '클리너가 지나간 뒤로는 다른 시각이 들어 있습니다. 그때부터 이 배치의 툼스톤과 마커를 지워도 됩니다.',
+    deleteHorizon:
+      '클리너가 지나간 뒤로는 다른 시각이 들어 있습니다. 그때부터 이 배치의 툼스톤과 마커를 지워도 됩니다.',
     maxTimestamp: '배치에서 가장 늦은 시각입니다. 시각으로 찾을 때와 retention.ms를 따질 때 봅니다.',
     producerId: '배치를 보낸 프로듀서에게 브로커가 준 번호입니다. -1은 멱등도 트랜잭션도 아니라는 뜻입니다.',
     producerEpoch: '그 프로듀서의 몇 번째 삶인지입니다. 되살아난 옛 프로듀서를 돌려보내는 데 씁니다.',
@@ -99,9 +101,11 @@ export const fieldsKo: FieldWords = {
     headerValueLength: '헤더 값의 크기입니다. -1이면 값이 없습니다.',
     headerValue: '레코드의 값을 해석하지 않고도 읽을 수 있습니다.',
     controlVersion: '마커 종류를 적는 형식의 버전입니다. 컨슈머는 마커를 보지 못합니다.',
-    controlType: '트랜잭션이 어떻게 끝났는지입니다. COMMIT이면 read_committed 컨슈머에게 레코드가 보이고 ABORT면 감춰집니다.',
+    controlType:
+      '트랜잭션이 어떻게 끝났는지입니다. COMMIT이면 read_committed 컨슈머에게 레코드가 보이고 ABORT면 감춰집니다.',
     markerVersion: '마커 내용의 버전입니다.',
-    coordinatorEpoch: '마커를 지시한 트랜잭션 코디네이터의 에포크입니다. 교체되기 전의 코디네이터가 보낸 것은 무시합니다.',
+    coordinatorEpoch:
+      '마커를 지시한 트랜잭션 코디네이터의 에포크입니다. 교체되기 전의 코디네이터가 보낸 것은 무시합니다.',
     indexEntry: '길잡이입니다. 오프셋을 찾을 때 바이트 0이 아니라 바로 아래 항목에서 시작합니다.',
     relativeOffset: '세그먼트의 첫 오프셋부터 센 값이라 네 바이트로 충분합니다.',
     position: '.log에서 배치가 시작하는 곳입니다.',
@@ -113,7 +117,8 @@ export const fieldsKo: FieldWords = {
     abortedProducerId: '누구의 트랜잭션이었는지입니다. 사이에 낀 다른 프로듀서의 레코드는 상관없습니다.',
     firstOffset: '트랜잭션의 첫 레코드입니다.',
     lastOffset: '트랜잭션을 끝낸 마커입니다.',
-    lastStableOffset: '항목을 적을 때 여기까지는 모든 트랜잭션이 끝나 있었습니다. 어디까지 찾아보면 되는지 알려 줍니다.',
+    lastStableOffset:
+      '항목을 적을 때 여기까지는 모든 트랜잭션이 끝나 있었습니다. 어디까지 찾아보면 되는지 알려 줍니다.',
     preallocated: '앞으로 올 항목의 자리입니다. 브로커는 파일 전체를 한 번에 메모리에 매핑합니다.',
     leftover: '잘려 나간 레코드의 항목입니다. 새 항목이 덮어쓸 때까지 남아 있고, 브로커는 읽지 않습니다.',
     snapshotVersion: '스냅샷 형식의 버전입니다.',
@@ -151,23 +156,29 @@ export const fieldsKo: FieldWords = {
   reasons: {
     tooFewForBatch: ({ leftBytes }) => `끝에 남은 ${leftBytes}바이트는 배치 하나가 되기에 모자랍니다.`,
     batchTooShort: ({ batchLength }) => `batchLength가 ${batchLength}이면 배치 헤더보다도 짧습니다.`,
-    batchCut: ({ saidBytes, leftBytes }) => `배치는 ${saidBytes}바이트라고 하는데 파일은 ${leftBytes}바이트 뒤에 끝납니다.`,
+    batchCut: ({ saidBytes, leftBytes }) =>
+      `배치는 ${saidBytes}바이트라고 하는데 파일은 ${leftBytes}바이트 뒤에 끝납니다.`,
     otherMagic: ({ magic }) => `magic이 ${magic}입니다. 여기서는 Kafka 0.11부터 쓰는 magic 2 배치만 읽습니다.`,
-    wrongCrc: ({ stored, computed }) => `파일에 적힌 체크섬은 ${stored}인데 바이트로 계산하면 ${computed}입니다. 적어도 비트 하나가 바뀌었습니다.`,
+    wrongCrc: ({ stored, computed }) =>
+      `파일에 적힌 체크섬은 ${stored}인데 바이트로 계산하면 ${computed}입니다. 적어도 비트 하나가 바뀌었습니다.`,
     behindWrongCrc: () => '체크섬이 틀려서 이 바이트들이 하는 말은 믿을 수 없습니다.',
     unknownCodec: ({ codec }) => `번호가 ${codec}인 코덱은 없습니다.`,
     notDecompressed: ({ codec }) => `${codec}의 형식이 아니어서 압축을 풀 수 없습니다.`,
     bytesAfterLast: ({ leftBytes }) => `마지막 레코드 뒤에 ${leftBytes}바이트가 더 있습니다.`,
-    recordSize: ({ sizeBytes, at }) => `배치의 바이트 ${at}에 있는 레코드는 ${sizeBytes}바이트라고 하는데 실제와 다릅니다.`,
-    fieldSize: ({ field, sizeBytes, at }) => `배치의 바이트 ${at}에서 ${field} 값이 ${sizeBytes}입니다. 남은 바이트보다 큽니다.`,
+    recordSize: ({ sizeBytes, at }) =>
+      `배치의 바이트 ${at}에 있는 레코드는 ${sizeBytes}바이트라고 하는데 실제와 다릅니다.`,
+    fieldSize: ({ field, sizeBytes, at }) =>
+      `배치의 바이트 ${at}에서 ${field} 값이 ${sizeBytes}입니다. 남은 바이트보다 큽니다.`,
     headerCount: ({ count }) => `레코드 하나에 헤더가 ${count}개일 수는 없습니다.`,
     headerWithoutKey: () => '헤더에 이름이 없습니다.',
     endlessNumber: () => '숫자가 끝나야 할 곳에서 끝나지 않습니다.',
     entryNotAscending: ({ entry }) => `항목 ${entry}의 값이 바로 앞 항목보다 크지 않습니다.`,
-    partOfEntry: ({ entryBytes, leftBytes }) => `항목 하나는 ${entryBytes}바이트인데 끝에 ${leftBytes}바이트만 남았습니다.`,
+    partOfEntry: ({ entryBytes, leftBytes }) =>
+      `항목 하나는 ${entryBytes}바이트인데 끝에 ${leftBytes}바이트만 남았습니다.`,
     snapshotTooShort: ({ sizeBytes }) => `${sizeBytes}바이트는 프로듀서 스냅샷이 되기에 모자랍니다.`,
     snapshotVersion: ({ version }) => `버전 ${version}: Kafka 3.9가 모르는 버전입니다.`,
-    snapshotCount: ({ count, sizeBytes }) => `프로듀서가 ${count}개라고 하는데 파일 크기 ${sizeBytes}바이트와 맞지 않습니다.`,
+    snapshotCount: ({ count, sizeBytes }) =>
+      `프로듀서가 ${count}개라고 하는데 파일 크기 ${sizeBytes}바이트와 맞지 않습니다.`,
     checkpoint: () => '브로커가 쓰는 형식의 줄이 아닙니다.',
   },
 };

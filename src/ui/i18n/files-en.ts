@@ -20,10 +20,17 @@ export const filesEn = {
   diskNotes: {
     broken: (dir: string) =>
       `The disk${dir === '' ? '' : ` under /${dir}`} fails. The files are still on it, but whoever wants to read or write there gets EIO.`,
-    full: (freeBytes: number) => `The disk is full${freeBytes === 0 ? '' : ` but for ${freeBytes} bytes`}: whoever wants to write gets ENOSPC.`,
+    full: (freeBytes: number) =>
+      `The disk is full${freeBytes === 0 ? '' : ` but for ${freeBytes} bytes`}: whoever wants to write gets ENOSPC.`,
     slow: (factor: number) => `The disk is ${factor} times slower than it was.`,
   },
-  pageKey: { label: 'Marks', clean: 'on the device', dirty: 'page cache only', writing: 'being written', cold: 'not read since power came back' },
+  pageKey: {
+    label: 'Marks',
+    clean: 'on the device',
+    dirty: 'page cache only',
+    writing: 'being written',
+    cold: 'not read since power came back',
+  },
   bytesLabel: 'Bytes',
   byteAt: (at: number, hex: string) => `byte ${at}: ${hex}`,
   meaningLabel: 'Meaning',
@@ -37,7 +44,8 @@ export const filesEn = {
   noBytes: 'This file is empty.',
   whyEmpty: {
     log: 'No batch is in it: either none has come yet, or the cleaner has taken all of them.',
-    index: 'No entry yet. One is added for every index.interval.bytes of records (4 KiB); a short segment is found without.',
+    index:
+      'No entry yet. One is added for every index.interval.bytes of records (4 KiB); a short segment is found without.',
     timeindex: 'No entry yet. The first comes with the first entry of the .index, or when the segment is closed.',
   },
   hoverHint: 'Point at a byte or at its meaning: the other lights up. Arrow keys move, a click stays.',
@@ -86,9 +94,11 @@ export const filesEn = {
     cold: (page: number) => `page ${page}: on the device, not read since power came back`,
   },
   refusals: {
-    tooLarge: (name: string, size: string) => `${name} has ${size}. Files over 100 MB are not opened: the tab would have to hold all of it.`,
+    tooLarge: (name: string, size: string) =>
+      `${name} has ${size}. Files over 100 MB are not opened: the tab would have to hold all of it.`,
     unreadable: (name: string) => `${name} cannot be read. A folder, perhaps? Drop one file of it.`,
-    notKafka: (name: string) => `${name} is not a log: no record batch of Kafka begins at its first byte, and its name is none of a log directory’s.`,
+    notKafka: (name: string) =>
+      `${name} is not a log: no record batch of Kafka begins at its first byte, and its name is none of a log directory’s.`,
   },
   hints: {
     log: 'A segment: record batches one after the other, named after its first offset.',
@@ -144,6 +154,8 @@ export const diskTroubleEn = {
   meaning: ({ kind, downCount, replicaCount, isOnlyDir }: DiskTrouble) => {
     if (kind === 'slow') return 'flushes take longer';
     if (downCount === 0) return isOnlyDir ? 'the next write stops the broker' : 'the next write takes it offline';
-    return downCount === replicaCount ? `all ${replicaCount} replicas are down` : `${downCount} of ${replicaCount} replicas are down`;
+    return downCount === replicaCount
+      ? `all ${replicaCount} replicas are down`
+      : `${downCount} of ${replicaCount} replicas are down`;
   },
 };

@@ -20,11 +20,19 @@ export const filesKo: FilesWords = {
   treeLabel: '로그 디렉터리',
   deviceFails: '있지만 접근할 때마다 EIO',
   diskNotes: {
-    broken: (dir: string) => `${dir === '' ? '' : `/${dir} 아래의 `}디스크가 고장 났습니다. 파일은 그대로 있지만 읽거나 쓰려고 하면 EIO를 받습니다.`,
-    full: (freeBytes: number) => `디스크가 ${freeBytes === 0 ? '' : `${freeBytes}바이트만 남기고 `}가득 찼습니다. 쓰려고 하면 ENOSPC를 받습니다.`,
+    broken: (dir: string) =>
+      `${dir === '' ? '' : `/${dir} 아래의 `}디스크가 고장 났습니다. 파일은 그대로 있지만 읽거나 쓰려고 하면 EIO를 받습니다.`,
+    full: (freeBytes: number) =>
+      `디스크가 ${freeBytes === 0 ? '' : `${freeBytes}바이트만 남기고 `}가득 찼습니다. 쓰려고 하면 ENOSPC를 받습니다.`,
     slow: (factor: number) => `디스크가 전보다 ${factor}배 느립니다.`,
   },
-  pageKey: { label: '표시', clean: '장치에 있음', dirty: '페이지 캐시에만 있음', writing: '쓰는 중', cold: '전원이 돌아온 뒤 읽지 않음' },
+  pageKey: {
+    label: '표시',
+    clean: '장치에 있음',
+    dirty: '페이지 캐시에만 있음',
+    writing: '쓰는 중',
+    cold: '전원이 돌아온 뒤 읽지 않음',
+  },
   bytesLabel: '바이트',
   byteAt: (at: number, hex: string) => `바이트 ${at}: ${hex}`,
   meaningLabel: '뜻',
@@ -38,7 +46,8 @@ export const filesKo: FilesWords = {
   noBytes: '빈 파일입니다.',
   whyEmpty: {
     log: '배치가 없습니다. 아직 오지 않았거나, 클리너가 모두 치웠습니다.',
-    index: '아직 항목이 없습니다. 레코드가 index.interval.bytes(4 KiB)만큼 쌓일 때마다 하나씩 적습니다. 짧은 세그먼트는 없어도 찾습니다.',
+    index:
+      '아직 항목이 없습니다. 레코드가 index.interval.bytes(4 KiB)만큼 쌓일 때마다 하나씩 적습니다. 짧은 세그먼트는 없어도 찾습니다.',
     timeindex: '아직 항목이 없습니다. .index의 첫 항목과 함께, 또는 세그먼트를 닫을 때 처음 적습니다.',
   },
   hoverHint: '바이트나 뜻을 가리키면 다른 쪽이 켜집니다. 화살표 키로 옮기고, 누르면 고정됩니다.',
@@ -76,7 +85,8 @@ export const filesKo: FilesWords = {
   torn: '마지막 페이지 찢어짐',
   cleanStart: '디렉터리에 .kafka_cleanshutdown이 있어 아무것도 검사하지 않습니다.',
   uncleanStart: '.kafka_cleanshutdown이 없어 로그마다 복구 지점부터 검사합니다.',
-  rebuilt: (segments: number) => `마지막 세그먼트 ${segments}개를 배치마다 읽어 체크섬을 확인하고 인덱스를 새로 썼습니다.`,
+  rebuilt: (segments: number) =>
+    `마지막 세그먼트 ${segments}개를 배치마다 읽어 체크섬을 확인하고 인덱스를 새로 썼습니다.`,
   tearShort: '쓰는 중에 전원 끄기',
   nothingYet: '아직 이야기할 것이 없습니다.',
   pagesAria: (pages: number, dirty: number) => `4 KiB 페이지 ${pages}개 중 ${dirty}개는 페이지 캐시에만 있음`,
@@ -86,9 +96,11 @@ export const filesKo: FilesWords = {
     cold: (page: number) => `페이지 ${page}: 장치에 있고, 전원이 돌아온 뒤 읽지 않음`,
   },
   refusals: {
-    tooLarge: (name: string, size: string) => `${name} 크기가 ${size}입니다. 100 MB가 넘는 파일은 탭이 전부 들고 있어야 해서 열지 않습니다.`,
+    tooLarge: (name: string, size: string) =>
+      `${name} 크기가 ${size}입니다. 100 MB가 넘는 파일은 탭이 전부 들고 있어야 해서 열지 않습니다.`,
     unreadable: (name: string) => `${name}, 읽을 수 없습니다. 폴더라면 그 안의 파일 하나를 놓아 주세요.`,
-    notKafka: (name: string) => `${name}, 로그가 아닙니다. 첫 바이트에서 카프카의 레코드 배치가 시작되지 않고, 이름도 로그 디렉터리의 것이 아닙니다.`,
+    notKafka: (name: string) =>
+      `${name}, 로그가 아닙니다. 첫 바이트에서 카프카의 레코드 배치가 시작되지 않고, 이름도 로그 디렉터리의 것이 아닙니다.`,
   },
   hints: {
     log: '세그먼트. 레코드 배치가 이어지고, 이름은 첫 오프셋입니다.',
@@ -140,6 +152,8 @@ export const diskTroubleKo = {
   meaning: ({ kind, downCount, replicaCount, isOnlyDir }: DiskTrouble) => {
     if (kind === 'slow') return '플러시가 오래 걸림';
     if (downCount === 0) return isOnlyDir ? '다음 쓰기에서 브로커가 멈춤' : '다음 쓰기에서 오프라인이 됨';
-    return downCount === replicaCount ? `복제본 ${replicaCount}개 모두 멈춤` : `복제본 ${replicaCount}개 중 ${downCount}개 멈춤`;
+    return downCount === replicaCount
+      ? `복제본 ${replicaCount}개 모두 멈춤`
+      : `복제본 ${replicaCount}개 중 ${downCount}개 멈춤`;
   },
 };

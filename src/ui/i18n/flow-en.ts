@@ -29,7 +29,12 @@ export const flowEn = {
     sessionExpired: (brokerId: string) => `session of ${brokerId} expired`,
     leads: (key: string, epoch: number) => `leads ${key}, epoch ${epoch}`,
   },
-  fates: { underWay: 'on its way', taken: 'arrived', lost: 'lost: nobody was there to take it', held: 'held by a cut cable' },
+  fates: {
+    underWay: 'on its way',
+    taken: 'arrived',
+    lost: 'lost: nobody was there to take it',
+    held: 'held by a cut cable',
+  },
   folded: (seconds: string, what: string) => `${seconds} folded: ${what}`,
   foldedNothing: 'nothing was said',
   unfold: 'Unfold',
@@ -60,7 +65,13 @@ export const flowEn = {
   pulseHint: 'Pings and heartbeats: said all the time, and only that somebody is there',
   zoomIn: 'Draw time larger',
   zoomOut: 'Draw time smaller',
-  legend: { label: 'Legend', leads: (key: string) => `leads ${key}`, waits: 'waits in purgatory', lost: 'lost', stale: 'only believes it leads' },
+  legend: {
+    label: 'Legend',
+    leads: (key: string) => `leads ${key}`,
+    waits: 'waits in purgatory',
+    lost: 'lost',
+    stale: 'only believes it leads',
+  },
   message: {
     request: (version: number, size: number) => `request, version ${version}, ${size} bytes`,
     answer: (version: number, size: number) => `answer, version ${version}, ${size} bytes`,

@@ -58,7 +58,13 @@ export const flowKo: Dictionary['flow'] = {
   pulseHint: '핑과 하트비트: 살아 있다는 것만 늘 알립니다',
   zoomIn: '시간을 더 크게',
   zoomOut: '시간을 더 작게',
-  legend: { label: '범례', leads: (key) => `${key} 리더`, waits: '퍼거토리에서 대기', lost: '유실', stale: '자기만 리더라고 믿음' },
+  legend: {
+    label: '범례',
+    leads: (key) => `${key} 리더`,
+    waits: '퍼거토리에서 대기',
+    lost: '유실',
+    stale: '자기만 리더라고 믿음',
+  },
   message: {
     request: (version, size) => `요청, 버전 ${version}, ${size}바이트`,
     answer: (version, size) => `응답, 버전 ${version}, ${size}바이트`,

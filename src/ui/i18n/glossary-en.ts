@@ -2,7 +2,10 @@ import type { Explanations } from '../glossary/terms.ts';
 
 /** What Kafka's words mean, in one or two sentences. */
 export const glossaryEn: Explanations = {
-  broker: { name: 'Broker', text: 'A server of Kafka. It keeps replicas on its disk, answers producers and consumers, and copies from other brokers.' },
+  broker: {
+    name: 'Broker',
+    text: 'A server of Kafka. It keeps replicas on its disk, answers producers and consumers, and copies from other brokers.',
+  },
   controller: {
     name: 'Controller',
     text: 'The one broker that decides for the cluster: it elects leaders and tells every broker of changes. Whoever first creates the znode /controller is it.',
@@ -11,17 +14,26 @@ export const glossaryEn: Explanations = {
     name: 'Controller epoch',
     text: 'It grows by one with each new controller. Brokers refuse orders that carry an older one, so a controller that was replaced can do no harm.',
   },
-  topic: { name: 'Topic', text: 'A named stream of records. It is cut into partitions, so that several brokers share its load.' },
+  topic: {
+    name: 'Topic',
+    text: 'A named stream of records. It is cut into partitions, so that several brokers share its load.',
+  },
   partition: {
     name: 'Partition',
     text: 'One part of a topic: a log to which records are only appended. Order holds within a partition, not between two of them.',
   },
-  replica: { name: 'Replica', text: 'A copy of a partition on one broker. One replica leads, the others follow and copy from it.' },
+  replica: {
+    name: 'Replica',
+    text: 'A copy of a partition on one broker. One replica leads, the others follow and copy from it.',
+  },
   leader: {
     name: 'Leader',
     text: 'The replica that takes all writes of a partition, and usually all reads. When its broker dies, the controller elects another one out of the ISR.',
   },
-  follower: { name: 'Follower', text: 'A replica that fetches from the leader, as a consumer would. It can take over when the leader is gone.' },
+  follower: {
+    name: 'Follower',
+    text: 'A replica that fetches from the leader, as a consumer would. It can take over when the leader is gone.',
+  },
   preferredLeader: {
     name: 'Preferred leader',
     text: 'The replica that stands first in the list of replicas. Kafka gives it the lead back from time to time, so that leaders stay spread over the brokers.',
@@ -50,12 +62,18 @@ export const glossaryEn: Explanations = {
     name: 'Truncation',
     text: 'A replica cuts off the end of its log where it differs from the leader’s. Committed records go only if the leader lacks them, as after an unclean election or a power cut.',
   },
-  log: { name: 'Log', text: 'The records of a replica in the order of their offsets. New ones go to its end, and none is ever changed.' },
+  log: {
+    name: 'Log',
+    text: 'The records of a replica in the order of their offsets. New ones go to its end, and none is ever changed.',
+  },
   segment: {
     name: 'Segment',
     text: 'A log is cut into files, and each is a segment with its indexes. Kafka writes to the last one only, and deletes old ones as a whole.',
   },
-  offset: { name: 'Offset', text: 'The number of a record in its partition, from 0 on. It never changes, and a consumer remembers where it stands by it.' },
+  offset: {
+    name: 'Offset',
+    text: 'The number of a record in its partition, from 0 on. It never changes, and a consumer remembers where it stands by it.',
+  },
   batch: {
     name: 'Record batch',
     text: 'Records that travel and are stored together, with one checksum and one compression. Larger batches cost less for each record.',
@@ -80,7 +98,10 @@ export const glossaryEn: Explanations = {
     name: 'Checkpoint',
     text: 'A small text file with an offset for each partition. A broker reads it at its start, to know from where its logs must be checked and what was committed.',
   },
-  retention: { name: 'Retention', text: 'How long, or up to which size, a log keeps its records. Past that, whole segments are deleted, read or not.' },
+  retention: {
+    name: 'Retention',
+    text: 'How long, or up to which size, a log keeps its records. Past that, whole segments are deleted, read or not.',
+  },
   compaction: {
     name: 'Compaction',
     text: 'The cleaner keeps the newest record of each key and removes older ones. Offsets stay as they were, so holes remain.',
@@ -118,8 +139,14 @@ export const glossaryEn: Explanations = {
     name: 'Fencing',
     text: 'Refusing whoever comes with an old epoch. It keeps a replaced controller or producer from writing, and a replaced leader from committing.',
   },
-  producer: { name: 'Producer', text: 'A client that writes records. It gathers them in batches and sends each batch to the leader of its partition.' },
-  consumer: { name: 'Consumer', text: 'A client that reads records in the order of their offsets. It asks for them, the broker never pushes.' },
+  producer: {
+    name: 'Producer',
+    text: 'A client that writes records. It gathers them in batches and sends each batch to the leader of its partition.',
+  },
+  consumer: {
+    name: 'Consumer',
+    text: 'A client that reads records in the order of their offsets. It asks for them, the broker never pushes.',
+  },
   consumerGroup: {
     name: 'Consumer group',
     text: 'Consumers that share the work of reading topics. Each partition is read by one member at a time.',
@@ -176,7 +203,10 @@ export const glossaryEn: Explanations = {
     name: 'Reassignment',
     text: 'The replicas of a partition move to other brokers. New ones copy first, and the old ones leave when the new ones are in sync.',
   },
-  rack: { name: 'Rack', text: 'Where a broker stands, as its config says. Kafka spreads replicas over racks, so that one power cut does not take them all.' },
+  rack: {
+    name: 'Rack',
+    text: 'Where a broker stands, as its config says. Kafka spreads replicas over racks, so that one power cut does not take them all.',
+  },
   metadata: {
     name: 'Metadata',
     text: 'Who leads which partition, and where brokers are. The controller tells the brokers, and clients ask any broker when theirs is out of date.',

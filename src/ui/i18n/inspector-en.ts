@@ -85,7 +85,8 @@ export const detailsEn = {
   diskWrites: 'written to the device',
   diskWritesText: (flushed: string, writtenBack: string) => `${flushed} flushed\n${writtenBack} by write-back`,
   diskReads: 'read',
-  diskReadsText: (cached: string, device: string, sendfile: string) => `${cached} from the cache\n${device} from the device\n${sendfile} of it by sendfile`,
+  diskReadsText: (cached: string, device: string, sendfile: string) =>
+    `${cached} from the cache\n${device} from the device\n${sendfile} of it by sendfile`,
   role: 'role',
   zabEpoch: 'epoch',
   zxid: 'last zxid',

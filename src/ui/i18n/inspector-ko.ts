@@ -20,10 +20,12 @@ export const panelKo: Dictionary['panel'] = {
   isr: 'ISR',
   highWatermarkAndEnd: 'HW / 끝',
   standIn: { follower: '리더 다운: 팔로워가 아는 HW', checkpoint: '리더 다운: 저장된 HW' },
-  standInHint: '리더가 다운되었습니다. 리더의 하이워터마크는 이보다 높았을 수 있고, 컨슈머도 그만큼 읽었을 수 있습니다.',
+  standInHint:
+    '리더가 다운되었습니다. 리더의 하이워터마크는 이보다 높았을 수 있고, 컨슈머도 그만큼 읽었을 수 있습니다.',
   noPartition: '아직 토픽이 없습니다. 하나 만들어 보세요.',
   lostFrom: (offset) => `유실은 오프셋 ${offset}에서 시작됐고, 지금은 다른 레코드가 그 자리에 있을 수 있습니다.`,
-  holes: (gone: number, left: number) => `같은 키의 더 새로운 레코드가 있어 클리너가 레코드 ${gone}개를 치웠고 ${left}개가 남았습니다. 오프셋은 그대로입니다.`,
+  holes: (gone: number, left: number) =>
+    `같은 키의 더 새로운 레코드가 있어 클리너가 레코드 ${gone}개를 치웠고 ${left}개가 남았습니다. 오프셋은 그대로입니다.`,
   openTransaction: (offset) =>
     `열린 트랜잭션이 있습니다. 끝날 때까지 isolation.level=read_committed 컨슈머는 오프셋 ${offset}(LSO, 마지막 안정 오프셋)부터 읽지 못합니다.`,
   lensBroker: (id) => `브로커 ${id}`,
@@ -84,7 +86,8 @@ export const detailsKo: Dictionary['details'] = {
   diskWrites: '장치에 쓴 양',
   diskWritesText: (flushed: string, writtenBack: string) => `플러시 ${flushed}\n지연 쓰기 ${writtenBack}`,
   diskReads: '읽은 양',
-  diskReadsText: (cached: string, device: string, sendfile: string) => `캐시에서 ${cached}\n장치에서 ${device}\n그중 sendfile ${sendfile}`,
+  diskReadsText: (cached: string, device: string, sendfile: string) =>
+    `캐시에서 ${cached}\n장치에서 ${device}\n그중 sendfile ${sendfile}`,
   role: '역할',
   zabEpoch: '에포크',
   zxid: '마지막 zxid',

@@ -17,7 +17,8 @@ export const invariantsKo: typeof invariantsEn = {
   'znodes-keep-their-rules': '임시 znode는 세션과 함께 사라지고, 버전은 바뀐 횟수와 같습니다.',
   'sequences-without-gaps': '멱등 프로듀서의 시퀀스 번호는 빠지거나 겹치지 않습니다.',
   'produced-in-order': '멱등 프로듀서의 레코드는 순서가 지켜집니다.',
-  'read-committed': '트랜잭션은 전부 반영되거나 전혀 반영되지 않고, read_committed에는 열려 있거나 중단된 것이 보이지 않습니다.',
+  'read-committed':
+    '트랜잭션은 전부 반영되거나 전혀 반영되지 않고, read_committed에는 열려 있거나 중단된 것이 보이지 않습니다.',
 };
 
 /** 불변식이 모두 성립하는데도 레코드를 잃을 수 있는 이유. */

@@ -19,14 +19,20 @@ import type { Dictionary } from './en.ts';
 export const ko: Dictionary = {
   appName: 'highwater',
   language: { other: 'English', switch: 'English: 영어로 보기' },
-  theme: { toLight: '밝은 테마', toDark: '어두운 테마', toProjector: '프로젝터 모드', withoutProjector: '프로젝터 모드 끄기' },
+  theme: {
+    toLight: '밝은 테마',
+    toDark: '어두운 테마',
+    toProjector: '프로젝터 모드',
+    withoutProjector: '프로젝터 모드 끄기',
+  },
   header: {
     scenarios: '시나리오',
     share: '공유',
     shared: '링크를 복사했습니다',
     timing: '시간 설정',
     timingHint: (name) => `이 시나리오를 ${name} 시간 설정으로 처음부터 시작합니다`,
-    invariantsHold: (holding, all) => (holding === all ? `불변식 ${all}개 모두 성립` : `불변식 ${all}개 중 ${holding}개 성립`),
+    invariantsHold: (holding, all) =>
+      holding === all ? `불변식 ${all}개 모두 성립` : `불변식 ${all}개 중 ${holding}개 성립`,
     invariantsShort: (holding, all) => (holding === all ? `검사 ${all}개 통과` : `검사 ${all - holding}개 실패`),
     lossAllowed: '보장 범위 밖의 유실',
     lossByOldBug: '옛 카프카의 버그로 유실',

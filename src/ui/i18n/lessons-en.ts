@@ -42,7 +42,8 @@ export const lessonsEn = {
   copied: 'Link copied',
   refused: 'This lesson cannot be opened',
   recorded: 'What a real Kafka 3.9.1 cluster did',
-  recordedHint: 'Recorded; both clocks stand at zero at the matching step. Its brokers have Kafka’s own timeouts, but for replica.lag.time.max.ms: 10 seconds.',
+  recordedHint:
+    'Recorded; both clocks stand at zero at the matching step. Its brokers have Kafka’s own timeouts, but for replica.lag.time.max.ms: 10 seconds.',
   recordedAlone: 'You took another way, so your run is not shown beside it.',
   real: 'Real Kafka',
   here: 'Here',

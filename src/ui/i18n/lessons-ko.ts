@@ -43,12 +43,14 @@ export const lessonsKo: typeof lessonsEn = {
   copied: '링크를 복사했습니다',
   refused: '이 레슨을 열 수 없습니다',
   recorded: '실제 Kafka 3.9.1 클러스터의 기록',
-  recordedHint: '두 시계 모두 서로 대응하는 동작을 0초로 잡았습니다. 기록된 브로커의 타임아웃은 카프카 기본값이고, replica.lag.time.max.ms만 10초입니다.',
+  recordedHint:
+    '두 시계 모두 서로 대응하는 동작을 0초로 잡았습니다. 기록된 브로커의 타임아웃은 카프카 기본값이고, replica.lag.time.max.ms만 10초입니다.',
   recordedAlone: '기록과 다른 방법으로 풀었기 때문에 이번 실행은 나란히 보여 주지 않습니다.',
   real: '실제 카프카',
   here: '여기',
   write: '레슨 쓰기',
-  writeHint: '레슨은 JSON 파일입니다. 쓰는 동안 잘못된 곳을 위치와 함께 보여 줍니다. 형식은 src/playground/lessons/README.md에 있습니다.',
+  writeHint:
+    '레슨은 JSON 파일입니다. 쓰는 동안 잘못된 곳을 위치와 함께 보여 줍니다. 형식은 src/playground/lessons/README.md에 있습니다.',
   schema: '편집기용 JSON 스키마',
   writeText: '레슨 JSON',
   template: '예제로 시작하기',

@@ -1,8 +1,23 @@
 import type { MetricOwner, MetricUnit } from '../../projection/metrics/jmx.ts';
 
-const OWNERS: Readonly<Record<MetricOwner, string>> = { broker: 'Brokers', producer: 'Producers', consumer: 'Consumers' };
-const NOBODY: Readonly<Record<MetricOwner, string>> = { broker: 'There is no broker.', producer: 'There is no producer.', consumer: 'There is no consumer.' };
-const UNITS: Readonly<Record<MetricUnit, string>> = { count: '', perSecond: 'a second', bytesPerSecond: 'bytes a second', bytes: 'bytes', ms: 'ms', ratio: '' };
+const OWNERS: Readonly<Record<MetricOwner, string>> = {
+  broker: 'Brokers',
+  producer: 'Producers',
+  consumer: 'Consumers',
+};
+const NOBODY: Readonly<Record<MetricOwner, string>> = {
+  broker: 'There is no broker.',
+  producer: 'There is no producer.',
+  consumer: 'There is no consumer.',
+};
+const UNITS: Readonly<Record<MetricUnit, string>> = {
+  count: '',
+  perSecond: 'a second',
+  bytesPerSecond: 'bytes a second',
+  bytes: 'bytes',
+  ms: 'ms',
+  ratio: '',
+};
 
 /** What a metric says, by the id of its series. */
 const MEANINGS: Readonly<Record<string, string>> = {
@@ -52,7 +67,8 @@ export const metricsEn = {
   noValue: 'no value',
   /** Over which time a rate or an average is taken, here and by JMX. */
   windows: {
-    broker: 'Names are JMX’s. Rates and averages are over the last 4 s, so that a change shows at once; JMX weighs about a minute (OneMinuteRate).',
+    broker:
+      'Names are JMX’s. Rates and averages are over the last 4 s, so that a change shows at once; JMX weighs about a minute (OneMinuteRate).',
     client:
       'Names are JMX’s. Rates and averages are over the last 4 s, so that a change shows at once; JMX takes metrics.num.samples windows of metrics.sample.window.ms (2 of 30 s).',
   },

@@ -44,7 +44,8 @@ export const metricsKo: PanelWords['metrics'] = {
   },
   noValue: '값 없음',
   windows: {
-    broker: '이름은 JMX의 이름입니다. 변화가 바로 보이도록 초당 값과 평균은 최근 4초로 셉니다. JMX는 1분 정도를 가중 평균합니다(OneMinuteRate).',
+    broker:
+      '이름은 JMX의 이름입니다. 변화가 바로 보이도록 초당 값과 평균은 최근 4초로 셉니다. JMX는 1분 정도를 가중 평균합니다(OneMinuteRate).',
     client:
       '이름은 JMX의 이름입니다. 변화가 바로 보이도록 초당 값과 평균은 최근 4초로 셉니다. JMX는 metrics.sample.window.ms(30초) 창을 metrics.num.samples(2)개 씁니다.',
   },

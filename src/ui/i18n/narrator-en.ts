@@ -45,11 +45,16 @@ export const narratorEn = {
     whole: 'All copies are in sync.',
     lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record is' : 'records are'} lost.`,
     undecidable: 'No ZooKeeper majority: nothing can be decided.',
-    leaderless: (key: string, isDecidable: boolean) => `${key}: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
-    manyLeaderless: (count: number, isDecidable: boolean) => `${count} partitions: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
-    belowMinIsr: (what: string, inSync: number, wanted: number) => `${what}: ${inSync} in sync, ${wanted} needed for acks=all.`,
-    waiting: (what: string, ids: readonly number[]) => `${what}: commits wait for ${ids.length === 1 ? `broker ${ids[0]}` : `${ids.length} brokers`}.`,
-    underReplicated: (what: string, inSync: number, wanted: number) => `${what}: ${inSync} of ${wanted} copies in sync.`,
+    leaderless: (key: string, isDecidable: boolean) =>
+      `${key}: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
+    manyLeaderless: (count: number, isDecidable: boolean) =>
+      `${count} partitions: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
+    belowMinIsr: (what: string, inSync: number, wanted: number) =>
+      `${what}: ${inSync} in sync, ${wanted} needed for acks=all.`,
+    waiting: (what: string, ids: readonly number[]) =>
+      `${what}: commits wait for ${ids.length === 1 ? `broker ${ids[0]}` : `${ids.length} brokers`}.`,
+    underReplicated: (what: string, inSync: number, wanted: number) =>
+      `${what}: ${inSync} of ${wanted} copies in sync.`,
     partitions: (count: number) => `${count} partitions`,
   },
   stageLabel: 'The partition in words',
@@ -57,6 +62,8 @@ export const narratorEn = {
   nobodyLeads: (key: string) => `${key} has no leader.`,
   inSync: (brokers: string) => `In sync: ${brokers}.`,
   committed: (highWatermark: number, end: number) =>
-    highWatermark === end ? `The log is committed to its end, offset ${end}.` : `Records below offset ${highWatermark} are committed; the log ends at ${end}.`,
+    highWatermark === end
+      ? `The log is committed to its end, offset ${end}.`
+      : `Records below offset ${highWatermark} are committed; the log ends at ${end}.`,
   brokersDown: (brokers: string) => `Down: ${brokers}.`,
 };

@@ -26,13 +26,31 @@ export const oldRulesEn: OldRulesWords = {
   note: 'Kafka 3.9 does otherwise; the scenario asks for these.',
   playToday: 'Play the same by the rules of 3.9',
   truncation: {
-    highWatermark: ['A follower of a new leader cuts its log to its own high watermark.', 'up to 0.10.2, before KIP-101'],
-    epochEnd: ['A follower asks once where its latest leader epoch ends at the leader, and cuts its log there.', '0.11 to 1.1, before KIP-279'],
-    commonEpoch: ['Before it fetches, a follower asks where epochs end at the leader until both know the epoch.', '2.0 to 2.6'],
+    highWatermark: [
+      'A follower of a new leader cuts its log to its own high watermark.',
+      'up to 0.10.2, before KIP-101',
+    ],
+    epochEnd: [
+      'A follower asks once where its latest leader epoch ends at the leader, and cuts its log there.',
+      '0.11 to 1.1, before KIP-279',
+    ],
+    commonEpoch: [
+      'Before it fetches, a follower asks where epochs end at the leader until both know the epoch.',
+      '2.0 to 2.6',
+    ],
   },
-  fencesLeaderEpochs: ['Requests name no leader epoch: nobody notices that a leader or a follower is out of date.', 'up to 2.0, before KIP-320'],
-  isrWriter: ['Leaders write the ISR to ZooKeeper themselves, and the controller reads of it later.', 'up to 2.6, before KIP-497'],
-  fencesBrokerEpochs: ['A broker that is back before the controller looks was never away to it.', 'up to 2.1, before KIP-380'],
+  fencesLeaderEpochs: [
+    'Requests name no leader epoch: nobody notices that a leader or a follower is out of date.',
+    'up to 2.0, before KIP-320',
+  ],
+  isrWriter: [
+    'Leaders write the ISR to ZooKeeper themselves, and the controller reads of it later.',
+    'up to 2.6, before KIP-497',
+  ],
+  fencesBrokerEpochs: [
+    'A broker that is back before the controller looks was never away to it.',
+    'up to 2.1, before KIP-380',
+  ],
   uncleanByDefault: ['unclean.leader.election.enable is true unless it is set.', 'up to 0.10.2'],
   consumerGroupProtocol: [
     'Groups may use the next generation protocol (KIP-848): their coordinator assigns, and nobody has to stop.',

@@ -45,7 +45,8 @@ export const operatorEn = {
   electWithoutQuorum: 'ZooKeeper has no majority now: nobody can be elected before it has one again.',
   preferred: 'The preferred one',
   preferredFree: (id: number) => `Broker ${id}, the first replica. It is in sync: nothing is lost.`,
-  preferredLeads: (id: number) => `Broker ${id}, the first replica, leads already: Kafka will say that no election is needed.`,
+  preferredLeads: (id: number) =>
+    `Broker ${id}, the first replica, leads already: Kafka will say that no election is needed.`,
   preferredOut: (id: number) => `Broker ${id}, the first replica, is not in sync or not alive: Kafka will refuse.`,
   unclean: 'An unclean one',
   uncleanNotNeeded: (id: number) => `Broker ${id} leads and is alive: Kafka will say that no election is needed.`,
@@ -53,7 +54,8 @@ export const operatorEn = {
   uncleanNobody: 'No replica is alive, so nobody can lead.',
   uncleanCosts: (id: number, lost: number) =>
     `Broker ${id} was not in sync. It lacks at least ${lost} committed record${lost === 1 ? '' : 's'}: ${lost === 1 ? 'it is' : 'they are'} lost for good, though the producer was told that ${lost === 1 ? 'it was' : 'they were'} safe.`,
-  uncleanCheap: (id: number) => `Broker ${id} was not in sync, but its log has all that is known to be committed. What it lacks beyond that is lost.`,
+  uncleanCheap: (id: number) =>
+    `Broker ${id} was not in sync, but its log has all that is known to be committed. What it lacks beyond that is lost.`,
 
   addPartitionsOf: (topic: string) => `More partitions for ${topic}`,
   partitionsTotal: 'Partitions in all',
@@ -67,7 +69,8 @@ export const operatorEn = {
   deleteWaits: (ids: string) => `Broker ${ids} is down and has replicas of it: the deletion will wait for it.`,
   beingDeleted: (topic: string) => `${topic} is being deleted`,
   deletionRuns: 'Its replicas delete their logs.',
-  deletionWaits: (ids: string) => `It waits for broker ${ids}, which has replicas of it and is not alive. Start it, and the deletion goes on.`,
+  deletionWaits: (ids: string) =>
+    `It waits for broker ${ids}, which has replicas of it and is not alive. Start it, and the deletion goes on.`,
   deletionWaitsForMove: 'It waits until its replicas are no longer on the move.',
 
   spread: (topic: string) => `${topic} over racks`,

@@ -29,7 +29,8 @@ export const operatorKo: OperatorWords = {
   deadRefused: (ids: string) => `브로커 ${ids}: 꺼져 있어 카프카가 거절합니다.`,
   deadAwaited: (ids: string) => `브로커 ${ids}: 꺼져 있어, 돌아올 때까지 옮기기가 기다립니다.`,
   oneRack: (rack: string) => `모두 랙 ${rack}에 있습니다. 그 랙의 전원이 나가면 하나도 남지 않습니다.`,
-  factorChanges: (before: number, after: number) => `복제 계수가 ${before}에서 ${withParticle(String(after), '(으)로')} 바뀝니다.`,
+  factorChanges: (before: number, after: number) =>
+    `복제 계수가 ${before}에서 ${withParticle(String(after), '(으)로')} 바뀝니다.`,
 
   moving: '옮기는 중인 복제본',
   takenBack: '옮기기를 취소했습니다',
@@ -48,15 +49,18 @@ export const operatorKo: OperatorWords = {
   electWithoutQuorum: '지금 ZooKeeper에 과반이 없습니다. 다시 과반이 될 때까지 아무도 선출되지 않습니다.',
   preferred: '선호 리더',
   preferredFree: (id: number) => `첫 번째 복제본인 브로커 ${id}. 동기화되어 있어 잃는 것이 없습니다.`,
-  preferredLeads: (id: number) => `첫 번째 복제본인 브로커 ${id}번이 이미 리더입니다. 카프카는 선출이 필요 없다고 답합니다.`,
-  preferredOut: (id: number) => `첫 번째 복제본인 브로커 ${id}번이 동기화되지 않았거나 꺼져 있습니다. 카프카가 거부합니다.`,
+  preferredLeads: (id: number) =>
+    `첫 번째 복제본인 브로커 ${id}번이 이미 리더입니다. 카프카는 선출이 필요 없다고 답합니다.`,
+  preferredOut: (id: number) =>
+    `첫 번째 복제본인 브로커 ${id}번이 동기화되지 않았거나 꺼져 있습니다. 카프카가 거부합니다.`,
   unclean: '언클린 리더',
   uncleanNotNeeded: (id: number) => `리더인 브로커 ${id}번이 살아 있습니다. 카프카는 선출이 필요 없다고 답합니다.`,
   uncleanInSync: (id: number) => `동기화된 브로커 ${id}번이 살아 있어 리더가 되고, 잃는 것은 없습니다.`,
   uncleanNobody: '살아 있는 복제본이 없어 아무도 리더가 될 수 없습니다.',
   uncleanCosts: (id: number, lost: number) =>
     `브로커 ${id}번은 동기화되어 있지 않았습니다. 커밋된 레코드가 적어도 ${lost}개 없어 영영 잃습니다. 프로듀서는 안전하다는 답을 이미 받은 레코드입니다.`,
-  uncleanCheap: (id: number) => `브로커 ${id}번은 동기화되어 있지 않았지만, 커밋된 것으로 알려진 레코드는 모두 가지고 있습니다. 그 뒤의 것은 잃습니다.`,
+  uncleanCheap: (id: number) =>
+    `브로커 ${id}번은 동기화되어 있지 않았지만, 커밋된 것으로 알려진 레코드는 모두 가지고 있습니다. 그 뒤의 것은 잃습니다.`,
 
   addPartitionsOf: (topic: string) => `${topic} 파티션 늘리기`,
   partitionsTotal: '전체 파티션 수',
@@ -65,7 +69,8 @@ export const operatorKo: OperatorWords = {
 
   deleteTopicOf: (topic: string) => `${topic} 삭제`,
   deleteNow: '삭제',
-  deleteNote: (partitions: number) => `파티션 ${partitions}개의 레코드가 모든 브로커에서 지워집니다. 컨트롤러는 바로 시작하고, 모든 복제본이 답하면 끝납니다.`,
+  deleteNote: (partitions: number) =>
+    `파티션 ${partitions}개의 레코드가 모든 브로커에서 지워집니다. 컨트롤러는 바로 시작하고, 모든 복제본이 답하면 끝납니다.`,
   deleteWaits: (ids: string) => `브로커 ${ids}: 복제본이 있는데 꺼져 있어, 삭제가 기다리게 됩니다.`,
   beingDeleted: (topic: string) => `${topic} 삭제 중`,
   deletionRuns: '복제본이 로그를 지우고 있습니다.',

@@ -13,13 +13,17 @@ export const runStatesKo: Dictionary['states'] = {
     full: '브라우저의 저장 공간이 다 찼습니다',
     failed: '저장에 실패했습니다',
   },
-  evicted: '브라우저가 이 실행의 디스크를 지웠습니다. 기록을 다시 재생해 디스크를 새로 썼고, 디스크에 닿았던 내용은 그대로입니다.',
+  evicted:
+    '브라우저가 이 실행의 디스크를 지웠습니다. 기록을 다시 재생해 디스크를 새로 썼고, 디스크에 닿았던 내용은 그대로입니다.',
   otherEngineLeft: '지난번 실행은 다른 버전의 엔진에서 만들어져 이어 갈 수 없습니다. 새 실행을 시작했습니다.',
-  memoryLost: (since) => `${since}에 저장이 실패해 그 뒤의 일은 메모리에만 있었습니다. 그 전에 저장된 데서부터 이어 갑니다.`,
-  momentEqual: (hash) => `링크가 가리키는 순간입니다. 이 엔진도 똑같은 상태에 이르렀습니다(트레이스 해시 ${hash}). 재생을 누르면 이어집니다.`,
+  memoryLost: (since) =>
+    `${since}에 저장이 실패해 그 뒤의 일은 메모리에만 있었습니다. 그 전에 저장된 데서부터 이어 갑니다.`,
+  momentEqual: (hash) =>
+    `링크가 가리키는 순간입니다. 이 엔진도 똑같은 상태에 이르렀습니다(트레이스 해시 ${hash}). 재생을 누르면 이어집니다.`,
   momentDiffers: (moment) =>
     `링크가 가리키는 순간이지만 상태가 다릅니다. 링크의 트레이스 해시는 ${moment.said}, 이 엔진의 결과는 ${moment.came}입니다.${moment.otherEngine ? ' 이 링크는 다른 버전의 엔진에서 만들어졌습니다.' : ''} 여기서부터 별개의 실행으로 이어 볼 수 있습니다.`,
-  momentUnknown: '다른 버전의 엔진에서 만든 링크인데 어떤 상태였는지는 적혀 있지 않습니다. 원래와 다른 실행일 수 있습니다.',
+  momentUnknown:
+    '다른 버전의 엔진에서 만든 링크인데 어떤 상태였는지는 적혀 있지 않습니다. 원래와 다른 실행일 수 있습니다.',
   momentBranch: (name, fork) => `분기 “${name}”입니다. ${fork}에 원래 실행에서 갈라졌습니다.`,
   passedOver: (count, first, at) =>
     count === 1
@@ -36,7 +40,8 @@ export const runStatesKo: Dictionary['states'] = {
   failedWhere: '어디서',
   failedWhen: '언제',
   linkRefused: '이 링크는 열 수 없습니다',
-  linkRefusedAt: (place) => `${place}번째 글자부터 읽을 수 없습니다. 뒤에 있는 실행은 그대로입니다. 기술적인 세부 내용(영문):`,
+  linkRefusedAt: (place) =>
+    `${place}번째 글자부터 읽을 수 없습니다. 뒤에 있는 실행은 그대로입니다. 기술적인 세부 내용(영문):`,
   runBehind: '뒤에 있는 실행으로',
   replay: '이 실행 다시 보기',
   newRun: '새로 시작',
@@ -47,5 +52,6 @@ export const runStatesKo: Dictionary['states'] = {
   reload: '새로 고침',
   refusedCommand: '거절됨',
   dismiss: '닫기',
-  newerVersion: '새 버전의 Highwater가 준비됐습니다. 열려 있는 탭을 모두 닫은 뒤에 바뀌며, 그때까지 지금 실행은 그대로입니다.',
+  newerVersion:
+    '새 버전의 Highwater가 준비됐습니다. 열려 있는 탭을 모두 닫은 뒤에 바뀌며, 그때까지 지금 실행은 그대로입니다.',
 };

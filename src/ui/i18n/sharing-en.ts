@@ -10,7 +10,8 @@ export const sharingEn = {
   ownScenario: 'whole, as it is not one of the built-in ones',
   commands: 'commands',
   commandsNone: 'none',
-  commandsLast: (count: number, last: string, at: string) => (count === 1 ? `${last} at ${at}` : `${count}, the last: ${last} at ${at}`),
+  commandsLast: (count: number, last: string, at: string) =>
+    count === 1 ? `${last} at ${at}` : `${count}, the last: ${last} at ${at}`,
   commandsToCome: (count: number) => `, and ${count} to come`,
   moment: 'moment',
   branch: 'branch',
@@ -42,7 +43,8 @@ export const sharingEn = {
   open: 'Open a scenario or a cluster',
   openOwn: 'Open a file, a link or a described cluster…',
   openIt: 'Open',
-  openHint: 'Paste a scenario, a link, or what Kafka’s tools say of a cluster. It stays in this page, and begins a new run.',
+  openHint:
+    'Paste a scenario, a link, or what Kafka’s tools say of a cluster. It stays in this page, and begins a new run.',
   openText: 'Scenario, link, or what Kafka’s tools printed',
   openFile: 'Choose a file…',
   openNoText: (name: string) => `${name} is no text, or too long for a scenario.`,
@@ -63,7 +65,8 @@ export const sharingEn = {
   themes: { dark: 'Dark', light: 'Light' },
   noStage: 'The stage is not shown now: go back to it first.',
   compose: 'The cluster for real',
-  composeHint: 'For docker compose: the same brokers, topics, replicas and clients, on Apache Kafka 3.9 with ZooKeeper.',
+  composeHint:
+    'For docker compose: the same brokers, topics, replicas and clients, on Apache Kafka 3.9 with ZooKeeper.',
 };
 
 function counted(count: number, thing: string): string {

@@ -44,7 +44,8 @@ export const sharingKo: Dictionary['sharing'] = {
   open: '시나리오나 클러스터 열기',
   openOwn: '파일, 링크, 클러스터 설명 열기…',
   openIt: '열기',
-  openHint: '시나리오나 링크, 또는 Kafka 도구가 출력한 클러스터 설명을 붙여 넣으세요. 이 페이지 밖으로 나가지 않으며, 새로 시작합니다.',
+  openHint:
+    '시나리오나 링크, 또는 Kafka 도구가 출력한 클러스터 설명을 붙여 넣으세요. 이 페이지 밖으로 나가지 않으며, 새로 시작합니다.',
   openText: '시나리오, 링크 또는 Kafka 도구의 출력',
   openFile: '파일 고르기…',
   openNoText: (name) => `${name}: 텍스트가 아니거나 시나리오로는 너무 깁니다.`,
@@ -65,5 +66,6 @@ export const sharingKo: Dictionary['sharing'] = {
   themes: { dark: '어둡게', light: '밝게' },
   noStage: '지금은 무대가 보이지 않습니다. 먼저 무대로 돌아가세요.',
   compose: '진짜 클러스터',
-  composeHint: 'docker compose용 파일입니다. 브로커, 토픽, 복제본, 클라이언트가 똑같은 ZooKeeper 모드의 Apache Kafka 3.9입니다.',
+  composeHint:
+    'docker compose용 파일입니다. 브로커, 토픽, 복제본, 클라이언트가 똑같은 ZooKeeper 모드의 Apache Kafka 3.9입니다.',
 };

@@ -15,7 +15,8 @@ export const stageEn = {
   startOf: (what: string) => `Start ${what}`,
   more: (count: number) => `+ ${count} more`,
   quorum: (inQuorum: number, all: number, spare: number) => `${inQuorum} of ${all}: ${spare} to spare`,
-  spare: (spare: number) => (spare === 0 ? 'If one more is lost, ZooKeeper stops.' : `So many more may be lost: ${spare}.`),
+  spare: (spare: number) =>
+    spare === 0 ? 'If one more is lost, ZooKeeper stops.' : `So many more may be lost: ${spare}.`,
   noQuorum: 'no quorum',
   unknown: 'unknown',
   nobody: 'none',
@@ -24,7 +25,15 @@ export const stageEn = {
   partitionOffline: (epoch: number, isr: string) => `no leader, epoch ${epoch}, ISR ${isr}`,
   unnoticed: (leader: number) => `not noticed yet: ${leader} is silent`,
   roles: { leading: 'leader', following: 'follower', looking: 'looking', none: 'down' },
-  processes: { starting: 'starting', running: 'running', paused: 'paused', stopping: 'stopping', stopped: 'stopped', killed: 'killed', off: 'power off' },
+  processes: {
+    starting: 'starting',
+    running: 'running',
+    paused: 'paused',
+    stopping: 'stopping',
+    stopped: 'stopped',
+    killed: 'killed',
+    off: 'power off',
+  },
   chips: {
     controller: 'controller',
     zombie: 'zombie',
@@ -35,7 +44,11 @@ export const stageEn = {
     cut: 'cut off',
     slow: 'slow link',
   },
-  since: { killed: (ago: string) => `killed ${ago} ago`, stopped: (ago: string) => `stopped ${ago} ago`, off: (ago: string) => `no power for ${ago}` },
+  since: {
+    killed: (ago: string) => `killed ${ago} ago`,
+    stopped: (ago: string) => `stopped ${ago} ago`,
+    off: (ago: string) => `no power for ${ago}`,
+  },
   rack: (rack: string) => `rack ${rack}`,
   session: {
     expired: 'session expired',
@@ -45,7 +58,14 @@ export const stageEn = {
     none: 'no session',
     connecting: 'connecting',
   },
-  sessionShort: { expired: 'expired', cut: 'cut', cutExpired: 'expired', lost: 'lost', none: 'none', connecting: 'joining' },
+  sessionShort: {
+    expired: 'expired',
+    cut: 'cut',
+    cutExpired: 'expired',
+    lost: 'lost',
+    none: 'none',
+    connecting: 'joining',
+  },
   epoch: (epoch: number) => (epoch < 0 ? 'no epoch yet' : `epoch ${epoch}`),
   highWatermark: (offset: number) => `HW ${offset}`,
   saved: '(saved)',
@@ -89,7 +109,8 @@ export const stageEn = {
     },
     least: {
       leads: (epoch: number) => `it leads, epoch ${epoch}`,
-      follows: (leader: number, epoch: number) => (leader < 0 ? `no leader, epoch ${epoch}` : `${leader} leads, epoch ${epoch}`),
+      follows: (leader: number, epoch: number) =>
+        leader < 0 ? `no leader, epoch ${epoch}` : `${leader} leads, epoch ${epoch}`,
       nothing: 'no replica',
       untold: 'not told yet',
       empty: 'no records',
@@ -154,7 +175,8 @@ export const stageEn = {
   notHere: (key: string) => `No replica of ${key} here`,
   partitionAria: (input: { key: string; role: string; highWatermark: number; logEnd: number; isFocus: boolean }) =>
     `${input.key}: ${input.role}, high watermark ${input.highWatermark}, log end ${input.logEnd}. ${input.isFocus ? 'Press for its menu.' : 'Press to look at it.'}`,
-  brokerAria: (input: { id: number; process: string; belief: string }) => `Broker ${input.id}, ${input.process}. ${input.belief}`,
+  brokerAria: (input: { id: number; process: string; belief: string }) =>
+    `Broker ${input.id}, ${input.process}. ${input.belief}`,
   linkAria: (a: string, b: string, state: string) => `Cable ${a} – ${b}: ${state}`,
   linkWhole: 'whole',
   linkCut: 'cut',
@@ -170,5 +192,11 @@ export const stageEn = {
     failed: 'log dir offline',
     none: 'no replica',
   },
-  replicaRoles: { leader: 'leader', follower: 'follower', offline: 'knows no leader', failed: 'log dir offline', none: 'not told yet' },
+  replicaRoles: {
+    leader: 'leader',
+    follower: 'follower',
+    offline: 'knows no leader',
+    failed: 'log dir offline',
+    none: 'not told yet',
+  },
 };

@@ -7,8 +7,10 @@ export const timeEn = {
   toPresent: (clock: string) => `Back to the present, ${clock}`,
   branching: 'Another future begins.',
   branches: 'Futures of this run',
-  branchesHint: 'Go back to any moment and do something else there: that is a branch. What was before it stays the same.',
-  moreBranches: (count: number) => `+${count} ${count === 1 ? 'future that is' : 'futures that are'} not drawn here: show all`,
+  branchesHint:
+    'Go back to any moment and do something else there: that is a branch. What was before it stays the same.',
+  moreBranches: (count: number) =>
+    `+${count} ${count === 1 ? 'future that is' : 'futures that are'} not drawn here: show all`,
   branchCount: (count: number) => (count === 1 ? 'Futures: only this one' : `${count} futures`),
   trunk: 'the original run',
   whatIf: (what: string) => `what if: ${what}`,
@@ -45,8 +47,10 @@ export const timeEn = {
     controller: (here: string, there: string) => `Controller: ${here} here, ${there} there`,
     leader: (key: string, here: string, there: string) => `${key} is led by ${here} here, by ${there} there`,
     isr: (key: string, here: string, there: string) => `ISR of ${key}: ${here} here, ${there} there`,
-    highWatermark: (key: string, here: string, there: string) => `High watermark of ${key}: ${here} here, ${there} there`,
-    lost: (key: string, from: string, where: 'here' | 'there') => `${key} lost acknowledged records from offset ${from} on ${where}`,
+    highWatermark: (key: string, here: string, there: string) =>
+      `High watermark of ${key}: ${here} here, ${there} there`,
+    lost: (key: string, from: string, where: 'here' | 'there') =>
+      `${key} lost acknowledged records from offset ${from} on ${where}`,
   },
   led: (broker: string, epoch: number) => `${broker} (epoch ${epoch})`,
   did: {

@@ -34,7 +34,8 @@ export const timeKo: typeof timeEn = {
   redo: '다시 하기',
   startOver: '처음부터 다시',
   startOverHint: '이 시나리오를 새로 시작합니다. 지금까지의 미래는 남지 않습니다.',
-  kept: ({ moments, megabytes, gap }) => `과거 가운데 ${moments}개 시점을 통째로 보관합니다(약 ${megabytes} MB). 그 사이(최대 ${gap})는 볼 때 다시 계산합니다.`,
+  kept: ({ moments, megabytes, gap }) =>
+    `과거 가운데 ${moments}개 시점을 통째로 보관합니다(약 ${megabytes} MB). 그 사이(최대 ${gap})는 볼 때 다시 계산합니다.`,
   differs: '다른 미래에서는 다릅니다',
   hereIs: (name) => `이쪽: ${name}`,
   thereIs: (name) => `저쪽: ${name}`,
@@ -47,7 +48,8 @@ export const timeKo: typeof timeEn = {
     leader: (key, here, there) => `${key} 리더: 이쪽 ${here}, 저쪽 ${there}`,
     isr: (key, here, there) => `${key} ISR: 이쪽 ${here}, 저쪽 ${there}`,
     highWatermark: (key, here, there) => `${key} 하이워터마크: 이쪽 ${here}, 저쪽 ${there}`,
-    lost: (key, from, where) => `${where === 'here' ? '이쪽' : '저쪽'}에서는 ${key}의 오프셋 ${from}부터 승인된 레코드가 유실되었습니다`,
+    lost: (key, from, where) =>
+      `${where === 'here' ? '이쪽' : '저쪽'}에서는 ${key}의 오프셋 ${from}부터 승인된 레코드가 유실되었습니다`,
   },
   led: (broker, epoch) => `${broker}(에포크 ${epoch})`,
   did: {

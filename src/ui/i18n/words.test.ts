@@ -38,12 +38,19 @@ const ENGLISH = leaves({
   INVARIANTS: { ...invariantsEn, loss: allowedLossEn, lossByOldBug: oldBugLossEn },
 });
 const KOREAN = new Map(
-  leaves({ ...ko, ...panelWordsKo, MEANINGS: configMeaningsKo, INVARIANTS: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo } }),
+  leaves({
+    ...ko,
+    ...panelWordsKo,
+    MEANINGS: configMeaningsKo,
+    INVARIANTS: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo },
+  }),
 );
 
 /** What a reader sees of a template: neither its parameters nor what is put in. */
 function visible(text: string): string {
-  const parts = [...text.matchAll(/`((?:[^`\\]|\\.)*)`|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"/g)].map(([, a, b, c]) => a ?? b ?? c ?? '');
+  const parts = [...text.matchAll(/`((?:[^`\\]|\\.)*)`|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"/g)].map(
+    ([, a, b, c]) => a ?? b ?? c ?? '',
+  );
   const words = /=>|function/.test(text) ? parts.join(' ') : text;
   return words.replaceAll(/\$\{[^}]*\}|\\x\w\w/g, '').trim();
 }
@@ -93,7 +100,9 @@ const KOREAN_TEXTS = sources(SRC)
   );
 
 function found(pattern: RegExp): readonly string[] {
-  return KOREAN_TEXTS.filter(({ line }) => pattern.test(line)).map(({ place, line }) => `${place} ${pattern.exec(line)?.[0] ?? ''}`);
+  return KOREAN_TEXTS.filter(({ line }) => pattern.test(line)).map(
+    ({ place, line }) => `${place} ${pattern.exec(line)?.[0] ?? ''}`,
+  );
 }
 
 describe('the glossary', () => {
@@ -102,14 +111,18 @@ describe('the glossary', () => {
     ['fencing', /leader from committing|리더가 커밋/],
     ['minIsr', /NOT_ENOUGH_REPLICAS.*acks=0.*1/],
   ])('%s does not promise that no write is taken', (term, says) => {
-    const texts = [glossaryEn, glossaryKo].map((words) => leaves(words).find(([path]) => path.endsWith(`${term}.text`))?.[1]);
+    const texts = [glossaryEn, glossaryKo].map(
+      (words) => leaves(words).find(([path]) => path.endsWith(`${term}.text`))?.[1],
+    );
     expect(texts).toEqual([expect.stringMatching(says), expect.stringMatching(says)]);
   });
 });
 
 describe('Korean', () => {
   test('[R5] nothing is said word for word as in English', () => {
-    expect(found(/파티션을 정리합니다|아래에서 로그가|로그를? 청소|ZooKeeper도 잊|쓰이지 않아 잊|확인된 레코드/)).toEqual([]);
+    expect(
+      found(/파티션을 정리합니다|아래에서 로그가|로그를? 청소|ZooKeeper도 잊|쓰이지 않아 잊|확인된 레코드/),
+    ).toEqual([]);
   });
 
   test.each([
@@ -131,11 +144,17 @@ describe('Korean', () => {
 
   test('[R5] a particle after a name or number is chosen by how that is read', () => {
     // What is put in by `span`, and sizes (which are read as bytes), always end alike.
-    expect(found(/(?<!span\([^)]*\)|size|zeros|byteSize\([^)]*\)|under\([^)]*\)|\(이\)라'\))\}(?:은|는|이|가|을|를|과|와|으로|로)(?![가-힣])/i)).toEqual([]);
+    expect(
+      found(
+        /(?<!span\([^)]*\)|size|zeros|byteSize\([^)]*\)|under\([^)]*\)|\(이\)라'\))\}(?:은|는|이|가|을|를|과|와|으로|로)(?![가-힣])/i,
+      ),
+    ).toEqual([]);
   });
 
   test('[R5] no particle is left open', () => {
-    const open = [...KOREAN].filter(([, text]) => /\((?:은|이|을|과|으)\)/.test(visible(text)) && !/withParticle/.test(text));
+    const open = [...KOREAN].filter(
+      ([, text]) => /\((?:은|이|을|과|으)\)/.test(visible(text)) && !/withParticle/.test(text),
+    );
     expect(open).toEqual([]);
   });
 });

@@ -41,7 +41,8 @@ export const znodesEn = {
   },
   sessionOf: (client: string, sessionId: string) => `${client}, session 0x${sessionId}`,
   unknownClient: 'a client that is gone',
-  sessionEnds: (client: string, seconds: number) => `Goes in ${seconds} s with the session of ${client}, unless it is heard of before.`,
+  sessionEnds: (client: string, seconds: number) =>
+    `Goes in ${seconds} s with the session of ${client}, unless it is heard of before.`,
   sessionStays: 'No session ends while nobody leads, so this stays.',
   watchers: 'Who watches',
   noWatchers: 'Nobody watches it.',
@@ -75,7 +76,8 @@ export const znodesEn = {
     topic: 'Which brokers hold each partition. The first of a list is the preferred leader.',
     partitions: 'The partitions of this topic, one child each.',
     partition: 'One partition; what is said of it is in its child state.',
-    state: 'Who leads this partition in which epoch, and who is in sync. Its version is the partition epoch that fences old ISR changes.',
+    state:
+      'Who leads this partition in which epoch, and who is in sync. Its version is the partition epoch that fences old ISR changes.',
     cluster: 'What concerns the cluster as a whole.',
     clusterId: 'The id of this cluster. Each broker keeps it in meta.properties and refuses to join another one.',
     config: 'Settings that differ from the brokers’ own, by what they are for.',
@@ -89,8 +91,10 @@ export const znodesEn = {
     configChanges: 'A child comes for each change, so that every broker hears of it by its watch.',
     configChange: 'Says which setting changed. Deleted after 15 minutes.',
     consumers: 'Offsets of consumers before Kafka 0.9; empty since.',
-    controller: 'The controller is whoever created this. It goes with that broker’s session, and the others race for it.',
-    controllerEpoch: 'How many controllers there were. Each write of a controller checks its version, so a deposed one writes nothing.',
+    controller:
+      'The controller is whoever created this. It goes with that broker’s session, and the others race for it.',
+    controllerEpoch:
+      'How many controllers there were. Each write of a controller checks its version, so a deposed one writes nothing.',
     feature: 'Which features all brokers may use.',
     isrChanges: 'Where leaders before Kafka 2.7 told the controller of a new ISR.',
     isrChange: 'Says whose ISR changed. Deleted when the controller has read it.',

@@ -43,7 +43,8 @@ export const znodesKo: ZnodesWords = {
   },
   sessionOf: (client: string, sessionId: string) => `${client}, 세션 0x${sessionId}`,
   unknownClient: '사라진 클라이언트',
-  sessionEnds: (client: string, seconds: number) => `${client}에서 소식이 없으면 ${seconds}초 뒤 세션과 함께 사라집니다.`,
+  sessionEnds: (client: string, seconds: number) =>
+    `${client}에서 소식이 없으면 ${seconds}초 뒤 세션과 함께 사라집니다.`,
   sessionStays: '리더가 없는 동안에는 어떤 세션도 끝나지 않으므로 남아 있습니다.',
   watchers: '감시하는 쪽',
   noWatchers: '아무도 감시하지 않습니다.',
@@ -77,7 +78,8 @@ export const znodesKo: ZnodesWords = {
     topic: '파티션마다 어느 브로커가 맡는지 적혀 있습니다. 목록의 첫 번째가 선호 리더입니다.',
     partitions: '이 토픽의 파티션이 자식으로 하나씩 있습니다.',
     partition: '파티션 하나입니다. 내용은 자식인 state에 있습니다.',
-    state: '이 파티션을 어느 에포크에 누가 이끄는지, 누가 동기화되어 있는지입니다. 이 노드의 버전이 낡은 ISR 변경을 막는 파티션 에포크입니다.',
+    state:
+      '이 파티션을 어느 에포크에 누가 이끄는지, 누가 동기화되어 있는지입니다. 이 노드의 버전이 낡은 ISR 변경을 막는 파티션 에포크입니다.',
     cluster: '클러스터 전체에 관한 것입니다.',
     clusterId: '이 클러스터의 id입니다. 브로커는 meta.properties에 적어 두고 다른 클러스터에는 들어가지 않습니다.',
     config: '브로커 기본값과 다르게 정한 설정이 대상별로 있습니다.',
@@ -92,7 +94,8 @@ export const znodesKo: ZnodesWords = {
     configChange: '어느 설정이 바뀌었는지 적혀 있습니다. 15분 뒤 삭제됩니다.',
     consumers: 'Kafka 0.9 이전 컨슈머의 오프셋이 있던 곳입니다. 이제는 비어 있습니다.',
     controller: '이 노드를 만든 브로커가 컨트롤러입니다. 그 브로커의 세션과 함께 사라지고, 나머지가 다시 다툽니다.',
-    controllerEpoch: '컨트롤러가 몇 번 바뀌었는지 셉니다. 컨트롤러는 쓸 때마다 이 버전을 확인하므로, 밀려난 컨트롤러는 아무것도 쓰지 못합니다.',
+    controllerEpoch:
+      '컨트롤러가 몇 번 바뀌었는지 셉니다. 컨트롤러는 쓸 때마다 이 버전을 확인하므로, 밀려난 컨트롤러는 아무것도 쓰지 못합니다.',
     feature: '모든 브로커가 쓸 수 있는 기능입니다.',
     isrChanges: 'Kafka 2.7 이전 리더가 컨트롤러에 새 ISR을 알리던 곳입니다.',
     isrChange: '어느 파티션의 ISR이 바뀌었는지 적혀 있습니다. 컨트롤러가 읽으면 삭제됩니다.',

@@ -1,6 +1,7 @@
 import { canvasMeasure, roughMeasure, type Measure } from '../layout/text-measure.ts';
 
-const FONT = 'Inter, "Noto Sans CJK KR", "Noto Sans KR", "Apple SD Gothic Neo", "Malgun Gothic", "Segoe UI", system-ui, sans-serif';
+const FONT =
+  'Inter, "Noto Sans CJK KR", "Noto Sans KR", "Apple SD Gothic Neo", "Malgun Gothic", "Segoe UI", system-ui, sans-serif';
 const MONO = '"JetBrains Mono", "Noto Sans Mono CJK KR", "SF Mono", "Cascadia Mono", ui-monospace, monospace';
 
 /** Fonts as the canvas wants them; the families are those of the tokens. */

@@ -7,7 +7,10 @@ export function zoomOf(element: Element): number {
 }
 
 /** Where a pointer is within an element, in the pixels that the element is laid out in. */
-export function pointerWithin(element: Element, pointer: { readonly clientX: number; readonly clientY: number }): PressPlace {
+export function pointerWithin(
+  element: Element,
+  pointer: { readonly clientX: number; readonly clientY: number },
+): PressPlace {
   const box = element.getBoundingClientRect();
   const zoom = zoomOf(element);
   return { x: (pointer.clientX - box.left) / zoom, y: (pointer.clientY - box.top) / zoom };

@@ -33,7 +33,8 @@ export function stackRows(stack: HTMLElement): () => void {
       const way = was === undefined ? 0 : was.top + scrolled - top;
       // A new row is uncovered as the next one gives way. One glide adds to another that is under way.
       if (was === undefined) row.animate({ clipPath: ['inset(0 0 100%)', 'inset(0)'] }, GLIDE);
-      else if (way !== 0) row.animate({ transform: [`translateY(${way}px)`, 'translateY(0)'] }, { ...GLIDE, composite: 'add' });
+      else if (way !== 0)
+        row.animate({ transform: [`translateY(${way}px)`, 'translateY(0)'] }, { ...GLIDE, composite: 'add' });
     }
     for (const row of before.keys()) if (!places.has(row)) sizes.unobserve(row);
     return [...places.values()].at(-1)?.bottom ?? 0;
@@ -73,7 +74,10 @@ function placesOf(stack: HTMLElement): Map<HTMLElement, Place> {
 }
 
 /** Where the top of a stack is scrolled out of sight, scrolls as far as the first row in sight has moved, and says how far that was. */
-function keepInSight(stack: HTMLElement, { before, now }: Readonly<Record<'before' | 'now', ReadonlyMap<HTMLElement, Place>>>): number {
+function keepInSight(
+  stack: HTMLElement,
+  { before, now }: Readonly<Record<'before' | 'now', ReadonlyMap<HTMLElement, Place>>>,
+): number {
   let box: HTMLElement | null = stack;
   while (box !== null && box.scrollTop === 0) box = box.parentElement;
   if (box === null) return 0;

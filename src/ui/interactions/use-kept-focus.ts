@@ -5,7 +5,8 @@ export function useKeptFocus(): RefCallback<HTMLElement> {
   const focusedText = useRef<string | null>(null);
   return useCallback((element: HTMLElement) => {
     const buttons = [...element.querySelectorAll('button'), element];
-    if (focusedText.current !== null) (buttons.find((one) => one.textContent === focusedText.current) ?? buttons[0])?.focus({ preventScroll: true });
+    if (focusedText.current !== null)
+      (buttons.find((one) => one.textContent === focusedText.current) ?? buttons[0])?.focus({ preventScroll: true });
     return () => {
       const focused = document.activeElement;
       focusedText.current = focused !== null && element.contains(focused) ? focused.textContent : null;

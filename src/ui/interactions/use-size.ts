@@ -13,7 +13,9 @@ export function useSize(element: RefObject<HTMLElement | null>): Size | null {
     if (target === null) return;
     const read = (): void => {
       const next = { width: Math.floor(target.clientWidth), height: Math.floor(target.clientHeight) };
-      setSize((before) => (before !== null && before.width === next.width && before.height === next.height ? before : next));
+      setSize((before) =>
+        before !== null && before.width === next.width && before.height === next.height ? before : next,
+      );
     };
     read();
     const observer = new ResizeObserver(read);

@@ -38,5 +38,6 @@ export function revealRow(element: HTMLElement | null, row: number, rowHeight: n
   if (element === null) return;
   const top = row * rowHeight;
   if (top < element.scrollTop) element.scrollTop = Math.max(0, top - rowHeight);
-  else if (top + rowHeight > element.scrollTop + element.clientHeight) element.scrollTop = top - element.clientHeight + 3 * rowHeight;
+  else if (top + rowHeight > element.scrollTop + element.clientHeight)
+    element.scrollTop = top - element.clientHeight + 3 * rowHeight;
 }

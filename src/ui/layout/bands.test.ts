@@ -3,7 +3,12 @@ import { expect, test } from 'vitest';
 import { bandsOf } from './bands.ts';
 
 test('[R1] bands are as large as their room allows, on whole pixels, exactly a gap apart, and what is left is the same on both sides', () => {
-  const room = fc.record({ from: fc.nat(200), length: fc.integer({ min: 600, max: 2000 }), gap: fc.nat(40), greatest: fc.integer({ min: 20, max: 900 }) });
+  const room = fc.record({
+    from: fc.nat(200),
+    length: fc.integer({ min: 600, max: 2000 }),
+    gap: fc.nat(40),
+    greatest: fc.integer({ min: 20, max: 900 }),
+  });
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 12 }), room, (count, { from, length, gap, greatest }) => {
       const bands = bandsOf(count, { from, length, gap, greatest });

@@ -38,7 +38,10 @@ export function bandsOf(count: number, { from, length, gap, greatest = Infinity,
 }
 
 /** So many of a size that is given. */
-export function bandsFrom(count: number, { from, size, gap }: Readonly<Record<'from' | 'size' | 'gap', number>>): Bands {
+export function bandsFrom(
+  count: number,
+  { from, size, gap }: Readonly<Record<'from' | 'size' | 'gap', number>>,
+): Bands {
   return bandsOf(count, { from, length: Math.max(1, count) * (size + gap), gap, greatest: size, align: 0 });
 }
 
@@ -50,7 +53,10 @@ export interface Grid {
 }
 
 /** Each thing with its cell, row by row. */
-export function inCells<T>(things: readonly T[], { columnCount, columns, rows }: Grid): (T & Rect & Readonly<Record<'row' | 'column', number>>)[] {
+export function inCells<T>(
+  things: readonly T[],
+  { columnCount, columns, rows }: Grid,
+): (T & Rect & Readonly<Record<'row' | 'column', number>>)[] {
   return things.map((thing, i) => {
     const [row, column] = [Math.floor(i / columnCount), i % columnCount];
     return { ...thing, row, column, x: columns.at(column), y: rows.at(row), width: columns.size, height: rows.size };

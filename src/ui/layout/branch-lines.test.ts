@@ -2,10 +2,23 @@ import { expect, test } from 'vitest';
 import type { Branch } from '../../playground/session/time.ts';
 import { branchPaths } from './branch-lines.ts';
 
-const branch = (id: number, parent: number | null, forkUs: number, edgeUs: number): Branch => ({ id, parent, forkUs, edgeUs, name: '', firstCommand: null });
+const branch = (id: number, parent: number | null, forkUs: number, edgeUs: number): Branch => ({
+  id,
+  parent,
+  forkUs,
+  edgeUs,
+  name: '',
+  firstCommand: null,
+});
 
 test('[R16] the timeline has the futures that part from the open one, at their forks', () => {
-  const all = [branch(0, null, 0, 60), branch(1, 0, 20, 50), branch(2, 1, 30, 70), branch(3, 0, 40, 90), branch(4, 1, 45, 80)];
+  const all = [
+    branch(0, null, 0, 60),
+    branch(1, 0, 20, 50),
+    branch(2, 1, 30, 70),
+    branch(3, 0, 40, 90),
+    branch(4, 1, 45, 80),
+  ];
   const seen = (open: number): unknown => branchPaths(all, open).map((one) => [one.branch.id, one.fromUs, one.toUs]);
   expect(seen(0)).toEqual([
     [1, 20, 50],

@@ -16,7 +16,11 @@ export function branchPaths(branches: readonly Branch[], openBranch: BranchId): 
   /** By ancestor, and the open one itself: until when the open future is the same. */
   const sharedUntil = new Map<BranchId, number>();
   let untilUs = Infinity;
-  for (let line = byId.get(openBranch); line !== undefined; line = line.parent === null ? undefined : byId.get(line.parent)) {
+  for (
+    let line = byId.get(openBranch);
+    line !== undefined;
+    line = line.parent === null ? undefined : byId.get(line.parent)
+  ) {
     sharedUntil.set(line.id, untilUs);
     untilUs = Math.min(untilUs, line.forkUs);
   }

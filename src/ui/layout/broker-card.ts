@@ -88,7 +88,13 @@ export function layoutCard(input: CardInput): CardLayout {
   const tankHeight = Math.max(30, Math.floor(input.height - sizes.tankTop - sizes.belowTank));
   const rows = clamp(Math.floor(tankHeight / ROW_PIXELS), 3, GREATEST_ROWS);
   const tankBottom = sizes.tankTop + tankHeight;
-  const band = { tankTop: sizes.tankTop, tankHeight, top: sizes.tankTop - 26, height: tankHeight + 26 + NUMBERS_HEIGHT + 10, fieldTop: sizes.fieldTop };
+  const band = {
+    tankTop: sizes.tankTop,
+    tankHeight,
+    top: sizes.tankTop - 26,
+    height: tankHeight + 26 + NUMBERS_HEIGHT + 10,
+    fieldTop: sizes.fieldTop,
+  };
   return {
     width: input.width,
     height: input.height,
@@ -177,7 +183,10 @@ function layoutSlots(input: CardInput, band: Band): Slots & Pick<CardLayout, 'gr
   const { topics, others, focusWidth, left } = rowRoom(input);
   const slot = others === 0 ? GREATEST_SLOT : clamp(Math.floor(left / others), LEAST_SLOT, GREATEST_SLOT);
   // What the tanks leave is for the names of their topics.
-  const groupGap = Math.min(GREATEST_GROUP_GAP, GROUP_GAP + Math.floor(Math.max(0, left - others * slot) / topics.length));
+  const groupGap = Math.min(
+    GREATEST_GROUP_GAP,
+    GROUP_GAP + Math.floor(Math.max(0, left - others * slot) / topics.length),
+  );
   const slots: TankSlot[] = [];
   const groups: TopicGroup[] = [];
   let x = CARD_PAD;
@@ -203,9 +212,16 @@ function layoutTankAndField(input: CardInput, band: Band): Slots {
   const focus = input.partitions.find((partition) => partition.key === input.focus);
   const focusWidth = focus === undefined ? 0 : TAGGED_SLOT;
   const x = CARD_PAD + focusWidth + 3;
-  const field = layoutField({ x, y: band.fieldTop, width: input.width - CARD_PAD - x, height: band.top + band.height - band.fieldTop }, input.loads);
+  const field = layoutField(
+    { x, y: band.fieldTop, width: input.width - CARD_PAD - x, height: band.top + band.height - band.fieldTop },
+    input.loads,
+  );
   if (focus === undefined) return { slots: [], groups: [], field };
-  return { slots: [focusSlot(focus, CARD_PAD, focusWidth, band)], groups: [{ topic: focus.topic, x: CARD_PAD, width: focusWidth - 4 }], field };
+  return {
+    slots: [focusSlot(focus, CARD_PAD, focusWidth, band)],
+    groups: [{ topic: focus.topic, x: CARD_PAD, width: focusWidth - 4 }],
+    field,
+  };
 }
 
 /** Room for the wide tank and the tags at its right wall; on a narrow card the other partitions come before the tags. */
@@ -213,7 +229,9 @@ function focusSlotWidth(room: number, beside: { readonly others: number; readonl
   if (room < 110) return beside.others === 0 ? room : Math.min(room, TAGLESS_SLOT);
   const slotWith = (width: number): number => (room - width - beside.gaps) / Math.max(1, beside.others);
   // A little less for the tags, where that gives the others their numbers.
-  return room < 170 || (slotWith(WIDE_SLOT) < LEAST_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= LEAST_NUMBERED_SLOT) ? TAGGED_SLOT : WIDE_SLOT;
+  return room < 170 || (slotWith(WIDE_SLOT) < LEAST_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= LEAST_NUMBERED_SLOT)
+    ? TAGGED_SLOT
+    : WIDE_SLOT;
 }
 
 function focusSlot(partition: { key: string; partition: number }, x: number, width: number, band: Band): TankSlot {

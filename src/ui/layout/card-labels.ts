@@ -25,7 +25,13 @@ export interface CardHead {
 }
 
 export function placeHead(
-  input: { readonly name: string; readonly brokerId: number; readonly word: string; readonly hasMark: boolean; readonly width: number },
+  input: {
+    readonly name: string;
+    readonly brokerId: number;
+    readonly word: string;
+    readonly hasMark: boolean;
+    readonly width: number;
+  },
   measure: Measure,
 ): CardHead {
   const markRoom = input.hasMark ? MARK_ROOM : 0;
@@ -66,10 +72,15 @@ export function placeBlockHead(
   const name = { text: input.topic, x, width: Math.min(width, measure(input.topic, NOTE)) };
   const text = String(input.count);
   const countWidth = measure(text, NOTE);
-  const count = name.width + countWidth + APART <= width ? { text, x: x + width - countWidth, width: countWidth } : null;
+  const count =
+    name.width + countWidth + APART <= width ? { text, x: x + width - countWidth, width: countWidth } : null;
   const from = x + name.width + TAG_PAD;
   const to = count === null ? x + width : count.x - TAG_PAD;
   const tagWidth = chosen === null ? 0 : measure(chosen.key, TAG) + 2 * TAG_PAD;
   if (chosen === null || from + tagWidth > to) return { name, count, chosen: null };
-  return { name, count, chosen: { text: chosen.key, x: Math.max(from, Math.min(to - tagWidth, chosen.at - tagWidth / 2)), width: tagWidth } };
+  return {
+    name,
+    count,
+    chosen: { text: chosen.key, x: Math.max(from, Math.min(to - tagWidth, chosen.at - tagWidth / 2)), width: tagWidth },
+  };
 }

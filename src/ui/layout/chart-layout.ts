@@ -51,20 +51,34 @@ export function layoutChart<State extends string>(chart: Chart<State>, width: nu
       .map((to) => ({ from, to, move: { from: order.indexOf(from), to: order.indexOf(to) } })),
   );
   const moves = edges.map((edge) => edge.move);
-  const lanes = { down: lanesOf(moves.filter(({ from, to }) => to > from + 1)), up: lanesOf(moves.filter(({ from, to }) => to < from - 1)) };
+  const lanes = {
+    down: lanesOf(moves.filter(({ from, to }) => to > from + 1)),
+    up: lanesOf(moves.filter(({ from, to }) => to < from - 1)),
+  };
   const margin = Math.max(width / 5, LANES.first + (Math.max(lanes.down.length, lanes.up.length) - 1) * LANES.apart);
   const column = { x: Math.round(margin), width: width - 2 * Math.round(margin) };
   return {
     width,
     height: order.length * STEP - ROW_GAP,
-    states: names.map((name) => ({ name, ...column, y: order.indexOf(name) * STEP, height: BOX_HEIGHT, repeats: targets(name).includes(name) })),
-    edges: edges.map(({ from, to, move }) => ({ from, to, points: wayOf(move, column, move.to > move.from ? lanes.down : lanes.up) })),
+    states: names.map((name) => ({
+      name,
+      ...column,
+      y: order.indexOf(name) * STEP,
+      height: BOX_HEIGHT,
+      repeats: targets(name).includes(name),
+    })),
+    edges: edges.map(({ from, to, move }) => ({
+      from,
+      to,
+      points: wayOf(move, column, move.to > move.from ? lanes.down : lanes.up),
+    })),
   };
 }
 
 /** The rows that are led to, from the innermost lane out: short ways lie within long ones. */
 function lanesOf(moves: readonly Move[]): number[] {
-  const reach = (row: number): number => Math.max(...moves.filter(({ to }) => to === row).map(({ from }) => Math.abs(from - row)));
+  const reach = (row: number): number =>
+    Math.max(...moves.filter(({ to }) => to === row).map(({ from }) => Math.abs(from - row)));
   return [...new Set(moves.map(({ to }) => to))].toSorted((a, b) => reach(a) - reach(b) || a - b);
 }
 
@@ -72,7 +86,8 @@ function wayOf({ from, to }: Move, column: Pick<Rect, 'x' | 'width'>, lanes: rea
   const down = Math.sign(to - from);
   const besideMiddle = (by: number): number => column.x + column.width / 2 - down * by;
   const heightIn = (row: number, ahead: number): number => row * STEP + BOX_HEIGHT / 2 + down * ahead;
-  if (Math.abs(to - from) === 1) return [heightIn(from, BOX_HEIGHT / 2), heightIn(to, -BOX_HEIGHT / 2)].map((y) => ({ x: besideMiddle(APART), y }));
+  if (Math.abs(to - from) === 1)
+    return [heightIn(from, BOX_HEIGHT / 2), heightIn(to, -BOX_HEIGHT / 2)].map((y) => ({ x: besideMiddle(APART), y }));
   const wall = column.width / 2;
   const lane = wall + LANES.first + lanes.indexOf(to) * LANES.apart;
   return [

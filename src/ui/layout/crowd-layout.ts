@@ -24,14 +24,20 @@ export function layoutCrowd(input: StageInput): StageLayout {
   const line = { y: lineY, height: CLIENT_LINE };
   const free = room.width - 3 * GAP;
   // Each side as wide as it has clients; the button that adds one counts as one.
-  const left = Math.round(free * clamp((input.producers.length + 1) / (input.producers.length + input.consumers.length + 2), 0.25, 0.75));
+  const left = Math.round(
+    free * clamp((input.producers.length + 1) / (input.producers.length + input.consumers.length + 2), 0.25, 0.75),
+  );
   return {
     ...grid(input, { ...room, y: top, height: lineY - GAP - top }, { width: 170, height: 250, cardOf: layoutCard }),
     ...strip,
     form: 'wide',
     matrix: null,
     left: layoutLine(input.producers, { ...line, x: room.x, width: left }, { from: 'left', least: LEAST_CLIENT }),
-    right: layoutLine(input.consumers, { ...line, x: room.x + room.width - free + left, width: free - left }, { from: 'right', least: LEAST_CLIENT }),
+    right: layoutLine(
+      input.consumers,
+      { ...line, x: room.x + room.width - free + left, width: free - left },
+      { from: 'right', least: LEAST_CLIENT },
+    ),
     legend: { x: room.x + 2, y: input.height - LEGEND, width: room.width - ZOOM_BUTTONS - 2, height: LEGEND },
   };
 }
@@ -45,11 +51,20 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
   const size = matrixSize(input.brokers.length);
   const below = Math.max(size, 2 * PHONE.box + PHONE.boxGap);
   const matrix = { x: PHONE.margin, y: input.height - below - 6, width: size, height: size };
-  const clients = { x: matrix.x + size + 14, width: input.width - PHONE.margin - matrix.x - size - 14, height: PHONE.box };
+  const clients = {
+    x: matrix.x + size + 14,
+    width: input.width - PHONE.margin - matrix.x - size - 14,
+    height: PHONE.box,
+  };
   const gridAbove = (y: number): Cards =>
-    grid(input, { x: PHONE.margin, width, y: PHONE.top, height: y - 8 - PHONE.top }, { width: 110, height: 150, cardOf: denseCard });
+    grid(
+      input,
+      { x: PHONE.margin, width, y: PHONE.top, height: y - 8 - PHONE.top },
+      { width: 110, height: 150, cardOf: denseCard },
+    );
   const withMatrix = gridAbove(matrix.y - MATRIX_CAPTION);
-  const hasMatrix = input.brokers.length < CROWD || (matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID && hasClearMarks(withMatrix));
+  const hasMatrix =
+    input.brokers.length < CROWD || (matrix.y - MATRIX_CAPTION - PHONE.top > LEAST_GRID && hasClearMarks(withMatrix));
   const line = { ...strip, y: input.height - PHONE.box - 4, height: PHONE.box };
   return {
     ...(hasMatrix ? withMatrix : gridAbove(line.y)),
@@ -61,7 +76,10 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
     ...(hasMatrix
       ? {
           left: layoutCells({ left: input.producers, right: [] }, { ...clients, y: matrix.y }).left,
-          right: layoutCells({ left: input.consumers, right: [] }, { ...clients, y: matrix.y + PHONE.box + PHONE.boxGap }).left,
+          right: layoutCells(
+            { left: input.consumers, right: [] },
+            { ...clients, y: matrix.y + PHONE.box + PHONE.boxGap },
+          ).left,
         }
       : layoutCells({ left: input.producers, right: input.consumers }, line)),
     legend: null,
@@ -89,14 +107,21 @@ export function matrixSize(brokerCount: number): number {
 type Cards = Omit<StageLayout, 'form' | 'strip' | 'servers' | 'truth' | 'matrix' | 'left' | 'right' | 'legend'>;
 
 /** As many columns as bring the cards nearest to a good size. */
-function grid(input: StageInput, room: Rect, good: { readonly width: number; readonly height: number; readonly cardOf: typeof layoutCard }): Cards {
+function grid(
+  input: StageInput,
+  room: Rect,
+  good: { readonly width: number; readonly height: number; readonly cardOf: typeof layoutCard },
+): Cards {
   const count = input.brokers.length;
   const gridOf = (columnCount: number): Grid => ({
     columnCount,
     columns: bandsOf(columnCount, { from: room.x, length: room.width, gap: GAP, align: 0 }),
     rows: bandsOf(Math.ceil(count / columnCount), { from: room.y, length: room.height, gap: GAP, align: 0 }),
   });
-  const best = greatest(range(1, count + 1).map(gridOf), ({ columns, rows }) => Math.min(columns.size / good.width, rows.size / good.height)) ?? gridOf(1);
+  const best =
+    greatest(range(1, count + 1).map(gridOf), ({ columns, rows }) =>
+      Math.min(columns.size / good.width, rows.size / good.height),
+    ) ?? gridOf(1);
   const size = { width: best.columns.size, height: best.rows.size };
   return {
     cardForm: 'wide',
@@ -104,7 +129,12 @@ function grid(input: StageInput, room: Rect, good: { readonly width: number; rea
     width: input.width,
     height: input.height,
     cards: inCells(input.brokers, best),
-    card: good.cardOf({ ...size, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus }),
+    card: good.cardOf({
+      ...size,
+      partitions: input.partitions,
+      loads: topicLoads(input.partitions),
+      focus: input.focus,
+    }),
     rowCount: Math.ceil(count / best.columnCount),
     gap: GAP,
     admins: [],

@@ -16,7 +16,9 @@ const BESIDE_TEXT = 28;
 
 /** The labels of cut cables. Those of one lane stand side by side, as many as it has room for. */
 export function cutLabels(layout: StageLayout, isCut: (a: string, b: string) => boolean, measure: Measure): CutLabel[] {
-  const each = brokerPairs(layout).flatMap((pair) => (isCut(pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : []));
+  const each = brokerPairs(layout).flatMap((pair) =>
+    isCut(pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : [],
+  );
   const wished = layout.form === 'phone' ? joined(each, measure) : each;
   return [...new Set(wished.map(({ y }) => y))].flatMap((y) => {
     const all = wished.filter((label) => label.y === y);

@@ -20,10 +20,23 @@ const SECOND_US = 1_000_000;
 
 function views(scenario: Scenario, fromS: number, atS: readonly number[]): readonly FlowView[] {
   const untilS = Math.max(...atS);
-  const recording = new FlowRecording(playedFlow(scenario, { keptMs: fromS * 1000, untilMs: untilS * 1000 }), fromS * SECOND_US);
+  const recording = new FlowRecording(
+    playedFlow(scenario, { keptMs: fromS * 1000, untilMs: untilS * 1000 }),
+    fromS * SECOND_US,
+  );
   recording.extend(untilS * SECOND_US);
-  const watch = { hidden: [], groups: FLOW_GROUPS, serversApart: false, untilUs: null, screenUs: 2 * SECOND_US, screens: 3, unfolded: [] };
-  return atS.flatMap((s) => [null, 'orders-0'].map((focus) => new FlowProjector(recording, focus).project({ ...watch, focus }, s * SECOND_US)));
+  const watch = {
+    hidden: [],
+    groups: FLOW_GROUPS,
+    serversApart: false,
+    untilUs: null,
+    screenUs: 2 * SECOND_US,
+    screens: 3,
+    unfolded: [],
+  };
+  return atS.flatMap((s) =>
+    [null, 'orders-0'].map((focus) => new FlowProjector(recording, focus).project({ ...watch, focus }, s * SECOND_US)),
+  );
 }
 
 function laidOut(view: FlowView, width: number): FlowLayout {
@@ -45,7 +58,10 @@ function pointsOf({ middle, halfWidth, halfHeight, along }: SlantedBox): readonl
   const points: Point[] = [];
   for (let u = -1; u <= 1; u += 0.1) {
     for (let v = -1; v <= 1; v += 0.25)
-      points.push({ x: middle.x + along.x * halfWidth * u - along.y * halfHeight * v, y: middle.y + along.y * halfWidth * u + along.x * halfHeight * v });
+      points.push({
+        x: middle.x + along.x * halfWidth * u - along.y * halfHeight * v,
+        y: middle.y + along.y * halfWidth * u + along.x * halfHeight * v,
+      });
   }
   return points;
 }
@@ -66,7 +82,9 @@ describe('the message flow', () => {
     const covering = runs
       .flatMap(({ of }) => of.map((view) => laidOut(view, 390)))
       .flatMap(({ lines, waits }) => {
-        const bars = waits.flatMap(({ x, top, bottom }) => (bottom === null ? [] : [uprightBox(x + 3, top + 2, 1, bottom - top - 4)]));
+        const bars = waits.flatMap(({ x, top, bottom }) =>
+          bottom === null ? [] : [uprightBox(x + 3, top + 2, 1, bottom - top - 4)],
+        );
         return lines.filter(({ label, message }) => {
           if (label === null || message.weight >= 8) return false;
           const letters = { ...label.box, halfWidth: label.box.halfWidth - 3, halfHeight: label.box.halfHeight - 2 };
@@ -83,12 +101,16 @@ describe('the message flow', () => {
         const boxes = [
           ...lines.flatMap(({ label }) => (label === null ? [] : [label.box])),
           ...marks.flatMap(({ pill }) => (pill === null ? [] : [uprightBox(pill.x, pill.y, pill.width, pill.height)])),
-          ...scale.stretches.flatMap(({ stretch, top, bottom }) => (stretch.folded === null ? [] : [uprightBox(0, top, width, bottom - top)])),
+          ...scale.stretches.flatMap(({ stretch, top, bottom }) =>
+            stretch.folded === null ? [] : [uprightBox(0, top, width, bottom - top)],
+          ),
         ];
         if (width > 1000) expect(lines.filter(({ label }) => label !== null).length).toBeGreaterThan(5);
         boxes.forEach((box, i) => {
           const points = pointsOf(box);
-          const near = boxes.slice(i + 1).filter((other) => Math.abs(other.middle.y - box.middle.y) < box.halfWidth + other.halfWidth + 30);
+          const near = boxes
+            .slice(i + 1)
+            .filter((other) => Math.abs(other.middle.y - box.middle.y) < box.halfWidth + other.halfWidth + 30);
           expect(near.filter((other) => points.some((point) => holds(other, point)))).toEqual([]);
         });
       }
@@ -99,12 +121,15 @@ describe('the message flow', () => {
     for (const view of runs.flatMap(({ of }) => of)) {
       const { lines, scale } = laidOut(view, 390);
       const present = uprightBox(0, scale.yOf(view.stretches.at(-1)?.toUs ?? 0) + 3, 390, 1);
-      expect(lines.filter(({ label }) => label !== null && boxesTouch(label.box, present)).map(({ label }) => label?.text)).toEqual([]);
+      expect(
+        lines.filter(({ label }) => label !== null && boxesTouch(label.box, present)).map(({ label }) => label?.text),
+      ).toEqual([]);
     }
   });
 
   test('[14] a request says its epoch as a word, and only its name where the line is short', () => {
-    const textsAt = (width: number) => (runs[1]?.of ?? []).flatMap((view) => laidOut(view, width).lines.map(({ label }) => label?.text));
+    const textsAt = (width: number) =>
+      (runs[1]?.of ?? []).flatMap((view) => laidOut(view, width).lines.map(({ label }) => label?.text));
     expect(textsAt(1080)).toContain('LeaderAndIsr, epoch 1');
     expect(textsAt(390)).toContain('LeaderAndIsr');
   });
@@ -128,12 +153,12 @@ describe('the message flow', () => {
   });
 
   test('times have as many digits as they need', () => {
-    expect([secondsText(24_100_000, 100_000), secondsText(84_100_000, 100_000), secondsText(60_000_000, SECOND_US), secondsText(24_310_500, 500)]).toEqual([
-      '24.1',
-      '1:24.1',
-      '1:00',
-      '24.3105',
-    ]);
+    expect([
+      secondsText(24_100_000, 100_000),
+      secondsText(84_100_000, 100_000),
+      secondsText(60_000_000, SECOND_US),
+      secondsText(24_310_500, 500),
+    ]).toEqual(['24.1', '1:24.1', '1:00', '24.3105']);
   });
 });
 

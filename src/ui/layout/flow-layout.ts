@@ -97,7 +97,10 @@ export function placeColumns(names: readonly string[], width: number): ReadonlyM
 }
 
 /** Events first: they are fewest and say most. */
-function placeMarks({ view, measure, markText, width }: FlowInput, { scale, columns, taken }: Ground): readonly PlacedMark[] {
+function placeMarks(
+  { view, measure, markText, width }: FlowInput,
+  { scale, columns, taken }: Ground,
+): readonly PlacedMark[] {
   const placed: PlacedMark[] = [];
   for (const mark of view.marks) {
     const text = markText(mark);
@@ -106,7 +109,11 @@ function placeMarks({ view, measure, markText, width }: FlowInput, { scale, colu
     const at = { x, y: scale.yOf(mark.atUs) };
     const size = { width: Math.ceil(measure(text, MARK_TEXT)) + 16, height: PILL_HEIGHT };
     const spots = [0, 1, -1, 2, -2].flatMap((row) =>
-      [x + 15, x - 15 - size.width].map((left) => ({ x: left, y: at.y - PILL_HEIGHT / 2 + row * (PILL_HEIGHT + 3), ...size })),
+      [x + 15, x - 15 - size.width].map((left) => ({
+        x: left,
+        y: at.y - PILL_HEIGHT / 2 + row * (PILL_HEIGHT + 3),
+        ...size,
+      })),
     );
     const free = spots.find((spot) => spot.x >= 4 && spot.x + spot.width <= width - 4 && isFree(boxOf(spot), taken));
     if (free !== undefined) taken.push(boxOf(free));
@@ -116,7 +123,17 @@ function placeMarks({ view, measure, markText, width }: FlowInput, { scale, colu
   return placed;
 }
 
-function boxOf({ x, y, width, height }: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }): SlantedBox {
+function boxOf({
+  x,
+  y,
+  width,
+  height,
+}: {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}): SlantedBox {
   return uprightBox(x - 2, y - 2, width + 4, height + 4);
 }
 
@@ -138,23 +155,35 @@ function placeLines(input: FlowInput, ground: Ground, waits: readonly PlacedWait
     if (fromX === undefined || toX === undefined) return [];
     const from = { x: fromX, y: scale.yOf(message.sentUs) };
     // What a cable holds has come half-way.
-    const to = message.fate === 'held' ? { x: (fromX + toX) / 2, y: from.y + 18 } : { x: toX, y: scale.yOf(message.arrivesUs) };
+    const to =
+      message.fate === 'held' ? { x: (fromX + toX) / 2, y: from.y + 18 } : { x: toX, y: scale.yOf(message.arrivesUs) };
     return [{ message, from, to }];
   });
-  const rank = ({ message }: { readonly message: FlowMessage }): number => (message.weight >= HEAVY ? 2 : named.has(message.id) ? 1 : 0);
-  const order = ways.slice().sort((a, b) => rank(b) - rank(a) || b.message.weight - a.message.weight || a.message.sentUs - b.message.sentUs);
+  const rank = ({ message }: { readonly message: FlowMessage }): number =>
+    message.weight >= HEAVY ? 2 : named.has(message.id) ? 1 : 0;
+  const order = ways
+    .slice()
+    .sort((a, b) => rank(b) - rank(a) || b.message.weight - a.message.weight || a.message.sentUs - b.message.sentUs);
   const nowUs = view.stretches.at(-1)?.toUs ?? 0;
   // What is under way stands as a packet on the line of the present.
   const present = uprightBox(0, scale.yOf(nowUs) - PRESENT_REACH, input.width, 2 * PRESENT_REACH);
   const strokes = input.width < LEAST_WIDE ? ways.map((way) => ({ way, box: strokeOf(passed(way, nowUs)) })) : [];
-  const bars = input.width < LEAST_WIDE ? waits.map(({ x, top, bottom }) => uprightBox(x, top, WAIT_PIXELS - 3, (bottom ?? scale.yOf(nowUs)) - top)) : [];
+  const bars =
+    input.width < LEAST_WIDE
+      ? waits.map(({ x, top, bottom }) => uprightBox(x, top, WAIT_PIXELS - 3, (bottom ?? scale.yOf(nowUs)) - top))
+      : [];
   const labelOf = (way: Way): PlacedLabel | null => {
-    const isNear = ({ way: other }: { readonly way: Way }): boolean => other !== way && other.from.y < way.to.y + NEAR && other.to.y > way.from.y - NEAR;
+    const isNear = ({ way: other }: { readonly way: Way }): boolean =>
+      other !== way && other.from.y < way.to.y + NEAR && other.to.y > way.from.y - NEAR;
     const lines = way.message.weight >= HEAVY ? [] : [...strokes.filter(isNear).map(({ box }) => box), ...bars];
-    const place = (text: string): PlacedLabel | null => placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
+    const place = (text: string): PlacedLabel | null =>
+      placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
     const { said } = way.message;
     // An epoch is a whole word, or it is left out.
-    return place(input.textOf(way.message)) ?? (said.type === 'request' && said.leaderEpoch !== null ? place(said.api) : null);
+    return (
+      place(input.textOf(way.message)) ??
+      (said.type === 'request' && said.leaderEpoch !== null ? place(said.api) : null)
+    );
   };
   const labels = new Map(order.map((way) => [way.message, labelOf(way)]));
   return ways.map((way) => ({ ...way, label: labels.get(way.message) ?? null }));
@@ -197,7 +226,12 @@ function placeLabel(
     for (const offset of [ABOVE, BELOW]) {
       const at = { x: on.x - along.y * offset, y: on.y + along.x * offset };
       // Letters stand on their line; their middle is a little above it.
-      const box = { middle: { x: at.x + along.y * 4, y: at.y - along.x * 4 }, halfWidth: halfWidth + 3, halfHeight: TEXT_HEIGHT / 2, along };
+      const box = {
+        middle: { x: at.x + along.y * 4, y: at.y - along.x * 4 },
+        halfWidth: halfWidth + 3,
+        halfHeight: TEXT_HEIGHT / 2,
+        along,
+      };
       if (!isFree(box, taken) || !isFree({ ...box, halfWidth, halfHeight: box.halfHeight - 2 }, lines)) continue;
       taken.push(box);
       return { text, at, degrees, box };
@@ -210,10 +244,16 @@ function placeLabel(
 function partsOf(
   from: Point,
   to: Point,
-  { columns, halfWidth, length }: { readonly columns: ReadonlyMap<string, number>; readonly halfWidth: number; readonly length: number },
+  {
+    columns,
+    halfWidth,
+    length,
+  }: { readonly columns: ReadonlyMap<string, number>; readonly halfWidth: number; readonly length: number },
 ): readonly number[] {
   const [left, right] = [Math.min(from.x, to.x), Math.max(from.x, to.x)];
-  const crossed = [...columns.values()].filter((x) => x >= left && x <= right).sort((a, b) => (to.x < from.x ? b - a : a - b));
+  const crossed = [...columns.values()]
+    .filter((x) => x >= left && x <= right)
+    .sort((a, b) => (to.x < from.x ? b - a : a - b));
   const gaps: number[] = [];
   for (let i = 1; i < crossed.length; i++) {
     const [start, end] = [partAt(from, to, crossed[i - 1] as number), partAt(from, to, crossed[i] as number)];
@@ -231,7 +271,11 @@ const WAIT_PIXELS = 10;
 const WAIT_LANES = 3;
 
 /** Beside the column of its broker; those that overlap in time stand side by side. */
-function placeWaits(waits: readonly FlowWait[], scale: FlowScale, columns: ReadonlyMap<string, number>): readonly PlacedWait[] {
+function placeWaits(
+  waits: readonly FlowWait[],
+  scale: FlowScale,
+  columns: ReadonlyMap<string, number>,
+): readonly PlacedWait[] {
   const free = new Map<string, number[]>();
   return waits.flatMap((wait): PlacedWait[] => {
     const x = columns.get(wait.host);

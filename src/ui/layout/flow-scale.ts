@@ -58,7 +58,11 @@ export interface FlowTick {
 
 const TICK_PIXELS = 36;
 /** Steps of 1, 2 and 5 from a microsecond to a minute. */
-const TICK_STEPS = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000].flatMap((unit) => [unit, 2 * unit, 5 * unit]);
+const TICK_STEPS = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000].flatMap((unit) => [
+  unit,
+  2 * unit,
+  5 * unit,
+]);
 const SECOND_US = 1_000_000;
 
 /** Round moments within open stretches, apart from the edges of folds; `untilUs` may lie ahead of the last one. */
@@ -72,7 +76,8 @@ export function flowTicks(scale: FlowScale, untilUs: number): readonly FlowTick[
     const bottom = scale.yOf(toUs);
     for (let n = Math.ceil(stretch.fromUs / stepUs); n * stepUs <= toUs; n++) {
       const y = scale.yOf(n * stepUs);
-      if (y - top >= 8 && (isLast || bottom - y >= 8)) ticks.push({ atUs: n * stepUs, y, label: secondsText(n * stepUs, stepUs) });
+      if (y - top >= 8 && (isLast || bottom - y >= 8))
+        ticks.push({ atUs: n * stepUs, y, label: secondsText(n * stepUs, stepUs) });
     }
   }
   return ticks;

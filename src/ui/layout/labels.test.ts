@@ -35,7 +35,8 @@ describe('tags of packets', () => {
       placed.forEach((tag, i) => {
         for (const other of placed.slice(i + 1)) expect(overlaps(tag.rect, other.rect)).toBe(false);
         for (const packet of wishes)
-          if (packet.id !== tag.id) expect(overlaps(tag.rect, { x: packet.at.x - 6, y: packet.at.y - 6, width: 12, height: 12 })).toBe(false);
+          if (packet.id !== tag.id)
+            expect(overlaps(tag.rect, { x: packet.at.x - 6, y: packet.at.y - 6, width: 12, height: 12 })).toBe(false);
       });
     }
   });
@@ -47,7 +48,8 @@ describe('tags of packets', () => {
 
   test('[R9] in a gutter it stands above, shifted to stay off the cards; a wider one stands in the middle, and one too wide is left out', () => {
     const gutter = { x: 100, y: 70, width: 64, height: 18 };
-    const leftOf = (x: number, width: number): number | undefined => placeTags([wish(1, x, { tag: 'above', room: gutter, width })])[0]?.rect.x;
+    const leftOf = (x: number, width: number): number | undefined =>
+      placeTags([wish(1, x, { tag: 'above', room: gutter, width })])[0]?.rect.x;
     expect([leftOf(108, 30), leftOf(132, 30), leftOf(156, 30)]).toEqual([107, 117, 127]);
     expect([leftOf(108, 60), leftOf(156, 60)]).toEqual([102, 102]);
     expect(placeTags([wish(1, 120, { tag: 'above', room: gutter, width: 80 })])).toEqual([]);
@@ -73,7 +75,8 @@ describe('a tank', () => {
           const shared = tankWindow(logEndOffset, 20, water);
           const own = ownWindow(shared, { logStartOffset: 0, highWatermark, logEndOffset });
           surfaces.add(levelOf(own, highWatermark) - own.base);
-          if (levelOf(own, logEndOffset) - own.base !== levelOf(shared, logEndOffset) - shared.base) throw new Error('expected equal ends at equal heights');
+          if (levelOf(own, logEndOffset) - own.base !== levelOf(shared, logEndOffset) - shared.base)
+            throw new Error('expected equal ends at equal heights');
         }
     expect([Math.min(...surfaces), Math.max(...surfaces)]).toEqual([9, 14]);
   });
@@ -86,9 +89,12 @@ describe('a tank', () => {
         for (let water = 1; water <= end; water++) {
           const window = tankWindow(end, rows, water);
           const newest = levelOf(window, end) - window.base;
-          const isFoldRight = window.fold === null || (window.fold.first >= water && window.fold.end <= end && window.fold.end - window.fold.first > 1);
+          const isFoldRight =
+            window.fold === null ||
+            (window.fold.first >= water && window.fold.end <= end && window.fold.end - window.fold.first > 1);
           const isNamed = [end - 1, null].includes(offsetInRow(window, newest - 1));
-          if (water <= window.base || newest >= rows || !isFoldRight || !isNamed) faults.push(`${rows} rows, water ${water}, end ${end}`);
+          if (water <= window.base || newest >= rows || !isFoldRight || !isNamed)
+            faults.push(`${rows} rows, water ${water}, end ${end}`);
         }
     expect(faults).toEqual([]);
   });
@@ -121,7 +127,10 @@ describe('a tank', () => {
   });
 
   test('[R11] a topic’s name stays over its own tanks, and is whole where they are wide', () => {
-    const things = [{ x: 8, width: 94, textWidth: 56 }, ...[114, 137, 160, 183].map((x) => ({ x, width: 15, textWidth: 60 }))];
+    const things = [
+      { x: 8, width: 94, textWidth: 56 },
+      ...[114, 137, 160, 183].map((x) => ({ x, width: 15, textWidth: 60 })),
+    ];
     const places = spreadOver(things, { from: 3, to: 203, gap: 4 });
     expect(places[0]?.width).toBe(56);
     let edge = 3;

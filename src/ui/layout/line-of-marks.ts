@@ -16,7 +16,10 @@ const GAP = 15;
 const LEAST_GAP = 9;
 
 /** Names get shorter, then marks stand closer, before one is left out: the last first. The answer has a place for each that stays. */
-export function placeMarks(marks: readonly NamedMark[], room: { readonly width: number; readonly measure: (text: string) => number }): readonly PlacedMark[] {
+export function placeMarks(
+  marks: readonly NamedMark[],
+  room: { readonly width: number; readonly measure: (text: string) => number },
+): readonly PlacedMark[] {
   const widthOf = (mark: NamedMark, text: string): number => mark.markWidth + MARK_TO_TEXT + room.measure(text);
   const place = (textOf: (mark: NamedMark) => string, gap: number): PlacedMark[] => {
     const placed: PlacedMark[] = [];

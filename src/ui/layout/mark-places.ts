@@ -21,7 +21,9 @@ export function placeLessonMarks(layout: StageLayout, marks: readonly StageMark[
       const key = `${x} ${y}`;
       const offset = (taken.get(key) ?? 0) * STEP;
       taken.set(key, (taken.get(key) ?? 0) + 1);
-      return goesOn === 'right' ? { number, x: x + offset, y } : { number, x, y: goesOn === 'down' ? y + offset : y - offset };
+      return goesOn === 'right'
+        ? { number, x: x + offset, y }
+        : { number, x, y: goesOn === 'down' ? y + offset : y - offset };
     }),
   );
 }
@@ -33,7 +35,11 @@ interface MarkPlace {
 }
 
 function placesOf(layout: StageLayout, target: PointedAt): readonly MarkPlace[] {
-  const corner = ({ x, y }: Rect): MarkPlace => ({ x: Math.max(MARK_RADIUS, x + 4), y: Math.max(MARK_RADIUS, y), goesOn: 'right' });
+  const corner = ({ x, y }: Rect): MarkPlace => ({
+    x: Math.max(MARK_RADIUS, x + 4),
+    y: Math.max(MARK_RADIUS, y),
+    goesOn: 'right',
+  });
   switch (target.kind) {
     case 'zookeeper':
       return [corner(layout.strip)];
@@ -42,7 +48,9 @@ function placesOf(layout: StageLayout, target: PointedAt): readonly MarkPlace[] 
         .filter(({ host }) => host === target.host)
         .map(corner);
     case 'partition':
-      return layout.cards.filter(({ host }) => host === target.host).map((card) => inTank(layout, card, target.key) ?? corner(card));
+      return layout.cards
+        .filter(({ host }) => host === target.host)
+        .map((card) => inTank(layout, card, target.key) ?? corner(card));
     default:
       return [];
   }
@@ -56,12 +64,17 @@ function machinesOf({ cards, servers, left, right }: StageLayout): readonly (Rec
 function inTank({ card, cardForm }: StageLayout, placed: PlacedCard, key: string): MarkPlace | null {
   const slot = card.slots.find((one) => one.key === key);
   if (slot === undefined) return null;
-  if (slot.form !== 'focus') return { x: placed.x + slot.x + slot.width / 2, y: placed.y + slot.top + MARK_RADIUS + 4, goesOn: 'down' };
+  if (slot.form !== 'focus')
+    return { x: placed.x + slot.x + slot.width / 2, y: placed.y + slot.top + MARK_RADIUS + 4, goesOn: 'down' };
   const { hit } = slot;
   return {
     x: placed.x + hit.x + hit.width - MARK_RADIUS,
     // On a phone tags reach down to the floor of the tank, so the line below it has the mark.
-    y: placed.y + (cardForm === 'phone' ? slot.top + slot.height + MARK_RADIUS + 2 : Math.min(hit.y + hit.height, card.height) - MARK_RADIUS - 2),
+    y:
+      placed.y +
+      (cardForm === 'phone'
+        ? slot.top + slot.height + MARK_RADIUS + 2
+        : Math.min(hit.y + hit.height, card.height) - MARK_RADIUS - 2),
     goesOn: card.slots.length === 1 ? 'right' : 'up',
   };
 }

@@ -10,7 +10,11 @@ function cut(names: readonly string[], width: number): string[] {
 }
 
 test('[R12] a name that is cut keeps the word by which it differs from the others, and its number', () => {
-  expect(cut(['payments-eu-settled-0', 'payments-us-settled-0', 'payments-us-settled-1'], 84)).toEqual(['payme…eu…-0', 'payme…us…-0', 'payments…-1']);
+  expect(cut(['payments-eu-settled-0', 'payments-us-settled-0', 'payments-us-settled-1'], 84)).toEqual([
+    'payme…eu…-0',
+    'payme…us…-0',
+    'payments…-1',
+  ]);
   expect(cut(['customer.events.created', 'customer.events.deleted'], 84)).toEqual(['cus…created', 'cus…deleted']);
   expect(cut(['cooperative-1', 'cooperative-2'], 60)).toEqual(['coope…-1', 'coope…-2']);
 });
@@ -20,11 +24,15 @@ test('[R12] no two names look the same, in whatever room, and none is wider than
     .array(fc.constantFrom('orders', 'order', 'eu', 'us', '-', '.', '-1', '-2', '1'), { minLength: 1, maxLength: 6 })
     .map((parts) => parts.join(''));
   fc.assert(
-    fc.property(fc.uniqueArray(name, { minLength: 2, maxLength: 8 }), fc.integer({ min: 14, max: 130 }), (names, width) => {
-      const shown = cut(names, width);
-      expect(new Set(shown).size).toBe(names.length);
-      for (const one of shown) expect(roughMeasure(one, STYLE)).toBeLessThanOrEqual(width + 1e-9);
-    }),
+    fc.property(
+      fc.uniqueArray(name, { minLength: 2, maxLength: 8 }),
+      fc.integer({ min: 14, max: 130 }),
+      (names, width) => {
+        const shown = cut(names, width);
+        expect(new Set(shown).size).toBe(names.length);
+        for (const one of shown) expect(roughMeasure(one, STYLE)).toBeLessThanOrEqual(width + 1e-9);
+      },
+    ),
     { seed: 8, numRuns: 2000 },
   );
 });

@@ -4,8 +4,14 @@ import { ELLIPSIS, fitName, fitText, type Measure, type TextStyle } from './text
  * A name that is cut so that it can be read as none of the other `names`: it keeps the word by which it differs, or a letter of that. Where even
  * that has no room, it has its number among them, behind a sign that no name has.
  */
-export function fitNameAmong(name: string, names: readonly string[], style: TextStyle, room: { readonly width: number; readonly measure: Measure }): string {
-  const rivalsOf = (shown: string): readonly string[] => names.filter((other) => other !== name && canBeReadAs(shown, other));
+export function fitNameAmong(
+  name: string,
+  names: readonly string[],
+  style: TextStyle,
+  room: { readonly width: number; readonly measure: Measure },
+): string {
+  const rivalsOf = (shown: string): readonly string[] =>
+    names.filter((other) => other !== name && canBeReadAs(shown, other));
   const plain = fitName(name, style, room);
   const rivals = plain === name ? [] : rivalsOf(plain);
   if (rivals.length === 0) return plain;
@@ -15,12 +21,19 @@ export function fitNameAmong(name: string, names: readonly string[], style: Text
   const tries = [...new Set(rivals.map((other) => firstDifference(name, other)))].flatMap((at) => {
     const start = name.slice(0, at).search(/[^-._]*$/);
     const word = /^.[^-._]*/.exec(name.slice(start))?.[0] ?? '';
-    const kept = [name.slice(start), ...[word, name.slice(at, at + 1)].flatMap((part) => [part + ELLIPSIS + end, part + ELLIPSIS])];
+    const kept = [
+      name.slice(start),
+      ...[word, name.slice(at, at + 1)].flatMap((part) => [part + ELLIPSIS + end, part + ELLIPSIS]),
+    ];
     return kept.map((tail) => (start === 0 && tail.startsWith(word) ? tail : headAnd(start, tail)));
   });
   const fits = (shown: string): boolean => room.measure(shown, style) <= room.width;
   const number = `#${names.indexOf(name) + 1}`;
-  return tries.find((shown) => fits(shown) && canBeReadAs(shown, name) && rivalsOf(shown).length === 0) ?? [headAnd(name.length, number)].find(fits) ?? number;
+  return (
+    tries.find((shown) => fits(shown) && canBeReadAs(shown, name) && rivalsOf(shown).length === 0) ??
+    [headAnd(name.length, number)].find(fits) ??
+    number
+  );
 }
 
 /** As all of it, or as its end alone. */

@@ -23,7 +23,10 @@ export const ROOMY_PHONE_CARD = 104;
 const LEAST_PHONE_WIDTH = 80;
 const SPACINGS = { roomy: { margin: 12, gap: 9 }, tight: { margin: 8, gap: 5 } } as const;
 
-function columnsOf({ width, brokers }: StageInput, { margin, gap }: { readonly margin: number; readonly gap: number }): Bands {
+function columnsOf(
+  { width, brokers }: StageInput,
+  { margin, gap }: { readonly margin: number; readonly gap: number },
+): Bands {
   return bandsOf(brokers.length, { from: margin, length: width - 2 * margin, gap, greatest: 180 });
 }
 
@@ -51,11 +54,22 @@ export function layoutPhone(input: StageInput): StageLayout {
     strip,
     servers: [],
     truth: strip,
-    cards: input.brokers.map((broker, column) => ({ ...broker, row: 0, column, x: columns.at(column), y: top, width, height })),
+    cards: input.brokers.map((broker, column) => ({
+      ...broker,
+      row: 0,
+      column,
+      x: columns.at(column),
+      y: top,
+      width,
+      height,
+    })),
     card: phoneCard({ ...input, width, height }),
     rowCount: 1,
     gap,
-    ...layoutCellsWithAdd({ left: input.producers, right: input.consumers }, { ...strip, y: top + height + heights.line, height: CLIENT_HEIGHT }),
+    ...layoutCellsWithAdd(
+      { left: input.producers, right: input.consumers },
+      { ...strip, y: top + height + heights.line, height: CLIENT_HEIGHT },
+    ),
     lanes: [{ brokers: lane, consumers: lane, producers: lane }],
     admins: [],
     ensembleLaneY: 0,
@@ -69,7 +83,16 @@ export function layoutPhone(input: StageInput): StageLayout {
 export function phoneCard({ width, height, partitions, focus }: StageInput): CardLayout {
   const focused = partitions.filter((partition) => partition.key === focus);
   // It has its tank however low it is.
-  const card = { ...layoutCard({ width, height: Math.max(height, LEAST_HEIGHT_FOR_TANKS), partitions: focused, loads: topicLoads(focused), focus }), height };
+  const card = {
+    ...layoutCard({
+      width,
+      height: Math.max(height, LEAST_HEIGHT_FOR_TANKS),
+      partitions: focused,
+      loads: topicLoads(focused),
+      focus,
+    }),
+    height,
+  };
   const tankTop = 64;
   const hasBelief = card.height >= LEAST_HEIGHT_FOR_BELIEF;
   const tankHeight = Math.max(28, card.height - tankTop - (hasBelief ? 92 : 24));

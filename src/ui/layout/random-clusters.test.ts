@@ -22,7 +22,20 @@ const SIZES = [
   { width: 600, height: 340 },
   { width: 360, height: 304 },
 ] as const;
-const NAMES = ['orders', 'clicks', 'a', 'payments-by-country-and-month', '주문', 'audit', 'sessions', 'x.y', 'stock', 'invoices', 'returns', 'prices'];
+const NAMES = [
+  'orders',
+  'clicks',
+  'a',
+  'payments-by-country-and-month',
+  '주문',
+  'audit',
+  'sessions',
+  'x.y',
+  'stock',
+  'invoices',
+  'returns',
+  'prices',
+];
 
 const clusters = fc
   .record({
@@ -62,7 +75,11 @@ function clusterOf(shape: Shape): Omit<StageInput, 'width' | 'height'> {
     brokers: Array.from({ length: shape.brokers }, (_, i) => ({ host: `b${i + 1}`, brokerId: i + 1 })),
     servers: Array.from({ length: shape.servers }, (_, i) => `zk${i + 1}`),
     producers: list(shape.producers, 'producer').map((host) => ({ host, height: 130 })),
-    consumers: list(shape.consumers, 'consumer').map((host, i) => ({ host, height: 72 + (i % 5) * 18, group: i % 4 === 3 ? null : `group-${i % 4}` })),
+    consumers: list(shape.consumers, 'consumer').map((host, i) => ({
+      host,
+      height: 72 + (i % 5) * 18,
+      group: i % 4 === 3 ? null : `group-${i % 4}`,
+    })),
     admins: list(shape.admins, 'admin'),
     partitions,
     focus: partitions[shape.focus % partitions.length]?.key ?? null,
@@ -85,7 +102,9 @@ function faultOnRandomClusters(check: (layout: StageLayout, input: StageInput) =
 
 function boxesOf(layout: StageLayout): Rect[] {
   const { left, right, legend, matrix } = layout;
-  const others = [left.add, right.add, left.more, right.more, legend, matrix].filter((box) => box !== null && box !== undefined);
+  const others = [left.add, right.add, left.more, right.more, legend, matrix].filter(
+    (box) => box !== null && box !== undefined,
+  );
   return [layout.strip, ...layout.cards, ...left.boxes, ...right.boxes, ...layout.admins, ...others];
 }
 
@@ -101,7 +120,11 @@ function expectApart(rects: readonly Rect[], slack = 0): void {
 }
 
 function expectWithin(rect: Rect, room: Rect): void {
-  const isWithin = rect.x >= room.x - 0.01 && rect.y >= room.y - 0.01 && rightOf(rect) <= rightOf(room) + 0.01 && bottomOf(rect) <= bottomOf(room) + 0.01;
+  const isWithin =
+    rect.x >= room.x - 0.01 &&
+    rect.y >= room.y - 0.01 &&
+    rightOf(rect) <= rightOf(room) + 0.01 &&
+    bottomOf(rect) <= bottomOf(room) + 0.01;
   if (!isWithin) throw new Error(`${JSON.stringify(rect)} is not within ${JSON.stringify(room)}`);
 }
 
@@ -117,9 +140,13 @@ function scattered(i: number, seed: number): number {
 
 /** A packet somewhere on each way to a broker. */
 function packetsOn(layout: StageLayout, seed: number): TagWish[] {
-  const hosts = [...layout.cards, ...layout.left.boxes.slice(0, 2), ...layout.right.boxes.slice(0, 2)].map(({ host }) => host);
+  const hosts = [...layout.cards, ...layout.left.boxes.slice(0, 2), ...layout.right.boxes.slice(0, 2)].map(
+    ({ host }) => host,
+  );
   const routes = hosts.flatMap((from) =>
-    layout.cards.flatMap(({ host }) => (host === from ? [] : (['fetch', 'control'] as const).flatMap((kind) => routeOf(layout, from, host, kind) ?? []))),
+    layout.cards.flatMap(({ host }) =>
+      host === from ? [] : (['fetch', 'control'] as const).flatMap((kind) => routeOf(layout, from, host, kind) ?? []),
+    ),
   );
   return routes.map(({ track, tag, tagRoom }, id) => {
     const at = pointAlong(track, scattered(id, seed) * track.length);
@@ -142,13 +169,23 @@ describe('on 100 random clusters, at six sizes', () => {
       if (layout.traffic === 'matrix') return;
       const solid = boxesOf(layout).filter((box) => box !== layout.legend);
       const clients = [...layout.left.boxes, ...layout.right.boxes, ...layout.admins];
-      const hosts = [...layout.cards, ...clients.slice(0, 3), ...clients.slice(-3), ...layout.servers].map((box) => box.host);
+      const hosts = [...layout.cards, ...clients.slice(0, 3), ...clients.slice(-3), ...layout.servers].map(
+        (box) => box.host,
+      );
       for (const from of hosts)
         for (const card of layout.cards)
           for (const kind of ['fetch', 'control'] as const) {
             if (from === card.host) continue;
             for (const point of routeOf(layout, from, card.host, kind)?.track.points ?? [])
-              if (solid.some((box) => point.x > box.x + 1 && point.x < rightOf(box) - 1 && point.y > box.y + 1 && point.y < bottomOf(box) - 1))
+              if (
+                solid.some(
+                  (box) =>
+                    point.x > box.x + 1 &&
+                    point.x < rightOf(box) - 1 &&
+                    point.y > box.y + 1 &&
+                    point.y < bottomOf(box) - 1,
+                )
+              )
                 throw new Error(`${from} to ${card.host} at ${point.x}, ${point.y}`);
           }
     });
@@ -186,7 +223,8 @@ describe('on 100 random clusters, at six sizes', () => {
         const window = ownWindow(tankWindow(end, rows, water), { logStartOffset: 0, highWatermark, logEndOffset });
         for (const offset of [highWatermark, logEndOffset]) {
           const row = levelOf(window, offset) - window.base;
-          if (row > rows || (row < 0 && offset > 0)) throw new Error(`offset ${offset} stands in row ${row} of ${rows}`);
+          if (row > rows || (row < 0 && offset > 0))
+            throw new Error(`offset ${offset} stands in row ${row} of ${rows}`);
         }
       }
     });
@@ -222,7 +260,9 @@ describe('on 100 random clusters, at six sizes', () => {
       for (const tag of tags) expectWithin(tag, { x: 0, y: 0, width: layout.width, height: layout.height });
       expectApart([...tags, ...texts]);
       // A box keeps its edge free of text.
-      for (const tag of tags) if (boxesOf(layout).some((box) => overlaps(tag, box, 7))) throw new Error(`${JSON.stringify(tag)} covers a box`);
+      for (const tag of tags)
+        if (boxesOf(layout).some((box) => overlaps(tag, box, 7)))
+          throw new Error(`${JSON.stringify(tag)} covers a box`);
     });
     expect(fault).toBeNull();
     expect(count).toBeGreaterThan(500);
@@ -239,7 +279,8 @@ describe('on 100 random clusters, at six sizes', () => {
       const labels = placeMarkLabels(wishes, 0, width).flatMap((spot, i) => {
         const wish = wishes[i];
         if (spot === null || wish === undefined) return [];
-        if (wish.x < spot.x - 7 || wish.x > spot.x + wish.width + 7) throw new Error(`the label of ${wish.x} stands at ${spot.x}`);
+        if (wish.x < spot.x - 7 || wish.x > spot.x + wish.width + 7)
+          throw new Error(`the label of ${wish.x} stands at ${spot.x}`);
         return [textRect({ x: spot.x, width: wish.width }, 10)];
       });
       for (const label of labels) expectWithin(label, { x: 0, y: 0, width, height: 20 });
@@ -257,21 +298,38 @@ describe('on 100 random clusters, at six sizes', () => {
         const places = fieldPlaces(field, { brokerId, partitions: input.partitions });
         const texts: Rect[] = [];
         if (card.density === 'dense') {
-          const head = placeHead({ name: `Broker ${brokerId}`, brokerId, word: 'catching up', hasMark: brokerId === 2, width: card.width }, roughMeasure);
-          texts.push(textRect(head.title, 21, 13), ...(head.word === null ? [] : [textRect(head.word, 21)]), textRect({ x: 10, width: card.width - 20 }, 38));
+          const head = placeHead(
+            { name: `Broker ${brokerId}`, brokerId, word: 'catching up', hasMark: brokerId === 2, width: card.width },
+            roughMeasure,
+          );
+          texts.push(
+            textRect(head.title, 21, 13),
+            ...(head.word === null ? [] : [textRect(head.word, 21)]),
+            textRect({ x: 10, width: card.width - 20 }, 38),
+          );
         }
         for (const block of field.blocks) {
           if (block.nameY === null) continue;
           const own = places.filter((place) => place.block === block);
           const chosen = own.find((place) => place.key === input.focus);
           const at = chosen === undefined ? null : { key: chosen.key, at: chosen.x };
-          const head = placeBlockHead({ topic: block.topics[0] ?? '', count: own.length, x: block.x, width: block.width, chosen: at }, roughMeasure);
-          for (const label of [head.name, head.count, head.chosen]) if (label !== null) texts.push(textRect(label, block.nameY));
+          const head = placeBlockHead(
+            { topic: block.topics[0] ?? '', count: own.length, x: block.x, width: block.width, chosen: at },
+            roughMeasure,
+          );
+          for (const label of [head.name, head.count, head.chosen])
+            if (label !== null) texts.push(textRect(label, block.nameY));
         }
         for (const text of texts) expectWithin(text, { x: 0, y: 0, width: card.width, height: card.height });
         expectApart(texts);
-        const marks = places.map((place) => (field.form === 'cells' ? place : { ...place, y: place.y - FIELD_CAP + 1, height: place.height + FIELD_CAP - 1 }));
-        for (const text of texts) if (marks.some((mark) => overlaps(text, mark, 0.01))) throw new Error(`${JSON.stringify(text)} covers a mark`);
+        const marks = places.map((place) =>
+          field.form === 'cells'
+            ? place
+            : { ...place, y: place.y - FIELD_CAP + 1, height: place.height + FIELD_CAP - 1 },
+        );
+        for (const text of texts)
+          if (marks.some((mark) => overlaps(text, mark, 0.01)))
+            throw new Error(`${JSON.stringify(text)} covers a mark`);
       }
     });
     expect(fault).toBeNull();

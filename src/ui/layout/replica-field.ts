@@ -86,9 +86,12 @@ function cells(room: Rect, pitch: number, blocks: readonly FieldBlock[]): Replic
 function namelessCells(room: Rect, topics: readonly TopicLoad[]): ReplicaField {
   const capacity = topics.reduce((sum, topic) => sum + topic.count, 0);
   let pitch = 12;
-  while (pitch > 1 && Math.ceil(capacity / Math.max(1, Math.floor(room.width / pitch))) * pitch > room.height) pitch -= 0.25;
+  while (pitch > 1 && Math.ceil(capacity / Math.max(1, Math.floor(room.width / pitch))) * pitch > room.height)
+    pitch -= 0.25;
   const perLine = Math.max(1, Math.floor(room.width / pitch));
-  return cells(room, pitch, [{ ...room, topics: topics.map((topic) => topic.topic), nameY: null, markY: room.y, perLine, capacity }]);
+  return cells(room, pitch, [
+    { ...room, topics: topics.map((topic) => topic.topic), nameY: null, markY: room.y, perLine, capacity },
+  ]);
 }
 
 interface FlowBlock {
@@ -175,7 +178,10 @@ interface Assigned {
 }
 
 /** Where the replicas of one broker stand, in the order of partitions. They go by their assignment, so that none moves when another one's state changes. */
-export function fieldPlaces(field: ReplicaField, input: { readonly brokerId: number; readonly partitions: readonly Assigned[] }): FieldPlace[] {
+export function fieldPlaces(
+  field: ReplicaField,
+  input: { readonly brokerId: number; readonly partitions: readonly Assigned[] },
+): FieldPlace[] {
   const blocks = new Map<string, { readonly block: FieldBlock; taken: number }>();
   for (const block of field.blocks) {
     const own = { block, taken: 0 };
@@ -198,7 +204,11 @@ export function fieldOutline({ x, y, width, height }: Rect): Rect {
 }
 
 /** A point of the window in the field's own pixels, whose outline is drawn at `box`. */
-export function pointIn(field: ReplicaField, box: { readonly left: number; readonly top: number; readonly width: number }, at: Point): Point {
+export function pointIn(
+  field: ReplicaField,
+  box: { readonly left: number; readonly top: number; readonly width: number },
+  at: Point,
+): Point {
   const { x, y, width } = fieldOutline(field);
   const scale = width / box.width;
   return { x: x + (at.x - box.left) * scale, y: y + (at.y - box.top) * scale };

@@ -21,7 +21,9 @@ export function routeOf(layout: StageLayout, from: string, to: string, kind: Mes
   const cardFrom = cardOf(layout, from);
   const cardTo = cardOf(layout, to);
   if (cardFrom !== null && cardTo !== null)
-    return kind === 'control' || kind === 'zk' ? controlRoute(layout, cardFrom, cardTo) : replicationRoute(layout, cardFrom, cardTo);
+    return kind === 'control' || kind === 'zk'
+      ? controlRoute(layout, cardFrom, cardTo)
+      : replicationRoute(layout, cardFrom, cardTo);
   const serverFrom = isServer(layout, from);
   const serverTo = isServer(layout, to);
   if (serverFrom && serverTo) return ensembleRoute(layout, from, to);
@@ -38,7 +40,11 @@ export function routeInSight(route: Route, { k, x, y }: Zoom): Route {
   if (route.tagRoom === null) return { ...route, track };
   const { tagRoom: room } = route;
   const lineY = route.tag === 'above' ? (route.track.points[0]?.y ?? 0) : room.y + room.height / 2;
-  return { ...route, track, tagRoom: { x: room.x * k + x, y: lineY * k + y - (lineY - room.y), width: room.width * k, height: room.height } };
+  return {
+    ...route,
+    track,
+    tagRoom: { x: room.x * k + x, y: lineY * k + y - (lineY - room.y), width: room.width * k, height: room.height },
+  };
 }
 
 export function cardOf(layout: StageLayout, host: string): PlacedCard | null {
@@ -98,11 +104,17 @@ function gutterRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Rou
   const end = { x: rightwards ? to.x : rightOf(to), y };
   const left = Math.min(start.x, end.x);
   const room = { x: left - CARD_EDGE, y: y - TAG_HEIGHT - 9, width: layout.gap + 2 * CARD_EDGE, height: TAG_HEIGHT };
-  return { track: trackThrough([start, end]), tag: layout.gap >= LEAST_GUTTER_FOR_TAGS ? 'above' : 'none', tagRoom: room };
+  return {
+    track: trackThrough([start, end]),
+    tag: layout.gap >= LEAST_GUTTER_FOR_TAGS ? 'above' : 'none',
+    tagRoom: room,
+  };
 }
 
 export function gutterY(layout: StageLayout, card: PlacedCard, rightwards: boolean): number {
-  return Math.round(card.y + layout.card.tankTop + layout.card.tankHeight * (rightwards ? GUTTER_RIGHTWARDS : GUTTER_LEFTWARDS));
+  return Math.round(
+    card.y + layout.card.tankTop + layout.card.tankHeight * (rightwards ? GUTTER_RIGHTWARDS : GUTTER_LEFTWARDS),
+  );
 }
 
 /** The controller speaks through the lane above the brokers, or, to the second row, through the lanes above that. */
@@ -170,12 +182,15 @@ function clientRoute(layout: StageLayout, host: string, to: PlacedCard): Route |
   const lanes = layout.lanes[to.row];
   if (lanes === undefined) return null;
   if (layout.form === 'phone') return lineRoute(layout, host, to);
-  if (producerBox !== undefined) return leftRoute(layout, { box: producerBox, lane: producer % lanes.producers.length }, to);
+  if (producerBox !== undefined)
+    return leftRoute(layout, { box: producerBox, lane: producer % lanes.producers.length }, to);
   const admin = layout.admins.find((box) => box.host === host);
   if (admin !== undefined) return leftRoute(layout, { box: admin, lane: lanes.producers.length - 1 }, to);
   const consumer = layout.right.boxes.findIndex((box) => box.host === host);
   const consumerBox = layout.right.boxes[consumer];
-  return consumerBox === undefined ? null : rightRoute(layout, { box: consumerBox, lane: consumer % lanes.consumers.length }, to);
+  return consumerBox === undefined
+    ? null
+    : rightRoute(layout, { box: consumerBox, lane: consumer % lanes.consumers.length }, to);
 }
 
 /** On a phone clients stand in a line below the lane. */
@@ -192,7 +207,12 @@ function busRoute(layout: StageLayout, start: Point, to: PlacedCard): Route | nu
   const laneY = layout.lanes[to.row]?.brokers[0];
   if (laneY === undefined) return null;
   const port = busPort(to);
-  return laneRoute(layout, start.x === port.x ? [start, port] : [start, { x: start.x, y: laneY }, { x: port.x, y: laneY }, port], laneY, BUS_CORNER);
+  return laneRoute(
+    layout,
+    start.x === port.x ? [start, port] : [start, { x: start.x, y: laneY }, { x: port.x, y: laneY }, port],
+    laneY,
+    BUS_CORNER,
+  );
 }
 
 export function busPort(card: PlacedCard): Point {
@@ -204,7 +224,9 @@ const CLIENT_CORNER = 14;
 
 /** Right below a broker's where the box allows it, so that the cable has no kink. */
 export function clientBusPort({ cards }: StageLayout, box: Rect): Point {
-  const above = cards.map(busPort).find(({ x }) => Math.abs(x - box.x - box.width / 2) <= box.width / 2 - CLIENT_CORNER);
+  const above = cards
+    .map(busPort)
+    .find(({ x }) => Math.abs(x - box.x - box.width / 2) <= box.width / 2 - CLIENT_CORNER);
   return { x: above?.x ?? Math.round(box.x + box.width / 2), y: box.y };
 }
 
@@ -221,7 +243,11 @@ function leftRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | nul
   const start = clientPort(seat.box, 'right');
   const channel = start.x + 14 + (lanes.length - 1 - seat.lane) * 14;
   const port = { x: Math.round(to.x + to.width * 0.24) + seat.lane * 10, y: bottomOf(to) };
-  return laneRoute(layout, [start, { x: channel, y: start.y }, { x: channel, y: laneY }, { x: port.x, y: laneY }, port], laneY);
+  return laneRoute(
+    layout,
+    [start, { x: channel, y: start.y }, { x: channel, y: laneY }, { x: port.x, y: laneY }, port],
+    laneY,
+  );
 }
 
 function rightRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | null {
@@ -231,7 +257,11 @@ function rightRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | nu
   const start = clientPort(seat.box, 'left');
   const channel = start.x - 14 - (lanes.length - 1 - seat.lane) * 14;
   const port = { x: Math.round(to.x + to.width * 0.8) - seat.lane * 10, y: bottomOf(to) };
-  return laneRoute(layout, [start, { x: channel, y: start.y }, { x: channel, y: laneY }, { x: port.x, y: laneY }, port], laneY);
+  return laneRoute(
+    layout,
+    [start, { x: channel, y: start.y }, { x: channel, y: laneY }, { x: port.x, y: laneY }, port],
+    laneY,
+  );
 }
 
 export function clientPort(box: Rect, side: 'left' | 'right'): Point {

@@ -53,8 +53,15 @@ export function layoutLine(
   const addWidth = isAllShown ? LINE_ADD.plain : LINE_ADD.counting;
   const left = room.width - addWidth - LINE_GAP;
   const shown = boxes.slice(0, fitting(left));
-  const { size: width, at } = bandsOf(shown.length, { from: 0, length: left, gap: LINE_GAP, greatest: GREATEST_LINE_WIDTH, align: 0 });
-  const placeAt = (offset: number, itsWidth: number): number => (end.from === 'left' ? room.x + offset : room.x + room.width - itsWidth - offset);
+  const { size: width, at } = bandsOf(shown.length, {
+    from: 0,
+    length: left,
+    gap: LINE_GAP,
+    greatest: GREATEST_LINE_WIDTH,
+    align: 0,
+  });
+  const placeAt = (offset: number, itsWidth: number): number =>
+    end.from === 'left' ? room.x + offset : room.x + room.width - itsWidth - offset;
   const placed = shown.map(({ host }, i): ColumnBox => ({
     host,
     form: 'line',
@@ -63,7 +70,12 @@ export function layoutLine(
     width,
     height: room.height,
   }));
-  const add = { x: placeAt(shown.length * (width + LINE_GAP), addWidth), y: room.y + (room.height - ADD_HEIGHT) / 2, width: addWidth, height: ADD_HEIGHT };
+  const add = {
+    x: placeAt(shown.length * (width + LINE_GAP), addWidth),
+    y: room.y + (room.height - ADD_HEIGHT) / 2,
+    width: addWidth,
+    height: ADD_HEIGHT,
+  };
   return { boxes: placed, add, hiddenCount: boxes.length - placed.length };
 }
 
@@ -72,12 +84,21 @@ type Hosts = readonly { readonly host: string }[];
 const CELL = { least: 68, gap: 4 } as const;
 
 /** A phone's line of clients in equal cells: one side takes what the other leaves, and both read from left to right. */
-export function layoutCells({ left, right }: Readonly<Record<'left' | 'right', Hosts>>, room: Rect): Record<'left' | 'right', ColumnLayout> {
+export function layoutCells(
+  { left, right }: Readonly<Record<'left' | 'right', Hosts>>,
+  room: Rect,
+): Record<'left' | 'right', ColumnLayout> {
   const count = Math.max(2, Math.floor((room.width + CELL.gap) / (CELL.least + CELL.gap)));
   const leftCount = Math.min(left.length, Math.max(Math.floor(count / 2), count - right.length));
   const rightCount = Math.min(right.length, count - leftCount);
   const cellsAt = (align: 0 | 1): Rect[] => {
-    const { size, at } = bandsOf(leftCount + rightCount, { from: room.x, length: room.width, gap: CELL.gap, greatest: GREATEST_LINE_WIDTH, align });
+    const { size, at } = bandsOf(leftCount + rightCount, {
+      from: room.x,
+      length: room.width,
+      gap: CELL.gap,
+      greatest: GREATEST_LINE_WIDTH,
+      align,
+    });
     return Array.from({ length: leftCount + rightCount }, (_, i) => ({ ...room, x: at(i), width: size }));
   };
   return {
@@ -93,7 +114,10 @@ const CELL_ADDS = [
 ] as const;
 
 /** The same, and at its end the button that adds a consumer, as long as that takes nobody's place. */
-export function layoutCellsWithAdd(hosts: Readonly<Record<'left' | 'right', Hosts>>, room: Rect): Record<'left' | 'right', ColumnLayout> {
+export function layoutCellsWithAdd(
+  hosts: Readonly<Record<'left' | 'right', Hosts>>,
+  room: Rect,
+): Record<'left' | 'right', ColumnLayout> {
   const count = hosts.left.length + hosts.right.length;
   const width = CELL_ADDS.find((one) => count * (one.leastCell + CELL.gap) + one.width <= room.width)?.width;
   if (width === undefined) return layoutCells(hosts, room);
@@ -128,11 +152,17 @@ type Column = ColumnLayout & { readonly add: Rect };
  * and when that is not enough the last ones are only counted.
  */
 export function layoutColumn(clients: readonly ColumnClient[], room: Rect, above = 0): Column {
-  const roomy = [SPACINGS.full, SPACINGS.line].map((spacing) => stack(clients, room, spacing)).find((column) => column.hiddenCount === 0);
+  const roomy = [SPACINGS.full, SPACINGS.line]
+    .map((spacing) => stack(clients, room, spacing))
+    .find((column) => column.hiddenCount === 0);
   return roomy ?? stack(clients, { ...room, y: room.y - above, height: room.height + above }, SPACINGS.close);
 }
 
-function stack(clients: readonly ColumnClient[], room: Rect, { form, gap, within, line }: (typeof SPACINGS)[keyof typeof SPACINGS]): Column {
+function stack(
+  clients: readonly ColumnClient[],
+  room: Rect,
+  { form, gap, within, line }: (typeof SPACINGS)[keyof typeof SPACINGS],
+): Column {
   const { x, width } = room;
   const lowest = room.y + room.height - ADD_HEIGHT - gap;
   const boxes: ColumnBox[] = [];
@@ -157,7 +187,9 @@ function stack(clients: readonly ColumnClient[], room: Rect, { form, gap, within
 }
 
 /** A group stands where its first member does; whoever is of none stands alone. */
-function byGroup(clients: readonly ColumnClient[]): readonly { readonly group: string | null; readonly members: readonly ColumnClient[] }[] {
+function byGroup(
+  clients: readonly ColumnClient[],
+): readonly { readonly group: string | null; readonly members: readonly ColumnClient[] }[] {
   const runs: { readonly group: string | null; readonly members: ColumnClient[] }[] = [];
   for (const client of clients) {
     const group = client.group ?? null;

@@ -10,7 +10,12 @@ export interface SlantedBox {
 }
 
 export function uprightBox(x: number, y: number, width: number, height: number): SlantedBox {
-  return { middle: { x: x + width / 2, y: y + height / 2 }, halfWidth: width / 2, halfHeight: height / 2, along: { x: 1, y: 0 } };
+  return {
+    middle: { x: x + width / 2, y: y + height / 2 },
+    halfWidth: width / 2,
+    halfHeight: height / 2,
+    along: { x: 1, y: 0 },
+  };
 }
 
 /** Whether two share a point: two convex shapes do unless a line along a side of one of them parts them. */
@@ -18,7 +23,9 @@ export function boxesTouch(a: SlantedBox, b: SlantedBox): boolean {
   const between = { x: b.middle.x - a.middle.x, y: b.middle.y - a.middle.y };
   const reach = a.halfWidth + a.halfHeight + b.halfWidth + b.halfHeight;
   if (Math.abs(between.x) > reach || Math.abs(between.y) > reach) return false;
-  return [a.along, across(a.along), b.along, across(b.along)].every((axis) => Math.abs(dot(between, axis)) < extent(a, axis) + extent(b, axis));
+  return [a.along, across(a.along), b.along, across(b.along)].every(
+    (axis) => Math.abs(dot(between, axis)) < extent(a, axis) + extent(b, axis),
+  );
 }
 
 function across({ x, y }: Point): Point {

@@ -70,32 +70,42 @@ describe('a stage', () => {
       expect(box.x).toBeGreaterThanOrEqual(0);
       expect(rightOf(box)).toBeLessThanOrEqual(change.width);
       expect(bottomOf(box)).toBeLessThanOrEqual(change.height);
-      for (const other of boxes.slice(i + 1)) expect(overlaps(box, other), `${JSON.stringify(box)} and ${JSON.stringify(other)}`).toBe(false);
+      for (const other of boxes.slice(i + 1))
+        expect(overlaps(box, other), `${JSON.stringify(box)} and ${JSON.stringify(other)}`).toBe(false);
     });
   });
 
-  test.each(WIDE)('[R2] ways run in lanes and gutters, never over a box: $brokers brokers at $width x $height', (change) => {
-    const layout = layoutStage(inputOf(change));
-    const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
-    for (const [from, to, kind] of pairsOf(layout)) {
-      const route = routeOf(layout, from, to, kind);
-      if (route === null) continue;
-      for (const point of route.track.points) {
-        const inside = solid.find((box) => point.x > box.x + 1 && point.x < rightOf(box) - 1 && point.y > box.y + 1 && point.y < bottomOf(box) - 1);
-        expect(inside, `${from} to ${to} at ${point.x}, ${point.y}`).toBeUndefined();
+  test.each(WIDE)(
+    '[R2] ways run in lanes and gutters, never over a box: $brokers brokers at $width x $height',
+    (change) => {
+      const layout = layoutStage(inputOf(change));
+      const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
+      for (const [from, to, kind] of pairsOf(layout)) {
+        const route = routeOf(layout, from, to, kind);
+        if (route === null) continue;
+        for (const point of route.track.points) {
+          const inside = solid.find(
+            (box) =>
+              point.x > box.x + 1 && point.x < rightOf(box) - 1 && point.y > box.y + 1 && point.y < bottomOf(box) - 1,
+          );
+          expect(inside, `${from} to ${to} at ${point.x}, ${point.y}`).toBeUndefined();
+        }
       }
-    }
-  });
+    },
+  );
 
-  test.each(WIDE)('[R2] a tag beside a packet never stands over a card or a client: $brokers brokers at $width x $height', (change) => {
-    const layout = layoutStage(inputOf(change));
-    const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
-    for (const [from, to, kind] of pairsOf(layout)) {
-      const route = routeOf(layout, from, to, kind);
-      if (route === null || route.tagRoom === null || route.tag !== 'beside') continue;
-      for (const box of solid) expect(overlaps(route.tagRoom, box, 3), `${from} to ${to}`).toBe(false);
-    }
-  });
+  test.each(WIDE)(
+    '[R2] a tag beside a packet never stands over a card or a client: $brokers brokers at $width x $height',
+    (change) => {
+      const layout = layoutStage(inputOf(change));
+      const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
+      for (const [from, to, kind] of pairsOf(layout)) {
+        const route = routeOf(layout, from, to, kind);
+        if (route === null || route.tagRoom === null || route.tag !== 'beside') continue;
+        for (const box of solid) expect(overlaps(route.tagRoom, box, 3), `${from} to ${to}`).toBe(false);
+      }
+    },
+  );
 
   test('[R3] everybody can reach everybody he speaks with', () => {
     const layout = layoutStage(inputOf({ width: 1120, height: 712, brokers: 6, producers: 2, consumers: 2 }));
@@ -146,7 +156,12 @@ describe('a stage', () => {
       const route = routeOf(layout, from, to, kind);
       expect(route, `${from} to ${to}`).not.toBeNull();
       for (const point of route?.track.points ?? []) {
-        expect(solid.some((box) => point.x > box.x + 1 && point.x < rightOf(box) - 1 && point.y > box.y + 1 && point.y < bottomOf(box) - 1)).toBe(false);
+        expect(
+          solid.some(
+            (box) =>
+              point.x > box.x + 1 && point.x < rightOf(box) - 1 && point.y > box.y + 1 && point.y < bottomOf(box) - 1,
+          ),
+        ).toBe(false);
       }
     }
   });
@@ -178,9 +193,11 @@ type Pair = readonly [from: string, to: string, kind: 'fetch' | 'control' | 'zk'
 function pairsOf(layout: StageLayout): Pair[] {
   const pairs: Pair[] = [];
   for (const a of layout.cards) {
-    for (const b of layout.cards) if (a.host !== b.host) pairs.push([a.host, b.host, 'fetch'], [a.host, b.host, 'control']);
+    for (const b of layout.cards)
+      if (a.host !== b.host) pairs.push([a.host, b.host, 'fetch'], [a.host, b.host, 'control']);
     for (const server of layout.servers) pairs.push([a.host, server.host, 'zk'], [server.host, a.host, 'zk']);
-    for (const box of [...layout.left.boxes, ...layout.admins]) pairs.push([box.host, a.host, 'produce'], [a.host, box.host, 'produce']);
+    for (const box of [...layout.left.boxes, ...layout.admins])
+      pairs.push([box.host, a.host, 'produce'], [a.host, box.host, 'produce']);
     for (const box of layout.right.boxes) pairs.push([box.host, a.host, 'fetch'], [a.host, box.host, 'fetch']);
   }
   return pairs;
@@ -191,21 +208,31 @@ test.each([
   [5, 0, 0],
   [0, 9, 5],
   [6, 6, 9],
-])('[R6] of %i producers and %i consumers a phone only counts %i, and shows the others in order', (producers, consumers, hiddenCount) => {
-  const { left, right } = layoutStage(inputOf({ width: 390, height: 460, brokers: 3, producers, consumers }));
-  const places = [left, right].flatMap((side) => side.boxes.map((box) => box.x));
-  expect(places).toHaveLength(producers + consumers - hiddenCount);
-  expect(places).toEqual(places.toSorted((a, b) => a - b));
-  for (const side of [left, right]) expect(side.more === undefined).toBe(side.hiddenCount === 0);
-});
+])(
+  '[R6] of %i producers and %i consumers a phone only counts %i, and shows the others in order',
+  (producers, consumers, hiddenCount) => {
+    const { left, right } = layoutStage(inputOf({ width: 390, height: 460, brokers: 3, producers, consumers }));
+    const places = [left, right].flatMap((side) => side.boxes.map((box) => box.x));
+    expect(places).toHaveLength(producers + consumers - hiddenCount);
+    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    for (const side of [left, right]) expect(side.more === undefined).toBe(side.hiddenCount === 0);
+  },
+);
 
-test.each([282, 395, 514])('[R11] on a phone’s stage of %i a lesson’s number stands below the tags of a tank, within its card', (height) => {
-  const layout = layoutStage(inputOf({ width: 390, height, brokers: 2 }));
-  const [mark] = placeLessonMarks(layout, [{ number: 1, target: { kind: 'partition', host: 'b1', key: layout.card.slots[0]?.key ?? '' } }]);
-  const y = (mark?.y ?? NaN) - (layout.cards[0]?.y ?? NaN);
-  expect(y - MARK_RADIUS).toBeGreaterThan(layout.card.tankTop + layout.card.tankHeight);
-  expect(y + MARK_RADIUS).toBeLessThanOrEqual(layout.card.beliefHeight > 0 ? layout.card.beliefTop : layout.card.height);
-});
+test.each([282, 395, 514])(
+  '[R11] on a phone’s stage of %i a lesson’s number stands below the tags of a tank, within its card',
+  (height) => {
+    const layout = layoutStage(inputOf({ width: 390, height, brokers: 2 }));
+    const [mark] = placeLessonMarks(layout, [
+      { number: 1, target: { kind: 'partition', host: 'b1', key: layout.card.slots[0]?.key ?? '' } },
+    ]);
+    const y = (mark?.y ?? NaN) - (layout.cards[0]?.y ?? NaN);
+    expect(y - MARK_RADIUS).toBeGreaterThan(layout.card.tankTop + layout.card.tankHeight);
+    expect(y + MARK_RADIUS).toBeLessThanOrEqual(
+      layout.card.beliefHeight > 0 ? layout.card.beliefTop : layout.card.height,
+    );
+  },
+);
 
 test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
   const layout = layoutStage(inputOf({ width: 390, height: 370, brokers: 3, producers: 1, consumers: 3 }));
@@ -221,41 +248,54 @@ test.each([
   [360, 249],
   [320, 229],
   [800, 200],
-])('[R6] a phone’s stage of %i by %i fits its frame, with a tank on each broker, every way and every client', (width, height) => {
-  const size = fitStage(inputOf({ width, height, brokers: 3 }));
-  expect(size.width * size.scale).toBeLessThanOrEqual(width);
-  expect(size.height * size.scale).toBeCloseTo(height);
-  expect(size.scale === 1).toBe(height >= 282);
-  for (const brokers of [3, 6, 12]) {
-    const layout = layoutStage(inputOf({ ...size, brokers }));
-    expect([...layout.left.boxes, ...layout.right.boxes]).toHaveLength(2);
-    for (const box of boxesOf(layout)) expect(bottomOf(box)).toBeLessThanOrEqual(size.height);
-  }
-  const layout = layoutStage(inputOf({ ...size, brokers: 3 }));
-  expect(layout.card.slots).toHaveLength(1);
-  expect(layout.card.rows).toBeGreaterThanOrEqual(4);
-  for (const pair of pairsOf(layout)) expect(routeOf(layout, ...pair), pair.join(' ')).not.toBeNull();
-});
+])(
+  '[R6] a phone’s stage of %i by %i fits its frame, with a tank on each broker, every way and every client',
+  (width, height) => {
+    const size = fitStage(inputOf({ width, height, brokers: 3 }));
+    expect(size.width * size.scale).toBeLessThanOrEqual(width);
+    expect(size.height * size.scale).toBeCloseTo(height);
+    expect(size.scale === 1).toBe(height >= 282);
+    for (const brokers of [3, 6, 12]) {
+      const layout = layoutStage(inputOf({ ...size, brokers }));
+      expect([...layout.left.boxes, ...layout.right.boxes]).toHaveLength(2);
+      for (const box of boxesOf(layout)) expect(bottomOf(box)).toBeLessThanOrEqual(size.height);
+    }
+    const layout = layoutStage(inputOf({ ...size, brokers: 3 }));
+    expect(layout.card.slots).toHaveLength(1);
+    expect(layout.card.rows).toBeGreaterThanOrEqual(4);
+    for (const pair of pairsOf(layout)) expect(routeOf(layout, ...pair), pair.join(' ')).not.toBeNull();
+  },
+);
 
 test.each([
   [390, 503, 3.9],
   [375, 394, 2.4],
-])('[R17] on a phone’s stage of %i by %i, 12 brokers of up to 200 replicas have cells of %d px or more', (width, height, least) => {
-  expect(layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width).toBeGreaterThanOrEqual(least);
-});
+])(
+  '[R17] on a phone’s stage of %i by %i, 12 brokers of up to 200 replicas have cells of %d px or more',
+  (width, height, least) => {
+    expect(
+      layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width,
+    ).toBeGreaterThanOrEqual(least);
+  },
+);
 
 test.each([
   [960, 280, 1, 1],
   [1024, 305, 1, 1],
   [960, 280, 2, 0],
   [960, 230, 1, 0],
-])('[R20] a low stage of %i by %i shows its %i producers, and %i admin clients in the room that they leave', (width, height, producers, admins) => {
-  const layout = layoutStage(inputOf({ width, height, brokers: 3, producers }));
-  expect(layout.left.boxes).toHaveLength(producers);
-  expect(layout.admins).toHaveLength(admins);
-  const boxes = boxesOf(layout);
-  expect(boxes.filter((box) => bottomOf(box) > height || boxes.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
-});
+])(
+  '[R20] a low stage of %i by %i shows its %i producers, and %i admin clients in the room that they leave',
+  (width, height, producers, admins) => {
+    const layout = layoutStage(inputOf({ width, height, brokers: 3, producers }));
+    expect(layout.left.boxes).toHaveLength(producers);
+    expect(layout.admins).toHaveLength(admins);
+    const boxes = boxesOf(layout);
+    expect(
+      boxes.filter((box) => bottomOf(box) > height || boxes.some((other) => other !== box && overlaps(box, other))),
+    ).toEqual([]);
+  },
+);
 
 test('[R11] between a topic’s name and its cells there is room for the ring around one', () => {
   const { field } = layoutStage(inputOf({ width: 960, height: 280, brokers: 3 })).card;
@@ -268,21 +308,30 @@ test.each([
   [1036, 245, 3],
   [960, 290, 6],
   [1109, 170, 12],
-])('[R5] a wide stage of %i by %i is too low for %i cards, and is drawn smaller until each has room for its head', (width, height, brokers) => {
-  const input = inputOf({ width, height, brokers, partitions: 6 });
-  const size = fitStage(input);
-  expect([layoutStage(input).card.height < 60, layoutStage({ ...input, ...size }).card.height >= 60]).toEqual([true, true]);
-  expect([size.width * size.scale <= width, size.height * size.scale <= height]).toEqual([true, true]);
-  expect(fitStage({ ...input, height: 420 }).scale).toBe(1);
-});
+])(
+  '[R5] a wide stage of %i by %i is too low for %i cards, and is drawn smaller until each has room for its head',
+  (width, height, brokers) => {
+    const input = inputOf({ width, height, brokers, partitions: 6 });
+    const size = fitStage(input);
+    expect([layoutStage(input).card.height < 60, layoutStage({ ...input, ...size }).card.height >= 60]).toEqual([
+      true,
+      true,
+    ]);
+    expect([size.width * size.scale <= width, size.height * size.scale <= height]).toEqual([true, true]);
+    expect(fitStage({ ...input, height: 420 }).scale).toBe(1);
+  },
+);
 
 test('[R1] the number that a lesson puts on ZooKeeper is whole on a low phone', () => {
-  const [mark] = placeLessonMarks(layoutStage(inputOf({ width: 320, height: 282, brokers: 3 })), [{ number: 1, target: { kind: 'zookeeper' } }]);
+  const [mark] = placeLessonMarks(layoutStage(inputOf({ width: 320, height: 282, brokers: 3 })), [
+    { number: 1, target: { kind: 'zookeeper' } },
+  ]);
   expect(Math.min(mark?.x ?? 0, mark?.y ?? 0)).toBeGreaterThanOrEqual(MARK_RADIUS);
 });
 
 test('[R20] the lanes of a low stage make room for a legend that is asked for', () => {
   const input = inputOf({ width: 960, height: 420, brokers: 3 });
-  const roomBelow = (isLegendAsked: boolean): number => 420 - Math.max(...(layoutStage({ ...input, isLegendAsked }).lanes[0]?.producers ?? []));
+  const roomBelow = (isLegendAsked: boolean): number =>
+    420 - Math.max(...(layoutStage({ ...input, isLegendAsked }).lanes[0]?.producers ?? []));
   expect(roomBelow(true) - roomBelow(false)).toBe(28);
 });

@@ -43,15 +43,20 @@ export function fitStage(input: StageInput): Frame & { readonly scale: number } 
 }
 
 function fitWide(input: StageInput): Frame & { readonly scale: number } {
-  const at = (scale: number): Frame => ({ width: Math.floor(input.width / scale), height: Math.floor(input.height / scale) });
+  const at = (scale: number): Frame => ({
+    width: Math.floor(input.width / scale),
+    height: Math.floor(input.height / scale),
+  });
   // Only the height of the cards is asked, which partitions have no say in.
-  const holds = (scale: number): boolean => layoutStage({ ...input, ...at(scale), partitions: [] }).card.height >= LEAST_CARD_HEIGHT;
+  const holds = (scale: number): boolean =>
+    layoutStage({ ...input, ...at(scale), partitions: [] }).card.height >= LEAST_CARD_HEIGHT;
   const scale = SCALES.find(holds) ?? LEAST_SCALE;
   return scale === 1 ? { width: input.width, height: input.height, scale } : { ...at(scale), scale };
 }
 
 export function layoutStage(input: StageInput): StageLayout {
-  if (input.width < PHONE_WIDTH) return input.brokers.length < CROWD && hasRoomSideBySide(input) ? layoutPhone(input) : layoutPhoneCrowd(input);
+  if (input.width < PHONE_WIDTH)
+    return input.brokers.length < CROWD && hasRoomSideBySide(input) ? layoutPhone(input) : layoutPhoneCrowd(input);
   return input.brokers.length >= CROWD ? layoutCrowd(input) : layoutWide(input);
 }
 
@@ -62,7 +67,8 @@ interface Columns extends Omit<Grid, 'rows'> {
 }
 
 function layoutWide(input: StageInput): StageLayout {
-  const { margin, sideWidth, gutter } = input.width >= 1000 ? SIDES.roomy : input.brokers.length <= 3 ? SIDES.close : SIDES.narrow;
+  const { margin, sideWidth, gutter } =
+    input.width >= 1000 ? SIDES.roomy : input.brokers.length <= 3 ? SIDES.close : SIDES.narrow;
   const middle = { x: margin + sideWidth + gutter, width: input.width - 2 * (margin + sideWidth + gutter) };
   const hasLegend = input.height >= LEAST_FOR_LEGEND;
   const legendHeight = hasLegend || input.isLegendAsked === true ? LEGEND : 0;
@@ -70,12 +76,28 @@ function layoutWide(input: StageInput): StageLayout {
   const top = STRIP_TOP + STRIP_HEIGHT + TOP_LANES;
   const laneCount = lanesNeeded(input, grid);
   const laneHeight = 14 + laneCount.total * LANE;
-  const rows = bandsOf(grid.rowCount, { from: top, length: input.height - top - legendHeight - laneHeight, gap: laneHeight, align: 0 });
+  const rows = bandsOf(grid.rowCount, {
+    from: top,
+    length: input.height - top - legendHeight - laneHeight,
+    gap: laneHeight,
+    align: 0,
+  });
   const { from: x, to, size } = grid.columns;
-  const card = layoutCard({ width: size, height: rows.size, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus });
+  const card = layoutCard({
+    width: size,
+    height: rows.size,
+    partitions: input.partitions,
+    loads: topicLoads(input.partitions),
+    focus: input.focus,
+  });
   // Sessions of a second row go up beside the first card, and still end at the strip.
   const beside = grid.rowCount > 1 ? SESSION_CHANNEL : 0;
-  const strip = layoutStrip({ x: x - beside, width: to - x + 2 * beside, servers: input.servers, greatest: input.width - 2 * MARGIN });
+  const strip = layoutStrip({
+    x: x - beside,
+    width: to - x + 2 * beside,
+    servers: input.servers,
+    greatest: input.width - 2 * MARGIN,
+  });
   // Ways run between the cards and these columns, so beside them there is room down to the legend.
   const sideRoom = { y: top + 36, height: input.height - LEGEND - 2 - top - 36 };
   const above = sideRoom.y - STRIP_TOP - STRIP_HEIGHT - 6;
@@ -97,16 +119,26 @@ function layoutWide(input: StageInput): StageLayout {
     controlLaneY: top - 15,
     sessionTextY: STRIP_TOP + STRIP_HEIGHT + 17,
     lanes: range(grid.rowCount).map((row) => lanesBelow(rows.at(row) + rows.size, laneCount)),
-    legend: hasLegend ? { x, y: input.height - LEGEND, width: input.width - x - MARGIN - ZOOM_BUTTONS, height: LEGEND } : null,
+    legend: hasLegend
+      ? { x, y: input.height - LEGEND, width: input.width - x - MARGIN - ZOOM_BUTTONS, height: LEGEND }
+      : null,
   };
 }
 
 /** Producers, and below them the admin clients, unless those would take a producer's place. */
-function layoutLeft({ producers, admins }: StageInput, room: Rect, above: number): Pick<StageLayout, 'left' | 'admins'> {
+function layoutLeft(
+  { producers, admins }: StageInput,
+  room: Rect,
+  above: number,
+): Pick<StageLayout, 'left' | 'admins'> {
   const alone = layoutColumn(producers, room, above);
   const left = layoutColumn(producers, { ...room, height: room.height - admins.length * (ADMIN_HEIGHT + 10) }, above);
   if (alone.hiddenCount < left.hiddenCount) return { left: alone, admins: [] };
-  const { at, size } = bandsFrom(admins.length, { from: left.add.y + left.add.height + 16, size: ADMIN_HEIGHT, gap: 10 });
+  const { at, size } = bandsFrom(admins.length, {
+    from: left.add.y + left.add.height + 16,
+    size: ADMIN_HEIGHT,
+    gap: 10,
+  });
   return { left, admins: admins.map((host, i) => ({ ...room, host, y: at(i), height: size })) };
 }
 
@@ -119,7 +151,12 @@ function layoutColumns(count: number, middle: Middle): Columns {
 
 function columnsOf(columnCount: number, rowCount: number, middle: Middle): Columns {
   const gap = columnCount === 1 ? 0 : columnCount <= 3 ? clamp(Math.floor(middle.width / 13), 34, 78) : 18;
-  return { columnCount, rowCount, gap, columns: bandsOf(columnCount, { from: middle.x, length: middle.width, gap, greatest: GREATEST_CARD }) };
+  return {
+    columnCount,
+    rowCount,
+    gap,
+    columns: bandsOf(columnCount, { from: middle.x, length: middle.width, gap, greatest: GREATEST_CARD }),
+  };
 }
 
 interface LaneCount {

@@ -24,7 +24,13 @@ export function layoutStrip(input: {
   const top = input.top ?? STRIP_TOP;
   const strip = { x, y: top, width, height: STRIP_HEIGHT };
   const places = bandsFrom(input.servers.length, { from: x + STRIP_LABEL, size: serverWidth, gap: 6 });
-  const servers = input.servers.map((host, i) => ({ host, x: places.at(i), y: top + 10, width: serverWidth, height: 34 }));
+  const servers = input.servers.map((host, i) => ({
+    host,
+    x: places.at(i),
+    y: top + 10,
+    width: serverWidth,
+    height: 34,
+  }));
   const truthX = places.to + 20;
   return { strip, servers, truth: { x: truthX, y: top, width: x + width - 12 - truthX, height: STRIP_HEIGHT } };
 }

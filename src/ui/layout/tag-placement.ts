@@ -35,7 +35,10 @@ const BESIDE = 11;
 const MOST_TAGS = 40;
 
 /** Tags in the first place of each that is free. A tag that finds none is left out: it never covers text or another tag. */
-export function placeTags(wishes: readonly TagWish[], { mostInLane = MOST_TAGS, texts = [] }: TagLimits = {}): PlacedTag[] {
+export function placeTags(
+  wishes: readonly TagWish[],
+  { mostInLane = MOST_TAGS, texts = [] }: TagLimits = {},
+): PlacedTag[] {
   const placed: PlacedTag[] = [];
   const inOrder = wishes
     .filter((wish) => wish.tag !== 'none')
@@ -70,11 +73,18 @@ function rectOf(wish: TagWish, place: TagPlace): Rect | null {
   if (room === null || width > room.width) return null;
   if (place === 'above') {
     const spared = Math.min(CARD_EDGE, (room.width - width) / 2);
-    return { x: clamp(at.x - width / 2, room.x + spared, room.x + room.width - spared - width), y: room.y, width, height: TAG_HEIGHT };
+    return {
+      x: clamp(at.x - width / 2, room.x + spared, room.x + room.width - spared - width),
+      y: room.y,
+      width,
+      height: TAG_HEIGHT,
+    };
   }
   if (Math.abs(at.y - (room.y + room.height / 2)) > 2) return null;
   const x = place === 'right' ? at.x + BESIDE : at.x - BESIDE - width;
-  return x < room.x || x + width > room.x + room.width ? null : { x, y: at.y - TAG_HEIGHT / 2, width, height: TAG_HEIGHT };
+  return x < room.x || x + width > room.x + room.width
+    ? null
+    : { x, y: at.y - TAG_HEIGHT / 2, width, height: TAG_HEIGHT };
 }
 
 function packetRect(at: Point): Rect {

@@ -43,7 +43,10 @@ export function windowBase(greatestEnd: number, rows: number, water: number): nu
 }
 
 /** The window from `base` on that holds the newest record of the longest replica: where that is too far up, the dry middle is folded. */
-export function windowFrom(base: number, { greatestEnd, rows }: { readonly greatestEnd: number; readonly rows: number }): TankWindow {
+export function windowFrom(
+  base: number,
+  { greatestEnd, rows }: { readonly greatestEnd: number; readonly rows: number },
+): TankWindow {
   const hidden = unfoldedBase(greatestEnd, rows) - base;
   const first = base + wetRowsOf(rows) + (rows < LEAST_FOR_FIRST_DRY ? 0 : 1);
   return { base, rows, fold: hidden > 0 ? { first, end: first + 1 + hidden } : null };
@@ -57,7 +60,10 @@ export function tankWindow(greatestEnd: number, rows: number, water: number): Ta
  * The shared window, unless this replica's water would sink in it, as it lags or has not heard the high watermark yet. Then its lower rows are its own:
  * water, and a fold above. Its end stays where the shared window has it, or in the second row when that is out of sight, also where it has no water at all.
  */
-export function ownWindow(shared: TankWindow, replica: Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'logEndOffset'>): TankWindow {
+export function ownWindow(
+  shared: TankWindow,
+  replica: Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'logEndOffset'>,
+): TankWindow {
   const { base, rows, fold } = shared;
   const { logStartOffset, highWatermark, logEndOffset } = replica;
   const wetRows = Math.min(highWatermark, Math.max(1, Math.min(wetRowsOf(rows) - 1, logEndOffset - base - 2)));
@@ -68,7 +74,13 @@ export function ownWindow(shared: TankWindow, replica: Pick<ReplicaView, 'logSta
   if (highWatermark - base >= wetRows) return shared;
   const own = highWatermark - wetRows;
   const isInFold = fold !== null && logEndOffset > fold.first;
-  return { base: own, rows, fold: isInFold ? { first: fold.first - base + own, end: fold.end } : { first: highWatermark, end: base + wetRows + 1 } };
+  return {
+    base: own,
+    rows,
+    fold: isInFold
+      ? { first: fold.first - base + own, end: fold.end }
+      : { first: highWatermark, end: base + wetRows + 1 },
+  };
 }
 
 /** How many rows above offset 0 an offset stands: as many as it says, unless some below it are folded. */
@@ -85,7 +97,10 @@ export function offsetInRow({ base, fold }: TankWindow, row: number): number | n
 }
 
 /** The leader epoch of the record at `offset`; 0 when the cache is empty. */
-export function epochAt(epochs: readonly { readonly epoch: number; readonly startOffset: number }[], offset: number): number {
+export function epochAt(
+  epochs: readonly { readonly epoch: number; readonly startOffset: number }[],
+  offset: number,
+): number {
   let epoch = epochs[0]?.epoch ?? 0;
   for (const span of epochs) {
     if (span.startOffset > offset) break;
@@ -118,15 +133,26 @@ interface Cluster {
 /**
  * The same as near to the wishes as can be: those that want one place stand around it, none far from it. All between `highest` and `lowest`, where there is room.
  */
-export function centreLabels(wished: readonly number[], bounds: { readonly apart: number; readonly highest: number; readonly lowest: number }): number[] {
+export function centreLabels(
+  wished: readonly number[],
+  bounds: { readonly apart: number; readonly highest: number; readonly lowest: number },
+): number[] {
   const { apart, highest, lowest } = bounds;
-  const startOf = ({ count, sum }: Cluster): number => Math.max(highest, Math.min(lowest - (count - 1) * apart, sum / count));
+  const startOf = ({ count, sum }: Cluster): number =>
+    Math.max(highest, Math.min(lowest - (count - 1) * apart, sum / count));
   const clusters: Cluster[] = [];
   for (const wish of wished) {
     let cluster: Cluster = { count: 1, sum: wish };
-    for (let before = clusters.at(-1); before !== undefined && startOf(before) + before.count * apart > startOf(cluster); before = clusters.at(-1)) {
+    for (
+      let before = clusters.at(-1);
+      before !== undefined && startOf(before) + before.count * apart > startOf(cluster);
+      before = clusters.at(-1)
+    ) {
       clusters.pop();
-      cluster = { count: before.count + cluster.count, sum: before.sum + cluster.sum - before.count * apart * cluster.count };
+      cluster = {
+        count: before.count + cluster.count,
+        sum: before.sum + cluster.sum - before.count * apart * cluster.count,
+      };
     }
     clusters.push(cluster);
   }
@@ -155,7 +181,9 @@ export function placeTankTags<Tag extends { readonly at: number }>(
   const [highest, lowest] = [tank.top + TAG_INSET, bottom - TAG_INSET];
   const fitting = Math.max(LEAST_TAGS, Math.floor((lowest - highest) / TANK_TAG_HEIGHT) + 1);
   const inOrder = tags.slice(0, fitting).sort((a, b) => b.at - a.at);
-  const levels = inOrder.map(({ at }) => clamp(bottom - ((levelOf(window, at) - window.base) * tank.height) / window.rows, tank.top, bottom));
+  const levels = inOrder.map(({ at }) =>
+    clamp(bottom - ((levelOf(window, at) - window.base) * tank.height) / window.rows, tank.top, bottom),
+  );
   const heights = centreLabels(levels, { apart: TANK_TAG_HEIGHT, highest, lowest });
   return inOrder.map((tag, i) => ({ tag, level: levels[i] ?? bottom, y: heights[i] ?? lowest }));
 }

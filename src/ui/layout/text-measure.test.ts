@@ -37,7 +37,8 @@ describe('a canvas that measures', () => {
 
   test('[R21] gives way to a new one before it holds too many texts', () => {
     const { measure, asked } = countedMeasure();
-    for (let length = 1; length <= MOST_MEASURED + 2; length++) expect(measure('a'.repeat(length), STYLE)).toBe(10 * length);
+    for (let length = 1; length <= MOST_MEASURED + 2; length++)
+      expect(measure('a'.repeat(length), STYLE)).toBe(10 * length);
     expect(asked.map((texts) => texts.length)).toEqual([MOST_MEASURED, 2]);
   });
 });

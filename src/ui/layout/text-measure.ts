@@ -64,7 +64,11 @@ export function canvasMeasure(fontOf: (style: TextStyle) => string, newRuler: ()
  * A name like `cooperative-12` or `lines-gzip`, cut before its end where it is wider than `room`: the end tells it from its neighbours. In less room
  * still, the end alone.
  */
-export function fitName(name: string, style: TextStyle, room: { readonly width: number; readonly measure: Measure }): string {
+export function fitName(
+  name: string,
+  style: TextStyle,
+  room: { readonly width: number; readonly measure: Measure },
+): string {
   const end = /-[^-]{1,6}$/.exec(name)?.[0] ?? '';
   if (end === '' || room.measure(name, style) <= room.width) return fitText(name, style, room);
   const left = room.width - room.measure(end, style);
@@ -73,7 +77,11 @@ export function fitName(name: string, style: TextStyle, room: { readonly width: 
 }
 
 /** The text, cut with an ellipsis where it is wider than `room`. */
-export function fitText(text: string, style: TextStyle, room: { readonly width: number; readonly measure: Measure }): string {
+export function fitText(
+  text: string,
+  style: TextStyle,
+  room: { readonly width: number; readonly measure: Measure },
+): string {
   if (room.measure(text, style) <= room.width) return text;
   const letters = [...text];
   let low = 0;

@@ -51,7 +51,11 @@ export function ticksOf(window: TimeWindow, x0: number, x1: number): Tick[] {
   const ticks: Tick[] = [];
   for (let i = Math.ceil(window.fromUs / minor); i * minor <= window.toUs; i++) {
     const atUs = i * minor;
-    ticks.push({ atUs, x: scale(atUs), label: i % 5 === 0 ? clockText(atUs, major < SECOND_US ? 'tenths' : 'seconds') : null });
+    ticks.push({
+      atUs,
+      x: scale(atUs),
+      label: i % 5 === 0 ? clockText(atUs, major < SECOND_US ? 'tenths' : 'seconds') : null,
+    });
   }
   return ticks;
 }
@@ -120,8 +124,14 @@ export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: nu
     const centred = Math.max(x0, Math.min(x1 - wish.width, wish.x - wish.width / 2));
     const aside = (wish.stepsAside === true ? taken : [])
       .flatMap(({ from, to }) => [from - LABEL_GAP - wish.width, to + LABEL_GAP])
-      .filter((left) => left >= Math.max(x0, wish.x - wish.width - MARK_REACH) && left <= Math.min(x1 - wish.width, wish.x + MARK_REACH));
-    const x = [centred, ...aside].find((left) => taken.every(({ from, to }) => left <= from - LABEL_GAP - wish.width || left >= to + LABEL_GAP));
+      .filter(
+        (left) =>
+          left >= Math.max(x0, wish.x - wish.width - MARK_REACH) &&
+          left <= Math.min(x1 - wish.width, wish.x + MARK_REACH),
+      );
+    const x = [centred, ...aside].find((left) =>
+      taken.every(({ from, to }) => left <= from - LABEL_GAP - wish.width || left >= to + LABEL_GAP),
+    );
     if (x === undefined) continue;
     spots[i] = { x };
     taken.push({ from: x, to: x + wish.width });
@@ -134,7 +144,9 @@ const CLEAR_GAP = 20;
 
 /** Where a stroke parts two labels. */
 export function partingsOf(wishes: readonly LabelWish[], spots: readonly (LabelSpot | null)[]): number[] {
-  const taken = spots.flatMap((spot, i) => (spot === null ? [] : [{ from: spot.x, to: spot.x + (wishes[i]?.width ?? 0) }])).sort((a, b) => a.from - b.from);
+  const taken = spots
+    .flatMap((spot, i) => (spot === null ? [] : [{ from: spot.x, to: spot.x + (wishes[i]?.width ?? 0) }]))
+    .sort((a, b) => a.from - b.from);
   return taken.flatMap(({ to }, i) => {
     const gap = (taken[i + 1]?.from ?? Infinity) - to;
     return gap < CLEAR_GAP ? [to + gap / 2] : [];

@@ -37,7 +37,10 @@ function roundCorner(before: Point, corner: Point, after: Point, wished: number)
   for (let step = 0; step <= CORNER_STEPS; step++) {
     const t = step / CORNER_STEPS;
     const u = 1 - t;
-    points.push({ x: u * u * enter.x + 2 * u * t * corner.x + t * t * leave.x, y: u * u * enter.y + 2 * u * t * corner.y + t * t * leave.y });
+    points.push({
+      x: u * u * enter.x + 2 * u * t * corner.x + t * t * leave.x,
+      y: u * u * enter.y + 2 * u * t * corner.y + t * t * leave.y,
+    });
   }
   return points;
 }
@@ -48,7 +51,9 @@ function distance(a: Point, b: Point): number {
 
 function towards(from: Point, to: Point, by: number): Point {
   const whole = distance(from, to);
-  return whole === 0 ? from : { x: from.x + ((to.x - from.x) / whole) * by, y: from.y + ((to.y - from.y) / whole) * by };
+  return whole === 0
+    ? from
+    : { x: from.x + ((to.x - from.x) / whole) * by, y: from.y + ((to.y - from.y) / whole) * by };
 }
 
 function measured(points: readonly Point[]): Track {
@@ -104,7 +109,9 @@ export function reversed(track: Track): Track {
 /** The track as SVG path data. */
 export function trackPath(track: Track): string {
   const path = d3Path();
-  track.points.forEach((point, i) => (i === 0 ? path.moveTo(round(point.x), round(point.y)) : path.lineTo(round(point.x), round(point.y))));
+  track.points.forEach((point, i) =>
+    i === 0 ? path.moveTo(round(point.x), round(point.y)) : path.lineTo(round(point.x), round(point.y)),
+  );
   return path.toString();
 }
 

@@ -3,7 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { bottomOf, rightOf, type Rect } from './geometry.ts';
 import { layoutStage } from './stage-layout.ts';
 import type { StageInput } from './stage-types.ts';
-import { GREATEST_ZOOM, movedBy, revealing, shownCard, sightOf, toStage, WHOLE, within, zoomedBy, type Zoom } from './zoom.ts';
+import {
+  GREATEST_ZOOM,
+  movedBy,
+  revealing,
+  shownCard,
+  sightOf,
+  toStage,
+  WHOLE,
+  within,
+  zoomedBy,
+  type Zoom,
+} from './zoom.ts';
 
 const STAGE = { width: 1109, height: 716 };
 const CROWD: StageInput = {
@@ -13,16 +24,30 @@ const CROWD: StageInput = {
   producers: [],
   consumers: [],
   admins: [],
-  partitions: Array.from({ length: 400 }, (_, i) => ({ key: `orders-${i}`, topic: 'orders', partition: i, replicas: [(i % 12) + 1, ((i + 1) % 12) + 1] })),
+  partitions: Array.from({ length: 400 }, (_, i) => ({
+    key: `orders-${i}`,
+    topic: 'orders',
+    partition: i,
+    replicas: [(i % 12) + 1, ((i + 1) % 12) + 1],
+  })),
   focus: 'orders-0',
 };
 
 const zooms = fc
-  .record({ k: fc.double({ min: 1, max: GREATEST_ZOOM, noNaN: true }), x: fc.integer({ min: -9000, max: 900 }), y: fc.integer({ min: -9000, max: 900 }) })
+  .record({
+    k: fc.double({ min: 1, max: GREATEST_ZOOM, noNaN: true }),
+    x: fc.integer({ min: -9000, max: 900 }),
+    y: fc.integer({ min: -9000, max: 900 }),
+  })
   .map((zoom) => within(zoom, STAGE));
 
 function isWithin(part: Rect, room: Rect): boolean {
-  return part.x >= room.x - 0.01 && part.y >= room.y - 0.01 && rightOf(part) <= rightOf(room) + 0.01 && bottomOf(part) <= bottomOf(room) + 0.01;
+  return (
+    part.x >= room.x - 0.01 &&
+    part.y >= room.y - 0.01 &&
+    rightOf(part) <= rightOf(room) + 0.01 &&
+    bottomOf(part) <= bottomOf(room) + 0.01
+  );
 }
 
 describe('what of the stage is in sight', () => {
@@ -31,19 +56,30 @@ describe('what of the stage is in sight', () => {
   test('[R18] is always a part of the stage, however it is moved or zoomed', () => {
     const whole = { x: 0, y: 0, ...STAGE };
     const inStage = (zoom: Zoom): boolean => isWithin(sightOf(zoom, STAGE), whole);
-    expect(holds((zoom) => inStage(zoom) && inStage(zoomedBy(zoom, 1.7, STAGE)) && inStage(movedBy(zoom, { x: 500, y: -400 }, STAGE)))).toBe(true);
+    expect(
+      holds(
+        (zoom) =>
+          inStage(zoom) && inStage(zoomedBy(zoom, 1.7, STAGE)) && inStage(movedBy(zoom, { x: 500, y: -400 }, STAGE)),
+      ),
+    ).toBe(true);
     expect(zoomedBy({ k: 1.2, x: -30, y: -20 }, 0.5, STAGE)).toEqual(WHOLE);
   });
 
   test('[R18] holds what has the focus, and does not move when it did', () => {
     const part = { x: 400, y: 300, width: 60, height: 40 };
     expect(holds((zoom) => isWithin(part, sightOf(revealing(zoom, part, STAGE), STAGE)))).toBe(true);
-    expect(holds((zoom) => !isWithin(part, sightOf(zoom, STAGE)) || Math.abs(revealing(zoom, part, STAGE).x - zoom.x) < 0.01)).toBe(true);
+    expect(
+      holds(
+        (zoom) => !isWithin(part, sightOf(zoom, STAGE)) || Math.abs(revealing(zoom, part, STAGE).x - zoom.x) < 0.01,
+      ),
+    ).toBe(true);
   });
 
   test('[R18] keeps its middle while it is zoomed', () => {
     const middle = { x: STAGE.width / 2, y: STAGE.height / 2 };
-    const [before, after] = [{ k: 2, x: -500, y: -300 }, zoomedBy({ k: 2, x: -500, y: -300 }, 1.5, STAGE)].map((zoom) => toStage(zoom, middle));
+    const [before, after] = [{ k: 2, x: -500, y: -300 }, zoomedBy({ k: 2, x: -500, y: -300 }, 1.5, STAGE)].map((zoom) =>
+      toStage(zoom, middle),
+    );
     expect(after?.x).toBeCloseTo(before?.x ?? 0);
     expect(after?.y).toBeCloseTo(before?.y ?? 0);
   });

@@ -31,11 +31,22 @@ export function shownCard(layout: StageLayout, input: StageInput, k: number): Sh
   if (k === 1) return { card: layout.card, scale: 1 };
   const size = { width: layout.card.width * k, height: layout.card.height * k };
   const oneRow = 2 * CARD_PAD + 116 + input.partitions.length * WIDEST_SLOT;
-  const enough = oneRow <= ENOUGH_FOR_MANY.width ? { width: Math.max(ENOUGH.width, oneRow), height: ENOUGH.height } : ENOUGH_FOR_MANY;
+  const enough =
+    oneRow <= ENOUGH_FOR_MANY.width
+      ? { width: Math.max(ENOUGH.width, oneRow), height: ENOUGH.height }
+      : ENOUGH_FOR_MANY;
   const scale = clamp(Math.min(size.width / enough.width, size.height / enough.height), 1, k);
   const room = { width: size.width / scale, height: size.height / scale };
   if (cardFormAt(layout, k) === 'wide')
-    return { card: layoutCard({ ...room, partitions: input.partitions, loads: topicLoads(input.partitions), focus: input.focus }), scale };
+    return {
+      card: layoutCard({
+        ...room,
+        partitions: input.partitions,
+        loads: topicLoads(input.partitions),
+        focus: input.focus,
+      }),
+      scale,
+    };
   return { card: phoneCard({ ...input, ...room }), scale };
 }
 
@@ -60,7 +71,8 @@ export function toStage(zoom: Zoom, at: Point): Point {
 
 /** Moved as little as it takes to have a part of the stage in sight. */
 export function revealing(zoom: Zoom, part: Rect, stage: { readonly width: number; readonly height: number }): Zoom {
-  const shift = (from: number, size: number, room: number): number => (from < 0 || size > room ? -from : Math.min(0, room - from - size));
+  const shift = (from: number, size: number, room: number): number =>
+    from < 0 || size > room ? -from : Math.min(0, room - from - size);
   return within(
     {
       k: zoom.k,

@@ -38,7 +38,9 @@ export function Handout({ language, words }: HandoutProps) {
               <tr key={i}>
                 <th scope="row">{paper.minutes(starts[i] ?? 0, (starts[i] ?? 0) + row.minutes)}</th>
                 <td>
-                  {lesson === undefined ? null : <b>{`${placeInCourse(lesson)?.number ?? ''} ${lesson.title[language]}`.trim()}</b>}
+                  {lesson === undefined ? null : (
+                    <b>{`${placeInCourse(lesson)?.number ?? ''} ${lesson.title[language]}`.trim()}</b>
+                  )}
                   <span>{row.does[language]}</span>
                 </td>
               </tr>

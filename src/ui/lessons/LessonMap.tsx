@@ -37,7 +37,12 @@ export function LessonMap() {
             <ol>
               {chapter.lessons.map((lesson) => (
                 <li key={lesson.id}>
-                  <MapEntry lesson={lesson} number={placeInCourse(lesson)?.number ?? null} order={order} isFinished={finished.includes(lesson.id)} />
+                  <MapEntry
+                    lesson={lesson}
+                    number={placeInCourse(lesson)?.number ?? null}
+                    order={order}
+                    isFinished={finished.includes(lesson.id)}
+                  />
                 </li>
               ))}
             </ol>
@@ -78,7 +83,9 @@ function MapEntry({ lesson, number, order, isFinished }: MapEntryProps) {
   const [first, second] = order === 'byOrder' ? [lesson.title, lesson.question] : [lesson.question, lesson.title];
   return (
     <button type="button" className={isFinished ? 'lesson-entry finished' : 'lesson-entry'} onClick={open}>
-      <span className="lesson-number">{isFinished ? <Icon name="check" size={12} /> : (number ?? <Icon name="warning" size={12} />)}</span>
+      <span className="lesson-number">
+        {isFinished ? <Icon name="check" size={12} /> : (number ?? <Icon name="warning" size={12} />)}
+      </span>
       <span>
         <b>{inLanguage(first)}</b>
         <span className="dim">{inLanguage(second)}</span>

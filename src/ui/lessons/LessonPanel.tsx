@@ -42,7 +42,13 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
     <header className="lesson-head">
       <div className="lesson-place">
         <span>{place === null ? words.title : words.number(place.number, place.all)}</span>
-        <button type="button" className="btn icon ghost" onClick={guide.leave} aria-label={words.close} title={words.close}>
+        <button
+          type="button"
+          className="btn icon ghost"
+          onClick={guide.leave}
+          aria-label={words.close}
+          title={words.close}
+        >
           <Icon name="cross" size={14} />
         </button>
       </div>
@@ -66,7 +72,9 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
     const newest = body.current?.querySelectorAll('[data-newest]') ?? [];
     if (isVerdictNew) body.current?.scrollTo({ top: 0 });
     // Where the page scrolls in place of the lesson, the verdict may lie above the window.
-    (isVerdictNew ? body.current?.querySelector('.lesson-verdict') : Array.from(newest).at(-1))?.scrollIntoView({ block: 'nearest' });
+    (isVerdictNew ? body.current?.querySelector('.lesson-verdict') : Array.from(newest).at(-1))?.scrollIntoView({
+      block: 'nearest',
+    });
   }, [open.at, isVerdictNew]);
   return (
     <div ref={body} className={isVerdictNew ? 'lesson-body with-verdict' : 'lesson-body'} aria-live="polite">
@@ -101,7 +109,11 @@ function Statements({ open }: { readonly open: OpenLesson }) {
       {texts.map((text, i) => {
         const sentence = say(text);
         return sentence === null || (isSlim && !isOfStep(text)) ? null : (
-          <li key={text.place} data-newest={i === texts.length - 1 ? '' : undefined} className={marks.some(({ number }) => number === i + 1) ? 'marked' : ''}>
+          <li
+            key={text.place}
+            data-newest={i === texts.length - 1 ? '' : undefined}
+            className={marks.some(({ number }) => number === i + 1) ? 'marked' : ''}
+          >
             <span className="lesson-mark" aria-hidden="true">
               {i + 1}
             </span>
@@ -137,7 +149,13 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
         </button>
       )}
       {isLast ? null : (
-        <button type="button" className="btn pri" onClick={guide.next} disabled={!may} title={isPrediction && !may ? words.chooseFirst : undefined}>
+        <button
+          type="button"
+          className="btn pri"
+          onClick={guide.next}
+          disabled={!may}
+          title={isPrediction && !may ? words.chooseFirst : undefined}
+        >
           {isPrediction ? <Icon name="play" size={13} /> : null}
           {isPrediction ? words.begin : words.next}
         </button>

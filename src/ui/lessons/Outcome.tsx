@@ -32,7 +32,8 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
   const say = useSaid(open);
   const came = cameTrue(open);
   const answer = (index: number | null): string => {
-    const text = index === null ? undefined : textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${index}]`);
+    const text =
+      index === null ? undefined : textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${index}]`);
     return text === undefined ? '' : (say(text) ?? '');
   };
   if (open.chosen === null || came === null) return null;
@@ -70,7 +71,8 @@ function Rest({ open }: { readonly open: OpenLesson }) {
   const { lesson, seed } = open;
   const [classSeed, setClassSeed] = useState<number | null>(null);
   const copy = async (): Promise<void> => {
-    if (await copyText(pageAddress() + encodeLessonLink(lesson, classSeed ?? seed))) showNotice({ kind: 'done', text: words.copied });
+    if (await copyText(pageAddress() + encodeLessonLink(lesson, classSeed ?? seed)))
+      showNotice({ kind: 'done', text: words.copied });
   };
   return (
     <>

@@ -12,7 +12,9 @@ export function RecordedBeside({ lesson }: { readonly lesson: Lesson }) {
   return (
     <>
       {lesson.recorded === undefined ? null : <Timeline lesson={lesson} />}
-      {second?.alsoRecorded === undefined ? null : <Timeline lesson={second} title={inLanguage(second.alsoRecorded.title)} />}
+      {second?.alsoRecorded === undefined ? null : (
+        <Timeline lesson={second} title={inLanguage(second.alsoRecorded.title)} />
+      )}
     </>
   );
 }

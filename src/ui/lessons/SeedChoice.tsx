@@ -14,7 +14,10 @@ export function SeedChoice({ words, unchanged, seed, onChange }: SeedChoiceProps
   return (
     <label className="field lesson-seed">
       {words.classSeed}
-      <select value={seed ?? ''} onChange={({ currentTarget: { value } }) => onChange(value === '' ? null : Number(value))}>
+      <select
+        value={seed ?? ''}
+        onChange={({ currentTarget: { value } }) => onChange(value === '' ? null : Number(value))}
+      >
         <option value="">{unchanged}</option>
         {CLASS_SEEDS.map((one) => (
           <option key={one} value={one}>

@@ -56,6 +56,9 @@ function showLesson(): void {
 
 function showCluster(): void {
   const main = document.querySelector<HTMLElement>('.main');
-  main?.style.setProperty('scroll-margin-top', `${document.querySelector<HTMLElement>('.to-lesson')?.offsetHeight ?? 0}px`);
+  main?.style.setProperty(
+    'scroll-margin-top',
+    `${document.querySelector<HTMLElement>('.to-lesson')?.offsetHeight ?? 0}px`,
+  );
   main?.scrollIntoView();
 }

@@ -51,7 +51,12 @@ export function WriteLesson() {
         <button type="button" className="btn" onClick={() => setText(JSON.stringify(ALL_LESSONS[0], null, 2))}>
           {words.template}
         </button>
-        <button type="button" className="btn" disabled={parsed?.ok !== true || isPlaying} onClick={() => send({ type: 'begin', text: read })}>
+        <button
+          type="button"
+          className="btn"
+          disabled={parsed?.ok !== true || isPlaying}
+          onClick={() => send({ type: 'begin', text: read })}
+        >
           <Icon name="play" size={13} />
           {words.check}
         </button>
@@ -72,7 +77,9 @@ export function WriteLesson() {
       ) : check.context.problems.length > 0 ? (
         <Problems problems={check.context.problems} />
       ) : (
-        <p role="status">{check.context.solvedS === null ? words.wellFormed : words.isTrue(check.context.solvedS.toFixed(1))}</p>
+        <p role="status">
+          {check.context.solvedS === null ? words.wellFormed : words.isTrue(check.context.solvedS.toFixed(1))}
+        </p>
       )}
     </Modal>
   );
@@ -89,7 +96,8 @@ function Problems({ problems }: { readonly problems: readonly FoundProblem[] }) 
         <ul className="lesson-problems">
           {problems.map(({ place, reason, seed }) => (
             <li key={`${seed} ${place} ${reason}`}>
-              <code>{seed === null ? place : `${place} (${inLanguage({ en: 'seed', ko: '시드' })} ${seed})`}</code> {reason}
+              <code>{seed === null ? place : `${place} (${inLanguage({ en: 'seed', ko: '시드' })} ${seed})`}</code>{' '}
+              {reason}
             </li>
           ))}
         </ul>

@@ -28,7 +28,9 @@ const KEPT: KeptProgress = {
   read: () => {
     try {
       const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-      return Array.isArray(kept) ? kept.filter((id): id is string => ALL_LESSONS.some((lesson) => lesson.id === id)) : [];
+      return Array.isArray(kept)
+        ? kept.filter((id): id is string => ALL_LESSONS.some((lesson) => lesson.id === id))
+        : [];
     } catch {
       return [];
     }

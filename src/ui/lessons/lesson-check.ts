@@ -19,11 +19,16 @@ interface Found {
 const NOTHING: Found = { seed: null, problems: [], solvedS: null };
 
 type CheckEvent =
-  { readonly type: 'begin'; readonly text: string } | { readonly type: 'changed' } | { readonly type: 'told'; readonly message: FromLessonWorker };
+  | { readonly type: 'begin'; readonly text: string }
+  | { readonly type: 'changed' }
+  | { readonly type: 'told'; readonly message: FromLessonWorker };
 
 /** A Worker of its own plays the lesson; it ends with the state that needs it. */
 const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack, input }) => {
-  const worker = new Worker(new URL('../../playground/workers/lesson-worker.ts', import.meta.url), { type: 'module', name: 'lesson' });
+  const worker = new Worker(new URL('../../playground/workers/lesson-worker.ts', import.meta.url), {
+    type: 'module',
+    name: 'lesson',
+  });
   worker.onmessage = ({ data }: MessageEvent<FromLessonWorker>) => sendBack({ type: 'told', message: data });
   worker.onerror = ({ message }) => {
     sendBack({ type: 'told', message: { type: 'failed', message } });
@@ -50,7 +55,10 @@ export const lessonCheck = setup({
     playing: {
       invoke: { src: 'playing', input: ({ context }) => ({ text: context.text }) },
       on: {
-        told: [{ guard: 'isOver', target: 'over' }, { actions: assign(({ context, event }) => foundAfter(context, event.message)) }],
+        told: [
+          { guard: 'isOver', target: 'over' },
+          { actions: assign(({ context, event }) => foundAfter(context, event.message)) },
+        ],
       },
     },
     over: {},

@@ -5,9 +5,15 @@ import type { DecodedLink } from '../../playground/sharing/shared-run.ts';
 import { guideOf } from './guide.ts';
 
 /** What a link to a lesson opens: its run, for the session to begin with, and the lesson itself once there is a page. */
-export function openLessonAddress(hash: string): { readonly link: DecodedLink; readonly begin: (playground: Playground) => void } {
+export function openLessonAddress(hash: string): {
+  readonly link: DecodedLink;
+  readonly begin: (playground: Playground) => void;
+} {
   const decoded = decodeLessonLink(hash);
   if (!decoded.ok) return { link: decoded, begin: () => undefined };
   const { lesson, seed } = decoded;
-  return { link: { ok: true, run: runOfLesson(lesson, seed) }, begin: (playground) => guideOf(playground).open(lesson, seed, true) };
+  return {
+    link: { ok: true, run: runOfLesson(lesson, seed) },
+    begin: (playground) => guideOf(playground).open(lesson, seed, true),
+  };
 }

@@ -3,7 +3,8 @@ import { canGoOn, type LessonGuide } from '../../playground/lessons/lesson-guide
 import { usePage } from '../app/playground-context.tsx';
 import { useGuide } from './use-lesson.ts';
 
-const HAS_OWN_KEYS = 'input:not([name="prediction"]), select, textarea, dialog, [role="menu"], [role="slider"], [role="radiogroup"], [role="tablist"]';
+const HAS_OWN_KEYS =
+  'input:not([name="prediction"]), select, textarea, dialog, [role="menu"], [role="slider"], [role="radiogroup"], [role="tablist"]';
 
 /** A whole lesson by the keys of a presenter's remote; not while somebody types or moves within a control. A stage that is zoomed takes them first. */
 export function useArrowKeys(): void {
@@ -12,7 +13,15 @@ export function useArrowKeys(): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       const isBusy = event.target instanceof Element && event.target.closest(HAS_OWN_KEYS) !== null;
-      if (isBusy || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || playground.store.getState().look.dialog !== null) return;
+      if (
+        isBusy ||
+        event.defaultPrevented ||
+        event.ctrlKey ||
+        event.metaKey ||
+        event.altKey ||
+        playground.store.getState().look.dialog !== null
+      )
+        return;
       const action = actionOf(event, guide);
       if (action === null) return;
       event.preventDefault();

@@ -75,14 +75,18 @@ export function Popover({ at: origin, title, submenu, children }: PopoverProps) 
   useEffect(() => {
     const items = itemsOf(box.current);
     // A submenu begins with the way back, which leads to the item that opened it.
-    const first = opened === undefined ? items.find((item) => left.current !== undefined && item.dataset['opens'] === left.current) : items[1];
+    const first =
+      opened === undefined
+        ? items.find((item) => left.current !== undefined && item.dataset['opens'] === left.current)
+        : items[1];
     (first ?? items[0])?.focus();
     left.current = opened;
   }, [opened]);
 
   useEffect(() => {
     const onPointerDown = (event: PointerEvent): void => {
-      if (event.target instanceof Node && box.current?.contains(event.target) !== true) changeLook(playground.store, { menu: null });
+      if (event.target instanceof Node && box.current?.contains(event.target) !== true)
+        changeLook(playground.store, { menu: null });
     };
     window.addEventListener('pointerdown', onPointerDown, true);
     return () => window.removeEventListener('pointerdown', onPointerDown, true);
@@ -102,7 +106,9 @@ export function Popover({ at: origin, title, submenu, children }: PopoverProps) 
     const next = moves[event.key];
     const item = items[at];
     // Among chips, which stand side by side, the left arrow leads to the neighbour.
-    const isBack = event.key === 'Escape' || (event.key === 'ArrowLeft' && item?.previousElementSibling?.matches('.cable-chip') !== true);
+    const isBack =
+      event.key === 'Escape' ||
+      (event.key === 'ArrowLeft' && item?.previousElementSibling?.matches('.cable-chip') !== true);
     if (submenu !== undefined && isBack) submenu.onBack();
     else if (event.key === 'Escape' || event.key === 'Tab') close();
     else if (event.key === 'ArrowRight' && item?.dataset['opens'] !== undefined) item.click();
@@ -114,13 +120,27 @@ export function Popover({ at: origin, title, submenu, children }: PopoverProps) 
 
   const whole = submenu === undefined ? title : `${title}: ${submenu.title}`;
   return (
-    <div ref={box} className="menu" role="menu" aria-label={whole} onKeyDown={onKeyDown} style={place === null ? { left: 0, top: 0, opacity: 0 } : place}>
+    <div
+      ref={box}
+      className="menu"
+      role="menu"
+      aria-label={whole}
+      onKeyDown={onKeyDown}
+      style={place === null ? { left: 0, top: 0, opacity: 0 } : place}
+    >
       {submenu === undefined ? (
         <p className="menu-title" role="presentation">
           {title}
         </p>
       ) : (
-        <button type="button" role="menuitem" tabIndex={-1} className="menu-item menu-back" title={words.menu.back(title)} onClick={submenu.onBack}>
+        <button
+          type="button"
+          role="menuitem"
+          tabIndex={-1}
+          className="menu-item menu-back"
+          title={words.menu.back(title)}
+          onClick={submenu.onBack}
+        >
           <Icon name="chevronLeft" size={15} />
           <span>{whole}</span>
         </button>

@@ -18,7 +18,11 @@ export function StageMenu() {
   if (menu === null) return null;
   if (menu.kind === 'partition') return <PartitionMenu at={menu.at} />;
   if (menu.kind === 'ensemble') return <EnsembleMenu at={menu.at} />;
-  return menu.kind === 'machine' ? <MachineMenu key={menu.host} menu={menu} /> : <LinkMenu key={`${menu.host} ${menu.peer ?? ''}`} menu={menu} />;
+  return menu.kind === 'machine' ? (
+    <MachineMenu key={menu.host} menu={menu} />
+  ) : (
+    <LinkMenu key={`${menu.host} ${menu.peer ?? ''}`} menu={menu} />
+  );
 }
 
 const SUBMENUS = [
@@ -37,23 +41,47 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
   const brokerId = brokerIdOf(host);
   const all = machineItems(playground, words, view, host);
   const items = all.filter((item) => item.under === opened);
-  const submenus = opened === undefined ? SUBMENUS.filter(({ name }) => name === 'cables' || all.some((item) => item.under === name)) : [];
-  const line = (item: MenuItem) => <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />;
+  const submenus =
+    opened === undefined
+      ? SUBMENUS.filter(({ name }) => name === 'cables' || all.some((item) => item.under === name))
+      : [];
+  const line = (item: MenuItem) => (
+    <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
+  );
   return (
     <Popover
       at={menu.at}
       title={brokerId === null ? host : words.stage.broker(brokerId)}
-      submenu={opened === undefined ? undefined : { name: opened, title: words.menu[opened], onBack: () => setOpened(undefined) }}
+      submenu={
+        opened === undefined
+          ? undefined
+          : { name: opened, title: words.menu[opened], onBack: () => setOpened(undefined) }
+      }
     >
       {opened === 'cables' ? <CableChips host={host} /> : null}
       {opened === 'terms' ? <MachineTerms host={host} /> : null}
       {items.filter(({ id }) => !LOOKING.has(id)).map(line)}
       {opened === undefined ? <hr className="menu-rule" /> : null}
       {submenus.map(({ name, icon }) => (
-        <Item key={name} icon={icon} text={words.menu[name]} hint={words.menu[`${name}Hint`]} opens={name} onPress={() => setOpened(name)} />
+        <Item
+          key={name}
+          icon={icon}
+          text={words.menu[name]}
+          hint={words.menu[`${name}Hint`]}
+          opens={name}
+          onPress={() => setOpened(name)}
+        />
       ))}
       {items.filter(({ id }) => LOOKING.has(id)).map(line)}
-      {opened === undefined ? <Item icon="book" text={words.menu.terms} hint={words.menu.termsHint} opens="terms" onPress={() => setOpened('terms')} /> : null}
+      {opened === undefined ? (
+        <Item
+          icon="book"
+          text={words.menu.terms}
+          hint={words.menu.termsHint}
+          opens="terms"
+          onPress={() => setOpened('terms')}
+        />
+      ) : null}
     </Popover>
   );
 }

@@ -10,5 +10,10 @@ test.each([
   ['kafka', 'b1', 'b2', 0.5],
 ] as const)('in %s timing the cable from %s to %s gets its %d ms back', (timing, from, to, latencyMs) => {
   const view = fixtureView('failover', 0);
-  expect(atFullSpeed({ ...view, run: { ...view.run, timing } }, { from, to })).toEqual({ type: 'slowLink', from, to, latencyMs });
+  expect(atFullSpeed({ ...view, run: { ...view.run, timing } }, { from, to })).toEqual({
+    type: 'slowLink',
+    from,
+    to,
+    latencyMs,
+  });
 });

@@ -17,7 +17,15 @@ const DISK = ['fillDisk', 'failDisk', 'slowDisk'];
 
 describe('what can be done to a machine', () => {
   test('[R1] only what makes sense now', () => {
-    expect(ids(withProcess('running'), 'b2')).toEqual(['stop', 'kill', 'pause', 'powerOff', 'isolate', 'tearPages', ...DISK]);
+    expect(ids(withProcess('running'), 'b2')).toEqual([
+      'stop',
+      'kill',
+      'pause',
+      'powerOff',
+      'isolate',
+      'tearPages',
+      ...DISK,
+    ]);
     expect(ids(withProcess('paused'), 'b2')).toEqual(['kill', 'resume', 'powerOff', 'isolate', 'tearPages', ...DISK]);
     expect(ids(withProcess('killed'), 'b2')).toEqual(['start', 'powerOff', 'isolate', 'tearPages', ...DISK]);
     expect(ids(withProcess('off'), 'b2')).toEqual(['start', 'isolate', ...DISK]);
@@ -26,7 +34,10 @@ describe('what can be done to a machine', () => {
 
   test('[R1] a fault of a disk can be undone, one by one; servers of the ensemble have no such menu', () => {
     const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
-    const view: View = { ...VIEW, brokers: VIEW.brokers.map((row) => (row.host === 'b2' ? { ...row, disk: { ...row.disk, faults } } : row)) };
+    const view: View = {
+      ...VIEW,
+      brokers: VIEW.brokers.map((row) => (row.host === 'b2' ? { ...row, disk: { ...row.disk, faults } } : row)),
+    };
     expect(ids(view, 'b2').slice(-3)).toEqual(['freeDisk', 'healDisk', 'speedDisk']);
     expect(ids(VIEW, 'zk1')).not.toContain('fillDisk');
   });
@@ -34,7 +45,12 @@ describe('what can be done to a machine', () => {
   test('[R1] of several log dirs each can be broken, and healed', () => {
     const faults = { freeBytes: null, failedDirs: ['data-2'], slowFactor: 1 };
     const logDirs = ['/data-1', '/data-2'];
-    const view: View = { ...VIEW, brokers: VIEW.brokers.map((row) => (row.host === 'b2' ? { ...row, logDirs, disk: { ...row.disk, faults } } : row)) };
+    const view: View = {
+      ...VIEW,
+      brokers: VIEW.brokers.map((row) =>
+        row.host === 'b2' ? { ...row, logDirs, disk: { ...row.disk, faults } } : row,
+      ),
+    };
     const commands = machineActions(view, 'b2').flatMap((action) => (action.dir === undefined ? [] : action.commands));
     expect(commands).toEqual([
       { type: 'failDisk', machine: 'b2', dir: '/data-1' },
@@ -47,7 +63,9 @@ describe('what can be done to a machine', () => {
     const isolate = machineActions(view, 'b2').find((action) => action.id === 'isolate');
     expect(isolate?.commands).not.toContainEqual({ type: 'cutLink', from: 'b2', to: 'zk1' });
     expect(isolate?.commands).toHaveLength(peersOf(view, 'b2').length - 1);
-    expect(machineActions(view, 'b2').find((action) => action.id === 'rejoin')?.commands).toEqual([{ type: 'healLink', from: 'b2', to: 'zk1' }]);
+    expect(machineActions(view, 'b2').find((action) => action.id === 'rejoin')?.commands).toEqual([
+      { type: 'healLink', from: 'b2', to: 'zk1' },
+    ]);
   });
 
   test('[R2] clients have cables to brokers only', () => {

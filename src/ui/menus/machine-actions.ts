@@ -2,7 +2,8 @@ import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
 import { isCut } from '../../playground/store/selectors.ts';
 
-export type MachineActionId = 'stop' | 'kill' | 'pause' | 'resume' | 'powerOff' | 'start' | 'isolate' | 'rejoin' | 'remove' | DiskActionId;
+export type MachineActionId =
+  'stop' | 'kill' | 'pause' | 'resume' | 'powerOff' | 'start' | 'isolate' | 'rejoin' | 'remove' | DiskActionId;
 const DISK_FAULTS = ['tearPages', 'fillDisk', 'failDisk', 'slowDisk'] as const;
 type DiskActionId = (typeof DISK_FAULTS)[number] | 'freeDisk' | 'healDisk' | 'speedDisk';
 
@@ -25,7 +26,10 @@ export function machineActions(view: View, host: string): MachineAction[] {
   const process = processOf(view, host);
   if (process === null) return [];
   const actions: MachineAction[] = [];
-  const add = (id: MachineActionId, type: 'stopProcess' | 'killProcess' | 'pauseProcess' | 'resumeProcess' | 'powerOff' | 'start'): void => {
+  const add = (
+    id: MachineActionId,
+    type: 'stopProcess' | 'killProcess' | 'pauseProcess' | 'resumeProcess' | 'powerOff' | 'start',
+  ): void => {
     actions.push({ id, commands: [{ type, machine: host }] });
   };
   if (isDown(process)) add('start', 'start');
@@ -38,8 +42,10 @@ export function machineActions(view: View, host: string): MachineAction[] {
   const peers = peersOf(view, host);
   const whole = peers.filter((peer) => !isCut(view.links, host, peer));
   const cut = peers.filter((peer) => isCut(view.links, host, peer));
-  if (whole.length > 0) actions.push({ id: 'isolate', commands: whole.map((peer) => ({ type: 'cutLink', from: host, to: peer })) });
-  if (cut.length > 0) actions.push({ id: 'rejoin', commands: cut.map((peer) => ({ type: 'healLink', from: host, to: peer })) });
+  if (whole.length > 0)
+    actions.push({ id: 'isolate', commands: whole.map((peer) => ({ type: 'cutLink', from: host, to: peer })) });
+  if (cut.length > 0)
+    actions.push({ id: 'rejoin', commands: cut.map((peer) => ({ type: 'healLink', from: host, to: peer })) });
   if ([...view.producers, ...view.consumers].some((row) => row.host === host))
     actions.push({ id: 'remove', commands: [{ type: 'removeClient', client: host }] });
   return [...actions, ...diskActions(view, host)];
@@ -53,7 +59,9 @@ function diskActions(view: View, host: string): MachineAction[] {
   const one = (id: DiskActionId, command: Command): MachineAction => ({ id, commands: [command] });
   return [
     ...(broker.process === 'off' ? [] : [one('tearPages', { type: 'powerOff', machine: host, tornPages: true })]),
-    (faults?.freeBytes ?? null) === null ? one('fillDisk', { type: 'fillDisk', machine: host }) : one('freeDisk', { type: 'freeDisk', machine: host }),
+    (faults?.freeBytes ?? null) === null
+      ? one('fillDisk', { type: 'fillDisk', machine: host })
+      : one('freeDisk', { type: 'freeDisk', machine: host }),
     ...failures(broker),
     (faults?.slowFactor ?? 1) === 1
       ? one('slowDisk', { type: 'slowDisk', machine: host, factor: SLOW_FACTOR })
@@ -75,7 +83,10 @@ function failures({ host, logDirs, disk }: BrokerView): MachineAction[] {
 }
 
 /** Names the button of an action: `Break the disk`, and of which log dir. */
-export function actionText(words: { readonly menu: Readonly<Record<MachineActionId, string>> }, action: MachineAction): string {
+export function actionText(
+  words: { readonly menu: Readonly<Record<MachineActionId, string>> },
+  action: MachineAction,
+): string {
   return action.dir === undefined ? words.menu[action.id] : `${words.menu[action.id]} ${action.dir}`;
 }
 
@@ -99,6 +110,10 @@ export function peersOf(view: View, host: string): string[] {
   const servers = view.ensemble.servers.map((row) => row.host);
   const clients = [...view.producers, ...view.consumers].map((row) => row.host);
   const isServer = servers.includes(host);
-  const peers = brokers.includes(host) ? [...servers, ...brokers, ...clients] : isServer ? [...servers, ...brokers] : brokers;
+  const peers = brokers.includes(host)
+    ? [...servers, ...brokers, ...clients]
+    : isServer
+      ? [...servers, ...brokers]
+      : brokers;
   return peers.filter((peer) => peer !== host);
 }

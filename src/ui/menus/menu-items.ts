@@ -42,9 +42,27 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
     changeLook(store, { dialog: 'corruptPage' });
   };
   return [
-    { id: 'why', icon: 'search', text: words.why.ask, hint: words.why.machineHint, press: () => playground.askWhy({ kind: 'machine', host }) },
-    ...only(isProducer, { id: 'send', icon: 'antenna', text: words.menu.send, hint: '', press: () => produceBy(playground, host) }),
-    ...only(isClient, { id: 'inside', icon: 'eye', text: words.menu.inside, hint: words.menu.insideHint[whose], press: () => showClient(store, host) }),
+    {
+      id: 'why',
+      icon: 'search',
+      text: words.why.ask,
+      hint: words.why.machineHint,
+      press: () => playground.askWhy({ kind: 'machine', host }),
+    },
+    ...only(isProducer, {
+      id: 'send',
+      icon: 'antenna',
+      text: words.menu.send,
+      hint: '',
+      press: () => produceBy(playground, host),
+    }),
+    ...only(isClient, {
+      id: 'inside',
+      icon: 'eye',
+      text: words.menu.inside,
+      hint: words.menu.insideHint[whose],
+      press: () => showClient(store, host),
+    }),
     ...machineActions(view, host).map((action) => ({
       id: action.id + (action.dir ?? ''),
       icon: ACTION_ICONS[action.id],
@@ -53,9 +71,24 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
       press: () => sendCommands(playground, action.commands),
       ...(isDiskFault(action) ? ({ under: 'disk' } as const) : {}),
     })),
-    ...only(isBroker, { id: 'corrupt', icon: 'warning', text: words.menu.corrupt, hint: words.menu.corruptHint, press: corrupt, under: 'disk' }),
-    ...speedItems(playground, words, view, cables).map((item): MenuItem => (item.id === 'slow' ? { ...item, under: 'cables' } : item)),
-    ...only(hasFiles, { id: 'files', icon: 'list', text: words.files.open, hint: words.files.openHint, press: () => showFiles(store, host) }),
+    ...only(isBroker, {
+      id: 'corrupt',
+      icon: 'warning',
+      text: words.menu.corrupt,
+      hint: words.menu.corruptHint,
+      press: corrupt,
+      under: 'disk',
+    }),
+    ...speedItems(playground, words, view, cables).map((item): MenuItem =>
+      item.id === 'slow' ? { ...item, under: 'cables' } : item,
+    ),
+    ...only(hasFiles, {
+      id: 'files',
+      icon: 'list',
+      text: words.files.open,
+      hint: words.files.openHint,
+      press: () => showFiles(store, host),
+    }),
     { id: 'details', icon: 'info', text: words.menu.details, hint: '', press: look },
   ];
 }
@@ -71,13 +104,31 @@ export function cableItems(playground: Playground, words: Dictionary, view: View
 }
 
 /** Slows those of the cables that are not slow, and undoes it for those that are. */
-function speedItems(playground: Playground, { menu }: Dictionary, view: View, cables: readonly Cable[]): readonly MenuItem[] {
+function speedItems(
+  playground: Playground,
+  { menu }: Dictionary,
+  view: View,
+  cables: readonly Cable[],
+): readonly MenuItem[] {
   const slow = cables.filter((cable) => !isSlow(view, cable)).map(slowed);
   const speed = cables.filter((cable) => isSlow(view, cable)).map((cable) => atFullSpeed(view, cable));
-  const [slowText, speedText] = cables.length === 1 ? [menu.slowCable, menu.speedCable] : [menu.slowCables, menu.speedCables];
+  const [slowText, speedText] =
+    cables.length === 1 ? [menu.slowCable, menu.speedCable] : [menu.slowCables, menu.speedCables];
   return [
-    ...only(slow.length > 0, { id: 'slow', icon: 'clock', text: slowText, hint: menu.slowCableHint, press: () => sendCommands(playground, slow) }),
-    ...only(speed.length > 0, { id: 'speed', icon: 'clock', text: speedText, hint: '', press: () => sendCommands(playground, speed) }),
+    ...only(slow.length > 0, {
+      id: 'slow',
+      icon: 'clock',
+      text: slowText,
+      hint: menu.slowCableHint,
+      press: () => sendCommands(playground, slow),
+    }),
+    ...only(speed.length > 0, {
+      id: 'speed',
+      icon: 'clock',
+      text: speedText,
+      hint: '',
+      press: () => sendCommands(playground, speed),
+    }),
   ];
 }
 
@@ -95,26 +146,91 @@ export function partitionItems(playground: Playground, words: Dictionary, row: P
   const { topic, partition, key } = row;
   const isMoving = row.adding.length + row.removing.length > 0;
   const hasLost = playground.store.getState().view.losses.some((loss) => loss.key === key);
-  const takeBack = (): void => sendCommands(playground, [{ type: 'alterPartitionReassignments', topic, partition, replicas: null }]);
+  const takeBack = (): void =>
+    sendCommands(playground, [{ type: 'alterPartitionReassignments', topic, partition, replicas: null }]);
   const znode = (): void => showZnode(playground.store, `/brokers/topics/${topic}/partitions/${partition}/state`);
   return [
-    { id: 'water', icon: 'search', text: why.water, hint: '', press: () => playground.askWhy({ kind: 'highWatermark', key }) },
-    { id: 'leader', icon: 'crown', text: why.leader, hint: '', press: () => playground.askWhy({ kind: 'leader', key }) },
-    ...only(hasLost, { id: 'lost', icon: 'search', text: why.lost, hint: '', press: () => playground.askWhy({ kind: 'lost', key }) }),
-    { id: 'reassign', icon: 'move', text: operator.reassign, hint: operator.reassignHint, press: opening(playground, 'reassign', key) },
-    ...only(isMoving, { id: 'cancelMove', icon: 'cross', text: operator.cancelMove, hint: operator.cancelMoveHint, press: takeBack }),
-    { id: 'elect', icon: 'crown', text: operator.elect, hint: operator.electHint, press: opening(playground, 'electLeader', key) },
+    {
+      id: 'water',
+      icon: 'search',
+      text: why.water,
+      hint: '',
+      press: () => playground.askWhy({ kind: 'highWatermark', key }),
+    },
+    {
+      id: 'leader',
+      icon: 'crown',
+      text: why.leader,
+      hint: '',
+      press: () => playground.askWhy({ kind: 'leader', key }),
+    },
+    ...only(hasLost, {
+      id: 'lost',
+      icon: 'search',
+      text: why.lost,
+      hint: '',
+      press: () => playground.askWhy({ kind: 'lost', key }),
+    }),
+    {
+      id: 'reassign',
+      icon: 'move',
+      text: operator.reassign,
+      hint: operator.reassignHint,
+      press: opening(playground, 'reassign', key),
+    },
+    ...only(isMoving, {
+      id: 'cancelMove',
+      icon: 'cross',
+      text: operator.cancelMove,
+      hint: operator.cancelMoveHint,
+      press: takeBack,
+    }),
+    {
+      id: 'elect',
+      icon: 'crown',
+      text: operator.elect,
+      hint: operator.electHint,
+      press: opening(playground, 'electLeader', key),
+    },
     { id: 'znode', icon: 'tree', text: operator.znode, hint: operator.znodeHint, press: znode },
-    { id: 'deleteRecords', icon: 'cut', text: panel.deleteRecords, hint: '', press: opening(playground, 'deleteRecords', key) },
+    {
+      id: 'deleteRecords',
+      icon: 'cut',
+      text: panel.deleteRecords,
+      hint: '',
+      press: opening(playground, 'deleteRecords', key),
+    },
   ];
 }
 
 /** All that can be done with the topic of a partition. */
-export function topicItems(playground: Playground, { operator, panel }: Dictionary, { key }: PartitionView): readonly MenuItem[] {
+export function topicItems(
+  playground: Playground,
+  { operator, panel }: Dictionary,
+  { key }: PartitionView,
+): readonly MenuItem[] {
   return [
-    { id: 'addPartitions', icon: 'plus', text: operator.addPartitions, hint: '', press: opening(playground, 'addPartitions', key) },
-    { id: 'settings', icon: 'gear', text: panel.topicSettings, hint: '', press: opening(playground, 'topicSettings', key) },
-    { id: 'delete', icon: 'cross', text: operator.deleteTopic, hint: operator.deleteTopicHint, press: opening(playground, 'deleteTopic', key) },
+    {
+      id: 'addPartitions',
+      icon: 'plus',
+      text: operator.addPartitions,
+      hint: '',
+      press: opening(playground, 'addPartitions', key),
+    },
+    {
+      id: 'settings',
+      icon: 'gear',
+      text: panel.topicSettings,
+      hint: '',
+      press: opening(playground, 'topicSettings', key),
+    },
+    {
+      id: 'delete',
+      icon: 'cross',
+      text: operator.deleteTopic,
+      hint: operator.deleteTopicHint,
+      press: opening(playground, 'deleteTopic', key),
+    },
   ];
 }
 

@@ -8,7 +8,13 @@ import { sendWatched } from './use-send.ts';
 
 const ID = 7;
 const client = 'producer-1';
-const refused = { type: 'CommandRefused', client, commandId: ID, error: 'IllegalStateException', message: 'Not now' } as const;
+const refused = {
+  type: 'CommandRefused',
+  client,
+  commandId: ID,
+  error: 'IllegalStateException',
+  message: 'Not now',
+} as const;
 const done = { type: 'CommandDone', client, commandId: ID, text: 'It is done' } as const;
 const MOVE: Command = { type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: [2, 3] };
 const RESET: Command = { type: 'resetOffsets', group: 'billing', topic: 'orders', partition: 0, to: 'earliest' };
@@ -21,12 +27,17 @@ const shown = (): string[] => notices.getState().map(({ kind, text }) => `${kind
 /** Gives a command that the world takes; the answer lets the run tell something. */
 async function given(command: Command) {
   const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
-  const playground = startPlayground({ ...inner, send: () => Promise.resolve({ ok: true, commandId: ID }) }, { language: 'en', theme: 'dark' });
+  const playground = startPlayground(
+    { ...inner, send: () => Promise.resolve({ ok: true, commandId: ID }) },
+    { language: 'en', theme: 'dark' },
+  );
   expect(await sendWatched(playground, [command]).isTaken).toBe(true);
   const { setState } = playground.store;
   return {
     tell: (event: ToldEvent) =>
-      setState(({ view }) => ({ view: { ...view, events: [...view.events, { id: view.events.length, atUs: 0, host: client, event }] } })),
+      setState(({ view }) => ({
+        view: { ...view, events: [...view.events, { id: view.events.length, atUs: 0, host: client, event }] },
+      })),
     beginAnew: () => setState(({ view }) => ({ view: { ...view, events: [] } })),
   };
 }

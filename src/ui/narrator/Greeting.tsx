@@ -37,7 +37,9 @@ export interface Greeting {
 export function useGreeting(): Greeting | null {
   const [step, setStep] = useState(() => (isFirstVisit() ? 0 : null));
   const hasActed = usePlayground(({ time }) => time.canUndo || time.canRedo);
-  const isHeldBack = usePlayground((state) => state.look.lesson !== null || state.isOpeningLink || state.linkedMoment !== null || hasNoPicture(state));
+  const isHeldBack = usePlayground(
+    (state) => state.look.lesson !== null || state.isOpeningLink || state.linkedMoment !== null || hasNoPicture(state),
+  );
   const [isDue] = useState(step !== null);
   if (hasActed && !isHeldBack && step !== null) setStep(null);
   useEffect(() => {
@@ -59,7 +61,15 @@ export function GreetingButtons({ step, onStep }: Greeting) {
       <button type="button" className="btn pri" onClick={() => onStep(isLast ? null : step + 1)}>
         {isLast ? done : next}
       </button>
-      {isLast ? null : <IconButton icon="cross" className="ghost greeting-skip" size="small" label={skip} onPress={() => onStep(null)} />}
+      {isLast ? null : (
+        <IconButton
+          icon="cross"
+          className="ghost greeting-skip"
+          size="small"
+          label={skip}
+          onPress={() => onStep(null)}
+        />
+      )}
     </>
   );
 }

@@ -35,7 +35,9 @@ export function Told({ sentence }: { readonly sentence: Sentence }) {
   const marked = useMemo(() => {
     const seen = new Set<TermId>();
     return sentence.map(({ tone, text }) =>
-      tone === 'leader' && EPOCH.test(text) ? [{ text, term: 'leaderEpoch' } as const] : markTerms(language, text, seen),
+      tone === 'leader' && EPOCH.test(text)
+        ? [{ text, term: 'leaderEpoch' } as const]
+        : markTerms(language, text, seen),
     );
   }, [language, sentence]);
   return (
@@ -62,7 +64,10 @@ function PassedOver({ count }: { readonly count: number }) {
   const words = useWords().narrator;
   const keptFocus = useKeptFocus();
   // When it goes, the focus goes on to Why?, which stays.
-  useLayoutEffect(() => () => document.querySelector<HTMLElement>('.passed-over:focus ~ .why-button')?.focus({ preventScroll: true }), []);
+  useLayoutEffect(
+    () => () => document.querySelector<HTMLElement>('.passed-over:focus ~ .why-button')?.focus({ preventScroll: true }),
+    [],
+  );
   const text = words.passedOver(count);
   const name = `${text.replace('\n', ' ')} ${words.passedOverHint}`;
   return (
@@ -94,9 +99,12 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
   const { told, alike, passedOver } = reading;
   const sentence = told === null ? null : sentenceOf(language, reading);
   const focus = usePlayground(focusKey);
-  const question: WhyQuestion | null = told !== null ? { kind: 'event', id: told.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
+  const question: WhyQuestion | null =
+    told !== null ? { kind: 'event', id: told.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
   const more = alike === 0 ? '' : ` ${words.narrator.alike(alike)}`;
-  const silence = usePlayground((state) => (state.phase === 'loading' ? null : state.look.lesson === null ? 'quiet' : 'nothingNew'));
+  const silence = usePlayground((state) =>
+    state.phase === 'loading' ? null : state.look.lesson === null ? 'quiet' : 'nothingNew',
+  );
   const whole = sentence !== null ? plainText(sentence) + more : silence === null ? '' : words.narrator[silence];
   const { steps } = words.greeting;
   const greets = greeting === null ? undefined : steps[greeting.step];
@@ -107,7 +115,13 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
       ) : (
         <span className="mono greeting-step">{`${greeting.step + 1}/${steps.length}`}</span>
       )}
-      <p className="narrator-line" role="status" aria-live="polite" aria-label={words.narrator.label} title={greets ?? whole}>
+      <p
+        className="narrator-line"
+        role="status"
+        aria-live="polite"
+        aria-label={words.narrator.label}
+        title={greets ?? whole}
+      >
         {/* Another event is another text, not the same words a little further on. */}
         <Fragment key={`${told?.id} ${whole}`}>
           {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
@@ -116,7 +130,12 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
       </p>
       {passedOver === 0 || greeting !== null ? null : <PassedOver count={passedOver} />}
       {greeting === null ? <StandingNow /> : <GreetingButtons {...greeting} />}
-      <button type="button" className="btn why-button" disabled={question === null} onClick={() => playground.askWhy(question)}>
+      <button
+        type="button"
+        className="btn why-button"
+        disabled={question === null}
+        onClick={() => playground.askWhy(question)}
+      >
         <Icon name="search" size={13} />
         {words.narrator.why}
       </button>

@@ -50,7 +50,12 @@ function inWords(standing: Exclude<Standing, { kind: 'empty' }>, words: Dictiona
   if (standing.kind === 'lost') return words.whole;
   const [first = ''] = standing.keys;
   const { length } = standing.keys;
-  if (standing.kind === 'leaderless') return length === 1 ? words.leaderless(first, standing.isDecidable) : words.manyLeaderless(length, standing.isDecidable);
+  if (standing.kind === 'leaderless')
+    return length === 1
+      ? words.leaderless(first, standing.isDecidable)
+      : words.manyLeaderless(length, standing.isDecidable);
   const what = length === 1 ? first : words.partitions(length);
-  return standing.kind === 'waiting' ? words.waiting(what, standing.brokerIds) : words[standing.kind](what, standing.inSync, standing.wanted);
+  return standing.kind === 'waiting'
+    ? words.waiting(what, standing.brokerIds)
+    : words[standing.kind](what, standing.inSync, standing.wanted);
 }

@@ -18,7 +18,10 @@ const UNTIL_MS = 64_000;
 /** From the kill on, a view for each frame. */
 function viewsOf(scenario: Scenario, untilMs = UNTIL_MS): readonly View[] {
   const run = askedRun({ ...scenario, untilMs });
-  return Array.from({ length: (untilMs - FROM_MS) / FRAME_MS }, (_, i) => (run.playTo(FROM_MS + (i + 1) * FRAME_MS), run.view()));
+  return Array.from(
+    { length: (untilMs - FROM_MS) / FRAME_MS },
+    (_, i) => (run.playTo(FROM_MS + (i + 1) * FRAME_MS), run.view()),
+  );
 }
 
 /** Broker 1 leads orders-0; in the first it is the controller too. */
@@ -27,7 +30,16 @@ const KILL_THE_LEADER = viewsOf(killTheLeader);
 
 function hearing(view: View | undefined, focus: string, language: Language = 'en'): Parameters<typeof readOn>[1] {
   if (view === undefined) throw new Error('expected a view');
-  return { events: view.events, cluster: view, focus, lastBeforeDeed: null, oldestUs: 0, language, nowMs: 0, isPlaying: false };
+  return {
+    events: view.events,
+    cluster: view,
+    focus,
+    lastBeforeDeed: null,
+    oldestUs: 0,
+    language,
+    nowMs: 0,
+    isPlaying: false,
+  };
 }
 
 function textOf(reading: Reading, language: Language = 'en'): string {
@@ -70,14 +82,22 @@ describe('the story of a failover', () => {
 
   test.each([1, 2, 4, 16])('[R26] at %s times the speed no turn of the partition in focus is passed over', (speed) => {
     for (const views of [FIRST_LOOK, KILL_THE_LEADER])
-      expect(story(views, speed).join('\n')).toMatch(/orders-0 has lost its leader.*session of broker 1 expired.*to lead orders-0.*in the ISR of orders-0/s);
+      expect(story(views, speed).join('\n')).toMatch(
+        /orders-0 has lost its leader.*session of broker 1 expired.*to lead orders-0.*in the ISR of orders-0/s,
+      );
   });
 
   test('[R26] who pauses is told of the partition in focus first, whichever it is', () => {
     expect(pausedAt(37_000, 'orders-0')).toMatch(/^orders-0 has no leader/);
-    expect(pausedAt(37_000, 'orders-1')).toBe('Broker 1 is out of the ISR of orders-1; it is now 2, 3. It also left the ISR of orders-2.');
-    expect(pausedAt(62_000, 'orders-2')).toMatch(/ISR of orders-2: 3, 2, 1. It also joined the ISR of orders-0, orders-1.$/);
-    expect(pausedAt(62_000, 'orders-0', 'ko')).toMatch(/orders-0의 ISR에.* orders-1, orders-2의 ISR에도 들어왔습니다.$/);
+    expect(pausedAt(37_000, 'orders-1')).toBe(
+      'Broker 1 is out of the ISR of orders-1; it is now 2, 3. It also left the ISR of orders-2.',
+    );
+    expect(pausedAt(62_000, 'orders-2')).toMatch(
+      /ISR of orders-2: 3, 2, 1. It also joined the ISR of orders-0, orders-1.$/,
+    );
+    expect(pausedAt(62_000, 'orders-0', 'ko')).toMatch(
+      /orders-0의 ISR에.* orders-1, orders-2의 ISR에도 들어왔습니다.$/,
+    );
   });
 
   test('[R26] only a partition that the dead broker led has lost its leader, and only a producer that runs keeps trying', () => {
@@ -85,7 +105,9 @@ describe('the story of a failover', () => {
     expect(pausedAt(28_000, 'orders-1')).not.toContain('leader');
     const now = hearing(FIRST_LOOK[0], 'orders-0');
     const producers = now.cluster.producers.map((row) => ({ ...row, process: 'paused' }) as const);
-    expect(textOf(readOn(NOTHING_READ, { ...now, cluster: { ...now.cluster, producers } }))).toMatch(/has lost its leader\.$/);
+    expect(textOf(readOn(NOTHING_READ, { ...now, cluster: { ...now.cluster, producers } }))).toMatch(
+      /has lost its leader\.$/,
+    );
   });
 
   test.each([{ process: 'killed' }, { offlineLogDirs: ['/tmp/kafka-logs'] }] as const)(
@@ -93,27 +115,37 @@ describe('the story of a failover', () => {
     (trouble) => {
       const now = hearing(FIRST_LOOK[(37_000 - FROM_MS) / FRAME_MS], 'orders-0');
       const brokers = now.cluster.brokers.map((row) => ({ ...row, ...trouble }));
-      expect(textOf(readOn(NOTHING_READ, { ...now, cluster: { ...now.cluster, brokers }, isPlaying: true }))).toMatch(/^orders-0 has no leader/);
+      expect(textOf(readOn(NOTHING_READ, { ...now, cluster: { ...now.cluster, brokers }, isPlaying: true }))).toMatch(
+        /^orders-0 has no leader/,
+      );
     },
   );
 
   test('[R26] the log says why writes to the other partitions time out meanwhile', () => {
     const refusals = logOf(FIRST_LOOK.at(-1)?.events ?? [], { ...EVERYTHING, text: 'refuses Produce' }, 'en');
-    expect(refusals.map((told) => plainText(narrate('en', told))).at(-1)).toContain('REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)');
+    expect(refusals.map((told) => plainText(narrate('en', told))).at(-1)).toContain(
+      'REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)',
+    );
   });
 });
 
 type Deed = readonly [seconds: number, command: Command];
 
 function sceneOf(deeds: readonly Deed[], cluster: Partial<Scenario['cluster']> = {}): Scenario {
-  return { ...firstLook, cluster: { ...firstLook.cluster, ...cluster }, commands: deeds.map(([seconds, command]) => ({ atMs: seconds * 1000, command })) };
+  return {
+    ...firstLook,
+    cluster: { ...firstLook.cluster, ...cluster },
+    commands: deeds.map(([seconds, command]) => ({ atMs: seconds * 1000, command })),
+  };
 }
 
 function kill(machine: string, seconds = 26): Deed {
   return [seconds, { type: 'killProcess', machine }];
 }
 
-function producersWith(...configs: readonly { readonly recordsPerSecond?: number; readonly keyCount?: number }[]): Partial<Scenario['cluster']> {
+function producersWith(
+  ...configs: readonly { readonly recordsPerSecond?: number; readonly keyCount?: number }[]
+): Partial<Scenario['cluster']> {
   const config = steadyProducer(4);
   return { producers: configs.map((own, i) => ({ name: `producer-${i + 1}`, config: { ...config, ...own } })) };
 }
@@ -121,7 +153,9 @@ function producersWith(...configs: readonly { readonly recordsPerSecond?: number
 describe('what the narrator says is true of the run', () => {
   test('[R26] the end of the next leader is told too, though it comes while the election is read and a start follows', () => {
     const start: Deed = [41, { type: 'start', machine: 'b2' }];
-    expect(story(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(/chose broker 2.*Broker 2 was killed .*lost its leader/s);
+    expect(story(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(
+      /chose broker 2.*Broker 2 was killed .*lost its leader/s,
+    );
   });
 
   test('[R26] a broker that has found another ZooKeeper server is back; the log has no line for a first session', () => {
@@ -138,19 +172,27 @@ describe('what the narrator says is true of the run', () => {
       ]),
       41_000,
     );
-    const said = (language: Language): string => textOf(readOn(NOTHING_READ, hearing(views.at(-1), 'orders-1', language)), language);
+    const said = (language: Language): string =>
+      textOf(readOn(NOTHING_READ, hearing(views.at(-1), 'orders-1', language)), language);
     expect(said('en')).toBe('Broker 2 is disconnected from ZooKeeper and tries to reconnect.');
     expect(said('ko')).toMatch(/다시 연결을 시도합니다.$/);
   });
 
   test('[R26] only a producer that has records for the dead leader keeps trying', () => {
     const idle: Deed = [22, { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0 } }];
-    expect(story(viewsOf(sceneOf([idle, kill('b1')], producersWith({}, {})), 31_000), 1)).toEqual([expect.stringContaining('producer-2 cannot reach it')]);
-    expect(story(viewsOf(sceneOf([kill('b1')], producersWith({ keyCount: 1 })), 31_000), 1)).toEqual([expect.stringMatching(/has lost its leader\.$/)]);
+    expect(story(viewsOf(sceneOf([idle, kill('b1')], producersWith({}, {})), 31_000), 1)).toEqual([
+      expect.stringContaining('producer-2 cannot reach it'),
+    ]);
+    expect(story(viewsOf(sceneOf([kill('b1')], producersWith({ keyCount: 1 })), 31_000), 1)).toEqual([
+      expect.stringMatching(/has lost its leader\.$/),
+    ]);
   });
 
   test('[R26] a producer whose first record for the dead leader comes later is added once the sentence is read', () => {
-    const byHand: Deed = [27, { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'a' }];
+    const byHand: Deed = [
+      27,
+      { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'a' },
+    ];
     const views = viewsOf(sceneOf([kill('b1'), byHand], producersWith({ keyCount: 1 })), 30_000);
     expect(story(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/keeps trying\.$/)]);
   });
@@ -179,14 +221,19 @@ describe('what the narrator says is true of the run', () => {
 
   test('[R26] a leader that is killed and then loses power is lost once', () => {
     const read = story(viewsOf(sceneOf([kill('b1'), [29, { type: 'powerOff', machine: 'b1' }]]), 30_000), 1);
-    expect(read).toEqual([expect.stringContaining('lost its leader'), expect.stringMatching(/^Broker 1 lost power(?!.*leader)/)]);
+    expect(read).toEqual([
+      expect.stringContaining('lost its leader'),
+      expect.stringMatching(/^Broker 1 lost power(?!.*leader)/),
+    ]);
   });
 
   test('[R26] of brokers that are killed in one instant, the leader of the partition in focus is told', () => {
     const [view] = viewsOf(sceneOf(['b1', 'b2', 'b3'].map((host) => kill(host))), 27_000);
     for (const partition of [0, 1, 2]) {
       const reading = readOn(NOTHING_READ, hearing(view, `orders-${partition}`));
-      expect(textOf(reading)).toContain(`Broker ${partition + 1} was killed (SIGKILL): orders-${partition} has lost its leader.`);
+      expect(textOf(reading)).toContain(
+        `Broker ${partition + 1} was killed (SIGKILL): orders-${partition} has lost its leader.`,
+      );
       expect(reading.alike).toBe(2);
     }
   });

@@ -12,9 +12,13 @@ export function lossBy(told: EventView, { events, cluster, focus }: Heard): Lost
   const brokerId = brokerIdOf(host);
   const row = cluster.partitions.find(({ key }) => key === focus);
   if (brokerId === null || row?.leader !== brokerId) return null;
-  const last = events.findLast((one) => one.id < id && one.host === host && (hasEnded(one) || one.event.type === 'ProcessStarting'));
+  const last = events.findLast(
+    (one) => one.id < id && one.host === host && (hasEnded(one) || one.event.type === 'ProcessStarting'),
+  );
   if (last !== undefined && hasEnded(last)) return null;
-  const producer = cluster.producers.find(({ process, topic, waitsFor }) => process === 'running' && topic === row.topic && waitsFor.includes(brokerId));
+  const producer = cluster.producers.find(
+    ({ process, topic, waitsFor }) => process === 'running' && topic === row.topic && waitsFor.includes(brokerId),
+  );
   return { key: row.key, producer: producer?.name ?? null };
 }
 
@@ -38,7 +42,10 @@ export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
   // The last one of an ISR stays in it, though he may run and be cut off, or have lost his disk.
   return cluster.brokers.some(
     ({ brokerId, process, offlineLogDirs }) =>
-      event.isr.includes(brokerId) && process === 'running' && offlineLogDirs.length === 0 && cluster.truth.liveBrokers.includes(brokerId),
+      event.isr.includes(brokerId) &&
+      process === 'running' &&
+      offlineLogDirs.length === 0 &&
+      cluster.truth.liveBrokers.includes(brokerId),
   );
 }
 
@@ -51,8 +58,11 @@ export function nextTurn(unread: readonly EventView[], now: Heard): EventView | 
   const own = unread.filter((told) => partitionOf(told) === now.focus && !isPassing(told, now));
   const turns = [
     unread.findLast((told) => lossBy(told, now) !== null),
-    unread.findLast(({ event }) => event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event))),
-    own.findLast(({ event }) => event.type === 'LeaderElected') ?? own.findLast(({ event }) => event.type === 'IsrChanged'),
+    unread.findLast(
+      ({ event }) => event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event)),
+    ),
+    own.findLast(({ event }) => event.type === 'LeaderElected') ??
+      own.findLast(({ event }) => event.type === 'IsrChanged'),
   ];
   return unread.find((told) => turns.includes(told));
 }

@@ -21,7 +21,12 @@ function elected(id: number, partition: number, atUs: number): EventView {
     },
   };
 }
-const QUIET: EventView = { id: 9, atUs: 900_000, host: 'b1', event: { type: 'HighWatermarksCheckpointed', brokerId: 1 } };
+const QUIET: EventView = {
+  id: 9,
+  atUs: 900_000,
+  host: 'b1',
+  event: { type: 'HighWatermarksCheckpointed', brokerId: 1 },
+};
 
 describe('the narrator', () => {
   test('[R1] tells the latest headline, whatever quiet things came after', () => {
@@ -31,14 +36,24 @@ describe('the narrator', () => {
 
   test('[R1] brokers that lose their connection as ZooKeeper loses its majority do not hide that', () => {
     const lost: EventView = { id: 1, atUs: 0, host: 'zk2', event: { type: 'ZooKeeperQuorumLost', server: 2 } };
-    const cut: EventView = { id: 2, atUs: 50_000, host: 'b2', event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' } };
+    const cut: EventView = {
+      id: 2,
+      atUs: 50_000,
+      host: 'b2',
+      event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' },
+    };
     expect(headlineOf([lost, cut], null)?.id).toBe(1);
     expect(headlineOf([cut], null)?.id).toBe(2);
   });
 
   test('[R1] a broker that is cut off long after one ZooKeeper server was is news of its own', () => {
     const out: EventView = { id: 1, atUs: 0, host: 'zk1', event: { type: 'ZooKeeperQuorumLost', server: 1 } };
-    const cut: EventView = { id: 2, atUs: 10_000_000, host: 'b2', event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' } };
+    const cut: EventView = {
+      id: 2,
+      atUs: 10_000_000,
+      host: 'b2',
+      event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' },
+    };
     expect(headlineOf([out, cut], null)).toBe(cut);
   });
 
@@ -48,8 +63,18 @@ describe('the narrator', () => {
   });
 
   test('[R1] a broker that is back is not said to be disconnected', () => {
-    const cut: EventView = { id: 1, atUs: 0, host: 'b2', event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' } };
-    const back: EventView = { id: 3, atUs: 900_000, host: 'b2', event: { type: 'ZooKeeperSessionBack', brokerId: 2, state: 'connected' } };
+    const cut: EventView = {
+      id: 1,
+      atUs: 0,
+      host: 'b2',
+      event: { type: 'ZooKeeperSessionLost', brokerId: 2, state: 'disconnected' },
+    };
+    const back: EventView = {
+      id: 3,
+      atUs: 900_000,
+      host: 'b2',
+      event: { type: 'ZooKeeperSessionBack', brokerId: 2, state: 'connected' },
+    };
     expect(headlineOf([cut, back], null)).toBe(back);
     expect(headlineOf([cut, { ...back, host: 'b3' }], null)).toBe(cut);
     expect(headlineOf([cut, elected(2, 0, 500_000), back], null)?.id).toBe(2);

@@ -35,7 +35,8 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
 /** Two events that one sentence stands for: of one kind in one moment, or the same brokers coming into or going out of ISRs. */
 export function isAlike(a: EventView, b: EventView): boolean {
   const apartUs = Math.abs(a.atUs - b.atUs);
-  if (a.event.type !== 'IsrChanged' || b.event.type !== 'IsrChanged') return a.event.type === b.event.type && apartUs <= SAME_MOMENT_US;
+  if (a.event.type !== 'IsrChanged' || b.event.type !== 'IsrChanged')
+    return a.event.type === b.event.type && apartUs <= SAME_MOMENT_US;
   return apartUs <= SAME_CHANGE_US && JSON.stringify(isrChange(a.event)) === JSON.stringify(isrChange(b.event));
 }
 
@@ -60,7 +61,9 @@ function isOfFailure(events: readonly EventView[], index: number): boolean {
     const before = events[i];
     if (before === undefined || told.atUs - before.atUs > RESTART_US) return false;
     if (before.host !== told.host || importanceOf(before.event) !== 'headline') continue;
-    return told.event.type === 'ProcessExited' ? before.event.type === 'ConsumerFailed' : before.event.type === 'ProcessExited' && !isOfFailure(events, i);
+    return told.event.type === 'ProcessExited'
+      ? before.event.type === 'ConsumerFailed'
+      : before.event.type === 'ProcessExited' && !isOfFailure(events, i);
   }
   return false;
 }

@@ -14,7 +14,11 @@ export interface LogFilter {
 export const EVERYTHING: LogFilter = { subject: null, host: null, partition: null, text: '' };
 
 /** The events worth a sentence that the reader looks for, the newest first. */
-export function logOf(events: readonly EventView[], { subject, host, partition, text }: LogFilter, language: Language): readonly EventView[] {
+export function logOf(
+  events: readonly EventView[],
+  { subject, host, partition, text }: LogFilter,
+  language: Language,
+): readonly EventView[] {
   const wanted = text.trim().toLowerCase();
   return events
     .filter(

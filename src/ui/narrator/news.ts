@@ -32,7 +32,13 @@ const SMALL_NEWS: ReadonlySet<ToldEvent['type']> = new Set([
 
 export function heardIn(state: PlaygroundState): Heard {
   const { view, look, lastBeforeDeed } = state;
-  return { events: view.events, cluster: view, focus: focusKey(state), lastBeforeDeed, oldestUs: look.lesson === null ? 0 : view.nowUs - FRESH_IN_LESSON_US };
+  return {
+    events: view.events,
+    cluster: view,
+    focus: focusKey(state),
+    lastBeforeDeed,
+    oldestUs: look.lesson === null ? 0 : view.nowUs - FRESH_IN_LESSON_US,
+  };
 }
 
 /** The latest headline while it is news; the answer to a command of the reader's that made none; else something smaller that is fresh, or nothing. */

@@ -34,7 +34,11 @@ test('[R26] who steps through time sees the sentence of each moment at once, als
   const { events } = run.view();
   const at = { ...UNTOUCHED, focus: null, language: 'ko', nowMs: 0 } as const;
   const last = readOn(NOTHING_READ, { ...at, events, isPlaying: true });
-  const earlier = readOn(last, { ...at, events: events.filter((told) => told.id < (last.told?.id ?? 0)), isPlaying: true });
+  const earlier = readOn(last, {
+    ...at,
+    events: events.filter((told) => told.id < (last.told?.id ?? 0)),
+    isPlaying: true,
+  });
   expect(earlier.told?.id).toBeLessThan(last.told?.id ?? 0);
   expect(readOn(earlier, { ...at, events, isPlaying: false }).told).toBe(last.told);
 });
@@ -49,7 +53,12 @@ test('[R26] another branch tells its own sentence, also where its events have th
 
 const OLD: EventView = { id: 0, atUs: 0, host: 'zk1', event: { type: 'ZooKeeperQuorumLost', server: 1 } };
 const KILLED: EventView = { id: 1, atUs: 100_000, host: 'b1', event: { type: 'ProcessKilled' } };
-const DONE: EventView = { id: 1, atUs: 100_000, host: 'admin', event: { type: 'CommandDone', client: 'admin', commandId: 1, text: 'Completed.' } };
+const DONE: EventView = {
+  id: 1,
+  atUs: 100_000,
+  host: 'admin',
+  event: { type: 'CommandDone', client: 'admin', commandId: 1, text: 'Completed.' },
+};
 const PLAYING = { ...UNTOUCHED, focus: null, language: 'ko', nowMs: 100, isPlaying: true } as const;
 const OPENING = readOn(NOTHING_READ, { ...PLAYING, events: [OLD], nowMs: 0 });
 
@@ -57,8 +66,18 @@ test('[R26] what the reader did is told at once, and is given its time; what a s
   expect(readOn(OPENING, { ...PLAYING, events: [OLD, KILLED] })).toBe(OPENING);
   const killed = readOn(OPENING, { ...PLAYING, events: [OLD, KILLED], lastBeforeDeed: 0 });
   expect(killed.told).toBe(KILLED);
-  expect(readOn(OPENING, { ...PLAYING, events: [OLD, { ...OLD, id: 1 }, { ...KILLED, id: 2 }], lastBeforeDeed: 1 }).passedOver).toBe(0);
-  expect(readOn(killed, { ...PLAYING, events: [OLD, KILLED, { ...OLD, id: 2, atUs: 200_000 }], lastBeforeDeed: 0, nowMs: 200 })).toBe(killed);
+  expect(
+    readOn(OPENING, { ...PLAYING, events: [OLD, { ...OLD, id: 1 }, { ...KILLED, id: 2 }], lastBeforeDeed: 1 })
+      .passedOver,
+  ).toBe(0);
+  expect(
+    readOn(killed, {
+      ...PLAYING,
+      events: [OLD, KILLED, { ...OLD, id: 2, atUs: 200_000 }],
+      lastBeforeDeed: 0,
+      nowMs: 200,
+    }),
+  ).toBe(killed);
 });
 
 test('[R26] a command that makes no headline is answered too, until there is other news or the reader goes back', () => {

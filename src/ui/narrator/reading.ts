@@ -27,7 +27,15 @@ export interface Reading extends Telling {
   readonly untilMs: number;
 }
 
-export const NOTHING_READ: Reading = { told: null, alike: 0, others: [], lost: null, passedOver: 0, throughId: -1, untilMs: 0 };
+export const NOTHING_READ: Reading = {
+  told: null,
+  alike: 0,
+  others: [],
+  lost: null,
+  passedOver: 0,
+  throughId: -1,
+  untilMs: 0,
+};
 
 const MS_PER_LETTER = 50;
 /** A syllable of Korean says as much as two letters. */
@@ -36,7 +44,9 @@ const LEAST_MS = 1500;
 
 export function sentenceOf(language: Language, { told, lost, others }: Telling): Sentence {
   if (told === null) return [];
-  return lost === null ? [...narrate(language, told), ...likewise(language, told, others)] : narrateLoss(language, told, lost);
+  return lost === null
+    ? [...narrate(language, told), ...likewise(language, told, others)]
+    : narrateLoss(language, told, lost);
 }
 
 export function readingMs(language: Language, telling: Telling): number {
@@ -59,20 +69,27 @@ export function readOn(before: Reading, now: ReadingNow): Reading {
   const { events, lastBeforeDeed, language, nowMs, isPlaying } = now;
   const latest = leaderFirst(newsOf(now), now);
   const isReading = isPlaying && nowMs < before.untilMs;
-  if (isSame(latest, before.told)) return latest === null || isReading ? before : retold(before, tellingOf(latest, now), now);
-  if (isPlaying && latest !== null && isPassing(latest, now)) return readOn(before, { ...now, events: events.filter(({ id }) => id < latest.id) });
+  if (isSame(latest, before.told))
+    return latest === null || isReading ? before : retold(before, tellingOf(latest, now), now);
+  if (isPlaying && latest !== null && isPassing(latest, now))
+    return readOn(before, { ...now, events: events.filter(({ id }) => id < latest.id) });
   const read = events.findLast((told) => isSame(told, before.told));
   const goesOn = read !== undefined && (latest === null || latest.id > read.id);
   // The next command does not bring back the headline from before the last one's answer.
   if (read !== undefined && !goesOn && isAnswer(read)) return before;
-  const isOfDeed = goesOn && latest !== null && lastBeforeDeed !== null && read.id <= lastBeforeDeed && latest.id > lastBeforeDeed;
+  const isOfDeed =
+    goesOn && latest !== null && lastBeforeDeed !== null && read.id <= lastBeforeDeed && latest.id > lastBeforeDeed;
   if (goesOn && isReading && !isOfDeed) return before;
   if (latest === null) return NOTHING_READ;
-  const unread = goesOn && isPlaying ? events.filter(({ id, event }) => id > read.id && importanceOf(event) === 'headline') : [];
+  const unread =
+    goesOn && isPlaying ? events.filter(({ id, event }) => id > read.id && importanceOf(event) === 'headline') : [];
   const waiting = isOfDeed ? [] : unread.filter(({ id, atUs }) => id <= latest.id && atUs >= now.oldestUs);
   const next = nextTurn(waiting, now) ?? latest;
   const throughId = next === latest ? (events.at(-1)?.id ?? -1) : next.id;
-  const passed = unread.filter((told) => told.id > before.throughId && told.id <= throughId && !isAlike(told, next) && !isAlike(told, read ?? next));
+  const passed = unread.filter(
+    (told) =>
+      told.id > before.throughId && told.id <= throughId && !isAlike(told, next) && !isAlike(told, read ?? next),
+  );
   const telling = tellingOf(next, now);
   return { ...telling, passedOver: passed.length, throughId, untilMs: nowMs + readingMs(language, telling) };
 }
@@ -87,7 +104,8 @@ function tellingOf(told: EventView, now: Heard): Telling {
 /** The same event is told anew when more partitions have followed, or another one is in focus; a loss also when more brokers have, or a producer has come to feel it. */
 function retold(before: Reading, telling: Telling, { language, nowMs }: ReadingNow): Reading {
   const { others, lost, alike } = telling;
-  const hasGrown = lost !== null && (alike !== before.alike || (lost.producer !== null && before.lost?.producer === null));
+  const hasGrown =
+    lost !== null && (alike !== before.alike || (lost.producer !== null && before.lost?.producer === null));
   if (others.length === before.others.length && lost?.key === before.lost?.key && !hasGrown) return before;
   return { ...before, ...telling, untilMs: nowMs + readingMs(language, telling) };
 }

@@ -37,7 +37,14 @@ export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
         onWheel={(event) => event.currentTarget.scrollBy(event.deltaY, 0)}
       >
         {actions.map((action, i) => (
-          <div key={action.id} id={optionId(id, i)} role="option" aria-selected={i === chosen} tabIndex={-1} onClick={() => onPress(action)}>
+          <div
+            key={action.id}
+            id={optionId(id, i)}
+            role="option"
+            aria-selected={i === chosen}
+            tabIndex={-1}
+            onClick={() => onPress(action)}
+          >
             <Icon name={action.icon} size={15} />
             <span className="palette-about">{action.about}</span>
             <span>{action.text}</span>
@@ -48,7 +55,9 @@ export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
           </div>
         ))}
       </div>
-      <p className="palette-more">{beyond === 0 ? null : words.palette.more(actions.length < MOST_FOUND ? String(beyond) : `${beyond}+`)}</p>
+      <p className="palette-more">
+        {beyond === 0 ? null : words.palette.more(actions.length < MOST_FOUND ? String(beyond) : `${beyond}+`)}
+      </p>
     </>
   );
 }

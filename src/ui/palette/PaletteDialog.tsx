@@ -23,7 +23,12 @@ export function PaletteDialog() {
     dialog.current?.querySelector('input')?.focus();
   };
   return (
-    <dialog ref={dialog} className={hasRun ? 'palette console' : 'palette'} aria-label={words.palette.title} {...waysOut(close)}>
+    <dialog
+      ref={dialog}
+      className={hasRun ? 'palette console' : 'palette'}
+      aria-label={words.palette.title}
+      {...waysOut(close)}
+    >
       <div className="palette-box">
         <Field id={id} palette={palette} />
         {isPast ? (
@@ -40,7 +45,11 @@ export function PaletteDialog() {
             ))}
           </div>
         )}
-        {isLine ? <TerminalLines id={id} /> : <ActionList id={id} actions={palette.found} chosen={palette.chosen} onPress={palette.press} />}
+        {isLine ? (
+          <TerminalLines id={id} />
+        ) : (
+          <ActionList id={id} actions={palette.found} chosen={palette.chosen} onPress={palette.press} />
+        )}
         <button type="button" className="btn icon ghost palette-close" onClick={close} aria-label={words.dialog.close}>
           <Icon name="cross" size={15} />
         </button>

@@ -13,7 +13,10 @@ export interface PaletteAction extends MenuItem {
 }
 
 /** An action before it is known what it is about. */
-export type Made = Omit<PaletteAction, 'hint' | 'about' | 'keys'> & { readonly hint?: string; readonly shortcut?: ShortcutId };
+export type Made = Omit<PaletteAction, 'hint' | 'about' | 'keys'> & {
+  readonly hint?: string;
+  readonly shortcut?: ShortcutId;
+};
 
 export function about(subject: string, made: readonly Made[]): readonly PaletteAction[] {
   return made.map((item) => ({

@@ -1,7 +1,13 @@
 import type { Playground } from '../../playground/playground.ts';
 import { ENSEMBLE_SIZES, SPEEDS } from '../../playground/session/contract.ts';
 import { openPanels, showPanel, showView } from '../../playground/store/panels.ts';
-import { changeLook, changePreferences, PANEL_TABS, type DialogName, type PanelTab } from '../../playground/store/playground-store.ts';
+import {
+  changeLook,
+  changePreferences,
+  PANEL_TABS,
+  type DialogName,
+  type PanelTab,
+} from '../../playground/store/playground-store.ts';
 import { playsOn } from '../../playground/store/selectors.ts';
 import { LINE_TOOLS } from '../../playground/tools/complete-line.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
@@ -21,7 +27,11 @@ import { actionsInPanels } from './panel-actions.ts';
 import { viewActions } from './view-actions.ts';
 
 /** Everything that can be done on the page now, what is wanted most often first. */
-export function paletteActions(playground: Playground, pageWords: Dictionary, ports: Ports = {}): readonly PaletteAction[] {
+export function paletteActions(
+  playground: Playground,
+  pageWords: Dictionary,
+  ports: Ports = {},
+): readonly PaletteAction[] {
   const words = withPanelWords(pageWords);
   const { view } = playground.store.getState();
   return [
@@ -37,12 +47,19 @@ export function paletteActions(playground: Playground, pageWords: Dictionary, po
     ...about(words.palette.time, speedActions(playground, words)),
     ...view.partitions.flatMap((row) => [
       ...about(row.key, [
-        { id: 'focus', icon: 'eye', text: words.palette.focus, press: () => changeLook(playground.store, { chosenPartition: row.key }) },
+        {
+          id: 'focus',
+          icon: 'eye',
+          text: words.palette.focus,
+          press: () => changeLook(playground.store, { chosenPartition: row.key }),
+        },
         ...partitionItems(playground, words, row),
       ]),
       ...(row.partition === 0 ? about(words.operator.topicHead(row.topic), topicItems(playground, words, row)) : []),
     ]),
-    ...view.groups.flatMap(({ groupId }) => about(words.palette.group(groupId), [groupAction(playground, words, groupId)])),
+    ...view.groups.flatMap(({ groupId }) =>
+      about(words.palette.group(groupId), [groupAction(playground, words, groupId)]),
+    ),
     ...about(words.header.scenarios, scenarioActions(playground, words)),
     ...cableActions(playground, words, view),
     ...clientActions(playground, words),
@@ -51,34 +68,71 @@ export function paletteActions(playground: Playground, pageWords: Dictionary, po
   ];
 }
 
-function dialogAction({ store }: Playground, dialog: DialogName, icon: Made['icon'], text: string, shortcut?: ShortcutId): Made {
-  return { id: dialog, icon, text, press: () => changeLook(store, { dialog, given: '' }), ...(shortcut === undefined ? {} : { shortcut }) };
+function dialogAction(
+  { store }: Playground,
+  dialog: DialogName,
+  icon: Made['icon'],
+  text: string,
+  shortcut?: ShortcutId,
+): Made {
+  return {
+    id: dialog,
+    icon,
+    text,
+    press: () => changeLook(store, { dialog, given: '' }),
+    ...(shortcut === undefined ? {} : { shortcut }),
+  };
 }
 
 function timeActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { store, session } = playground;
   const { time, phase } = store.getState();
   const isPlaying = playsOn(store.getState());
-  const keyed = (id: ShortcutId, icon: Made['icon'], text: string, press: () => void): Made => ({ id, icon, text, press, shortcut: id });
+  const keyed = (id: ShortcutId, icon: Made['icon'], text: string, press: () => void): Made => ({
+    id,
+    icon,
+    text,
+    press,
+    shortcut: id,
+  });
   const shortcut = (id: ShortcutId): (() => void) => {
     const found = SHORTCUTS.find((one) => one.id === id);
     return () => found?.press?.(playground, '');
   };
-  const startOver: Made = { id: 'startOver', icon: 'previous', text: words.time.startOver, press: () => playground.openScenario(sameChoice(store.getState())) };
+  const startOver: Made = {
+    id: 'startOver',
+    icon: 'previous',
+    text: words.time.startOver,
+    press: () => playground.openScenario(sameChoice(store.getState())),
+  };
   return [
-    keyed('play', isPlaying ? 'pause' : 'play', isPlaying ? words.timeline.pause : words.timeline.play, shortcut('play')),
+    keyed(
+      'play',
+      isPlaying ? 'pause' : 'play',
+      isPlaying ? words.timeline.pause : words.timeline.play,
+      shortcut('play'),
+    ),
     keyed('next', 'next', words.timeline.next, shortcut('next')),
     ...(session.can.seek ? [keyed('previous', 'previous', words.timeline.previous, shortcut('previous'))] : []),
     ...(time.canUndo ? [keyed('undo', 'undo', words.time.undo, shortcut('undo'))] : []),
     ...(time.canRedo ? [keyed('redo', 'redo', words.time.redo, shortcut('redo'))] : []),
-    ...(time.standing === 'live' ? [] : [{ id: 'live', icon: 'next', text: words.timeline.now, press: () => session.returnToLive() } as const]),
-    ...(phase === 'history' ? [{ id: 'again', icon: 'play', text: words.time.watchAgain, press: () => session.watchAgain() } as const] : []),
+    ...(time.standing === 'live'
+      ? []
+      : [{ id: 'live', icon: 'next', text: words.timeline.now, press: () => session.returnToLive() } as const]),
+    ...(phase === 'history'
+      ? [{ id: 'again', icon: 'play', text: words.time.watchAgain, press: () => session.watchAgain() } as const]
+      : []),
     ...(phase === 'loading' ? [] : [startOver]),
   ];
 }
 
 function speedActions({ session }: Playground, words: PanelDictionary): readonly Made[] {
-  return SPEEDS.map((speed) => ({ id: `speed${speed}`, icon: 'clock', text: words.palette.speed(String(speed)), press: () => session.setSpeed(speed) }));
+  return SPEEDS.map((speed) => ({
+    id: `speed${speed}`,
+    icon: 'clock',
+    text: words.palette.speed(String(speed)),
+    press: () => session.setSpeed(speed),
+  }));
 }
 
 function clusterActions(playground: Playground, words: PanelDictionary): readonly Made[] {
@@ -114,7 +168,12 @@ function pageActions(playground: Playground, words: PanelDictionary): readonly M
       text: projector === true ? words.theme.withoutProjector : words.theme.toProjector,
       press: () => changePreferences(store, { projector: projector !== true }),
     },
-    { id: 'language', icon: 'info', text: words.language.switch, press: () => changePreferences(store, { language: language === 'en' ? 'ko' : 'en' }) },
+    {
+      id: 'language',
+      icon: 'info',
+      text: words.language.switch,
+      press: () => changePreferences(store, { language: language === 'en' ? 'ko' : 'en' }),
+    },
     dialogAction(playground, 'share', 'share', words.header.share),
     dialogAction(playground, 'save', 'save', words.sharing.saveInstead),
     dialogAction(playground, 'open', 'open', words.sharing.openOwn),
@@ -132,13 +191,27 @@ function panelActions(playground: Playground, words: PanelDictionary): readonly 
   };
   const isFlow = openPanels(store.getState().look).lower === 'flow';
   return [
-    ...PANEL_TABS.map((tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => show(tab) }) as const),
-    ...(isFlow ? [{ id: 'stage', icon: 'layers', text: words.phone.stage, press: () => showView(store, 'stage'), shortcut: 'flow' } as const] : []),
+    ...PANEL_TABS.map(
+      (tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => show(tab) }) as const,
+    ),
+    ...(isFlow
+      ? [
+          {
+            id: 'stage',
+            icon: 'layers',
+            text: words.phone.stage,
+            press: () => showView(store, 'stage'),
+            shortcut: 'flow',
+          } as const,
+        ]
+      : []),
   ];
 }
 
 function machineActionsOf(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
-  const hosts = [...view.brokers, ...view.ensemble.servers, ...view.producers, ...view.consumers].map((row) => row.host);
+  const hosts = [...view.brokers, ...view.ensemble.servers, ...view.producers, ...view.consumers].map(
+    (row) => row.host,
+  );
   return hosts.flatMap((host) => {
     const brokerId = brokerIdOf(host);
     return about(brokerId === null ? host : words.stage.broker(brokerId), machineItems(playground, words, view, host));
@@ -150,7 +223,11 @@ function groupAction({ store }: Playground, words: PanelDictionary, group: strin
     id: 'reset',
     icon: 'undo',
     text: words.palette.resetOffsets,
-    press: () => changeLook(store, { dialog: 'resetOffsets', clients: { ...store.getState().look.clients, shown: { kind: 'group', group } } }),
+    press: () =>
+      changeLook(store, {
+        dialog: 'resetOffsets',
+        clients: { ...store.getState().look.clients, shown: { kind: 'group', group } },
+      }),
   };
 }
 
@@ -167,7 +244,12 @@ function scenarioActions(playground: Playground, words: PanelDictionary): readon
   return [
     ...(playground.session.can.changeTiming ? [anew] : []),
     ...(status?.scenarios ?? []).flatMap(({ name, title }) => [
-      { id: name, icon: 'play', text: title[preferences.language], press: () => playground.openScenario({ name }) } as const,
+      {
+        id: name,
+        icon: 'play',
+        text: title[preferences.language],
+        press: () => playground.openScenario({ name }),
+      } as const,
       ...ENSEMBLE_SIZES.map(
         (size) =>
           ({
@@ -187,6 +269,8 @@ function cableActions(playground: Playground, words: PanelDictionary, view: View
   return view.brokers.flatMap(({ host }) =>
     peersOf(view, host)
       .filter((peer) => brokerIdOf(peer) === null || host < peer)
-      .flatMap((peer) => about(words.palette.cable(host, peer), cableItems(playground, words, view, { from: host, to: peer }))),
+      .flatMap((peer) =>
+        about(words.palette.cable(host, peer), cableItems(playground, words, view, { from: host, to: peer })),
+      ),
   );
 }

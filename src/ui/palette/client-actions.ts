@@ -10,17 +10,34 @@ import { mayCall, TRANSACTION_CALLS } from '../panels/clients/transaction-calls.
 import { about, type Made, type PaletteAction } from './action.ts';
 import { controlAction, reachControl } from './reach-control.ts';
 
-const PRODUCER_CONFIGS = ['linger.ms', 'batch.size', 'max.in.flight.requests.per.connection', 'compression.type', 'acks', 'enable.idempotence'];
-const CONSUMER_CONFIGS = ['max.poll.records', 'max.poll.interval.ms', 'fetch.min.bytes', 'fetch.max.wait.ms', 'isolation.level'];
+const PRODUCER_CONFIGS = [
+  'linger.ms',
+  'batch.size',
+  'max.in.flight.requests.per.connection',
+  'compression.type',
+  'acks',
+  'enable.idempotence',
+];
+const CONSUMER_CONFIGS = [
+  'max.poll.records',
+  'max.poll.interval.ms',
+  'fetch.min.bytes',
+  'fetch.max.wait.ms',
+  'isolation.level',
+];
 
 /** What the Clients panel can do. What needs no value is done at once; for the rest the panel opens, with the focus on the control. */
 export function clientActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { producers, consumers } = playground.store.getState().view;
   const groups = new Map(consumers.flatMap(({ group, host }) => (group === null ? [] : [[group, host] as const])));
   return [
-    ...producers.flatMap((row) => about(row.host, [...producerActions(playground, words, row.host), ...transactionActions(playground, words, row)])),
+    ...producers.flatMap((row) =>
+      about(row.host, [...producerActions(playground, words, row.host), ...transactionActions(playground, words, row)]),
+    ),
     ...consumers.flatMap((row) => about(row.host, pauseActions(playground, words, row))),
-    ...[...groups].flatMap(([group, member]) => about(words.palette.group(group), groupActions(playground, words, { group, member }))),
+    ...[...groups].flatMap(([group, member]) =>
+      about(words.palette.group(group), groupActions(playground, words, { group, member })),
+    ),
     ...about(words.panel.tabs.clients, followActions(playground, words)),
   ];
 }
@@ -28,13 +45,21 @@ export function clientActions(playground: Playground, words: PanelDictionary): r
 /** Makes actions that lead to a client's controls, by their labels. A control that is not always there names another, which brings it. */
 function controlsOf(playground: Playground, host: string): (hint: string, label: string, otherwise?: string) => Made {
   return (hint, label, otherwise = label) =>
-    controlAction(playground, { icon: 'gear', label, hint, instead: [otherwise], open: () => showClient(playground.store, host) });
+    controlAction(playground, {
+      icon: 'gear',
+      label,
+      hint,
+      instead: [otherwise],
+      open: () => showClient(playground.store, host),
+    });
 }
 
 function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly Made[] {
   const control = controlsOf(playground, host);
   return [
-    ...[clients.rate, clients.rhythm, clients.keys, clients.skew, clients.lines].map((label) => control(clients.workload, label)),
+    ...[clients.rate, clients.rhythm, clients.keys, clients.skew, clients.lines].map((label) =>
+      control(clients.workload, label),
+    ),
     ...[clients.burst, clients.rampTo, clients.rampOver].map((label) => control(clients.rhythm, label, clients.rhythm)),
     control(clients.workload, clients.valueSize, clients.lines),
     ...PRODUCER_CONFIGS.map((name) => control(clients.configs, name)),
@@ -43,7 +68,11 @@ function producerActions(playground: Playground, { clients }: PanelDictionary, h
 }
 
 /** The calls that the producer takes now. The panel opens too: it says what became of the transaction. */
-function transactionActions(playground: Playground, { clients }: PanelDictionary, { host, transactionState: state }: ProducerView): readonly Made[] {
+function transactionActions(
+  playground: Playground,
+  { clients }: PanelDictionary,
+  { host, transactionState: state }: ProducerView,
+): readonly Made[] {
   if (state === null) return [];
   const calls = TRANSACTION_CALLS.filter((call) => mayCall(state, call)).map((call): Made => {
     const press = (): void => {
@@ -53,13 +82,19 @@ function transactionActions(playground: Playground, { clients }: PanelDictionary
     };
     return { id: call, icon: 'layers', text: clients[call], hint: clients.transaction, press };
   });
-  const hasOffsets = state === 'IN_TRANSACTION' && playground.store.getState().view.consumers.some((row) => row.group !== null);
+  const hasOffsets =
+    state === 'IN_TRANSACTION' && playground.store.getState().view.consumers.some((row) => row.group !== null);
   return hasOffsets ? [...calls, controlsOf(playground, host)(clients.transaction, clients.sendOffsets)] : calls;
 }
 
-function pauseActions(playground: Playground, { clients }: PanelDictionary, { host, process, application: { isPaused } }: ConsumerView): readonly Made[] {
+function pauseActions(
+  playground: Playground,
+  { clients }: PanelDictionary,
+  { host, process, application: { isPaused } }: ConsumerView,
+): readonly Made[] {
   if (process !== 'running') return [];
-  const press = (): void => sendCommands(playground, [{ type: isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }]);
+  const press = (): void =>
+    sendCommands(playground, [{ type: isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }]);
   return [
     isPaused
       ? { id: 'resumeConsumer', icon: 'play', text: clients.resume, hint: clients.resumeHint, press }
@@ -67,7 +102,11 @@ function pauseActions(playground: Playground, { clients }: PanelDictionary, { ho
   ];
 }
 
-function groupActions(playground: Playground, { clients, dialog }: PanelDictionary, of: { readonly group: string; readonly member: string }): readonly Made[] {
+function groupActions(
+  playground: Playground,
+  { clients, dialog }: PanelDictionary,
+  of: { readonly group: string; readonly member: string },
+): readonly Made[] {
   const control = controlsOf(playground, of.member);
   const { view, status } = playground.store.getState();
   const protocol = view.groups.find((row) => row.groupId === of.group)?.protocol;
@@ -92,7 +131,21 @@ function followActions(playground: Playground, { clients }: PanelDictionary): re
   };
   const stop = (): void => changeLook(store, { clients: { shown, record: null } });
   return [
-    ...(key === null ? [] : [{ id: 'follow', icon: 'eye', text: `${clients.followOffset(key)}…`, hint: clients.follow, press: follow } as const]),
-    ...(record === null ? [] : [{ id: 'unfollow', icon: 'cross', text: clients.stopFollowing, hint: clients.oneRecord, press: stop } as const]),
+    ...(key === null
+      ? []
+      : [
+          {
+            id: 'follow',
+            icon: 'eye',
+            text: `${clients.followOffset(key)}…`,
+            hint: clients.follow,
+            press: follow,
+          } as const,
+        ]),
+    ...(record === null
+      ? []
+      : [
+          { id: 'unfollow', icon: 'cross', text: clients.stopFollowing, hint: clients.oneRecord, press: stop } as const,
+        ]),
   ];
 }

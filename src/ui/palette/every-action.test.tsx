@@ -32,7 +32,9 @@ import { opened, pressAKey, typeInto, wholePage } from './palette.test-support.t
 /** The types of commands that some source of the page writes; those that only put commands into words are left out. */
 function typesOfThePage(): readonly string[] {
   const calls = TRANSACTION_CALLS.map((call) => `${call}Transaction`);
-  const types = [...readFileSync('src/engine/world/command.ts', 'utf8').matchAll(/readonly type: '(\w+)'/g)].map(([, type = '']) => type);
+  const types = [...readFileSync('src/engine/world/command.ts', 'utf8').matchAll(/readonly type: '(\w+)'/g)].map(
+    ([, type = '']) => type,
+  );
   const sources = ['src/ui', 'src/playground/configs'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|gallery|palette)/.test(file))
@@ -56,9 +58,18 @@ const ASKED: { readonly [Type in Command['type']]?: readonly [wanted: string, lo
   produce: ['send a record', { dialog: 'produce' }],
   corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
   alterConfig: ['change a config orders', { tab: 'configs', configsOf: 'topic orders' }],
-  alterProducer: ['producer-1 linger', { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } }],
-  sendOffsetsToTransaction: ['send offsets', { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } }],
-  alterConsumer: ['billing failures', { tab: 'clients', clients: { shown: { kind: 'group', group: 'billing' }, record: null } }],
+  alterProducer: [
+    'producer-1 linger',
+    { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
+  ],
+  sendOffsetsToTransaction: [
+    'send offsets',
+    { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
+  ],
+  alterConsumer: [
+    'billing failures',
+    { tab: 'clients', clients: { shown: { kind: 'group', group: 'billing' }, record: null } },
+  ],
 };
 
 test('[R24] every command that the page can give has a way in the palette', () => {
@@ -77,7 +88,9 @@ test('[R24] every command that the page can give has a way in the palette', () =
 
 test.each(Object.entries(ASKED))('[R24] the palette leads to where %s is given its values', (_, [wanted, look]) => {
   const playground = opened();
-  playground.store.setState(({ view }) => ({ view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] } }));
+  playground.store.setState(({ view }) => ({
+    view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] },
+  }));
   findActions(paletteActions(playground, en), [], wanted)[0]?.press();
   pressAKey();
   expect(playground.store.getState().look).toMatchObject(look);
@@ -90,46 +103,58 @@ test.each([
   ['COMMITTING_TRANSACTION', []],
   ['FATAL_ERROR', []],
   [null, []],
-] as const)('[R24] of a transaction in state %s the palette offers what the producer takes', (transactionState, texts) => {
-  const playground = opened();
-  playground.store.setState(({ view }) => ({ view: { ...view, producers: view.producers.map((row) => ({ ...row, transactionState })) } }));
-  const offered = paletteActions(playground, en).filter(({ about, hint }) => about === 'producer-1' && hint === clientsEn.transaction);
-  expect(offered.map(({ text }) => text)).toEqual(texts);
-});
+] as const)(
+  '[R24] of a transaction in state %s the palette offers what the producer takes',
+  (transactionState, texts) => {
+    const playground = opened();
+    playground.store.setState(({ view }) => ({
+      view: { ...view, producers: view.producers.map((row) => ({ ...row, transactionState })) },
+    }));
+    const offered = paletteActions(playground, en).filter(
+      ({ about, hint }) => about === 'producer-1' && hint === clientsEn.transaction,
+    );
+    expect(offered.map(({ text }) => text)).toEqual(texts);
+  },
+);
 
-test.each(['producer-1', 'consumer-1'])('[R24] the palette puts the focus on each slider, choice and form that the Clients panel has for %s', async (host) => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  await fetchWords('en');
-  const playground = opened();
-  showClient(playground.store, host);
-  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
-  const root = createRoot(document.body.appendChild(document.createElement('div')));
-  await act(async () =>
-    root.render(
-      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
-        <InWords>
-          <ClientsPanel />
-        </InWords>
-      </PageContext>,
-    ),
-  );
-  const unreached = new Set(document.querySelectorAll('input[type=range], .choice, form'));
-  expect(unreached.size).toBeGreaterThan(8);
-  const subjects = [host.startsWith('producer') ? host : 'Group billing', 'Clients'];
-  for (const action of paletteActions(playground, en).filter(({ about, text }) => subjects.includes(about) && text.endsWith('…'))) {
-    // The palette leaves the page as its action is done.
-    const palette = document.body.appendChild(document.createElement('div'));
-    await act(async () => {
-      action.press();
-      palette.remove();
-      await new Promise((resolve) => setTimeout(resolve));
-    });
-    for (const control of unreached) if (control.contains(document.activeElement)) unreached.delete(control);
-    pressAKey();
-  }
-  expect([...unreached].map((control) => control.parentElement?.textContent)).toEqual([]);
-  act(() => root.unmount());
-});
+test.each(['producer-1', 'consumer-1'])(
+  '[R24] the palette puts the focus on each slider, choice and form that the Clients panel has for %s',
+  async (host) => {
+    Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+    await fetchWords('en');
+    const playground = opened();
+    showClient(playground.store, host);
+    const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+    const root = createRoot(document.body.appendChild(document.createElement('div')));
+    await act(async () =>
+      root.render(
+        <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
+          <InWords>
+            <ClientsPanel />
+          </InWords>
+        </PageContext>,
+      ),
+    );
+    const unreached = new Set(document.querySelectorAll('input[type=range], .choice, form'));
+    expect(unreached.size).toBeGreaterThan(8);
+    const subjects = [host.startsWith('producer') ? host : 'Group billing', 'Clients'];
+    for (const action of paletteActions(playground, en).filter(
+      ({ about, text }) => subjects.includes(about) && text.endsWith('…'),
+    )) {
+      // The palette leaves the page as its action is done.
+      const palette = document.body.appendChild(document.createElement('div'));
+      await act(async () => {
+        action.press();
+        palette.remove();
+        await new Promise((resolve) => setTimeout(resolve));
+      });
+      for (const control of unreached) if (control.contains(document.activeElement)) unreached.delete(control);
+      pressAKey();
+    }
+    expect([...unreached].map((control) => control.parentElement?.textContent)).toEqual([]);
+    act(() => root.unmount());
+  },
+);
 
 await Promise.all([loadParts(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
 
@@ -178,7 +203,10 @@ describe('what is seen', () => {
 
   test('[R24] the palette shows earlier events, as long as there are any', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
-    const events = Array.from({ length: 62 }, (_, id) => ({ id, atUs: id, host: 'b1', event: { type: 'ProcessKilled' } }) as const);
+    const events = Array.from(
+      { length: 62 },
+      (_, id) => ({ id, atUs: id, host: 'b1', event: { type: 'ProcessKilled' } }) as const,
+    );
     await settle(() => (store.setState(({ view }) => ({ view: { ...view, events } })), showPanel(store, 'events')));
     await byPalette('show earlier', en.narrator.earlier(2));
     expect(document.querySelectorAll('.events li')).toHaveLength(62);
@@ -209,7 +237,10 @@ describe('what is seen', () => {
     ['meaning', 'files', '.meaning'],
   ] as const)('[R24] the palette folds and unfolds all rows of the %s', async (wanted, panel, rows) => {
     const { store, settle, offered, byPalette } = await wholePage();
-    const states = () => new Set([...document.querySelectorAll(`${rows} [aria-expanded]`)].map((row) => row.getAttribute('aria-expanded')));
+    const states = () =>
+      new Set(
+        [...document.querySelectorAll(`${rows} [aria-expanded]`)].map((row) => row.getAttribute('aria-expanded')),
+      );
     expect(await offered(`${wanted} unfold all`)).toEqual([]);
     await settle(() => (panel === 'files' ? showFiles(store, 'b2') : showPanel(store, panel)));
     for (const [way, isOpen] of [
@@ -227,7 +258,8 @@ describe('what is seen', () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const onKey = vi.fn<() => void>();
     document.querySelector('svg.stage')?.addEventListener('keydown', onKey);
-    const scale = (): string | undefined => /scale\((.*)\)/.exec(document.querySelector('.world')?.getAttribute('transform') ?? '')?.[1];
+    const scale = (): string | undefined =>
+      /scale\((.*)\)/.exec(document.querySelector('.world')?.getAttribute('transform') ?? '')?.[1];
     for (const [text, expected] of [
       [en.stage.zoom.in, '1.5'],
       [en.stage.zoom.in, '2.25'],
@@ -254,7 +286,11 @@ describe('what is seen', () => {
       await byPalette(`${wanted} ${label}`);
       reached.push(document.activeElement?.closest('[data-control]') ?? null);
     }
-    const filters = [...document.querySelectorAll(`${panel === 'flow' ? '.flow-bar' : '.tab-panel'} :is(select, [type=search], summary, [role=radiogroup])`)];
+    const filters = [
+      ...document.querySelectorAll(
+        `${panel === 'flow' ? '.flow-bar' : '.tab-panel'} :is(select, [type=search], summary, [role=radiogroup])`,
+      ),
+    ];
     const names = (all: (Element | null)[]) => new Set(all.map((one) => one?.getAttribute('data-control')));
     expect(filters).toHaveLength(count);
     expect(names(reached)).toEqual(names(filters));
@@ -296,7 +332,10 @@ async function phonePage(): ReturnType<typeof wholePage> {
 }
 
 function comparing(state: PlaygroundState): Partial<PlaygroundState> {
-  return { compared: { view: state.view, differences: [], hosts: new Set() }, time: { ...state.time, comparedWith: 1 } };
+  return {
+    compared: { view: state.view, differences: [], hosts: new Set() },
+    time: { ...state.time, comparedWith: 1 },
+  };
 }
 
 function focusedControl(): string | null | undefined {
@@ -337,10 +376,15 @@ describe('what is there only at times', () => {
     const wanted = `${controllerEn.pick}…`;
     expect((await offered(wanted)).join()).not.toContain(wanted);
     await settle(() =>
-      store.setState(({ view }) => ({ view: { ...view, brokers: view.brokers.map((row) => ({ ...row, isController: row.host !== 'b1' })) } })),
+      store.setState(({ view }) => ({
+        view: { ...view, brokers: view.brokers.map((row) => ({ ...row, isController: row.host !== 'b1' })) },
+      })),
     );
     await byPalette(wanted, wanted);
-    const controllers = fixtureControllers(null).flatMap((one) => [one, { ...one, host: 'b3', brokerId: 3, isElected: false }]);
+    const controllers = fixtureControllers(null).flatMap((one) => [
+      one,
+      { ...one, host: 'b3', brokerId: 3, isElected: false },
+    ]);
     await settle(() => store.setState({ controllers }));
     expect([focusedControl(), document.activeElement?.textContent]).toEqual([controllerEn.pick, en.stage.broker(2)]);
   });
@@ -373,15 +417,24 @@ describe('what is there only at times', () => {
     [null, 200, { Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
     [0, 200, { Earlier: 0, Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
     [0, null, { Earlier: 0 }],
-  ])('[R24] the palette goes to the parts of a file that there are: before at %s, behind at %s', (previous, next, expected) => {
-    const playground = opened();
-    const { store } = playground;
-    const files = fixtureFiles(segment);
-    changeLook(store, { files: { ...segment, from: 100 } });
-    store.setState({ files: { ...files, chosen: files.chosen === null ? null : { ...files.chosen, previous, next } } });
-    const ways = paletteActions(playground, en).filter(({ text }) => [en.files.earlier, en.files.later, en.files.newest].includes(text));
-    expect(Object.fromEntries(ways.map((way) => (way.press(), [way.text, store.getState().look.files?.from])))).toEqual(expected);
-  });
+  ])(
+    '[R24] the palette goes to the parts of a file that there are: before at %s, behind at %s',
+    (previous, next, expected) => {
+      const playground = opened();
+      const { store } = playground;
+      const files = fixtureFiles(segment);
+      changeLook(store, { files: { ...segment, from: 100 } });
+      store.setState({
+        files: { ...files, chosen: files.chosen === null ? null : { ...files.chosen, previous, next } },
+      });
+      const ways = paletteActions(playground, en).filter(({ text }) =>
+        [en.files.earlier, en.files.later, en.files.newest].includes(text),
+      );
+      expect(
+        Object.fromEntries(ways.map((way) => (way.press(), [way.text, store.getState().look.files?.from]))),
+      ).toEqual(expected);
+    },
+  );
 
   test('[R24] on a phone the palette leads to bytes or meaning, of a file that has bytes', async () => {
     const { store, settle, offered, byPalette } = await phonePage();

@@ -9,7 +9,11 @@ const BY_OTHER_WORD = 1.5;
  * Actions that have every word of what is wanted, in any order; those where the words begin words come first, and else their order stays. `others` are the same actions
  * in another language, so that `kill` is found on a Korean page.
  */
-export function findActions(actions: readonly PaletteAction[], others: readonly PaletteAction[], wanted: string): readonly PaletteAction[] {
+export function findActions(
+  actions: readonly PaletteAction[],
+  others: readonly PaletteAction[],
+  wanted: string,
+): readonly PaletteAction[] {
   const words = wanted
     .toLowerCase()
     .split(/[\s…]+/)

@@ -13,11 +13,20 @@ function troubled(view: View): View {
   const members = view.consumers.map(({ host }) => ({ name: host, kind: 'consumer', configs: {} }) as const);
   return {
     ...view,
-    brokers: view.brokers.map((row) => (row.host === 'b3' ? { ...row, process: 'paused', disk: { ...row.disk, faults } } : row)),
+    brokers: view.brokers.map((row) =>
+      row.host === 'b3' ? { ...row, process: 'paused', disk: { ...row.disk, faults } } : row,
+    ),
     links: [{ a: 'b2', b: 'b3', cut: 'both', slow: false }],
     producers: view.producers.map((row, i) => ({ ...row, transactionState: i === 0 ? 'IN_TRANSACTION' : 'READY' })),
-    consumers: view.consumers.map((row, i) => ({ ...row, group: 'billing', application: { ...row.application, isPaused: i === 0 } })),
-    configs: { ...view.configs, clients: [{ name: 'producer-1', kind: 'producer', configs: { 'transactional.id': 't' } }, ...members] },
+    consumers: view.consumers.map((row, i) => ({
+      ...row,
+      group: 'billing',
+      application: { ...row.application, isPaused: i === 0 },
+    })),
+    configs: {
+      ...view.configs,
+      clients: [{ name: 'producer-1', kind: 'producer', configs: { 'transactional.id': 't' } }, ...members],
+    },
   };
 }
 
@@ -47,7 +56,8 @@ export async function wholePage(stageHeight = 712) {
   Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
   Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => stageHeight });
   const playground = opened();
-  const settle = (deed: () => void): Promise<void> => act(async () => (deed(), new Promise<void>((resolve) => setTimeout(resolve))));
+  const settle = (deed: () => void): Promise<void> =>
+    act(async () => (deed(), new Promise<void>((resolve) => setTimeout(resolve))));
   const container = document.body.appendChild(document.createElement('div'));
   await settle(() => {
     const unmount = mountPage(container, playground);

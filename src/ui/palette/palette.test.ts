@@ -22,7 +22,8 @@ describe('the palette', () => {
   test('[R24] has every action of the menus, for each thing there is', async () => {
     const { playground } = await opened();
     const actions = paletteActions(playground, en);
-    const named = (about: string, text: string): boolean => actions.some((action) => action.about === about && action.text === text);
+    const named = (about: string, text: string): boolean =>
+      actions.some((action) => action.about === about && action.text === text);
     expect(named('Broker 2', en.menu.kill)).toBe(true);
     expect(named('zk1', en.menu.pause)).toBe(true);
     expect(named('orders-0', en.operator.elect)).toBe(true);
@@ -38,7 +39,8 @@ describe('the palette', () => {
     expect(findActions(english, [], 'kill 2')[0]).toMatchObject({ about: 'Broker 2', text: 'Kill' });
     expect(findActions(korean, english, 'kill 2')[0]).toMatchObject({ about: '브로커 2', text: ko.menu.kill });
     expect(findActions(korean, english, '강제 3')[0]).toMatchObject({ about: '브로커 3', text: ko.menu.kill });
-    for (const wanted of ['delete records', en.panel.deleteRecords]) expect(findActions(english, [], wanted)[0]?.text).toBe(en.panel.deleteRecords);
+    for (const wanted of ['delete records', en.panel.deleteRecords])
+      expect(findActions(english, [], wanted)[0]?.text).toBe(en.panel.deleteRecords);
     expect(findActions(english, [], 'nothing of the kind')).toEqual([]);
   });
 

@@ -43,7 +43,9 @@ function configActions(playground: Playground, words: PanelDictionary): readonly
       changeLook(store, { configsOf: keyOf(subject) });
       reachControl([words.configs.search]);
     };
-    return about(nameOf(subject, words.configs), [{ id: 'config', icon: 'gear', text: words.palette.changeConfig, press }]);
+    return about(nameOf(subject, words.configs), [
+      { id: 'config', icon: 'gear', text: words.palette.changeConfig, press },
+    ]);
   });
 }
 
@@ -56,7 +58,17 @@ function openFileActions(playground: Playground, words: PanelDictionary): readon
   const { download, downloadFolder } = words.files;
   return [
     { id: 'file', icon: 'disk', text: download, hint: path, press: () => save.file(host, path) },
-    ...(folder === '' ? [] : [{ id: 'folder', icon: 'disk', text: download, hint: downloadFolder(folder), press: () => save.folder(host, folder) } as const]),
+    ...(folder === ''
+      ? []
+      : [
+          {
+            id: 'folder',
+            icon: 'disk',
+            text: download,
+            hint: downloadFolder(folder),
+            press: () => save.folder(host, folder),
+          } as const,
+        ]),
   ];
 }
 
@@ -64,13 +76,22 @@ function diskActions(playground: Playground, words: PanelDictionary): readonly P
   const { brokers, ensemble } = playground.store.getState().view;
   const { download: text, downloadAll: hint } = words.files;
   return [...brokers, ...ensemble.servers].flatMap(({ host }) =>
-    about(machineName(words, host), [{ id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, words).folder(host, '') }]),
+    about(machineName(words, host), [
+      { id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, words).folder(host, '') },
+    ]),
   );
 }
 
 function questionActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   return [
-    ...about(words.palette.cluster, [{ id: 'controller', icon: 'search', text: words.why.controller, press: () => playground.askWhy({ kind: 'controller' }) }]),
+    ...about(words.palette.cluster, [
+      {
+        id: 'controller',
+        icon: 'search',
+        text: words.why.controller,
+        press: () => playground.askWhy({ kind: 'controller' }),
+      },
+    ]),
     ...playground.store.getState().view.partitions.flatMap(({ key, replicas }) =>
       about(
         key,
@@ -91,11 +112,18 @@ function stepActions({ store, session }: Playground, words: PanelDictionary): re
   if (!session.can.seek) return [];
   const { brokers, ensemble, producers, consumers, partitions } = store.getState().view;
   const steps = (of: EventsOf, name: string): readonly Made[] => [
-    { id: `before ${name}`, icon: 'previous', text: words.time.previousOf(name), press: () => session.stepToPreviousEvent(of) },
+    {
+      id: `before ${name}`,
+      icon: 'previous',
+      text: words.time.previousOf(name),
+      press: () => session.stepToPreviousEvent(of),
+    },
     { id: `after ${name}`, icon: 'next', text: words.time.nextOf(name), press: () => session.stepToNextEvent(of) },
   ];
   return about(words.palette.time, [
-    ...[...brokers, ...ensemble.servers, ...producers, ...consumers].flatMap(({ host }) => steps({ kind: 'machine', host }, machineName(words, host))),
+    ...[...brokers, ...ensemble.servers, ...producers, ...consumers].flatMap(({ host }) =>
+      steps({ kind: 'machine', host }, machineName(words, host)),
+    ),
     ...partitions.flatMap(({ key }) => steps({ kind: 'partition', key }, key)),
   ]);
 }
@@ -113,11 +141,30 @@ function flowActions({ store }: Playground, { flow: words, palette, stage }: Pan
       const press = changing({ without: isHidden ? without.filter((one) => one !== group) : [...without, group] });
       return { id: group, icon: 'eye', text: words.groups[group], hint: isHidden ? palette.show : palette.hide, press };
     }),
-    { id: 'apart', icon: 'eye', text: words.serversApart, hint: serversApart ? palette.hide : palette.show, press: changing({ serversApart: !serversApart }) },
-    ...zoomSteps(FLOW_ZOOMS, look.flow.zoom, { texts: { in: words.zoomIn, out: words.zoomOut }, also: stage.zoom }, (zoom) => changing({ zoom })()),
+    {
+      id: 'apart',
+      icon: 'eye',
+      text: words.serversApart,
+      hint: serversApart ? palette.hide : palette.show,
+      press: changing({ serversApart: !serversApart }),
+    },
+    ...zoomSteps(
+      FLOW_ZOOMS,
+      look.flow.zoom,
+      { texts: { in: words.zoomIn, out: words.zoomOut }, also: stage.zoom },
+      (zoom) => changing({ zoom })(),
+    ),
     ...(unfolded.length === 0
       ? []
-      : [{ id: 'fold', icon: 'minus', text: words.foldAgain, also: palette.also.fold, press: changing({ unfolded: [] }) } as const]),
+      : [
+          {
+            id: 'fold',
+            icon: 'minus',
+            text: words.foldAgain,
+            also: palette.also.fold,
+            press: changing({ unfolded: [] }),
+          } as const,
+        ]),
   ];
 }
 
@@ -125,7 +172,12 @@ function flowActions({ store }: Playground, { flow: words, palette, stage }: Pan
 function dockActions({ store }: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { look } = store.getState();
   const { beside, lower } = openPanels(look);
-  const close = (name: string): Made => ({ id: 'close', icon: 'cross', text: words.panels.close(name), press: () => closeLower(store) });
+  const close = (name: string): Made => ({
+    id: 'close',
+    icon: 'cross',
+    text: words.panels.close(name),
+    press: () => closeLower(store),
+  });
   return [...new Set([beside, lower ?? beside])].flatMap((panel) => {
     const name = panelText(words, panel);
     const moves = DOCKS.filter((dock) => dock !== dockOf(look, panel)).map((dock): Made => ({
@@ -140,8 +192,15 @@ function dockActions({ store }: Playground, words: PanelDictionary): readonly Pa
 
 function runActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { compared, view, status } = playground.store.getState();
-  const isOld = rulesOf(words.oldRules, view.run.features).length > 0 && status?.scenarios.some((one) => one.name === view.run.scenario) === true;
-  const stop: Made = { id: 'uncompare', icon: 'cross', text: words.time.stopComparing, press: () => playground.session.compareWith(null) };
+  const isOld =
+    rulesOf(words.oldRules, view.run.features).length > 0 &&
+    status?.scenarios.some((one) => one.name === view.run.scenario) === true;
+  const stop: Made = {
+    id: 'uncompare',
+    icon: 'cross',
+    text: words.time.stopComparing,
+    press: () => playground.session.compareWith(null),
+  };
   const today: Made = { id: 'today', icon: 'play', text: words.oldRules.playToday, press: () => playToday(playground) };
   return [...(compared === null ? [] : [stop]), ...(isOld ? [today] : [])];
 }

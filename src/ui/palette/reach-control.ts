@@ -18,7 +18,12 @@ export function controlAction(
     instead,
     open,
     ...look
-  }: Pick<Made, 'icon'> & { readonly hint: string; readonly label: string; readonly instead: readonly string[]; readonly open: () => void },
+  }: Pick<Made, 'icon'> & {
+    readonly hint: string;
+    readonly label: string;
+    readonly instead: readonly string[];
+    readonly open: () => void;
+  },
 ): Made {
   const press = (): void => {
     playground.askWhy(null);
@@ -54,7 +59,8 @@ export function reachControl(names: readonly string[]): void {
     observer.disconnect();
     clearTimeout(timer);
   });
-  for (const type of ['keydown', 'pointerdown', 'wheel']) window.addEventListener(type, () => over.abort(), { capture: true, signal: over.signal });
+  for (const type of ['keydown', 'pointerdown', 'wheel'])
+    window.addEventListener(type, () => over.abort(), { capture: true, signal: over.signal });
 }
 
 export function controlNamed(names: readonly string[]): HTMLElement | null {

@@ -41,7 +41,9 @@ export async function enterLine(playground: Playground, typed: string): Promise<
   const shown = reading === null ? line : `${line}\n>${typed}`;
   terminal.setState(({ ran }) => ({ ran: [{ id, line: shown, printed: null }, ...ran].slice(0, MOST_SHOWN) }));
   // What a tool breaks off with is printed, as in a terminal; else the line would wait for ever.
-  const printed = await runLine(playground, line, reading === null ? null : typed).catch((error: unknown) => [String(error)]);
+  const printed = await runLine(playground, line, reading === null ? null : typed).catch((error: unknown) => [
+    String(error),
+  ]);
   terminal.setState(({ ran }) => ({ ran: ran.map((one) => (one.id === id ? { ...one, printed } : one)) }));
 }
 

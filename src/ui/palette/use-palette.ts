@@ -43,7 +43,10 @@ export function usePalette(): PaletteState {
   const [actions] = useState(() => paletteActions(playground, words, ports));
   const [inEnglish] = useState(() => paletteActions(playground, wordsOf('en') ?? words, ports));
   const isLine = reading !== null || (text === '' ? hasRun : isCommandLine(text));
-  const found = useMemo(() => (isLine ? [] : findActions(actions, inEnglish, text)), [isLine, actions, inEnglish, text]);
+  const found = useMemo(
+    () => (isLine ? [] : findActions(actions, inEnglish, text)),
+    [isLine, actions, inEnglish, text],
+  );
   const view = usePlayground((state) => state.view);
   const completions = isLine && reading === null ? completeLine(text, view) : [];
 

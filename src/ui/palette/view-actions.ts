@@ -35,10 +35,16 @@ export function zoomSteps(
   return [...step('plus', 'in', steps[at + 1]), ...step('minus', 'out', steps[at - 1])];
 }
 
-function switchActions(playground: Playground, words: PanelDictionary, { legend, panel, phone, otherFuture }: Ports): readonly Made[] {
+function switchActions(
+  playground: Playground,
+  words: PanelDictionary,
+  { legend, panel, phone, otherFuture }: Ports,
+): readonly Made[] {
   const { label } = words.stage.legend;
   const turning = (icon: Made['icon'], text: string, it: Switch | null = null): readonly Made[] =>
-    it === null ? [] : [{ id: text, icon, text, hint: it.isOn ? words.palette.hide : words.palette.show, press: () => it.turn() }];
+    it === null
+      ? []
+      : [{ id: text, icon, text, hint: it.isOn ? words.palette.hide : words.palette.show, press: () => it.turn() }];
   const other = otherFuture?.isOn === true ? words.time.seeThis : words.time.seeOther;
   const isAsked = playground.store.getState().why !== null;
   const legendSwitch = legend ?? phone?.legend ?? null;
@@ -46,8 +52,12 @@ function switchActions(playground: Playground, words: PanelDictionary, { legend,
   return [
     ...(legendSwitch === null && controlNamed([label]) !== null ? [toLegend] : turning('info', label, legendSwitch)),
     ...turning('panel', words.palette.besideStage, panel),
-    ...(phone === undefined || otherFuture === undefined ? [] : [{ id: 'other', icon: 'branch', text: other, press: () => otherFuture.turn() } as const]),
-    ...(isAsked ? [{ id: 'unask', icon: 'cross', text: words.why.close, press: () => playground.askWhy(null) } as const] : []),
+    ...(phone === undefined || otherFuture === undefined
+      ? []
+      : [{ id: 'other', icon: 'branch', text: other, press: () => otherFuture.turn() } as const]),
+    ...(isAsked
+      ? [{ id: 'unask', icon: 'cross', text: words.why.close, press: () => playground.askWhy(null) } as const]
+      : []),
   ];
 }
 
@@ -65,24 +75,39 @@ function zoomActions({ stage: { zoom: texts }, palette }: PanelDictionary, ports
 }
 
 /** Of the flow, while it is shown. */
-function shownFlowActions({ store }: Playground, { flow: words, palette }: PanelDictionary, ports: Ports): readonly Made[] {
+function shownFlowActions(
+  { store }: Playground,
+  { flow: words, palette }: PanelDictionary,
+  ports: Ports,
+): readonly Made[] {
   if (ports.flow === undefined) return [];
-  const change = (part: Partial<FlowLook>): void => changeLook(store, { flow: { ...store.getState().look.flow, ...part } });
+  const change = (part: Partial<FlowLook>): void =>
+    changeLook(store, { flow: { ...store.getState().look.flow, ...part } });
   const folds = (): readonly number[] =>
-    store.getState().flow?.stretches.flatMap(({ fromUs, toUs, folded }) => (folded === null ? [] : [(fromUs + toUs) / 2])) ?? [];
+    store
+      .getState()
+      .flow?.stretches.flatMap(({ fromUs, toUs, folded }) => (folded === null ? [] : [(fromUs + toUs) / 2])) ?? [];
   const unfold = (): void => change({ unfolded: [...store.getState().look.flow.unfolded, ...folds()] });
   return [
     { id: 'earlier', icon: 'previous', text: words.earlier, press: () => ports.flow?.earlier() },
-    ...(ports.flow.isHeld ? [{ id: 'now', icon: 'next', text: words.toNow, press: () => ports.flow?.toNow() } as const] : []),
+    ...(ports.flow.isHeld
+      ? [{ id: 'now', icon: 'next', text: words.toNow, press: () => ports.flow?.toNow() } as const]
+      : []),
     { id: 'usual', icon: 'whole', text: palette.usualTime, also: palette.also.whole, press: () => change({ zoom: 1 }) },
-    ...(folds().length === 0 ? [] : [{ id: 'unfold', icon: 'plus', text: palette.unfold, also: palette.also.unfold, press: unfold } as const]),
+    ...(folds().length === 0
+      ? []
+      : [{ id: 'unfold', icon: 'plus', text: palette.unfold, also: palette.also.unfold, press: unfold } as const]),
   ];
 }
 
 /** How many rows the panels show that are open. */
 function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
   const { palette, files } = words;
-  const folding = (subject: string, port: Extract<keyof Ports, `${string}Rows`>, hint = ''): readonly PaletteAction[] => {
+  const folding = (
+    subject: string,
+    port: Extract<keyof Ports, `${string}Rows`>,
+    hint = '',
+  ): readonly PaletteAction[] => {
     const made = (way: Parameters<FoldAll>[0], icon: Made['icon']): Made => ({
       id: `${way} ${port}`,
       icon,
@@ -94,7 +119,12 @@ function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteActio
     return ports[port] === undefined ? [] : about(subject, [made('unfold', 'plus'), made('fold', 'minus')]);
   };
   const count = ports.earlierEvents?.count ?? 0;
-  const earlier: Made = { id: 'earlier', icon: 'previous', text: words.narrator.earlier(count), press: () => ports.earlierEvents?.show() };
+  const earlier: Made = {
+    id: 'earlier',
+    icon: 'previous',
+    text: words.narrator.earlier(count),
+    press: () => ports.earlierEvents?.show(),
+  };
   return [
     ...about(panelText(words, 'events'), count === 0 ? [] : [earlier]),
     ...folding(panelText(words, 'znodes'), 'znodeRows'),
@@ -107,8 +137,11 @@ function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteActio
 
 function timelineActions({ store }: Playground, { timeline, stage }: PanelDictionary): readonly Made[] {
   const texts = { in: timeline.zoomIn, out: timeline.zoomOut };
-  return zoomSteps(TIMELINE_ZOOMS.toReversed(), store.getState().look.timelineZoom, { texts, also: stage.zoom }, (timelineZoom) =>
-    changeLook(store, { timelineZoom }),
+  return zoomSteps(
+    TIMELINE_ZOOMS.toReversed(),
+    store.getState().look.timelineZoom,
+    { texts, also: stage.zoom },
+    (timelineZoom) => changeLook(store, { timelineZoom }),
   );
 }
 
@@ -116,13 +149,30 @@ function timelineActions({ store }: Playground, { timeline, stage }: PanelDictio
 function filterActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { narrator, palette } = words;
   const hasZombie = playground.store.getState().view.brokers.filter((row) => row.isController).length > 1;
-  const controls = (panel: PanelTab, labels: readonly string[], hint = '', instead: readonly string[] = []): readonly PaletteAction[] =>
+  const controls = (
+    panel: PanelTab,
+    labels: readonly string[],
+    hint = '',
+    instead: readonly string[] = [],
+  ): readonly PaletteAction[] =>
     about(
       panelText(words, panel),
-      labels.map((label) => controlAction(playground, { icon: 'eye', label, hint, instead, open: () => showPanel(playground.store, panel) })),
+      labels.map((label) =>
+        controlAction(playground, {
+          icon: 'eye',
+          label,
+          hint,
+          instead,
+          open: () => showPanel(playground.store, panel),
+        }),
+      ),
     );
   return [
-    ...controls('events', [narrator.logSubject, narrator.logMachine, narrator.logPartition, narrator.logSearch], palette.filter),
+    ...controls(
+      'events',
+      [narrator.logSubject, narrator.logMachine, narrator.logPartition, narrator.logSearch],
+      palette.filter,
+    ),
     ...controls('flow', [words.flow.partition, words.flow.nodes], palette.filter),
     ...controls('metrics', [words.metrics.whose], palette.filter),
     ...controls('clients', [words.clients.pick]),
@@ -135,7 +185,15 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
 
 function dataActions({ znodes: words }: PanelDictionary, { rawData = null }: Ports): readonly Made[] {
   if (rawData === null) return [];
-  return [{ id: 'raw', icon: 'eye', text: words.rawOrFormatted, hint: rawData.isOn ? words.formatted : words.raw, press: () => rawData.turn() }];
+  return [
+    {
+      id: 'raw',
+      icon: 'eye',
+      text: words.rawOrFormatted,
+      hint: rawData.isOn ? words.formatted : words.raw,
+      press: () => rawData.turn(),
+    },
+  ];
 }
 
 function serverActions(playground: Playground, words: PanelDictionary): readonly Made[] {
@@ -172,7 +230,12 @@ function fileActions({ store }: Playground, { files: words }: PanelDictionary, {
   const part = (icon: Made['icon'], text: string, from: number | null): readonly Made[] =>
     from === null ? [] : [{ id: text, icon, text, press: () => changeLook(store, { files: { ...open, from } }) }];
   // Below the stage it is closed as every panel there.
-  const close: Made = { id: 'close', icon: 'cross', text: words.close, press: () => changeLook(store, { files: null }) };
+  const close: Made = {
+    id: 'close',
+    icon: 'cross',
+    text: words.close,
+    press: () => changeLook(store, { files: null }),
+  };
   return [
     ...part('previous', words.earlier, previous),
     ...part('next', words.later, next),

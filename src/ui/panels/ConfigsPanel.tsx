@@ -24,7 +24,10 @@ export function ConfigsPanel() {
   const id = useId();
   const subjects = useMemo(() => configSubjects({ configs, topics }), [configs, topics]);
   const subject = subjects.find((one) => keyOf(one) === chosen) ?? subjects[0];
-  const rows = useMemo(() => (subject === undefined ? [] : configRows({ configs, topics }, subject)), [configs, topics, subject]);
+  const rows = useMemo(
+    () => (subject === undefined ? [] : configRows({ configs, topics }, subject)),
+    [configs, topics, subject],
+  );
   const found = rows.filter((row) => matches(row, search, (one) => meaningOf(one, words, language)));
   const idle = found.filter((row) => !row.obeyed && row.source === 'kafka');
   const shown = showsIdle || search !== '' ? found : found.filter((row) => !idle.includes(row));
@@ -68,7 +71,13 @@ export function ConfigsPanel() {
         </ul>
         {rows.length > 0 && found.length === 0 ? <p className="note">{words.nothingFound}</p> : null}
         {search !== '' || idle.length === 0 ? null : (
-          <button type="button" className="btn low" data-control={words.idleOnes} aria-expanded={showsIdle} onClick={() => setShowsIdle(!showsIdle)}>
+          <button
+            type="button"
+            className="btn low"
+            data-control={words.idleOnes}
+            aria-expanded={showsIdle}
+            onClick={() => setShowsIdle(!showsIdle)}
+          >
             {showsIdle ? words.hideIdle : words.showIdle(idle.length)}
           </button>
         )}
@@ -99,7 +108,9 @@ function Invariants() {
   const holding = invariants.filter((row) => row.holds).length;
   const isSound = holding === invariants.length;
   const lossNote = usePlayground(({ view, preferences }) =>
-    isSound && view.lostRecordCount > 0 ? (view.hasLostToOldBug ? OLD_BUG_LOSS : ALLOWED_LOSS)[preferences.language] : null,
+    isSound && view.lostRecordCount > 0
+      ? (view.hasLostToOldBug ? OLD_BUG_LOSS : ALLOWED_LOSS)[preferences.language]
+      : null,
   );
   // A loss that comes later does not open it: that would push the configs down.
   const [cameWithLoss] = useState(lossNote !== null);

@@ -58,7 +58,11 @@ function NothingSelected() {
             <li key={`free ${i}`} aria-hidden />
           ) : (
             <li key={message.id}>
-              <button type="button" className="link" onClick={() => changeLook(playground.store, { selected: { kind: 'message', id: message.id } })}>
+              <button
+                type="button"
+                className="link"
+                onClick={() => changeLook(playground.store, { selected: { kind: 'message', id: message.id } })}
+              >
                 {tagText(message, words.stage.tag)}
               </button>
               <span className="dim">{`${message.from} → ${message.to}`}</span>
@@ -92,7 +96,10 @@ function MachineDetails({ host }: { readonly host: string }) {
       {consumer === null ? null : <ConsumerDetails consumer={consumer} words={words} />}
       <Stack as="section" className="sec">
         <MachineActions host={host} />
-        <EventSteps of={{ kind: 'machine', host }} name={broker === null ? host : words.stage.broker(broker.brokerId)} />
+        <EventSteps
+          of={{ kind: 'machine', host }}
+          name={broker === null ? host : words.stage.broker(broker.brokerId)}
+        />
       </Stack>
     </Stack>
   );
@@ -115,8 +122,18 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
             [details.rack, broker.rack ?? details.none],
             [details.flushed, byteSize(broker.disk.flushedBytes)],
             [details.dirty, byteSize(broker.disk.dirtyBytes)],
-            [details.diskWrites, details.diskWritesText(byteSize(counters.flushedBytes), byteSize(counters.writtenBackBytes))],
-            [details.diskReads, details.diskReadsText(byteSize(counters.cacheReadBytes), byteSize(counters.deviceReadBytes), byteSize(counters.sendfileBytes))],
+            [
+              details.diskWrites,
+              details.diskWritesText(byteSize(counters.flushedBytes), byteSize(counters.writtenBackBytes)),
+            ],
+            [
+              details.diskReads,
+              details.diskReadsText(
+                byteSize(counters.cacheReadBytes),
+                byteSize(counters.deviceReadBytes),
+                byteSize(counters.sendfileBytes),
+              ),
+            ],
           ]}
         />
       </section>
@@ -143,7 +160,11 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
               <tr key={replica.key}>
                 <th scope="row">{replica.key}</th>
                 <td>{words.stage.replicaRoles[replica.role]}</td>
-                {[replica.leaderEpoch < 0 ? UNKNOWN : replica.leaderEpoch, replica.highWatermark, replica.logEndOffset].map((value, i) => (
+                {[
+                  replica.leaderEpoch < 0 ? UNKNOWN : replica.leaderEpoch,
+                  replica.highWatermark,
+                  replica.logEndOffset,
+                ].map((value, i) => (
                   <td key={`${i} ${String(value).length}`} className="num">
                     {value}
                   </td>
@@ -203,7 +224,10 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
       </button>
       <h3>{details.leaders}</h3>
       <Pairs
-        rows={producer.leaders.map((row) => [row.key, `${row.leader < 0 ? '–' : words.stage.broker(row.leader)}, ${words.stage.epoch(row.leaderEpoch)}`])}
+        rows={producer.leaders.map((row) => [
+          row.key,
+          `${row.leader < 0 ? '–' : words.stage.broker(row.leader)}, ${words.stage.epoch(row.leaderEpoch)}`,
+        ])}
       />
     </Stack>
   );
@@ -235,7 +259,9 @@ function ConsumerDetails({ consumer, words }: { readonly consumer: ConsumerView;
         ]}
       />
       <h3>{details.positions}</h3>
-      <Pairs rows={consumer.positions.map((row) => [row.key, `${row.position ?? '–'}, HW ${row.highWatermark ?? '–'}`])} />
+      <Pairs
+        rows={consumer.positions.map((row) => [row.key, `${row.position ?? '–'}, HW ${row.highWatermark ?? '–'}`])}
+      />
     </section>
   );
 }
@@ -258,7 +284,8 @@ function MessageDetails({ id, words }: { readonly id: number; readonly words: Di
   const message = usePlayground((state) => state.view.messages.find((row) => row.id === id) ?? null);
   useAllMessages();
   if (opened !== null && opened !== undefined) return <MessagePanel key={id} opened={opened} />;
-  if (message === null) return <p className="empty">{opened === undefined ? words.flow.message.looking : words.details.messageGone}</p>;
+  if (message === null)
+    return <p className="empty">{opened === undefined ? words.flow.message.looking : words.details.messageGone}</p>;
   return (
     <section className="sec">
       <h3 className="f15">

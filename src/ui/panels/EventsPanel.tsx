@@ -22,7 +22,8 @@ export function EventsPanel() {
   const [filter, setFilter] = useState(EVERYTHING);
   const [most, setMost] = useState(SHOWN);
   const log = useMemo(() => logOf(events, filter, language), [events, filter, language]);
-  const earlier = log.length > most ? { count: Math.min(SHOWN, log.length - most), show: () => setMost(most + SHOWN) } : null;
+  const earlier =
+    log.length > most ? { count: Math.min(SHOWN, log.length - most), show: () => setMost(most + SHOWN) } : null;
   usePort('earlierEvents', earlier);
   if (events.length === 0) return <p className="empty">{words.panel.noEvents}</p>;
   return (
@@ -103,7 +104,9 @@ function LogFilters({ events, filter, onChange }: LogFiltersProps) {
         aria-label={words.narrator.logSubject}
         data-control={words.narrator.logSubject}
         value={filter.subject ?? ''}
-        onChange={(event) => onChange({ subject: EVENT_SUBJECTS.find((one) => one === event.currentTarget.value) ?? null })}
+        onChange={(event) =>
+          onChange({ subject: EVENT_SUBJECTS.find((one) => one === event.currentTarget.value) ?? null })
+        }
       >
         <option value="">{words.narrator.anySubject}</option>
         {EVENT_SUBJECTS.filter((one) => present.subjects.has(one) || one === filter.subject).map((one) => (

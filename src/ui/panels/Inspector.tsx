@@ -22,7 +22,14 @@ export function Inspector() {
       {isAsked ? (
         <WhyPanel />
       ) : (
-        <div key={panel} className="tab-panel" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${panel}`} tabIndex={0}>
+        <div
+          key={panel}
+          className="tab-panel"
+          role="tabpanel"
+          id={`${id}-panel`}
+          aria-labelledby={`${id}-${panel}`}
+          tabIndex={0}
+        >
           <PanelContent panel={panel} />
         </div>
       )}

@@ -14,7 +14,15 @@ import { Stack } from '../components/Stack.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';
 import { Term } from '../glossary/Prose.tsx';
 import { useSidewaysStop } from '../interactions/use-slim.ts';
-import { epochAt, levelOf, offsetInRow, ownWindow, spreadLabels, tankWindow, type TankWindow } from '../layout/tank-window.ts';
+import {
+  epochAt,
+  levelOf,
+  offsetInRow,
+  ownWindow,
+  spreadLabels,
+  tankWindow,
+  type TankWindow,
+} from '../layout/tank-window.ts';
 import { replicaLook } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
 import { LostMark } from '../stage/LostMark.tsx';
@@ -67,8 +75,9 @@ const replicasOf = remember((_run: View['run'], brokers: readonly BrokerView[], 
   brokers.map(({ replicas }) => replicas.find((replica) => replica.key === key)),
 );
 
-const rowsOf = remember((_run: View['run'], brokers: readonly ReplicaRow['broker'][], replicas: readonly (ReplicaView | undefined)[]) =>
-  brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])),
+const rowsOf = remember(
+  (_run: View['run'], brokers: readonly ReplicaRow['broker'][], replicas: readonly (ReplicaView | undefined)[]) =>
+    brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])),
 );
 
 /** The same rows while only other partitions change. */
@@ -97,7 +106,9 @@ function Facts({ partition }: { readonly partition: PartitionView }) {
           className="btn icon small menu-button"
           aria-label={words.operator.menuOf(partition.key)}
           aria-haspopup="menu"
-          onClick={(event) => changeLook(playground.store, { menu: { kind: 'partition', at: placeBelow(event.currentTarget) } })}
+          onClick={(event) =>
+            changeLook(playground.store, { menu: { kind: 'partition', at: placeBelow(event.currentTarget) } })
+          }
         >
           <Icon name="dots" size={15} />
         </button>
@@ -166,7 +177,9 @@ const LABELS_WIDTH = 68;
 const LENS_WIDTH = 292;
 
 /** The same one until it moves: then a tank is drawn again only when its own replica changes. */
-const windowOf = remember((_partition: PartitionView, greatestEnd: number, water: number) => tankWindow(greatestEnd, LENS_ROWS, water));
+const windowOf = remember((_partition: PartitionView, greatestEnd: number, water: number) =>
+  tankWindow(greatestEnd, LENS_ROWS, water),
+);
 
 function Lens({ partition }: { readonly partition: PartitionView }) {
   const stop = useSidewaysStop();
@@ -178,9 +191,12 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const step = Math.min(64, (LENS_WIDTH - LENS_LEFT - LABELS_WIDTH) / Math.max(1, rows.length));
   const tankWidth = Math.min(52, step - 10);
   const rowHeight = LENS_HEIGHT / LENS_ROWS;
-  const heightIn = (shown: TankWindow) => (offset: number) => LENS_TOP + LENS_HEIGHT - (levelOf(shown, offset) - shown.base) * rowHeight;
+  const heightIn = (shown: TankWindow) => (offset: number) =>
+    LENS_TOP + LENS_HEIGHT - (levelOf(shown, offset) - shown.base) * rowHeight;
   // Once the window has moved, the lowest row stands for all that are below it, and has no one offset.
-  const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) => (i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []))).flat();
+  const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) =>
+    i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []),
+  ).flat();
   const epochs = epochsOf(rows.map((row) => row.replica));
   const right = LENS_LEFT + rows.length * step;
   const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
@@ -233,12 +249,28 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
           );
         })}
         {leading === undefined ? null : (
-          <LensLines leading={leading} loss={loss} rows={rows.map((row) => row.replica)} x0={28} x1={right} heightOf={heightIn(ownWindow(window, leading))} />
+          <LensLines
+            leading={leading}
+            loss={loss}
+            rows={rows.map((row) => row.replica)}
+            x0={28}
+            x1={right}
+            heightOf={heightIn(ownWindow(window, leading))}
+          />
         )}
         {epochs.slice(-4).map((epoch, i) => (
           <g key={epoch}>
-            <EpochStripes epoch={epoch} boxes={[{ x: 36 + i * 62, y: LENS_TOP + LENS_HEIGHT + 13, width: 4, height: 13 }]} />
-            <SvgText x={45 + i * 62} y={LENS_TOP + LENS_HEIGHT + 24} text={words.stage.epoch(epoch)} size={11} color="var(--ink-2)" />
+            <EpochStripes
+              epoch={epoch}
+              boxes={[{ x: 36 + i * 62, y: LENS_TOP + LENS_HEIGHT + 13, width: 4, height: 13 }]}
+            />
+            <SvgText
+              x={45 + i * 62}
+              y={LENS_TOP + LENS_HEIGHT + 24}
+              text={words.stage.epoch(epoch)}
+              size={11}
+              color="var(--ink-2)"
+            />
           </g>
         ))}
       </svg>
@@ -327,7 +359,14 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
       x0: null,
       dash: '',
     });
-    labels.push({ kind: 'epochs', y: heightOf(apart.divergedFrom) + 3, text: words.panel.epochs(mine, theirs), color: 'var(--ink-2)', x0: null, dash: '' });
+    labels.push({
+      kind: 'epochs',
+      y: heightOf(apart.divergedFrom) + 3,
+      text: words.panel.epochs(mine, theirs),
+      color: 'var(--ink-2)',
+      x0: null,
+      dash: '',
+    });
   }
   labels.push({
     kind: 'water',
@@ -339,9 +378,23 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
   });
   const { lastStableOffset } = leading;
   if (lastStableOffset < leading.highWatermark)
-    labels.push({ kind: 'stable', y: heightOf(lastStableOffset), text: words.stage.lastStable(lastStableOffset), color: 'var(--ink)', x0, dash: '4 2' });
+    labels.push({
+      kind: 'stable',
+      y: heightOf(lastStableOffset),
+      text: words.stage.lastStable(lastStableOffset),
+      color: 'var(--ink)',
+      x0,
+      dash: '4 2',
+    });
   if (loss !== undefined)
-    labels.push({ kind: 'lost', y: heightOf(loss.fromOffset), text: words.stage.lost(loss.recordCount), color: 'var(--out)', x0, dash: '1 2' });
+    labels.push({
+      kind: 'lost',
+      y: heightOf(loss.fromOffset),
+      text: words.stage.lost(loss.recordCount),
+      color: 'var(--out)',
+      x0,
+      dash: '1 2',
+    });
   labels.sort((a, b) => a.y - b.y);
   const heights = spreadLabels(
     labels.map((label) => Math.max(top, Math.min(bottom, label.y))),
@@ -356,7 +409,13 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
         return (
           <g key={label.kind} {...(label.kind === 'lost' ? asksWhy : {})}>
             {label.x0 === null ? null : (
-              <path d={`M${label.x0} ${lineY}H${x1}L${x1 + 5} ${y}`} fill="none" stroke={label.color} strokeWidth={1.3} strokeDasharray={label.dash} />
+              <path
+                d={`M${label.x0} ${lineY}H${x1}L${x1 + 5} ${y}`}
+                fill="none"
+                stroke={label.color}
+                strokeWidth={1.3}
+                strokeDasharray={label.dash}
+              />
             )}
             <SvgText x={x1 + 7} y={y + 4} text={label.text} size={11} bold color={label.color} room={LABELS_WIDTH} />
           </g>
@@ -368,11 +427,14 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
 
 function epochsOf(replicas: readonly ReplicaView[]): number[] {
   const epochs: number[] = [];
-  for (const replica of replicas) for (const span of replica.epochs) if (!epochs.includes(span.epoch)) epochs.push(span.epoch);
+  for (const replica of replicas)
+    for (const span of replica.epochs) if (!epochs.includes(span.epoch)) epochs.push(span.epoch);
   return epochs.sort((a, b) => a - b);
 }
 
-const hostsOf = remember((_partition: PartitionView, rows: readonly ReplicaRow[]) => rows.map(({ broker }) => broker.host));
+const hostsOf = remember((_partition: PartitionView, rows: readonly ReplicaRow[]) =>
+  rows.map(({ broker }) => broker.host),
+);
 
 /** What of the leader's bytes is on the device, and what a power cut could take. */
 function LeaderDisk({ partition }: { readonly partition: PartitionView }) {

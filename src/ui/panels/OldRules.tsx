@@ -10,7 +10,9 @@ import type { OldRulesWords, Rule } from '../i18n/old-rules-en.ts';
 export function OldRules() {
   const { playground } = usePage();
   const words = useWords();
-  const isOurs = usePlayground((state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true);
+  const isOurs = usePlayground(
+    (state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true,
+  );
   const features = usePlayground((state) => state.view.run.features);
   const rules = rulesOf(words.oldRules, features);
   if (rules.length === 0) return null;

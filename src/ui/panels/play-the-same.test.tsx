@@ -51,5 +51,7 @@ test.each([
   );
   act(() => container.querySelector('button')?.click());
   act(() => root.unmount());
-  expect(openScenario.mock.calls).toEqual([[{ name: 'fixture', timing: 'classroom', seed: 7, zookeeperServers: 5, ...chosen }]]);
+  expect(openScenario.mock.calls).toEqual([
+    [{ name: 'fixture', timing: 'classroom', seed: 7, zookeeperServers: 5, ...chosen }],
+  ]);
 });

@@ -41,7 +41,9 @@ export function plainLook(style: CSSStyleDeclaration): PlainLook {
 
 /** The attributes that an element needs to look so below its parent; `parent` null: at the top of the drawing. */
 export function plainAttributes(look: PlainLook, parent: PlainLook | null): readonly (readonly [string, string])[] {
-  return Object.entries(look).filter(([name, value]) => value !== '' && value !== (OWN[name] ?? (parent ?? INHERITED)[name]));
+  return Object.entries(look).filter(
+    ([name, value]) => value !== '' && value !== (OWN[name] ?? (parent ?? INHERITED)[name]),
+  );
 }
 
 /** `rgb(1 2 3 / 0.5)` as `#010203` and its opacity; what refers to a pattern keeps only the name. */

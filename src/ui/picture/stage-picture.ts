@@ -94,7 +94,8 @@ interface ShownPart {
 /** The stage; or the columns of the message flow, and below them as much of it as the reader sees. */
 function shownParts(): readonly ShownPart[] {
   const stage = document.querySelector<SVGSVGElement>('svg.stage');
-  if (stage !== null) return [{ drawing: stage, left: 0, top: 0, width: stage.width.baseVal.value, height: stage.height.baseVal.value }];
+  if (stage !== null)
+    return [{ drawing: stage, left: 0, top: 0, width: stage.width.baseVal.value, height: stage.height.baseVal.value }];
   return [...document.querySelectorAll<SVGSVGElement>('svg[data-picture]')].map((drawing) => {
     const box = drawing.closest('.flow-scroll');
     const height = drawing.height.baseVal.value;
@@ -126,7 +127,11 @@ function plainContent(svg: SVGSVGElement): string {
   const plain = [...svg.querySelectorAll<SVGElement>('*')].map((element) => {
     const style = getComputedStyle(element);
     looks.set(element, plainLook(style));
-    const isShown = element.dataset['button'] === undefined && style.display !== 'none' && style.visibility !== 'hidden' && style.opacity !== '0';
+    const isShown =
+      element.dataset['button'] === undefined &&
+      style.display !== 'none' &&
+      style.visibility !== 'hidden' &&
+      style.opacity !== '0';
     return { element, isShown, parent: element.parentElement };
   });
   for (const { element, isShown, parent } of plain) {
@@ -134,13 +139,17 @@ function plainContent(svg: SVGSVGElement): string {
       element.remove();
       continue;
     }
-    for (const name of element.getAttributeNames()) if (LIVING.test(name) || looks.get(element)?.[name] !== undefined) element.removeAttribute(name);
+    for (const name of element.getAttributeNames())
+      if (LIVING.test(name) || looks.get(element)?.[name] !== undefined) element.removeAttribute(name);
     if (/^(title|defs|clipPath|linearGradient)$/.test(element.tagName)) continue;
     const above = parent === null ? undefined : looks.get(parent);
-    for (const [name, value] of plainAttributes(looks.get(element) ?? {}, above ?? null)) element.setAttribute(name, value);
+    for (const [name, value] of plainAttributes(looks.get(element) ?? {}, above ?? null))
+      element.setAttribute(name, value);
   }
   const written = new XMLSerializer();
-  return [...svg.childNodes].map((node) => written.serializeToString(node).replaceAll(' xmlns="http://www.w3.org/2000/svg"', '')).join('');
+  return [...svg.childNodes]
+    .map((node) => written.serializeToString(node).replaceAll(' xmlns="http://www.w3.org/2000/svg"', ''))
+    .join('');
 }
 
 /** The same as a PNG of twice the size, for screens that show it so fine. */
@@ -155,7 +164,10 @@ export async function pngOf({ svg, width, height }: Picture): Promise<Blob> {
     canvas.height = height * 2;
     canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
     return await new Promise((resolve, reject) => {
-      canvas.toBlob((blob) => (blob === null ? reject(new Error('The browser cannot write this picture.')) : resolve(blob)), 'image/png');
+      canvas.toBlob(
+        (blob) => (blob === null ? reject(new Error('The browser cannot write this picture.')) : resolve(blob)),
+        'image/png',
+      );
     });
   } finally {
     URL.revokeObjectURL(address);

@@ -4,7 +4,10 @@ import { svgMarksOf } from '../stage/svg-marks.ts';
 /** What `paint` draws, as it stands in a file of SVG. */
 export function svgTextOf(paint: (pen: Pen) => void): string {
   const elements = svgMarksOf(paint).map(({ tag, attributes, text }) => {
-    const start = [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escaped(String(value))}"`)].join(' ');
+    const start = [
+      tag,
+      ...Object.entries(attributes).map(([name, value]) => `${name}="${escaped(String(value))}"`),
+    ].join(' ');
     return text === '' ? `<${start}/>` : `<${start}>${escaped(text)}</${tag}>`;
   });
   return elements.join('');

@@ -20,8 +20,15 @@ interface Pressed {
 }
 
 /** What is open after a key was pressed somewhere. */
-async function press(key: string, { on = 'page', dialog, whole = true }: Pressed = {}, held: KeyboardEventInit = {}): Promise<string | null> {
-  playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+async function press(
+  key: string,
+  { on = 'page', dialog, whole = true }: Pressed = {},
+  held: KeyboardEventInit = {},
+): Promise<string | null> {
+  playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), {
+    language: 'en',
+    theme: 'dark',
+  });
   await Promise.resolve();
   const { store } = playground;
   if (dialog !== undefined) changeLook(store, { dialog });
@@ -55,10 +62,16 @@ describe('shortcuts', () => {
   });
 
   test('[R24] keys are written as they are printed on the keyboard', () => {
-    expect([keyText('Mod+Shift+Z', false), keyText('Mod+K', true), keyText(' ', false)]).toEqual(['Ctrl Shift Z', '⌘ K', 'Space']);
+    expect([keyText('Mod+Shift+Z', false), keyText('Mod+K', true), keyText(' ', false)]).toEqual([
+      'Ctrl Shift Z',
+      '⌘ K',
+      'Space',
+    ]);
   });
 });
 
 test('[R24] the sheet has the keys that the stage knows by itself', () => {
-  expect(SHORTCUTS.flatMap(({ keys }) => keys.map((key) => keyText(key, false)))).toEqual(expect.arrayContaining(['m', '+', '-', '0']));
+  expect(SHORTCUTS.flatMap(({ keys }) => keys.map((key) => keyText(key, false)))).toEqual(
+    expect.arrayContaining(['m', '+', '-', '0']),
+  );
 });

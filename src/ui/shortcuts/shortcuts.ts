@@ -34,8 +34,19 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { id: 'undo', keys: ['Mod+Z'], yieldsTo: 'typing', press: ({ session }) => session.undo() },
   { id: 'redo', keys: ['Mod+Shift+Z'], yieldsTo: 'typing', press: ({ session }) => session.redo() },
   { id: 'flow', keys: ['f'], yieldsTo: 'typing', press: otherView, isOfWholePage: true },
-  { id: 'panels', keys: PANEL_TABS.slice(0, 9).map((_, i) => String(i + 1)), yieldsTo: 'typing', press: openPanel, isOfWholePage: true },
-  { id: 'leave', keys: ['Escape'], yieldsTo: 'never', press: ({ store }) => changeLook(store, { menu: null, selected: null }) },
+  {
+    id: 'panels',
+    keys: PANEL_TABS.slice(0, 9).map((_, i) => String(i + 1)),
+    yieldsTo: 'typing',
+    press: openPanel,
+    isOfWholePage: true,
+  },
+  {
+    id: 'leave',
+    keys: ['Escape'],
+    yieldsTo: 'never',
+    press: ({ store }) => changeLook(store, { menu: null, selected: null }),
+  },
   { id: 'move', keys: ['Tab'], yieldsTo: 'never', press: null },
   { id: 'open', keys: ['Enter'], yieldsTo: 'never', press: null },
   { id: 'carry', keys: ['m'], yieldsTo: 'never', press: null },
@@ -75,7 +86,13 @@ export function handleKey(playground: Playground, event: KeyboardEvent, isWholeP
   const { look, phase } = playground.store.getState();
   const shortcut = SHORTCUTS.find(({ keys }) => keys.some((key) => isPressed(key, event)));
   const press = shortcut?.press ?? null;
-  if (shortcut === undefined || press === null || event.defaultPrevented || (shortcut.isOfWholePage === true && !isWholePage)) return;
+  if (
+    shortcut === undefined ||
+    press === null ||
+    event.defaultPrevented ||
+    (shortcut.isOfWholePage === true && !isWholePage)
+  )
+    return;
   if (look.dialog !== null && shortcut.id !== 'palette') return;
   if ((phase === 'loading' || phase === 'failed') && shortcut.isOfWholePage !== true) return;
   const others = { never: null, typing: FIELDS, control: CONTROLS }[shortcut.yieldsTo];

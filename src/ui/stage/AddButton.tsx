@@ -25,7 +25,10 @@ export const AddButton = memo(function AddButton({
   // The button has a plus of its own.
   const counted = words.stage.more(more).replace('+ ', '');
   // The count is news; whose button it is, the column above it says.
-  const label = more === 0 ? text : ([`${text} · ${counted}`, counted].find((one) => measure(one, { size: 12 }) <= box.width - 26) ?? counted);
+  const label =
+    more === 0
+      ? text
+      : ([`${text} · ${counted}`, counted].find((one) => measure(one, { size: 12 }) <= box.width - 26) ?? counted);
   const hasWord = box.width >= LEAST_NAMED_WIDTH;
   const textWidth = hasWord ? measure(label, { size: 12 }) + 18 : 12;
   const middle = box.y + box.height / 2;
@@ -35,10 +38,21 @@ export const AddButton = memo(function AddButton({
       data-button
       press={() => changeLook(playground.store, { dialog })}
       label={more > 0 ? `${words.stage.add(text)}, ${words.stage.more(more)}` : words.stage.add(text)}
-      hit={<rect className="hit" {...outlineOf(box)} rx={10} fill="transparent" stroke="var(--line-2)" strokeDasharray="4 4" />}
+      hit={
+        <rect
+          className="hit"
+          {...outlineOf(box)}
+          rx={10}
+          fill="transparent"
+          stroke="var(--line-2)"
+          strokeDasharray="4 4"
+        />
+      }
     >
       <Glyph name="plus" x={x} y={middle - 6} size={12} color="var(--ink-2)" weight={1.8} />
-      {hasWord ? <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" room={box.width - 26} /> : null}
+      {hasWord ? (
+        <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" room={box.width - 26} />
+      ) : null}
     </Pressable>
   );
 });

@@ -73,8 +73,25 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
         {frame}
         <Glyph name={style.icon} x={pad + 7} y={y - 10} size={12} color={style.color} weight={2} />
         <SvgText x={pad + 24} y={y} text={caption} size={11} color="var(--ink-2)" room={width - 30} />
-        <SvgText x={pad + 7} y={top + (isHollow ? 30 : 39)} text={text} size={11.5} bold color={ink} room={width - 12} />
-        {isHollow ? <SvgText x={pad + 7} y={top + 44} text={belief.shortDetail ?? ''} size={11} color={style.color} room={width - 12} /> : null}
+        <SvgText
+          x={pad + 7}
+          y={top + (isHollow ? 30 : 39)}
+          text={text}
+          size={11.5}
+          bold
+          color={ink}
+          room={width - 12}
+        />
+        {isHollow ? (
+          <SvgText
+            x={pad + 7}
+            y={top + 44}
+            text={belief.shortDetail ?? ''}
+            size={11}
+            color={style.color}
+            room={width - 12}
+          />
+        ) : null}
       </g>
     );
   }
@@ -87,8 +104,24 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
   return (
     <g>
       {frame}
-      <Glyph name={style.icon} x={pad + (indent < 29 ? 5 : 8)} y={top + (single ? 5.5 : 11.5)} size={14} color={style.color} weight={1.8} />
-      <SvgText x={pad + indent} y={top + (single || detail !== '' ? 16 : 23)} text={title} term={termIn(title)} size={12} bold color={ink} room={room} />
+      <Glyph
+        name={style.icon}
+        x={pad + (indent < 29 ? 5 : 8)}
+        y={top + (single ? 5.5 : 11.5)}
+        size={14}
+        color={style.color}
+        weight={1.8}
+      />
+      <SvgText
+        x={pad + indent}
+        y={top + (single || detail !== '' ? 16 : 23)}
+        text={title}
+        term={termIn(title)}
+        size={12}
+        bold
+        color={ink}
+        room={room}
+      />
       {single ? null : (
         <SvgText
           x={pad + indent}

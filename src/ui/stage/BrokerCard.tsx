@@ -42,7 +42,11 @@ export const BrokerCard = memo(function BrokerCard(props: BrokerCardProps) {
   const { placed, card, focus, scale, isInCrowd } = props;
   return (
     <g transform={`translate(${placed.x} ${placed.y}) scale(${scale})`} data-host={placed.host}>
-      {card.density === 'dense' ? <DenseCard placed={placed} card={card} focus={focus} hasButton={!isInCrowd} /> : <WholeCard {...props} />}
+      {card.density === 'dense' ? (
+        <DenseCard placed={placed} card={card} focus={focus} hasButton={!isInCrowd} />
+      ) : (
+        <WholeCard {...props} />
+      )}
     </g>
   );
 });
@@ -53,7 +57,9 @@ function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
   const look = usePlayground((state) => lookOf(state.view, placed.host));
   const truth = usePlayground((state) => state.view.truth);
   const partitions = usePlayground((state) => state.view.partitions);
-  const isSelected = usePlayground((state) => state.look.selected?.kind === 'machine' && state.look.selected.host === placed.host);
+  const isSelected = usePlayground(
+    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === placed.host,
+  );
   const silent = usePlayground((state) => silentLeader(state.view, focus));
   const differs = usePlayground((state) => state.compared?.hosts.has(placed.host) === true);
   const words = useWords();
@@ -61,15 +67,20 @@ function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
   const partition = partitions.find((row) => row.key === focus) ?? null;
   const replica = broker.replicas.find((row) => row.key === focus) ?? null;
   const isLeaderSilent = silent !== null && silent !== broker.brokerId;
-  const belief = partition === null ? null : beliefOf(words, { broker, replica, partition, truth, look, isLeaderSilent });
+  const belief =
+    partition === null ? null : beliefOf(words, { broker, replica, partition, truth, look, isLeaderSilent });
   return (
     <>
       <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
       {differs ? <OtherwiseMark width={card.width} height={card.height} /> : null}
       <CardHeader broker={broker} look={look} card={card} form={form} belief={belief} />
       <Replicas broker={broker} look={look} card={card} focus={focus} form={form} />
-      {belief === null || card.beliefHeight === 0 ? null : <BeliefBox belief={belief} card={card} form={form} look={look} words={words} />}
-      {card.diskTop === null ? null : <DiskBar broker={broker} isDead={look === 'dead'} top={card.diskTop} width={card.width} words={words} />}
+      {belief === null || card.beliefHeight === 0 ? null : (
+        <BeliefBox belief={belief} card={card} form={form} look={look} words={words} />
+      )}
+      {card.diskTop === null ? null : (
+        <DiskBar broker={broker} isDead={look === 'dead'} top={card.diskTop} width={card.width} words={words} />
+      )}
     </>
   );
 }
@@ -89,7 +100,10 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const chips = useChips(broker, look);
   const name = words.stage.broker(broker.brokerId);
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, { menu: { kind: 'machine', host: broker.host, peer: null, at }, selected: { kind: 'machine', host: broker.host } });
+    changeLook(playground.store, {
+      menu: { kind: 'machine', host: broker.host, peer: null, at },
+      selected: { kind: 'machine', host: broker.host },
+    });
   const isDead = look === 'dead';
   const compact = card.density === 'compact';
   const label = words.stage.brokerAria({
@@ -106,18 +120,43 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const nameRoom = card.width - 34 - marksRoom - (hasButton ? 33 : isTight ? 0 : 4);
   const title = fittingTitle({ text: name, id: broker.brokerId, size: fontSize }, nameRoom);
   // Where there is no line for chips, the state's word comes before the rack.
-  const rack = !compact ? null : look !== 'live' ? stateWord(words, look, broker.process) : broker.rack === null ? null : words.stage.rack(broker.rack);
-  const rackBeside = rack !== null && measure(title.text, { size: title.size, bold: true }) + measure(rack, { size: 11 }) + 10 <= nameRoom;
+  const rack = !compact
+    ? null
+    : look !== 'live'
+      ? stateWord(words, look, broker.process)
+      : broker.rack === null
+        ? null
+        : words.stage.rack(broker.rack);
+  const rackBeside =
+    rack !== null &&
+    measure(title.text, { size: title.size, bold: true }) + measure(rack, { size: 11 }) + 10 <= nameRoom;
   return (
     <g>
       <Pressable
         press={openMenu}
         label={label}
         hasMenu
-        hit={<rect className="hit" x={3} y={3} width={card.width - (hasButton ? 42 : 6)} height={compact ? 34 : CHIPS_BOTTOM - 3} rx={11} fill="transparent" />}
+        hit={
+          <rect
+            className="hit"
+            x={3}
+            y={3}
+            width={card.width - (hasButton ? 42 : 6)}
+            height={compact ? 34 : CHIPS_BOTTOM - 3}
+            rx={11}
+            fill="transparent"
+          />
+        }
       >
         <StateGlyph look={look} />
-        <SvgText x={30} y={rack === null || rackBeside ? 25 : 21} text={title.text} size={title.size} bold color={isDead ? 'var(--ink-2)' : 'var(--ink)'} />
+        <SvgText
+          x={30}
+          y={rack === null || rackBeside ? 25 : 21}
+          text={title.text}
+          size={title.size}
+          bold
+          color={isDead ? 'var(--ink-2)' : 'var(--ink)'}
+        />
         {rack === null ? null : (
           <SvgText
             x={rackBeside ? 30 + measure(title.text, { size: title.size, bold: true }) + 10 : 30}
@@ -135,7 +174,9 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
         )}
         {form === 'phone' && look === 'zombie' && broker.process === 'paused' ? <PausedNote card={card} /> : null}
       </Pressable>
-      {hasButton ? <CardButton broker={broker} isDead={isDead} x={card.width - 33.5} y={9.5} openMenu={openMenu} /> : null}
+      {hasButton ? (
+        <CardButton broker={broker} isDead={isDead} x={card.width - 33.5} y={9.5} openMenu={openMenu} />
+      ) : null}
     </g>
   );
 }
@@ -155,7 +196,8 @@ function fittingTitle(
   wish: { readonly text: string; readonly id: number; readonly size: number },
   room: number,
 ): { readonly text: string; readonly size: number } {
-  for (let size = wish.size; size >= LEAST_TITLE; size--) if (measure(wish.text, { size, bold: true }) <= room) return { text: wish.text, size };
+  for (let size = wish.size; size >= LEAST_TITLE; size--)
+    if (measure(wish.text, { size, bold: true }) <= room) return { text: wish.text, size };
   return { text: String(wish.id), size: wish.size };
 }
 

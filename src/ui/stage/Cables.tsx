@@ -41,7 +41,9 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
 /** The labels of cut cables stand in a lane, so they are drawn above the packets that travel it. */
 export const CableLabels = memo(function CableLabels({ layout }: { readonly layout: StageLayout }) {
   const links = usePlayground((state) => state.view.links);
-  return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => <NamedBreak key={label.text} label={label} />);
+  return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => (
+    <NamedBreak key={label.text} label={label} />
+  ));
 });
 
 /** Those whose process is gone: no cable of theirs is in use, whoever still believes in them. */
@@ -49,12 +51,23 @@ function useDownHosts(): readonly string[] {
   return usePlayground(brokerOutlines).flatMap((broker) => (isDown(broker) ? broker.host : []));
 }
 
-function openLink(playground: ReturnType<typeof usePage>['playground'], a: string, b: string): (at: { readonly x: number; readonly y: number }) => void {
-  return (at) => changeLook(playground.store, { menu: { kind: 'link', host: a, peer: b, at }, selected: { kind: 'link', a, b } });
+function openLink(
+  playground: ReturnType<typeof usePage>['playground'],
+  a: string,
+  b: string,
+): (at: { readonly x: number; readonly y: number }) => void {
+  return (at) =>
+    changeLook(playground.store, { menu: { kind: 'link', host: a, peer: b, at }, selected: { kind: 'link', a, b } });
 }
 
 /** One line a broker, straight down from the truth; a lost session is broken, and says so. */
-const SessionLine = memo(function SessionLine({ layout, card }: { readonly layout: StageLayout; readonly card: PlacedCard }) {
+const SessionLine = memo(function SessionLine({
+  layout,
+  card,
+}: {
+  readonly layout: StageLayout;
+  readonly card: PlacedCard;
+}) {
   const broker = usePlayground((state) => brokerByHost(state.view, card.host));
   const links = usePlayground((state) => state.view.links);
   const ensemble = usePlayground((state) => state.view.ensemble);
@@ -71,16 +84,24 @@ const SessionLine = memo(function SessionLine({ layout, card }: { readonly layou
   const middle = pointAlong(track, track.length / 2);
   const straight = card.row === 0;
   const room = card.width - (layout.form === 'phone' ? 50 : 40);
-  const [long, short] = look.word === null ? ['', ''] : [words.stage.session[look.word], words.stage.sessionShort[look.word]];
+  const [long, short] =
+    look.word === null ? ['', ''] : [words.stage.session[look.word], words.stage.sessionShort[look.word]];
   const word = layout.form !== 'phone' && measure(long, { size: 11 }) <= room ? long : short;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, { menu: { kind: 'machine', host: card.host, peer: null, at }, selected: { kind: 'machine', host: card.host } });
+    changeLook(playground.store, {
+      menu: { kind: 'machine', host: card.host, peer: null, at },
+      selected: { kind: 'machine', host: card.host },
+    });
   return (
     <g>
       <g
         {...pressable(openMenu)}
         tabIndex={-1}
-        aria-label={words.stage.linkAria(words.stage.broker(card.brokerId), 'ZooKeeper', look.whole ? words.details.sessions.connected : word)}
+        aria-label={words.stage.linkAria(
+          words.stage.broker(card.brokerId),
+          'ZooKeeper',
+          look.whole ? words.details.sessions.connected : word,
+        )}
         className="pressable cable"
       >
         <path className="cable-hit" d={trackPath(track)} />
@@ -93,8 +114,12 @@ const SessionLine = memo(function SessionLine({ layout, card }: { readonly layou
           strokeOpacity={look.whole ? 0.8 : 1}
         />
       </g>
-      {look.whole || isConnecting ? null : <BrokenMark x={middle.x} y={straight ? layout.sessionTextY - 4 : middle.y} />}
-      {look.whole || !straight ? null : <SvgText x={middle.x + 14} y={layout.sessionTextY} text={word} size={11} color={color} room={room} />}
+      {look.whole || isConnecting ? null : (
+        <BrokenMark x={middle.x} y={straight ? layout.sessionTextY - 4 : middle.y} />
+      )}
+      {look.whole || !straight ? null : (
+        <SvgText x={middle.x + 14} y={layout.sessionTextY} text={word} size={11} color={color} room={room} />
+      )}
       <Port x={start.x} y={start.y} color={color} />
       <Port x={end.x} y={end.y} color={color} />
     </g>
@@ -127,7 +152,15 @@ export function Port({ x, y, color }: { readonly x: number; readonly y: number; 
 }
 
 /** The cable between two brokers: across the gutter for neighbours, round below for others, with a line in each lane that its messages take. */
-const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layout: StageLayout; readonly a: PlacedCard; readonly b: PlacedCard }) {
+const BrokerCable = memo(function BrokerCable({
+  layout,
+  a,
+  b,
+}: {
+  readonly layout: StageLayout;
+  readonly a: PlacedCard;
+  readonly b: PlacedCard;
+}) {
   const cut = usePlayground((state) => isCut(state.view.links, a.host, b.host));
   const fetches = usePlayground((state) => fetchesBetween(state.view, a.brokerId, b.brokerId));
   const { playground } = usePage();
@@ -138,7 +171,11 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
   const forth = routeOf(layout, a.host, b.host, 'fetch');
   const back = routeOf(layout, b.host, a.host, 'fetch');
   if (forth === null || back === null) return null;
-  const label = words.stage.linkAria(words.stage.broker(a.brokerId), words.stage.broker(b.brokerId), cut ? words.stage.linkCut : words.stage.linkWhole);
+  const label = words.stage.linkAria(
+    words.stage.broker(a.brokerId),
+    words.stage.broker(b.brokerId),
+    cut ? words.stage.linkCut : words.stage.linkWhole,
+  );
   const color = cut ? 'var(--out)' : isDead ? 'var(--dead)' : 'var(--fetch)';
   const middle = pointAlong(forth.track, forth.track.length / 2);
   const isPhone = layout.form === 'phone';
@@ -146,7 +183,12 @@ const BrokerCable = memo(function BrokerCable({ layout, a, b }: { readonly layou
   // Among many brokers each direction has a lane of its own below them too.
   const lanes = neighbours || forth.tagRoom?.y !== back.tagRoom?.y ? [forth, back] : [forth];
   return (
-    <g {...pressable(openLink(playground, a.host, b.host))} aria-label={label} aria-haspopup="menu" className="pressable cable">
+    <g
+      {...pressable(openLink(playground, a.host, b.host))}
+      aria-label={label}
+      aria-haspopup="menu"
+      className="pressable cable"
+    >
       {neighbours ? (
         <rect
           className="hit gutter-hit"
@@ -189,7 +231,9 @@ function fetchesBetween(view: View, a: number, b: number): boolean {
     (broker) =>
       (broker.brokerId === a || broker.brokerId === b) &&
       isAtWork(broker.process) &&
-      broker.replicas.some((replica) => replica.role === 'follower' && replica.leader === (broker.brokerId === a ? b : a)),
+      broker.replicas.some(
+        (replica) => replica.role === 'follower' && replica.leader === (broker.brokerId === a ? b : a),
+      ),
   );
 }
 
@@ -197,15 +241,24 @@ function fetchesBetween(view: View, a: number, b: number): boolean {
 const Wiring = memo(function Wiring({ layout }: { readonly layout: StageLayout }) {
   const links = usePlayground((state) => state.view.links);
   const { cards, left, right, admins } = layout;
-  const above = cards.flatMap(({ host: to }) => cards.map(({ host }) => (host === to ? null : routeOf(layout, host, to, 'control'))));
-  const below = cards.flatMap(({ host: to }) =>
-    [...cards, ...left.boxes, ...right.boxes, ...admins].map(({ host }) => (host === to || isCut(links, host, to) ? null : routeOf(layout, host, to, 'fetch'))),
+  const above = cards.flatMap(({ host: to }) =>
+    cards.map(({ host }) => (host === to ? null : routeOf(layout, host, to, 'control'))),
   );
-  const pathOf = (ways: readonly (Route | null)[]): string => ways.map((way) => (way === null ? '' : trackPath(way.track))).join('');
+  const below = cards.flatMap(({ host: to }) =>
+    [...cards, ...left.boxes, ...right.boxes, ...admins].map(({ host }) =>
+      host === to || isCut(links, host, to) ? null : routeOf(layout, host, to, 'fetch'),
+    ),
+  );
+  const pathOf = (ways: readonly (Route | null)[]): string =>
+    ways.map((way) => (way === null ? '' : trackPath(way.track))).join('');
   return (
     <g fill="none">
       <path d={pathOf(above)} stroke="var(--line-2)" strokeOpacity={0.45} />
-      <path d={pathOf(below)} stroke="var(--line-2)" {...(layout.form === 'phone' ? { strokeWidth: 1.3 } : { strokeOpacity: 0.45 })} />
+      <path
+        d={pathOf(below)}
+        stroke="var(--line-2)"
+        {...(layout.form === 'phone' ? { strokeWidth: 1.3 } : { strokeOpacity: 0.45 })}
+      />
     </g>
   );
 });
@@ -215,7 +268,9 @@ const BusPorts = memo(function BusPorts({ layout }: { readonly layout: StageLayo
   const down = useDownHosts();
   const { cards, left, right } = layout;
   return [
-    ...cards.map((card) => <Port key={card.host} {...busPort(card)} color={down.includes(card.host) ? 'var(--dead)' : 'var(--fetch)'} />),
+    ...cards.map((card) => (
+      <Port key={card.host} {...busPort(card)} color={down.includes(card.host) ? 'var(--dead)' : 'var(--fetch)'} />
+    )),
     ...left.boxes.map((box) => <Port key={box.host} {...clientBusPort(layout, box)} color="var(--produce)" />),
     ...right.boxes.map((box) => <Port key={box.host} {...clientBusPort(layout, box)} color="var(--fetch)" />),
   ];
@@ -258,7 +313,9 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
     layout.cards.map(({ host, brokerId }) => {
       const cut = isCut(links, from, host);
       const isLit = layout.form === 'wide' && inUse.includes(brokerId) && !down.includes(host);
-      return cut || isLit ? <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} /> : null;
+      return cut || isLit ? (
+        <Way key={`${from} ${host}`} route={routeOf(layout, from, host, 'produce')} color={color} cut={cut} />
+      ) : null;
     });
   return (
     <g>
@@ -269,7 +326,9 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
           'var(--produce)',
         ),
       )}
-      {consumers.flatMap(({ host, positions, member }) => waysOf(host, [...positions.map((row) => row.leader), member?.coordinator ?? -1], 'var(--fetch)'))}
+      {consumers.flatMap(({ host, positions, member }) =>
+        waysOf(host, [...positions.map((row) => row.leader), member?.coordinator ?? -1], 'var(--fetch)'),
+      )}
       {layout.admins.flatMap(({ host }) => waysOf(host, [], 'none'))}
     </g>
   );
@@ -288,7 +347,14 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
         const cut = isCut(links, controller, card.host);
         const isLit = liveBrokers.includes(card.brokerId) && !down.includes(card.host);
         if (card.host === controller || !(isLit || cut)) return null;
-        return <Way key={card.host} route={routeOf(layout, controller, card.host, 'control')} color="var(--control)" cut={cut} />;
+        return (
+          <Way
+            key={card.host}
+            route={routeOf(layout, controller, card.host, 'control')}
+            color="var(--control)"
+            cut={cut}
+          />
+        );
       })}
     </g>
   );
@@ -296,7 +362,9 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
 
 /** Between ZooKeeper's servers, above their strip. */
 const EnsembleTracks = memo(function EnsembleTracks({ layout }: { readonly layout: StageLayout }) {
-  const ways = layout.servers.flatMap((from) => layout.servers.map((to) => (from === to ? null : routeOf(layout, from.host, to.host, 'zk'))));
+  const ways = layout.servers.flatMap((from) =>
+    layout.servers.map((to) => (from === to ? null : routeOf(layout, from.host, to.host, 'zk'))),
+  );
   return (
     <g fill="none" stroke="var(--control)" opacity={0.22}>
       {ways.map((way, i) => (way === null ? null : <path key={i} d={trackPath(way.track)} />))}

@@ -17,7 +17,12 @@ export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) 
   const name = stage.broker(broker.brokerId);
   const start = (): void => void playground.session.send({ type: 'start', machine: broker.host });
   return (
-    <g data-button {...pressable(isDead ? start : openMenu)} aria-label={isDead ? stage.startOf(name) : stage.menuOf(name)} className="pressable">
+    <g
+      data-button
+      {...pressable(isDead ? start : openMenu)}
+      aria-label={isDead ? stage.startOf(name) : stage.menuOf(name)}
+      className="pressable"
+    >
       <rect
         className="hit"
         x={x}
@@ -28,7 +33,13 @@ export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) 
         fill={isDead ? 'var(--isr-soft)' : 'var(--raised)'}
         stroke={isDead ? 'var(--isr)' : 'var(--line)'}
       />
-      <Glyph name={isDead ? 'play' : 'dots'} x={x + 5} y={y + 5} size={13} color={isDead ? 'var(--isr)' : 'var(--ink-2)'} />
+      <Glyph
+        name={isDead ? 'play' : 'dots'}
+        x={x + 5}
+        y={y + 5}
+        size={13}
+        color={isDead ? 'var(--isr)' : 'var(--ink-2)'}
+      />
     </g>
   );
 }

@@ -45,8 +45,29 @@ export function CardFrame({ look, width, height, isSelected }: CardFrameProps) {
   const { fill, stroke, weight, dash } = FRAMES[look];
   return (
     <g>
-      {isSelected ? <rect x={-3} y={-3} width={width + 6} height={height + 6} rx={17} fill="none" stroke="var(--focus)" strokeWidth={1.5} /> : null}
-      <rect x={0.5} y={0.5} width={width - 1} height={height - 1} rx={14} fill={fill} stroke={stroke} strokeWidth={weight} strokeDasharray={dash} />
+      {isSelected ? (
+        <rect
+          x={-3}
+          y={-3}
+          width={width + 6}
+          height={height + 6}
+          rx={17}
+          fill="none"
+          stroke="var(--focus)"
+          strokeWidth={1.5}
+        />
+      ) : null}
+      <rect
+        x={0.5}
+        y={0.5}
+        width={width - 1}
+        height={height - 1}
+        rx={14}
+        fill={fill}
+        stroke={stroke}
+        strokeWidth={weight}
+        strokeDasharray={dash}
+      />
       <FrameShape look={look} width={width} height={height} />
     </g>
   );
@@ -87,7 +108,12 @@ export function FrameShape({ look, width, height }: Omit<CardFrameProps, 'isSele
           {[0.5, width - 0.5].map((x) => (
             <g key={x}>
               <path d={`M${x} ${height / 2 - gap / 2}v${gap}`} stroke="var(--bg)" strokeWidth={4} />
-              <path d={`M${x - 4} ${height / 2 - gap / 2}h8m-8 ${gap}h8`} stroke="var(--out)" strokeWidth={2} strokeLinecap="round" />
+              <path
+                d={`M${x - 4} ${height / 2 - gap / 2}h8m-8 ${gap}h8`}
+                stroke="var(--out)"
+                strokeWidth={2}
+                strokeLinecap="round"
+              />
             </g>
           ))}
         </g>
@@ -105,12 +131,26 @@ export function StateGlyph({ look }: { readonly look: BrokerLook }) {
 }
 
 /** Pink and struck through when ZooKeeper names another controller, or none. */
-export function ControllerMark({ brokerId, ...place }: { readonly brokerId: number; readonly x: number; readonly y: number; readonly size: number }) {
+export function ControllerMark({
+  brokerId,
+  ...place
+}: {
+  readonly brokerId: number;
+  readonly x: number;
+  readonly y: number;
+  readonly size: number;
+}) {
   const isStale = usePlayground(({ view: { truth } }) => truth.known && truth.controller !== brokerId);
   return (
     <>
       <Glyph name="hexagon" {...place} color={isStale ? 'var(--stale)' : 'var(--control)'} />
-      {isStale ? <path d={`M${place.x + place.size} ${place.y}l${-place.size} ${place.size}`} stroke="var(--stale)" strokeWidth={1.8} /> : null}
+      {isStale ? (
+        <path
+          d={`M${place.x + place.size} ${place.y}l${-place.size} ${place.size}`}
+          stroke="var(--stale)"
+          strokeWidth={1.8}
+        />
+      ) : null}
     </>
   );
 }
@@ -121,7 +161,17 @@ export function OtherwiseMark({ width, height }: { readonly width: number; reado
   return (
     <g>
       <title>{words.time.differs}</title>
-      <rect x={-5} y={-5} width={width + 10} height={height + 10} rx={18} fill="none" stroke="var(--control)" strokeWidth={2} strokeDasharray="5 3" />
+      <rect
+        x={-5}
+        y={-5}
+        width={width + 10}
+        height={height + 10}
+        rx={18}
+        fill="none"
+        stroke="var(--control)"
+        strokeWidth={2}
+        strokeDasharray="5 3"
+      />
       <path d={`M${width / 2 - 9} -5h18`} stroke="var(--bg)" strokeWidth={6} />
       <SvgText x={width / 2} y={-1} text="≠" size={14} color="var(--control)" anchor="middle" bold />
     </g>

@@ -47,7 +47,9 @@ export function CarryHint({ layout, zoom, carrying }: CarryHintProps) {
             />
           );
         })}
-        {from === undefined ? null : <Tether from={nearestTo(seen(from, zoom), hand)} to={hand} isBroken={drop?.id === 'cut'} />}
+        {from === undefined ? null : (
+          <Tether from={nearestTo(seen(from, zoom), hand)} to={hand} isBroken={drop?.id === 'cut'} />
+        )}
       </svg>
       <p
         role="status"
@@ -86,7 +88,11 @@ function hintText(
     const what = load.kind === 'cable' ? carry.cable(nameOf(load.host)) : carry.replica(load.key, nameOf(load.host));
     return `${what} ${held.by === 'keys' ? carry.byKeys : carry.byPointer}`;
   }
-  return carry.drops[drop.id]({ from: nameOf(load.host), to: nameOf(over), key: load.kind === 'replica' ? load.key : '' });
+  return carry.drops[drop.id]({
+    from: nameOf(load.host),
+    to: nameOf(over),
+    key: load.kind === 'replica' ? load.key : '',
+  });
 }
 
 function Tether({ from, to, isBroken }: { readonly from: Point; readonly to: Point; readonly isBroken: boolean }) {

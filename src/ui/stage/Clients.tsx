@@ -20,7 +20,16 @@ import { stateWord } from './broker-chips.ts';
 import { Port } from './Cables.tsx';
 import { FrameShape, STATE_INKS } from './CardFrame.tsx';
 import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
-import { consumerHead, LEAST_NAMED_WIDTH, LEAST_ROOMY_WIDTH, lineY, nameStyle, nameY, producerInset, ROW } from './client-sizes.ts';
+import {
+  consumerHead,
+  LEAST_NAMED_WIDTH,
+  LEAST_ROOMY_WIDTH,
+  lineY,
+  nameStyle,
+  nameY,
+  producerInset,
+  ROW,
+} from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -48,13 +57,35 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
         const consumer = consumers.findIndex((row) => row.host === box.host);
         const row = consumers[consumer];
         return row === undefined ? null : (
-          <ConsumerBox key={box.host} consumer={row} pace={pace} box={box} number={consumer + 1} port={port} form={layout.form} />
+          <ConsumerBox
+            key={box.host}
+            consumer={row}
+            pace={pace}
+            box={box}
+            number={consumer + 1}
+            port={port}
+            form={layout.form}
+          />
         );
       })}
-      {left.add === null ? null : <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />}
-      {right.add === null ? null : <AddButton box={right.add} dialog="addConsumer" text={words.stage.consumer} more={right.hiddenCount} />}
-      <MoreButton line={left} next={producers[left.boxes.length]?.host} text={words.stage.producer} color="var(--produce)" />
-      <MoreButton line={right} next={consumers[right.boxes.length]?.host} text={words.stage.consumer} color="var(--fetch)" />
+      {left.add === null ? null : (
+        <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />
+      )}
+      {right.add === null ? null : (
+        <AddButton box={right.add} dialog="addConsumer" text={words.stage.consumer} more={right.hiddenCount} />
+      )}
+      <MoreButton
+        line={left}
+        next={producers[left.boxes.length]?.host}
+        text={words.stage.producer}
+        color="var(--produce)"
+      />
+      <MoreButton
+        line={right}
+        next={consumers[right.boxes.length]?.host}
+        text={words.stage.consumer}
+        color="var(--fetch)"
+      />
       {layout.admins.map((box) => (
         <AdminBox key={box.host} host={box.host} box={box} />
       ))}
@@ -64,17 +95,33 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
 
 type PortSide = 'side' | null;
 
-function ClientPort({ box, side, color }: { readonly box: Rect; readonly side: 'left' | 'right' | null; readonly color: string }) {
+function ClientPort({
+  box,
+  side,
+  color,
+}: {
+  readonly box: Rect;
+  readonly side: 'left' | 'right' | null;
+  readonly color: string;
+}) {
   if (side === null) return null;
   const { x, y } = clientPort(box, side);
   return <Port x={x} y={y} color={color} />;
 }
 
-function useSelect(host: string): { readonly isSelected: boolean; readonly openMenu: (at: { readonly x: number; readonly y: number }) => void } {
+function useSelect(host: string): {
+  readonly isSelected: boolean;
+  readonly openMenu: (at: { readonly x: number; readonly y: number }) => void;
+} {
   const { playground } = usePage();
-  const isSelected = usePlayground((state) => state.look.selected?.kind === 'machine' && state.look.selected.host === host);
+  const isSelected = usePlayground(
+    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === host,
+  );
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, { menu: { kind: 'machine', host, peer: null, at }, selected: { kind: 'machine', host } });
+    changeLook(playground.store, {
+      menu: { kind: 'machine', host, peer: null, at },
+      selected: { kind: 'machine', host },
+    });
   return { isSelected, openMenu };
 }
 
@@ -96,7 +143,9 @@ function BoxFrame({ box, isSelected, look }: BoxFrameProps) {
         height={box.height - 1}
         rx={12}
         fill={isDown ? 'var(--bg-2)' : 'var(--card)'}
-        stroke={isSelected ? 'var(--focus)' : isDown ? 'var(--dead)' : look === 'isolated' ? 'var(--out)' : 'var(--line)'}
+        stroke={
+          isSelected ? 'var(--focus)' : isDown ? 'var(--dead)' : look === 'isolated' ? 'var(--out)' : 'var(--line)'
+        }
         strokeWidth={isSelected ? 2 : 1.2}
         strokeDasharray={isDown ? '6 5' : undefined}
       />
@@ -130,7 +179,16 @@ const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, nameX, 
         strokeWidth={3}
         strokeLinecap="round"
       />
-      <SvgText x={box.x + nameX} y={nameY(box)} text={name} isName size={size} bold={bold} room={room} color={isDown ? 'var(--ink-2)' : 'var(--ink)'} />
+      <SvgText
+        x={box.x + nameX}
+        y={nameY(box)}
+        text={name}
+        isName
+        size={size}
+        bold={bold}
+        room={room}
+        color={isDown ? 'var(--ink-2)' : 'var(--ink)'}
+      />
     </>
   );
 });
@@ -157,11 +215,15 @@ const ProducerBox = memo(function ProducerBox({
   const failed = producer.failedCount === 0 ? '' : `${words.stage.failed} ${producer.failedCount}`;
   const trouble = refusal === null ? failed : failed === '' ? words.stage.refused : `${words.stage.refused}, ${failed}`;
   const { compression } = producer;
-  const percent = compression === null || compression.recordBytes === 0 ? '' : `${Math.round((100 * compression.compressedBytes) / compression.recordBytes)}%`;
+  const percent =
+    compression === null || compression.recordBytes === 0
+      ? ''
+      : `${Math.round((100 * compression.compressedBytes) / compression.recordBytes)}%`;
   const size = percent === '' ? '' : words.stage.size(percent);
   const besideName = fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }));
   // Where the name leaves no room for the size, that takes the place of acks.
-  const belowName = besideName === '' && word === '' && refusal === null ? fitting([size, percent], box.width - 16) : '';
+  const belowName =
+    besideName === '' && word === '' && refusal === null ? fitting([size, percent], box.width - 16) : '';
   const acks = `acks=${acksText(producer)}`;
   const inset = producerInset(box);
   const lastY = box.y + 41 + rows.length * ROW - 5;
@@ -174,10 +236,35 @@ const ProducerBox = memo(function ProducerBox({
         hasMenu
         hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
-        <ClientFrame box={box} look={look} name={producer.name} stripe="left" nameX={inset} room={box.width - inset - 4} />
-        {besideName === '' ? null : <SvgText x={box.x + box.width - 11} y={nameY(box)} text={besideName} size={11} color="var(--produce)" anchor="end" />}
+        <ClientFrame
+          box={box}
+          look={look}
+          name={producer.name}
+          stripe="left"
+          nameX={inset}
+          room={box.width - inset - 4}
+        />
+        {besideName === '' ? null : (
+          <SvgText
+            x={box.x + box.width - 11}
+            y={nameY(box)}
+            text={besideName}
+            size={11}
+            color="var(--produce)"
+            anchor="end"
+          />
+        )}
         {refusal === null ? null : (
-          <rect x={box.x + 0.5} y={box.y + 0.5} width={box.width - 1} height={box.height - 1} rx={12} fill="transparent" stroke="var(--out)" strokeWidth={1.5}>
+          <rect
+            x={box.x + 0.5}
+            y={box.y + 0.5}
+            width={box.width - 1}
+            height={box.height - 1}
+            rx={12}
+            fill="transparent"
+            stroke="var(--out)"
+            strokeWidth={1.5}
+          >
             <title>{refusal}</title>
           </rect>
         )}
@@ -189,7 +276,13 @@ const ProducerBox = memo(function ProducerBox({
           <SvgText
             x={box.x + inset}
             y={lineY(box)}
-            text={word !== '' ? word : refusal === null ? acks : fitting([`${acks}, ${words.stage.refused}`], box.width - 18) || words.stage.refused}
+            text={
+              word !== ''
+                ? word
+                : refusal === null
+                  ? acks
+                  : fitting([`${acks}, ${words.stage.refused}`], box.width - 18) || words.stage.refused
+            }
             room={box.width - 18}
             size={11}
             color={word === '' && refusal !== null ? 'var(--out)' : 'var(--ink-2)'}
@@ -198,7 +291,15 @@ const ProducerBox = memo(function ProducerBox({
         {box.form === 'line' ? null : trouble === '' ? (
           <WaitingMeter count={producer.waitingRecordCount} x={box.x + 14} y={lastY} width={box.width - 25} />
         ) : (
-          <SvgText x={box.x + 14} y={lastY + 6} text={trouble} size={11} bold color="var(--out)" room={box.width - 20} />
+          <SvgText
+            x={box.x + 14}
+            y={lastY + 6}
+            text={trouble}
+            size={11}
+            bold
+            color="var(--out)"
+            room={box.width - 20}
+          />
         )}
       </Pressable>
       <ClientPort box={box} side={side === 'side' ? 'right' : side} color="var(--produce)" />
@@ -230,7 +331,11 @@ function acksText(producer: ProducerView): string {
 
 function producerRows(
   producer: ProducerView,
-  input: { readonly focus: string | null; readonly partitions: readonly PartitionView[]; readonly words: ReturnType<typeof useWords> },
+  input: {
+    readonly focus: string | null;
+    readonly partitions: readonly PartitionView[];
+    readonly words: ReturnType<typeof useWords>;
+  },
 ): FactRow[] {
   const { stage } = input.words;
   const rows: FactRow[] = [{ name: stage.acks, value: acksText(producer), color: 'var(--ink-2)' }];
@@ -251,7 +356,17 @@ function producerRows(
   return rows;
 }
 
-function FactRows({ rows, box, top, inset }: { readonly rows: readonly FactRow[]; readonly box: Rect; readonly top: number; readonly inset: number }) {
+function FactRows({
+  rows,
+  box,
+  top,
+  inset,
+}: {
+  readonly rows: readonly FactRow[];
+  readonly box: Rect;
+  readonly top: number;
+  readonly inset: number;
+}) {
   return (
     <g>
       {rows.map((row, i) => {
@@ -267,7 +382,14 @@ function FactRows({ rows, box, top, inset }: { readonly rows: readonly FactRow[]
               isName
               room={room}
             />
-            <SvgText x={box.x + box.width - 11} y={box.y + top + i * ROW} text={row.value} size={11} color={row.color} anchor="end" />
+            <SvgText
+              x={box.x + box.width - 11}
+              y={box.y + top + i * ROW}
+              text={row.value}
+              size={11}
+              color={row.color}
+              anchor="end"
+            />
           </g>
         );
       })}
@@ -278,7 +400,17 @@ function FactRows({ rows, box, top, inset }: { readonly rows: readonly FactRow[]
 const METER_CELLS = 6;
 
 /** The row above it as a picture: a cell is a record that waits, the last one all that are beyond. */
-function WaitingMeter({ count, x, y, width }: { readonly count: number; readonly x: number; readonly y: number; readonly width: number }) {
+function WaitingMeter({
+  count,
+  x,
+  y,
+  width,
+}: {
+  readonly count: number;
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+}) {
   const cells = Math.min(METER_CELLS, count);
   const cell = width / METER_CELLS;
   return (
@@ -311,7 +443,9 @@ interface ConsumerBoxProps {
 }
 
 /** The same list while only the positions in those partitions change. */
-const assignmentOf = remember((_box: ColumnBox, positions: ConsumerView['positions']) => positions.map(({ key }) => ({ key })));
+const assignmentOf = remember((_box: ColumnBox, positions: ConsumerView['positions']) =>
+  positions.map(({ key }) => ({ key })),
+);
 
 function positionRow({ positions }: ConsumerView, key: string): FactRow {
   return { name: key, value: String(positions.find((row) => row.key === key)?.position ?? '–'), color: 'var(--fetch)' };
@@ -322,7 +456,10 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
   const look = usePlayground((state) => machineLook(consumer, state.view.brokers, state.view.links));
-  const unread = useSampled(({ view }) => unreadOf(view, view.consumers.find(({ host }) => host === consumer.host) ?? consumer), pace);
+  const unread = useSampled(
+    ({ view }) => unreadOf(view, view.consumers.find(({ host }) => host === consumer.host) ?? consumer),
+    pace,
+  );
   const assignment = assignmentOf(box, consumer.positions);
   const shown = useMemo(() => shownPositions(assignment, focus), [assignment, focus]);
   const partitions = useMemo(() => partitionTexts(assignment), [assignment]);
@@ -333,15 +470,18 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
   const head = consumerHead({ name: consumer.name, number, width: box.width, isNarrow });
   const isNameless = head.name === '';
-  const nothing = consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
+  const nothing =
+    consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
   // Beside the short name, or else beside what is unread, which has room for two digits so that nothing changes as it comes and goes.
   const taken = isNameless ? head.shortEnd - 4 : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
   // A phone has no frame that says how the group stands, and a narrow box no name that tells it from the next.
-  const isRebalancing = usePlayground(({ view }) => form === 'phone' && rebalances(view, consumer.group)) && word === '' && rows.length > 0;
+  const isRebalancing =
+    usePlayground(({ view }) => form === 'phone' && rebalances(view, consumer.group)) && word === '' && rows.length > 0;
   const hasSpace = isNameless || !(isRebalancing || (isNarrow && differ));
   const assigned = box.form === 'line' && word === '' && hasSpace ? fitting(partitions, box.width - 24 - taken) : '';
   // Where its name leaves room for one fact, that of a group's member is its share.
-  const share = isNarrow && !isNameless && assigned === '' && consumer.member !== null ? fitting(partitions, box.width - 14) : '';
+  const share =
+    isNarrow && !isNameless && assigned === '' && consumer.member !== null ? fitting(partitions, box.width - 14) : '';
   const reads = words.stage.reads[consumer.isolation];
   const reading = isNarrow && differ && reads !== head.name ? reads : share || `${words.stage.unread} ${unread}`;
   const rebalancing = isNarrow ? words.stage.memberShort.rebalancing : words.stage.groupStates.rebalancing;
@@ -363,10 +503,27 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
         hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
         <ClientFrame box={box} look={look} name={head.name} stripe="right" nameX={inset} room={head.nameRoom} />
-        {head.dropX === null ? null : <Glyph name="drop" x={box.x + head.dropX} y={nameY(box) - 9} size={10} color="var(--fetch)" />}
-        <SvgText x={box.x + head.shortEnd} y={nameY(box)} text={head.short} size={11} bold color="var(--fetch)" anchor="end" />
+        {head.dropX === null ? null : (
+          <Glyph name="drop" x={box.x + head.dropX} y={nameY(box) - 9} size={10} color="var(--fetch)" />
+        )}
+        <SvgText
+          x={box.x + head.shortEnd}
+          y={nameY(box)}
+          text={head.short}
+          size={11}
+          bold
+          color="var(--fetch)"
+          anchor="end"
+        />
         {assigned === '' ? null : (
-          <SvgText x={box.x + box.width - 8} y={isNameless ? nameY(box) : lineY(box)} text={assigned} size={11} color="var(--fetch)" anchor="end" />
+          <SvgText
+            x={box.x + box.width - 8}
+            y={isNameless ? nameY(box) : lineY(box)}
+            text={assigned}
+            size={11}
+            color="var(--fetch)"
+            anchor="end"
+          />
         )}
         {box.form === 'line' ? (
           <SvgText
@@ -392,9 +549,20 @@ function AdminBox({ host, box }: { readonly host: string; readonly box: Rect }) 
   const hasSign = measure(words.stage.admin, { size: 12 }) <= box.width - 40;
   const inset = hasSign ? 32 : 11;
   return (
-    <Pressable press={openMenu} label={words.stage.admin} hit={<BoxFrame box={box} isSelected={isSelected} look="live" />}>
+    <Pressable
+      press={openMenu}
+      label={words.stage.admin}
+      hit={<BoxFrame box={box} isSelected={isSelected} look="live" />}
+    >
       {hasSign ? <Glyph name="gear" x={box.x + 11} y={box.y + 13} size={14} color="var(--ink-2)" /> : null}
-      <SvgText x={box.x + inset} y={box.y + 25} text={words.stage.admin} size={12} color="var(--ink-2)" room={box.width - inset - 8} />
+      <SvgText
+        x={box.x + inset}
+        y={box.y + 25}
+        text={words.stage.admin}
+        size={12}
+        color="var(--ink-2)"
+        room={box.width - inset - 8}
+      />
     </Pressable>
   );
 }
@@ -414,8 +582,21 @@ const MoreButton = memo(function MoreButton({ line: { more: box, hiddenCount }, 
   if (box === undefined || next === undefined) return null;
   const more = words.stage.more(hiddenCount);
   return (
-    <Pressable press={() => showClient(playground.store, next)} label={`${text} ${more}`} hit={<BoxFrame box={box} isSelected={false} look="live" />}>
-      <SvgText x={box.x + box.width / 2} y={box.y + box.height / 2 + 4} text={more} size={11} bold color={color} anchor="middle" room={box.width - 8} />
+    <Pressable
+      press={() => showClient(playground.store, next)}
+      label={`${text} ${more}`}
+      hit={<BoxFrame box={box} isSelected={false} look="live" />}
+    >
+      <SvgText
+        x={box.x + box.width / 2}
+        y={box.y + box.height / 2 + 4}
+        text={more}
+        size={11}
+        bold
+        color={color}
+        anchor="middle"
+        room={box.width - 8}
+      />
     </Pressable>
   );
 });

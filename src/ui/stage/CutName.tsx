@@ -8,15 +8,26 @@ import { fitNameAmong } from '../layout/name-among.ts';
 import type { TextStyle } from '../layout/text-measure.ts';
 
 /** Within a `text`: a name that has no room, cut so that it looks like no other. It is whole under the pointer, and while the keyboard is on what it names. */
-export function CutName({ name, room, size, bold }: Required<Omit<TextStyle, 'mono'>> & { readonly name: string; readonly room: number }) {
+export function CutName({
+  name,
+  room,
+  size,
+  bold,
+}: Required<Omit<TextStyle, 'mono'>> & { readonly name: string; readonly room: number }) {
   const kinds = usePlayground(({ view }) => namesByKind(view));
-  const shown = useMemo(() => fitNameAmong(name, namesLike(name, kinds), { size, bold }, { width: room, measure }), [name, room, size, bold, kinds]);
+  const shown = useMemo(
+    () => fitNameAmong(name, namesLike(name, kinds), { size, bold }, { width: room, measure }),
+    [name, room, size, bold, kinds],
+  );
   const title = useRef<HTMLTitleElement>(null);
   const [place, setPlace] = useState<DOMRect | null>(null);
   useEffect(() => {
     const text = title.current?.parentElement;
     const owner = text?.closest('.pressable');
-    const look = (): void => setPlace(owner?.firstElementChild?.matches(':focus-visible') === true ? (text?.getBoundingClientRect() ?? null) : null);
+    const look = (): void =>
+      setPlace(
+        owner?.firstElementChild?.matches(':focus-visible') === true ? (text?.getBoundingClientRect() ?? null) : null,
+      );
     for (const type of FOCUS_EVENTS) owner?.addEventListener(type, look);
     return () => {
       for (const type of FOCUS_EVENTS) owner?.removeEventListener(type, look);
@@ -41,7 +52,10 @@ export function CutName({ name, room, size, bold }: Required<Omit<TextStyle, 'mo
 /** From a place in the window to one on the page, by the edge that is nearer. */
 function over({ top, left, right }: DOMRect): CSSProperties {
   const zoom = enlargement();
-  return { top: top / zoom, ...(left < window.innerWidth / 2 ? { left: left / zoom } : { right: (window.innerWidth - right) / zoom }) };
+  return {
+    top: top / zoom,
+    ...(left < window.innerWidth / 2 ? { left: left / zoom } : { right: (window.innerWidth - right) / zoom }),
+  };
 }
 
 const FOCUS_EVENTS = ['focusin', 'focusout'];

@@ -34,7 +34,9 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const process = usePlayground((state) => brokerByHost(state.view, host)?.process ?? 'off');
   const rack = usePlayground((state) => brokerByHost(state.view, host)?.rack ?? null);
   const isController = usePlayground((state) => brokerByHost(state.view, host)?.isController === true);
-  const isSelected = usePlayground((state) => state.look.selected?.kind === 'machine' && state.look.selected.host === host);
+  const isSelected = usePlayground(
+    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === host,
+  );
   const differs = usePlayground((state) => state.compared?.hosts.has(host) === true);
   const partitions = usePlayground((state) => state.view.partitions);
   const counts = useMemo(() => countReplicas(brokerId, partitions), [brokerId, partitions]);
@@ -43,17 +45,26 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const words = useWords();
   if (look === null) return null;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, { menu: { kind: 'machine', host, peer: null, at }, selected: { kind: 'machine', host } });
+    changeLook(playground.store, {
+      menu: { kind: 'machine', host, peer: null, at },
+      selected: { kind: 'machine', host },
+    });
   const isDead = look === 'dead';
   const isCatchingUp = look === 'live' && counts.out > 0;
   const calm = rack === null || card.width < LEAST_FOR_RACK ? '' : words.stage.rack(rack);
   const behind = card.width < LEAST_FOR_PHRASE ? words.stage.crowd.lags : words.stage.crowd.catchingUp;
   const word = isCatchingUp ? behind : look === 'live' ? calm : stateWord(words, look, process);
-  const head = placeHead({ name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width }, measure);
+  const head = placeHead(
+    { name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width },
+    measure,
+  );
   // Of the second line, which the word of a broker that is not well takes where the first has no room for it.
   const lineWidth = card.width - (hasButton ? 26 : 0);
   const own = losses.filter(({ key }) => partitionsByKey(partitions).get(key)?.leader === brokerId);
-  const belief = [words.stage.crowd.counts(counts), ...own.map(({ key, recordCount }) => `${key}: ${words.stage.lost(recordCount)}`)].join(' ');
+  const belief = [
+    words.stage.crowd.counts(counts),
+    ...own.map(({ key, recordCount }) => `${key}: ${words.stage.lost(recordCount)}`),
+  ].join(' ');
   const spoken = words.stage.brokerAria({ id: brokerId, process: words.stage.processes[process], belief });
   return (
     <>
@@ -63,23 +74,53 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
         press={openMenu}
         label={spoken}
         hasMenu
-        hit={<rect className="hit" x={4} y={4} width={card.width - (hasButton ? 40 : 8)} height={HEAD_HEIGHT} rx={10} fill="transparent" />}
+        hit={
+          <rect
+            className="hit"
+            x={4}
+            y={4}
+            width={card.width - (hasButton ? 40 : 8)}
+            height={HEAD_HEIGHT}
+            rx={10}
+            fill="transparent"
+          />
+        }
       >
         <g transform="translate(-3 -4)">
           <StateGlyph look={look} />
         </g>
-        <SvgText x={head.title.x} y={21} text={head.title.text} size={HEAD_TITLE.size} bold color={isDead ? 'var(--ink-2)' : 'var(--ink)'} />
+        <SvgText
+          x={head.title.x}
+          y={21}
+          text={head.title.text}
+          size={HEAD_TITLE.size}
+          bold
+          color={isDead ? 'var(--ink-2)' : 'var(--ink)'}
+        />
         {head.markX === null ? null : <ControllerMark brokerId={brokerId} x={head.markX} y={9} size={14} />}
         {head.word === null ? null : (
-          <SvgText x={head.word.x} y={21} text={head.word.text} size={NOTE.size} color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]} />
+          <SvgText
+            x={head.word.x}
+            y={21}
+            text={head.word.text}
+            size={NOTE.size}
+            color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]}
+          />
         )}
         {look !== 'live' && head.word === null ? (
           <SvgText x={9} y={38} text={word} size={NOTE.size} color={STATE_INKS[look]} room={lineWidth - 12} />
         ) : (
-          <Counts counts={counts} lostCount={own.reduce((sum, loss) => sum + loss.recordCount, 0)} width={lineWidth} isDead={isDead} />
+          <Counts
+            counts={counts}
+            lostCount={own.reduce((sum, loss) => sum + loss.recordCount, 0)}
+            width={lineWidth}
+            isDead={isDead}
+          />
         )}
       </Pressable>
-      {hasButton ? <CardButton broker={placed} isDead={isDead} x={card.width - 32.5} y={26.5} openMenu={openMenu} /> : null}
+      {hasButton ? (
+        <CardButton broker={placed} isDead={isDead} x={card.width - 32.5} y={26.5} openMenu={openMenu} />
+      ) : null}
       {card.field === null ? null : <FieldParts brokerId={brokerId} field={card.field} focus={focus} />}
     </>
   );
@@ -103,21 +144,38 @@ interface CountsProps {
 
 /** Who leads, who is in sync, who is not, and what is lost. A narrow card, and one with a loss, leaves out those that are as they should be. */
 function Counts({ counts, lostCount, width, isDead }: CountsProps) {
-  const entries: readonly { readonly icon: IconName; readonly count: number; readonly color: string; readonly bold: boolean }[] = [
+  const entries: readonly {
+    readonly icon: IconName;
+    readonly count: number;
+    readonly color: string;
+    readonly bold: boolean;
+  }[] = [
     { icon: 'crown', count: counts.leaders, color: isDead ? 'var(--dead)' : 'var(--leader)', bold: true },
     { icon: 'check', count: counts.inSync, color: isDead ? 'var(--dead)' : 'var(--isr)', bold: false },
     { icon: 'slash', count: counts.out, color: counts.out > 0 ? 'var(--out)' : 'var(--ink-3)', bold: false },
     { icon: 'cross', count: lostCount, color: 'var(--out)', bold: true },
   ];
   const unusual = entries.filter(({ icon, count }) => icon === 'crown' || (icon !== 'check' && count > 0));
-  const shown = width < 130 ? unusual.slice(width < LEAST_FOR_TWO ? -1 : -2) : lostCount > 0 ? unusual : entries.slice(0, 3);
+  const shown =
+    width < 130 ? unusual.slice(width < LEAST_FOR_TWO ? -1 : -2) : lostCount > 0 ? unusual : entries.slice(0, 3);
   const step = (width - 20) / Math.max(2, shown.length);
   return (
     <g>
       {shown.map(({ icon, count, color, bold }, i) => (
         <g key={icon}>
-          {icon === 'cross' ? <LostMark x={8 + i * step} y={34} /> : <Glyph name={icon} x={10 + i * step} y={28} size={12} color={color} weight={2} />}
-          <SvgText x={25 + i * step} y={38} text={String(count)} size={11} bold={bold} color={color === 'var(--out)' ? color : 'var(--ink-2)'} />
+          {icon === 'cross' ? (
+            <LostMark x={8 + i * step} y={34} />
+          ) : (
+            <Glyph name={icon} x={10 + i * step} y={28} size={12} color={color} weight={2} />
+          )}
+          <SvgText
+            x={25 + i * step}
+            y={38}
+            text={String(count)}
+            size={11}
+            bold={bold}
+            color={color === 'var(--out)' ? color : 'var(--ink-2)'}
+          />
         </g>
       ))}
     </g>

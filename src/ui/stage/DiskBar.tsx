@@ -39,15 +39,49 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
       ) : (
         <g>
           <Glyph name="warning" x={CARD_PAD} y={top - 10} size={12} color={troubleColor(trouble)} />
-          <SvgText x={CARD_PAD + 16} y={top} text={words.stage.diskTrouble.meaning(trouble)} size={11} bold color={troubleColor(trouble)} room={room - 16} />
+          <SvgText
+            x={CARD_PAD + 16}
+            y={top}
+            text={words.stage.diskTrouble.meaning(trouble)}
+            size={11}
+            bold
+            color={troubleColor(trouble)}
+            room={room - 16}
+          />
         </g>
       )}
-      <rect x={CARD_PAD + 0.5} y={top + 6.5} width={room - 1} height={8} rx={4} fill="var(--well)" stroke="var(--line)" />
-      <rect x={CARD_PAD + 1} y={top + 7} width={Math.max(0, flushed)} height={7} rx={3} fill={isDead ? 'var(--dead)' : 'var(--disk)'} />
+      <rect
+        x={CARD_PAD + 0.5}
+        y={top + 6.5}
+        width={room - 1}
+        height={8}
+        rx={4}
+        fill="var(--well)"
+        stroke="var(--line)"
+      />
+      <rect
+        x={CARD_PAD + 1}
+        y={top + 7}
+        width={Math.max(0, flushed)}
+        height={7}
+        rx={3}
+        fill={isDead ? 'var(--dead)' : 'var(--disk)'}
+      />
       {dirtyBytes > 0 ? (
-        <rect x={CARD_PAD + 2 + flushed} y={top + 7} width={dirty} height={7} rx={1} fill="url(#hatch-dirty)" stroke="var(--dirty)" strokeWidth={0.8} />
+        <rect
+          x={CARD_PAD + 2 + flushed}
+          y={top + 7}
+          width={dirty}
+          height={7}
+          rx={1}
+          fill="url(#hatch-dirty)"
+          stroke="var(--dirty)"
+          strokeWidth={0.8}
+        />
       ) : null}
-      {trouble === null ? null : <TroubleShape trouble={trouble} x={CARD_PAD} y={top + 6.5} width={room} used={flushed + dirty + 3} />}
+      {trouble === null ? null : (
+        <TroubleShape trouble={trouble} x={CARD_PAD} y={top + 6.5} width={room} used={flushed + dirty + 3} />
+      )}
     </g>
   );
 }
@@ -60,10 +94,16 @@ function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
   const { flushedBytes, dirtyBytes } = broker.disk;
   const { stage } = words;
   const room = width - 2 * CARD_PAD;
-  const right = dirtyBytes === 0 ? stage.allFlushed : isDead ? stage.inPageCache(byteSize(dirtyBytes)) : stage.notFlushed(byteSize(dirtyBytes));
+  const right =
+    dirtyBytes === 0
+      ? stage.allFlushed
+      : isDead
+        ? stage.inPageCache(byteSize(dirtyBytes))
+        : stage.notFlushed(byteSize(dirtyBytes));
   const full = isDead ? stage.diskKeeps(byteSize(flushedBytes)) : stage.disk(byteSize(flushedBytes));
   const widthOf = (text: string): number => measure(text, { size: 11 });
-  const left = [full, byteSize(flushedBytes)].find((text) => widthOf(text) + widthOf(right) + LEAST_SPACE <= room) ?? '';
+  const left =
+    [full, byteSize(flushedBytes)].find((text) => widthOf(text) + widthOf(right) + LEAST_SPACE <= room) ?? '';
   return (
     <>
       <SvgText x={CARD_PAD} y={top} text={left} size={11} color="var(--ink-2)" />
@@ -94,9 +134,31 @@ function TroubleShape({ trouble, x, y, width, used }: TroubleShapeProps) {
   const color = troubleColor(trouble);
   switch (trouble.kind) {
     case 'full':
-      return <rect x={x + used} y={y} width={Math.max(0, width - used)} height={8} rx={2} fill="url(#hatch-out)" stroke={color} />;
+      return (
+        <rect
+          x={x + used}
+          y={y}
+          width={Math.max(0, width - used)}
+          height={8}
+          rx={2}
+          fill="url(#hatch-out)"
+          stroke={color}
+        />
+      );
     case 'slow':
-      return <rect x={x + 0.5} y={y} width={width - 1} height={8} rx={4} fill="none" stroke={color} strokeWidth={1.4} strokeDasharray="2 4" />;
+      return (
+        <rect
+          x={x + 0.5}
+          y={y}
+          width={width - 1}
+          height={8}
+          rx={4}
+          fill="none"
+          stroke={color}
+          strokeWidth={1.4}
+          strokeDasharray="2 4"
+        />
+      );
     case 'broken':
     case 'offline':
       return (

@@ -21,9 +21,13 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
   const words = useWords();
   const { strip } = layout;
   const spare = Math.max(0, ensemble.inQuorumCount - Math.floor(ensemble.servers.length / 2) - 1);
-  const quorum = ensemble.inQuorumCount > 0 ? words.stage.quorum(ensemble.inQuorumCount, ensemble.servers.length, spare) : words.stage.noQuorum;
+  const quorum =
+    ensemble.inQuorumCount > 0
+      ? words.stage.quorum(ensemble.inQuorumCount, ensemble.servers.length, spare)
+      : words.stage.noQuorum;
   const isOnEdge = spare === 0 && ensemble.servers.length > 1;
-  const color = ensemble.inQuorumCount <= ensemble.servers.length / 2 ? 'var(--out)' : isOnEdge ? 'var(--dirty)' : 'var(--isr)';
+  const color =
+    ensemble.inQuorumCount <= ensemble.servers.length / 2 ? 'var(--out)' : isOnEdge ? 'var(--dirty)' : 'var(--isr)';
   // A server without a quorum may well be alive, which “0/3” would deny.
   const short = ensemble.inQuorumCount > 0 ? `${ensemble.inQuorumCount}/${ensemble.servers.length}` : quorum;
   if (layout.form === 'phone') return <PhoneStrip strip={strip} quorum={short} spoken={quorum} color={color} />;
@@ -55,15 +59,33 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
 function Server({ server, box }: { readonly server: ZooKeeperServerView; readonly box: Rect }) {
   const { playground } = usePage();
   const words = useWords();
-  const isSelected = usePlayground((state) => state.look.selected?.kind === 'machine' && state.look.selected.host === server.host);
+  const isSelected = usePlayground(
+    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === server.host,
+  );
   const look = usePlayground((state) => machineLook(server, state.view.ensemble.servers, state.view.links));
   const alive = look === 'live' || look === 'isolated';
   const leads = alive && server.role === 'leading';
-  const word = look === 'isolated' ? words.stage.chips.cut : alive ? words.stage.roles[server.role] : words.stage.processes[server.process];
+  const word =
+    look === 'isolated'
+      ? words.stage.chips.cut
+      : alive
+        ? words.stage.roles[server.role]
+        : words.stage.processes[server.process];
   const ink =
-    look === 'isolated' ? 'var(--out)' : leads ? 'var(--control)' : server.role === 'looking' && alive ? 'var(--dirty)' : alive ? 'var(--ink-2)' : 'var(--out)';
+    look === 'isolated'
+      ? 'var(--out)'
+      : leads
+        ? 'var(--control)'
+        : server.role === 'looking' && alive
+          ? 'var(--dirty)'
+          : alive
+            ? 'var(--ink-2)'
+            : 'var(--out)';
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at }, selected: { kind: 'machine', host: server.host } });
+    changeLook(playground.store, {
+      menu: { kind: 'machine', host: server.host, peer: null, at },
+      selected: { kind: 'machine', host: server.host },
+    });
   return (
     <Pressable
       press={openMenu}
@@ -85,8 +107,24 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
       <g transform={`translate(${box.x} ${box.y})`}>
         <FrameShape look={look} width={box.width} height={box.height} />
       </g>
-      <SvgText x={box.x + box.width / 2} y={box.y + 15} text={server.host} size={12} bold anchor="middle" color={alive ? 'var(--ink)' : 'var(--ink-2)'} />
-      <SvgText x={box.x + box.width / 2} y={box.y + 28} text={word} size={11} anchor="middle" color={ink} room={box.width - 6} />
+      <SvgText
+        x={box.x + box.width / 2}
+        y={box.y + 15}
+        text={server.host}
+        size={12}
+        bold
+        anchor="middle"
+        color={alive ? 'var(--ink)' : 'var(--ink-2)'}
+      />
+      <SvgText
+        x={box.x + box.width / 2}
+        y={box.y + 28}
+        text={word}
+        size={11}
+        anchor="middle"
+        color={ink}
+        room={box.width - 6}
+      />
     </Pressable>
   );
 }
@@ -119,7 +157,13 @@ function Truth({ room }: { readonly room: Rect }) {
   const facts = factsOf(words, truth, partition);
   const unnoticed = useUnnoticed();
   const widthsWith = (longestPath: number): number[] =>
-    facts.map(({ text, path }) => Math.max(measure(text, { size: 13, bold: true }), Math.min(longestPath, measure(path, { size: 11, mono: true }))) + 16);
+    facts.map(
+      ({ text, path }) =>
+        Math.max(
+          measure(text, { size: 13, bold: true }),
+          Math.min(longestPath, measure(path, { size: 11, mono: true })),
+        ) + 16,
+    );
   const whole = widthsWith(Infinity);
   const wished = sum(whole) <= room.width ? whole : widthsWith(120);
   const total = sum(wished);
@@ -136,7 +180,17 @@ function Truth({ room }: { readonly room: Rect }) {
             key={i}
             press={() => showZnode(playground.store, fact.znode)}
             label={`${fact.znode}: ${fact.text}`}
-            hit={<rect className="hit" x={at - 6} y={room.y + 7} width={width - 2} height={room.height - 14} rx={7} fill="transparent" />}
+            hit={
+              <rect
+                className="hit"
+                x={at - 6}
+                y={room.y + 7}
+                width={width - 2}
+                height={room.height - 14}
+                rx={7}
+                fill="transparent"
+              />
+            }
           >
             <SvgText
               x={at}
@@ -168,7 +222,12 @@ function factsOf(words: Dictionary, truth: TruthView, partition: ReturnType<type
     {
       znode: '/brokers/ids',
       path: '/brokers/ids',
-      text: truth.liveBrokers.length === 0 ? stage.nobody : truth.liveBrokers.length > 4 ? idRanges(truth.liveBrokers) : truth.liveBrokers.join(', '),
+      text:
+        truth.liveBrokers.length === 0
+          ? stage.nobody
+          : truth.liveBrokers.length > 4
+            ? idRanges(truth.liveBrokers)
+            : truth.liveBrokers.join(', '),
       color: truth.liveBrokers.length === 0 ? 'var(--out)' : 'var(--ink)',
     },
   ];
@@ -205,10 +264,15 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const words = useWords();
   const truth = usePlayground((state) => state.view.truth);
   const partition = usePlayground(focusPartition);
-  const text = !truth.known ? words.stage.unknown : partition === null || partition.leader === null ? '' : partitionFact(words, partition);
+  const text = !truth.known
+    ? words.stage.unknown
+    : partition === null || partition.leader === null
+      ? ''
+      : partitionFact(words, partition);
   const unnoticed = useUnnoticed();
   const gold = truth.known && partition !== null && partition.leader !== null && partition.leader >= 0;
-  const openMenu = (at: { readonly x: number; readonly y: number }): void => changeLook(playground.store, { menu: { kind: 'ensemble', at } });
+  const openMenu = (at: { readonly x: number; readonly y: number }): void =>
+    changeLook(playground.store, { menu: { kind: 'ensemble', at } });
   const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;
   const used = name + measure(quorum, { size: 12 });
   // In a low strip two lines stand closer, or the second would lie on its rim.
@@ -233,7 +297,14 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
         room={strip.width - used - 24}
       />
       {unnoticed === null ? null : (
-        <SvgText x={strip.x + strip.width - 12} y={strip.y + strip.height / 2 - 3} text={unnoticed} size={11} anchor="end" color="var(--out)" />
+        <SvgText
+          x={strip.x + strip.width - 12}
+          y={strip.y + strip.height / 2 - 3}
+          text={unnoticed}
+          size={11}
+          anchor="end"
+          color="var(--out)"
+        />
       )}
     </Pressable>
   );

@@ -80,7 +80,10 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
       painted.current = null;
       frames.wake();
     };
-    const { svg, canvas } = (surfaces.current ??= { svg: new SpritePool(target), canvas: new FieldCanvas(target, paintAgain) });
+    const { svg, canvas } = (surfaces.current ??= {
+      svg: new SpritePool(target),
+      canvas: new FieldCanvas(target, paintAgain),
+    });
     colors.current ??= readTokens(target, FIELD_TOKENS);
     const state = playground.store.getState();
     const { view } = state;
@@ -108,7 +111,12 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     if (isSvg) canvas.remove();
     else canvas.paint(layout, fieldPicture(painted.current));
     drawn.paintFields = (pen, element) => {
-      const now = { view: playground.store.getState().view, shown, zoom: zoom.live.current, colors: readTokens(element, FIELD_TOKENS) };
+      const now = {
+        view: playground.store.getState().view,
+        shown,
+        zoom: zoom.live.current,
+        colors: readTokens(element, FIELD_TOKENS),
+      };
       for (const { picture } of picturesOf(now).values()) paintCard(pen, picture, now.colors);
     };
   });
@@ -128,7 +136,9 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
 function picturesOf(scene: Scene): Painted['pictures'] {
   const { layout } = scene.shown;
   const sight = sightOf(scene.zoom, layout);
-  return new Map(layout.cards.filter((placed) => overlaps(placed, sight)).map((placed) => [placed, cardIn(scene, placed)]));
+  return new Map(
+    layout.cards.filter((placed) => overlaps(placed, sight)).map((placed) => [placed, cardIn(scene, placed)]),
+  );
 }
 
 function fieldPicture({ scene, pictures, ratio }: Painted): FieldPicture {
@@ -161,8 +171,9 @@ function catchUp(canvas: FieldCanvas, scene: Scene, pictures: Painted['pictures'
   return changes.length === due.length;
 }
 
-const placesOf = remember(({ brokerId }: PlacedCard, field: ReplicaField, partitions: readonly PartitionView[], focus: string | null) =>
-  fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
+const placesOf = remember(
+  ({ brokerId }: PlacedCard, field: ReplicaField, partitions: readonly PartitionView[], focus: string | null) =>
+    fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
 );
 
 /** Without marks where it has tanks, or its broker is not in the view. */
@@ -177,5 +188,15 @@ function cardIn({ view, shown, zoom }: Scene, placed: PlacedCard, before: SeenCa
         fieldMarks(broker, placesOf(placed, field, view.partitions, focus), view));
   const box = onStage(placed, { x: zoom.x, y: zoom.y, scale: zoom.k });
   const frame = { x: box.x, y: box.y, scale: (card.scale * zoom.k) / k };
-  return { view, picture: { brokerId: placed.brokerId, form: field?.form ?? 'bars', marks, chosen: markOf(marks, focus), frame, box } };
+  return {
+    view,
+    picture: {
+      brokerId: placed.brokerId,
+      form: field?.form ?? 'bars',
+      marks,
+      chosen: markOf(marks, focus),
+      frame,
+      box,
+    },
+  };
 }

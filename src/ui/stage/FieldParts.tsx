@@ -4,7 +4,14 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { measure } from '../interactions/measure.ts';
 import type { PressPlace } from '../interactions/press.ts';
 import { NOTE, placeBlockHead, TAG } from '../layout/card-labels.ts';
-import { fieldOutline, fieldPlaces, placeAt, pointIn, type FieldPlace, type ReplicaField } from '../layout/replica-field.ts';
+import {
+  fieldOutline,
+  fieldPlaces,
+  placeAt,
+  pointIn,
+  type FieldPlace,
+  type ReplicaField,
+} from '../layout/replica-field.ts';
 import { shownPartitions } from './cast.ts';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -20,7 +27,10 @@ export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: F
   const { playground } = usePage();
   const words = useWords();
   const partitions = usePlayground((state) => state.view.partitions);
-  const places = useMemo(() => fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }), [field, brokerId, partitions, focus]);
+  const places = useMemo(
+    () => fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
+    [field, brokerId, partitions, focus],
+  );
   const outline = useRef<SVGRectElement>(null);
   const chosen = places.find((place) => place.key === focus) ?? null;
   const choose = (place: FieldPlace | undefined): void => {
@@ -37,7 +47,8 @@ export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: F
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = STEPS[event.key];
-    if (step !== undefined) choose(places[Math.max(0, Math.min(places.length - 1, (chosen === null ? -1 : places.indexOf(chosen)) + step))]);
+    if (step !== undefined)
+      choose(places[Math.max(0, Math.min(places.length - 1, (chosen === null ? -1 : places.indexOf(chosen)) + step))]);
     else if ((event.key === 'Enter' || event.key === ' ') && chosen !== null) {
       const box = event.currentTarget.getBoundingClientRect();
       openMenu({ x: box.left + 20, y: box.top + 20 });
@@ -59,7 +70,15 @@ export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: F
         const count = places.filter((place) => place.block === block).length;
         const own = chosen?.block === block ? chosen : null;
         return block.nameY === null ? null : (
-          <BlockName key={block.topics[0]} name={block.topics[0] ?? ''} count={count} x={block.x} y={block.nameY} width={block.width} chosen={own} />
+          <BlockName
+            key={block.topics[0]}
+            name={block.topics[0] ?? ''}
+            count={count}
+            x={block.x}
+            y={block.nameY}
+            width={block.width}
+            chosen={own}
+          />
         );
       })}
       {field.form === 'tanks' ? <Numbers field={field} places={places} chosen={chosen} /> : null}
@@ -97,7 +116,14 @@ function Numbers({ field, places, chosen }: NumbersProps) {
   );
 }
 
-const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -10, ArrowDown: 10, Home: -1e9, End: 1e9 };
+const STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowRight: 1,
+  ArrowUp: -10,
+  ArrowDown: 10,
+  Home: -1e9,
+  End: 1e9,
+};
 
 interface BlockNameProps {
   readonly name: string;
@@ -110,15 +136,34 @@ interface BlockNameProps {
 
 /** A topic over its replicas. */
 function BlockName({ name, count, x, y, width, chosen }: BlockNameProps) {
-  const head = placeBlockHead({ topic: name, count, x, width, chosen: chosen === null ? null : { key: chosen.key, at: chosen.x + chosen.width / 2 } }, measure);
+  const head = placeBlockHead(
+    {
+      topic: name,
+      count,
+      x,
+      width,
+      chosen: chosen === null ? null : { key: chosen.key, at: chosen.x + chosen.width / 2 },
+    },
+    measure,
+  );
   return (
     <>
       <SvgText x={x} y={y} text={name} isName size={NOTE.size} color="var(--ink-2)" room={width} />
-      {head.count === null ? null : <SvgText x={head.count.x} y={y} text={head.count.text} size={NOTE.size} color="var(--ink-3)" />}
+      {head.count === null ? null : (
+        <SvgText x={head.count.x} y={y} text={head.count.text} size={NOTE.size} color="var(--ink-3)" />
+      )}
       {head.chosen === null ? null : (
         <g>
           <rect x={head.chosen.x} y={y - 11} width={head.chosen.width} height={14} rx={4} fill="var(--ink)" />
-          <SvgText x={head.chosen.x + head.chosen.width / 2} y={y} text={head.chosen.text} size={TAG.size} bold anchor="middle" color="var(--bg)" />
+          <SvgText
+            x={head.chosen.x + head.chosen.width / 2}
+            y={y}
+            text={head.chosen.text}
+            size={TAG.size}
+            bold
+            anchor="middle"
+            color="var(--bg)"
+          />
         </g>
       )}
     </>

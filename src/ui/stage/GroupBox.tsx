@@ -12,7 +12,12 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
   const { group, x, y, width, height } = frame;
   const state = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.state);
   const generationId = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.generationId);
-  const look = state === undefined || state === 'Empty' || state === 'Dead' ? 'empty' : state === 'Stable' ? 'stable' : 'rebalancing';
+  const look =
+    state === undefined || state === 'Empty' || state === 'Dead'
+      ? 'empty'
+      : state === 'Stable'
+        ? 'stable'
+        : 'rebalancing';
   const said = generationId === undefined ? groupStates[look] : `${groupStates[look]}, ${generation(generationId)}`;
   const open = (): void => {
     const member = store.getState().view.consumers.find((row) => row.group === group);
@@ -33,10 +38,28 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
       <Pressable
         press={open}
         label={`${groupWord} ${group}: ${said}`}
-        hit={<rect className="hit" x={x + 3} y={y + 3} width={width - 6} height={GROUP_HEAD - 5} rx={11} fill="transparent" />}
+        hit={
+          <rect
+            className="hit"
+            x={x + 3}
+            y={y + 3}
+            width={width - 6}
+            height={GROUP_HEAD - 5}
+            rx={11}
+            fill="transparent"
+          />
+        }
       >
         <SvgText x={x + 12} y={y + 16} text={group} isName bold room={width - 20} />
-        <SvgText x={x + 12} y={y + 30} text={said} size={11} color={INKS[look]} room={width - 16} term={look === 'rebalancing' ? 'rebalance' : 'generation'} />
+        <SvgText
+          x={x + 12}
+          y={y + 30}
+          text={said}
+          size={11}
+          color={INKS[look]}
+          room={width - 16}
+          term={look === 'rebalancing' ? 'rebalance' : 'generation'}
+        />
       </Pressable>
     </g>
   );

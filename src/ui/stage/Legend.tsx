@@ -26,7 +26,13 @@ interface Entry {
 }
 
 /** The marks of the stage with their names, in one line. */
-export const Legend = memo(function Legend({ room, field }: { readonly room: Rect; readonly field: ReplicaField['form'] | null }) {
+export const Legend = memo(function Legend({
+  room,
+  field,
+}: {
+  readonly room: Rect;
+  readonly field: ReplicaField['form'] | null;
+}) {
   const words = useWords();
   return field === null ? <TankLegend room={room} /> : <Entries room={room} entries={fieldEntries(words, field)} />;
 });
@@ -71,7 +77,14 @@ function Entries({ room, entries }: { readonly room: Rect; readonly entries: rea
         return entry === undefined ? null : (
           <g key={entry.text} transform={`translate(${room.x + place.x} 0)`}>
             {entry.mark(y)}
-            <SvgText x={entry.markWidth + MARK_TO_TEXT} y={y + 4} text={place.text} term={legendTerm(legend, entry.text)} size={11} color="var(--ink-2)" />
+            <SvgText
+              x={entry.markWidth + MARK_TO_TEXT}
+              y={y + 4}
+              text={place.text}
+              term={legendTerm(legend, entry.text)}
+              size={11}
+              color="var(--ink-2)"
+            />
           </g>
         );
       })}
@@ -94,11 +107,18 @@ function fieldEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaFie
   const cell = block({ top: -4.5, height: 9, fill: 'var(--water-1)' });
   const markWidth = isCell ? 10 : 6;
   return [
-    { text: isCell ? crowd.cell : crowd.bar, short: isCell ? crowd.cellShort : crowd.barShort, markWidth, mark: isCell ? cell : bar },
+    {
+      text: isCell ? crowd.cell : crowd.bar,
+      short: isCell ? crowd.cellShort : crowd.barShort,
+      markWidth,
+      mark: isCell ? cell : bar,
+    },
     {
       text: legend.leader,
       markWidth,
-      mark: isCell ? block({ top: -4.5, height: 9, fill: 'var(--leader-rim)' }) : block({ top: -6, height: 4, fill: 'var(--leader-rim)' }),
+      mark: isCell
+        ? block({ top: -4.5, height: 9, fill: 'var(--leader-rim)' })
+        : block({ top: -6, height: 4, fill: 'var(--leader-rim)' }),
     },
     {
       text: isCell ? crowd.hollow : crowd.striped,
@@ -127,37 +147,87 @@ const CAP_WIDTH = 17;
 /** One that has not heard that another leads. A dead one has a grey crown, like all else of it. */
 function isSomebodyLeaderInNameOnly({ brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
   const truths = partitionsByKey(partitions);
-  return brokers.some((broker) => !isDown(broker) && broker.replicas.some(({ key, role }) => role === 'leader' && truths.get(key)?.leader !== broker.brokerId));
+  return brokers.some(
+    (broker) =>
+      !isDown(broker) &&
+      broker.replicas.some(({ key, role }) => role === 'leader' && truths.get(key)?.leader !== broker.brokerId),
+  );
 }
 
 function useTankEntries(): Entry[] {
   const words = useWords();
   const hasGhost = usePlayground(({ view }) => isSomebodyLeaderInNameOnly(view));
-  const hasHoles = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)));
-  const hasOpen = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((one) => one.lastStableOffset < one.highWatermark)));
-  const hasSeams = usePlayground(({ view }) => view.brokers.some((broker) => broker.replicas.some((replica) => replica.rolledAt.length > 0)));
+  const hasHoles = usePlayground(({ view }) =>
+    view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)),
+  );
+  const hasOpen = usePlayground(({ view }) =>
+    view.brokers.some((broker) => broker.replicas.some((one) => one.lastStableOffset < one.highWatermark)),
+  );
+  const hasSeams = usePlayground(({ view }) =>
+    view.brokers.some((broker) => broker.replicas.some((replica) => replica.rolledAt.length > 0)),
+  );
   const hasLost = usePlayground(({ view }) => view.losses.length > 0);
-  const isMoving = usePlayground(({ view }) => view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0));
+  const isMoving = usePlayground(({ view }) =>
+    view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0),
+  );
   const { legend } = words.stage;
-  const caps: readonly ReplicaLook[] = ['leader', ...(hasGhost ? (['ghost'] as const) : []), 'isr', 'out', ...(isMoving ? (['coming', 'going'] as const) : [])];
+  const caps: readonly ReplicaLook[] = [
+    'leader',
+    ...(hasGhost ? (['ghost'] as const) : []),
+    'isr',
+    'out',
+    ...(isMoving ? (['coming', 'going'] as const) : []),
+  ];
   return [
     { text: legend.committed, short: legend.committedShort, markWidth: 16, mark: (y) => <WaterMark y={y} /> },
     {
       text: legend.dry,
       short: legend.dryShort,
       markWidth: 16,
-      mark: (y) => <rect x={0.5} y={y - 5} width={15} height={10} rx={2} fill="var(--dry-fill)" stroke="var(--dry)" strokeDasharray="3 2" />,
+      mark: (y) => (
+        <rect
+          x={0.5}
+          y={y - 5}
+          width={15}
+          height={10}
+          rx={2}
+          fill="var(--dry-fill)"
+          stroke="var(--dry)"
+          strokeDasharray="3 2"
+        />
+      ),
     },
-    ...(hasLost ? [{ text: legend.lost, short: legend.lostShort, markWidth: 16, mark: (y: number) => <LostMark x={1} y={y} /> }] : []),
-    ...(hasOpen ? [{ text: legend.open, short: legend.openShort, markWidth: 16, mark: (y: number) => <OpenMark y={y} /> }] : []),
-    ...(hasSeams ? [{ text: legend.segment, markWidth: 16, mark: (y: number) => <path d={seamPath(y, 16)} fill="var(--ink)" /> }] : []),
-    ...(hasHoles
-      ? [{ text: legend.cleaned, short: legend.cleanedShort, markWidth: 16, mark: (y: number) => <HoleMark x={8} y={y} color="var(--ink-2)" dots={3} /> }]
+    ...(hasLost
+      ? [{ text: legend.lost, short: legend.lostShort, markWidth: 16, mark: (y: number) => <LostMark x={1} y={y} /> }]
       : []),
-    ...caps.map((look) => ({ text: legend[look], markWidth: CAP_WIDTH, mark: (y: number) => <ReplicaCap look={look} x={0} y={y - 9} width={CAP_WIDTH} /> })),
+    ...(hasOpen
+      ? [{ text: legend.open, short: legend.openShort, markWidth: 16, mark: (y: number) => <OpenMark y={y} /> }]
+      : []),
+    ...(hasSeams
+      ? [{ text: legend.segment, markWidth: 16, mark: (y: number) => <path d={seamPath(y, 16)} fill="var(--ink)" /> }]
+      : []),
+    ...(hasHoles
+      ? [
+          {
+            text: legend.cleaned,
+            short: legend.cleanedShort,
+            markWidth: 16,
+            mark: (y: number) => <HoleMark x={8} y={y} color="var(--ink-2)" dots={3} />,
+          },
+        ]
+      : []),
+    ...caps.map((look) => ({
+      text: legend[look],
+      markWidth: CAP_WIDTH,
+      mark: (y: number) => <ReplicaCap look={look} x={0} y={y - 9} width={CAP_WIDTH} />,
+    })),
     { text: legend.produce, markWidth: 12, mark: (y) => <PacketShape kind="produce" x={6} y={y} /> },
     { text: legend.fetch, markWidth: 12, mark: (y) => <PacketShape kind="fetch" x={6} y={y} /> },
-    { text: legend.data, markWidth: 12, mark: (y) => <Glyph name="drop" x={-2} y={y - 8} size={16} color="var(--fetch)" /> },
+    {
+      text: legend.data,
+      markWidth: 12,
+      mark: (y) => <Glyph name="drop" x={-2} y={y - 8} size={16} color="var(--fetch)" />,
+    },
     { text: legend.control, markWidth: 14, mark: (y) => <PacketShape kind="control" x={7} y={y} /> },
     { text: legend.zk, markWidth: 12, mark: (y) => <PacketShape kind="zk" x={6} y={y} /> },
   ];
@@ -177,7 +247,13 @@ function WaterMark({ y }: { readonly y: number }) {
     <g>
       <path d={`M0 ${y - 7}V${y + 6}h16V${y - 7}`} fill="none" stroke="var(--line-2)" />
       <rect x={1} y={y - 3} width={14} height={8.5} fill="url(#water)" />
-      <path d={waveOpen(16, 1)} transform={`translate(0 ${y - 3})`} stroke="var(--surf)" strokeWidth={1.6} fill="none" />
+      <path
+        d={waveOpen(16, 1)}
+        transform={`translate(0 ${y - 3})`}
+        stroke="var(--surf)"
+        strokeWidth={1.6}
+        fill="none"
+      />
     </g>
   );
 }

@@ -11,7 +11,15 @@ import type { StageLayout } from '../layout/stage-types.ts';
 import type { Zoom } from '../layout/zoom.ts';
 import type { TagPlace } from '../layout/tag-placement.ts';
 import { readTokens } from './layer-canvas.ts';
-import { messagesInFocus, packetUnder, packetsAt, routeCache, tagsFor, type PacketColors, type RouteCache } from './packet-painter.ts';
+import {
+  messagesInFocus,
+  packetUnder,
+  packetsAt,
+  routeCache,
+  tagsFor,
+  type PacketColors,
+  type RouteCache,
+} from './packet-painter.ts';
 import { PacketSurface, paintFrame } from './packet-sprites.ts';
 
 /** The message that is drawn at a point of the stage, if there is one. */
@@ -54,11 +62,19 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     // Not for each frame: the browser works out the styles of the whole page for it.
     colors.current ??= readColors(packetLayer);
     const shown = zoom.current;
-    if (ways.current?.layout !== layout || ways.current.zoom !== shown) ways.current = { layout, zoom: shown, routes: routeCache(layout, shown) };
+    if (ways.current?.layout !== layout || ways.current.zoom !== shown)
+      ways.current = { layout, zoom: shown, routes: routeCache(layout, shown) };
     const { routes } = ways.current;
     const state = playground.store.getState();
     const leaders = layout.form === 'phone' ? leadersInFocus(state) : null;
-    const packets = packetsAt({ layout, messages: messagesInFocus(state.view.messages, leaders), nowUs, routes, still, words: words.stage.tag });
+    const packets = packetsAt({
+      layout,
+      messages: messagesInFocus(state.view.messages, leaders),
+      nowUs,
+      routes,
+      still,
+      words: words.stage.tag,
+    });
     const tags = tagsFor(packets, places.current, measure, {
       leaders,
       texts: cutLabelsInSight(layout, state.view.links, shown),
@@ -87,7 +103,9 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
 
 function leadersInFocus(state: PlaygroundState): string[] {
   const focus = focusKey(state);
-  return state.view.brokers.filter(({ replicas }) => replicas.some(({ key, role }) => key === focus && role === 'leader')).map(({ host }) => host);
+  return state.view.brokers
+    .filter(({ replicas }) => replicas.some(({ key, role }) => key === focus && role === 'leader'))
+    .map(({ host }) => host);
 }
 
 function cutLabelsInSight(layout: StageLayout, links: View['links'], { k, x, y }: Zoom): Rect[] {

@@ -13,6 +13,17 @@ export function PacketShape({ kind, x, y }: { readonly kind: MessageKind; readon
     case 'control':
       return <path d={`M${x} ${y - 7}l7 7-7 7-7-7z`} fill="var(--control)" stroke="var(--bg)" strokeWidth={1.5} />;
     default:
-      return <rect x={x - 5} y={y - 5} width={10} height={10} rx={1.5} fill="var(--control)" stroke="var(--bg)" strokeWidth={1.5} />;
+      return (
+        <rect
+          x={x - 5}
+          y={y - 5}
+          width={10}
+          height={10}
+          rx={1.5}
+          fill="var(--control)"
+          stroke="var(--bg)"
+          strokeWidth={1.5}
+        />
+      );
   }
 }

@@ -33,7 +33,12 @@ export function Pressable({ press, label, hasMenu = false, onKeyDown, hit, child
         onClick(event);
       }}
     >
-      <g {...button} onKeyDown={onKeyDown ?? button.onKeyDown} aria-label={label} aria-haspopup={hasMenu ? 'menu' : undefined}>
+      <g
+        {...button}
+        onKeyDown={onKeyDown ?? button.onKeyDown}
+        aria-label={label}
+        aria-haspopup={hasMenu ? 'menu' : undefined}
+      >
         {hit}
       </g>
       <g className="figures" aria-hidden="true">

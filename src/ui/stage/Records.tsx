@@ -20,19 +20,29 @@ interface RecordsProps {
 /** The records of a tank as blocks, upwards from offset 0 at height 0. Neighbours that look alike are one path: a stage has hundreds. */
 export function Records({ replica, isDead, first, fold, ...sizes }: RecordsProps) {
   const blocks = (from: number, end: number) =>
-    runsOf(replica, { first: Math.max(first, from), end: Math.min(end, replica.logEndOffset) }, isDead).map((run, i) => <Blocks key={i} {...run} {...sizes} />);
+    runsOf(replica, { first: Math.max(first, from), end: Math.min(end, replica.logEndOffset) }, isDead).map(
+      (run, i) => <Blocks key={i} {...run} {...sizes} />,
+    );
   if (fold === null) return blocks(first, replica.logEndOffset);
   const last = Math.min(fold.end, replica.logEndOffset) - 1;
   return (
     <>
       {blocks(first, fold.first)}
-      {last < fold.first ? null : <Folded level={fold.first} count={last + 1 - fold.first} state={blockState(replica, last, isDead)} {...sizes} />}
-      <g transform={`translate(0 ${(fold.end - fold.first - 1) * sizes.rowHeight})`}>{blocks(fold.end, replica.logEndOffset)}</g>
+      {last < fold.first ? null : (
+        <Folded level={fold.first} count={last + 1 - fold.first} state={blockState(replica, last, isDead)} {...sizes} />
+      )}
+      <g transform={`translate(0 ${(fold.end - fold.first - 1) * sizes.rowHeight})`}>
+        {blocks(fold.end, replica.logEndOffset)}
+      </g>
     </>
   );
 }
 
-type FoldedProps = Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'> & { readonly level: number; readonly count: number; readonly state: BlockState };
+type FoldedProps = Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'> & {
+  readonly level: number;
+  readonly count: number;
+  readonly state: BlockState;
+};
 
 /** As `11–26`: a longer one would touch the walls. */
 const LONGEST_RANGE = 5;
@@ -46,7 +56,12 @@ function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps
   const which = count === 1 ? String(level) : `${level}–${level + count - 1}`;
   return (
     <>
-      <path d={`M0 ${y + rowHeight / 2 - 1}V${y - rowHeight / 2}h${width}v${rowHeight - 1}`} fill={fill} stroke={stroke} strokeDasharray={dash} />
+      <path
+        d={`M0 ${y + rowHeight / 2 - 1}V${y - rowHeight / 2}h${width}v${rowHeight - 1}`}
+        fill={fill}
+        stroke={stroke}
+        strokeDasharray={dash}
+      />
       <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
         {which.length > LONGEST_RANGE || state === 'diverged' ? `+${count}` : which}
       </text>
@@ -72,7 +87,8 @@ function runsOf(replica: ReplicaView, { first, end }: Pick<Run, 'first' | 'end'>
     const [epoch, state] = [epochAt(replica.epochs, offset), blockState(replica, offset, isDead)];
     const [isGone, isAtRisk] = [isHole(replica.holes, offset), isDead && offset >= replica.flushedOffset];
     const last = runs.at(-1);
-    if (last?.epoch === epoch && last.state === state && last.isGone === isGone && last.isAtRisk === isAtRisk) last.end++;
+    if (last?.epoch === epoch && last.state === state && last.isGone === isGone && last.isAtRisk === isAtRisk)
+      last.end++;
     else runs.push({ first: offset, end: offset + 1, epoch, state, isGone, isAtRisk });
   }
   return runs;
@@ -103,14 +119,26 @@ const BLOCKS = {
 
 type BlocksProps = Run & Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'>;
 
-const Blocks = memo(function Blocks({ first, end, epoch, state, isGone, isAtRisk, width, rowHeight, numbered }: BlocksProps) {
+const Blocks = memo(function Blocks({
+  first,
+  end,
+  epoch,
+  state,
+  isGone,
+  isAtRisk,
+  width,
+  rowHeight,
+  numbered,
+}: BlocksProps) {
   const look = BLOCKS[state];
   const offsets = range(first, end);
   const middleOf = (offset: number): number => -(offset + 0.5) * rowHeight;
   if (isGone)
     return width < LEAST_DOTTED
       ? null
-      : offsets.map((offset) => <HoleMark key={offset} x={width / 2} y={middleOf(offset)} color={look.ink} dots={width > 30 ? 3 : 1} />);
+      : offsets.map((offset) => (
+          <HoleMark key={offset} x={width / 2} y={middleOf(offset)} color={look.ink} dots={width > 30 ? 3 : 1} />
+        ));
   const inset = width > 14 ? 3 : width > 7 ? 1.5 : 0.5;
   const isDead = state === 'dead' || state === 'deadDry';
   const boxes = offsets.map((offset) => ({
@@ -124,7 +152,12 @@ const Blocks = memo(function Blocks({ first, end, epoch, state, isGone, isAtRisk
     numbered && dash !== undefined && rowHeight < LEAST_FRAMED_ROW
       ? `M${box.x} ${(box.y + box.height).toFixed(2)}V${(box.y - 1.25).toFixed(2)}h${box.width}V${(box.y + box.height).toFixed(2)}`
       : roundedBox(box, Math.min(2, inset));
-  const stripeOf = ({ x, y, height }: Rect): Rect => ({ x: x + 0.5, y: y + 0.5, width: width > 30 ? 3.5 : 2.2, height: Math.max(1, height - 1) });
+  const stripeOf = ({ x, y, height }: Rect): Rect => ({
+    x: x + 0.5,
+    y: y + 0.5,
+    width: width > 30 ? 3.5 : 2.2,
+    height: Math.max(1, height - 1),
+  });
   return (
     <>
       <path
@@ -138,7 +171,14 @@ const Blocks = memo(function Blocks({ first, end, epoch, state, isGone, isAtRisk
       {width > 10 ? <EpochStripes epoch={epoch} boxes={boxes.map(stripeOf)} opacity={isDead ? 0.6 : 1} /> : null}
       {numbered
         ? offsets.map((offset) => (
-            <text key={offset} x={width / 2 + 1.5} y={middleOf(offset) + 3.6} textAnchor="middle" className="numeral" style={{ fill: look.ink }}>
+            <text
+              key={offset}
+              x={width / 2 + 1.5}
+              y={middleOf(offset) + 3.6}
+              textAnchor="middle"
+              className="numeral"
+              style={{ fill: look.ink }}
+            >
               {offset}
             </text>
           ))
@@ -150,11 +190,26 @@ const Blocks = memo(function Blocks({ first, end, epoch, state, isGone, isAtRisk
 const EPOCH_COLORS = 4;
 
 /** Even epochs are split in two, so that a change of epoch shows without colour. */
-export function EpochStripes({ epoch, boxes, opacity = 1 }: { readonly epoch: number; readonly boxes: readonly Rect[]; readonly opacity?: number }) {
+export function EpochStripes({
+  epoch,
+  boxes,
+  opacity = 1,
+}: {
+  readonly epoch: number;
+  readonly boxes: readonly Rect[];
+  readonly opacity?: number;
+}) {
   const stripes = boxes.map(({ x, y, width, height }) => {
-    const part = (top: number, length: number): string => `M${x} ${top.toFixed(2)}h${width}v${length.toFixed(2)}h${-width}z`;
+    const part = (top: number, length: number): string =>
+      `M${x} ${top.toFixed(2)}h${width}v${length.toFixed(2)}h${-width}z`;
     const half = Math.max(0.5, (height - 3) / 2);
     return epoch % 2 === 0 ? part(y, half) + part(y + half + 3, half) : part(y, height);
   });
-  return <path d={stripes.join('')} fill={`var(--e${((epoch + EPOCH_COLORS - 1) % EPOCH_COLORS) + 1})`} fillOpacity={opacity} />;
+  return (
+    <path
+      d={stripes.join('')}
+      fill={`var(--e${((epoch + EPOCH_COLORS - 1) % EPOCH_COLORS) + 1})`}
+      fillOpacity={opacity}
+    />
+  );
 }

@@ -51,7 +51,14 @@ export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
       return (
         <g>
           <circle cx={centreX} cy={centreY} r={radius} fill="var(--isr-soft)" stroke="var(--isr)" strokeWidth={1.3} />
-          <Glyph name="check" x={centreX - markSize / 2} y={centreY - markSize / 2} size={markSize} color="var(--isr)" weight={2} />
+          <Glyph
+            name="check"
+            x={centreX - markSize / 2}
+            y={centreY - markSize / 2}
+            size={markSize}
+            color="var(--isr)"
+            weight={2}
+          />
         </g>
       );
     case 'coming':
@@ -80,8 +87,23 @@ export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
     default:
       return (
         <g>
-          <circle cx={centreX} cy={centreY} r={radius} fill="none" stroke="var(--out)" strokeWidth={1.4} strokeDasharray="2.5 2" />
-          <Glyph name="slash" x={centreX - markSize / 2} y={centreY - markSize / 2} size={markSize} color="var(--out)" weight={2} />
+          <circle
+            cx={centreX}
+            cy={centreY}
+            r={radius}
+            fill="none"
+            stroke="var(--out)"
+            strokeWidth={1.4}
+            strokeDasharray="2.5 2"
+          />
+          <Glyph
+            name="slash"
+            x={centreX - markSize / 2}
+            y={centreY - markSize / 2}
+            size={markSize}
+            color="var(--out)"
+            weight={2}
+          />
         </g>
       );
   }

@@ -59,7 +59,9 @@ const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: 
   const whole = spreadOver(named, line);
   // A name that is cut shows its end, and needs no more room than that.
   const places = spreadOver(
-    named.map((group, i) => (whole[i]?.width === group.textWidth ? group : { ...group, textWidth: widthOf(group.topic.replace(/.*-/, '')) })),
+    named.map((group, i) =>
+      whole[i]?.width === group.textWidth ? group : { ...group, textWidth: widthOf(group.topic.replace(/.*-/, '')) },
+    ),
     line,
   );
   return (
@@ -69,7 +71,16 @@ const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: 
         return (
           <g key={group.topic}>
             {place === undefined || place.width < 14 ? null : (
-              <SvgText x={place.centre} y={y} text={group.topic} size={11} isName color="var(--ink-2)" anchor="middle" room={place.width + 0.5} />
+              <SvgText
+                x={place.centre}
+                y={y}
+                text={group.topic}
+                size={11}
+                isName
+                color="var(--ink-2)"
+                anchor="middle"
+                room={place.width + 0.5}
+              />
             )}
             <path d={`M${group.x} ${y + 9}v-4h${group.width}v4`} fill="none" stroke="var(--line-2)" />
           </g>
@@ -89,7 +100,11 @@ interface ReplicaTankProps {
 }
 
 /** Of all replicas of a partition: their tanks share a window. */
-export function greatestOf(brokers: readonly BrokerView[], key: string, mark: 'logEndOffset' | 'highWatermark'): number {
+export function greatestOf(
+  brokers: readonly BrokerView[],
+  key: string,
+  mark: 'logEndOffset' | 'highWatermark',
+): number {
   return brokers.reduce((end, broker) => Math.max(end, broker.replicas.find((row) => row.key === key)?.[mark] ?? 0), 0);
 }
 
@@ -100,7 +115,9 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const partition = usePlayground((state) => state.view.partitions.find((row) => row.key === slot.key) ?? null);
   const end = usePlayground((state) => greatestOf(state.view.brokers, slot.key, 'logEndOffset'));
   // Water that rises within the window leaves it as it is, and so need not draw anything anew.
-  const base = usePlayground((state) => windowBase(end, card.rows, greatestOf(state.view.brokers, slot.key, 'highWatermark')));
+  const base = usePlayground((state) =>
+    windowBase(end, card.rows, greatestOf(state.view.brokers, slot.key, 'highWatermark')),
+  );
   // The log that counts is the one that lacks them: the leader's, or, while nobody leads, that of the last in sync.
   const counts = partition !== null && brokerId === (partition.leader === -1 ? partition.isr[0] : partition.leader);
   const loss = usePlayground((state) => (counts ? state.view.losses.find((row) => row.key === slot.key) : undefined));
@@ -119,7 +136,8 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
     isFocus,
   });
   // The first press looks at a partition, the next one asks what can be done with it.
-  const press = (at: PressPlace): void => changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key });
+  const press = (at: PressPlace): void =>
+    changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key });
   const hit = (
     <>
       {isFocus && form === 'wide' ? (
@@ -136,10 +154,28 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
           strokeOpacity={isDead ? 0 : 0.6}
         />
       ) : null}
-      {isFocus ? null : <rect className="hit" x={slot.hit.x} y={slot.hit.y} width={slot.hit.width} height={slot.hit.height} rx={5} fill="transparent" />}
+      {isFocus ? null : (
+        <rect
+          className="hit"
+          x={slot.hit.x}
+          y={slot.hit.y}
+          width={slot.hit.width}
+          height={slot.hit.height}
+          rx={5}
+          fill="transparent"
+        />
+      )}
       {isFocus && form === 'phone' ? (
         // A thumb wants more than the tank: all of the card between its head and its belief.
-        <rect className="hit" x={4} y={card.tankTop - 26} width={card.width - 8} height={card.tankHeight + 48} rx={8} fill="transparent" />
+        <rect
+          className="hit"
+          x={4}
+          y={card.tankTop - 26}
+          width={card.width - 8}
+          height={card.tankHeight + 48}
+          rx={8}
+          fill="transparent"
+        />
       ) : null}
     </>
   );
@@ -154,13 +190,43 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
       {slot.form === 'bar' ? (
         <BarCap look={look} isDead={isDead} x={slot.x} y={slot.top - 20} width={slot.width} />
       ) : (
-        <ReplicaCap look={look} isDead={isDead} x={isFocus ? slot.x : slot.x - 1} y={card.tankTop - 24} width={isFocus ? slot.width : slot.width + 2} />
+        <ReplicaCap
+          look={look}
+          isDead={isDead}
+          x={isFocus ? slot.x : slot.x - 1}
+          y={card.tankTop - 24}
+          width={isFocus ? slot.width : slot.width + 2}
+        />
       )}
-      <Tank replica={replica} look={look} isDead={isDead} window={window} x={slot.x} y={slot.top} width={slot.width} height={slot.height} numbered={isFocus} />
+      <Tank
+        replica={replica}
+        look={look}
+        isDead={isDead}
+        window={window}
+        x={slot.x}
+        y={slot.top}
+        width={slot.width}
+        height={slot.height}
+        numbered={isFocus}
+      />
       {isFocus ? (
-        <FocusNotes {...props} loss={loss} replica={replica} partition={partition} window={ownWindow(window, replica)} />
+        <FocusNotes
+          {...props}
+          loss={loss}
+          replica={replica}
+          partition={partition}
+          window={ownWindow(window, replica)}
+        />
       ) : slot.form === 'narrow' ? (
-        <NarrowNotes slot={slot} replica={replica} look={look} isDead={isDead} bottom={bottom} partition={partition} nameRoom={nameRoomOf(card, slot)} />
+        <NarrowNotes
+          slot={slot}
+          replica={replica}
+          look={look}
+          isDead={isDead}
+          bottom={bottom}
+          partition={partition}
+          nameRoom={nameRoomOf(card, slot)}
+        />
       ) : null}
     </Pressable>
   );
@@ -168,7 +234,14 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
     <>
       {tank}
       {loss === undefined ? null : isFocus && tagRoomOf(props) >= LEAST_TAG_ROOM ? (
-        <FocusTags {...props} loss={loss} replica={replica} partition={partition} window={ownWindow(window, replica)} drawn="loss" />
+        <FocusTags
+          {...props}
+          loss={loss}
+          replica={replica}
+          partition={partition}
+          window={ownWindow(window, replica)}
+          drawn="loss"
+        />
       ) : (
         <LostButton loss={loss} x={slot.x + slot.width / 2 - 7} y={slot.top + 9} />
       )}
@@ -180,7 +253,15 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
 function EmptySlot({ slot }: { readonly slot: TankSlot }) {
   const words = useWords();
   return (
-    <rect x={slot.x + 0.5} y={slot.top} width={Math.max(1, slot.width - 1)} height={slot.height} rx={5} fill="url(#void-slot)" opacity={0.5}>
+    <rect
+      x={slot.x + 0.5}
+      y={slot.top}
+      width={Math.max(1, slot.width - 1)}
+      height={slot.height}
+      rx={5}
+      fill="url(#void-slot)"
+      opacity={0.5}
+    >
       <title>{words.stage.notHere(slot.key)}</title>
     </rect>
   );
@@ -191,7 +272,11 @@ const LEAST_NAME_ROOM = 30;
 /** Without a line for topics, a topic's only tank has that name below it in place of its number; null where it has not. */
 function nameRoomOf({ density, groups, groupGap }: CardLayout, { hit }: TankSlot): number | null {
   const room = hit.width + groupGap - TOPIC_GAP;
-  return density === 'compact' && room >= LEAST_NAME_ROOM && groups.some(({ x, width }) => x === hit.x && width === hit.width) ? room : null;
+  return density === 'compact' &&
+    room >= LEAST_NAME_ROOM &&
+    groups.some(({ x, width }) => x === hit.x && width === hit.width)
+    ? room
+    : null;
 }
 
 const WATER = { size: 10, mono: true } as const;
@@ -295,20 +380,42 @@ function FocusNotes(props: FocusNotesProps) {
   );
 }
 
-function FocusTags({ slot, replica, brokerId, isDead, card, window, form, loss, drawn }: FocusNotesProps & { readonly drawn: 'levels' | 'loss' }) {
+function FocusTags({
+  slot,
+  replica,
+  brokerId,
+  isDead,
+  card,
+  window,
+  form,
+  loss,
+  drawn,
+}: FocusNotesProps & { readonly drawn: 'levels' | 'loss' }) {
   const words = useWords();
   const consumers = usePlayground((state) => state.view.consumers);
   const tagRoom = tagRoomOf({ slot, card, form });
-  const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter((tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM);
+  const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter(
+    (tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM,
+  );
   if (loss !== undefined) {
     const short = String(loss.recordCount);
     // Before the others that a low tank leaves out.
-    tags.splice(isDead ? 3 : 2, 0, { id: 'lost', at: loss.fromOffset, text: words.stage.lost(loss.recordCount), short, color: 'var(--out)', loss });
+    tags.splice(isDead ? 3 : 2, 0, {
+      id: 'lost',
+      at: loss.fromOffset,
+      text: words.stage.lost(loss.recordCount),
+      short,
+      color: 'var(--out)',
+      loss,
+    });
   }
   return <TankTags tags={tags} x={slot.x + slot.width} room={tagRoom} window={window} tank={slot} drawn={drawn} />;
 }
 
-function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: number; isDead: boolean; consumers: readonly ConsumerView[] }): TankTag[] {
+function focusTags(
+  words: Dictionary,
+  input: { replica: ReplicaView; brokerId: number; isDead: boolean; consumers: readonly ConsumerView[] },
+): TankTag[] {
   const { replica, brokerId, isDead } = input;
   const tags: TankTag[] = [
     {
@@ -330,11 +437,25 @@ function focusTags(words: Dictionary, input: { replica: ReplicaView; brokerId: n
   ];
   if (!isDead && replica.lastStableOffset < replica.highWatermark) {
     const { lastStableOffset: at } = replica;
-    tags.push({ id: 'lastStable', term: 'lastStableOffset', at, text: words.stage.lastStable(at), short: String(at), color: 'var(--ink)' });
+    tags.push({
+      id: 'lastStable',
+      term: 'lastStableOffset',
+      at,
+      text: words.stage.lastStable(at),
+      short: String(at),
+      color: 'var(--ink)',
+    });
   }
   if (isDead) {
     // Its high watermark is that of the last checkpoint, not the last that it knew.
-    tags.push({ id: 'saved', at: replica.highWatermark, text: words.stage.saved, short: '', color: 'var(--dead)', isSecondLine: true });
+    tags.push({
+      id: 'saved',
+      at: replica.highWatermark,
+      text: words.stage.saved,
+      short: '',
+      color: 'var(--dead)',
+      isSecondLine: true,
+    });
     if (replica.flushedOffset < replica.logEndOffset)
       tags.push({
         id: 'flushed',

@@ -1,4 +1,13 @@
-import { memo, useEffect, useMemo, useRef, useState, type FocusEvent, type KeyboardEvent, type MouseEvent } from 'react';
+import {
+  memo,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+  type FocusEvent,
+  type KeyboardEvent,
+  type MouseEvent,
+} from 'react';
 import { selectMessage } from '../../playground/show-message.ts';
 import { changeLook } from '../../playground/store/playground-store.ts';
 import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
@@ -37,7 +46,11 @@ export function Stage() {
   return (
     <div ref={frame} className="stage-frame">
       <StageInWords />
-      {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? <StageSkeleton size={size} /> : <SizedStage frame={size} />}
+      {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
+        <StageSkeleton size={size} />
+      ) : (
+        <SizedStage frame={size} />
+      )}
     </div>
   );
 }
@@ -48,7 +61,10 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
   const cast = usePlayground(useMemo(() => castKeeper(), []));
   const focus = usePlayground(focusKey);
   const [isLegendAsked, setIsLegendAsked] = useState(false);
-  const { width, height, scale } = useMemo(() => fitStage({ ...frame, focus: null, isLegendAsked, ...cast }), [frame, isLegendAsked, cast]);
+  const { width, height, scale } = useMemo(
+    () => fitStage({ ...frame, focus: null, isLegendAsked, ...cast }),
+    [frame, isLegendAsked, cast],
+  );
   const size = useMemo(() => ({ width, height }), [width, height]);
   const input = useMemo(() => ({ ...size, focus, isLegendAsked, ...cast }), [size, focus, isLegendAsked, cast]);
   const layout = useMemo(() => layoutStage(input), [input]);
@@ -62,9 +78,17 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
     changeLook(playground.store, { isCrowd: true });
     return () => changeLook(playground.store, { isCrowd: false });
   }, [playground, isCrowd]);
-  const carry = useCarry(layers, (target, at) => loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus }));
+  const carry = useCarry(layers, (target, at) =>
+    loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus }),
+  );
   const step = (way: 'in' | 'out'): void =>
-    zoom.to(steppedZoom(zoom.live.current, way === 'in' ? ZOOM_STEP : 1 / ZOOM_STEP, { view: playground.store.getState().view, layout, input }));
+    zoom.to(
+      steppedZoom(zoom.live.current, way === 'in' ? ZOOM_STEP : 1 / ZOOM_STEP, {
+        view: playground.store.getState().view,
+        layout,
+        input,
+      }),
+    );
   const hitTest = useRef<PacketHitTest>(() => null);
   /** Packets are painted over everything but the labels of cables, so they are asked first. */
   const onClickCapture = (event: MouseEvent<HTMLDivElement>): void => {
@@ -76,14 +100,17 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
   };
   const onFocusCapture = (event: FocusEvent<HTMLDivElement>): void => {
     carry.onFocusCapture(event);
-    if (event.target.matches(':focus-visible') && event.target !== event.currentTarget) reveal(event.target, event.currentTarget, zoom, layout);
+    if (event.target.matches(':focus-visible') && event.target !== event.currentTarget)
+      reveal(event.target, event.currentTarget, zoom, layout);
   };
   return (
     <>
       <div
         className="stage-fit"
         data-scale={scale}
-        style={scale === 1 ? undefined : { width, height, left: (frame.width - width * scale) / 2, scale: String(scale) }}
+        style={
+          scale === 1 ? undefined : { width, height, left: (frame.width - width * scale) / 2, scale: String(scale) }
+        }
       >
         <div
           ref={layers}
@@ -94,7 +121,15 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
           onKeyDown={(event) => onZoomKey(event, zoom, layout, step)}
           onFocusCapture={onFocusCapture}
         >
-          <svg className="stage" width={layout.width} height={layout.height} role="group" aria-label={words.stage.label} {...REACHABLE} data-form={layout.form}>
+          <svg
+            className="stage"
+            width={layout.width}
+            height={layout.height}
+            role="group"
+            aria-label={words.stage.label}
+            {...REACHABLE}
+            data-form={layout.form}
+          >
             <g className="world">
               <StageParts layout={layout} focus={focus} shown={shown} k={k} />
             </g>
@@ -111,7 +146,12 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
         {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}
       </div>
       <DrawnTerms drawing={layers} />
-      <ZoomTools layout={layout} zoom={zoom} step={step} legend={{ isOn: isLegendAsked, turn: () => setIsLegendAsked(!isLegendAsked) }} />
+      <ZoomTools
+        layout={layout}
+        zoom={zoom}
+        step={step}
+        legend={{ isOn: isLegendAsked, turn: () => setIsLegendAsked(!isLegendAsked) }}
+      />
     </>
   );
 });
@@ -122,19 +162,30 @@ const ZOOM_STEP = 1.5;
 const KEY_PIXELS = 80;
 
 /** + - 0 and the arrow keys, unless what has the focus uses them itself. */
-function onZoomKey(event: KeyboardEvent, zoom: StageZoom, layout: StageLayout, step: (way: 'in' | 'out') => void): void {
+function onZoomKey(
+  event: KeyboardEvent,
+  zoom: StageZoom,
+  layout: StageLayout,
+  step: (way: 'in' | 'out') => void,
+): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const now = zoom.live.current;
   const arrow = ARROWS[event.key];
   if (event.key === '+' || event.key === '=') step('in');
   else if (event.key === '-') step('out');
   else if (event.key === '0') zoom.to(WHOLE);
-  else if (arrow !== undefined && now.k > 1) zoom.to(movedBy(now, { x: arrow.x * KEY_PIXELS, y: arrow.y * KEY_PIXELS }, layout));
+  else if (arrow !== undefined && now.k > 1)
+    zoom.to(movedBy(now, { x: arrow.x * KEY_PIXELS, y: arrow.y * KEY_PIXELS }, layout));
   else return;
   event.preventDefault();
 }
 
-const ARROWS: Readonly<Record<string, Point>> = { ArrowLeft: { x: 1, y: 0 }, ArrowRight: { x: -1, y: 0 }, ArrowUp: { x: 0, y: 1 }, ArrowDown: { x: 0, y: -1 } };
+const ARROWS: Readonly<Record<string, Point>> = {
+  ArrowLeft: { x: 1, y: 0 },
+  ArrowRight: { x: -1, y: 0 },
+  ArrowUp: { x: 0, y: 1 },
+  ArrowDown: { x: 0, y: -1 },
+};
 
 /** Whoever goes on by keyboard sees where. */
 function reveal(element: Element, stage: Element, zoom: StageZoom, layout: StageLayout): void {
@@ -142,7 +193,11 @@ function reveal(element: Element, stage: Element, zoom: StageZoom, layout: Stage
   if (now.k === 1) return;
   const box = element.getBoundingClientRect();
   const scale = now.k * zoomOf(stage);
-  const part: Rect = { ...toStage(now, pointerWithin(stage, { clientX: box.left, clientY: box.top })), width: box.width / scale, height: box.height / scale };
+  const part: Rect = {
+    ...toStage(now, pointerWithin(stage, { clientX: box.left, clientY: box.top })),
+    width: box.width / scale,
+    height: box.height / scale,
+  };
   zoom.to(revealing(now, part, layout));
 }
 
@@ -172,7 +227,9 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
       ))}
       <Clients layout={layout} />
       {layout.matrix === null ? null : <CaptionedMatrix room={layout.matrix} stageWidth={layout.width} />}
-      {layout.legend === null ? null : <Legend room={layout.legend} field={density === 'dense' ? (field?.form ?? null) : null} />}
+      {layout.legend === null ? null : (
+        <Legend room={layout.legend} field={density === 'dense' ? (field?.form ?? null) : null} />
+      )}
     </>
   );
 });

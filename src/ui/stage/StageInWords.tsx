@@ -32,7 +32,10 @@ function useUnhurried(text: string, leastMs: number): string {
   const [told, setTold] = useState({ text, atMs: -Infinity });
   useEffect(() => {
     if (text === told.text) return undefined;
-    const timer = setTimeout(() => setTold({ text, atMs: performance.now() }), Math.max(0, told.atMs + leastMs - performance.now()));
+    const timer = setTimeout(
+      () => setTold({ text, atMs: performance.now() }),
+      Math.max(0, told.atMs + leastMs - performance.now()),
+    );
     return () => clearTimeout(timer);
   }, [text, told, leastMs]);
   return told.text;

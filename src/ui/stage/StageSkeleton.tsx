@@ -17,10 +17,19 @@ const USUAL = {
 
 /** Where machines will stand, until they do. */
 export function StageSkeleton({ size }: { readonly size: Size }) {
-  const { width, height, strip, cards, left, right } = useMemo(() => layoutStage({ ...USUAL, ...fitStage({ ...USUAL, ...size }) }), [size]);
+  const { width, height, strip, cards, left, right } = useMemo(
+    () => layoutStage({ ...USUAL, ...fitStage({ ...USUAL, ...size }) }),
+    [size],
+  );
   const boxes: readonly Rect[] = [strip, ...cards, ...left.boxes, ...right.boxes];
   return (
-    <svg className="stage skeleton" width={size.width} height={size.height} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+    <svg
+      className="stage skeleton"
+      width={size.width}
+      height={size.height}
+      viewBox={`0 0 ${width} ${height}`}
+      aria-hidden="true"
+    >
       {boxes.map((box, i) => (
         <rect key={i} x={box.x} y={box.y} width={box.width} height={box.height} rx={12} />
       ))}

@@ -36,7 +36,12 @@ export const SvgText = memo(function SvgText({
   term,
 }: SvgTextProps) {
   const shown = room === undefined ? text : fitText(text, { size, bold, mono }, { width: room, measure });
-  const style: CSSProperties = { fontSize: size, fill: color, ...(bold ? { fontWeight: 700 } : {}), ...(mono ? { fontFamily: 'var(--mono)' } : {}) };
+  const style: CSSProperties = {
+    fontSize: size,
+    fill: color,
+    ...(bold ? { fontWeight: 700 } : {}),
+    ...(mono ? { fontFamily: 'var(--mono)' } : {}),
+  };
   return (
     <text x={x} y={y} textAnchor={anchor} style={style} data-term={term}>
       {shown === text || room === undefined ? (

@@ -48,7 +48,17 @@ const BAR_RIMS = {
  * replica knows, and what is above is dry. The contents move as one when the window moves on. Only a wide tank eases: nobody sees
  * it on a narrow one, and there are many.
  */
-export const Tank = memo(function Tank({ replica, look, isDead, window: shared, x, y, width, height, numbered }: TankProps) {
+export const Tank = memo(function Tank({
+  replica,
+  look,
+  isDead,
+  window: shared,
+  x,
+  y,
+  width,
+  height,
+  numbered,
+}: TankProps) {
   const window = ownWindow(shared, replica);
   const clip = useId();
   const rowHeight = height / window.rows;
@@ -64,7 +74,15 @@ export const Tank = memo(function Tank({ replica, look, isDead, window: shared, 
       <path d={`${vessel}z`} fill="var(--well)" />
       <g clipPath={`url(#${clip})`}>
         <Eased x={x} y={y + height + window.base * rowHeight} scale={wide ? `${replica.key} ${rowHeight}` : null}>
-          <Water replica={replica} window={window} isDead={isDead} width={width} rowHeight={rowHeight} wide={wide} depth={height + window.base * rowHeight} />
+          <Water
+            replica={replica}
+            window={window}
+            isDead={isDead}
+            width={width}
+            rowHeight={rowHeight}
+            wide={wide}
+            depth={height + window.base * rowHeight}
+          />
           {isDead ? null : <Undecided replica={replica} width={width} rowHeight={rowHeight} />}
           <Records
             replica={replica}
@@ -116,24 +134,37 @@ interface WaterProps {
 
 /** Drawn downwards from its surface, so that a rise is one translation. A dead tank is striped as far as its disk has it, below the surface or above. */
 function Water({ replica, window, isDead, width, rowHeight, wide, depth }: WaterProps) {
-  const kept = isDead && replica.flushedOffset > replica.logStartOffset ? levelOf(window, replica.flushedOffset) * rowHeight : 0;
-  const stripes = (y: number) => (kept > 0 ? <rect x={0} y={y} width={width} height={kept} fill="url(#dead-water)" /> : null);
+  const kept =
+    isDead && replica.flushedOffset > replica.logStartOffset ? levelOf(window, replica.flushedOffset) * rowHeight : 0;
+  const stripes = (y: number) =>
+    kept > 0 ? <rect x={0} y={y} width={width} height={kept} fill="url(#dead-water)" /> : null;
   if (replica.highWatermark <= replica.logStartOffset) return stripes(-kept);
   // Between two numerals there is room for a ripple only.
   const amplitude = wide ? 0.7 : 1.3;
   const surface = replica.highWatermark * rowHeight;
   return (
     <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
-      <path d={waveClosed(width, amplitude, depth + surface)} fill={isDead ? 'var(--dead-fill)' : 'url(#water)'} fillOpacity={isDead ? 0.45 : 1} />
+      <path
+        d={waveClosed(width, amplitude, depth + surface)}
+        fill={isDead ? 'var(--dead-fill)' : 'url(#water)'}
+        fillOpacity={isDead ? 0.45 : 1}
+      />
       {stripes(surface - kept)}
-      <path d={waveOpen(width, amplitude)} fill="none" stroke={isDead ? 'var(--dead)' : 'var(--surf)'} strokeWidth={wide ? 1.8 : 1.6} />
+      <path
+        d={waveOpen(width, amplitude)}
+        fill="none"
+        stroke={isDead ? 'var(--dead)' : 'var(--surf)'}
+        strokeWidth={wide ? 1.8 : 1.6}
+      />
     </Eased>
   );
 }
 
 /** Where one segment ends and the next begins. */
 function Seams({ replica, window, width, rowHeight }: UndecidedProps & Pick<TankProps, 'window'>) {
-  const seams = replica.rolledAt.filter((offset) => offset > window.base).map((offset) => seamPath(-levelOf(window, offset) * rowHeight, width));
+  const seams = replica.rolledAt
+    .filter((offset) => offset > window.base)
+    .map((offset) => seamPath(-levelOf(window, offset) * rowHeight, width));
   return seams.length === 0 ? null : <path className="seams" d={seams.join('')} fill="var(--ink)" />;
 }
 
@@ -148,8 +179,19 @@ function Undecided({ replica: { lastStableOffset, highWatermark }, width, rowHei
   if (lastStableOffset >= highWatermark) return null;
   return (
     <g>
-      <rect x={0} y={(0 - highWatermark) * rowHeight} width={width} height={(highWatermark - lastStableOffset) * rowHeight} fill="url(#hatch-open)" />
-      <path d={`M0 ${(0 - lastStableOffset) * rowHeight}h${width}`} stroke="var(--on-water)" strokeWidth={1.8} strokeDasharray="4 2" />
+      <rect
+        x={0}
+        y={(0 - highWatermark) * rowHeight}
+        width={width}
+        height={(highWatermark - lastStableOffset) * rowHeight}
+        fill="url(#hatch-open)"
+      />
+      <path
+        d={`M0 ${(0 - lastStableOffset) * rowHeight}h${width}`}
+        stroke="var(--on-water)"
+        strokeWidth={1.8}
+        strokeDasharray="4 2"
+      />
     </g>
   );
 }
@@ -180,7 +222,14 @@ function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowPr
   return (
     <g>
       <rect {...box} fill={isDead ? deadFill : isWet ? 'var(--water-2)' : 'var(--well)'} />
-      {isWet ? null : <rect {...box} fill={isDead ? 'none' : 'var(--dry-fill)'} stroke={isDead ? 'var(--dead)' : 'var(--dry)'} strokeDasharray="3 2" />}
+      {isWet ? null : (
+        <rect
+          {...box}
+          fill={isDead ? 'none' : 'var(--dry-fill)'}
+          stroke={isDead ? 'var(--dead)' : 'var(--dry)'}
+          strokeDasharray="3 2"
+        />
+      )}
       {numbered ? (
         <text x={x + width / 2} y={y - height / 2 + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink }}>
           {rangeText(replica, end)}

@@ -53,18 +53,26 @@ export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) 
         const { loss } = tag;
         if (drawn !== (loss === undefined ? 'levels' : 'loss')) return null;
         const textX = tie + 2 + (tag.icon === undefined && loss === undefined ? 0 : 11);
-        const fitsIn = (one: number): boolean => measure(tag.text, { size: one, bold: true }) <= room - textX - (loss === undefined ? 0 : LOSS_PAD);
+        const fitsIn = (one: number): boolean =>
+          measure(tag.text, { size: one, bold: true }) <= room - textX - (loss === undefined ? 0 : LOSS_PAD);
         // A loss grows smaller before it gives up its word.
         const font = { size: loss !== undefined && !fitsIn(size) && fitsIn(10) ? 10 : size, bold: true };
         const text = fitsIn(font.size) ? tag.text : tag.short;
         const said = (
-          <text x={textX} y={3.9} data-term={tag.term} style={{ fontSize: font.size, fontWeight: 700, fill: tag.color }}>
+          <text
+            x={textX}
+            y={3.9}
+            data-term={tag.term}
+            style={{ fontSize: font.size, fontWeight: 700, fill: tag.color }}
+          >
             {text}
           </text>
         );
         return (
           <Eased key={tag.id} x={0} y={y - zeroY} scale={scale}>
-            {tag.isSecondLine === true ? null : <path d={`M1 ${level - y}L${tie - 3} 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />}
+            {tag.isSecondLine === true ? null : (
+              <path d={`M1 ${level - y}L${tie - 3} 0h3`} stroke={tag.color} strokeWidth={1.4} fill="none" />
+            )}
             {tag.icon === undefined ? null : <Glyph name={tag.icon} x={tie + 1} y={-5} size={10} color={tag.color} />}
             {loss === undefined ? (
               said

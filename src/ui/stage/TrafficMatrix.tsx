@@ -25,7 +25,10 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
   // Numbers over narrow columns would touch: every other one says enough.
   const step = measure(String(Math.max(...ids)), { size }) + 2 > pitch ? 2 : 1;
   return (
-    <g role="img" aria-label={crowd.matrixAria(table.pairs.length, table.pairs.filter((pair) => pair.behind > 0).length, cut)}>
+    <g
+      role="img"
+      aria-label={crowd.matrixAria(table.pairs.length, table.pairs.filter((pair) => pair.behind > 0).length, cut)}
+    >
       {ids.map((id, i) => (
         <g key={id}>
           {i % step === 0 ? (
@@ -60,14 +63,31 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
               key={`${follower} ${leader}`}
               className="matrix-cell"
               onClick={(event) =>
-                changeLook(playground.store, { menu: { kind: 'link', host: `b${follower}`, peer: `b${leader}`, at: { x: event.clientX, y: event.clientY } } })
+                changeLook(playground.store, {
+                  menu: {
+                    kind: 'link',
+                    host: `b${follower}`,
+                    peer: `b${leader}`,
+                    at: { x: event.clientX, y: event.clientY },
+                  },
+                })
               }
             >
-              <title>{pair === null ? '' : `${crowd.pair(follower, leader, pair.count)}${pair.behind > 0 ? `, ${crowd.pairBehind(pair.behind)}` : ''}`}</title>
+              <title>
+                {pair === null
+                  ? ''
+                  : `${crowd.pair(follower, leader, pair.count)}${pair.behind > 0 ? `, ${crowd.pairBehind(pair.behind)}` : ''}`}
+              </title>
               <rect x={x + 1} y={y + 1} width={pitch - 2} height={pitch - 2} rx={2} fill="var(--well)" />
-              {pair === null ? null : <Square x={x + pitch / 2} y={y + pitch / 2} side={side} isBehind={pair.behind > 0} />}
+              {pair === null ? null : (
+                <Square x={x + pitch / 2} y={y + pitch / 2} side={side} isBehind={pair.behind > 0} />
+              )}
               {isBroken ? (
-                <path d={`M${x + 2} ${y + 2}l${pitch - 4} ${pitch - 4}m0 ${4 - pitch}l${4 - pitch} ${pitch - 4}`} stroke="var(--out)" strokeWidth={1.5} />
+                <path
+                  d={`M${x + 2} ${y + 2}l${pitch - 4} ${pitch - 4}m0 ${4 - pitch}l${4 - pitch} ${pitch - 4}`}
+                  stroke="var(--out)"
+                  strokeWidth={1.5}
+                />
               ) : null}
             </g>
           );
@@ -82,7 +102,17 @@ function inkOf(brokerId: number, live: readonly number[]): string {
 }
 
 /** Full when all that is copied is in sync; else a frame, in another colour. */
-function Square({ x, y, side, isBehind }: { readonly x: number; readonly y: number; readonly side: number; readonly isBehind: boolean }) {
+function Square({
+  x,
+  y,
+  side,
+  isBehind,
+}: {
+  readonly x: number;
+  readonly y: number;
+  readonly side: number;
+  readonly isBehind: boolean;
+}) {
   const inner = isBehind ? side - 2 : side;
   return (
     <rect
@@ -104,7 +134,14 @@ export function CaptionedMatrix({ room, stageWidth }: { readonly room: Rect; rea
   const { matrixCaption } = useWords().stage.crowd;
   return (
     <>
-      <SvgText x={room.x} y={room.y - 7} text={matrixCaption} size={11} color="var(--ink-2)" room={stageWidth - 2 * room.x} />
+      <SvgText
+        x={room.x}
+        y={room.y - 7}
+        text={matrixCaption}
+        size={11}
+        color="var(--ink-2)"
+        room={stageWidth - 2 * room.x}
+      />
       <TrafficMatrix room={room} />
     </>
   );

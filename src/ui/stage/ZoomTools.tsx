@@ -15,7 +15,10 @@ import { Legend, LegendList, LegendPlace } from './Legend.tsx';
 import type { StageZoom } from './use-zoom.ts';
 
 /** Where the stage is wider than the page: the box that scrolls it sideways, and a place outside that box for its map. */
-export const MapPlace = createContext<{ readonly place: HTMLElement; readonly scroller: RefObject<HTMLElement | null> } | null>(null);
+export const MapPlace = createContext<{
+  readonly place: HTMLElement;
+  readonly scroller: RefObject<HTMLElement | null>;
+} | null>(null);
 
 interface ZoomToolsProps {
   readonly layout: StageLayout;
@@ -45,9 +48,23 @@ export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
           <div className="stage-buttons">
             {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} legend={legend} /> : null}
             <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
-              <IconButton icon="minus" size="small" keys="-" label={words.stage.zoom.out} onPress={() => step('out')} isOff={isWhole} />
+              <IconButton
+                icon="minus"
+                size="small"
+                keys="-"
+                label={words.stage.zoom.out}
+                onPress={() => step('out')}
+                isOff={isWhole}
+              />
               <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={() => step('in')} />
-              <IconButton icon="whole" size="small" keys="0" label={words.stage.zoom.whole} onPress={() => zoom.to(WHOLE)} isOff={isWhole} />
+              <IconButton
+                icon="whole"
+                size="small"
+                keys="0"
+                label={words.stage.zoom.whole}
+                onPress={() => zoom.to(WHOLE)}
+                isOff={isWhole}
+              />
             </div>
           </div>
         </div>
@@ -75,7 +92,14 @@ function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legen
           <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={fieldForm(layout)} />
         </svg>
       ) : null}
-      <button type="button" className="btn icon small" aria-label={label} title={label} aria-expanded={legend.isOn} onClick={() => legend.turn()}>
+      <button
+        type="button"
+        className="btn icon small"
+        aria-label={label}
+        title={label}
+        aria-expanded={legend.isOn}
+        onClick={() => legend.turn()}
+      >
         <Icon name="info" size={14} />
       </button>
     </>
@@ -91,7 +115,8 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
   const words = useWords();
   const sight = useRef<SVGRectElement>(null);
   const scroller = use(MapPlace)?.scroller;
-  const width = scroller === undefined ? MAP_WIDTHS[layout.form] : SMALL_MAP * Math.min(1, layout.width / layout.height);
+  const width =
+    scroller === undefined ? MAP_WIDTHS[layout.form] : SMALL_MAP * Math.min(1, layout.width / layout.height);
   const scale = width / layout.width;
   useFrame(() => {
     const seen = scrolledTo(sightOf(zoom.live.current, layout), scroller?.current ?? null);
@@ -116,14 +141,30 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
       onPointerDown={look}
       onPointerMove={look}
     >
-      <rect x={layout.strip.x} y={layout.strip.y} width={layout.strip.width} height={layout.strip.height} rx={12} fill="var(--control)" opacity={0.5} />
+      <rect
+        x={layout.strip.x}
+        y={layout.strip.y}
+        width={layout.strip.width}
+        height={layout.strip.height}
+        rx={12}
+        fill="var(--control)"
+        opacity={0.5}
+      />
       {layout.cards.map((card) => (
         <MapCard key={card.host} card={card} />
       ))}
       {[...layout.left.boxes, ...layout.right.boxes].map((box) => (
         <rect key={box.host} x={box.x} y={box.y} width={box.width} height={box.height} rx={12} fill="var(--line)" />
       ))}
-      <rect ref={sight} className="stage-sight" fill="var(--focus)" fillOpacity={0.16} stroke="var(--focus)" strokeWidth={2 / scale} rx={4} />
+      <rect
+        ref={sight}
+        className="stage-sight"
+        fill="var(--focus)"
+        fillOpacity={0.16}
+        stroke="var(--focus)"
+        strokeWidth={2 / scale}
+        rx={4}
+      />
     </svg>
   );
 }
@@ -162,7 +203,12 @@ function MapCard({ card }: { readonly card: StageLayout['cards'][number] }) {
         stroke={MAP_INKS[look]}
         strokeWidth={8}
       />
-      <text x={card.x + card.width / 2} y={card.y + card.height / 2 + 24} textAnchor="middle" style={{ fontSize: 68, fontWeight: 700, fill: 'var(--ink)' }}>
+      <text
+        x={card.x + card.width / 2}
+        y={card.y + card.height / 2 + 24}
+        textAnchor="middle"
+        style={{ fontSize: 68, fontWeight: 700, fill: 'var(--ink)' }}
+      >
         {card.brokerId}
       </text>
     </g>

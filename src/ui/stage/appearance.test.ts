@@ -8,7 +8,8 @@ function pick(view: View, brokerId: number): { broker: BrokerView; replica: Repl
   const broker = view.brokers.find((row) => row.brokerId === brokerId);
   const replica = broker?.replicas.find((row) => row.key === 'orders-0');
   const partition = view.partitions.find((row) => row.key === 'orders-0');
-  if (broker === undefined || replica === undefined || partition === undefined) throw new Error('expected orders-0 on every broker of the picture');
+  if (broker === undefined || replica === undefined || partition === undefined)
+    throw new Error('expected orders-0 on every broker of the picture');
   return { broker, replica, partition };
 }
 
@@ -31,7 +32,10 @@ describe('how a broker looks', () => {
 
   test('[R1] one that reaches no other broker, or no ZooKeeper server, is cut off; whoever reaches one of each is not', () => {
     const { broker } = pick(FAILOVER, 3);
-    const cutFrom = (...peers: string[]): View => ({ ...FAILOVER, links: peers.map((peer) => ({ a: peer, b: 'b3', cut: 'both', slow: false })) });
+    const cutFrom = (...peers: string[]): View => ({
+      ...FAILOVER,
+      links: peers.map((peer) => ({ a: peer, b: 'b3', cut: 'both', slow: false })),
+    });
     expect(lookAmongOthers(broker, cutFrom('b1', 'b2'))).toBe('isolated');
     expect(lookAmongOthers(broker, cutFrom('zk1', 'zk2', 'zk3'))).toBe('isolated');
     expect(lookAmongOthers(broker, cutFrom('b1', 'zk1', 'zk2'))).toBe('live');
@@ -57,7 +61,14 @@ describe('how a broker looks', () => {
 describe('what a broker believes', () => {
   const believe = (view: View, brokerId: number): ReturnType<typeof beliefOf> => {
     const { broker, replica, partition } = pick(view, brokerId);
-    return beliefOf(en, { broker, replica, partition, truth: view.truth, look: brokerLook(broker, view.truth), isLeaderSilent: false });
+    return beliefOf(en, {
+      broker,
+      replica,
+      partition,
+      truth: view.truth,
+      look: brokerLook(broker, view.truth),
+      isLeaderSilent: false,
+    });
   };
 
   test('[R3] agreement, a stale belief and what a dead disk says are told apart', () => {
@@ -79,25 +90,49 @@ describe('what a broker believes', () => {
   ])('[R8] a dead broker that has flushed below %i says: %s', (flushedOffset, detail) => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
-    expect(beliefOf(en, { ...picked, replica, truth: FAILOVER.truth, look: 'dead', isLeaderSilent: false })).toMatchObject({ detail });
+    expect(
+      beliefOf(en, { ...picked, replica, truth: FAILOVER.truth, look: 'dead', isLeaderSilent: false }),
+    ).toMatchObject({ detail });
   });
 
   test('[R3] a disk without an epoch keeps nothing, and has no epoch -1', () => {
     const { broker, replica, partition } = pick(FAILOVER, 1);
     const empty = { ...replica, role: 'none' as const, epochs: [], leaderEpoch: -1 };
-    const belief = beliefOf(en, { broker, replica: empty, partition, truth: FAILOVER.truth, look: 'dead', isLeaderSilent: false });
-    expect(belief).toEqual({ kind: 'disk', title: 'keeps no records', detail: '', short: 'keeps no records', least: en.stage.belief.least.empty });
+    const belief = beliefOf(en, {
+      broker,
+      replica: empty,
+      partition,
+      truth: FAILOVER.truth,
+      look: 'dead',
+      isLeaderSilent: false,
+    });
+    expect(belief).toEqual({
+      kind: 'disk',
+      title: 'keeps no records',
+      detail: '',
+      short: 'keeps no records',
+      least: en.stage.belief.least.empty,
+    });
   });
 
   test('[R3] who agrees with ZooKeeper is never stale; nor is all well when the leader is silent, or it is a zombie itself', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, truth: FAILOVER.truth };
-    expect(beliefOf(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({ kind: 'hollow', detail: 'but that broker is silent' });
-    expect(beliefOf(en, { ...input, look: 'zombie', isLeaderSilent: false })).toMatchObject({ kind: 'hollow', detail: 'true, but it has no session' });
+    expect(beliefOf(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({
+      kind: 'hollow',
+      detail: 'but that broker is silent',
+    });
+    expect(beliefOf(en, { ...input, look: 'zombie', isLeaderSilent: false })).toMatchObject({
+      kind: 'hollow',
+      detail: 'true, but it has no session',
+    });
   });
 
   test('[R3] in fewer words a belief is still called one, and a disk a disk', () => {
-    expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual(['believes it leads, epoch 4', 'believes 1 leads, epoch 3']);
+    expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual([
+      'believes it leads, epoch 4',
+      'believes 1 leads, epoch 3',
+    ]);
     expect(believe(FAILOVER, 1).short).toMatch(/^on disk: /);
   });
 
@@ -115,7 +150,10 @@ describe('lines and drops', () => {
     const stillCounted = { ...FAILOVER, truth: { ...FAILOVER.truth, liveBrokers: [1, 2, 3] } };
     expect(sessionLook(pick(stillCounted, 1).broker, stillCounted).word).toBe('lost');
     const dark = { ...pick(FAILOVER, 1).broker, process: 'off' } as const;
-    expect([0, 5_000_000].map((processSinceUs) => sessionLook({ ...dark, processSinceUs }, FAILOVER).word)).toEqual(['none', 'expired']);
+    expect([0, 5_000_000].map((processSinceUs) => sessionLook({ ...dark, processSinceUs }, FAILOVER).word)).toEqual([
+      'none',
+      'expired',
+    ]);
   });
 
   test('[R4] a consumer stands where it reads, on the broker it reads from', () => {

@@ -10,7 +10,10 @@ export type BrokerLook = 'live' | 'dead' | 'zombie' | 'isolated' | 'paused' | 's
 export type MachineLook = Extract<BrokerLook, 'live' | 'dead' | 'isolated' | 'paused'>;
 
 /** The same, with what is seen only from outside: whether it can reach anybody. */
-export function lookAmongOthers(broker: BrokerView, view: Pick<View, 'truth' | 'links' | 'brokers' | 'ensemble'>): BrokerLook {
+export function lookAmongOthers(
+  broker: BrokerView,
+  view: Pick<View, 'truth' | 'links' | 'brokers' | 'ensemble'>,
+): BrokerLook {
   const look = brokerLook(broker, view.truth);
   return look === 'live' && isCutOff(broker.host, view) ? 'isolated' : look;
 }
@@ -25,7 +28,9 @@ export function machineLook(
   if (process === 'killed' || process === 'stopped' || process === 'off') return 'dead';
   if (process === 'paused') return 'paused';
   const others = peers.filter((peer) => peer.host !== host);
-  return links.length > 0 && others.length > 0 && others.every((peer) => isCut(links, host, peer.host)) ? 'isolated' : 'live';
+  return links.length > 0 && others.length > 0 && others.every((peer) => isCut(links, host, peer.host))
+    ? 'isolated'
+    : 'live';
 }
 
 /** Null when there is no such broker. */
@@ -37,7 +42,8 @@ export function lookOf(view: View, host: string): BrokerLook | null {
 /** Every cable to the other brokers, or every one to ZooKeeper, is cut. */
 function isCutOff(host: string, { links, brokers, ensemble }: Pick<View, 'links' | 'brokers' | 'ensemble'>): boolean {
   if (links.length === 0) return false;
-  const cutFromAll = (peers: readonly string[]): boolean => peers.length > 0 && peers.every((peer) => isCut(links, host, peer));
+  const cutFromAll = (peers: readonly string[]): boolean =>
+    peers.length > 0 && peers.every((peer) => isCut(links, host, peer));
   const others = brokers.filter((other) => other.host !== host).map((other) => other.host);
   return (others.length > 1 && cutFromAll(others)) || cutFromAll(ensemble.servers.map((server) => server.host));
 }
@@ -54,9 +60,15 @@ export function brokerLook(broker: BrokerView, truth: TruthView): BrokerLook {
 /** The part a replica plays, as the eye shall see it: shape first, colour second. While replicas are moved, some come and some go. */
 export type ReplicaLook = 'leader' | 'ghost' | 'isr' | 'out' | 'coming' | 'going';
 
-export function replicaLook(replica: ReplicaView, partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>, isDead: boolean): ReplicaLook {
+export function replicaLook(
+  replica: ReplicaView,
+  partition: PartitionView,
+  broker: Pick<BrokerView, 'brokerId'>,
+  isDead: boolean,
+): ReplicaLook {
   const leadsInTruth = partition.leader === broker.brokerId && partition.leaderEpoch === replica.leaderEpoch;
-  if (isDead || replica.role === 'failed') return partition.leader === broker.brokerId ? 'ghost' : inIsr(partition, broker);
+  if (isDead || replica.role === 'failed')
+    return partition.leader === broker.brokerId ? 'ghost' : inIsr(partition, broker);
   if (replica.role === 'leader') return leadsInTruth ? 'leader' : 'ghost';
   return inIsr(partition, broker);
 }
@@ -70,7 +82,10 @@ function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): 
 }
 
 /** Whom ZooKeeper names as the leader of a partition, when that broker does not answer; else null. */
-export function silentLeader({ partitions, brokers }: Pick<View, 'partitions' | 'brokers'>, key: string | null): number | null {
+export function silentLeader(
+  { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
+  key: string | null,
+): number | null {
   const leader = partitions.find((row) => row.key === key)?.leader;
   return brokers.find((one) => one.brokerId === leader && !isAtWork(one.process))?.brokerId ?? null;
 }
@@ -91,17 +106,41 @@ export interface Belief {
 /** What a broker holds to be true of a partition, beside what the cluster says. */
 export function beliefOf(
   words: Dictionary,
-  input: { broker: BrokerView; replica: ReplicaView | null; partition: PartitionView; truth: TruthView; look: BrokerLook; isLeaderSilent: boolean },
+  input: {
+    broker: BrokerView;
+    replica: ReplicaView | null;
+    partition: PartitionView;
+    truth: TruthView;
+    look: BrokerLook;
+    isLeaderSilent: boolean;
+  },
 ): Belief {
   const { replica, partition, truth } = input;
   const belief = words.stage.belief;
   if (replica === null)
-    return { kind: 'untold', title: belief.nothing, detail: belief.nothingOf(partition.key), short: belief.nothing, least: belief.least.nothing };
+    return {
+      kind: 'untold',
+      title: belief.nothing,
+      detail: belief.nothingOf(partition.key),
+      short: belief.nothing,
+      least: belief.least.nothing,
+    };
   if (input.look === 'dead') return diskBelief(words, replica);
   if (replica.role === 'failed')
-    return { ...diskBelief(words, replica), title: belief.dirOffline, short: belief.short.dirOffline, least: belief.short.dirOffline };
+    return {
+      ...diskBelief(words, replica),
+      title: belief.dirOffline,
+      short: belief.short.dirOffline,
+      least: belief.short.dirOffline,
+    };
   if (replica.role === 'none')
-    return { kind: 'untold', title: belief.untold, ...clusterSays(words, partition, truth), short: belief.untold, least: belief.least.untold };
+    return {
+      kind: 'untold',
+      title: belief.untold,
+      ...clusterSays(words, partition, truth),
+      short: belief.untold,
+      least: belief.least.untold,
+    };
   const leads = replica.role === 'leader';
   const agrees = truth.known && partition.leader === replica.leader && partition.leaderEpoch === replica.leaderEpoch;
   const but = input.isLeaderSilent
@@ -109,7 +148,9 @@ export function beliefOf(
     : input.look === 'zombie'
       ? { detail: belief.sessionless, shortDetail: words.stage.session.none }
       : null;
-  const least = leads ? belief.least.leads(replica.leaderEpoch) : belief.least.follows(replica.leader, replica.leaderEpoch);
+  const least = leads
+    ? belief.least.leads(replica.leaderEpoch)
+    : belief.least.follows(replica.leader, replica.leaderEpoch);
   return {
     kind: agrees ? (but === null ? 'agrees' : 'hollow') : truth.known ? 'stale' : 'untold',
     title: leads
@@ -126,8 +167,12 @@ export function beliefOf(
 function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
   const belief = words.stage.belief;
   const lastEpoch = replica.epochs[replica.epochs.length - 1]?.epoch ?? replica.leaderEpoch;
-  const [detail, shortDetail] = [keptDetail(belief, replica), keptDetail({ ...belief.short, empty: belief.least.empty }, replica)];
-  if (lastEpoch < 0) return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.empty };
+  const [detail, shortDetail] = [
+    keptDetail(belief, replica),
+    keptDetail({ ...belief.short, empty: belief.least.empty }, replica),
+  ];
+  if (lastEpoch < 0)
+    return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.empty };
   const title = replica.role === 'leader' ? belief.diskLeads(replica.leaderEpoch) : belief.diskKept(lastEpoch);
   const least = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch);
   return { kind: 'disk', title, detail, shortDetail, short: `${belief.least.disk} ${least}`, least };
@@ -135,14 +180,21 @@ function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
 
 type KeptWords = Pick<Dictionary['stage']['belief'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
 
-function keptDetail(belief: KeptWords, { divergedFrom, logStartOffset, flushedOffset, logEndOffset }: ReplicaView): string {
+function keptDetail(
+  belief: KeptWords,
+  { divergedFrom, logStartOffset, flushedOffset, logEndOffset }: ReplicaView,
+): string {
   if (divergedFrom !== null) return belief.diverged(divergedFrom);
   if (logEndOffset <= logStartOffset) return belief.empty;
   const [first, last] = [Math.max(logStartOffset, flushedOffset), logEndOffset - 1];
   return first > last ? belief.keeps(last) : belief.cachedOnly(first === last ? String(last) : `${first}–${last}`);
 }
 
-function clusterSays(words: Dictionary, partition: PartitionView, truth: TruthView): Pick<Belief, 'detail' | 'shortDetail'> {
+function clusterSays(
+  words: Dictionary,
+  partition: PartitionView,
+  truth: TruthView,
+): Pick<Belief, 'detail' | 'shortDetail'> {
   const belief = words.stage.belief;
   const { leader, leaderEpoch } = partition;
   if (!truth.known || leader === null) return { detail: belief.truthUnknown };
@@ -162,7 +214,8 @@ export function dropsOf(consumers: readonly ConsumerView[], key: string, leader:
   const drops: Drop[] = [];
   consumers.forEach((consumer, i) => {
     for (const position of consumer.positions)
-      if (position.key === key && position.position !== null && position.leader === leader) drops.push({ name: `C${i + 1}`, at: position.position });
+      if (position.key === key && position.position !== null && position.leader === leader)
+        drops.push({ name: `C${i + 1}`, at: position.position });
   });
   return drops;
 }
@@ -171,7 +224,10 @@ export function dropsOf(consumers: readonly ConsumerView[], key: string, leader:
 export function sessionLook(
   broker: BrokerView,
   view: Pick<View, 'links' | 'ensemble' | 'truth'>,
-): { readonly whole: boolean; readonly word: 'expired' | 'cut' | 'cutExpired' | 'lost' | 'none' | 'connecting' | null } {
+): {
+  readonly whole: boolean;
+  readonly word: 'expired' | 'cut' | 'cutExpired' | 'lost' | 'none' | 'connecting' | null;
+} {
   const registered = view.truth.liveBrokers.includes(broker.brokerId);
   const cuts = view.ensemble.servers.filter((server) => isCut(view.links, broker.host, server.host)).length;
   const isolated = cuts > 0 && cuts === view.ensemble.servers.length;
@@ -179,9 +235,13 @@ export function sessionLook(
   // A broker that is paused believes in a session that has ended meanwhile.
   if (broker.process === 'paused' && !registered) return { whole: false, word: 'expired' };
   if (broker.session === 'connected') return { whole: true, word: null };
-  if (broker.process === 'running' || broker.process === 'paused') return { whole: false, word: broker.session === 'expired' ? 'expired' : 'lost' };
+  if (broker.process === 'running' || broker.process === 'paused')
+    return { whole: false, word: broker.session === 'expired' ? 'expired' : 'lost' };
   if (broker.session === 'connecting') return { whole: false, word: 'connecting' };
   if (registered) return { whole: false, word: 'lost' };
   const neverRan = broker.process === 'off' && broker.processSinceUs === 0;
-  return { whole: false, word: neverRan || broker.process === 'starting' || broker.process === 'stopped' ? 'none' : 'expired' };
+  return {
+    whole: false,
+    word: neverRan || broker.process === 'starting' || broker.process === 'stopped' ? 'none' : 'expired',
+  };
 }

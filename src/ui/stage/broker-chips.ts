@@ -18,25 +18,43 @@ export function useChips(broker: BrokerView, look: BrokerLook): readonly Chip[] 
   const chips: Chip[] = [];
   const { stage } = words;
   if (look === 'dead') chips.push({ text: sinceText(words, broker, nowUs), color: 'var(--out)' });
-  if (look === 'zombie') chips.push({ text: stage.chips.zombie, icon: 'ghost', color: 'var(--stale)', ground: 'var(--stale-soft)', bold: true });
+  if (look === 'zombie')
+    chips.push({
+      text: stage.chips.zombie,
+      icon: 'ghost',
+      color: 'var(--stale)',
+      ground: 'var(--stale-soft)',
+      bold: true,
+    });
   if (look === 'isolated') chips.push({ text: stage.chips.cut, icon: 'cut', color: 'var(--out)', bold: true });
   const trouble = diskTrouble(broker);
-  if (trouble !== null) chips.push({ text: stage.diskTrouble.word(trouble), icon: 'warning', color: troubleColor(trouble), bold: true });
-  if (broker.process === 'paused') chips.push({ text: stage.chips.paused, icon: 'pause', color: 'var(--ink-2)', bold: true });
-  if (broker.process === 'starting' && !broker.recovering) chips.push({ text: stage.chips.starting, color: 'var(--dirty)' });
+  if (trouble !== null)
+    chips.push({ text: stage.diskTrouble.word(trouble), icon: 'warning', color: troubleColor(trouble), bold: true });
+  if (broker.process === 'paused')
+    chips.push({ text: stage.chips.paused, icon: 'pause', color: 'var(--ink-2)', bold: true });
+  if (broker.process === 'starting' && !broker.recovering)
+    chips.push({ text: stage.chips.starting, color: 'var(--dirty)' });
   if (broker.process === 'stopping') chips.push({ text: stage.chips.stopping, color: 'var(--dirty)' });
   if (broker.recovering) chips.push({ text: stage.chips.recovering, icon: 'disk', color: 'var(--dirty)' });
-  if (broker.isController && look !== 'dead') chips.push(controllerChip(words, truth.controller === broker.brokerId || !truth.known));
+  if (broker.isController && look !== 'dead')
+    chips.push(controllerChip(words, truth.controller === broker.brokerId || !truth.known));
   if (links.some((link) => link.slow && (link.a === broker.host || link.b === broker.host)))
     chips.push({ text: stage.chips.slow, icon: 'clock', color: 'var(--dirty)' });
-  if (broker.rack !== null) chips.push({ text: stage.rack(broker.rack), color: look === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)' });
+  if (broker.rack !== null)
+    chips.push({ text: stage.rack(broker.rack), color: look === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)' });
   return chips;
 }
 
 /** Pink when ZooKeeper names another controller, or none. */
 function controllerChip(words: Dictionary, isTrue: boolean): Chip {
   const tone = isTrue ? 'control' : 'stale';
-  return { text: words.stage.chips.controller, icon: 'hexagon', color: `var(--${tone})`, ground: `var(--${tone}-soft)`, bold: true };
+  return {
+    text: words.stage.chips.controller,
+    icon: 'hexagon',
+    color: `var(--${tone})`,
+    ground: `var(--${tone}-soft)`,
+    bold: true,
+  };
 }
 
 function sinceText(words: Dictionary, broker: BrokerView, nowUs: number): string {

@@ -4,7 +4,9 @@ import type { View } from '../../projection/view.ts';
 import { peersOf } from '../menus/machine-actions.ts';
 
 /** What is carried from one machine to another: the end of a cable, or a replica. */
-export type Load = { readonly kind: 'cable'; readonly host: string } | { readonly kind: 'replica'; readonly host: string; readonly key: string };
+export type Load =
+  | { readonly kind: 'cable'; readonly host: string }
+  | { readonly kind: 'replica'; readonly host: string; readonly key: string };
 
 /** What letting go over a machine does; without a command it does nothing, and says why. */
 export interface Drop {

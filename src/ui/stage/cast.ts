@@ -8,7 +8,10 @@ import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
 export type Cast = Omit<StageInput, 'width' | 'height' | 'focus'>;
 
 /** Kafka's own topics are left out, unless somebody looks at one of their partitions. */
-export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>>(partitions: readonly Row[], chosen: string | null): readonly Row[] {
+export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>>(
+  partitions: readonly Row[],
+  chosen: string | null,
+): readonly Row[] {
   const isHidden = ({ topic, key }: Row): boolean => topic.startsWith('__') && key !== chosen;
   return partitions.some(isHidden) ? partitions.filter((row) => !isHidden(row)) : partitions;
 }
@@ -24,12 +27,21 @@ export function castKeeper(): (state: PlaygroundState) => Cast {
       brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),
       servers: view.ensemble.servers.map((row) => row.host),
       producers: view.producers.map(({ host }) => ({ host, height: PRODUCER_HEIGHT })),
-      consumers: view.consumers.map((row) => ({ host: row.host, height: consumerHeight(row.positions.length), group: row.group })),
+      consumers: view.consumers.map((row) => ({
+        host: row.host,
+        height: consumerHeight(row.positions.length),
+        group: row.group,
+      })),
       admins: view.admins.map((row) => row.host),
       partitions:
         kept !== null && isSeen
           ? kept.partitions
-          : shownPartitions(view.partitions, chosen).map(({ key, topic, partition, replicas }) => ({ key, topic, partition, replicas })),
+          : shownPartitions(view.partitions, chosen).map(({ key, topic, partition, replicas }) => ({
+              key,
+              topic,
+              partition,
+              replicas,
+            })),
     };
     seen = { partitions: view.partitions, chosen };
     kept = kept === null ? next : share(kept, next);

@@ -15,7 +15,15 @@ test('[R13] a consumer’s rows keep their places whichever partition is in focu
 });
 
 test('[R13] a producer counts as refused for a while after its Produce was, and nobody else does', () => {
-  const event = { type: 'RequestRefused', brokerId: 1, api: 'Produce', from: 'p1', topic: 't', partition: 0, error: 'NOT_ENOUGH_REPLICAS' } as const;
+  const event = {
+    type: 'RequestRefused',
+    brokerId: 1,
+    api: 'Produce',
+    from: 'p1',
+    topic: 't',
+    partition: 0,
+    error: 'NOT_ENOUGH_REPLICAS',
+  } as const;
   const events: readonly EventView[] = [{ id: 0, atUs: 10_000_000, host: 'b1', event }];
   expect(refusalOf({ events, nowUs: 11_000_000 }, 'p1')).toBe('NOT_ENOUGH_REPLICAS');
   expect(refusalOf({ events, nowUs: 11_000_000 }, 'p2')).toBeNull();

@@ -4,10 +4,15 @@ import type { View } from '../../projection/view.ts';
 import { GREATEST_POSITIONS } from './client-sizes.ts';
 
 /** In the order of partitions, whichever is in focus. Where they are too many, the one in focus has the last row. */
-export function shownPositions<Row extends Pick<PositionView, 'key'>>(positions: readonly Row[], focus: string | null): readonly Row[] {
+export function shownPositions<Row extends Pick<PositionView, 'key'>>(
+  positions: readonly Row[],
+  focus: string | null,
+): readonly Row[] {
   const inOrder = positions.toSorted((a, b) => BY_NUMBER.compare(a.key, b.key));
   const beyond = inOrder.slice(GREATEST_POSITIONS).find((row) => row.key === focus);
-  return beyond === undefined ? inOrder.slice(0, GREATEST_POSITIONS) : [...inOrder.slice(0, GREATEST_POSITIONS - 1), beyond];
+  return beyond === undefined
+    ? inOrder.slice(0, GREATEST_POSITIONS)
+    : [...inOrder.slice(0, GREATEST_POSITIONS - 1), beyond];
 }
 
 /** A consumer's partitions in ever fewer letters: `orders-0–2,5`, `P0–2,5` (only of one topic), `×4`. Empty without any. */
@@ -38,5 +43,7 @@ export function refusalOf({ events, nowUs }: Pick<View, 'events' | 'nowUs'>, pro
 
 /** As the group's coordinator has it. */
 export function rebalances({ groups }: Pick<View, 'groups'>, group: string | null): boolean {
-  return groups.some(({ groupId, state }) => groupId === group && state !== 'Stable' && state !== 'Empty' && state !== 'Dead');
+  return groups.some(
+    ({ groupId, state }) => groupId === group && state !== 'Stable' && state !== 'Empty' && state !== 'Dead',
+  );
 }

@@ -71,10 +71,17 @@ export function consumerHead({
   if (!isNarrow) {
     // A name that says the same as the short one is not cut for it.
     const taken = isSaidTwice && nameStyle(name, width - 36 - shortWidth)?.size !== 12 ? 0 : shortWidth;
-    return { name, nameRoom: width - 36 - taken, short: taken === 0 ? '' : short, shortEnd: width - 11, dropX: width - 22 - taken };
+    return {
+      name,
+      nameRoom: width - 36 - taken,
+      short: taken === 0 ? '' : short,
+      shortEnd: width - 11,
+      dropX: width - 22 - taken,
+    };
   }
   const room = width - 14;
-  if (isSaidTwice || nameStyle(name, room) === undefined) return { name: '', nameRoom: 0, short, shortEnd: 18 + shortWidth, dropX: 7 };
+  if (isSaidTwice || nameStyle(name, room) === undefined)
+    return { name: '', nameRoom: 0, short, shortEnd: 18 + shortWidth, dropX: 7 };
   const beside = room - shortWidth - 2;
   const hasShort = nameStyle(name, beside) !== undefined;
   return { name, nameRoom: hasShort ? beside : room, short: hasShort ? short : '', shortEnd: width - 6, dropX: null };

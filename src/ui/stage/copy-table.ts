@@ -28,5 +28,9 @@ export function copyTable(partitions: readonly PartitionView[]): CopyTable {
     }
   }
   const all = [...pairs.values()];
-  return { pairs: all, greatest: Math.max(1, ...all.map((pair) => pair.count)), of: (follower, leader) => pairs.get(`${follower} ${leader}`) ?? null };
+  return {
+    pairs: all,
+    greatest: Math.max(1, ...all.map((pair) => pair.count)),
+    of: (follower, leader) => pairs.get(`${follower} ${leader}`) ?? null,
+  };
 }

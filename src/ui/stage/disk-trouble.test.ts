@@ -28,7 +28,9 @@ test('[R12] a full, broken or slow disk is told with what it means for the repli
   expect(told(after(sound))).toBeNull();
   expect(told(after({ ...sound, freeBytes: 0 }))).toBe('disk full: the next write stops the broker');
   expect(told(after({ ...sound, freeBytes: 0 }, 'stopped'))).toBe(`disk full: all ${count} replicas are down`);
-  expect(told(after({ ...sound, failedDirs: [''], slowFactor: 20 }))).toBe('disk broken: the next write stops the broker');
+  expect(told(after({ ...sound, failedDirs: [''], slowFactor: 20 }))).toBe(
+    'disk broken: the next write stops the broker',
+  );
   expect(told(after({ ...sound, slowFactor: 20 }))).toBe('disk 20× slower: flushes take longer');
   expect(told(after({ ...sound, freeBytes: 0 }), ko)).toBe('디스크 가득 참: 다음 쓰기에서 브로커가 멈춤');
 });

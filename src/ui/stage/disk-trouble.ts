@@ -22,7 +22,15 @@ export function diskTrouble(broker: BrokerView): DiskTrouble | null {
   const brokenDirs = logDirs.length < 2 ? [] : logDirs.filter((dir) => failedDirs.includes(dir.replace(/^\/+/, '')));
   const isWhole = failedDirs.includes('') || (logDirs.length > 1 && brokenDirs.length === logDirs.length);
   const kind =
-    isWhole || brokenDirs.length > 0 ? 'broken' : freeBytes !== null ? 'full' : offlineLogDirs.length > 0 ? 'offline' : slowFactor > 1 ? 'slow' : null;
+    isWhole || brokenDirs.length > 0
+      ? 'broken'
+      : freeBytes !== null
+        ? 'full'
+        : offlineLogDirs.length > 0
+          ? 'offline'
+          : slowFactor > 1
+            ? 'slow'
+            : null;
   if (kind === null) return null;
   const isRunning = broker.process === 'running' || broker.process === 'stopping' || broker.process === 'paused';
   return {

@@ -23,8 +23,17 @@ const DESK = { width: 1120, height: 712 };
 const PHONE = { width: 390, height: 460 };
 
 /** A part of the stage of three brokers, of which the first is dead. */
-function draw(size: typeof DESK, part: (layout: StageLayout) => ReactNode, change: (view: View) => Partial<View> = () => ({}), language: 'en' | 'ko' = 'en') {
-  const { layout, holder, unmount } = mountPart('failover', part, { input: { ...size, admins: ['admin'] }, change, language });
+function draw(
+  size: typeof DESK,
+  part: (layout: StageLayout) => ReactNode,
+  change: (view: View) => Partial<View> = () => ({}),
+  language: 'en' | 'ko' = 'en',
+) {
+  const { layout, holder, unmount } = mountPart('failover', part, {
+    input: { ...size, admins: ['admin'] },
+    change,
+    language,
+  });
   const drawn = holder.cloneNode(true) as HTMLElement;
   unmount();
   return { layout, all: (selector: string) => [...drawn.querySelectorAll(selector)] };
@@ -32,23 +41,35 @@ function draw(size: typeof DESK, part: (layout: StageLayout) => ReactNode, chang
 
 const cables = (layout: StageLayout): ReactNode => <Cables layout={layout} />;
 
-test.each([DESK, PHONE])('[R5] every way that a message can take lies on a line, also to a dead broker, at $width by $height', (size) => {
-  const { layout, all } = draw(size, cables, () => ({ links: [] }));
-  const lines = all('path[stroke]').map((path) => path.getAttribute('d') ?? '');
-  const corners = lines.flatMap((line) => [...line.matchAll(/([\d.]+),([\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) })));
-  const isDrawn = ({ x, y }: Point): boolean => corners.some((corner) => Math.hypot(corner.x - x, corner.y - y) < 0.1);
-  for (const { host: from } of layout.cards)
-    for (const { host: to } of [...layout.cards, ...layout.left.boxes, ...layout.right.boxes, ...layout.admins])
-      for (const kind of from === to ? [] : (['fetch', 'control'] as const))
-        expect(routeOf(layout, from, to, kind)?.track.points.every(isDrawn), `${kind} from ${from} to ${to}`).toBe(true);
-});
+test.each([DESK, PHONE])(
+  '[R5] every way that a message can take lies on a line, also to a dead broker, at $width by $height',
+  (size) => {
+    const { layout, all } = draw(size, cables, () => ({ links: [] }));
+    const lines = all('path[stroke]').map((path) => path.getAttribute('d') ?? '');
+    const corners = lines.flatMap((line) =>
+      [...line.matchAll(/([\d.]+),([\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) })),
+    );
+    const isDrawn = ({ x, y }: Point): boolean =>
+      corners.some((corner) => Math.hypot(corner.x - x, corner.y - y) < 0.1);
+    for (const { host: from } of layout.cards)
+      for (const { host: to } of [...layout.cards, ...layout.left.boxes, ...layout.right.boxes, ...layout.admins])
+        for (const kind of from === to ? [] : (['fetch', 'control'] as const))
+          expect(routeOf(layout, from, to, kind)?.track.points.every(isDrawn), `${kind} from ${from} to ${to}`).toBe(
+            true,
+          );
+  },
+);
 
 test('[R5] a client’s cut cable lies beside the lane of its whole ones, and has a cross', () => {
-  const { layout, all } = draw(DESK, cables, () => ({ links: [{ a: 'b3', b: 'producer-1', cut: 'both', slow: false }] }));
+  const { layout, all } = draw(DESK, cables, () => ({
+    links: [{ a: 'b3', b: 'producer-1', cut: 'both', slow: false }],
+  }));
   const [line, cross] = all('g[transform="translate(-4 -4)"] > *');
   expect(line?.getAttribute('stroke')).toBe('var(--out)');
   expect(cross).toBeDefined();
-  expect(line?.getAttribute('d')).toBe(trackPath(routeOf(layout, 'producer-1', 'b3', 'produce')?.track ?? trackThrough([])));
+  expect(line?.getAttribute('d')).toBe(
+    trackPath(routeOf(layout, 'producer-1', 'b3', 'produce')?.track ?? trackThrough([])),
+  );
 });
 
 test.each([
@@ -58,31 +79,60 @@ test.each([
   const { layout, all } = draw(
     { width: 860, height: 489 },
     ({ cards, card }) =>
-      cards.map((placed) => <BrokerCard key={placed.host} placed={placed} card={card} scale={1} focus="orders-0" form="wide" isInCrowd={false} />),
+      cards.map((placed) => (
+        <BrokerCard
+          key={placed.host}
+          placed={placed}
+          card={card}
+          scale={1}
+          focus="orders-0"
+          form="wide"
+          isInCrowd={false}
+        />
+      )),
     ({ partitions }) => ({ partitions: partitions.slice(0, count) }),
   );
   expect(layout.card.density).toBe(density);
-  expect(all('[data-button]').map((button) => button.getAttribute('aria-label'))).toEqual(['Start Broker 1', 'Menu of Broker 2', 'Menu of Broker 3']);
+  expect(all('[data-button]').map((button) => button.getAttribute('aria-label'))).toEqual([
+    'Start Broker 1',
+    'Menu of Broker 2',
+    'Menu of Broker 3',
+  ]);
 });
 
 test('[R15] on a low card a topic’s only tank has the topic’s name', () => {
   const partitions = ['orders', 'payments'].map((topic) => ({ key: `${topic}-0`, topic, partition: 0 }));
-  const card = layoutCard({ width: 300, height: 300, partitions, loads: [{ topic: 'orders', count: 2 }], focus: 'orders-0' });
+  const card = layoutCard({
+    width: 300,
+    height: 300,
+    partitions,
+    loads: [{ topic: 'orders', count: 2 }],
+    focus: 'orders-0',
+  });
   const { all } = draw(
     DESK,
-    ({ cards: [, placed] }) => placed && <BrokerCard placed={placed} card={card} scale={1} focus={null} form="wide" isInCrowd={false} />,
+    ({ cards: [, placed] }) =>
+      placed && <BrokerCard placed={placed} card={card} scale={1} focus={null} form="wide" isInCrowd={false} />,
   );
   expect(all('[data-partition="payments-0"]')[0]?.textContent).toContain('payments');
 });
 
 test.each([206, 300])('[R15] the names of four topics stand apart on a card of %i', (width) => {
-  const partitions = ['by-gzip', 'by-zstd', 'by-lz4', 'by-snappy'].map((topic) => ({ key: `${topic}-0`, topic, partition: 0 }));
+  const partitions = ['by-gzip', 'by-zstd', 'by-lz4', 'by-snappy'].map((topic) => ({
+    key: `${topic}-0`,
+    topic,
+    partition: 0,
+  }));
   const card = layoutCard({ width, height: 400, partitions, loads: [], focus: 'by-gzip-0' });
   const { all } = draw(
     DESK,
-    ({ cards: [placed] }) => placed && <BrokerCard placed={placed} card={card} scale={1} focus={null} form="wide" isInCrowd={false} />,
+    ({ cards: [placed] }) =>
+      placed && <BrokerCard placed={placed} card={card} scale={1} focus={null} form="wide" isInCrowd={false} />,
   );
-  const names = all('text[y="71"]').map((text) => ({ x: Number(text.getAttribute('x')), half: measure(text.firstChild?.textContent ?? '', { size: 11 }) / 2 }));
+  const names = all('text[y="71"]').map((text) => ({
+    x: Number(text.getAttribute('x')),
+    half: measure(text.firstChild?.textContent ?? '', { size: 11 }) / 2,
+  }));
   expect(names).toHaveLength(4);
   names.reduce((edge, { x, half }) => {
     expect(x - half - edge).toBeGreaterThan(4.4);
@@ -111,22 +161,33 @@ const cardsAndStrip = (layout: StageLayout): ReactNode => (
   <>
     <EnsembleStrip layout={layout} />
     {layout.cards.map((placed) => (
-      <BrokerCard key={placed.host} placed={placed} card={layout.card} scale={1} focus="orders-0" form={layout.form} isInCrowd={false} />
+      <BrokerCard
+        key={placed.host}
+        placed={placed}
+        card={layout.card}
+        scale={1}
+        focus="orders-0"
+        form={layout.form}
+        isInCrowd={false}
+      />
     ))}
   </>
 );
 
-test.each([DESK, PHONE])('[R2] [R3] a leader whose death is not noticed has a grey crown, and who believes in it is not pink, at $width', (size) => {
-  const { all } = draw(size, cardsAndStrip, ({ truth, partitions }) => ({
-    truth: { ...truth, liveBrokers: [1, 2, 3] },
-    partitions: partitions.map((row) => (row.key === 'orders-0' ? { ...row, leader: 1, leaderEpoch: 3 } : row)),
-  }));
-  expect(all('svg')[0]?.textContent).toContain('not noticed yet: 1 is silent');
-  expect(all('[data-host=b1] [data-partition="orders-0"]')[0]?.innerHTML).not.toMatch(/stale|--leader/);
-  const [three] = all('[data-host=b3]');
-  expect(three?.innerHTML).not.toContain('--stale');
-  expect(three?.textContent).toMatch(/1 leads.*silent/);
-});
+test.each([DESK, PHONE])(
+  '[R2] [R3] a leader whose death is not noticed has a grey crown, and who believes in it is not pink, at $width',
+  (size) => {
+    const { all } = draw(size, cardsAndStrip, ({ truth, partitions }) => ({
+      truth: { ...truth, liveBrokers: [1, 2, 3] },
+      partitions: partitions.map((row) => (row.key === 'orders-0' ? { ...row, leader: 1, leaderEpoch: 3 } : row)),
+    }));
+    expect(all('svg')[0]?.textContent).toContain('not noticed yet: 1 is silent');
+    expect(all('[data-host=b1] [data-partition="orders-0"]')[0]?.innerHTML).not.toMatch(/stale|--leader/);
+    const [three] = all('[data-host=b3]');
+    expect(three?.innerHTML).not.toContain('--stale');
+    expect(three?.textContent).toMatch(/1 leads.*silent/);
+  },
+);
 
 test('[R3] a phone’s card has the epoch as a word, never as “e4”', () => {
   const text = draw(PHONE, cardsAndStrip).all('[data-host=b2]')[0]?.textContent;
@@ -134,15 +195,20 @@ test('[R3] a phone’s card has the epoch as a word, never as “e4”', () => {
 });
 
 test('[R3] on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
-  const { all } = draw(PHONE, cardsAndStrip, ({ brokers }) => ({ brokers: brokers.map((row) => ({ ...row, isController: row.brokerId > 1 })) }));
-  const marks = ['b2', 'b3'].map((host) => all(`[data-host=${host}] .pressable`)[0]?.innerHTML.match(/--control|--stale/)?.[0]);
+  const { all } = draw(PHONE, cardsAndStrip, ({ brokers }) => ({
+    brokers: brokers.map((row) => ({ ...row, isController: row.brokerId > 1 })),
+  }));
+  const marks = ['b2', 'b3'].map(
+    (host) => all(`[data-host=${host}] .pressable`)[0]?.innerHTML.match(/--control|--stale/)?.[0],
+  );
   expect(marks).toEqual(['--control', '--stale']);
 });
 
 test('[R7] a phone’s card among many says that its broker lags', () => {
   const { all } = draw(
     DESK,
-    ({ cards: [, , placed], card }) => placed && <DenseCard placed={placed} card={{ ...card, width: 84 }} focus={null} hasButton={false} />,
+    ({ cards: [, , placed], card }) =>
+      placed && <DenseCard placed={placed} card={{ ...card, width: 84 }} focus={null} hasButton={false} />,
     ({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, leader: 2, isr: [2] })) }),
   );
   expect(all('svg')[0]?.textContent).toContain('lags');
@@ -151,7 +217,8 @@ test('[R7] a phone’s card among many says that its broker lags', () => {
 test('[R7] the narrowest card has one count: of those out of sync, where there are any', () => {
   const { all } = draw(
     DESK,
-    ({ cards: [, , placed], card }) => placed && <DenseCard placed={placed} card={{ ...card, width: 50 }} focus={null} hasButton={false} />,
+    ({ cards: [, , placed], card }) =>
+      placed && <DenseCard placed={placed} card={{ ...card, width: 50 }} focus={null} hasButton={false} />,
     ({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, leader: 2, isr: [2] })) }),
   );
   expect(all('text[y="38"]').map((text) => text.getAttribute('style'))).toEqual([expect.stringContaining('--out')]);
@@ -178,17 +245,24 @@ test.each([
     consumers: numbered(consumers, 'consumer', consumerCount),
   }));
   expect(all('[data-host]').length).toBeGreaterThan(1);
-  for (const box of all('[data-host]')) expect(box.querySelector('text')?.textContent).toBe(box.getAttribute('data-host'));
+  for (const box of all('[data-host]'))
+    expect(box.querySelector('text')?.textContent).toBe(box.getAttribute('data-host'));
 });
 
 function numbered<Row>(rows: readonly Row[], kind: string, count: number): Row[] {
-  return rows.slice(0, 1).flatMap((row) => Array.from({ length: count }, (_, i) => ({ ...row, host: `${kind}-${i + 1}`, name: `${kind}-${i + 1}` })));
+  return rows
+    .slice(0, 1)
+    .flatMap((row) =>
+      Array.from({ length: count }, (_, i) => ({ ...row, host: `${kind}-${i + 1}`, name: `${kind}-${i + 1}` })),
+    );
 }
 
 test('[R14] a phone’s producer whose name leaves no room says the size below it', () => {
   const compression = { codec: 'snappy', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
   const { all } = draw(PHONE, clients, ({ producers }) => ({
-    producers: producers.slice(0, 1).flatMap((row) => [1, 2, 3, 4, 5].map((n) => ({ ...row, host: `p${n}`, name: 'snappy', compression }))),
+    producers: producers
+      .slice(0, 1)
+      .flatMap((row) => [1, 2, 3, 4, 5].map((n) => ({ ...row, host: `p${n}`, name: 'snappy', compression }))),
     consumers: [],
   }));
   expect(all('[data-host=p1]')[0]?.textContent).toMatch(/23%$/);
@@ -198,7 +272,9 @@ test('[R14] a phone’s narrow consumers say what each reads, where they differ 
   const levels = ['read_committed', 'read_uncommitted'] as const;
   const { all } = draw(PHONE, clients, ({ producers, consumers }) => ({
     producers: producers.slice(0, 1),
-    consumers: consumers.slice(0, 1).flatMap((row) => levels.map((isolation) => ({ ...row, host: isolation, isolation }))),
+    consumers: consumers
+      .slice(0, 1)
+      .flatMap((row) => levels.map((isolation) => ({ ...row, host: isolation, isolation }))),
   }));
   expect(all('[data-host=read_committed] text').at(-1)?.textContent).toBe('committed');
   expect(all('[data-host=read_uncommitted] text').at(-1)?.textContent).toMatch(/uncommitted$/);
@@ -221,7 +297,10 @@ test.each([
     offsets: [],
     lag: 0,
   };
-  const { all } = draw(PHONE, clients, ({ consumers }) => ({ consumers: consumers.slice(0, 1).map((row) => ({ ...row, group: 'billing' })), groups: [group] }));
+  const { all } = draw(PHONE, clients, ({ consumers }) => ({
+    consumers: consumers.slice(0, 1).map((row) => ({ ...row, group: 'billing' })),
+    groups: [group],
+  }));
   expect(all('svg')[0]?.textContent.includes('rebalanc')).toBe(says);
 });
 
@@ -236,7 +315,9 @@ test('[R5] on a phone the cut cables of one broker have one label', () => {
 
 test('[R16] a dead broker’s narrow tank has its partition below it, and no saved high watermark', () => {
   const { all } = draw(DESK, cardsAndStrip);
-  expect(['b1', 'b2'].map((host) => all(`[data-host=${host}] [data-partition="orders-1"] text`).length)).toEqual([1, 2]);
+  expect(['b1', 'b2'].map((host) => all(`[data-host=${host}] [data-partition="orders-1"] text`).length)).toEqual([
+    1, 2,
+  ]);
 });
 
 test('[R16] no cable of a dead broker has a live colour, though all still believe in it', () => {
@@ -245,48 +326,84 @@ test('[R16] no cable of a dead broker has a live colour, though all still believ
     truth: { ...truth, liveBrokers: [1, 2, 3] },
     brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, process: 'killed' } : row)),
   }));
-  const live = all('path[stroke="var(--fetch)"], path[stroke="var(--produce)"], path[stroke="var(--control)"]').map((path) => path.getAttribute('d'));
+  const live = all('path[stroke="var(--fetch)"], path[stroke="var(--produce)"], path[stroke="var(--control)"]').map(
+    (path) => path.getAttribute('d'),
+  );
   const { layout } = draw(DESK, cables);
   const others = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes].map(({ host }) => host);
   const ways = (to: string) =>
     others
-      .flatMap((from) => (['fetch', 'control'] as const).flatMap((kind) => (from === to ? [] : (routeOf(layout, from, to, kind)?.track ?? []))))
+      .flatMap((from) =>
+        (['fetch', 'control'] as const).flatMap((kind) =>
+          from === to ? [] : (routeOf(layout, from, to, kind)?.track ?? []),
+        ),
+      )
       .map((track) => trackPath(track));
   expect(['b1', 'b2', 'b3'].map((host) => ways(host).some((way) => live.includes(way)))).toEqual([false, true, false]);
 });
 
-const withLosses = (): Partial<View> => ({ losses: ['orders-0', 'orders-1'].map((key) => ({ key, fromOffset: 12, recordCount: 2 })) });
-
-test.each([DESK, PHONE])('[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width', (size) => {
-  const marks = draw(size, cardsAndStrip, withLosses).all('[aria-label*="orders-0"] .lost-mark');
-  expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
-  expect(marks[0]?.parentElement?.nextElementSibling?.textContent).toBe('2 lost');
-  expect(marks[0]?.closest('[role=button]')?.getAttribute('aria-label')).toBe('Why were records lost? orders-0, 2 lost');
-  expect(marks[0]?.closest('[data-host]')?.querySelector('[data-partition="orders-0"] > [role=button]')?.getAttribute('aria-label')).toContain(
-    '2 acknowledged records are lost',
-  );
+const withLosses = (): Partial<View> => ({
+  losses: ['orders-0', 'orders-1'].map((key) => ({ key, fromOffset: 12, recordCount: 2 })),
 });
 
-test.each(['en', 'ko'] as const)('[R17] a tag of lost records that is short of room keeps their count (%s)', async (language) => {
-  await fetchWords(language);
-  for (const width of [320, 360, 390, 430]) {
-    const { all } = draw({ ...PHONE, width }, cardsAndStrip, () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }), language);
-    expect(all('.lost-mark')[0]?.parentElement?.nextElementSibling?.textContent).toMatch(/^18/);
-  }
-});
+test.each([DESK, PHONE])(
+  '[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width',
+  (size) => {
+    const marks = draw(size, cardsAndStrip, withLosses).all('[aria-label*="orders-0"] .lost-mark');
+    expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
+    expect(marks[0]?.parentElement?.nextElementSibling?.textContent).toBe('2 lost');
+    expect(marks[0]?.closest('[role=button]')?.getAttribute('aria-label')).toBe(
+      'Why were records lost? orders-0, 2 lost',
+    );
+    expect(
+      marks[0]
+        ?.closest('[data-host]')
+        ?.querySelector('[data-partition="orders-0"] > [role=button]')
+        ?.getAttribute('aria-label'),
+    ).toContain('2 acknowledged records are lost');
+  },
+);
 
-test.each([50, 84, 160])('[R17] a card among many, %i wide, counts the lost records of what its broker leads', (width) => {
-  const { all } = draw(
-    DESK,
-    ({ cards, card }) => cards.map((placed) => <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />),
-    () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
-  );
-  expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
-  expect(all('.lost-mark')[0]?.closest('.pressable')?.querySelector('[role=button]')?.getAttribute('aria-label')).toMatch(/^Broker 2.*orders-0: 18 lost/);
-});
+test.each(['en', 'ko'] as const)(
+  '[R17] a tag of lost records that is short of room keeps their count (%s)',
+  async (language) => {
+    await fetchWords(language);
+    for (const width of [320, 360, 390, 430]) {
+      const { all } = draw(
+        { ...PHONE, width },
+        cardsAndStrip,
+        () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+        language,
+      );
+      expect(all('.lost-mark')[0]?.parentElement?.nextElementSibling?.textContent).toMatch(/^18/);
+    }
+  },
+);
+
+test.each([50, 84, 160])(
+  '[R17] a card among many, %i wide, counts the lost records of what its broker leads',
+  (width) => {
+    const { all } = draw(
+      DESK,
+      ({ cards, card }) =>
+        cards.map((placed) => (
+          <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />
+        )),
+      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+    );
+    expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
+    expect(
+      all('.lost-mark')[0]?.closest('.pressable')?.querySelector('[role=button]')?.getAttribute('aria-label'),
+    ).toMatch(/^Broker 2.*orders-0: 18 lost/);
+  },
+);
 
 test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
-  expect(draw(DESK, cardsAndStrip, withLosses).all('[role=button][aria-label="Why were records lost? orders-1, 2 lost"] .lost-mark')).toHaveLength(1);
+  expect(
+    draw(DESK, cardsAndStrip, withLosses).all(
+      '[role=button][aria-label="Why were records lost? orders-1, 2 lost"] .lost-mark',
+    ),
+  ).toHaveLength(1);
   const named = [withLosses, undefined].map((change) =>
     draw(DESK, () => <LegendList field={null} />, change)
       .all('li:has(.lost-mark)')
@@ -299,7 +416,9 @@ test.each([
   [{ width: 1000, height: 712 }, 'believes 1 leads'],
   [{ width: 1000, height: 489 }, '1 leads, epoch 3'],
 ])('[R3] a narrow card spells the epoch out, or leaves it to the line under its tank: %o', (size, said) => {
-  const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all('[data-host=b3] text');
+  const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all(
+    '[data-host=b3] text',
+  );
   expect(texts.map((text) => text.textContent)).toContain(said);
 });
 
@@ -345,7 +464,15 @@ test('[R13] a producer that is refused says that word whole, however narrow its 
     (layout) => <Clients layout={layout} />,
     ({ producers, nowUs }) => {
       const from = producers[0]?.name ?? '';
-      const event = { type: 'RequestRefused', brokerId: 2, api: 'Produce', from, topic: 'orders', partition: 0, error: 'NOT_ENOUGH_REPLICAS' } as const;
+      const event = {
+        type: 'RequestRefused',
+        brokerId: 2,
+        api: 'Produce',
+        from,
+        topic: 'orders',
+        partition: 0,
+        error: 'NOT_ENOUGH_REPLICAS',
+      } as const;
       return { events: [{ id: 0, atUs: nowUs, host: 'b2', event }] };
     },
   );
@@ -353,13 +480,25 @@ test('[R13] a producer that is refused says that word whole, however narrow its 
 });
 
 test('the place of a replica that a broker does not have has no number below it, and says what it is', () => {
-  const without = ({ brokers }: View): Partial<View> => ({ brokers: brokers.map((broker) => ({ ...broker, replicas: [] })) });
+  const without = ({ brokers }: View): Partial<View> => ({
+    brokers: brokers.map((broker) => ({ ...broker, replicas: [] })),
+  });
   const { all } = draw(
     DESK,
     (layout) =>
       layout.cards
         .slice(1, 2)
-        .map((card) => <BrokerCard key={card.host} placed={card} card={layout.card} scale={1} focus="orders-0" form="wide" isInCrowd={false} />),
+        .map((card) => (
+          <BrokerCard
+            key={card.host}
+            placed={card}
+            card={layout.card}
+            scale={1}
+            focus="orders-0"
+            form="wide"
+            isInCrowd={false}
+          />
+        )),
     without,
   );
   expect(all('text').filter((text) => /^\d+$/.test(text.textContent))).toEqual([]);
@@ -368,7 +507,9 @@ test('the place of a replica that a broker does not have has no number below it,
 
 test('[R1] running, dead, paused, cut off, zombie and recovering differ by shape and by word, without any colour', () => {
   const cut = ['b1', 'b3'].map((a) => ({ a, b: 'b2', cut: 'both', slow: false }) as const);
-  const with2 = ({ brokers }: View, change: Partial<BrokerView>) => ({ brokers: brokers.map((one) => (one.host === 'b2' ? { ...one, ...change } : one)) });
+  const with2 = ({ brokers }: View, change: Partial<BrokerView>) => ({
+    brokers: brokers.map((one) => (one.host === 'b2' ? { ...one, ...change } : one)),
+  });
   const states: readonly (readonly [word: RegExp, change: (view: View) => Partial<View>])[] = [
     [/killed/, (view) => with2(view, { process: 'killed' })],
     [/paused/, (view) => with2(view, { process: 'paused' })],
@@ -378,13 +519,28 @@ test('[R1] running, dead, paused, cut off, zombie and recovering differ by shape
   ];
   const cardOf2 = (layout: StageLayout): ReactNode =>
     layout.cards.map((placed) =>
-      placed.host === 'b2' ? <BrokerCard key="b2" placed={placed} card={layout.card} scale={1} focus="orders-0" form="wide" isInCrowd={false} /> : null,
+      placed.host === 'b2' ? (
+        <BrokerCard
+          key="b2"
+          placed={placed}
+          card={layout.card}
+          scale={1}
+          focus="orders-0"
+          form="wide"
+          isInCrowd={false}
+        />
+      ) : null,
     );
   const seen = [() => ({}), ...states.map(([, change]) => change)].map((change) => {
     const { all } = draw(DESK, cardOf2, change);
-    const frame = all('[data-host] > g:first-child *').map((part) => ['d', 'x', 'stroke-dasharray'].map((name) => part.getAttribute(name)));
+    const frame = all('[data-host] > g:first-child *').map((part) =>
+      ['d', 'x', 'stroke-dasharray'].map((name) => part.getAttribute(name)),
+    );
     const head = all('[data-host] > g:nth-child(2) text').map((text) => text.textContent);
-    return { frame: JSON.stringify(frame), words: states.map(([word]) => word).filter((word) => word.test(head.join(' '))) };
+    return {
+      frame: JSON.stringify(frame),
+      words: states.map(([word]) => word).filter((word) => word.test(head.join(' '))),
+    };
   });
   expect(new Set(seen.map(({ frame }) => frame)).size).toBe(seen.length);
   expect(seen.map(({ words }) => words)).toEqual([[], ...states.map(([word]) => [word])]);

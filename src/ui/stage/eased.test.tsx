@@ -18,7 +18,12 @@ function newWater({ isMotionReduced = false, isCrowd = false }) {
   changeLook(store, { isCrowd });
   const tools = {
     playground: { store },
-    frames: createFrameLoop({ nowUs: () => 0, playing: () => false, request: (frame) => asked.push(frame), cancel: () => undefined }),
+    frames: createFrameLoop({
+      nowUs: () => 0,
+      playing: () => false,
+      request: (frame) => asked.push(frame),
+      cancel: () => undefined,
+    }),
   } as PageTools;
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const root = createRoot(svg);

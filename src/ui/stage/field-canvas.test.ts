@@ -7,9 +7,28 @@ import type { FieldPicture } from './field-painting.ts';
 import type { ToFieldWorker } from './field-worker.ts';
 
 const STAGE = { x: 0, y: 0, width: 800, height: 600 };
-const bar = (at: number, full = 0): FieldMark => ({ key: `t-${at}`, x: 10 * at, y: 10, width: 4, height: 32, look: 'isr', isDead: false, wet: 0, full });
+const bar = (at: number, full = 0): FieldMark => ({
+  key: `t-${at}`,
+  x: 10 * at,
+  y: 10,
+  width: 4,
+  height: 32,
+  look: 'isr',
+  isDead: false,
+  wet: 0,
+  full,
+});
 const PICTURE: FieldPicture = {
-  cards: [{ brokerId: 1, form: 'bars', marks: [0, 1, 2, 3, 4, 5].map((at) => bar(at)), chosen: undefined, frame: { x: 0, y: 0, scale: 1 }, box: STAGE }],
+  cards: [
+    {
+      brokerId: 1,
+      form: 'bars',
+      marks: [0, 1, 2, 3, 4, 5].map((at) => bar(at)),
+      chosen: undefined,
+      frame: { x: 0, y: 0, scale: 1 },
+      box: STAGE,
+    },
+  ],
   colors: Object.fromEntries(FIELD_TOKENS.map((name) => [name, name])) as FieldColors,
   ratio: 1,
 };
@@ -20,7 +39,10 @@ afterEach(() => void vi.unstubAllGlobals());
 /** A painted canvas. `paintedAt` tells where bars were painted on the page since it was last asked. */
 function painted() {
   const places = new Set<number>();
-  const context = new Proxy({}, { get: (_, name) => (name === 'fillRect' ? (x: number) => places.add(x) : () => undefined), set: () => true });
+  const context = new Proxy(
+    {},
+    { get: (_, name) => (name === 'fillRect' ? (x: number) => places.add(x) : () => undefined), set: () => true },
+  );
   const getContext = vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(context as never);
   const transfer = vi.spyOn(HTMLCanvasElement.prototype, 'transferControlToOffscreen').mockReturnValue({} as never);
   onTestFinished(() => [getContext, transfer].forEach((spy) => spy.mockRestore()));
@@ -65,7 +87,9 @@ test('[R21] the page paints what changes until the Worker shows its canvas, and 
   expect(paintedAt()).toEqual([]);
   expect([...layer.childNodes]).toEqual([lent]);
   expect(opacities()).toEqual(['']);
-  expect(workers.map(({ told }) => told)).toMatchObject([[{ picture: PICTURE }, { changes: CHANGES }, { changes: CHANGES }]]);
+  expect(workers.map(({ told }) => told)).toMatchObject([
+    [{ picture: PICTURE }, { changes: CHANGES }, { changes: CHANGES }],
+  ]);
 });
 
 test('[R21] a stage that moves is painted by the page at once, and a late answer of the Worker does not take that away', () => {

@@ -42,7 +42,10 @@ describe('a broker among many', () => {
   test('[R7] marks that are worked out from those before are the same as new ones, also where only another broker has got records', () => {
     const [first, second] = VIEW.brokers;
     if (first === undefined || second === undefined) throw new Error('expected two brokers');
-    const withSecond = (replicas: typeof second.replicas): typeof VIEW => ({ ...VIEW, brokers: VIEW.brokers.with(1, { ...second, replicas }) });
+    const withSecond = (replicas: typeof second.replicas): typeof VIEW => ({
+      ...VIEW,
+      brokers: VIEW.brokers.with(1, { ...second, replicas }),
+    });
     const before = { marks: marksOf(1), view: VIEW };
     const view = withSecond(second.replicas.map((one, i) => (i % 2 === 0 ? { ...one, logEndOffset: 9000 } : one)));
     const marks = marksSince(before, first, view);
@@ -58,7 +61,10 @@ describe('a broker among many', () => {
 
   test('[R7] is drawn low beside a longer replica, but not without its water, also when nobody leads', () => {
     const partitions = VIEW.partitions.map((row) => ({ ...row, leader: -1 }));
-    const brokers = VIEW.brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, logEndOffset: row.brokerId === 1 ? 100 : 500 })) }));
+    const brokers = VIEW.brokers.map((row) => ({
+      ...row,
+      replicas: row.replicas.map((one) => ({ ...one, logEndOffset: row.brokerId === 1 ? 100 : 500 })),
+    }));
     const [behind] = brokers;
     if (behind === undefined) throw new Error('expected a broker');
     const marks = fieldMarks(behind, fieldPlaces(FIELD, { brokerId: 1, partitions }), { ...VIEW, brokers, partitions });
@@ -67,7 +73,8 @@ describe('a broker among many', () => {
 
   test('[R7] a press reaches the mark under it, or the nearest when it is a little off', () => {
     const places = fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions });
-    for (const place of places) expect(placeAt(FIELD, places, { x: place.x + place.width / 2, y: place.y + 2 })?.key).toBe(place.key);
+    for (const place of places)
+      expect(placeAt(FIELD, places, { x: place.x + place.width / 2, y: place.y + 2 })?.key).toBe(place.key);
     expect(placeAt(FIELD, places, { x: -40, y: -40 })).toBeNull();
   });
 
@@ -75,7 +82,9 @@ describe('a broker among many', () => {
     const table = copyTable(VIEW.partitions);
     const copies = VIEW.partitions.reduce((sum, row) => sum + row.replicas.length - 1, 0);
     expect(table.pairs.reduce((sum, pair) => sum + pair.count, 0)).toBe(copies);
-    expect(table.pairs.filter((pair) => pair.behind > 0).map((pair) => pair.follower)).toEqual(expect.arrayContaining([4, 7]));
+    expect(table.pairs.filter((pair) => pair.behind > 0).map((pair) => pair.follower)).toEqual(
+      expect.arrayContaining([4, 7]),
+    );
     expect(table.of(1, 1)).toBeNull();
   });
 });

@@ -28,7 +28,10 @@ export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], vi
 }
 
 /** All cards ask the same. */
-const changesSince = new WeakMap<readonly BrokerView[], { readonly until: readonly BrokerView[]; readonly changed: ReadonlySet<string> | null }>();
+const changesSince = new WeakMap<
+  readonly BrokerView[],
+  { readonly until: readonly BrokerView[]; readonly changed: ReadonlySet<string> | null }
+>();
 
 /** The same as `fieldMarks`, from those of an earlier view with the same places: of hundreds, a few have changed. Null when more than replicas did. */
 export function marksSince(
@@ -37,7 +40,12 @@ export function marksSince(
   view: FieldView,
 ): FieldMark[] | null {
   const was = before.view.brokers.find(({ host }) => host === broker.host);
-  if (was === undefined || before.view.partitions !== view.partitions || brokerLook(was, before.view.truth) !== brokerLook(broker, view.truth)) return null;
+  if (
+    was === undefined ||
+    before.view.partitions !== view.partitions ||
+    brokerLook(was, before.view.truth) !== brokerLook(broker, view.truth)
+  )
+    return null;
   const known = changesSince.get(before.view.brokers);
   const changed = known?.until === view.brokers ? known.changed : changedPartitions(before.view.brokers, view.brokers);
   changesSince.set(before.view.brokers, { until: view.brokers, changed });
@@ -96,10 +104,12 @@ function marker(broker: BrokerView, view: FieldView): (place: Rect & { readonly 
     const partition = partitions.get(key);
     if (replica === undefined || partition === undefined) return null;
     let greatestEnd = replica.logEndOffset;
-    for (const brokerId of partition.replicas) greatestEnd = Math.max(greatestEnd, replicaOn(brokers.get(brokerId), key)?.logEndOffset ?? 0);
+    for (const brokerId of partition.replicas)
+      greatestEnd = Math.max(greatestEnd, replicaOn(brokers.get(brokerId), key)?.logEndOffset ?? 0);
     // A bar has no fold: it shows the newest records, and what is below them keeps one row.
     const base = windowBase(greatestEnd, ROWS, greatestEnd);
-    const shareOf = (offset: number): number => (offset > replica.logStartOffset ? Math.max(1, offset - base) / ROWS : 0);
+    const shareOf = (offset: number): number =>
+      offset > replica.logStartOffset ? Math.max(1, offset - base) / ROWS : 0;
     return {
       key,
       x,
@@ -122,7 +132,8 @@ export function changedMarks(before: readonly FieldMark[], now: readonly FieldMa
     const was = before[i];
     if (was === mark) continue;
     if (was?.key !== mark.key || was.x !== mark.x || was.y !== mark.y) return null;
-    if (was.look !== mark.look || was.isDead !== mark.isDead || was.wet !== mark.wet || was.full !== mark.full) changed.push(mark);
+    if (was.look !== mark.look || was.isDead !== mark.isDead || was.wet !== mark.wet || was.full !== mark.full)
+      changed.push(mark);
   }
   return changed;
 }

@@ -4,12 +4,26 @@ import type { FieldMark } from './field-marks.ts';
 import type { Pen } from './packet-painter.ts';
 
 /** The tokens that marks are painted in. */
-export const FIELD_TOKENS = ['well', 'water-1', 'surf', 'dry', 'dead', 'out', 'stale', 'leader-rim', 'accent', 'ink', 'bg'] as const;
+export const FIELD_TOKENS = [
+  'well',
+  'water-1',
+  'surf',
+  'dry',
+  'dead',
+  'out',
+  'stale',
+  'leader-rim',
+  'accent',
+  'ink',
+  'bg',
+] as const;
 export type FieldColors = Readonly<Record<(typeof FIELD_TOKENS)[number], string>>;
 
 /** Rectangles of one colour. Each is filled by itself: a path of hundreds takes several times as long. */
 type Layer = Rect[];
-type Layers = Readonly<Record<'ground' | 'water' | 'dry' | 'surface' | 'dead' | 'deadGaps' | 'out' | 'leader' | 'stale' | 'accent', Layer>>;
+type Layers = Readonly<
+  Record<'ground' | 'water' | 'dry' | 'surface' | 'dead' | 'deadGaps' | 'out' | 'leader' | 'stale' | 'accent', Layer>
+>;
 
 const ORDER = ['ground', 'water', 'dry', 'surface', 'dead', 'deadGaps', 'out', 'leader', 'stale', 'accent'] as const;
 const INKS: Readonly<Record<(typeof ORDER)[number], keyof FieldColors>> = {
@@ -40,7 +54,18 @@ export function paintField(
   field: Pick<ReplicaField, 'form'>,
   input: { readonly marks: readonly FieldMark[]; readonly frame: CardFrame; readonly colors: FieldColors },
 ): void {
-  const layers: Layers = { ground: [], water: [], dry: [], surface: [], dead: [], deadGaps: [], out: [], leader: [], stale: [], accent: [] };
+  const layers: Layers = {
+    ground: [],
+    water: [],
+    dry: [],
+    surface: [],
+    dead: [],
+    deadGaps: [],
+    out: [],
+    leader: [],
+    stale: [],
+    accent: [],
+  };
   for (const mark of input.marks) {
     if (field.form === 'cells') addCell(layers, mark);
     else addBar(layers, mark);
@@ -50,7 +75,8 @@ export function paintField(
     const rects = layers[name];
     if (rects.length === 0) continue;
     pen.fillStyle = input.colors[INKS[name]];
-    for (const rect of rects) pen.fillRect(x + rect.x * scale, y + rect.y * scale, rect.width * scale, rect.height * scale);
+    for (const rect of rects)
+      pen.fillRect(x + rect.x * scale, y + rect.y * scale, rect.width * scale, rect.height * scale);
   }
 }
 
@@ -72,7 +98,8 @@ function addBar(layers: Layers, mark: FieldMark): void {
   if (top < surface) layers.dry.push({ x, y: top, width, height: surface - top });
   if (mark.wet > 0) layers.surface.push({ x, y: surface, width, height: 1 });
   if (mark.look === 'out')
-    for (let stripe = foot - STRIPE; stripe >= Math.min(top, foot - 3 * STRIPE); stripe -= STRIPE) layers.out.push({ x, y: stripe, width, height: 1.3 });
+    for (let stripe = foot - STRIPE; stripe >= Math.min(top, foot - 3 * STRIPE); stripe -= STRIPE)
+      layers.out.push({ x, y: stripe, width, height: 1.3 });
   addCap(layers, mark);
 }
 
@@ -85,7 +112,11 @@ const CAP_HEIGHT = 5;
 
 function addCap(layers: Layers, { x, y, width, look, isDead }: FieldMark): void {
   if (look === 'leader') layers.leader.push({ x, y: y - CAP_HEIGHT, width, height: 3.5 });
-  else if (look === 'ghost') layers[isDead ? 'dead' : 'stale'].push({ x, y: y - CAP_HEIGHT, width, height: 1.2 }, { x, y: y - 2.8, width, height: 1.2 });
+  else if (look === 'ghost')
+    layers[isDead ? 'dead' : 'stale'].push(
+      { x, y: y - CAP_HEIGHT, width, height: 1.2 },
+      { x, y: y - 2.8, width, height: 1.2 },
+    );
   else if (look === 'out') layers.out.push({ x, y: y - 3, width, height: 1.5 });
   else if (look === 'coming' || look === 'going') layers.accent.push({ x, y: y - 4, width, height: 2 });
 }
@@ -121,7 +152,10 @@ function addCell(layers: Layers, mark: FieldMark): void {
 function frame(layer: Layer, { x, y, width, height }: Rect): void {
   const line = Math.max(0.8, width * 0.2);
   layer.push({ x, y, width, height: line }, { x, y: y + height - line, width, height: line });
-  layer.push({ x, y: y + line, width: line, height: height - 2 * line }, { x: x + width - line, y: y + line, width: line, height: height - 2 * line });
+  layer.push(
+    { x, y: y + line, width: line, height: height - 2 * line },
+    { x: x + width - line, y: y + line, width: line, height: height - 2 * line },
+  );
 }
 
 /** How wide the ring is, with its halo. */

@@ -2,7 +2,15 @@ import { overlaps, type Rect } from '../layout/geometry.ts';
 import type { ReplicaField } from '../layout/replica-field.ts';
 import { touchUp, type CanvasPen } from './canvas-parts.ts';
 import type { FieldMark } from './field-marks.ts';
-import { onStage, paintField, paintRing, RING_PIXELS, withCap, type CardFrame, type FieldColors } from './field-painter.ts';
+import {
+  onStage,
+  paintField,
+  paintRing,
+  RING_PIXELS,
+  withCap,
+  type CardFrame,
+  type FieldColors,
+} from './field-painter.ts';
 import type { Pen } from './packet-painter.ts';
 
 /** What is painted of a card, as data that a Worker can be sent. */
@@ -26,7 +34,8 @@ export interface FieldPicture {
 }
 
 /** A card anew, or those of its marks that look otherwise in their old places. */
-export type CardChange = { readonly card: CardPicture } | { readonly brokerId: number; readonly marks: readonly FieldMark[] };
+export type CardChange =
+  { readonly card: CardPicture } | { readonly brokerId: number; readonly marks: readonly FieldMark[] };
 
 export function paintCard(pen: Pen, { form, marks, chosen, frame }: CardPicture, colors: FieldColors): void {
   paintField(pen, { form }, { marks, frame, colors });
@@ -68,7 +77,8 @@ export class FieldPainting {
     if (card === undefined) throw new Error(`expected a painted card of broker ${change.brokerId}`);
     const { picture, marks } = card;
     for (const mark of change.marks) marks.set(mark.key, mark);
-    if (change.marks.length > marks.size * MOST_TOUCHED_UP) this.repaint(picture.box, { ...picture, marks: [...marks.values()] });
+    if (change.marks.length > marks.size * MOST_TOUCHED_UP)
+      this.repaint(picture.box, { ...picture, marks: [...marks.values()] });
     else for (const mark of change.marks) this.repaint(onStage(withCap(mark), picture.frame), around(card, mark));
   }
 
@@ -85,9 +95,11 @@ function kept(picture: CardPicture): KeptCard {
 function around({ picture, marks, neighbours }: KeptCard, mark: FieldMark): CardPicture {
   const { chosen, form, frame } = picture;
   const reach = grownBy(withCap(mark), NEIGHBOURS_PIXELS / frame.scale);
-  const keys = neighbours.get(mark.key) ?? picture.marks.filter((other) => overlaps(withCap(other), reach)).map(({ key }) => key);
+  const keys =
+    neighbours.get(mark.key) ?? picture.marks.filter((other) => overlaps(withCap(other), reach)).map(({ key }) => key);
   neighbours.set(mark.key, keys);
-  const isRinged = chosen !== undefined && overlaps(grownBy(ringAround(chosen, form), RING_PIXELS / frame.scale), reach);
+  const isRinged =
+    chosen !== undefined && overlaps(grownBy(ringAround(chosen, form), RING_PIXELS / frame.scale), reach);
   return { ...picture, marks: keys.flatMap((key) => marks.get(key) ?? []), chosen: isRinged ? chosen : undefined };
 }
 

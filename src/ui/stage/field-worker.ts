@@ -2,7 +2,8 @@ import { FieldPainting, type CardChange, type FieldPicture } from './field-paint
 
 /** Entry of the Worker that paints a crowd's replicas. It is given one canvas after another, and answers with the number of each once that is painted. */
 export type ToFieldWorker =
-  { readonly canvas: OffscreenCanvas; readonly picture: FieldPicture; readonly number: number } | { readonly changes: readonly CardChange[] };
+  | { readonly canvas: OffscreenCanvas; readonly picture: FieldPicture; readonly number: number }
+  | { readonly changes: readonly CardChange[] };
 
 let painting: FieldPainting | null = null;
 

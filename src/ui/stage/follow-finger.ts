@@ -13,11 +13,17 @@ interface Hands<Held> {
  * Carries by one finger on a stage that is whole, and gives what ends that. It goes by pointer events, as D3's zoom keeps the touches for itself; a second finger
  * makes it a pinch.
  */
-export function followFinger<Held>(element: HTMLElement, hold: (event: MouseEvent, load: Load) => Held, hands: { readonly current: Hands<Held> }): () => void {
+export function followFinger<Held>(
+  element: HTMLElement,
+  hold: (event: MouseEvent, load: Load) => Held,
+  hands: { readonly current: Hands<Held> },
+): () => void {
   const over = new AbortController();
   let grip: { readonly load: Load; readonly from: PointerEvent; held: Held | null } | null = null;
   const on = (type: `pointer${'down' | 'move' | 'up' | 'cancel'}`, listener: (event: PointerEvent) => void): void =>
-    element.addEventListener(type, (event) => (event.pointerType === 'touch' ? listener(event) : undefined), { signal: over.signal });
+    element.addEventListener(type, (event) => (event.pointerType === 'touch' ? listener(event) : undefined), {
+      signal: over.signal,
+    });
   const end = (held: Held | null): void => {
     if (grip !== null) hands.current.letGo(held);
     grip = null;

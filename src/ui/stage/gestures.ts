@@ -5,7 +5,11 @@ import type * as D3Gestures from './d3-gestures.ts';
 export type Gestures = typeof D3Gestures;
 
 /** Lets D3 listen to an element once its script is there; `listen` answers with what ends that. */
-export function useGestures(element: RefObject<HTMLElement | null>, listen: (d3: Gestures, element: HTMLElement) => () => void, anewFor: unknown): void {
+export function useGestures(
+  element: RefObject<HTMLElement | null>,
+  listen: (d3: Gestures, element: HTMLElement) => () => void,
+  anewFor: unknown,
+): void {
   const begin = useEffectEvent(listen);
   useEffect(() => {
     let end = (): void => undefined;

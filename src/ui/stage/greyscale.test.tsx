@@ -22,7 +22,10 @@ function alike<Look extends string>(looks: readonly Look[], draw: (look: Look) =
 }
 
 const BROKERS = Object.keys(STATE_INKS) as BrokerLook[];
-const REPLICAS = Object.keys({ leader: 0, ghost: 0, isr: 0, out: 0, coming: 0, going: 0 } satisfies Record<ReplicaLook, 0>) as ReplicaLook[];
+const REPLICAS = Object.keys({ leader: 0, ghost: 0, isr: 0, out: 0, coming: 0, going: 0 } satisfies Record<
+  ReplicaLook,
+  0
+>) as ReplicaLook[];
 
 test('[R1] without colour each state of a broker has a frame of its own, and a sign', () => {
   expect(alike(BROKERS, (look) => <CardFrame look={look} width={200} height={300} isSelected={false} />)).toEqual([]);

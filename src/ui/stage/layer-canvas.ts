@@ -44,7 +44,13 @@ export class LayerCanvas {
 }
 
 /** Colours by the names of their tokens, as they hold at an element. */
-export function readTokens<Name extends string>(element: Element, names: readonly Name[]): Readonly<Record<Name, string>> {
+export function readTokens<Name extends string>(
+  element: Element,
+  names: readonly Name[],
+): Readonly<Record<Name, string>> {
   const style = getComputedStyle(element);
-  return Object.fromEntries(names.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])) as Record<Name, string>;
+  return Object.fromEntries(names.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])) as Record<
+    Name,
+    string
+  >;
 }

@@ -22,28 +22,40 @@ async function mount(
   const { store, all } = mountPart(fixture, part, { input: size, change, language: 'en' });
   // The page hears that its words have come.
   await act(() => Promise.resolve());
-  return { store, all, shown: (selector: string) => all(`${selector} text`).map((text) => text.firstChild?.textContent) };
+  return {
+    store,
+    all,
+    shown: (selector: string) => all(`${selector} text`).map((text) => text.firstChild?.textContent),
+  };
 }
 
 const cards = ({ cards: all, card }: StageLayout): ReactNode =>
-  all.map((placed) => <BrokerCard key={placed.host} placed={placed} card={card} scale={1} focus="orders-0" form="wide" isInCrowd />);
+  all.map((placed) => (
+    <BrokerCard key={placed.host} placed={placed} card={card} scale={1} focus="orders-0" form="wide" isInCrowd />
+  ));
 
 const numberOf = (element: Element | undefined, name: string): number => Number(element?.getAttribute(name) ?? NaN);
 
 test('a button that counts hidden clients has one plus', async () => {
-  const { shown } = await mount('failover', () => <AddButton box={{ x: 0, y: 0, width: 124, height: 34 }} dialog="addProducer" text="producer" more={1} />);
+  const { shown } = await mount('failover', () => (
+    <AddButton box={{ x: 0, y: 0, width: 124, height: 34 }} dialog="addProducer" text="producer" more={1} />
+  ));
   expect(shown('svg')).toEqual(['1 more']);
 });
 
 test('[R1] on a phone each of eight brokers that is not well says so in a word, once', async () => {
   const { shown } = await mount(STATES, cards);
-  const said = [2, 3, 4, 5, 6, 8].map((id) => shown(`[data-host=b${id}] > .pressable:not([data-field])`).filter((text) => /[a-z]/.test(text ?? '')));
+  const said = [2, 3, 4, 5, 6, 8].map((id) =>
+    shown(`[data-host=b${id}] > .pressable:not([data-field])`).filter((text) => /[a-z]/.test(text ?? '')),
+  );
   expect(said).toEqual([['killed'], ['paused'], ['cut off'], ['zombie'], ['recovering'], ['killed']]);
 });
 
 test('[R7] the outline of a field stays clear of the names of its topics', async () => {
   const { all } = await mount(STATES, cards);
-  expect(numberOf(all('[data-field] text')[0], 'x') - numberOf(all('[data-field] .hit')[0], 'x')).toBeGreaterThanOrEqual(3);
+  expect(
+    numberOf(all('[data-field] text')[0], 'x') - numberOf(all('[data-field] .hit')[0], 'x'),
+  ).toBeGreaterThanOrEqual(3);
 });
 
 test('[R19] a click gives a field the focus, so that the arrow keys go on from there', async () => {
@@ -72,7 +84,9 @@ test('[R14] in a phone’s full line of clients, names that fit are whole', asyn
       producers: producers.slice(0, 1).map((row) => ({ ...row, host: 'p', name: 'producer1' })),
       consumers: consumers
         .slice(0, 1)
-        .flatMap((row) => ['coop-1', 'warehouse', 'a-very-long-name', 'consumer-4'].map((name) => ({ ...row, host: name, name }))),
+        .flatMap((row) =>
+          ['coop-1', 'warehouse', 'a-very-long-name', 'consumer-4'].map((name) => ({ ...row, host: name, name })),
+        ),
     }),
   });
   expect(shown('[data-host=p]')).toContain('producer1');

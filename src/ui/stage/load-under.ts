@@ -18,6 +18,9 @@ export function loadUnder(target: Element, at: Point | null, { field, partitions
   const hit = target.closest('[data-field]')?.querySelector('.hit') ?? null;
   if (hit === null || field === null) return { kind: 'cable', host };
   const places = fieldPlaces(field, { brokerId: Number(host.slice(1)), partitions });
-  const place = at === null ? places.find((one) => one.key === focus) : placeAt(field, places, pointIn(field, hit.getBoundingClientRect(), at));
+  const place =
+    at === null
+      ? places.find((one) => one.key === focus)
+      : placeAt(field, places, pointIn(field, hit.getBoundingClientRect(), at));
   return place === undefined || place === null ? { kind: 'cable', host } : { kind: 'replica', host, key: place.key };
 }

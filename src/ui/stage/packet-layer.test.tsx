@@ -27,7 +27,10 @@ beforeEach(async () => {
 
 /** A page on which messages are on their way. */
 function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
-  const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+  const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), {
+    language: 'en',
+    theme: 'dark',
+  });
   const queue: (() => void)[] = [];
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
@@ -57,7 +60,8 @@ test('[R6] a packet is found where it is painted, and nowhere once none are pain
   const layout = layoutStage({ ...SIZE, focus: null, ...castKeeper()(playground.store.getState()) });
   const hitTest = Object.assign(createRef<PacketHitTest>(), { current: () => null });
   const isHit = (): boolean => {
-    for (let x = 0; x < SIZE.width; x += 4) for (let y = 0; y < SIZE.height; y += 4) if (hitTest.current({ x, y }) !== null) return true;
+    for (let x = 0; x < SIZE.width; x += 4)
+      for (let y = 0; y < SIZE.height; y += 4) if (hitTest.current({ x, y }) !== null) return true;
     return false;
   };
   show(<PacketLayer layout={layout} hitTest={hitTest} zoom={{ current: { k: 1, x: 0, y: 0 } }} />);
@@ -70,7 +74,10 @@ test('a saved picture is of the open future, also while another one stands besid
   const { playground, packets, place, root, show } = page();
   const { paint } = packets;
   const { view, time } = playground.store.getState();
-  playground.store.setState({ compared: { view, differences: [], hosts: new Set() }, time: { ...time, comparedWith: 1 } });
+  playground.store.setState({
+    compared: { view, differences: [], hosts: new Set() },
+    time: { ...time, comparedWith: 1 },
+  });
   show(<OtherFuture />);
   expect(place.querySelector('.sprites path')).not.toBeNull();
   expect(packets.paint).toBe(paint);
@@ -84,7 +91,9 @@ test.each([
   const { place, root, show } = page(`cluster:brokers=12,replicas=${replicas}`);
   show(<Stage />);
   const drawn = place.querySelectorAll('.sprites[aria-hidden] > *');
-  expect(Array.from(drawn, ({ localName }) => localName)).toEqual(surface === 'svg' ? Array.from({ length: 12 }, () => 'svg') : ['canvas']);
+  expect(Array.from(drawn, ({ localName }) => localName)).toEqual(
+    surface === 'svg' ? Array.from({ length: 12 }, () => 'svg') : ['canvas'],
+  );
   expect(place.querySelector('.sprites[aria-hidden] path') !== null).toBe(surface === 'svg');
   act(() => root.unmount());
 });

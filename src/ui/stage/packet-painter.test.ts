@@ -35,7 +35,12 @@ function message(change: Partial<MessageView>): MessageView {
   };
 }
 
-function at(messages: readonly MessageView[], nowUs: number, still = false, { stage } = en): ReturnType<typeof packetsAt> {
+function at(
+  messages: readonly MessageView[],
+  nowUs: number,
+  still = false,
+  { stage } = en,
+): ReturnType<typeof packetsAt> {
   return packetsAt({ layout: LAYOUT, messages, nowUs, routes: routeCache(LAYOUT), still, words: stage.tag });
 }
 
@@ -72,8 +77,15 @@ describe('packets of a frame', () => {
   });
 
   test('[R5] a tag speaks the reader’s language, and calls an empty answer so', () => {
-    const messages = ['LeaderAndIsr epoch 1', 'UpdateMetadata refused', 'HW', 'HW 4'].map((label) => message({ label }));
-    expect(at(messages, 1500, false, ko).map(({ text }) => text)).toEqual(['LeaderAndIsr 에포크 1', 'UpdateMetadata 거부됨', '빈 응답', 'HW 4']);
+    const messages = ['LeaderAndIsr epoch 1', 'UpdateMetadata refused', 'HW', 'HW 4'].map((label) =>
+      message({ label }),
+    );
+    expect(at(messages, 1500, false, ko).map(({ text }) => text)).toEqual([
+      'LeaderAndIsr 에포크 1',
+      'UpdateMetadata 거부됨',
+      '빈 응답',
+      'HW 4',
+    ]);
   });
 
   test('[R5] a message whose way is not on the stage is not drawn', () => {
@@ -82,7 +94,14 @@ describe('packets of a frame', () => {
 
   test('[R5] on a phone only traffic with the leader in focus has a tag, one a lane, and it keeps it', () => {
     const far = { from: 'b3', to: 'b1' };
-    const packets = at([message({ id: 1, from: 'b1', to: 'b2' }), message({ id: 2, ...far }), message({ id: 3, ...far, sentUs: 1600, arrivesUs: 2000 })], 1700);
+    const packets = at(
+      [
+        message({ id: 1, from: 'b1', to: 'b2' }),
+        message({ id: 2, ...far }),
+        message({ id: 3, ...far, sentUs: 1600, arrivesUs: 2000 }),
+      ],
+      1700,
+    );
     const tagged = (before: ReadonlyMap<number, 'right'>, leaders: readonly string[] | null) =>
       tagsFor(packets, before, roughMeasure, { leaders }).map((tag) => tag.id);
     expect(tagged(new Map(), null)).toEqual([1, 2, 3]);

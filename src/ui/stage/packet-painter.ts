@@ -81,7 +81,13 @@ export function packetsAt(input: PacketsInput): DrawnPacket[] {
     if (route === null) continue;
     const progress = message.held ? HELD_AT : input.still ? stillAt(message, route) : progressOf(message, input.nowUs);
     const along = progress * route.track.length;
-    drawn.push({ message, route, along, at: pointAlong(route.track, along), text: rememberedTagText(message, input.words) });
+    drawn.push({
+      message,
+      route,
+      along,
+      at: pointAlong(route.track, along),
+      text: rememberedTagText(message, input.words),
+    });
   }
   return drawn;
 }
@@ -116,9 +122,18 @@ function concernsLeaders({ kind, answer, from, to }: MessageView, leaders: reado
 }
 
 /** A phone shows one partition, so it leaves out the records and fetches of brokers that do not lead it, unless they are stuck or refused. */
-export function messagesInFocus(messages: readonly MessageView[], leaders: readonly string[] | null): readonly MessageView[] {
+export function messagesInFocus(
+  messages: readonly MessageView[],
+  leaders: readonly string[] | null,
+): readonly MessageView[] {
   if (leaders === null) return messages;
-  return messages.filter((one) => (one.api !== 'Fetch' && one.api !== 'Produce') || one.held || one.label === 'refused' || concernsLeaders(one, leaders));
+  return messages.filter(
+    (one) =>
+      (one.api !== 'Fetch' && one.api !== 'Produce') ||
+      one.held ||
+      one.label === 'refused' ||
+      concernsLeaders(one, leaders),
+  );
 }
 
 export interface TagSetting {
@@ -168,7 +183,11 @@ export function paintPacket(context: Pen, packet: DrawnPacket, colors: PacketCol
 }
 
 /** The tail points where it came from, thinner and fainter with distance. */
-function paintTail(context: Pen, packet: DrawnPacket, { color, steps }: { readonly color: string; readonly steps: number }): void {
+function paintTail(
+  context: Pen,
+  packet: DrawnPacket,
+  { color, steps }: { readonly color: string; readonly steps: number },
+): void {
   const tail = Math.min(TAIL_PIXELS, packet.along);
   context.strokeStyle = color;
   context.lineCap = 'round';
@@ -222,7 +241,10 @@ function paintShape(context: Pen, packet: { kind: MessageKind; at: Point; color:
   context.stroke();
 }
 
-export function paintTag(context: Pen, input: { tag: PlacedTag; message: MessageView; text: string; colors: PacketColors }): void {
+export function paintTag(
+  context: Pen,
+  input: { tag: PlacedTag; message: MessageView; text: string; colors: PacketColors },
+): void {
   const { rect } = input.tag;
   const color = input.message.held ? input.colors.dead : colorOf(input.message.kind, input.colors);
   context.beginPath();
@@ -244,7 +266,11 @@ function colorOf(kind: MessageKind, colors: PacketColors): string {
 const REACH = 12;
 
 /** The packet under a point, the nearest first; for a press. */
-export function packetUnder(packets: readonly DrawnPacket[], tags: readonly PlacedTag[], at: Point): MessageView | null {
+export function packetUnder(
+  packets: readonly DrawnPacket[],
+  tags: readonly PlacedTag[],
+  at: Point,
+): MessageView | null {
   const tagged = tags.find((tag) => holds(tag.rect, at));
   if (tagged !== undefined) return packets.find((packet) => packet.message.id === tagged.id)?.message ?? null;
   let nearest: DrawnPacket | null = null;

@@ -3,7 +3,16 @@ import type { Size } from '../interactions/use-size.ts';
 import type { PlacedTag } from '../layout/tag-placement.ts';
 import { pointAlong } from '../layout/track.ts';
 import { LayerCanvas } from './layer-canvas.ts';
-import { paintPacket, paintTag, TAG_TEXT, TAIL_PIXELS, tailAmong, type DrawnPacket, type PacketColors, type Pen } from './packet-painter.ts';
+import {
+  paintPacket,
+  paintTag,
+  TAG_TEXT,
+  TAIL_PIXELS,
+  tailAmong,
+  type DrawnPacket,
+  type PacketColors,
+  type Pen,
+} from './packet-painter.ts';
 import { MOST_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
 
 /** The messages of one frame. */

@@ -26,7 +26,13 @@ beforeEach(() => {
 function packet(id: number, along: number): DrawnPacket {
   const [message] = fixtureMessages('failover', FIXTURE_NOW_US, FIXTURE_NOW_US);
   if (message === undefined) throw new Error('expected a message');
-  return { message: { ...message, id }, route: { track: TRACK, tag: 'none', tagRoom: STAGE }, text: '', along, at: pointAlong(TRACK, along) };
+  return {
+    message: { ...message, id },
+    route: { track: TRACK, tag: 'none', tagRoom: STAGE },
+    text: '',
+    along,
+    at: pointAlong(TRACK, along),
+  };
 }
 
 /** Shows a frame, and says where the drawings stand that show something, what they show, and how many packets were painted on a canvas. */
@@ -40,7 +46,9 @@ function newLayer() {
     return {
       places: shown.map(({ style }) => style.transform),
       drawn: shown.map((svg) =>
-        Array.from(svg.querySelectorAll('path'), ({ attributes }) => Object.fromEntries(Array.from(attributes, (one) => [one.name, one.value]))),
+        Array.from(svg.querySelectorAll('path'), ({ attributes }) =>
+          Object.fromEntries(Array.from(attributes, (one) => [one.name, one.value])),
+        ),
       ),
       inSvg: layer.querySelectorAll('path:not([fill=none])').length,
       onCanvas: fill.mock.calls.length,
@@ -64,7 +72,10 @@ test('[R11] a packet that has arrived is gone, and leaves nothing of itself to t
   const show = newLayer();
   show([packet(1, 100), packet(2, 200)]);
   expect(show([packet(2, 200)]).places).toEqual(['translate(152px, 52px)']);
-  expect(show([packet(2, 200), packet(3, 48)])).toMatchObject({ places: ['translate(0px, 52px)', 'translate(152px, 52px)'], elements: ['svg', 'svg'] });
+  expect(show([packet(2, 200), packet(3, 48)])).toMatchObject({
+    places: ['translate(0px, 52px)', 'translate(152px, 52px)'],
+    elements: ['svg', 'svg'],
+  });
   const held = { ...packet(4, 90), message: { ...packet(4, 90).message, held: true } };
   expect(show([held]).drawn).toEqual(newLayer()([held]).drawn);
 });

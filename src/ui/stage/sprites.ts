@@ -40,7 +40,8 @@ export class SpritePool {
   show(sprites: readonly Sprite[]): void {
     for (const slot of this.slots) if (!sprites.some(({ id }) => id === slot.id)) slot.id = null;
     for (const sprite of sprites) place(this.slotFor(sprite), sprite);
-    for (const slot of this.slots.filter(({ id, marks }) => id === null && marks.length > 0)) draw(slot, { look: null, marks: [] });
+    for (const slot of this.slots.filter(({ id, marks }) => id === null && marks.length > 0))
+      draw(slot, { look: null, marks: [] });
   }
 
   private slotFor({ id }: Sprite): Slot {
@@ -76,7 +77,8 @@ function draw(slot: Slot, { look, marks }: Pick<Slot, 'look' | 'marks'>): void {
     const element = isKept ? old : document.createElementNS(SVG, tag);
     const had = isKept ? before.attributes : {};
     for (const name of Object.keys(had)) if (!(name in attributes)) element.removeAttribute(name);
-    for (const [name, value] of Object.entries(attributes)) if (had[name] !== value) element.setAttribute(name, String(value));
+    for (const [name, value] of Object.entries(attributes))
+      if (had[name] !== value) element.setAttribute(name, String(value));
     if (tag === 'text' && element.textContent !== text) element.textContent = text;
     if (old === undefined) group.append(element);
     else if (!isKept) old.replaceWith(element);

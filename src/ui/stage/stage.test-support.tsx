@@ -22,9 +22,16 @@ interface Setting {
 }
 
 /** A part of a fixture's stage, which can be pressed until the test ends. */
-export function mountPart(fixture: Parameters<typeof fixtureSession>[0], part: (layout: StageLayout) => ReactNode, { input, change, language }: Setting) {
+export function mountPart(
+  fixture: Parameters<typeof fixtureSession>[0],
+  part: (layout: StageLayout) => ReactNode,
+  { input, change, language }: Setting,
+) {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  const playground = startPlayground(fixtureSession(fixture, { nowMs: () => 0, everyFrame: () => () => undefined }), { language, theme: 'dark' });
+  const playground = startPlayground(fixtureSession(fixture, { nowMs: () => 0, everyFrame: () => () => undefined }), {
+    language,
+    theme: 'dark',
+  });
   playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
   const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
   const layout = layoutStage({ focus: 'orders-0', ...castKeeper()(playground.store.getState()), ...input });
@@ -44,5 +51,11 @@ export function mountPart(fixture: Parameters<typeof fixtureSession>[0], part: (
     holder.remove();
   };
   onTestFinished(unmount);
-  return { store: playground.store, layout, holder, unmount, all: (selector: string): Element[] => [...holder.querySelectorAll(selector)] };
+  return {
+    store: playground.store,
+    layout,
+    holder,
+    unmount,
+    all: (selector: string): Element[] => [...holder.querySelectorAll(selector)],
+  };
 }

@@ -14,7 +14,11 @@ export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
   /** Rectangles of one colour that follow one another are one path. */
   let rectangles: SvgMark | null = null;
   const add = (tag: SvgMark['tag'], attributes: SvgMark['attributes'], text = ''): SvgMark => {
-    const mark = { tag, attributes: pen.globalAlpha === 1 ? attributes : { ...attributes, opacity: rounded(pen.globalAlpha) }, text };
+    const mark = {
+      tag,
+      attributes: pen.globalAlpha === 1 ? attributes : { ...attributes, opacity: rounded(pen.globalAlpha) },
+      text,
+    };
     marks.push(mark);
     return mark;
   };
@@ -33,7 +37,8 @@ export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
     bezierCurveTo: (...points) => (path += `C${points.map(rounded).join(' ')}`),
     arc: (x, y, radius, from, to) => {
       // Two halves, as an arc of SVG cannot end where it begins.
-      const at = (angle: number): string => `${rounded(x + radius * Math.cos(angle))} ${rounded(y + radius * Math.sin(angle))}`;
+      const at = (angle: number): string =>
+        `${rounded(x + radius * Math.cos(angle))} ${rounded(y + radius * Math.sin(angle))}`;
       const r = rounded(radius);
       path += `${path === '' ? 'M' : 'L'}${at(from)}A${r} ${r} 0 0 1 ${at((from + to) / 2)}A${r} ${r} 0 0 1 ${at(to)}`;
     },
@@ -44,13 +49,22 @@ export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
     },
     fillRect: (x, y, width, height) => {
       const fill = colorOf(pen.fillStyle);
-      if (rectangles === null || rectangles !== marks.at(-1) || rectangles.attributes['fill'] !== fill) rectangles = add('path', { d: '', fill });
-      rectangles.attributes['d'] += `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
+      if (rectangles === null || rectangles !== marks.at(-1) || rectangles.attributes['fill'] !== fill)
+        rectangles = add('path', { d: '', fill });
+      rectangles.attributes['d'] +=
+        `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
     },
     fill: () => add('path', { d: path, fill: colorOf(pen.fillStyle) }),
     stroke: () =>
-      add('path', { d: path, fill: 'none', stroke: colorOf(pen.strokeStyle), 'stroke-width': rounded(pen.lineWidth), 'stroke-linecap': pen.lineCap }),
-    fillText: (text, x, y) => add('text', { x: rounded(x), y: rounded(y), fill: colorOf(pen.fillStyle), ...fontOf(pen.font) }, text),
+      add('path', {
+        d: path,
+        fill: 'none',
+        stroke: colorOf(pen.strokeStyle),
+        'stroke-width': rounded(pen.lineWidth),
+        'stroke-linecap': pen.lineCap,
+      }),
+    fillText: (text, x, y) =>
+      add('text', { x: rounded(x), y: rounded(y), fill: colorOf(pen.fillStyle), ...fontOf(pen.font) }, text),
   };
   paint(pen);
   return marks;

@@ -30,7 +30,10 @@ const CARRY_KEY = 'm';
  * Dragging from one machine to another, by D3; or M on a machine or partition, then Tab to another machine and Enter. A finger carries too while all of
  * the stage is in sight; once it is not, a finger moves the stage.
  */
-export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target: Element, at: Point | null) => Load | null): Carry {
+export function useCarry(
+  layers: RefObject<HTMLElement | null>,
+  loadAt: (target: Element, at: Point | null) => Load | null,
+): Carry {
   const { playground } = usePage();
   const send = useSend();
   const [carrying, setCarrying] = useState<Carrying | null>(null);
@@ -40,7 +43,8 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
     const { command } = dropOn(playground.store.getState().view, held.load, held.over);
     if (command !== null) send([command]);
   };
-  const subjectOf = (event: MouseEvent): Load | null => (event.target instanceof Element && isGrip(event.target) ? loadAt(event.target, placeOf(event)) : null);
+  const subjectOf = (event: MouseEvent): Load | null =>
+    event.target instanceof Element && isGrip(event.target) ? loadAt(event.target, placeOf(event)) : null;
   const current = useRef({ subjectOf, letGo });
   useEffect(() => {
     current.current = { subjectOf, letGo };
@@ -68,7 +72,8 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
         })
         .on('drag', ({ sourceEvent, subject }: { readonly sourceEvent: MouseEvent; readonly subject: Load }) => {
           const at = placeOf(sourceEvent);
-          if (held !== null || Math.hypot(at.x - start.x, at.y - start.y) > CLICK_PIXELS) held = hold(sourceEvent, subject);
+          if (held !== null || Math.hypot(at.x - start.x, at.y - start.y) > CLICK_PIXELS)
+            held = hold(sourceEvent, subject);
         })
         .on('end', () => current.current.letGo(held));
       const selection = d3.select(element).call(drag);
@@ -93,7 +98,12 @@ export function useCarry(layers: RefObject<HTMLElement | null>, loadAt: (target:
     event.stopPropagation();
   };
   const onFocusCapture = (event: FocusEvent): void => {
-    if (carrying?.by === 'keys') setCarrying({ ...carrying, over: hostOf(event.target, carrying.load), at: middleOf(event.target, event.currentTarget) });
+    if (carrying?.by === 'keys')
+      setCarrying({
+        ...carrying,
+        over: hostOf(event.target, carrying.load),
+        at: middleOf(event.target, event.currentTarget),
+      });
   };
   return { carrying, onKeyDownCapture, onFocusCapture };
 }

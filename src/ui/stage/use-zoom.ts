@@ -47,7 +47,8 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
         })
         .on('end', () => setSettled(live.current));
       const selection = d3.select(element).call(zoom).on('dblclick.zoom', null);
-      const move = ({ k, x, y }: Zoom): void => zoom.transform(d3.select(element), d3.zoomIdentity.translate(x * enlarged, y * enlarged).scale(k));
+      const move = ({ k, x, y }: Zoom): void =>
+        zoom.transform(d3.select(element), d3.zoomIdentity.translate(x * enlarged, y * enlarged).scale(k));
       moveTo.current = move;
       if (live.current.k > 1) move(within(live.current, size));
       return () => {

@@ -38,5 +38,7 @@ test('[R20] steps from the whole stage keep the waterline of the leader’s wide
 test('[R20] whoever has moved the stage elsewhere, or has no partition in focus, zooms into the middle', () => {
   const moved = movedBy(steppedZoom(WHOLE, 2, { view, layout, input }), { x: 80, y: 0 }, layout);
   expect(steppedZoom(moved, 1.5, { view, layout, input })).toEqual(zoomedBy(moved, 1.5, layout));
-  expect(steppedZoom(WHOLE, 1.5, { view, layout, input: { ...input, focus: null } })).toEqual(zoomedBy(WHOLE, 1.5, layout));
+  expect(steppedZoom(WHOLE, 1.5, { view, layout, input: { ...input, focus: null } })).toEqual(
+    zoomedBy(WHOLE, 1.5, layout),
+  );
 });

@@ -32,10 +32,20 @@ function waterline({ view, layout, input }: Scene, k: number): Point | null {
   if (placed === undefined) return null;
   const { card, scale } = shownCard(layout, input, k);
   const slot = card.slots.find(({ key }) => key === input.focus);
-  const replica = view.brokers.find(({ brokerId }) => brokerId === leader)?.replicas.find(({ key }) => key === input.focus);
-  if (slot === undefined || replica === undefined) return { x: placed.x + placed.width / 2, y: placed.y + placed.height / 2 };
-  const shared = tankWindow(greatestOf(view.brokers, slot.key, 'logEndOffset'), card.rows, greatestOf(view.brokers, slot.key, 'highWatermark'));
+  const replica = view.brokers
+    .find(({ brokerId }) => brokerId === leader)
+    ?.replicas.find(({ key }) => key === input.focus);
+  if (slot === undefined || replica === undefined)
+    return { x: placed.x + placed.width / 2, y: placed.y + placed.height / 2 };
+  const shared = tankWindow(
+    greatestOf(view.brokers, slot.key, 'logEndOffset'),
+    card.rows,
+    greatestOf(view.brokers, slot.key, 'highWatermark'),
+  );
   const window = ownWindow(shared, replica);
   const wet = Math.max(0, levelOf(window, replica.highWatermark) - window.base) / window.rows;
-  return { x: placed.x + ((slot.x + slot.width) * scale) / k, y: placed.y + ((slot.top + slot.height * (1 - wet)) * scale) / k };
+  return {
+    x: placed.x + ((slot.x + slot.width) * scale) / k,
+    y: placed.y + ((slot.top + slot.height * (1 - wet)) * scale) / k,
+  };
 }

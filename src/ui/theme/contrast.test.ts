@@ -82,7 +82,23 @@ const APART = [
 const LEAST_APART = 15;
 
 const GROUNDS = ['bg', 'bg-2', 'card', 'well', 'raised'];
-const TEXTS = ['ink', 'ink-2', 'ink-3', 'fetch', 'produce', 'isr', 'out', 'stale', 'control', 'dirty', 'accent', 'e1', 'e2', 'e3', 'e4'];
+const TEXTS = [
+  'ink',
+  'ink-2',
+  'ink-3',
+  'fetch',
+  'produce',
+  'isr',
+  'out',
+  'stale',
+  'control',
+  'dirty',
+  'accent',
+  'e1',
+  'e2',
+  'e3',
+  'e4',
+];
 const MARKS = ['dirty', 'disk', 'out', 'isr', 'dry', 'dead', 'surf', 'leader-rim', 'focus'];
 
 describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => {
@@ -108,19 +124,24 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
     expect(contrast(tokens.get('leader-rim') ?? '#000000', tokens.get('water-1') ?? '#000000')).toBeGreaterThan(1.8);
   });
 
-  test.each(['protanopia', 'deuteranopia', 'tritanopia'] as const)('[R5] what stands side by side stays apart with %s', (blindness) => {
-    const close = APART.flatMap(([a, b]) => {
-      const [first, second] = [a, b].map((name) => lab(tokens.get(name) ?? '#000000', BLINDNESS[blindness]));
-      const distance = Math.hypot(...(first ?? []).map((value, i) => value - (second?.[i] ?? 0)));
-      return distance >= LEAST_APART ? [] : [`${a} and ${b}: ${distance.toFixed(1)}`];
-    });
-    expect(close).toEqual([]);
-  });
+  test.each(['protanopia', 'deuteranopia', 'tritanopia'] as const)(
+    '[R5] what stands side by side stays apart with %s',
+    (blindness) => {
+      const close = APART.flatMap(([a, b]) => {
+        const [first, second] = [a, b].map((name) => lab(tokens.get(name) ?? '#000000', BLINDNESS[blindness]));
+        const distance = Math.hypot(...(first ?? []).map((value, i) => value - (second?.[i] ?? 0)));
+        return distance >= LEAST_APART ? [] : [`${a} and ${b}: ${distance.toFixed(1)}`];
+      });
+      expect(close).toEqual([]);
+    },
+  );
 
   test('[R25] in projector mode all running text has 7 to 1', () => {
     const css = readFileSync(new URL('./projector.css', import.meta.url), 'utf8');
     const block = css.split('}')[theme === 'dark' ? 0 : 1] ?? '';
-    const louder = new Map([...block.matchAll(/--([\w-]+): (#[0-9a-f]{6});/g)].map(([, name = '', color = '']) => [name, color]));
+    const louder = new Map(
+      [...block.matchAll(/--([\w-]+): (#[0-9a-f]{6});/g)].map(([, name = '', color = '']) => [name, color]),
+    );
     const faint = ['ink-2', 'ink-3'].flatMap((name) =>
       GROUNDS.filter((ground) => contrast(louder.get(name) ?? '#808080', tokens.get(ground) ?? '#808080') < 7),
     );

@@ -10,6 +10,8 @@ export function inReaderUnits(css: string): string {
       // Zoom would enlarge a share of the window beyond the window.
       .replace(/\b[\d.]+[dsl]?v(?:w|h|min|max)\b/g, 'calc($& / var(--enlarged))')
       // What the browser has enlarged already must not grow twice.
-      .replace(/(?<![\w-])(?:font|font-size|line-height):[^;}]*/g, (rule) => rule.replace(/[\d.]+px/g, 'calc($& / var(--text-zoom))'))
+      .replace(/(?<![\w-])(?:font|font-size|line-height):[^;}]*/g, (rule) =>
+        rule.replace(/[\d.]+px/g, 'calc($& / var(--text-zoom))'),
+      )
   );
 }

@@ -7,14 +7,18 @@ const UI = new URL('../', import.meta.url);
 function found(files: RegExp, pattern: RegExp): readonly string[] {
   return readdirSync(UI, { recursive: true, encoding: 'utf8' })
     .filter((file) => files.test(file) && !file.includes('.test.'))
-    .flatMap((file) => [...readFileSync(new URL(file, UI), 'utf8').matchAll(pattern)].map(([text]) => `${file}: ${text}`));
+    .flatMap((file) =>
+      [...readFileSync(new URL(file, UI), 'utf8').matchAll(pattern)].map(([text]) => `${file}: ${text}`),
+    );
 }
 
 test('nothing blinks: no animation repeats, and none goes there and back', () => {
   const animations = found(/\.css$/, /\banimation(?:-iteration-count|-direction)?:[^;]*/g);
   expect(animations).not.toEqual([]);
   // A number without a unit counts the repetitions.
-  expect(animations.filter((rule) => /infinite|alternate|\s[\d.]+(?:\s|$)/.test(rule.replace(/\(.*?\)/g, '')))).toEqual([]);
+  expect(animations.filter((rule) => /infinite|alternate|\s[\d.]+(?:\s|$)/.test(rule.replace(/\(.*?\)/g, '')))).toEqual(
+    [],
+  );
   const keyframes = found(/\.css$/, /@keyframes[^]*?\n\}/g);
   expect(keyframes.filter((rule) => (rule.match(/\b(?:from|to|[\d.]+%)\s*[,{]/g) ?? []).length > 2)).toEqual([]);
   expect(found(/\.tsx?$/, /\biterations:|\banimation(?:IterationCount)?: ['`]|<animate/g)).toEqual([]);

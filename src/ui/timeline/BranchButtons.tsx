@@ -13,8 +13,22 @@ export function BranchButtons() {
   if (!session.can.seek) return null;
   return (
     <>
-      <IconButton icon="undo" label={words.time.undo} isOff={isOff || !canUndo} onPress={() => session.undo()} className="undo" keys="Control+Z" />
-      <IconButton icon="redo" label={words.time.redo} isOff={isOff || !canRedo} onPress={() => session.redo()} className="undo" keys="Control+Shift+Z" />
+      <IconButton
+        icon="undo"
+        label={words.time.undo}
+        isOff={isOff || !canUndo}
+        onPress={() => session.undo()}
+        className="undo"
+        keys="Control+Z"
+      />
+      <IconButton
+        icon="redo"
+        label={words.time.redo}
+        isOff={isOff || !canRedo}
+        onPress={() => session.redo()}
+        className="undo"
+        keys="Control+Shift+Z"
+      />
       <button
         type="button"
         className={branches.length > 1 ? 'btn icon branches counted' : 'btn icon branches'}

@@ -29,7 +29,10 @@ export function BranchLines(span: Span) {
           const to = Math.max(from + 26, placeOf(span, toUs));
           return (
             <g key={branch.id} stroke="var(--control)" fill="none" strokeWidth={branch.id === comparedWith ? 2.6 : 1.8}>
-              <path d={`M${from} ${LINE_Y}C${from + 14} ${LINE_Y} ${from + 6} ${y} ${from + 24} ${y}H${to - 4}`} strokeDasharray="5 3" />
+              <path
+                d={`M${from} ${LINE_Y}C${from + 14} ${LINE_Y} ${from + 6} ${y} ${from + 24} ${y}H${to - 4}`}
+                strokeDasharray="5 3"
+              />
               <circle cx={to} cy={y} r={4} fill="var(--bg-2)" />
             </g>
           );

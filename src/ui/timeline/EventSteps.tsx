@@ -15,8 +15,20 @@ export function EventSteps({ of, name }: { readonly of: EventsOf; readonly name:
       <span>
         <Unbroken text={time.eventsOf(name)} />
       </span>
-      <IconButton icon="previous" label={time.previousOf(name)} isOff={isOff} onPress={() => session.stepToPreviousEvent(of)} size="small" />
-      <IconButton icon="next" label={time.nextOf(name)} isOff={isOff} onPress={() => session.stepToNextEvent(of)} size="small" />
+      <IconButton
+        icon="previous"
+        label={time.previousOf(name)}
+        isOff={isOff}
+        onPress={() => session.stepToPreviousEvent(of)}
+        size="small"
+      />
+      <IconButton
+        icon="next"
+        label={time.nextOf(name)}
+        isOff={isOff}
+        onPress={() => session.stepToNextEvent(of)}
+        size="small"
+      />
     </div>
   );
 }

@@ -42,11 +42,21 @@ export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
   );
 });
 
-function Mark({ mark, labelX, size }: { readonly mark: PlacedMark; readonly labelX: number | null; readonly size: number }) {
+function Mark({
+  mark,
+  labelX,
+  size,
+}: {
+  readonly mark: PlacedMark;
+  readonly labelX: number | null;
+  readonly size: number;
+}) {
   const color = TONES[mark.marker.tone];
   return (
     <g>
-      <title>{mark.told.map(({ event, marker }) => `${clockText(event.atUs, 'millis')} ${marker.label}`).join('\n')}</title>
+      <title>
+        {mark.told.map(({ event, marker }) => `${clockText(event.atUs, 'millis')} ${marker.label}`).join('\n')}
+      </title>
       {labelX === null ? null : <path d={`M${mark.x} ${LINE_Y}V${LABEL_Y + 5}`} stroke={color} strokeWidth={1.3} />}
       <MarkShape mark={mark} color={color} />
       {labelX === null ? null : <SvgText x={labelX} y={LABEL_Y} text={mark.label} size={size} color={color} />}
@@ -79,7 +89,11 @@ function MarkShape({ mark, color }: { readonly mark: PlacedMark; readonly color:
       return (
         <g>
           <circle cx={x} cy={LINE_Y} r={6} fill="var(--bg-2)" stroke={color} strokeWidth={1.5} />
-          <path d={`M${x - 3} ${LINE_Y}h6${mark.marker.shape === 'plus' ? `M${x} ${LINE_Y - 3}v6` : ''}`} stroke={color} strokeWidth={1.8} />
+          <path
+            d={`M${x - 3} ${LINE_Y}h6${mark.marker.shape === 'plus' ? `M${x} ${LINE_Y - 3}v6` : ''}`}
+            stroke={color}
+            strokeWidth={1.8}
+          />
         </g>
       );
   }

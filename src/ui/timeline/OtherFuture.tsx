@@ -1,7 +1,14 @@
 import { useEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundState } from '../../playground/store/playground-store.ts';
-import { nothingPainted, PageContext, usePage, usePlayground, useShownStore, useWords } from '../app/playground-context.tsx';
+import {
+  nothingPainted,
+  PageContext,
+  usePage,
+  usePlayground,
+  useShownStore,
+  useWords,
+} from '../app/playground-context.tsx';
 import { PortsContext, usePort } from '../app/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Stage } from '../stage/Stage.tsx';
@@ -30,9 +37,15 @@ function Other() {
   /** The same page with the other view in it; only to be looked at. */
   const mirror = useMemo(() => createStore<PlaygroundState>(() => mirrored(store.getState())), [store]);
   useEffect(() => store.subscribe((state) => mirror.setState(mirrored(state))), [store, mirror]);
-  const context = useMemo(() => ({ ...page, packets: nothingPainted(), shown: mirror, playground: { ...page.playground, store: mirror } }), [page, mirror]);
+  const context = useMemo(
+    () => ({ ...page, packets: nothingPainted(), shown: mirror, playground: { ...page.playground, store: mirror } }),
+    [page, mirror],
+  );
   return (
-    <section className={seesOther ? 'other-future seen' : 'other-future'} aria-label={branch === null ? words.time.compare : branchName(words, branch)}>
+    <section
+      className={seesOther ? 'other-future seen' : 'other-future'}
+      aria-label={branch === null ? words.time.compare : branchName(words, branch)}
+    >
       <div className="other-heading">
         <header>
           <b className="here">{open === null ? '' : words.time.hereIs(branchName(words, open))}</b>
@@ -53,7 +66,9 @@ function Other() {
         <ul className="differences">
           {differences === null || differences.length === 0 ? <li>{words.time.same}</li> : null}
           {(differences ?? []).slice(0, MOST_DIFFERENCES).map((one) => (
-            <li key={JSON.stringify([one.type, 'key' in one ? one.key : 'host' in one ? one.host : ''])}>{differenceText(words, one)}</li>
+            <li key={JSON.stringify([one.type, 'key' in one ? one.key : 'host' in one ? one.host : ''])}>
+              {differenceText(words, one)}
+            </li>
           ))}
         </ul>
       </div>

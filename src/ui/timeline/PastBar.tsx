@@ -22,7 +22,11 @@ export function PastBar() {
       <Icon name="clock" size={15} />
       <span role="status">{phase === 'history' ? words.time.past : words.time.again}</span>
       {phase === 'history' ? <small className="past-hint">{words.time.pastHint}</small> : null}
-      <button type="button" className="btn" onClick={() => (phase === 'history' ? session.watchAgain() : session.pause())}>
+      <button
+        type="button"
+        className="btn"
+        onClick={() => (phase === 'history' ? session.watchAgain() : session.pause())}
+      >
         <Icon name={phase === 'history' ? 'play' : 'pause'} size={12} />
         {phase === 'history' ? words.time.watchAgain : words.timeline.pause}
       </button>

@@ -41,7 +41,13 @@ function ZoomButtons() {
   return (
     <div className="timeline-zoom">
       <IconButton icon="plus" label={words.timeline.zoomIn} isOff={at <= 0} onPress={() => turn(-1)} size="small" />
-      <IconButton icon="minus" label={words.timeline.zoomOut} isOff={at >= TIMELINE_ZOOMS.length - 1} onPress={() => turn(1)} size="small" />
+      <IconButton
+        icon="minus"
+        label={words.timeline.zoomOut}
+        isOff={at >= TIMELINE_ZOOMS.length - 1}
+        onPress={() => turn(1)}
+        size="small"
+      />
     </div>
   );
 }
@@ -60,7 +66,17 @@ function Line({ width }: { readonly width: number }) {
           {ticks.map((tick) => (
             <g key={tick.atUs}>
               <path d={`M${tick.x} ${LINE_Y + 4}v${tick.label === null ? 3 : 6}`} stroke="var(--line-2)" />
-              {tick.label === null ? null : <SvgText x={tick.x} y={LINE_Y + 21} text={tick.label} size={size} mono color="var(--ink-3)" anchor="middle" />}
+              {tick.label === null ? null : (
+                <SvgText
+                  x={tick.x}
+                  y={LINE_Y + 21}
+                  text={tick.label}
+                  size={size}
+                  mono
+                  color="var(--ink-3)"
+                  anchor="middle"
+                />
+              )}
             </g>
           ))}
           <Marks {...span} />
@@ -112,7 +128,8 @@ function Playhead(span: Span) {
     const text = clockText(nowUs, goesBySeconds(state) ? 'seconds' : 'millis');
     if (text === written.current.text) return;
     written.current = { text, wallMs };
-    const node = clock.current.firstChild instanceof Text ? clock.current.firstChild : clock.current.appendChild(new Text());
+    const node =
+      clock.current.firstChild instanceof Text ? clock.current.firstChild : clock.current.appendChild(new Text());
     node.data = text;
   });
   return (

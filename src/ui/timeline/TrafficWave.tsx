@@ -19,7 +19,9 @@ const SAMPLES = 160;
 /** How busy the wires were, as a swell above the line. By the square root, so that one burst does not flatten all the rest. */
 export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: WaveProps) {
   const { playground } = usePage();
-  const untilUs = useSampled(({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US);
+  const untilUs = useSampled(
+    ({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US,
+  );
   // Counts come just before a view, so the store's news are theirs too.
   const counts = usePlayground(() => playground.traffic.counts());
   const path = useMemo(() => {
@@ -27,7 +29,8 @@ export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: Wave
     const points: { readonly x: number; readonly count: number }[] = [];
     for (let atUs = window.fromUs; atUs <= Math.min(untilUs, window.toUs); atUs += step) {
       let count = 0;
-      for (let inner = atUs; inner < atUs + step; inner += SENT_STRETCH_US) count += counts[Math.floor(inner / SENT_STRETCH_US)] ?? 0;
+      for (let inner = atUs; inner < atUs + step; inner += SENT_STRETCH_US)
+        count += counts[Math.floor(inner / SENT_STRETCH_US)] ?? 0;
       points.push({ x: x0 + ((atUs - window.fromUs) / (window.toUs - window.fromUs)) * (x1 - x0), count });
     }
     const greatest = points.reduce((most, point) => Math.max(most, point.count), 4);

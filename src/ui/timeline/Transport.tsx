@@ -35,11 +35,21 @@ export function Transport() {
       >
         <Icon name={playing ? 'pause' : 'play'} size={16} />
       </button>
-      <IconButton icon="next" label={words.timeline.next} isOff={off} onPress={() => session.stepToNextEvent(ANY_EVENT)} keys="n" />
+      <IconButton
+        icon="next"
+        label={words.timeline.next}
+        isOff={off}
+        onPress={() => session.stepToNextEvent(ANY_EVENT)}
+        keys="n"
+      />
       <span className="pace">
         <label className="speed">
           <span className="sr-only">{words.timeline.speed}</span>
-          <select value={String(status?.speed ?? 1)} disabled={off} onChange={(event) => session.setSpeed(speedOf(event.currentTarget.value))}>
+          <select
+            value={String(status?.speed ?? 1)}
+            disabled={off}
+            onChange={(event) => session.setSpeed(speedOf(event.currentTarget.value))}
+          >
             {SPEEDS.map((speed) => (
               <option key={speed} value={speed}>
                 {words.timeline.speedOf(String(speed))}
@@ -48,7 +58,10 @@ export function Transport() {
           </select>
         </label>
         {status === null || status.reachedSpeed === null ? null : (
-          <span className="reached" title={words.timeline.slowerHint(String(status.speed), String(status.reachedSpeed))}>
+          <span
+            className="reached"
+            title={words.timeline.slowerHint(String(status.speed), String(status.reachedSpeed))}
+          >
             {words.timeline.slower(String(status.reachedSpeed))}
           </span>
         )}

@@ -41,10 +41,13 @@ function machineName({ stage }: Dictionary, host: string): string {
 export function differenceText(words: Dictionary, one: Difference): string {
   const { time, stage } = words;
   const broker = (id: number | null): string => (id === null || id < 0 ? time.nobody : stage.broker(id));
-  const led = ({ leader, leaderEpoch }: Led): string => (leader === null || leader < 0 ? time.nobody : time.led(stage.broker(leader), leaderEpoch));
+  const led = ({ leader, leaderEpoch }: Led): string =>
+    leader === null || leader < 0 ? time.nobody : time.led(stage.broker(leader), leaderEpoch);
   switch (one.type) {
     case 'process': {
-      const [here, there] = [one.here, one.there].map((process) => (process === null ? time.absent : stage.processes[process]));
+      const [here, there] = [one.here, one.there].map((process) =>
+        process === null ? time.absent : stage.processes[process],
+      );
       return time.difference.process(machineName(words, one.host), here ?? '', there ?? '');
     }
     case 'controller':

@@ -8,7 +8,10 @@ const RESUMED: ToldEvent = { type: 'ProcessResumed', waitingInputs: 0 };
 /** A microsecond is a pixel. */
 function marksOf(width: number, ...events: readonly (readonly [atUs: number, host: string, event: ToldEvent])[]) {
   const views = events.map(([atUs, host, event], id): EventView => ({ id, atUs, host, event }));
-  return gatherMarks(views, 'en', { window: { fromUs: 0, toUs: width }, x0: 0, x1: width }).map(({ x, label }) => [x, label]);
+  return gatherMarks(views, 'en', { window: { fromUs: 0, toUs: width }, x0: 0, x1: width }).map(({ x, label }) => [
+    x,
+    label,
+  ]);
 }
 
 test('marks that would lie on one another are one, at the moment of the weightiest', () => {
@@ -21,5 +24,7 @@ test('marks that would lie on one another are one, at the moment of the weightie
 test('faults in one place are all named, or counted on a short line; a cable is cut once', () => {
   expect(marksOf(900, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'kill zk1, kill zk2']]);
   expect(marksOf(150, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'kill zk1 (+1)']]);
-  expect(marksOf(900, [10, 'b1', { type: 'LinkCut', to: 'b3' }], [10, 'b3', { type: 'LinkCut', to: 'b1' }])).toEqual([[10, 'cut 1 – 3']]);
+  expect(marksOf(900, [10, 'b1', { type: 'LinkCut', to: 'b3' }], [10, 'b3', { type: 'LinkCut', to: 'b1' }])).toEqual([
+    [10, 'cut 1 – 3'],
+  ]);
 });

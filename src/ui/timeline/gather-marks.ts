@@ -41,7 +41,12 @@ export function gatherMarks(events: readonly Happened[], language: Language, spa
     }
   }
   const mostNames = span.x1 - span.x0 < LEAST_FOR_TWO_NAMES ? 1 : 2;
-  return groups.map(({ head, x, all }) => ({ ...head, x, label: labelOf(head.marker, all, mostNames), told: all.slice(-MOST_TOLD) }));
+  return groups.map(({ head, x, all }) => ({
+    ...head,
+    x,
+    label: labelOf(head.marker, all, mostNames),
+    told: all.slice(-MOST_TOLD),
+  }));
 }
 
 function labelOf({ label, weight }: Marker, all: readonly Marked[], mostNames: number): string {

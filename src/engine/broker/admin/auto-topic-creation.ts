@@ -1,6 +1,9 @@
 import { changed } from '../../kernel/mutable.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { createTopicsRequestCreatableTopic, type CreateTopicsRequestCreatableTopic } from '../../protocol/generated/create-topics-request.ts';
+import {
+  createTopicsRequestCreatableTopic,
+  type CreateTopicsRequestCreatableTopic,
+} from '../../protocol/generated/create-topics-request.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerConfig } from '../broker-config.ts';
 import { copyBroker, type BrokerState } from '../broker-state.ts';
@@ -26,7 +29,12 @@ export interface TopicCreation {
 
 /** Whose request waits: a Metadata request is answered by how it went; another has its answer ready, or none. */
 export type CreationAsker =
-  | { readonly type: 'metadata'; readonly requestId: number; readonly frame: RequestFrameOf<'Metadata'>; readonly refused: TopicErrors }
+  | {
+      readonly type: 'metadata';
+      readonly requestId: number;
+      readonly frame: RequestFrameOf<'Metadata'>;
+      readonly refused: TopicErrors;
+    }
   | { readonly type: 'answer'; readonly answer: Extract<BrokerEffect, { readonly type: 'respond' }> }
   | { readonly type: 'nobody' };
 
@@ -38,7 +46,11 @@ export const NO_TOPIC_CREATION: AutoTopicCreation = { creations: [], nextNumber:
 /** With `num.partitions` and `default.replication.factor` of this broker; topics of coordinators have their own (AutoTopicCreationManager.creatableTopic). */
 export function creatableTopic(name: string, config: BrokerConfig): CreateTopicsRequestCreatableTopic {
   if (isCoordinatorTopic(name)) return internalTopic(name, config.texts);
-  return createTopicsRequestCreatableTopic({ name, numPartitions: config.numPartitions, replicationFactor: config.defaultReplicationFactor });
+  return createTopicsRequestCreatableTopic({
+    name,
+    numPartitions: config.numPartitions,
+    replicationFactor: config.defaultReplicationFactor,
+  });
 }
 
 /** Names that cannot be created now, with the reason: no topic's name, or somebody is at it already (filterCreatableTopics). */
@@ -56,11 +68,18 @@ function isBeingCreated(state: BrokerState, name: string): boolean {
 }
 
 /** Begins to create topics, none of which is being created; whoever asks is answered when ZooKeeper has them or refused. */
-export function createTopics(state: BrokerState, topics: readonly CreateTopicsRequestCreatableTopic[], asker: CreationAsker, scope: BrokerScope): BrokerState {
+export function createTopics(
+  state: BrokerState,
+  topics: readonly CreateTopicsRequestCreatableTopic[],
+  asker: CreationAsker,
+  scope: BrokerScope,
+): BrokerState {
   const { creations, nextNumber } = state.autoTopicCreation;
   const creation: TopicCreation = { number: nextNumber, topics: topics.map((topic) => topic.name), asker };
   scope.effects.push({ type: 'createTopics', creation: nextNumber, topics });
-  return changed(copyBroker(state), { autoTopicCreation: { creations: [...creations, creation], nextNumber: nextNumber + 1 } });
+  return changed(copyBroker(state), {
+    autoTopicCreation: { creations: [...creations, creation], nextNumber: nextNumber + 1 },
+  });
 }
 
 /**
@@ -79,7 +98,10 @@ export function createInternalTopic(
 }
 
 /** Takes out the creation of that number. */
-export function endCreation(state: BrokerState, number: number): { readonly state: BrokerState; readonly ended: TopicCreation | null } {
+export function endCreation(
+  state: BrokerState,
+  number: number,
+): { readonly state: BrokerState; readonly ended: TopicCreation | null } {
   const { creations, nextNumber } = state.autoTopicCreation;
   const ended = creations.find((creation) => creation.number === number) ?? null;
   if (ended === null) return { state, ended };

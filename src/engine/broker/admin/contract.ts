@@ -16,7 +16,14 @@ export type TopicAdminEffect =
   /** To the broker part of the process, which asked for these topics. */
   | TopicsCreated
   | { readonly type: 'setTimer'; readonly owner: string; readonly name: string; readonly atUs: number }
-  | { readonly [Api in ApiName]: { readonly type: 'respond'; readonly requestId: number; readonly api: Api; readonly body: ResponseBodies[Api] } }[ApiName];
+  | {
+      readonly [Api in ApiName]: {
+        readonly type: 'respond';
+        readonly requestId: number;
+        readonly api: Api;
+        readonly body: ResponseBodies[Api];
+      };
+    }[ApiName];
 
 export type TopicAdminScope = Scope<TopicAdminEffect>;
 

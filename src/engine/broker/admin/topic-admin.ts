@@ -9,7 +9,10 @@ import { errorCode } from '../../protocol/errors.ts';
 import { makeRequest } from '../../protocol/frames.ts';
 import { LATEST_VERSIONS } from '../../protocol/generated/apis.ts';
 import type { CreatePartitionsRequest } from '../../protocol/generated/create-partitions-request.ts';
-import { createPartitionsResponse, createPartitionsResponseCreatePartitionsTopicResult } from '../../protocol/generated/create-partitions-response.ts';
+import {
+  createPartitionsResponse,
+  createPartitionsResponseCreatePartitionsTopicResult,
+} from '../../protocol/generated/create-partitions-response.ts';
 import { createTopicsRequest, type CreateTopicsRequest } from '../../protocol/generated/create-topics-request.ts';
 import {
   createTopicsResponse,
@@ -18,7 +21,10 @@ import {
   type CreateTopicsResponseCreatableTopicConfigs,
 } from '../../protocol/generated/create-topics-response.ts';
 import type { DeleteTopicsRequest } from '../../protocol/generated/delete-topics-request.ts';
-import { deleteTopicsResponse, deleteTopicsResponseDeletableTopicResult } from '../../protocol/generated/delete-topics-response.ts';
+import {
+  deleteTopicsResponse,
+  deleteTopicsResponseDeletableTopicResult,
+} from '../../protocol/generated/delete-topics-response.ts';
 import { deletionPath, DELETIONS_PATH, TOPICS_PATH } from '../../protocol/znodes.ts';
 import type { ZkOperation, ZkResult } from '../../zookeeper-client/contract.ts';
 import { refused, type PendingAdmin, type TopicAdminState, type TopicResult, type Work } from './admin-work.ts';
@@ -32,7 +38,8 @@ export const NEW_TOPIC_ADMIN: TopicAdminState = { pending: [], nextTag: 1 };
 export function beginAdminRequest(work: Work, requestId: number, frame: PendingAdmin['frame']): void {
   const deadlineUs = work.scope.context.nowUs + msToUs(Math.max(0, frame.body.timeoutMs));
   const pending: PendingAdmin = { requestId, frame, tag: null, stage: 'reading', results: [], deadlineUs };
-  if (!work.facts.isController) return answer(work, { ...pending, results: namesOf(frame).map((name) => refused(name, 'NOT_CONTROLLER', null)) });
+  if (!work.facts.isController)
+    return answer(work, { ...pending, results: namesOf(frame).map((name) => refused(name, 'NOT_CONTROLLER', null)) });
   switch (frame.api) {
     case 'CreateTopics':
       return beginCreation(work, pending, frame.body);
@@ -48,8 +55,18 @@ export function beginAdminRequest(work: Work, requestId: number, frame: PendingA
 /** The broker part wants topics: on whatever broker, and without waiting for their leaders (a time-out of 0). */
 export function beginOwnCreation(work: Work, creation: number, topics: CreateTopicsRequest['topics']): void {
   const body = createTopicsRequest({ topics, timeoutMs: 0 });
-  const frame = makeRequest({ api: 'CreateTopics', version: LATEST_VERSIONS.CreateTopics, correlationId: 0, clientId: '', body });
-  beginCreation(work, { requestId: -creation, frame, tag: null, stage: 'reading', results: [], deadlineUs: work.scope.context.nowUs }, body);
+  const frame = makeRequest({
+    api: 'CreateTopics',
+    version: LATEST_VERSIONS.CreateTopics,
+    correlationId: 0,
+    clientId: '',
+    body,
+  });
+  beginCreation(
+    work,
+    { requestId: -creation, frame, tag: null, stage: 'reading', results: [], deadlineUs: work.scope.context.nowUs },
+    body,
+  );
 }
 
 function beginCreation(work: Work, pending: PendingAdmin, body: CreateTopicsRequest): void {
@@ -80,8 +97,18 @@ function judgeDeletions(work: Work, body: DeleteTopicsRequest): TopicResult[] {
     if (!facts.deletesTopics) return refused(known ?? '', 'TOPIC_DELETION_DISABLED', null);
     if (known === null) return { ...refused('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
     if (!facts.knowsTopic(known)) return refused(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
-    const wish: ZkOperation = { op: 'create', path: deletionPath(known), data: '', ephemeral: false, sequential: false };
-    return { ...refused(known, 'NONE', null), topicId: topicId === ZERO_UUID ? '' : uuidToBase64(topicId), operations: [wish] };
+    const wish: ZkOperation = {
+      op: 'create',
+      path: deletionPath(known),
+      data: '',
+      ephemeral: false,
+      sequential: false,
+    };
+    return {
+      ...refused(known, 'NONE', null),
+      topicId: topicId === ZERO_UUID ? '' : uuidToBase64(topicId),
+      operations: [wish],
+    };
   });
 }
 
@@ -136,13 +163,19 @@ function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]
     if (last === undefined || last.ok) return result;
     // A topic that is marked already is waited for all the same (TopicAlreadyMarkedForDeletionException).
     if (last.error === 'NODEEXISTS' && pending.frame.api === 'DeleteTopics') return result;
-    if (last.error === 'NODEEXISTS') return refused(result.name, 'TOPIC_ALREADY_EXISTS', `Topic '${result.name}' already exists.`);
+    if (last.error === 'NODEEXISTS')
+      return refused(result.name, 'TOPIC_ALREADY_EXISTS', `Topic '${result.name}' already exists.`);
     return refused(result.name, 'UNKNOWN_SERVER_ERROR', null);
   });
   const waiting: PendingAdmin = { ...pending, tag: null, stage: 'waiting', results: judged };
   if (pending.frame.body.timeoutMs <= 0) return answerWhatIsDone(work, waiting, () => false);
   work.state = { ...work.state, pending: [...without(work, pending), waiting] };
-  work.scope.effects.push({ type: 'setTimer', owner: TOPIC_ADMIN, name: `expire-${pending.requestId}`, atUs: pending.deadlineUs });
+  work.scope.effects.push({
+    type: 'setTimer',
+    owner: TOPIC_ADMIN,
+    name: `expire-${pending.requestId}`,
+    atUs: pending.deadlineUs,
+  });
   checkAdminWaiting(work);
 }
 
@@ -150,7 +183,8 @@ function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]
 export function checkAdminWaiting(work: Work): void {
   for (const pending of work.state.pending) {
     if (pending.stage !== 'waiting') continue;
-    if (pending.results.every((result) => result.error !== 'NONE' || isDone(work, pending, result))) answer(work, pending);
+    if (pending.results.every((result) => result.error !== 'NONE' || isDone(work, pending, result)))
+      answer(work, pending);
   }
 }
 
@@ -170,7 +204,9 @@ export function onAdminTimer(work: Work, name: string): void {
 
 function answerWhatIsDone(work: Work, pending: PendingAdmin, isDoneNow: (result: TopicResult) => boolean): void {
   const results = pending.results.map((result) =>
-    result.error === 'NONE' && !isDoneNow(result) ? { ...result, error: 'REQUEST_TIMED_OUT' as const, message: null } : result,
+    result.error === 'NONE' && !isDoneNow(result)
+      ? { ...result, error: 'REQUEST_TIMED_OUT' as const, message: null }
+      : result,
   );
   answer(work, { ...pending, results });
 }
@@ -179,7 +215,11 @@ function answer(work: Work, pending: PendingAdmin): void {
   const { requestId, frame, results } = pending;
   work.state = { ...work.state, pending: without(work, pending) };
   if (requestId < 0) {
-    work.scope.effects.push({ type: 'topicsCreated', creation: -requestId, results: results.map(({ name, error }) => ({ topic: name, error })) });
+    work.scope.effects.push({
+      type: 'topicsCreated',
+      creation: -requestId,
+      results: results.map(({ name, error }) => ({ topic: name, error })),
+    });
     return;
   }
   if (frame.api === 'CreateTopics') {
@@ -188,30 +228,59 @@ function answer(work: Work, pending: PendingAdmin): void {
         name: result.name,
         errorCode: errorCode(result.error),
         errorMessage: result.message,
-        configs: result.error === 'NONE' && result.configs !== undefined ? answeredConfigs(result.configs, work.facts.brokerConfigs) : [],
+        configs:
+          result.error === 'NONE' && result.configs !== undefined
+            ? answeredConfigs(result.configs, work.facts.brokerConfigs)
+            : [],
         numPartitions: result.error === 'NONE' ? result.partitionCount : -1,
         replicationFactor: result.error === 'NONE' ? result.replicationFactor : -1,
         ...idOf(result),
       }),
     );
-    work.scope.effects.push({ type: 'respond', requestId, api: 'CreateTopics', body: createTopicsResponse({ topics }) });
+    work.scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'CreateTopics',
+      body: createTopicsResponse({ topics }),
+    });
     return;
   }
   if (frame.api === 'DeleteTopics') {
     const responses = results.map((result) =>
-      deleteTopicsResponseDeletableTopicResult({ name: result.name === '' ? null : result.name, errorCode: errorCode(result.error), ...idOf(result) }),
+      deleteTopicsResponseDeletableTopicResult({
+        name: result.name === '' ? null : result.name,
+        errorCode: errorCode(result.error),
+        ...idOf(result),
+      }),
     );
-    work.scope.effects.push({ type: 'respond', requestId, api: 'DeleteTopics', body: deleteTopicsResponse({ responses }) });
+    work.scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'DeleteTopics',
+      body: deleteTopicsResponse({ responses }),
+    });
     return;
   }
   const growth = results.map((result) =>
-    createPartitionsResponseCreatePartitionsTopicResult({ name: result.name, errorCode: errorCode(result.error), errorMessage: result.message }),
+    createPartitionsResponseCreatePartitionsTopicResult({
+      name: result.name,
+      errorCode: errorCode(result.error),
+      errorMessage: result.message,
+    }),
   );
-  work.scope.effects.push({ type: 'respond', requestId, api: 'CreatePartitions', body: createPartitionsResponse({ results: growth }) });
+  work.scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'CreatePartitions',
+    body: createPartitionsResponse({ results: growth }),
+  });
 }
 
 /** All configs that the new topic goes by. */
-function answeredConfigs(own: ConfigTexts, broker: BrokerConfigSources): readonly CreateTopicsResponseCreatableTopicConfigs[] {
+function answeredConfigs(
+  own: ConfigTexts,
+  broker: BrokerConfigSources,
+): readonly CreateTopicsResponseCreatableTopicConfigs[] {
   return describeTopicConfigs(own, broker).map(({ name, value, readOnly, source }) =>
     createTopicsResponseCreatableTopicConfigs({ name, value, readOnly, configSource: CONFIG_SOURCES.indexOf(source) }),
   );

@@ -7,8 +7,10 @@ export function topicNameProblem(name: string): string | null {
   const prefix = 'Topic name is invalid: ';
   if (name === '') return `${prefix}the empty string is not allowed`;
   if (name === '.' || name === '..') return `${prefix}'${name}' is not allowed`;
-  if (name.length > LONGEST_NAME) return `${prefix}the length of '${name}' is longer than the max allowed length ${LONGEST_NAME}`;
-  if (!LEGAL.test(name)) return `${prefix}'${name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`;
+  if (name.length > LONGEST_NAME)
+    return `${prefix}the length of '${name}' is longer than the max allowed length ${LONGEST_NAME}`;
+  if (!LEGAL.test(name))
+    return `${prefix}'${name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`;
   return null;
 }
 

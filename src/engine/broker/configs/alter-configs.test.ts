@@ -6,12 +6,21 @@ type Operation = readonly [string, number, string | null];
 
 const FACTS: AlterFacts = {
   brokerId: 1,
-  sources: { staticConfigs: { 'log.cleaner.max.compaction.lag.ms': '5000' }, dynamicDefaultConfigs: {}, dynamicBrokerConfigs: {} },
+  sources: {
+    staticConfigs: { 'log.cleaner.max.compaction.lag.ms': '5000' },
+    dynamicDefaultConfigs: {},
+    dynamicBrokerConfigs: {},
+  },
   knowsTopic: (topic) => topic === 'shop',
 };
 
 function on(resourceType: number, resourceName: string, ...operations: readonly Operation[]): Alteration {
-  return { resourceType, resourceName, operations: operations.map(([name, operation, value]) => ({ name, operation, value })), replacesAll: false };
+  return {
+    resourceType,
+    resourceName,
+    operations: operations.map(([name, operation, value]) => ({ name, operation, value })),
+    replacesAll: false,
+  };
 }
 const shop = (...operations: readonly Operation[]): Alteration => on(TOPIC_RESOURCE, 'shop', ...operations);
 
@@ -28,7 +37,9 @@ describe('what becomes of stored configs', () => {
       ok: true,
       configs: { 'min.insync.replicas': '2', 'segment.bytes': '2048', 'cleanup.policy': 'delete,compact' },
     });
-    expect(alterConfigs(shop(['cleanup.policy', SUBTRACT, 'delete']), { 'cleanup.policy': 'delete,compact' }, FACTS)).toEqual({
+    expect(
+      alterConfigs(shop(['cleanup.policy', SUBTRACT, 'delete']), { 'cleanup.policy': 'delete,compact' }, FACTS),
+    ).toEqual({
       ok: true,
       configs: { 'cleanup.policy': 'compact' },
     });
@@ -37,7 +48,10 @@ describe('what becomes of stored configs', () => {
 
   test('[R19] AlterConfigs names all that there will be', () => {
     const all = { ...shop(['segment.bytes', SET, '2048']), replacesAll: true };
-    expect(alterConfigs(all, { 'retention.ms': '1000' }, FACTS)).toEqual({ ok: true, configs: { 'segment.bytes': '2048' } });
+    expect(alterConfigs(all, { 'retention.ms': '1000' }, FACTS)).toEqual({
+      ok: true,
+      configs: { 'segment.bytes': '2048' },
+    });
   });
 
   test('[R19] a topic must fit what the broker has for the rest', () => {
@@ -53,8 +67,15 @@ describe('what becomes of stored configs', () => {
       error: 'INVALID_REQUEST',
       message: 'Unexpected broker id, expected 1, but received 2',
     });
-    expect(alterConfigs(on(BROKER_RESOURCE, 'b1', set), {}, FACTS)).toMatchObject({ message: 'Node id must be an integer, but it is: b1' });
-    expect(alterConfigs(on(9, 'x', set), {}, FACTS)).toMatchObject({ error: 'INVALID_REQUEST', message: 'Unknown resource type 9' });
-    expect(alterConfigs(on(BROKER_RESOURCE, '1', ['log.retention.ms', 7, '1']), {}, FACTS)).toMatchObject({ message: 'Unknown operations type 7' });
+    expect(alterConfigs(on(BROKER_RESOURCE, 'b1', set), {}, FACTS)).toMatchObject({
+      message: 'Node id must be an integer, but it is: b1',
+    });
+    expect(alterConfigs(on(9, 'x', set), {}, FACTS)).toMatchObject({
+      error: 'INVALID_REQUEST',
+      message: 'Unknown resource type 9',
+    });
+    expect(alterConfigs(on(BROKER_RESOURCE, '1', ['log.retention.ms', 7, '1']), {}, FACTS)).toMatchObject({
+      message: 'Unknown operations type 7',
+    });
   });
 });

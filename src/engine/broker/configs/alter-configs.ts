@@ -40,7 +40,9 @@ interface Refused {
   readonly message: string | null;
 }
 
-export function alterationsOf(frame: RequestFrameOf<'IncrementalAlterConfigs'> | RequestFrameOf<'AlterConfigs'>): readonly Alteration[] {
+export function alterationsOf(
+  frame: RequestFrameOf<'IncrementalAlterConfigs'> | RequestFrameOf<'AlterConfigs'>,
+): readonly Alteration[] {
   if (frame.api === 'AlterConfigs')
     return frame.body.resources.map(({ resourceType, resourceName, configs }) => ({
       resourceType,
@@ -64,13 +66,18 @@ export function alterConfigs(alteration: Alteration, stored: ConfigTexts, facts:
   const { resourceType, operations } = alteration;
   const names = operations.map(({ name }) => name);
   if (new Set(names).size < names.length) return refused('INVALID_REQUEST', 'Error due to duplicate config keys');
-  const nulls = operations.filter(({ value, operation }) => value === null && operation !== DELETE).map(({ name }) => name);
+  const nulls = operations
+    .filter(({ value, operation }) => value === null && operation !== DELETE)
+    .map(({ name }) => name);
   if (nulls.length > 0) return refused('INVALID_REQUEST', `Null value not supported for : ${nulls.join(', ')}`);
   const before = alteration.replacesAll ? {} : stored;
   if (resourceType === TOPIC_RESOURCE) return alterTopic(alteration, before, facts);
   if (resourceType === BROKER_RESOURCE) return alterBroker(alteration, before, facts);
   if (resourceType === CLIENT_METRICS_RESOURCE)
-    return refused('INVALID_REQUEST', 'AlterConfigs is only supported for topics and brokers, but resource type is CLIENT_METRICS');
+    return refused(
+      'INVALID_REQUEST',
+      'AlterConfigs is only supported for topics and brokers, but resource type is CLIENT_METRICS',
+    );
   return refused('INVALID_REQUEST', `Unknown resource type ${resourceType}`);
 }
 
@@ -80,13 +87,16 @@ function alterTopic(alteration: Alteration, before: ConfigTexts, facts: AlterFac
   if (resourceName === '') return refused('INVALID_REQUEST', 'Default topic resources are not allowed.');
   const altered = applyOperations(alteration, before);
   if (!altered.ok) return altered;
-  if (!facts.knowsTopic(resourceName)) return refused('UNKNOWN_TOPIC_OR_PARTITION', `The topic '${resourceName}' does not exist.`);
+  if (!facts.knowsTopic(resourceName))
+    return refused('UNKNOWN_TOPIC_OR_PARTITION', `The topic '${resourceName}' does not exist.`);
   const invalid = validateTopicConfigs(altered.configs, effectiveBrokerConfigs(facts.sources));
   if (invalid === null) return altered;
   const resource = `ConfigResource(type=TOPIC, name='${resourceName}')`;
   return refused(
     'INVALID_CONFIG',
-    invalid.exception === 'ConfigException' ? `Invalid config value for resource ${resource}: ${invalid.message}` : invalid.message,
+    invalid.exception === 'ConfigException'
+      ? `Invalid config value for resource ${resource}: ${invalid.message}`
+      : invalid.message,
   );
 }
 
@@ -94,12 +104,16 @@ function alterBroker(alteration: Alteration, before: ConfigTexts, facts: AlterFa
   const { resourceName } = alteration;
   const { brokerId, sources } = facts;
   const perBroker = resourceName !== '';
-  if (perBroker && !/^[+-]?\d+$/.test(resourceName)) return refused('INVALID_REQUEST', `Node id must be an integer, but it is: ${resourceName}`);
+  if (perBroker && !/^[+-]?\d+$/.test(resourceName))
+    return refused('INVALID_REQUEST', `Node id must be an integer, but it is: ${resourceName}`);
   if (perBroker && Number(resourceName) !== brokerId)
     return refused('INVALID_REQUEST', `Unexpected broker id, expected ${brokerId}, but received ${resourceName}`);
   const altered = applyOperations(alteration, before);
   if (!altered.ok) return altered;
-  const after = effectiveBrokerConfigs({ ...sources, [perBroker ? 'dynamicBrokerConfigs' : 'dynamicDefaultConfigs']: altered.configs });
+  const after = effectiveBrokerConfigs({
+    ...sources,
+    [perBroker ? 'dynamicBrokerConfigs' : 'dynamicDefaultConfigs']: altered.configs,
+  });
   const problem = dynamicConfigProblem(altered.configs, { perBroker, before: effectiveBrokerConfigs(sources), after });
   return problem === null ? altered : refused('INVALID_REQUEST', problem);
 }
@@ -121,7 +135,8 @@ function applyOperations({ resourceType, operations }: Alteration, before: Confi
         // Kafka looks the name up without checking, and answers for the exception.
         if (def === undefined) return refused('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';
-        if (def.type !== 'LIST') return refused('INVALID_CONFIG', `Config value ${verb} is not allowed for config key: ${name}`);
+        if (def.type !== 'LIST')
+          return refused('INVALID_CONFIG', `Config value ${verb} is not allowed for config key: ${name}`);
         configs.set(name, changedList(configs.get(name) ?? def.defaultText ?? '', value ?? '', verb));
         break;
       }
@@ -136,7 +151,9 @@ function changedList(before: string, elements: string, verb: 'append' | 'subtrac
   const present = before === '' ? [] : before.split(',');
   const named = elements.split(',');
   return (
-    verb === 'append' ? [...present, ...named.filter((element) => !present.includes(element))] : present.filter((element) => !named.includes(element))
+    verb === 'append'
+      ? [...present, ...named.filter((element) => !present.includes(element))]
+      : present.filter((element) => !named.includes(element))
   ).join(',');
 }
 

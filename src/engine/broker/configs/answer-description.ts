@@ -33,11 +33,17 @@ export function answerDescription(
   frame: RequestFrameOf<'DescribeConfigs'>,
   overridesOf: (topic: string) => ConfigTexts,
 ): DescribeConfigsResponse {
-  const results = frame.body.resources.map((resource) => resultOf(resource, describe(facts, resource, overridesOf), frame.body.includeSynonyms));
+  const results = frame.body.resources.map((resource) =>
+    resultOf(resource, describe(facts, resource, overridesOf), frame.body.includeSynonyms),
+  );
   return describeConfigsResponse({ results });
 }
 
-function describe(facts: AlterFacts, { resourceType, resourceName }: Resource, overridesOf: (topic: string) => ConfigTexts): Described {
+function describe(
+  facts: AlterFacts,
+  { resourceType, resourceName }: Resource,
+  overridesOf: (topic: string) => ConfigTexts,
+): Described {
   const { brokerId, sources } = facts;
   if (resourceType === TOPIC_RESOURCE) {
     const problem = topicNameProblem(resourceName);
@@ -53,7 +59,11 @@ function describe(facts: AlterFacts, { resourceType, resourceName }: Resource, o
   return invalid(`Unexpected broker id, expected ${brokerId} or empty string, but received ${resourceName}`);
 }
 
-function resultOf(resource: Resource, described: Described, includeSynonyms: boolean): DescribeConfigsResponseDescribeConfigsResult {
+function resultOf(
+  resource: Resource,
+  described: Described,
+  includeSynonyms: boolean,
+): DescribeConfigsResponseDescribeConfigsResult {
   const { resourceType, resourceName, configurationKeys } = resource;
   const common = { resourceType, resourceName };
   if ('error' in described) {
@@ -64,7 +74,8 @@ function resultOf(resource: Resource, described: Described, includeSynonyms: boo
       ...(message === undefined ? {} : { errorMessage: message }),
     });
   }
-  const isAsked = (name: string): boolean => configurationKeys === null || configurationKeys.length === 0 || configurationKeys.includes(name);
+  const isAsked = (name: string): boolean =>
+    configurationKeys === null || configurationKeys.length === 0 || configurationKeys.includes(name);
   const configs = described
     .filter((config) => isAsked(config.name))
     .map((config) =>

@@ -23,7 +23,12 @@ export type ConfigStep =
   | { readonly step: 'purge' }
   | { readonly step: 'readToAlter'; readonly request: AlterRequest }
   | { readonly step: 'write'; readonly request: AlterRequest; readonly verdicts: readonly AlterVerdict[] }
-  | { readonly step: 'readToDescribe'; readonly requestId: number; readonly frame: RequestFrameOf<'DescribeConfigs'>; readonly topics: readonly string[] };
+  | {
+      readonly step: 'readToDescribe';
+      readonly requestId: number;
+      readonly frame: RequestFrameOf<'DescribeConfigs'>;
+      readonly topics: readonly string[];
+    };
 
 export interface AlterRequest {
   readonly requestId: number;

@@ -1,7 +1,10 @@
 import { unreachable } from '../../kernel/assert.ts';
 import { changed } from '../../kernel/mutable.ts';
 import { errorCode } from '../../protocol/errors.ts';
-import { alterConfigsResponse, alterConfigsResponseAlterConfigsResourceResponse } from '../../protocol/generated/alter-configs-response.ts';
+import {
+  alterConfigsResponse,
+  alterConfigsResponseAlterConfigsResourceResponse,
+} from '../../protocol/generated/alter-configs-response.ts';
 import {
   incrementalAlterConfigsResponse,
   incrementalAlterConfigsResponseAlterConfigsResourceResponse,
@@ -39,25 +42,45 @@ export function onAlterConfigs(
 ): BrokerState {
   const alterations = alterationsOf(frame);
   const request: AlterRequest = { requestId, api: frame.api, alterations, validateOnly: frame.body.validateOnly };
-  const operations = alterations.map((alteration): ZkOperation => ({ op: 'getData', path: `/config/${entityOf(alteration)}`, watch: false }));
+  const operations = alterations.map((alteration): ZkOperation => ({
+    op: 'getData',
+    path: `/config/${entityOf(alteration)}`,
+    watch: false,
+  }));
   return call(state, { step: 'readToAlter', request }, operations, scope);
 }
 
 /** KafkaApis.handleDescribeConfigs. What a topic has of its own is read from ZooKeeper, all else this broker knows. */
-export function onDescribeConfigs(state: BrokerState, requestId: number, frame: RequestFrameOf<'DescribeConfigs'>, scope: BrokerScope): BrokerState {
+export function onDescribeConfigs(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'DescribeConfigs'>,
+  scope: BrokerScope,
+): BrokerState {
   const topics = frame.body.resources.flatMap(({ resourceType, resourceName }) =>
     resourceType === TOPIC_RESOURCE && findTopic(state.metadata, resourceName) !== null ? [resourceName] : [],
   );
   if (topics.length === 0) {
-    scope.effects.push({ type: 'respond', requestId, api: 'DescribeConfigs', body: answerDescription(factsOf(state), frame, () => ({})) });
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'DescribeConfigs',
+      body: answerDescription(factsOf(state), frame, () => ({})),
+    });
     return state;
   }
-  const operations = topics.map((topic): ZkOperation => ({ op: 'getData', path: topicConfigPath(topic), watch: false }));
+  const operations = topics.map((topic): ZkOperation => ({
+    op: 'getData',
+    path: topicConfigPath(topic),
+    watch: false,
+  }));
   return call(state, { step: 'readToDescribe', requestId, frame, topics }, operations, scope);
 }
 
 function entityOf({ resourceType, resourceName }: Alteration): string {
-  return resourceType === TOPIC_RESOURCE ? `topics/${resourceName}` : `brokers/${resourceName === '' ? CLUSTER_DEFAULT : resourceName}`;
+  return resourceType === TOPIC_RESOURCE
+    ? `topics/${resourceName}`
+    : `brokers/${resourceName === '' ? CLUSTER_DEFAULT : resourceName}`;
 }
 
 /** ZooKeeper answered a call of this part. */
@@ -68,7 +91,12 @@ export function onConfigAnswer(state: BrokerState, answer: ZkAnswer, scope: Brok
   return onStep(changed(copyBroker(state), { configs }), pending, answer.results, scope);
 }
 
-function onStep(state: BrokerState, pending: ConfigCall, results: readonly ZkResult[], scope: BrokerScope): BrokerState {
+function onStep(
+  state: BrokerState,
+  pending: ConfigCall,
+  results: readonly ZkResult[],
+  scope: BrokerScope,
+): BrokerState {
   switch (pending.step) {
     case 'list':
       return onList(state, results[0], scope);
@@ -98,10 +126,19 @@ function onStep(state: BrokerState, pending: ConfigCall, results: readonly ZkRes
   }
 }
 
-function call(state: BrokerState, step: ConfigStep, operations: readonly ZkOperation[], scope: BrokerScope): BrokerState {
+function call(
+  state: BrokerState,
+  step: ConfigStep,
+  operations: readonly ZkOperation[],
+  scope: BrokerScope,
+): BrokerState {
   const tag = `${CONFIG_TAG}${state.configs.nextCall}`;
   scope.effects.push({ type: 'zk', tag, operations });
-  const configs = { ...state.configs, nextCall: state.configs.nextCall + 1, calls: [...state.configs.calls, { tag, ...step }] };
+  const configs = {
+    ...state.configs,
+    nextCall: state.configs.nextCall + 1,
+    calls: [...state.configs.calls, { tag, ...step }],
+  };
   return changed(copyBroker(state), { configs });
 }
 
@@ -111,7 +148,11 @@ function onList(state: BrokerState, list: ZkResult | undefined, scope: BrokerSco
   const obeyAbove = state.configs.lastExecutedChange;
   const latest = names.reduce((greatest, name) => Math.max(greatest, changeNumber(name)), obeyAbove);
   const listening = changed(copyBroker(state), { configs: { ...state.configs, lastExecutedChange: latest } });
-  const operations = names.map((name): ZkOperation => ({ op: 'getData', path: `${CONFIG_CHANGES_PATH}/${name}`, watch: false }));
+  const operations = names.map((name): ZkOperation => ({
+    op: 'getData',
+    path: `${CONFIG_CHANGES_PATH}/${name}`,
+    watch: false,
+  }));
   return call(listening, { step: 'notifications', names, obeyAbove }, operations, scope);
 }
 
@@ -134,7 +175,8 @@ function onNotifications(
     if (result?.ok !== true || result.op !== 'getData') return;
     const entity = changeNumber(name) > pending.obeyAbove ? announcedEntity(result.data) : null;
     if (entity !== null && !entities.includes(entity)) entities.push(entity);
-    if (scope.context.nowMs - result.stat.ctimeMs > CHANGE_EXPIRATION_MS) expired.push({ op: 'delete', path: `${CONFIG_CHANGES_PATH}/${name}`, version: -1 });
+    if (scope.context.nowMs - result.stat.ctimeMs > CHANGE_EXPIRATION_MS)
+      expired.push({ op: 'delete', path: `${CONFIG_CHANGES_PATH}/${name}`, version: -1 });
   });
   let next = state;
   const reads = entities.map((entity): ZkOperation => ({ op: 'getData', path: `/config/${entity}`, watch: false }));
@@ -154,12 +196,18 @@ function announcedEntity(data: string): string | null {
   }
 }
 
-function onChanged(state: BrokerState, entities: readonly string[], results: readonly ZkResult[], scope: BrokerScope): BrokerState {
+function onChanged(
+  state: BrokerState,
+  entities: readonly string[],
+  results: readonly ZkResult[],
+  scope: BrokerScope,
+): BrokerState {
   let next = state;
   entities.forEach((entity, i) => {
     const configs = storedIn(results[i]);
     const slash = entity.indexOf('/');
-    if (configs !== null) next = obeyConfigs(next, { kind: entity.slice(0, slash), name: entity.slice(slash + 1), configs }, scope);
+    if (configs !== null)
+      next = obeyConfigs(next, { kind: entity.slice(0, slash), name: entity.slice(slash + 1), configs }, scope);
   });
   return next;
 }
@@ -169,33 +217,54 @@ function storedIn(result: ZkResult | undefined): ReturnType<typeof decodeConfigs
 }
 
 /** The configs as they are, with the operations applied and judged; what passes is written and announced. */
-function alter(state: BrokerState, request: AlterRequest, results: readonly ZkResult[], scope: BrokerScope): BrokerState {
+function alter(
+  state: BrokerState,
+  request: AlterRequest,
+  results: readonly ZkResult[],
+  scope: BrokerScope,
+): BrokerState {
   const facts = factsOf(state);
   const operations: ZkOperation[] = [];
   const verdicts = request.alterations.map((alteration, i): AlterVerdict => {
     const { resourceType, resourceName } = alteration;
     if (isTwice(request.alterations, alteration))
-      return { resourceType, resourceName, error: 'INVALID_REQUEST', message: 'Each resource must appear at most once.' };
+      return {
+        resourceType,
+        resourceName,
+        error: 'INVALID_REQUEST',
+        message: 'Each resource must appear at most once.',
+      };
     const stored = storedIn(results[i]);
     const outcome = alterConfigs(alteration, stored ?? {}, facts);
     if (!outcome.ok) return { resourceType, resourceName, error: outcome.error, message: outcome.message };
     const path = `/config/${entityOf(alteration)}`;
     const data = configZnode(outcome.configs);
-    operations.push(stored === null ? { op: 'create', path, data, ephemeral: false, sequential: false } : { op: 'setData', path, data, version: -1 });
+    operations.push(
+      stored === null
+        ? { op: 'create', path, data, ephemeral: false, sequential: false }
+        : { op: 'setData', path, data, version: -1 },
+    );
     operations.push(announcement(entityOf(alteration)));
     return { resourceType, resourceName, error: 'NONE', message: null };
   });
-  if (operations.length > 0 && !request.validateOnly) return call(state, { step: 'write', request, verdicts }, operations, scope);
+  if (operations.length > 0 && !request.validateOnly)
+    return call(state, { step: 'write', request, verdicts }, operations, scope);
   respond(request, verdicts, scope);
   return state;
 }
 
 function factsOf({ identity, config, metadata }: BrokerState): AlterFacts {
-  return { brokerId: identity.brokerId, sources: config.sources, knowsTopic: (topic) => findTopic(metadata, topic) !== null };
+  return {
+    brokerId: identity.brokerId,
+    sources: config.sources,
+    knowsTopic: (topic) => findTopic(metadata, topic) !== null,
+  };
 }
 
 function isTwice(alterations: readonly Alteration[], { resourceType, resourceName }: Alteration): boolean {
-  return alterations.filter((other) => other.resourceType === resourceType && other.resourceName === resourceName).length > 1;
+  return (
+    alterations.filter((other) => other.resourceType === resourceType && other.resourceName === resourceName).length > 1
+  );
 }
 
 function announcement(entity: string): ZkOperation {

@@ -32,8 +32,16 @@ function obeyTopic(state: BrokerState, { name: topic, configs }: ConfigNews, sco
   const next = copyBroker(state);
   next.topicConfigs = withTopicConfig(state.topicConfigs, topic, configs);
   const result = withLogConfigs(next, topic);
-  if (changes.length > 0) scope.effects.push({ type: 'trace', event: { type: 'TopicConfigChanged', brokerId: state.identity.brokerId, topic, changes } });
-  scope.effects.push({ type: 'topicConfigured', topic, uncleanElection: configs['unclean.leader.election.enable']?.trim().toLowerCase() === 'true' });
+  if (changes.length > 0)
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'TopicConfigChanged', brokerId: state.identity.brokerId, topic, changes },
+    });
+  scope.effects.push({
+    type: 'topicConfigured',
+    topic,
+    uncleanElection: configs['unclean.leader.election.enable']?.trim().toLowerCase() === 'true',
+  });
   return result;
 }
 
@@ -44,8 +52,14 @@ function obeyBroker(state: BrokerState, { name, configs }: ConfigNews, scope: Br
   const changes = changesBetween(forAll ? sources.dynamicDefaultConfigs : sources.dynamicBrokerConfigs, configs);
   if (changes.length === 0) return state;
   const next = copyBroker(state);
-  next.config = reconfigured(state.config, forAll ? { dynamicDefaultConfigs: configs } : { dynamicBrokerConfigs: configs });
-  scope.effects.push({ type: 'trace', event: { type: 'BrokerConfigChanged', brokerId: state.identity.brokerId, forAll, changes } });
+  next.config = reconfigured(
+    state.config,
+    forAll ? { dynamicDefaultConfigs: configs } : { dynamicBrokerConfigs: configs },
+  );
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'BrokerConfigChanged', brokerId: state.identity.brokerId, forAll, changes },
+  });
   scope.effects.push({ type: 'configured', configs: next.config.texts });
   const obeying = withLogConfigs(next, null);
   return next.config.numReplicaFetchers === state.config.numReplicaFetchers ? obeying : resizeFetchers(obeying, scope);
@@ -62,10 +76,15 @@ function withLogConfigs(state: BrokerState, topic: string | null): BrokerState {
   const next = copyBroker(state);
   for (const [key, partition] of mapEntries(state.partitions)) {
     if (topic !== null && partition.topic !== topic) continue;
-    next.partitions = mapSet(next.partitions, key, withLog(partition, withLogConfig(partition.log, configOf(partition.topic))));
+    next.partitions = mapSet(
+      next.partitions,
+      key,
+      withLog(partition, withLogConfig(partition.log, configOf(partition.topic))),
+    );
   }
   for (const [dir, log] of mapEntries(state.idleLogs)) {
-    if (topic === null || log.topic === topic) next.idleLogs = mapSet(next.idleLogs, dir, withLogConfig(log, configOf(log.topic)));
+    if (topic === null || log.topic === topic)
+      next.idleLogs = mapSet(next.idleLogs, dir, withLogConfig(log, configOf(log.topic)));
   }
   return next;
 }

@@ -17,12 +17,27 @@ export interface CoordinatorAppend {
  * REQUEST_TIMED_OUT.
  */
 export function appendAsCoordinator(state: BrokerState, append: CoordinatorAppend, scope: BrokerScope): BrokerState {
-  const topicData = append.entries.map(({ topic, partition, batch }) => ({ name: topic, partitionData: [{ index: partition, records: [batch] }] }));
-  return appendRecords(state, { requester: { kind: 'coordinator', write: append.write }, acks: -1, timeoutMs: append.timeoutMs, topicData }, scope);
+  const topicData = append.entries.map(({ topic, partition, batch }) => ({
+    name: topic,
+    partitionData: [{ index: partition, records: [batch] }],
+  }));
+  return appendRecords(
+    state,
+    { requester: { kind: 'coordinator', write: append.write }, acks: -1, timeoutMs: append.timeoutMs, topicData },
+    scope,
+  );
 }
 
 /** The same with acks=0: nobody hears of it. */
-export function appendWithoutAcks(state: BrokerState, entry: CoordinatorAppend['entries'][number], scope: BrokerScope): BrokerState {
+export function appendWithoutAcks(
+  state: BrokerState,
+  entry: CoordinatorAppend['entries'][number],
+  scope: BrokerScope,
+): BrokerState {
   const topicData = [{ name: entry.topic, partitionData: [{ index: entry.partition, records: [entry.batch] }] }];
-  return appendRecords(state, { requester: { kind: 'coordinator', write: null }, acks: 0, timeoutMs: 0, topicData }, scope);
+  return appendRecords(
+    state,
+    { requester: { kind: 'coordinator', write: null }, acks: 0, timeoutMs: 0, topicData },
+    scope,
+  );
 }

@@ -1,10 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { errorName } from '../../protocol/errors.ts';
-import { fetchRequest, fetchRequestFetchPartition, fetchRequestFetchTopic } from '../../protocol/generated/fetch-request.ts';
+import {
+  fetchRequest,
+  fetchRequestFetchPartition,
+  fetchRequestFetchTopic,
+} from '../../protocol/generated/fetch-request.ts';
 import { findCoordinatorRequest } from '../../protocol/generated/find-coordinator-request.ts';
 import type { FindCoordinatorResponseCoordinator } from '../../protocol/generated/find-coordinator-response.ts';
 import { requirePartition } from '../broker-state.ts';
-import { advance, newTestBroker, request, responseTo, runInStep, tellMetadata, testBatch, type TestBroker } from '../test-support.ts';
+import {
+  advance,
+  newTestBroker,
+  request,
+  responseTo,
+  runInStep,
+  tellMetadata,
+  testBatch,
+  type TestBroker,
+} from '../test-support.ts';
 import { appendAsCoordinator } from './coordinator-log.ts';
 import type { CoordinatorNews } from './inbox.ts';
 import { internalTopic, partitionFor } from './internal-topics.ts';
@@ -21,7 +34,9 @@ function find(broker: TestBroker, key: string, keyType = 0): FindCoordinatorResp
 
 /** What the inbox says of appends; the tests call the log without a step around it. */
 function outcomes(broker: TestBroker): readonly string[] {
-  return broker.state.coordinatorInbox.flatMap((news: CoordinatorNews) => (news.type === 'appended' ? news.results.map((result) => result.error) : []));
+  return broker.state.coordinatorInbox.flatMap((news: CoordinatorNews) =>
+    news.type === 'appended' ? news.results.map((result) => result.error) : [],
+  );
 }
 
 function append(broker: TestBroker): void {
@@ -38,7 +53,8 @@ describe('topics of coordinators', () => {
   });
 
   it('[R41] they are made with what Kafka gives them', () => {
-    const configs = (topic: ReturnType<typeof internalTopic>): string => topic.configs.map(({ name, value }) => `${name}=${value}`).join(' ');
+    const configs = (topic: ReturnType<typeof internalTopic>): string =>
+      topic.configs.map(({ name, value }) => `${name}=${value}`).join(' ');
     const groups = internalTopic('__consumer_offsets', {});
     expect(groups).toMatchObject({ name: '__consumer_offsets', numPartitions: 50, replicationFactor: 3 });
     expect(configs(groups)).toBe('cleanup.policy=compact segment.bytes=104857600 compression.type=producer');
@@ -55,7 +71,9 @@ describe('FindCoordinator', () => {
     const broker = newTestBroker(2, ONE_PARTITION);
     tellMetadata(broker, [1, 2, 3]);
     expect(find(broker, 'payments')).toBeUndefined();
-    expect(broker.effects).toMatchObject([{ type: 'createTopics', topics: [{ name: GROUPS, numPartitions: 1, replicationFactor: 3 }] }]);
+    expect(broker.effects).toMatchObject([
+      { type: 'createTopics', topics: [{ name: GROUPS, numPartitions: 1, replicationFactor: 3 }] },
+    ]);
     expect(errorName(find(broker, 'payments')?.errorCode ?? 0)).toBe('COORDINATOR_NOT_AVAILABLE');
     expect(broker.effects.map((effect) => effect.type)).toEqual(['respond']);
     tellCoordinatorPartition(broker, { topic: GROUPS, leader: 3, leaderEpoch: 0, replicas: [1, 2, 3] });
@@ -69,7 +87,11 @@ describe('FindCoordinator', () => {
     expect(errorName(find(broker, 'billing', 2)?.errorCode ?? 0)).toBe('COORDINATOR_NOT_AVAILABLE');
     expect(errorName(find(broker, 'billing', 7)?.errorCode ?? 0)).toBe('INVALID_REQUEST');
     const old = request(broker, 'FindCoordinator', findCoordinatorRequest({ key: 'billing' }), 'client', 3);
-    expect(responseTo(broker.effects, old, 'FindCoordinator')).toMatchObject({ nodeId: 2, errorCode: 0, errorMessage: 'NONE' });
+    expect(responseTo(broker.effects, old, 'FindCoordinator')).toMatchObject({
+      nodeId: 2,
+      errorCode: 0,
+      errorMessage: 'NONE',
+    });
   });
 });
 
@@ -84,7 +106,10 @@ describe('partitions that a broker coordinates', () => {
     expect(error()).toBeNull();
     tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
     expect(error()).toBe('NOT_COORDINATOR');
-    expect(broker.traces.map((event) => event.type).filter((type) => type.startsWith('Coordinator'))).toEqual(['CoordinatorLoaded', 'CoordinatorResigned']);
+    expect(broker.traces.map((event) => event.type).filter((type) => type.startsWith('Coordinator'))).toEqual([
+      'CoordinatorLoaded',
+      'CoordinatorResigned',
+    ]);
   });
 
   it('[R42] a broker that loses the lead while it reads never speaks for it', () => {
@@ -111,10 +136,26 @@ describe('what a coordinator writes', () => {
     append(broker);
     append(broker);
     expect(outcomes(broker)).toEqual([]);
-    expect(broker.state.delayedProduce.operations.map((operation) => operation.keys)).toEqual([[`${GROUPS}-0`], [`${GROUPS}-0`]]);
-    const partition = fetchRequestFetchPartition({ partition: 0, currentLeaderEpoch: 0, fetchOffset: 2, logStartOffset: 0, partitionMaxBytes: 1000 });
+    expect(broker.state.delayedProduce.operations.map((operation) => operation.keys)).toEqual([
+      [`${GROUPS}-0`],
+      [`${GROUPS}-0`],
+    ]);
+    const partition = fetchRequestFetchPartition({
+      partition: 0,
+      currentLeaderEpoch: 0,
+      fetchOffset: 2,
+      logStartOffset: 0,
+      partitionMaxBytes: 1000,
+    });
     const topics = [fetchRequestFetchTopic({ topic: GROUPS, topicId: '1'.repeat(32), partitions: [partition] })];
-    const body = fetchRequest({ replicaState: { replicaId: 2, replicaEpoch: 102 }, maxWaitMs: 0, minBytes: 1, maxBytes: 1000, sessionEpoch: -1, topics });
+    const body = fetchRequest({
+      replicaState: { replicaId: 2, replicaEpoch: 102 },
+      maxWaitMs: 0,
+      minBytes: 1,
+      maxBytes: 1000,
+      sessionEpoch: -1,
+      topics,
+    });
     request(broker, 'Fetch', body);
     expect(broker.state.delayedProduce.operations).toEqual([]);
     expect(broker.state.coordinatorInbox).toEqual([]);

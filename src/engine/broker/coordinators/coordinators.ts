@@ -3,7 +3,11 @@ import { copyBroker, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { loadGroups, onGroupWritten, unloadGroups } from '../group-coordinator/group-coordinator.ts';
 import { forgetDeletedTopics } from '../group-coordinator/offset-removal.ts';
-import { loadTransactions, onTransactionWritten, unloadTransactions } from '../transaction-coordinator/transaction-coordinator.ts';
+import {
+  loadTransactions,
+  onTransactionWritten,
+  unloadTransactions,
+} from '../transaction-coordinator/transaction-coordinator.ts';
 import type { CoordinatorNews } from './inbox.ts';
 import { GROUP_METADATA_TOPIC, type CoordinatorTopic } from './internal-topics.ts';
 import { beginLoading, finishLoading, resign, type CoordinatorPartition } from './partition-loading.ts';
@@ -51,12 +55,22 @@ export function onLoadingTimer(state: BrokerState, key: string, scope: BrokerSco
 /** The coordinator of that topic takes in what `storedBatches` has. */
 function load(state: BrokerState, loaded: CoordinatorPartition, scope: BrokerScope): BrokerState {
   const { topic, partition, coordinatorEpoch } = loaded;
-  scope.effects.push({ type: 'trace', event: { type: 'CoordinatorLoaded', brokerId: state.identity.brokerId, topic, partition, coordinatorEpoch } });
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'CoordinatorLoaded', brokerId: state.identity.brokerId, topic, partition, coordinatorEpoch },
+  });
   return topic === GROUP_METADATA_TOPIC ? loadGroups(state, loaded, scope) : loadTransactions(state, loaded, scope);
 }
 
 /** The coordinator of that topic forgets what it kept in the partition. */
-function unload(state: BrokerState, { topic, partition }: { readonly topic: CoordinatorTopic; readonly partition: number }, scope: BrokerScope): BrokerState {
-  scope.effects.push({ type: 'trace', event: { type: 'CoordinatorResigned', brokerId: state.identity.brokerId, topic, partition } });
+function unload(
+  state: BrokerState,
+  { topic, partition }: { readonly topic: CoordinatorTopic; readonly partition: number },
+  scope: BrokerScope,
+): BrokerState {
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'CoordinatorResigned', brokerId: state.identity.brokerId, topic, partition },
+  });
   return topic === GROUP_METADATA_TOPIC ? unloadGroups(state, partition, scope) : unloadTransactions(state, partition);
 }

@@ -12,7 +12,13 @@ import { createInternalTopic } from '../admin/auto-topic-creation.ts';
 import type { BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { findPartition, findTopic, nodeOf } from '../metadata/metadata-cache.ts';
-import { GROUP_METADATA_TOPIC, internalTopic, partitionFor, TRANSACTION_STATE_TOPIC, type CoordinatorTopic } from './internal-topics.ts';
+import {
+  GROUP_METADATA_TOPIC,
+  internalTopic,
+  partitionFor,
+  TRANSACTION_STATE_TOPIC,
+  type CoordinatorTopic,
+} from './internal-topics.ts';
 
 const FIRST_VERSION_WITH_MANY_KEYS = 4;
 const FIRST_VERSION_WITH_SHARE_GROUPS = 6;
@@ -31,7 +37,12 @@ interface Found {
  * FindCoordinator (KafkaApis.getCoordinator): the leader of the partition that keeps the group or the transactional id, by this broker's metadata cache. A topic
  * that is not there yet is created on the way; until it has a leader the answer is COORDINATOR_NOT_AVAILABLE, and the client asks again.
  */
-export function onFindCoordinator(state: BrokerState, requestId: number, frame: RequestFrameOf<'FindCoordinator'>, scope: BrokerScope): BrokerState {
+export function onFindCoordinator(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'FindCoordinator'>,
+  scope: BrokerScope,
+): BrokerState {
   const answer = { type: 'respond', requestId, api: 'FindCoordinator', body: responseTo(state, frame) } as const;
   const topic = TOPICS[frame.body.keyType];
   if (topic !== undefined && findTopic(state.metadata, topic) === null)
@@ -45,16 +56,31 @@ function responseTo(state: BrokerState, { version, body }: RequestFrameOf<'FindC
   if (version >= FIRST_VERSION_WITH_MANY_KEYS) {
     const coordinators = body.coordinatorKeys.map((key) => {
       const { error, node } = find(key);
-      return findCoordinatorResponseCoordinator({ key, errorCode: errorCode(error), nodeId: node.nodeId, host: node.host, port: node.port });
+      return findCoordinatorResponseCoordinator({
+        key,
+        errorCode: errorCode(error),
+        nodeId: node.nodeId,
+        host: node.host,
+        port: node.port,
+      });
     });
     return findCoordinatorResponse({ coordinators });
   }
   const { error, node } = find(body.key);
   const message = error === 'NONE' ? 'NONE' : errorMessage(error);
-  return findCoordinatorResponse({ errorCode: errorCode(error), errorMessage: message, nodeId: node.nodeId, host: node.host, port: node.port });
+  return findCoordinatorResponse({
+    errorCode: errorCode(error),
+    errorMessage: message,
+    nodeId: node.nodeId,
+    host: node.host,
+    port: node.port,
+  });
 }
 
-function findCoordinator(state: BrokerState, asked: { readonly key: string; readonly keyType: number; readonly version: number }): Found {
+function findCoordinator(
+  state: BrokerState,
+  asked: { readonly key: string; readonly keyType: number; readonly version: number },
+): Found {
   const topic = TOPICS[asked.keyType];
   if (topic === undefined) {
     const known = asked.keyType === SHARE_TYPE && asked.version >= FIRST_VERSION_WITH_SHARE_GROUPS;

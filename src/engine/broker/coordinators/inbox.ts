@@ -10,16 +10,34 @@ import type { CoordinatorTopic } from './internal-topics.ts';
  */
 export type CoordinatorNews =
   /** Records that a coordinator wrote are committed, or are not going to be for it. */
-  | { readonly type: 'appended'; readonly write: CoordinatorWrite; readonly results: readonly CoordinatorAppendResult[] }
+  | {
+      readonly type: 'appended';
+      readonly write: CoordinatorWrite;
+      readonly results: readonly CoordinatorAppendResult[];
+    }
   /** This broker leads a partition of a coordinator's topic from now on, or does no more (`leaderEpoch` null: the topic is being deleted). */
-  | { readonly type: 'elected'; readonly topic: CoordinatorTopic; readonly partition: PartitionId; readonly leaderEpoch: LeaderEpoch }
-  | { readonly type: 'resigned'; readonly topic: CoordinatorTopic; readonly partition: PartitionId; readonly leaderEpoch: LeaderEpoch | null }
+  | {
+      readonly type: 'elected';
+      readonly topic: CoordinatorTopic;
+      readonly partition: PartitionId;
+      readonly leaderEpoch: LeaderEpoch;
+    }
+  | {
+      readonly type: 'resigned';
+      readonly topic: CoordinatorTopic;
+      readonly partition: PartitionId;
+      readonly leaderEpoch: LeaderEpoch | null;
+    }
   /** The controller has said that these partitions are being deleted. */
-  | { readonly type: 'partitionsDeleted'; readonly partitions: readonly { readonly topic: string; readonly partition: PartitionId }[] };
+  | {
+      readonly type: 'partitionsDeleted';
+      readonly partitions: readonly { readonly topic: string; readonly partition: PartitionId }[];
+    };
 
 /** For what something was written: the coordinator finds here all it needs to go on. */
 export type CoordinatorWrite =
-  { readonly coordinator: 'group'; readonly write: GroupWrite } | { readonly coordinator: 'transaction'; readonly write: TransactionWrite };
+  | { readonly coordinator: 'group'; readonly write: GroupWrite }
+  | { readonly coordinator: 'transaction'; readonly write: TransactionWrite };
 
 export interface CoordinatorAppendResult {
   readonly topic: string;

@@ -2,7 +2,10 @@ import type { ConfigTexts } from '../../configs/config-def.ts';
 import { numberConfig } from '../../configs/effective-configs.ts';
 import type { PartitionId } from '../../kernel/units.ts';
 import { javaHashCode, kafkaAbs } from '../../protocol/murmur2.ts';
-import { createTopicsRequestCreatableTopic, type CreateTopicsRequestCreatableTopic } from '../../protocol/generated/create-topics-request.ts';
+import {
+  createTopicsRequestCreatableTopic,
+  type CreateTopicsRequestCreatableTopic,
+} from '../../protocol/generated/create-topics-request.ts';
 import { findTopic, type MetadataCache } from '../metadata/metadata-cache.ts';
 
 /** Topics whose partitions' leaders coordinate something. */
@@ -56,5 +59,7 @@ export function partitionFor(
   cluster: { readonly metadata: MetadataCache; readonly config: { readonly texts: ConfigTexts } },
 ): PartitionId {
   const known = findTopic(cluster.metadata, topic);
-  return kafkaAbs(javaHashCode(id)) % (known?.partitionCount ?? internalTopic(topic, cluster.config.texts).numPartitions);
+  return (
+    kafkaAbs(javaHashCode(id)) % (known?.partitionCount ?? internalTopic(topic, cluster.config.texts).numPartitions)
+  );
 }

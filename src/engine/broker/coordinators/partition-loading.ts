@@ -45,37 +45,61 @@ export function beginLoading(
   const key = partitionKey(topic, partition);
   const before = coordinatorPartition(state, key);
   const hosted = getPartition(state, key);
-  if (hosted === null || (before !== null && (leaderEpoch < before.coordinatorEpoch || !canStep(COORDINATOR_PARTITION_CHART, before.state, 'LOADING'))))
+  if (
+    hosted === null ||
+    (before !== null &&
+      (leaderEpoch < before.coordinatorEpoch || !canStep(COORDINATOR_PARTITION_CHART, before.state, 'LOADING')))
+  )
     return state;
   const { log } = hosted;
   for (const { paths, sizeBytes } of segmentList(log))
     if (sizeBytes > 0) scope.effects.push({ type: 'read', path: paths.log, position: 0, sizeBytes, by: 'read' });
   const waitUs = LEAST_LOAD_US + Math.ceil((logSizeBytes(log) / LOAD_BYTES_PER_SECOND) * MICROSECONDS_PER_SECOND);
   scope.effects.push({ type: 'setTimer', owner: COORDINATOR_LOADING, name: key, atUs: scope.context.nowUs + waitUs });
-  const loading = stepChart(COORDINATOR_PARTITION_CHART, before?.state ?? COORDINATOR_PARTITION_CHART.initial, 'LOADING');
+  const loading = stepChart(
+    COORDINATOR_PARTITION_CHART,
+    before?.state ?? COORDINATOR_PARTITION_CHART.initial,
+    'LOADING',
+  );
   return putCoordinatorPartition(state, { key, topic, partition, coordinatorEpoch: leaderEpoch, state: loading });
 }
 
 /** The time that reading takes is over. Null when the partition was lost meanwhile; else its coordinator takes in `storedBatches` in the same step. */
-export function finishLoading(state: BrokerState, key: string): { readonly state: BrokerState; readonly loaded: CoordinatorPartition } | null {
+export function finishLoading(
+  state: BrokerState,
+  key: string,
+): { readonly state: BrokerState; readonly loaded: CoordinatorPartition } | null {
   const loading = coordinatorPartition(state, key);
   if (loading === null || loading.state !== 'Loading') return null;
-  const loaded: CoordinatorPartition = { ...loading, state: stepChart(COORDINATOR_PARTITION_CHART, loading.state, 'LOADED') };
+  const loaded: CoordinatorPartition = {
+    ...loading,
+    state: stepChart(COORDINATOR_PARTITION_CHART, loading.state, 'LOADED'),
+  };
   return { state: putCoordinatorPartition(state, loaded), loaded };
 }
 
 /** Another broker leads now, or the topic goes. Null for news that are out of date or no news; else the coordinator forgets what it had there. */
 export function resign(
   state: BrokerState,
-  resigned: { readonly topic: CoordinatorTopic; readonly partition: PartitionId; readonly leaderEpoch: LeaderEpoch | null },
+  resigned: {
+    readonly topic: CoordinatorTopic;
+    readonly partition: PartitionId;
+    readonly leaderEpoch: LeaderEpoch | null;
+  },
   scope: BrokerScope,
 ): BrokerState | null {
   const before = coordinatorPartition(state, partitionKey(resigned.topic, resigned.partition));
   if (before === null) return null;
   const coordinatorEpoch = resigned.leaderEpoch ?? before.coordinatorEpoch;
-  if (coordinatorEpoch < before.coordinatorEpoch || !canStep(COORDINATOR_PARTITION_CHART, before.state, 'RESIGNED')) return null;
-  if (before.state === 'Loading') scope.effects.push({ type: 'cancelTimer', owner: COORDINATOR_LOADING, name: before.key });
-  return putCoordinatorPartition(state, { ...before, coordinatorEpoch, state: stepChart(COORDINATOR_PARTITION_CHART, before.state, 'RESIGNED') });
+  if (coordinatorEpoch < before.coordinatorEpoch || !canStep(COORDINATOR_PARTITION_CHART, before.state, 'RESIGNED'))
+    return null;
+  if (before.state === 'Loading')
+    scope.effects.push({ type: 'cancelTimer', owner: COORDINATOR_LOADING, name: before.key });
+  return putCoordinatorPartition(state, {
+    ...before,
+    coordinatorEpoch,
+    state: stepChart(COORDINATOR_PARTITION_CHART, before.state, 'RESIGNED'),
+  });
 }
 
 /** Why this broker cannot speak for what is kept in the partition; null when it can. */

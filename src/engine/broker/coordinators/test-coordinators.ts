@@ -1,4 +1,7 @@
-import { leaderAndIsrRequest, leaderAndIsrRequestLeaderAndIsrPartitionState } from '../../protocol/generated/leader-and-isr-request.ts';
+import {
+  leaderAndIsrRequest,
+  leaderAndIsrRequestLeaderAndIsrPartitionState,
+} from '../../protocol/generated/leader-and-isr-request.ts';
 import {
   updateMetadataRequest,
   updateMetadataRequestUpdateMetadataBroker,
@@ -26,25 +29,49 @@ export function tellCoordinatorPartition(broker: TestBroker, told: ToldPartition
   tellOfPartition(broker, told);
   const { topic, partition = 0 } = told;
   const name = partitionKey(topic, partition);
-  if (broker.timers.delete(`${COORDINATOR_LOADING}/${name}`)) step(broker, { type: 'timer', owner: COORDINATOR_LOADING, name });
+  if (broker.timers.delete(`${COORDINATOR_LOADING}/${name}`))
+    step(broker, { type: 'timer', owner: COORDINATOR_LOADING, name });
 }
 
 /** The same, but the log has yet to be read. */
-export function tellOfPartition(broker: TestBroker, { topic, partition = 0, leader, leaderEpoch, replicas }: ToldPartition): void {
+export function tellOfPartition(
+  broker: TestBroker,
+  { topic, partition = 0, leader, leaderEpoch, replicas }: ToldPartition,
+): void {
   const topicId = TOPIC_IDS[topic];
-  const fields = { controllerEpoch: CONTROLLER_EPOCH, leader, leaderEpoch, isr: replicas, replicas, partitionIndex: partition };
+  const fields = {
+    controllerEpoch: CONTROLLER_EPOCH,
+    leader,
+    leaderEpoch,
+    isr: replicas,
+    replicas,
+    partitionIndex: partition,
+  };
   const liveBrokers = replicas.map((id) =>
-    updateMetadataRequestUpdateMetadataBroker({ id, rack: null, endpoints: [{ port: 9092, host: `b${id}`, listener: 'PLAINTEXT', securityProtocol: 0 }] }),
+    updateMetadataRequestUpdateMetadataBroker({
+      id,
+      rack: null,
+      endpoints: [{ port: 9092, host: `b${id}`, listener: 'PLAINTEXT', securityProtocol: 0 }],
+    }),
   );
   const controller = { controllerId: 1, controllerEpoch: CONTROLLER_EPOCH };
   const known = updateMetadataRequestUpdateMetadataPartitionState({ ...fields, zkVersion: leaderEpoch });
   request(
     broker,
     'UpdateMetadata',
-    updateMetadataRequest({ ...controller, topicStates: [{ topicName: topic, topicId, partitionStates: [known] }], liveBrokers }),
+    updateMetadataRequest({
+      ...controller,
+      topicStates: [{ topicName: topic, topicId, partitionStates: [known] }],
+      liveBrokers,
+    }),
   );
   const state = leaderAndIsrRequestLeaderAndIsrPartitionState({ ...fields, partitionEpoch: leaderEpoch });
-  request(broker, 'LeaderAndIsr', leaderAndIsrRequest({ ...controller, topicStates: [{ topicName: topic, topicId, partitionStates: [state] }] }), 'controller');
+  request(
+    broker,
+    'LeaderAndIsr',
+    leaderAndIsrRequest({ ...controller, topicStates: [{ topicName: topic, topicId, partitionStates: [state] }] }),
+    'controller',
+  );
   const asked = broker.effects.find((effect) => effect.type === 'zk');
   if (asked?.type !== 'zk') return;
   const results = asked.operations.map(() => ({ ok: false, op: 'getData', error: 'NONODE' }) as const);

@@ -10,4 +10,9 @@ export type CoordinatorTrace =
       readonly partition: PartitionId;
       readonly coordinatorEpoch: LeaderEpoch;
     }
-  | { readonly type: 'CoordinatorResigned'; readonly brokerId: BrokerId; readonly topic: string; readonly partition: PartitionId };
+  | {
+      readonly type: 'CoordinatorResigned';
+      readonly brokerId: BrokerId;
+      readonly topic: string;
+      readonly partition: PartitionId;
+    };

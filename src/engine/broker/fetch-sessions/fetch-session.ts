@@ -50,25 +50,39 @@ export type NamePartition = (
   partition: PartitionId,
 ) => { readonly key: string; readonly topic: string };
 
-export function fetchedPartition(named: { readonly key: string; readonly topic: string }, topicId: Uuid, fetch: FetchRequestFetchPartition): FetchedPartition {
+export function fetchedPartition(
+  named: { readonly key: string; readonly topic: string },
+  topicId: Uuid,
+  fetch: FetchRequestFetchPartition,
+): FetchedPartition {
   return { key: named.key, topic: named.topic, topicId, fetch, highWatermark: -1, logStartOffset: -1 };
 }
 
 /** All partitions that a request names. */
 export function partitionsOfRequest(body: FetchRequest, name: NamePartition): readonly FetchedPartition[] {
   const partitions: FetchedPartition[] = [];
-  for (const topic of body.topics) for (const fetch of topic.partitions) partitions.push(fetchedPartition(name(topic, fetch.partition), topic.topicId, fetch));
+  for (const topic of body.topics)
+    for (const fetch of topic.partitions)
+      partitions.push(fetchedPartition(name(topic, fetch.partition), topic.topicId, fetch));
   return partitions;
 }
 
 /** FetchSession.update: new partitions join at the end, known ones are asked for anew in their place, forgotten ones go. */
-export function updatePartitions(session: FetchSession, body: FetchRequest, name: NamePartition): readonly FetchedPartition[] {
+export function updatePartitions(
+  session: FetchSession,
+  body: FetchRequest,
+  name: NamePartition,
+): readonly FetchedPartition[] {
   if (body.topics.length === 0 && body.forgottenTopicsData.length === 0) return session.partitions;
   const partitions = session.partitions.slice();
   let from = 0;
   for (const topic of body.topics) {
     for (const fetch of topic.partitions) {
-      const at = placeOf(partitions, { topicId: topic.topicId, topic: topic.topic, partition: fetch.partition, usesTopicIds: session.usesTopicIds }, from);
+      const at = placeOf(
+        partitions,
+        { topicId: topic.topicId, topic: topic.topic, partition: fetch.partition, usesTopicIds: session.usesTopicIds },
+        from,
+      );
       const known = partitions[at];
       if (known === undefined) partitions.push(fetchedPartition(name(topic, fetch.partition), topic.topicId, fetch));
       else partitions[at] = askedAnew(known, fetch);
@@ -78,7 +92,10 @@ export function updatePartitions(session: FetchSession, body: FetchRequest, name
   return body.forgottenTopicsData.length === 0 ? partitions : withoutForgotten(partitions, session, body);
 }
 
-function askedAnew({ key, topic, topicId, highWatermark, logStartOffset }: FetchedPartition, fetch: FetchRequestFetchPartition): FetchedPartition {
+function askedAnew(
+  { key, topic, topicId, highWatermark, logStartOffset }: FetchedPartition,
+  fetch: FetchRequestFetchPartition,
+): FetchedPartition {
   return { key, topic, topicId, fetch, highWatermark, logStartOffset };
 }
 
@@ -92,7 +109,8 @@ interface PartitionName {
 /** Where a partition stands, or -1. Requests name them nearly in this order, so the search goes on where the last one ended. */
 function placeOf(partitions: readonly FetchedPartition[], name: PartitionName, from: number): number {
   for (let i = from; i < partitions.length; i++) if (isNamed(partitions[i] as FetchedPartition, name)) return i;
-  for (let i = 0; i < from && i < partitions.length; i++) if (isNamed(partitions[i] as FetchedPartition, name)) return i;
+  for (let i = 0; i < from && i < partitions.length; i++)
+    if (isNamed(partitions[i] as FetchedPartition, name)) return i;
   return -1;
 }
 
@@ -101,11 +119,21 @@ function isNamed(partition: FetchedPartition, name: PartitionName): boolean {
   return name.usesTopicIds ? partition.topicId === name.topicId : partition.topic === name.topic;
 }
 
-function withoutForgotten(partitions: readonly FetchedPartition[], session: FetchSession, body: FetchRequest): readonly FetchedPartition[] {
-  return partitions.filter((partition) => !body.forgottenTopicsData.some((topic) => isForgotten(partition, topic, session.usesTopicIds)));
+function withoutForgotten(
+  partitions: readonly FetchedPartition[],
+  session: FetchSession,
+  body: FetchRequest,
+): readonly FetchedPartition[] {
+  return partitions.filter(
+    (partition) => !body.forgottenTopicsData.some((topic) => isForgotten(partition, topic, session.usesTopicIds)),
+  );
 }
 
-function isForgotten(partition: FetchedPartition, topic: FetchRequest['forgottenTopicsData'][number], usesTopicIds: boolean): boolean {
+function isForgotten(
+  partition: FetchedPartition,
+  topic: FetchRequest['forgottenTopicsData'][number],
+  usesTopicIds: boolean,
+): boolean {
   const isItsTopic = usesTopicIds ? partition.topicId === topic.topicId : partition.topic === topic.topic;
   return isItsTopic && topic.partitions.includes(partition.fetch.partition);
 }

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { errorCode } from '../../protocol/errors.ts';
-import { fetchRequest, fetchRequestFetchPartition, type FetchRequest, type FetchRequestFetchPartition } from '../../protocol/generated/fetch-request.ts';
+import {
+  fetchRequest,
+  fetchRequestFetchPartition,
+  type FetchRequest,
+  type FetchRequestFetchPartition,
+} from '../../protocol/generated/fetch-request.ts';
 import type { FetchResponse } from '../../protocol/generated/fetch-response.ts';
 import { lastCaughtUpMs } from '../replication/follower-replica.ts';
 import {
@@ -46,7 +51,9 @@ function ask(broker: TestBroker, asked: Asked): number {
             {
               topic: '',
               topicId: TOPIC_ID,
-              partitions: partitions.map((each) => fetchRequestFetchPartition({ partitionMaxBytes: 1_048_576, logStartOffset: 0, ...each })),
+              partitions: partitions.map((each) =>
+                fetchRequestFetchPartition({ partitionMaxBytes: 1_048_576, logStartOffset: 0, ...each }),
+              ),
             },
           ],
     forgottenTopicsData: forgotten.length === 0 ? [] : [{ topic: '', topicId: TOPIC_ID, partitions: forgotten }],
@@ -65,7 +72,9 @@ function fetchNow(broker: TestBroker, asked: Asked): FetchResponse {
 }
 
 function partitionsIn(response: FetchResponse): readonly (readonly [number, number, number])[] {
-  return response.responses.flatMap((topic) => topic.partitions.map((each) => [each.partitionIndex, each.errorCode, each.records?.length ?? 0] as const));
+  return response.responses.flatMap((topic) =>
+    topic.partitions.map((each) => [each.partitionIndex, each.errorCode, each.records?.length ?? 0] as const),
+  );
 }
 
 function leaderOf(
@@ -85,7 +94,10 @@ function leaderOf(
 describe('a session', () => {
   test('[R30] a full fetch of epoch 0 makes one, and the next answers tell only what changed', () => {
     const broker = leaderOf(1, [0, 1, 2]);
-    const full = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }, { partition: 2 }] });
+    const full = fetchNow(broker, {
+      sessionEpoch: 0,
+      partitions: [{ partition: 0 }, { partition: 1 }, { partition: 2 }],
+    });
     expect(partitionsIn(full)).toEqual([
       [0, 0, 0],
       [1, 0, 0],
@@ -96,17 +108,30 @@ describe('a session', () => {
     expect(fetchNow(broker, { sessionId, sessionEpoch: 1 })).toMatchObject({ sessionId, errorCode: 0, responses: [] });
     produce(broker, 1);
     expect(partitionsIn(fetchNow(broker, { sessionId, sessionEpoch: 2 }))).toEqual([[0, 0, 1]]);
-    expect(partitionsIn(fetchNow(broker, { sessionId, sessionEpoch: 3, partitions: [{ partition: 0, fetchOffset: 1 }] }))).toEqual([]);
+    expect(
+      partitionsIn(fetchNow(broker, { sessionId, sessionEpoch: 3, partitions: [{ partition: 0, fetchOffset: 1 }] })),
+    ).toEqual([]);
   });
 
   test('[R30] a high watermark or log start that moved, and every error, is told without records; after an error the partition is told again', () => {
     const broker = leaderOf(1, [0], [1, 2]);
-    const { sessionId } = fetchNow(broker, { replicaId: 2, sessionEpoch: 0, partitions: [{ partition: 0, currentLeaderEpoch: 0 }] });
+    const { sessionId } = fetchNow(broker, {
+      replicaId: 2,
+      sessionEpoch: 0,
+      partitions: [{ partition: 0, currentLeaderEpoch: 0 }],
+    });
     produce(broker, 1);
     expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 }))).toEqual([[0, 0, 1]]);
     // This fetch moves the high watermark, and is answered with the one from before.
     expect(
-      partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 2, partitions: [{ partition: 0, fetchOffset: 1, currentLeaderEpoch: 0 }] })),
+      partitionsIn(
+        fetchNow(broker, {
+          replicaId: 2,
+          sessionId,
+          sessionEpoch: 2,
+          partitions: [{ partition: 0, fetchOffset: 1, currentLeaderEpoch: 0 }],
+        }),
+      ),
     ).toEqual([]);
     const moved = fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 3 });
     expect(moved.responses[0]?.partitions).toMatchObject([{ highWatermark: 1, errorCode: 0 }]);
@@ -116,16 +141,26 @@ describe('a session', () => {
     expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 5 }))).toEqual([[0, fenced, 0]]);
     expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 6 }))).toEqual([[0, fenced, 0]]);
     const again = [{ partition: 0, fetchOffset: 1, currentLeaderEpoch: 1 }];
-    expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 7, partitions: again }))).toEqual([[0, 0, 0]]);
+    expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 7, partitions: again }))).toEqual([
+      [0, 0, 0],
+    ]);
   });
 
   test('[R30] partitions join and are forgotten; without any the session ends', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
-    expect(partitionsIn(fetchNow(broker, { sessionId, sessionEpoch: 1, partitions: [{ partition: 1 }] }))).toEqual([[1, 0, 0]]);
+    expect(partitionsIn(fetchNow(broker, { sessionId, sessionEpoch: 1, partitions: [{ partition: 1 }] }))).toEqual([
+      [1, 0, 0],
+    ]);
     fetchNow(broker, { sessionId, sessionEpoch: 2, forgotten: [0] });
-    expect(findSession(broker.state.fetchSessions, sessionId)?.partitions.map((each) => each.key)).toEqual(['orders-1']);
-    expect(fetchNow(broker, { sessionId, sessionEpoch: 3, forgotten: [1] })).toMatchObject({ sessionId: 0, errorCode: 0, responses: [] });
+    expect(findSession(broker.state.fetchSessions, sessionId)?.partitions.map((each) => each.key)).toEqual([
+      'orders-1',
+    ]);
+    expect(fetchNow(broker, { sessionId, sessionEpoch: 3, forgotten: [1] })).toMatchObject({
+      sessionId: 0,
+      errorCode: 0,
+      responses: [],
+    });
     expect(broker.state.fetchSessions.sessions.size).toBe(0);
   });
 
@@ -134,7 +169,9 @@ describe('a session', () => {
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] });
     produce(broker, 1);
     fetchNow(broker, { sessionId, sessionEpoch: 1 });
-    expect(findSession(broker.state.fetchSessions, sessionId)?.partitions.map((each) => each.fetch.partition)).toEqual([1, 0]);
+    expect(findSession(broker.state.fetchSessions, sessionId)?.partitions.map((each) => each.fetch.partition)).toEqual([
+      1, 0,
+    ]);
   });
 
   test('[R30] a parked fetch of a session is answered with what changed meanwhile', () => {
@@ -162,7 +199,10 @@ describe('errors of a session', () => {
   test('[R31] an unknown session, another epoch, and a version without topic ids', () => {
     const broker = leaderOf(1, [0]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
-    expect(fetchNow(broker, { sessionId: sessionId + 1, sessionEpoch: 1 })).toMatchObject({ errorCode: errorCode('FETCH_SESSION_ID_NOT_FOUND'), sessionId: 0 });
+    expect(fetchNow(broker, { sessionId: sessionId + 1, sessionEpoch: 1 })).toMatchObject({
+      errorCode: errorCode('FETCH_SESSION_ID_NOT_FOUND'),
+      sessionId: 0,
+    });
     expect(fetchNow(broker, { sessionId, sessionEpoch: 2 })).toMatchObject({
       errorCode: errorCode('INVALID_FETCH_SESSION_EPOCH'),
       sessionId: 0,
@@ -180,7 +220,9 @@ describe('errors of a session', () => {
     const second = fetchNow(broker, { sessionId: first.sessionId, sessionEpoch: 0, partitions: [{ partition: 0 }] });
     expect(second.sessionId).not.toBe(first.sessionId);
     expect(broker.state.fetchSessions.sessions.size).toBe(1);
-    expect(fetchNow(broker, { sessionId: second.sessionId, sessionEpoch: -1, partitions: [{ partition: 0 }] }).sessionId).toBe(0);
+    expect(
+      fetchNow(broker, { sessionId: second.sessionId, sessionEpoch: -1, partitions: [{ partition: 0 }] }).sessionId,
+    ).toBe(0);
     expect(broker.state.fetchSessions.sessions.size).toBe(0);
   });
 });
@@ -190,7 +232,10 @@ describe('the cache of sessions', () => {
   const one = [{ partition: 0 }];
 
   /** Eight sessions, one in each shard. */
-  function full(asked: Omit<Asked, 'sessionEpoch'> = { partitions: one }): { readonly broker: TestBroker; readonly ids: readonly number[] } {
+  function full(asked: Omit<Asked, 'sessionEpoch'> = { partitions: one }): {
+    readonly broker: TestBroker;
+    readonly ids: readonly number[];
+  } {
     const broker = leaderOf(1, [0, 1], [1, 2], ONE_SLOT_A_SHARD);
     return { broker, ids: Array.from({ length: 8 }, () => fetchNow(broker, { ...asked, sessionEpoch: 0 }).sessionId) };
   }
@@ -204,7 +249,11 @@ describe('the cache of sessions', () => {
 
   test('[R32] a follower pushes out a consumer, never the other way round', () => {
     const { broker, ids } = full();
-    const follower = fetchNow(broker, { replicaId: 2, sessionEpoch: 0, partitions: [{ partition: 0, currentLeaderEpoch: 0 }] });
+    const follower = fetchNow(broker, {
+      replicaId: 2,
+      sessionEpoch: 0,
+      partitions: [{ partition: 0, currentLeaderEpoch: 0 }],
+    });
     expect(follower.sessionId).toBeGreaterThan(0);
     const left = ids.map((sessionId) => findSession(broker.state.fetchSessions, sessionId)?.privileged);
     expect(left).toEqual([true, false, false, false, false, false, false, false]);
@@ -226,7 +275,9 @@ describe('the cache of sessions', () => {
     advance(broker, 120_001);
     ids.forEach((sessionId) => fetchNow(broker, { sessionId, sessionEpoch: 1 }));
     expect(fetchNow(broker, { sessionEpoch: 0, partitions: one }).sessionId).toBe(0);
-    expect(fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] }).sessionId).toBeGreaterThan(0);
+    expect(
+      fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] }).sessionId,
+    ).toBeGreaterThan(0);
   });
 });
 
@@ -235,7 +286,11 @@ describe('what a session says of a follower', () => {
 
   function inSession(): { readonly broker: TestBroker; readonly sessionId: number } {
     const broker = leaderOf(1, [0], [1, 2], LAG);
-    const { sessionId } = fetchNow(broker, { replicaId: 2, sessionEpoch: 0, partitions: [{ partition: 0, currentLeaderEpoch: 0 }] });
+    const { sessionId } = fetchNow(broker, {
+      replicaId: 2,
+      sessionEpoch: 0,
+      partitions: [{ partition: 0, currentLeaderEpoch: 0 }],
+    });
     return { broker, sessionId };
   }
 
@@ -249,7 +304,9 @@ describe('what a session says of a follower', () => {
     expect(thePartition(broker)).toBe(before);
     advance(broker, 3000);
     const follower = leaderRole(broker).followers[0];
-    expect(follower === undefined ? null : lastCaughtUpMs(follower, broker.state.fetchSessions)).toBe(1_700_000_000_000 + nowUs / 1000);
+    expect(follower === undefined ? null : lastCaughtUpMs(follower, broker.state.fetchSessions)).toBe(
+      1_700_000_000_000 + nowUs / 1000,
+    );
   });
 
   test('[R33] [R6] a follower that fell silent after an hour of idle fetches leaves the ISR only after the lag time', () => {
@@ -275,7 +332,11 @@ describe('what a session says of a follower', () => {
     const atMs = 1_700_000_000_000 + broker.nowUs / 1000;
     advance(broker, 2000);
     fetchNow(broker, { replicaId: 2, sessionId, ...end });
-    expect(leaderRole(broker).followers[0]).toMatchObject({ lastCaughtUpTimeMs: atMs, lastFetchTimeMs: atMs, fetchSessionId: 0 });
+    expect(leaderRole(broker).followers[0]).toMatchObject({
+      lastCaughtUpTimeMs: atMs,
+      lastFetchTimeMs: atMs,
+      fetchSessionId: 0,
+    });
   });
 
   test('[R33] whatever happens, a session comes to the same times as fetches that name everything', () => {
@@ -295,14 +356,26 @@ describe('what a session says of a follower', () => {
         const moved = Math.min(end, offset + step);
         const partitions = moved === offset ? [] : [{ partition: 0, fetchOffset: moved, currentLeaderEpoch: 0 }];
         offset = moved;
-        fetchNow(withSession.broker, { replicaId: 2, sessionId: withSession.sessionId, sessionEpoch: epoch++, partitions });
+        fetchNow(withSession.broker, {
+          replicaId: 2,
+          sessionId: withSession.sessionId,
+          sessionEpoch: epoch++,
+          partitions,
+        });
         followerFetch(without.broker, 2, offset, {}, 0);
       }
       const [one, other] = [withSession, without].map(({ broker }) => {
         const { followers, pendingIsr } = leaderRole(broker);
         const follower = followers[0];
         const { highWatermark } = thePartition(broker).log;
-        return follower === undefined ? null : [lastCaughtUpMs(follower, broker.state.fetchSessions), follower.logEndOffset, pendingIsr?.change, highWatermark];
+        return follower === undefined
+          ? null
+          : [
+              lastCaughtUpMs(follower, broker.state.fetchSessions),
+              follower.logEndOffset,
+              pendingIsr?.change,
+              highWatermark,
+            ];
       });
       expect(one).toEqual(other);
     }

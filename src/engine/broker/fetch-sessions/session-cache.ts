@@ -26,7 +26,11 @@ export function findSession(cache: FetchSessionCache, sessionId: number): FetchS
 }
 
 export function putSession(cache: FetchSessionCache, session: FetchSession): FetchSessionCache {
-  return { sessions: mapSet(cache.sessions, String(session.sessionId), session), created: cache.created, evictions: cache.evictions };
+  return {
+    sessions: mapSet(cache.sessions, String(session.sessionId), session),
+    created: cache.created,
+    evictions: cache.evictions,
+  };
 }
 
 export function removeSession(cache: FetchSessionCache, sessionId: number): FetchSessionCache {
@@ -64,11 +68,17 @@ function isSettled(session: FetchSession): boolean {
   return session.lastUsedMs - session.creationMs > MIN_EVICTION_MS;
 }
 
-function compareWeight(a: Pick<FetchSession, 'privileged' | 'partitions'>, b: Pick<FetchSession, 'privileged' | 'partitions'>): number {
+function compareWeight(
+  a: Pick<FetchSession, 'privileged' | 'partitions'>,
+  b: Pick<FetchSession, 'privileged' | 'partitions'>,
+): number {
   return Number(a.privileged) - Number(b.privileged) || a.partitions.length - b.partitions.length;
 }
 
-function least(sessions: readonly FetchSession[], compare: (a: FetchSession, b: FetchSession) => number): FetchSession | null {
+function least(
+  sessions: readonly FetchSession[],
+  compare: (a: FetchSession, b: FetchSession) => number,
+): FetchSession | null {
   let found: FetchSession | null = null;
   for (const session of sessions) if (found === null || compare(session, found) < 0) found = session;
   return found;
@@ -111,6 +121,7 @@ export function countEviction(cache: FetchSessionCache): FetchSessionCache {
 function drawId(cache: FetchSessionCache, scope: BrokerScope): number {
   const first = (cache.created % SHARDS) * IDS_PER_SHARD;
   let place = scope.context.draw('fetch-session-id') % IDS_PER_SHARD;
-  while (first + place === NO_SESSION || findSession(cache, first + place) !== null) place = (place + 1) % IDS_PER_SHARD;
+  while (first + place === NO_SESSION || findSession(cache, first + place) !== null)
+    place = (place + 1) % IDS_PER_SHARD;
   return first + place;
 }

@@ -11,7 +11,10 @@ import {
   offsetForLeaderEpochRequestOffsetForLeaderPartition,
   offsetForLeaderEpochRequestOffsetForLeaderTopic,
 } from '../../protocol/generated/offset-for-leader-epoch-request.ts';
-import type { OffsetForLeaderEpochResponse, OffsetForLeaderEpochResponseEpochEndOffset } from '../../protocol/generated/offset-for-leader-epoch-response.ts';
+import type {
+  OffsetForLeaderEpochResponse,
+  OffsetForLeaderEpochResponseEpochEndOffset,
+} from '../../protocol/generated/offset-for-leader-epoch-response.ts';
 import { getPartition, requirePartition, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { networkScope } from '../network.ts';
@@ -39,17 +42,28 @@ export function asksForEpochEnds({ truncation }: Features): boolean {
 
 /** Those without any epoch are cut to their high watermarks instead. */
 export function truncatingWithEpochs(fetcher: ReplicaFetcher, nowUs: InstantUs): readonly FetcherPartition[] {
-  return fetcher.partitions.filter((partition) => partition.state === 'truncating' && partition.lastFetchedEpoch >= 0 && !isDelayed(partition, nowUs));
+  return fetcher.partitions.filter(
+    (partition) => partition.state === 'truncating' && partition.lastFetchedEpoch >= 0 && !isDelayed(partition, nowUs),
+  );
 }
 
-export function askEpochEnds(state: BrokerState, fetcher: ReplicaFetcher, doubtful: readonly FetcherPartition[], scope: BrokerScope): BrokerState {
+export function askEpochEnds(
+  state: BrokerState,
+  fetcher: ReplicaFetcher,
+  doubtful: readonly FetcherPartition[],
+  scope: BrokerScope,
+): BrokerState {
   const topics = [...new Set(doubtful.map((partition) => partition.topic))].map((topic) =>
     offsetForLeaderEpochRequestOffsetForLeaderTopic({
       topic,
       partitions: doubtful
         .filter((partition) => partition.topic === topic)
         .map(({ partition, currentLeaderEpoch, lastFetchedEpoch }) =>
-          offsetForLeaderEpochRequestOffsetForLeaderPartition({ partition, currentLeaderEpoch, leaderEpoch: lastFetchedEpoch }),
+          offsetForLeaderEpochRequestOffsetForLeaderPartition({
+            partition,
+            currentLeaderEpoch,
+            leaderEpoch: lastFetchedEpoch,
+          }),
         ),
     }),
   );
@@ -60,15 +74,36 @@ export function askEpochEnds(state: BrokerState, fetcher: ReplicaFetcher, doubtf
     { node: fetcher.source, api: 'OffsetForLeaderEpoch', version, body, tag: '', expectsResponse: true },
     networkScope(scope),
   );
-  return putFetcher(state, changed(copyFetcher(fetcher), { client, request: { kind: 'epochEnds', asked: doubtful.map(askedOf) } }));
+  return putFetcher(
+    state,
+    changed(copyFetcher(fetcher), { client, request: { kind: 'epochEnds', asked: doubtful.map(askedOf) } }),
+  );
 }
 
-function askedOf({ key, topic, topicId, partition, currentLeaderEpoch, fetchOffset, lastFetchedEpoch }: FetcherPartition): SessionPartition {
-  return { key, topic, topicId, fetch: fetchRequestFetchPartition({ partition, currentLeaderEpoch, fetchOffset, lastFetchedEpoch }) };
+function askedOf({
+  key,
+  topic,
+  topicId,
+  partition,
+  currentLeaderEpoch,
+  fetchOffset,
+  lastFetchedEpoch,
+}: FetcherPartition): SessionPartition {
+  return {
+    key,
+    topic,
+    topicId,
+    fetch: fetchRequestFetchPartition({ partition, currentLeaderEpoch, fetchOffset, lastFetchedEpoch }),
+  };
 }
 
 /** Each partition is cut to where the logs part, unless its leader has changed meanwhile. */
-export function onEpochEnds(state: BrokerState, owner: string, body: OffsetForLeaderEpochResponse, scope: BrokerScope): BrokerState {
+export function onEpochEnds(
+  state: BrokerState,
+  owner: string,
+  body: OffsetForLeaderEpochResponse,
+  scope: BrokerScope,
+): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher?.request?.kind !== 'epochEnds') return state;
   const { asked } = fetcher.request;
@@ -86,13 +121,22 @@ export function onEpochEnds(state: BrokerState, owner: string, body: OffsetForLe
 function onEpochEnd(
   state: BrokerState,
   owner: string,
-  told: { readonly about: SessionPartition; readonly answer: OffsetForLeaderEpochResponseEpochEndOffset; readonly delayed: string[] },
+  told: {
+    readonly about: SessionPartition;
+    readonly answer: OffsetForLeaderEpochResponseEpochEndOffset;
+    readonly delayed: string[];
+  },
   scope: BrokerScope,
 ): BrokerState {
   const { about, answer, delayed } = told;
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, about.key);
-  if (fetcher === null || fetchState === null || fetchState.currentLeaderEpoch !== about.fetch.currentLeaderEpoch || getPartition(state, about.key) === null)
+  if (
+    fetcher === null ||
+    fetchState === null ||
+    fetchState.currentLeaderEpoch !== about.fetch.currentLeaderEpoch ||
+    getPartition(state, about.key) === null
+  )
     return state;
   const error = errorName(answer.errorCode);
   if (error === 'FENCED_LEADER_EPOCH') return onFenced(state, owner, about, delayed);
@@ -102,8 +146,16 @@ function onEpochEnd(
   }
   // The first version of the answer had no epoch: one cut, and that was it.
   const leaderEpoch = state.features.truncation === 'epochEnd' ? NO_EPOCH : answer.leaderEpoch;
-  const { to, isComplete } = truncationOf(requirePartition(state, about.key), fetchState, { leaderEpoch, endOffset: answer.endOffset });
-  const next = truncateReplica(state, about.key, { to, reason: answer.endOffset < 0 ? 'highWatermark' : 'divergingEpoch' }, scope);
+  const { to, isComplete } = truncationOf(requirePartition(state, about.key), fetchState, {
+    leaderEpoch,
+    endOffset: answer.endOffset,
+  });
+  const next = truncateReplica(
+    state,
+    about.key,
+    { to, reason: answer.endOffset < 0 ? 'highWatermark' : 'divergingEpoch' },
+    scope,
+  );
   const moved = fetchingFrom(next, fetchState, to);
   return putFetcher(next, updateAndMoveToEnd(fetcher, isComplete ? moved : { ...moved, state: 'truncating' }));
 }

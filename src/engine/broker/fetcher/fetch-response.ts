@@ -14,7 +14,15 @@ import { isThrottled, recordTransfer } from '../quotas/throttling.ts';
 import { moveHighWatermark } from '../replication/high-watermark.ts';
 import { onReplica, withLog, type Partition } from '../replication/partition.ts';
 import { traceAppend } from '../replication/trace-append.ts';
-import { copyFetcher, findFetcherPartition, getFetcher, isReadyForFetch, putFetcher, updateAndMoveToEnd, type FetcherPartition } from './fetcher-state.ts';
+import {
+  copyFetcher,
+  findFetcherPartition,
+  getFetcher,
+  isReadyForFetch,
+  putFetcher,
+  updateAndMoveToEnd,
+  type FetcherPartition,
+} from './fetcher-state.ts';
 import { askLatestOffset } from './out-of-range.ts';
 import { delayPartitions, markPartitionFailed, onFenced } from './partition-errors.ts';
 import { fetchingFrom, truncateReplica, truncationOf } from './truncation.ts';
@@ -28,7 +36,12 @@ interface Leftovers {
 }
 
 /** AbstractFetcherThread.processFetchRequest: append, follow the high watermark, truncate where logs part, sit out errors. */
-export function onFetchResponse(state: BrokerState, owner: string, body: FetchResponse, scope: BrokerScope): BrokerState {
+export function onFetchResponse(
+  state: BrokerState,
+  owner: string,
+  body: FetchResponse,
+  scope: BrokerScope,
+): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher === null || fetcher.request === null || fetcher.request.kind !== 'fetch') return state;
   const { handler, usable } = onSessionAnswer(fetcher.session, body);
@@ -38,11 +51,14 @@ export function onFetchResponse(state: BrokerState, owner: string, body: FetchRe
   const leftovers: Leftovers = { diverging: [], delayed: [], outOfRange: [], movedHighWatermark: [] };
   let next = putFetcher(state, answered);
   // Two brokers that disagree about topic ids: Kafka throws here. After any other error of the session the next fetch is just a full one.
-  if (errorName(body.errorCode) === 'FETCH_SESSION_TOPIC_ID_ERROR') for (const { key } of fetcher.partitions) leftovers.delayed.push(key);
+  if (errorName(body.errorCode) === 'FETCH_SESSION_TOPIC_ID_ERROR')
+    for (const { key } of fetcher.partitions) leftovers.delayed.push(key);
   if (usable) {
     for (const topic of body.responses) {
       for (const data of topic.partitions) {
-        const asked = handler.partitions.find((each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId);
+        const asked = handler.partitions.find(
+          (each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId,
+        );
         if (asked !== undefined) next = onPartitionData(next, owner, { asked, data, leftovers }, scope);
       }
     }
@@ -64,11 +80,19 @@ function onPartitionData(state: BrokerState, owner: string, answer: PartitionAns
   const { asked, data, leftovers } = answer;
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
-  if (fetchState === null || fetchState.fetchOffset !== asked.fetch.fetchOffset || !isReadyForFetch(fetchState, scope.context.nowUs)) return state;
+  if (
+    fetchState === null ||
+    fetchState.fetchOffset !== asked.fetch.fetchOffset ||
+    !isReadyForFetch(fetchState, scope.context.nowUs)
+  )
+    return state;
   switch (errorName(data.errorCode)) {
     case 'NONE':
       if (data.divergingEpoch.epoch >= 0) {
-        leftovers.diverging.push({ key: asked.key, end: { leaderEpoch: data.divergingEpoch.epoch, endOffset: data.divergingEpoch.endOffset } });
+        leftovers.diverging.push({
+          key: asked.key,
+          end: { leaderEpoch: data.divergingEpoch.epoch, endOffset: data.divergingEpoch.endOffset },
+        });
         return state;
       }
       return processRecords(state, owner, { fetchState, data, leftovers }, scope);
@@ -94,14 +118,16 @@ function processRecords(state: BrokerState, owner: string, what: RecordsToProces
   const { fetchState, data, leftovers } = what;
   const { key } = fetchState;
   const partition = getPartition(state, key);
-  if (partition === null || partition.log.logEndOffset !== fetchState.fetchOffset) return markPartitionFailed(state, owner, key);
+  if (partition === null || partition.log.logEndOffset !== fetchState.fetchOffset)
+    return markPartitionFailed(state, owner, key);
   const records = data.records ?? [];
   if (records.length === 0 && hasNoNews(partition, fetchState, data)) return state;
   const result = appendFetched(partition, records, scope);
   const written = withLog(partition, result.log);
   if (result.error !== null) {
     const refused = putPartition(state, written);
-    if (result.error !== 'CORRUPT_MESSAGE' && result.error !== 'INVALID_RECORD') return markPartitionFailed(refused, owner, key);
+    if (result.error !== 'CORRUPT_MESSAGE' && result.error !== 'INVALID_RECORD')
+      return markPartitionFailed(refused, owner, key);
     leftovers.delayed.push(key);
     return refused;
   }
@@ -114,12 +140,21 @@ function processRecords(state: BrokerState, owner: string, what: RecordsToProces
     const { logStartOffset } = started.log;
     scope.effects.push({
       type: 'trace',
-      event: { type: 'LogStartOffsetIncremented', ...onReplica(partition, brokerId), logStartOffset, reason: 'leaderOffsetIncremented' },
+      event: {
+        type: 'LogStartOffsetIncremented',
+        ...onReplica(partition, brokerId),
+        logStartOffset,
+        reason: 'leaderOffsetIncremented',
+      },
     });
   }
   const kept = putPartition(state, started.log === followed.log ? followed : withLog(followed, started.log));
-  const next = isThrottled(partition, 'follower', brokerId) ? recordTransfer(kept, 'follower', sizeOf(records), scope) : kept;
-  return started.error === null ? advanceFetchState(next, owner, { fetchState, data, records: result.info.batches }) : markPartitionFailed(next, owner, key);
+  const next = isThrottled(partition, 'follower', brokerId)
+    ? recordTransfer(kept, 'follower', sizeOf(records), scope)
+    : kept;
+  return started.error === null
+    ? advanceFetchState(next, owner, { fetchState, data, records: result.info.batches })
+    : markPartitionFailed(next, owner, key);
 }
 
 function sizeOf(records: readonly Uint8Array[]): number {
@@ -132,7 +167,11 @@ function sizeOf(records: readonly Uint8Array[]): number {
  * A log that is empty behind a moved log start may be sent the whole batch that its start lies in: it begins with that batch then
  * (Partition.appendRecordsToFollowerOrFutureReplica).
  */
-function appendFetched({ log, leaderEpoch }: Partition, records: readonly Uint8Array[], scope: BrokerScope): AppendResult {
+function appendFetched(
+  { log, leaderEpoch }: Partition,
+  records: readonly Uint8Array[],
+  scope: BrokerScope,
+): AppendResult {
   const result = appendAsFollower(log, records, scope, leaderEpoch);
   const [first] = records;
   if (result.error !== 'UNEXPECTED_APPEND_OFFSET' || first === undefined) return result;
@@ -154,7 +193,11 @@ function hasNoNews(partition: Partition, fetchState: FetcherPartition, data: Fet
 function advanceFetchState(
   state: BrokerState,
   owner: string,
-  what: { readonly fetchState: FetcherPartition; readonly data: FetchResponsePartitionData; readonly records: readonly Uint8Array[] },
+  what: {
+    readonly fetchState: FetcherPartition;
+    readonly data: FetchResponsePartitionData;
+    readonly records: readonly Uint8Array[];
+  },
 ): BrokerState {
   const { fetchState, data, records } = what;
   const fetcher = getFetcher(state, owner);

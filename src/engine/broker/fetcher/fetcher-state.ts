@@ -2,7 +2,11 @@ import { changed, type Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import type { InstantUs, LeaderEpoch, Offset, PartitionId, Uuid } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
-import { NEW_FETCH_SESSION, type FetchSessionHandler, type SessionPartition } from '../../network-client/fetch-session-handler.ts';
+import {
+  NEW_FETCH_SESSION,
+  type FetchSessionHandler,
+  type SessionPartition,
+} from '../../network-client/fetch-session-handler.ts';
 import { newNetworkClient, type NetworkClientState } from '../../network-client/network-client.ts';
 import { javaHashCode, kafkaAbs } from '../../protocol/murmur2.ts';
 import { copyBroker, type BrokerState } from '../broker-state.ts';
@@ -59,7 +63,10 @@ export const WORK = 'work';
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
 /** Which thread copies a partition, of all that copy from the same broker (AbstractFetcherManager.getFetcherId). */
-export function fetcherIdOf(partition: { readonly topic: string; readonly partition: PartitionId }, numReplicaFetchers: number): number {
+export function fetcherIdOf(
+  partition: { readonly topic: string; readonly partition: PartitionId },
+  numReplicaFetchers: number,
+): number {
   return kafkaAbs((Math.imul(31, javaHashCode(partition.topic)) + partition.partition) | 0) % numReplicaFetchers;
 }
 
@@ -84,8 +91,30 @@ export function copyFetcher(fetcher: ReplicaFetcher): Mutable<ReplicaFetcher> {
 }
 
 function copyFetcherPartition(from: FetcherPartition): Mutable<FetcherPartition> {
-  const { key, topic, partition, topicId, fetchOffset, lastFetchedEpoch, currentLeaderEpoch, state, delayedUntilUs, lag } = from;
-  return { key, topic, partition, topicId, fetchOffset, lastFetchedEpoch, currentLeaderEpoch, state, delayedUntilUs, lag };
+  const {
+    key,
+    topic,
+    partition,
+    topicId,
+    fetchOffset,
+    lastFetchedEpoch,
+    currentLeaderEpoch,
+    state,
+    delayedUntilUs,
+    lag,
+  } = from;
+  return {
+    key,
+    topic,
+    partition,
+    topicId,
+    fetchOffset,
+    lastFetchedEpoch,
+    currentLeaderEpoch,
+    state,
+    delayedUntilUs,
+    lag,
+  };
 }
 
 export function getFetcher(state: BrokerState, owner: string): ReplicaFetcher | null {
@@ -130,7 +159,11 @@ export function updateAndMoveToEnd(fetcher: ReplicaFetcher, partition: FetcherPa
 }
 
 /** Back-off after an error; a partition that sits out already goes on doing so. */
-export function delayPartition(fetcher: ReplicaFetcher, key: string, at: { readonly nowUs: InstantUs; readonly untilUs: InstantUs }): ReplicaFetcher {
+export function delayPartition(
+  fetcher: ReplicaFetcher,
+  key: string,
+  at: { readonly nowUs: InstantUs; readonly untilUs: InstantUs },
+): ReplicaFetcher {
   const partition = findFetcherPartition(fetcher, key);
   if (partition === null || isDelayed(partition, at.nowUs)) return fetcher;
   return updateAndMoveToEnd(fetcher, changed(copyFetcherPartition(partition), { delayedUntilUs: at.untilUs }));

@@ -6,7 +6,10 @@ import {
   fetchResponsePartitionData,
   type FetchResponsePartitionData,
 } from '../../protocol/generated/fetch-response.ts';
-import { listOffsetsResponse, listOffsetsResponseListOffsetsPartitionResponse } from '../../protocol/generated/list-offsets-response.ts';
+import {
+  listOffsetsResponse,
+  listOffsetsResponseListOffsetsPartitionResponse,
+} from '../../protocol/generated/list-offsets-response.ts';
 import type { RequestFrame } from '../../protocol/wire.ts';
 import {
   acceptConnection,
@@ -64,7 +67,13 @@ function answerFetch(following: Following, fields: Partial<FetchResponsePartitio
 
 function answerOffset(following: Following, offset: number, error = 0): void {
   const partitions = [listOffsetsResponseListOffsetsPartitionResponse({ offset, errorCode: error, leaderEpoch: 0 })];
-  answer(following.follower, following.to, following.sent, 'ListOffsets', listOffsetsResponse({ topics: [{ name: TOPIC, partitions }] }));
+  answer(
+    following.follower,
+    following.to,
+    following.sent,
+    'ListOffsets',
+    listOffsetsResponse({ topics: [{ name: TOPIC, partitions }] }),
+  );
   takeSent(following);
 }
 
@@ -94,16 +103,27 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
     answerOffset(following, 1);
     expect(offsets(following.follower)).toEqual({ leo: 1, hw: 1 });
     expect(fetchOffset(following.sent)).toBe(1);
-    expect(following.follower.traces.find((event) => event.type === 'LogTruncated')).toMatchObject({ from: 3, to: 1, reason: 'outOfRange' });
+    expect(following.follower.traces.find((event) => event.type === 'LogTruncated')).toMatchObject({
+      from: 3,
+      to: 1,
+      reason: 'outOfRange',
+    });
   });
 
   test('[R13] the leader starts above: nothing of the log is of use, it restarts at the leader start', () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     answerOffset(following, 20);
-    expect(following.sent).toMatchObject({ api: 'ListOffsets', body: { topics: [{ partitions: [{ timestamp: -2 }] }] } });
+    expect(following.sent).toMatchObject({
+      api: 'ListOffsets',
+      body: { topics: [{ partitions: [{ timestamp: -2 }] }] },
+    });
     answerOffset(following, 10);
-    expect(thePartition(following.follower).log).toMatchObject({ logStartOffset: 10, logEndOffset: 10, highWatermark: 10 });
+    expect(thePartition(following.follower).log).toMatchObject({
+      logStartOffset: 10,
+      logEndOffset: 10,
+      highWatermark: 10,
+    });
     expect(fetchOffset(following.sent)).toBe(10);
   });
 
@@ -162,7 +182,10 @@ describe('answers of a fetch', () => {
 
   test('[R11] the follower takes the high watermark of the leader as far as its own log goes, also backwards', () => {
     const following = withThreeRecords();
-    answerFetch(following, { records: [testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 })], highWatermark: 9 });
+    answerFetch(following, {
+      records: [testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 })],
+      highWatermark: 9,
+    });
     expect(offsets(following.follower)).toEqual({ leo: 4, hw: 4 });
     answerFetch(following, { highWatermark: 2 });
     expect(offsets(following.follower)).toEqual({ leo: 4, hw: 2 });
@@ -186,7 +209,12 @@ describe('answers of a fetch', () => {
         minBytes: 1,
         sessionId: 0,
         sessionEpoch: 0,
-        topics: [{ topicId: TOPIC_ID, partitions: [{ fetchOffset: 3, lastFetchedEpoch: 0, currentLeaderEpoch: 0, logStartOffset: 0 }] }],
+        topics: [
+          {
+            topicId: TOPIC_ID,
+            partitions: [{ fetchOffset: 3, lastFetchedEpoch: 0, currentLeaderEpoch: 0, logStartOffset: 0 }],
+          },
+        ],
       },
     });
   });

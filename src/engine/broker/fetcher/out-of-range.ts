@@ -5,12 +5,26 @@ import { queueRequest } from '../../network-client/network-client.ts';
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../log/list-offsets.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { LATEST_VERSIONS } from '../../protocol/generated/apis.ts';
-import { listOffsetsRequest, listOffsetsRequestListOffsetsPartition } from '../../protocol/generated/list-offsets-request.ts';
-import type { ListOffsetsResponse, ListOffsetsResponseListOffsetsPartitionResponse } from '../../protocol/generated/list-offsets-response.ts';
+import {
+  listOffsetsRequest,
+  listOffsetsRequestListOffsetsPartition,
+} from '../../protocol/generated/list-offsets-request.ts';
+import type {
+  ListOffsetsResponse,
+  ListOffsetsResponseListOffsetsPartitionResponse,
+} from '../../protocol/generated/list-offsets-response.ts';
 import { getPartition, requirePartition, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { networkScope } from '../network.ts';
-import { copyFetcher, findFetcherPartition, getFetcher, putFetcher, updateAndMoveToEnd, type FetcherPartition, type FetcherRequest } from './fetcher-state.ts';
+import {
+  copyFetcher,
+  findFetcherPartition,
+  getFetcher,
+  putFetcher,
+  updateAndMoveToEnd,
+  type FetcherPartition,
+  type FetcherRequest,
+} from './fetcher-state.ts';
 import { delayPartitions, onFenced } from './partition-errors.ts';
 import { fetchingFrom, restartReplica, truncateReplica } from './truncation.ts';
 
@@ -18,10 +32,20 @@ type OffsetQuestion = Extract<FetcherRequest, { kind: 'listOffsets' }>;
 const UNKNOWN_OFFSET = -1;
 
 /** After OFFSET_OUT_OF_RANGE the leader is asked where its log ends; one partition after another, and nothing is fetched meanwhile. */
-export function askLatestOffset(state: BrokerState, owner: string, outOfRange: readonly SessionPartition[], scope: BrokerScope): BrokerState {
+export function askLatestOffset(
+  state: BrokerState,
+  owner: string,
+  outOfRange: readonly SessionPartition[],
+  scope: BrokerScope,
+): BrokerState {
   const [asked, ...waiting] = outOfRange;
   if (asked === undefined) return state;
-  return ask(state, owner, { kind: 'listOffsets', asked, bound: 'latest', leaderEndOffset: UNKNOWN_OFFSET, waiting }, scope);
+  return ask(
+    state,
+    owner,
+    { kind: 'listOffsets', asked, bound: 'latest', leaderEndOffset: UNKNOWN_OFFSET, waiting },
+    scope,
+  );
 }
 
 function ask(state: BrokerState, owner: string, question: OffsetQuestion, scope: BrokerScope): BrokerState {
@@ -34,8 +58,18 @@ function ask(state: BrokerState, owner: string, question: OffsetQuestion, scope:
     currentLeaderEpoch: asked.fetch.currentLeaderEpoch,
     timestamp,
   });
-  const body = listOffsetsRequest({ replicaId: state.identity.brokerId, topics: [{ name: asked.topic, partitions: [partition] }] });
-  const request = { node: fetcher.source, api: 'ListOffsets', version: LATEST_VERSIONS.ListOffsets, body, tag: '', expectsResponse: true } as const;
+  const body = listOffsetsRequest({
+    replicaId: state.identity.brokerId,
+    topics: [{ name: asked.topic, partitions: [partition] }],
+  });
+  const request = {
+    node: fetcher.source,
+    api: 'ListOffsets',
+    version: LATEST_VERSIONS.ListOffsets,
+    body,
+    tag: '',
+    expectsResponse: true,
+  } as const;
   const { client } = queueRequest(fetcher.client, request, networkScope(scope));
   return putFetcher(state, changed(copyFetcher(fetcher), { client, request: question }));
 }
@@ -44,7 +78,12 @@ function ask(state: BrokerState, owner: string, question: OffsetQuestion, scope:
  * AbstractFetcherThread.fetchOffsetAndTruncate. The leader's end below ours: cut to it. Else its start above our end: nothing of ours
  * is of use. Else our log was right and the leader has caught up meanwhile.
  */
-export function onListOffsetsResponse(state: BrokerState, owner: string, body: ListOffsetsResponse, scope: BrokerScope): BrokerState {
+export function onListOffsetsResponse(
+  state: BrokerState,
+  owner: string,
+  body: ListOffsetsResponse,
+  scope: BrokerScope,
+): BrokerState {
   const question = takeQuestion(state, owner);
   if (question === null) return state;
   const answer = body.topics[0]?.partitions[0];
@@ -78,7 +117,12 @@ function withoutRequest(state: BrokerState, owner: string): BrokerState {
 function stillAsked(state: BrokerState, owner: string, asked: SessionPartition): FetcherPartition | null {
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
-  if (fetchState === null || fetchState.currentLeaderEpoch !== asked.fetch.currentLeaderEpoch || getPartition(state, asked.key) === null) return null;
+  if (
+    fetchState === null ||
+    fetchState.currentLeaderEpoch !== asked.fetch.currentLeaderEpoch ||
+    getPartition(state, asked.key) === null
+  )
+    return null;
   return fetchState;
 }
 
@@ -102,7 +146,10 @@ function resumeAt(
   const { logEndOffset } = requirePartition(state, fetchState.key).log;
   const next = leaderStart > logEndOffset ? restartReplica(state, fetchState.key, leaderStart, scope) : state;
   const fetchOffset = Math.max(leaderStart, logEndOffset);
-  return fetchFrom(next, owner, { ...fetchingFrom(next, fetchState, fetchOffset), lag: question.leaderEndOffset - fetchOffset });
+  return fetchFrom(next, owner, {
+    ...fetchingFrom(next, fetchState, fetchOffset),
+    lag: question.leaderEndOffset - fetchOffset,
+  });
 }
 
 function fetchFrom(state: BrokerState, owner: string, fetchState: FetcherPartition): BrokerState {
@@ -113,7 +160,10 @@ function fetchFrom(state: BrokerState, owner: string, fetchState: FetcherPartiti
 function onError(
   state: BrokerState,
   owner: string,
-  failure: { readonly question: OffsetQuestion; readonly answer: ListOffsetsResponseListOffsetsPartitionResponse | undefined },
+  failure: {
+    readonly question: OffsetQuestion;
+    readonly answer: ListOffsetsResponseListOffsetsPartitionResponse | undefined;
+  },
   scope: BrokerScope,
 ): BrokerState {
   const { asked } = failure.question;

@@ -5,20 +5,33 @@ import { msToUs } from '../../kernel/units.ts';
 import type { BrokerState } from '../broker-state.ts';
 import type { SessionPartition } from '../../network-client/fetch-session-handler.ts';
 import type { BrokerScope } from '../contract.ts';
-import { copyFetcher, delayPartition, findFetcherPartition, getFetcher, putFetcher, type ReplicaFetcher } from './fetcher-state.ts';
+import {
+  copyFetcher,
+  delayPartition,
+  findFetcherPartition,
+  getFetcher,
+  putFetcher,
+  type ReplicaFetcher,
+} from './fetcher-state.ts';
 
 /** The leader has a newer epoch. If this replica still has the one it asked with, only LeaderAndIsr can help; else it just tries again. */
 export function onFenced(state: BrokerState, owner: string, asked: SessionPartition, delayed: string[]): BrokerState {
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
   if (fetchState === null) return state;
-  if (fetchState.currentLeaderEpoch === asked.fetch.currentLeaderEpoch) return markPartitionFailed(state, owner, asked.key);
+  if (fetchState.currentLeaderEpoch === asked.fetch.currentLeaderEpoch)
+    return markPartitionFailed(state, owner, asked.key);
   delayed.push(asked.key);
   return state;
 }
 
 /** These partitions sit out `replica.fetch.backoff.ms`. */
-export function delayPartitions(state: BrokerState, owner: string, keys: readonly string[], scope: BrokerScope): BrokerState {
+export function delayPartitions(
+  state: BrokerState,
+  owner: string,
+  keys: readonly string[],
+  scope: BrokerScope,
+): BrokerState {
   let fetcher: ReplicaFetcher | null = getFetcher(state, owner);
   if (fetcher === null || keys.length === 0) return state;
   const { nowUs } = scope.context;
@@ -31,7 +44,10 @@ export function delayPartitions(state: BrokerState, owner: string, keys: readonl
 export function markPartitionFailed(state: BrokerState, owner: string, key: string): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher === null) return state;
-  const next = putFetcher(state, changed(copyFetcher(fetcher), { partitions: fetcher.partitions.filter((partition) => partition.key !== key) }));
+  const next = putFetcher(
+    state,
+    changed(copyFetcher(fetcher), { partitions: fetcher.partitions.filter((partition) => partition.key !== key) }),
+  );
   const failed = [...state.failedPartitions.filter((other) => other !== key), key].sort(compareTexts);
   return changed(copyBroker(next), { failedPartitions: failed });
 }

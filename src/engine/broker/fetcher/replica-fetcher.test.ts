@@ -1,5 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { act, bringUp, brokerOf, elect, newTestCluster, run, takeDown, tellState, values, type TestCluster } from '../test-cluster.ts';
+import {
+  act,
+  bringUp,
+  brokerOf,
+  elect,
+  newTestCluster,
+  run,
+  takeDown,
+  tellState,
+  values,
+  type TestCluster,
+} from '../test-cluster.ts';
 import { mapEntries } from '../../kernel/persistent-map.ts';
 import {
   leaderRole,
@@ -25,7 +36,9 @@ function send(cluster: TestCluster, leader: number, value: string, acks = 1): { 
 }
 
 function truncations(broker: TestBroker): readonly unknown[] {
-  return broker.traces.filter((event) => event.type === 'LogTruncated').map((event) => [event.from, event.to, event.reason]);
+  return broker.traces
+    .filter((event) => event.type === 'LogTruncated')
+    .map((event) => [event.from, event.to, event.reason]);
 }
 
 describe('copying', () => {
@@ -35,7 +48,10 @@ describe('copying', () => {
     elect(cluster, 1, [1], [1]);
     act(cluster, 1, (broker) => produce(broker, 1, ['a', 'b', 'c', 'd']));
     act(cluster, 1, (broker) =>
-      request(broker, 'DeleteRecords', { topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: 2 }] }], timeoutMs: 1000 }),
+      request(broker, 'DeleteRecords', {
+        topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: 2 }] }],
+        timeoutMs: 1000,
+      }),
     );
     bringUp(cluster, 2);
     tellState(cluster, [1, 2]);
@@ -91,7 +107,9 @@ describe('copying', () => {
     takeDown(cluster, 1);
     const follower = brokerOf(cluster, 2);
     run(cluster, 3500);
-    expect(getFetcher(follower.state, 'fetcher-0-1')?.partitions[0]?.delayedUntilUs).toBeGreaterThan(follower.nowUs - 1_000_000);
+    expect(getFetcher(follower.state, 'fetcher-0-1')?.partitions[0]?.delayedUntilUs).toBeGreaterThan(
+      follower.nowUs - 1_000_000,
+    );
     elect(cluster, 3, [2, 3]);
     run(cluster, 1500);
     expect(getFetcher(follower.state, 'fetcher-0-1')).toBeNull();
@@ -132,7 +150,10 @@ describe('several threads for a source broker (num.replica.fetchers)', () => {
       tellLeader(follower, { partitionIndex, leader: 1, replicas: [1, 2], leaderEpoch: 0 });
     }
     // What Java says of Utils.abs(31 * "orders".hashCode() + partition) % 3: the sum is negative here.
-    const shares = mapEntries(follower.state.fetchers).map(([owner, fetcher]) => [owner, fetcher.partitions.map((each) => each.partition)]);
+    const shares = mapEntries(follower.state.fetchers).map(([owner, fetcher]) => [
+      owner,
+      fetcher.partitions.map((each) => each.partition),
+    ]);
     expect(shares).toEqual([
       ['fetcher-0-1', [2, 5]],
       ['fetcher-1-1', [1, 4]],
@@ -158,7 +179,10 @@ describe('what a follower takes over beside records', () => {
     for (const value of ['a', 'b', 'c']) send(cluster, 1, value);
     run(cluster, 600);
     act(cluster, 1, (broker) =>
-      request(broker, 'DeleteRecords', { topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: 2 }] }], timeoutMs: 10_000 }),
+      request(broker, 'DeleteRecords', {
+        topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: 2 }] }],
+        timeoutMs: 10_000,
+      }),
     );
     expect(brokerOf(cluster, 1).state.delayedDelete.operations.length).toBe(1);
     run(cluster, 600);
@@ -285,7 +309,9 @@ describe('rejoining', () => {
     const all = produce(zombie, -1, ['y']);
     expect(produceError(zombie.effects, all)).toBeNull();
     expect(offsets(zombie).hw).toBe(0);
-    expect(tellLeader(zombie, { leader: 2, replicas: [1, 2, 3], isr: [2, 3], leaderEpoch: 1, partitionEpoch: 1 })).toBe(0);
+    expect(tellLeader(zombie, { leader: 2, replicas: [1, 2, 3], isr: [2, 3], leaderEpoch: 1, partitionEpoch: 1 })).toBe(
+      0,
+    );
     expect(produceError(zombie.effects, all)).toBe(6);
   });
 });

@@ -63,7 +63,8 @@ export function addToFetcher(state: BrokerState, partition: Partition, source: N
     lag: null,
   };
   const fetcherId = fetcherIdOf(partition, state.config.numReplicaFetchers);
-  const fetcher = getFetcher(state, fetcherOwner({ fetcherId, leader: source.nodeId })) ?? newFetcher(source, fetcherId, state);
+  const fetcher =
+    getFetcher(state, fetcherOwner({ fetcherId, leader: source.nodeId })) ?? newFetcher(source, fetcherId, state);
   const next = putFetcher(state, changed(copyFetcher(fetcher), { partitions: [...fetcher.partitions, added] }));
   return changed(copyBroker(next), { failedPartitions: next.failedPartitions.filter((key) => key !== partition.key) });
 }
@@ -73,7 +74,8 @@ export function removeFromFetchers(state: BrokerState, key: string): BrokerState
   let next = state;
   for (const fetcher of allFetchers(state)) {
     const partitions = fetcher.partitions.filter((partition) => partition.key !== key);
-    if (partitions.length < fetcher.partitions.length) next = putFetcher(next, changed(copyFetcher(fetcher), { partitions }));
+    if (partitions.length < fetcher.partitions.length)
+      next = putFetcher(next, changed(copyFetcher(fetcher), { partitions }));
   }
   if (!next.failedPartitions.includes(key)) return next;
   return changed(copyBroker(next), { failedPartitions: next.failedPartitions.filter((failed) => failed !== key) });
@@ -82,7 +84,8 @@ export function removeFromFetchers(state: BrokerState, key: string): BrokerState
 /** After leaders changed: fetchers without partitions end, the others go on at once (shutdownIdleFetcherThreads, partitionMapCond). */
 export function settleFetchers(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
-  for (const fetcher of allFetchers(state)) next = fetcher.partitions.length === 0 ? stopFetcher(next, fetcher, scope) : runFetcher(next, fetcher.owner, scope);
+  for (const fetcher of allFetchers(state))
+    next = fetcher.partitions.length === 0 ? stopFetcher(next, fetcher, scope) : runFetcher(next, fetcher.owner, scope);
   return next;
 }
 
@@ -107,7 +110,8 @@ function runFetcher(state: BrokerState, owner: string, scope: BrokerScope): Brok
   }
   const fetch = buildFetch(fetcher.session, wantedPartitions(next, fetcher, scope));
   if (fetch !== null) return sendFetch(next, fetcher, fetch, scope);
-  if (fetcher.partitions.length > 0) scope.effects.push({ type: 'setTimer', owner, name: WORK, atUs: backOffEndUs(next, scope) });
+  if (fetcher.partitions.length > 0)
+    scope.effects.push({ type: 'setTimer', owner, name: WORK, atUs: backOffEndUs(next, scope) });
   return next;
 }
 
@@ -129,7 +133,11 @@ function truncateToHighWatermarks(state: BrokerState, fetcher: ReplicaFetcher, s
 }
 
 /** What may be fetched now. A partition that stands where it was last asked for keeps the very same entry. */
-function wantedPartitions(state: BrokerState, fetcher: ReplicaFetcher, scope: BrokerScope): readonly SessionPartition[] {
+function wantedPartitions(
+  state: BrokerState,
+  fetcher: ReplicaFetcher,
+  scope: BrokerScope,
+): readonly SessionPartition[] {
   const wanted: SessionPartition[] = [];
   for (const partition of fetcher.partitions) {
     if (!isReadyForFetch(partition, scope.context.nowUs)) continue;
@@ -137,12 +145,20 @@ function wantedPartitions(state: BrokerState, fetcher: ReplicaFetcher, scope: Br
     if (shouldFollowerThrottle(state, replica, partition.lag, scope.context.nowMs)) continue;
     const { logStartOffset } = replica.log;
     const known = fetcher.session.wanted[wanted.length];
-    wanted.push(known !== undefined && isAskedAlready(known, partition, logStartOffset) ? known : askFor(state, partition, logStartOffset));
+    wanted.push(
+      known !== undefined && isAskedAlready(known, partition, logStartOffset)
+        ? known
+        : askFor(state, partition, logStartOffset),
+    );
   }
   return wanted;
 }
 
-function isAskedAlready({ key, topicId, fetch }: SessionPartition, partition: FetcherPartition, logStartOffset: Offset): boolean {
+function isAskedAlready(
+  { key, topicId, fetch }: SessionPartition,
+  partition: FetcherPartition,
+  logStartOffset: Offset,
+): boolean {
   return (
     fetch.fetchOffset === partition.fetchOffset &&
     fetch.logStartOffset === logStartOffset &&
@@ -154,7 +170,11 @@ function isAskedAlready({ key, topicId, fetch }: SessionPartition, partition: Fe
 }
 
 /** Before 2.7 a fetch said nothing of the records that the follower has. */
-function askFor({ features, config }: BrokerState, partition: FetcherPartition, logStartOffset: Offset): SessionPartition {
+function askFor(
+  { features, config }: BrokerState,
+  partition: FetcherPartition,
+  logStartOffset: Offset,
+): SessionPartition {
   const { key, topic, topicId } = partition;
   const fetch = {
     partition: partition.partition,
@@ -168,7 +188,12 @@ function askFor({ features, config }: BrokerState, partition: FetcherPartition, 
   return { key, topic, topicId, fetch };
 }
 
-function sendFetch(state: BrokerState, fetcher: ReplicaFetcher, fetch: NonNullable<ReturnType<typeof buildFetch>>, scope: BrokerScope): BrokerState {
+function sendFetch(
+  state: BrokerState,
+  fetcher: ReplicaFetcher,
+  fetch: NonNullable<ReturnType<typeof buildFetch>>,
+  scope: BrokerScope,
+): BrokerState {
   const { config, identity, brokerEpoch } = state;
   const { sessionId, sessionEpoch, topics, forgottenTopicsData } = fetch.fields;
   const body = fetchRequest({
@@ -181,7 +206,14 @@ function sendFetch(state: BrokerState, fetcher: ReplicaFetcher, fetch: NonNullab
     topics,
     forgottenTopicsData,
   });
-  const request = { node: fetcher.source, api: 'Fetch', version: LATEST_VERSIONS.Fetch, body, tag: '', expectsResponse: true } as const;
+  const request = {
+    node: fetcher.source,
+    api: 'Fetch',
+    version: LATEST_VERSIONS.Fetch,
+    body,
+    tag: '',
+    expectsResponse: true,
+  } as const;
   const next = copyFetcher(fetcher);
   next.client = queueRequest(fetcher.client, request, networkScope(scope)).client;
   next.session = fetch.handler;
@@ -205,9 +237,12 @@ export function onFetcherInput(state: BrokerState, input: FetcherInput, scope: B
   let next = putFetcher(state, heard);
   for (const event of events) {
     if (event.type === 'failed') next = onFailed(next, owner, scope);
-    else if (event.type === 'response' && event.frame.api === 'Fetch') next = onFetchResponse(next, owner, event.frame.body, scope);
-    else if (event.type === 'response' && event.frame.api === 'OffsetForLeaderEpoch') next = onEpochEnds(next, owner, event.frame.body, scope);
-    else if (event.type === 'response' && event.frame.api === 'ListOffsets') next = onListOffsetsResponse(next, owner, event.frame.body, scope);
+    else if (event.type === 'response' && event.frame.api === 'Fetch')
+      next = onFetchResponse(next, owner, event.frame.body, scope);
+    else if (event.type === 'response' && event.frame.api === 'OffsetForLeaderEpoch')
+      next = onEpochEnds(next, owner, event.frame.body, scope);
+    else if (event.type === 'response' && event.frame.api === 'ListOffsets')
+      next = onListOffsetsResponse(next, owner, event.frame.body, scope);
   }
   return runFetcher(next, owner, scope);
 }

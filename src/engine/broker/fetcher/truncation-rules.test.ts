@@ -1,6 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { FeatureSwitches, TruncationRule } from '../../protocol/features.ts';
-import { act, bringUp, brokerOf, elect, newTestCluster, run, takeDown, tellState, values, type TestCluster } from '../test-cluster.ts';
+import {
+  act,
+  bringUp,
+  brokerOf,
+  elect,
+  newTestCluster,
+  run,
+  takeDown,
+  tellState,
+  values,
+  type TestCluster,
+} from '../test-cluster.ts';
 import { offsets, produce, thePartition, type TestBroker } from '../test-support.ts';
 
 /** The lessons that gave Kafka its leader epochs, played offset by offset under the rules of their times (KIP-101, KIP-279, KIP-320). */
@@ -16,7 +27,9 @@ function logs(cluster: TestCluster, ...ids: readonly number[]): readonly (readon
 }
 
 function truncations(broker: TestBroker): readonly unknown[] {
-  return broker.traces.filter((event) => event.type === 'LogTruncated').map((event) => [event.from, event.to, event.reason]);
+  return broker.traces
+    .filter((event) => event.type === 'LogTruncated')
+    .map((event) => [event.from, event.to, event.reason]);
 }
 
 /** m1 and m2 are acknowledged with acks=all by leader 3; followers 1 and 2 have both, and know of m1 only that it is committed. */
@@ -64,18 +77,21 @@ describe('an acknowledged record and two clean elections (KIP-101, scenario 1)',
     expect(truncations(brokerOf(cluster, 3))).toEqual([[2, 1, 'outOfRange']]);
   });
 
-  test.each<TruncationRule>(['epochEnd', 'commonEpoch', 'fetch'])('[R36] by epochs (%s) it keeps the record, and leads with it', (truncation) => {
-    const cluster = play({ truncation });
-    expect(logs(cluster, 1, 2)).toEqual([
-      ['m1/0', 'm2/0'],
-      ['m1/0', 'm2/0'],
-    ]);
-    takeDown(cluster, 1);
-    elect(cluster, 2, [2]);
-    run(cluster, 100);
-    expect(offsets(brokerOf(cluster, 2))).toEqual({ leo: 2, hw: 2 });
-    expect(truncations(brokerOf(cluster, 2))).toEqual([]);
-  });
+  test.each<TruncationRule>(['epochEnd', 'commonEpoch', 'fetch'])(
+    '[R36] by epochs (%s) it keeps the record, and leads with it',
+    (truncation) => {
+      const cluster = play({ truncation });
+      expect(logs(cluster, 1, 2)).toEqual([
+        ['m1/0', 'm2/0'],
+        ['m1/0', 'm2/0'],
+      ]);
+      takeDown(cluster, 1);
+      elect(cluster, 2, [2]);
+      run(cluster, 100);
+      expect(offsets(brokerOf(cluster, 2))).toEqual({ leo: 2, hw: 2 });
+      expect(truncations(brokerOf(cluster, 2))).toEqual([]);
+    },
+  );
 });
 
 describe('two fast unclean elections (KIP-279)', () => {
@@ -106,11 +122,14 @@ describe('two fast unclean elections (KIP-279)', () => {
     return cluster;
   }
 
-  test.each<FeatureSwitches>([BEFORE_EPOCHS, { truncation: 'epochEnd' }])('[R36] with %j their logs differ for good, and epochs go back', (features) => {
-    const cluster = play(features);
-    expect(values(brokerOf(cluster, 2))).toEqual(['a/0', 'b/1', 'f/3', 'e/2', 'g/4', 'h/4']);
-    expect(truncations(brokerOf(cluster, 2))).toEqual([]);
-  });
+  test.each<FeatureSwitches>([BEFORE_EPOCHS, { truncation: 'epochEnd' }])(
+    '[R36] with %j their logs differ for good, and epochs go back',
+    (features) => {
+      const cluster = play(features);
+      expect(values(brokerOf(cluster, 2))).toEqual(['a/0', 'b/1', 'f/3', 'e/2', 'g/4', 'h/4']);
+      expect(truncations(brokerOf(cluster, 2))).toEqual([]);
+    },
+  );
 
   test.each<FeatureSwitches>([{ truncation: 'commonEpoch' }, { fencesLeaderEpochs: false }, {}])(
     '[R36] with %j they compare until both know the epoch',

@@ -56,7 +56,10 @@ export function truncateReplica(
 export function restartReplica(state: BrokerState, key: string, startAt: Offset, scope: BrokerScope): BrokerState {
   const partition = requirePartition(state, key);
   const stopped = abortCleaning(state, key, scope);
-  const next = putPartition(stopped, changed(copyPartition(partition), { log: truncateFully(partition.log, { startAt }, scope) }));
+  const next = putPartition(
+    stopped,
+    changed(copyPartition(partition), { log: truncateFully(partition.log, { startAt }, scope) }),
+  );
   traceTruncation(state, partition, { to: startAt, reason: 'outOfRange' }, scope);
   return settle(truncateCleanerCheckpoint(next, key, startAt, scope), key, scope);
 }
@@ -67,15 +70,32 @@ function settle(state: BrokerState, key: string, scope: BrokerScope): BrokerStat
   return state;
 }
 
-function traceTruncation(state: BrokerState, partition: Partition, cut: { readonly to: Offset; readonly reason: TruncationReason }, scope: BrokerScope): void {
+function traceTruncation(
+  state: BrokerState,
+  partition: Partition,
+  cut: { readonly to: Offset; readonly reason: TruncationReason },
+  scope: BrokerScope,
+): void {
   const { leaderEpoch, log } = partition;
   scope.effects.push({
     type: 'trace',
-    event: { type: 'LogTruncated', ...onReplica(partition, state.identity.brokerId), from: log.logEndOffset, to: cut.to, leaderEpoch, reason: cut.reason },
+    event: {
+      type: 'LogTruncated',
+      ...onReplica(partition, state.identity.brokerId),
+      from: log.logEndOffset,
+      to: cut.to,
+      leaderEpoch,
+      reason: cut.reason,
+    },
   });
 }
 
 /** Fetching goes on from `fetchOffset` with the epochs that the log has now. */
 export function fetchingFrom(state: BrokerState, fetchState: FetcherPartition, fetchOffset: Offset): FetcherPartition {
-  return { ...fetchState, fetchOffset, state: 'fetching', lastFetchedEpoch: latestLeaderEpoch(requirePartition(state, fetchState.key).log) };
+  return {
+    ...fetchState,
+    fetchOffset,
+    state: 'fetching',
+    lastFetchedEpoch: latestLeaderEpoch(requirePartition(state, fetchState.key).log),
+  };
 }

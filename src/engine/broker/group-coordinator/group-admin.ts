@@ -6,7 +6,10 @@ import {
   type DescribeGroupsResponseDescribedGroup,
 } from '../../protocol/generated/describe-groups-response.ts';
 import type { ListGroupsResponseListedGroup } from '../../protocol/generated/list-groups-response.ts';
-import { offsetDeleteResponse, type OffsetDeleteResponseOffsetDeleteResponseTopic } from '../../protocol/generated/offset-delete-response.ts';
+import {
+  offsetDeleteResponse,
+  type OffsetDeleteResponseOffsetDeleteResponseTopic,
+} from '../../protocol/generated/offset-delete-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { partitionKey, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
@@ -22,23 +25,42 @@ import { isConsumerGroup } from './subscriptions.ts';
 const CLASSIC = 'classic';
 
 /** ListGroups: groups that this broker coordinates, wherever they stand; filters are not particular about capitals. */
-export function onListGroups(state: BrokerState, requestId: number, { body }: RequestFrameOf<'ListGroups'>, scope: BrokerScope): BrokerState {
+export function onListGroups(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'ListGroups'>,
+  scope: BrokerScope,
+): BrokerState {
   const states = body.statesFilter.map((each) => each.toLowerCase());
   const types = body.typesFilter.map((each) => each.toLowerCase());
   const isLoading = mapValues(state.coordinatorPartitions).some((partition) => partition.state === 'Loading');
   const groups = listedGroups(state).filter(
-    (group) => (states.length === 0 || states.includes(group.groupState.toLowerCase())) && (types.length === 0 || types.includes(group.groupType)),
+    (group) =>
+      (states.length === 0 || states.includes(group.groupState.toLowerCase())) &&
+      (types.length === 0 || types.includes(group.groupType)),
   );
   const error = isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : 'NONE';
-  scope.effects.push({ type: 'respond', requestId, api: 'ListGroups', body: { throttleTimeMs: 0, errorCode: errorCode(error), groups } });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'ListGroups',
+    body: { throttleTimeMs: 0, errorCode: errorCode(error), groups },
+  });
   return state;
 }
 
 /** Of a group of the next generation protocol the other list only has the offsets. */
-function listedGroups({ groupCoordinator: { groups, consumerGroups } }: BrokerState): readonly ListGroupsResponseListedGroup[] {
+function listedGroups({
+  groupCoordinator: { groups, consumerGroups },
+}: BrokerState): readonly ListGroupsResponseListedGroup[] {
   const classic = mapValues(groups).filter(({ groupId }) => !mapHas(consumerGroups, groupId));
   return [
-    ...classic.map(({ groupId, protocolType, state }) => ({ groupId, protocolType: protocolType ?? '', groupState: state, groupType: CLASSIC })),
+    ...classic.map(({ groupId, protocolType, state }) => ({
+      groupId,
+      protocolType: protocolType ?? '',
+      groupState: state,
+      groupType: CLASSIC,
+    })),
     ...mapValues(consumerGroups).map((group) => ({
       groupId: group.groupId,
       protocolType: 'consumer',
@@ -49,12 +71,19 @@ function listedGroups({ groupCoordinator: { groups, consumerGroups } }: BrokerSt
 }
 
 /** DescribeGroups: members with what they own. A group that nobody knows is `Dead`, which is no error. */
-export function onDescribeGroups(state: BrokerState, requestId: number, { body }: RequestFrameOf<'DescribeGroups'>, scope: BrokerScope): BrokerState {
+export function onDescribeGroups(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'DescribeGroups'>,
+  scope: BrokerScope,
+): BrokerState {
   const groups = body.groups.map((groupId) => {
     const error = groupError(state, groupId, true);
     if (error !== null) return describeGroupsResponseDescribedGroup({ groupId, errorCode: errorCode(error) });
     const group = findConsumerGroup(state, groupId) === null ? findGroup(state, groupId) : null;
-    return group === null ? describeGroupsResponseDescribedGroup({ groupId, groupState: 'Dead' }) : describeGroup(group);
+    return group === null
+      ? describeGroupsResponseDescribedGroup({ groupId, groupState: 'Dead' })
+      : describeGroup(group);
   });
   scope.effects.push({ type: 'respond', requestId, api: 'DescribeGroups', body: describeGroupsResponse({ groups }) });
   return state;
@@ -82,12 +111,19 @@ function describeGroup(group: Group): DescribeGroupsResponseDescribedGroup {
 }
 
 /** DeleteGroups: only without members; the offsets go too. */
-export function onDeleteGroups(state: BrokerState, requestId: number, { body }: RequestFrameOf<'DeleteGroups'>, scope: BrokerScope): BrokerState {
+export function onDeleteGroups(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'DeleteGroups'>,
+  scope: BrokerScope,
+): BrokerState {
   let next = state;
   const results = [...new Set(body.groupsNames)].map((groupId) => {
     const group = findGroup(next, groupId);
     const modern = findConsumerGroup(next, groupId);
-    const error = groupError(next, groupId, true) ?? (modern === null ? deletionError(group) : modern.members.size > 0 ? 'NON_EMPTY_GROUP' : null);
+    const error =
+      groupError(next, groupId, true) ??
+      (modern === null ? deletionError(group) : modern.members.size > 0 ? 'NON_EMPTY_GROUP' : null);
     if (error !== null) return { groupId, errorCode: errorCode(error) };
     if (modern !== null) next = deleteConsumerGroup(next, modern, scope);
     if (group !== null) next = deleteGroup(next, group, scope);
@@ -110,7 +146,12 @@ function deleteGroup(state: BrokerState, group: Group, scope: BrokerScope): Brok
 }
 
 /** OffsetDelete: offsets of partitions that no member reads; of a group with members only a consumer group's coordinator can say which. */
-export function onOffsetDelete(state: BrokerState, requestId: number, { body }: RequestFrameOf<'OffsetDelete'>, scope: BrokerScope): BrokerState {
+export function onOffsetDelete(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'OffsetDelete'>,
+  scope: BrokerScope,
+): BrokerState {
   const group = findGroup(state, body.groupId);
   const error = groupError(state, body.groupId) ?? offsetDeletionError(group);
   if (error !== null || group === null) {
@@ -124,17 +165,24 @@ export function onOffsetDelete(state: BrokerState, requestId: number, { body }: 
   }
   const removed: string[] = [];
   const topics = body.topics.map(({ name, partitions }): OffsetDeleteResponseOffsetDeleteResponseTopic => {
-    const isRead = group.state !== 'Empty' && (group.subscribedTopics === null || group.subscribedTopics.includes(name));
+    const isRead =
+      group.state !== 'Empty' && (group.subscribedTopics === null || group.subscribedTopics.includes(name));
     const answers = partitions.map(({ partitionIndex }) => {
       const refusal =
-        findPartition(state.metadata, name, partitionIndex) === null ? 'UNKNOWN_TOPIC_OR_PARTITION' : isRead ? 'GROUP_SUBSCRIBED_TO_TOPIC' : 'NONE';
+        findPartition(state.metadata, name, partitionIndex) === null
+          ? 'UNKNOWN_TOPIC_OR_PARTITION'
+          : isRead
+            ? 'GROUP_SUBSCRIBED_TO_TOPIC'
+            : 'NONE';
       if (refusal === 'NONE') removed.push(partitionKey(name, partitionIndex));
       return { partitionIndex, errorCode: errorCode(refusal) };
     });
     return { name, partitions: answers };
   });
   scope.effects.push({ type: 'respond', requestId, api: 'OffsetDelete', body: offsetDeleteResponse({ topics }) });
-  return removed.length === 0 ? state : changeGroup(state, group, scope, (work) => forgetPartitions(work, removed, 'deleted'));
+  return removed.length === 0
+    ? state
+    : changeGroup(state, group, scope, (work) => forgetPartitions(work, removed, 'deleted'));
 }
 
 function offsetDeletionError(group: Group | null): ErrorName | null {

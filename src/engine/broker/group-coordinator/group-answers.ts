@@ -2,7 +2,15 @@ import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import { joinGroupResponse } from '../../protocol/generated/join-group-response.ts';
 import { syncGroupResponse } from '../../protocol/generated/sync-group-response.ts';
 import type { BrokerScope } from '../contract.ts';
-import { membersOf, NO_ASSIGNMENT, protocolMetadata, putMember, type Group, type GroupMember, type ParkedRequest } from './group.ts';
+import {
+  membersOf,
+  NO_ASSIGNMENT,
+  protocolMetadata,
+  putMember,
+  type Group,
+  type GroupMember,
+  type ParkedRequest,
+} from './group.ts';
 import type { GroupWork } from './group-work.ts';
 
 const NO_GENERATION = -1;
@@ -19,7 +27,12 @@ export function refuseJoin(request: ParkedRequest, memberId: string, error: Erro
 /** A JoinGroup that belongs to the present generation. The leader, and nobody else, is told who the others are. */
 export function acceptJoin(
   group: Group,
-  join: { readonly request: ParkedRequest; readonly memberId: string; readonly leaderId?: string; readonly skipAssignment?: boolean },
+  join: {
+    readonly request: ParkedRequest;
+    readonly memberId: string;
+    readonly leaderId?: string;
+    readonly skipAssignment?: boolean;
+  },
   scope: BrokerScope,
 ): void {
   const { request, memberId } = join;
@@ -33,7 +46,15 @@ export function acceptJoin(
           metadata: protocolMetadata(member, group.protocolName),
         }));
   const { generationId, protocolType, protocolName } = group;
-  const body = joinGroupResponse({ generationId, protocolType, protocolName, leader, skipAssignment: join.skipAssignment ?? false, memberId, members });
+  const body = joinGroupResponse({
+    generationId,
+    protocolType,
+    protocolName,
+    leader,
+    skipAssignment: join.skipAssignment ?? false,
+    memberId,
+    members,
+  });
   scope.effects.push({ type: 'respond', requestId: request.requestId, api: 'JoinGroup', body });
 }
 
@@ -42,12 +63,26 @@ export function refuseSync(request: ParkedRequest, error: ErrorName, scope: Brok
   scope.effects.push({ type: 'respond', requestId: request.requestId, api: 'SyncGroup', body });
 }
 
-export function answerSync({ protocolType, protocolName }: Group, request: ParkedRequest, assignment: Uint8Array, scope: BrokerScope): void {
-  scope.effects.push({ type: 'respond', requestId: request.requestId, api: 'SyncGroup', body: syncGroupResponse({ protocolType, protocolName, assignment }) });
+export function answerSync(
+  { protocolType, protocolName }: Group,
+  request: ParkedRequest,
+  assignment: Uint8Array,
+  scope: BrokerScope,
+): void {
+  scope.effects.push({
+    type: 'respond',
+    requestId: request.requestId,
+    api: 'SyncGroup',
+    body: syncGroupResponse({ protocolType, protocolName, assignment }),
+  });
 }
 
 /** Ends the JoinGroup and the SyncGroup that a member waits with, if any (maybeInvokeJoinCallback, maybeInvokeSyncCallback). */
-export function refuseParked(work: GroupWork, member: GroupMember, refusal: { readonly memberId: string; readonly error: ErrorName }): void {
+export function refuseParked(
+  work: GroupWork,
+  member: GroupMember,
+  refusal: { readonly memberId: string; readonly error: ErrorName },
+): void {
   const { join, sync } = member;
   if (join === null && sync === null) return;
   if (join !== null) refuseJoin(join, refusal.memberId, refusal.error, work.scope);

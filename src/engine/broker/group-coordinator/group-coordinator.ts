@@ -11,7 +11,16 @@ import { GROUP_COORDINATOR } from '../owners.ts';
 import { onDeleteGroups, onDescribeGroups, onListGroups, onOffsetDelete } from './group-admin.ts';
 import { refuseParked } from './group-answers.ts';
 import { membersOf, type Group } from './group.ts';
-import { cancelGroupTimer, changeGroup, findGroup, readTimerName, setGroupTimer, traceGroup, transitionTo, type GroupWork } from './group-work.ts';
+import {
+  cancelGroupTimer,
+  changeGroup,
+  findGroup,
+  readTimerName,
+  setGroupTimer,
+  traceGroup,
+  transitionTo,
+  type GroupWork,
+} from './group-work.ts';
 import type { GroupWrite } from './group-writes.ts';
 import { onHeartbeat } from './heartbeat.ts';
 import { onConsumerGroupDescribe } from './modern/consumer-group-admin.ts';
@@ -99,7 +108,8 @@ export function onGroupTimer(state: BrokerState, name: string, scope: BrokerScop
     return removeExpiredOffsets(state, scope);
   }
   const { timer, groupId, memberId } = readTimerName(name);
-  if (timer === 'consumerSession' || timer === 'consumerRebalance') return onConsumerTimer(state, { timer, groupId, memberId }, scope);
+  if (timer === 'consumerSession' || timer === 'consumerRebalance')
+    return onConsumerTimer(state, { timer, groupId, memberId }, scope);
   const group = findGroup(state, groupId);
   return group === null ? state : changeGroup(state, group, scope, (work) => onTimerOf(work, timer, memberId));
 }
@@ -116,7 +126,12 @@ function scheduleExpiry(state: BrokerState, scope: BrokerScope): void {
 }
 
 /** Something that the coordinator wrote is committed, or is not going to be. */
-export function onGroupWritten(state: BrokerState, write: GroupWrite, results: readonly CoordinatorAppendResult[], scope: BrokerScope): BrokerState {
+export function onGroupWritten(
+  state: BrokerState,
+  write: GroupWrite,
+  results: readonly CoordinatorAppendResult[],
+  scope: BrokerScope,
+): BrokerState {
   const result = results[0];
   if (result === undefined) return state;
   if (write.type === 'offsets') return onOffsetsWritten(state, write.commit, result, scope);
@@ -130,14 +145,20 @@ export function onGroupWritten(state: BrokerState, write: GroupWrite, results: r
     case 'assignment':
       return changeGroup(state, group, scope, (work) => onAssignmentStored(work, write, result.error));
     case 'staticMember':
-      return changeGroup(state, group, scope, (work) => onStaticMemberStored(work, write.replaced, storeGroupError(result.error)));
+      return changeGroup(state, group, scope, (work) =>
+        onStaticMemberStored(work, write.replaced, storeGroupError(result.error)),
+      );
     default:
       return unreachable(write);
   }
 }
 
 /** GroupCoordinator.onElection: groups as the partition's log has them. Their members have a session each to say something. */
-export function loadGroups(state: BrokerState, { key, partition }: CoordinatorPartition, scope: BrokerScope): BrokerState {
+export function loadGroups(
+  state: BrokerState,
+  { key, partition }: CoordinatorPartition,
+  scope: BrokerScope,
+): BrokerState {
   const { nowMs, codecs } = scope.context;
   const batches = storedBatches(state, key);
   let next = loadConsumerGroups(withExpiry(state, scope), readConsumerGroups(batches, { partition, codecs }), scope);
@@ -158,15 +179,25 @@ function onGroupLoaded(work: GroupWork): void {
   const { group, scope, state } = work;
   const { groupId, generationId } = group;
   const offsets = Object.fromEntries(mapEntries(group.offsets).map(([key, { offset }]) => [key, offset]));
-  traceGroup(work, { type: 'GroupLoaded', brokerId: state.identity.brokerId, groupId, generationId, memberCount: group.members.size, offsets });
-  if (group.members.size > state.config.groups.maxSize) prepareRebalance(work, { reason: 'overCapacity', memberId: '', clientId: '' });
-  for (const { memberId, sessionTimeoutMs } of membersOf(group)) setGroupTimer(scope, { timer: 'session', groupId, memberId }, sessionTimeoutMs);
+  traceGroup(work, {
+    type: 'GroupLoaded',
+    brokerId: state.identity.brokerId,
+    groupId,
+    generationId,
+    memberCount: group.members.size,
+    offsets,
+  });
+  if (group.members.size > state.config.groups.maxSize)
+    prepareRebalance(work, { reason: 'overCapacity', memberId: '', clientId: '' });
+  for (const { memberId, sessionTimeoutMs } of membersOf(group))
+    setGroupTimer(scope, { timer: 'session', groupId, memberId }, sessionTimeoutMs);
 }
 
 /** GroupCoordinator.onResignation: another broker answers for these groups from now on; whoever waits here is sent to it. */
 export function unloadGroups(state: BrokerState, partition: PartitionId, scope: BrokerScope): BrokerState {
   let next = unloadConsumerGroups(state, partition, scope);
-  for (const group of mapValues(state.groupCoordinator.groups)) if (group.partition === partition) next = changeGroup(next, group, scope, unloadGroup);
+  for (const group of mapValues(state.groupCoordinator.groups))
+    if (group.partition === partition) next = changeGroup(next, group, scope, unloadGroup);
   return next;
 }
 

@@ -6,7 +6,16 @@ import { offsetCommitValueCodec } from '../../protocol/generated/offset-commit-v
 import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
 import type { EpochMs } from '../../kernel/units.ts';
 import { emptyMap } from '../../kernel/persistent-map.ts';
-import { copyGroup, membersOf, newGroup, NO_ASSIGNMENT, protocolMetadata, putMember, type CommittedOffset, type Group } from './group.ts';
+import {
+  copyGroup,
+  membersOf,
+  newGroup,
+  NO_ASSIGNMENT,
+  protocolMetadata,
+  putMember,
+  type CommittedOffset,
+  type Group,
+} from './group.ts';
 import { subscribedTopics } from './subscriptions.ts';
 
 /** Versions that Kafka 3.9 writes: the key's tells offsets (0, 1) and groups (2) apart. */
@@ -19,15 +28,22 @@ const GROUP_VALUE_VERSION = 3;
 const NO_TIMESTAMP = -1;
 
 /** What a key of `__consumer_offsets` names; null for a kind that Kafka 3.9's coordinator passes over. */
-export type GroupRecordKey = { readonly kind: 'offset'; readonly key: OffsetCommitKey } | { readonly kind: 'group'; readonly groupId: string };
+export type GroupRecordKey =
+  { readonly kind: 'offset'; readonly key: OffsetCommitKey } | { readonly kind: 'group'; readonly groupId: string };
 
 export function readRecordKey(key: Uint8Array): GroupRecordKey | null {
   const version = storedVersion(key);
-  if (version === 0 || version === OFFSET_KEY_VERSION) return { kind: 'offset', key: decodeStored(offsetCommitKeyCodec, key) };
-  return version === GROUP_KEY_VERSION ? { kind: 'group', groupId: decodeStored(groupMetadataKeyCodec, key).group } : null;
+  if (version === 0 || version === OFFSET_KEY_VERSION)
+    return { kind: 'offset', key: decodeStored(offsetCommitKeyCodec, key) };
+  return version === GROUP_KEY_VERSION
+    ? { kind: 'group', groupId: decodeStored(groupMetadataKeyCodec, key).group }
+    : null;
 }
 
-export function offsetRecordKey(group: string, { topic, partition }: Pick<CommittedOffset, 'topic' | 'partition'>): Uint8Array {
+export function offsetRecordKey(
+  group: string,
+  { topic, partition }: Pick<CommittedOffset, 'topic' | 'partition'>,
+): Uint8Array {
   return encodeStored(offsetCommitKeyCodec, { group, topic, partition }, OFFSET_KEY_VERSION);
 }
 
@@ -36,15 +52,36 @@ export function groupRecordKey(group: string): Uint8Array {
 }
 
 export function offsetRecord(group: string, committed: CommittedOffset, nowMs: EpochMs): RecordToWrite {
-  const { offset, leaderEpoch, metadata, commitTimestampMs: commitTimestamp, expireTimestampMs: expireTimestamp } = committed;
+  const {
+    offset,
+    leaderEpoch,
+    metadata,
+    commitTimestampMs: commitTimestamp,
+    expireTimestampMs: expireTimestamp,
+  } = committed;
   const version = expireTimestamp === NO_TIMESTAMP ? OFFSET_VALUE_VERSION : EXPIRING_OFFSET_VALUE_VERSION;
-  const value = encodeStored(offsetCommitValueCodec, { offset, leaderEpoch, metadata, commitTimestamp, expireTimestamp }, version);
+  const value = encodeStored(
+    offsetCommitValueCodec,
+    { offset, leaderEpoch, metadata, commitTimestamp, expireTimestamp },
+    version,
+  );
   return { timestamp: nowMs, key: offsetRecordKey(group, committed), value, headers: [] };
 }
 
 export function readOffsetRecord({ topic, partition }: OffsetCommitKey, value: Uint8Array): CommittedOffset {
-  const { offset, leaderEpoch, metadata, commitTimestamp, expireTimestamp } = decodeStored(offsetCommitValueCodec, value);
-  return { topic, partition, offset, leaderEpoch, metadata, commitTimestampMs: commitTimestamp, expireTimestampMs: expireTimestamp };
+  const { offset, leaderEpoch, metadata, commitTimestamp, expireTimestamp } = decodeStored(
+    offsetCommitValueCodec,
+    value,
+  );
+  return {
+    topic,
+    partition,
+    offset,
+    leaderEpoch,
+    metadata,
+    commitTimestampMs: commitTimestamp,
+    expireTimestampMs: expireTimestamp,
+  };
 }
 
 /** The group as it stands, with these assignments (GroupMetadataManager.groupMetadataValue). */
@@ -67,11 +104,20 @@ export function groupRecord(group: Group, assignments: ReadonlyMap<string, Uint8
     currentStateTimestamp: group.stateSinceMs,
     members,
   };
-  return { timestamp: nowMs, key: groupRecordKey(group.groupId), value: encodeStored(groupMetadataValueCodec, value, GROUP_VALUE_VERSION), headers: [] };
+  return {
+    timestamp: nowMs,
+    key: groupRecordKey(group.groupId),
+    value: encodeStored(groupMetadataValueCodec, value, GROUP_VALUE_VERSION),
+    headers: [],
+  };
 }
 
 /** The group that a record tells of: stable with its members, or empty (GroupMetadata.loadGroup). */
-export function readGroupRecord(of: { readonly groupId: string; readonly partition: number }, bytes: Uint8Array, nowMs: EpochMs): Group {
+export function readGroupRecord(
+  of: { readonly groupId: string; readonly partition: number },
+  bytes: Uint8Array,
+  nowMs: EpochMs,
+): Group {
   const value = decodeStored(groupMetadataValueCodec, bytes);
   const group = copyGroup(newGroup(of.groupId, of.partition, nowMs));
   group.state = value.members.length === 0 ? 'Empty' : 'Stable';

@@ -11,4 +11,8 @@ export interface GroupCoordinatorState {
   readonly expiryScheduled: boolean;
 }
 
-export const NEW_GROUP_COORDINATOR: GroupCoordinatorState = { groups: emptyMap(), consumerGroups: emptyMap(), expiryScheduled: false };
+export const NEW_GROUP_COORDINATOR: GroupCoordinatorState = {
+  groups: emptyMap(),
+  consumerGroups: emptyMap(),
+  expiryScheduled: false,
+};

@@ -25,14 +25,25 @@ export function findGroup(state: BrokerState, groupId: string): Group | null {
 }
 
 /** Changes a group (a new one too) and puts it in its place; a dead one is forgotten. */
-export function changeGroup(state: BrokerState, group: Group, scope: BrokerScope, change: (work: GroupWork) => void): BrokerState {
+export function changeGroup(
+  state: BrokerState,
+  group: Group,
+  scope: BrokerScope,
+  change: (work: GroupWork) => void,
+): BrokerState {
   const work: GroupWork = { state, group: copyGroup(group), scope };
   change(work);
   const { groupCoordinator } = work.state;
   const next = copyBroker(work.state);
   const groups =
-    work.group.state === 'Dead' ? mapDelete(groupCoordinator.groups, group.groupId) : mapSet(groupCoordinator.groups, group.groupId, work.group as Group);
-  next.groupCoordinator = { groups, consumerGroups: groupCoordinator.consumerGroups, expiryScheduled: groupCoordinator.expiryScheduled };
+    work.group.state === 'Dead'
+      ? mapDelete(groupCoordinator.groups, group.groupId)
+      : mapSet(groupCoordinator.groups, group.groupId, work.group as Group);
+  next.groupCoordinator = {
+    groups,
+    consumerGroups: groupCoordinator.consumerGroups,
+    expiryScheduled: groupCoordinator.expiryScheduled,
+  };
   return next;
 }
 
@@ -43,7 +54,10 @@ export function groupError(state: BrokerState, groupId: string, mayBeEmpty = fal
 }
 
 /** GroupMetadata.transitionTo; events of the chart are named after their target. */
-export function transitionTo(work: GroupWork, event: 'EMPTY' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE' | 'DEAD'): void {
+export function transitionTo(
+  work: GroupWork,
+  event: 'EMPTY' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE' | 'DEAD',
+): void {
   work.group.state = stepChart(GROUP_CHART, work.group.state, event);
   work.group.stateSinceMs = work.scope.context.nowMs;
 }
@@ -62,7 +76,11 @@ function timerName(timer: GroupTimer, groupId: string, memberId: string): string
   return `${timer} ${groupId.length} ${groupId}${memberId}`;
 }
 
-export function readTimerName(name: string): { readonly timer: string; readonly groupId: string; readonly memberId: string } {
+export function readTimerName(name: string): {
+  readonly timer: string;
+  readonly groupId: string;
+  readonly memberId: string;
+} {
   const [timer = '', length = ''] = name.split(' ', 2);
   const rest = name.slice(timer.length + length.length + 2);
   return { timer, groupId: rest.slice(0, Number(length)), memberId: rest.slice(Number(length)) };
@@ -74,16 +92,39 @@ export function setGroupTimer(
   waitMs: number,
 ): void {
   const atUs = scope.context.nowUs + msToUs(waitMs);
-  scope.effects.push({ type: 'setTimer', owner: GROUP_COORDINATOR, name: timerName(of.timer, of.groupId, of.memberId ?? ''), atUs });
+  scope.effects.push({
+    type: 'setTimer',
+    owner: GROUP_COORDINATOR,
+    name: timerName(of.timer, of.groupId, of.memberId ?? ''),
+    atUs,
+  });
 }
 
-export function cancelGroupTimer(scope: BrokerScope, of: { readonly timer: GroupTimer; readonly groupId: string; readonly memberId?: string }): void {
-  scope.effects.push({ type: 'cancelTimer', owner: GROUP_COORDINATOR, name: timerName(of.timer, of.groupId, of.memberId ?? '') });
+export function cancelGroupTimer(
+  scope: BrokerScope,
+  of: { readonly timer: GroupTimer; readonly groupId: string; readonly memberId?: string },
+): void {
+  scope.effects.push({
+    type: 'cancelTimer',
+    owner: GROUP_COORDINATOR,
+    name: timerName(of.timer, of.groupId, of.memberId ?? ''),
+  });
 }
 
-export function traceCommit(work: GroupWork, by: Pick<OffsetWrite, 'memberId' | 'generationId'>, committed: readonly CommittedOffset[]): void {
+export function traceCommit(
+  work: GroupWork,
+  by: Pick<OffsetWrite, 'memberId' | 'generationId'>,
+  committed: readonly CommittedOffset[],
+): void {
   const { group, state } = work;
   const { memberId, generationId } = by;
   const offsets = committed.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
-  traceGroup(work, { type: 'OffsetsCommitted', brokerId: state.identity.brokerId, groupId: group.groupId, memberId, generationId, offsets });
+  traceGroup(work, {
+    type: 'OffsetsCommitted',
+    brokerId: state.identity.brokerId,
+    groupId: group.groupId,
+    memberId,
+    generationId,
+    offsets,
+  });
 }

@@ -1,6 +1,16 @@
 import { assert } from '../../kernel/assert.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
-import { emptyMap, mapDelete, mapGet, mapHas, mapKeys, mapLeast, mapSet, mapValues, type PersistentMap } from '../../kernel/persistent-map.ts';
+import {
+  emptyMap,
+  mapDelete,
+  mapGet,
+  mapHas,
+  mapKeys,
+  mapLeast,
+  mapSet,
+  mapValues,
+  type PersistentMap,
+} from '../../kernel/persistent-map.ts';
 import type { EpochMs, Offset, PartitionId } from '../../kernel/units.ts';
 import { GROUP_CHART, type GroupState } from './charts.ts';
 
@@ -166,7 +176,8 @@ export function putMember(group: Mutable<Group>, member: GroupMember): void {
   const before = findMember(group, member.memberId);
   if (before === null) {
     group.pendingMembers = mapDelete(group.pendingMembers, member.memberId);
-    if (member.groupInstanceId !== null) group.staticMembers = mapSet(group.staticMembers, member.groupInstanceId, member.memberId);
+    if (member.groupInstanceId !== null)
+      group.staticMembers = mapSet(group.staticMembers, member.groupInstanceId, member.memberId);
     group.leaderId ??= member.memberId;
   }
   count(group, before, -1);
@@ -184,7 +195,8 @@ export function removeMembers(group: Mutable<Group>, memberIds: readonly string[
     group.members = mapDelete(group.members, memberId);
     if (member.groupInstanceId !== null) group.staticMembers = mapDelete(group.staticMembers, member.groupInstanceId);
   }
-  if (group.leaderId !== null && !mapHas(group.members, group.leaderId)) group.leaderId = mapKeys(group.members)[0] ?? null;
+  if (group.leaderId !== null && !mapHas(group.members, group.leaderId))
+    group.leaderId = mapKeys(group.members)[0] ?? null;
 }
 
 function count(group: Mutable<Group>, member: GroupMember | null, by: 1 | -1): void {
@@ -212,7 +224,10 @@ export function rebalanceTimeoutMs(group: Group): number {
 /** Whether a member with these protocols fits in: some protocol must be everybody's. */
 export function supportsProtocols(group: Group, protocolType: string, protocols: readonly MemberProtocol[]): boolean {
   if (group.state === 'Empty') return protocolType !== '' && protocols.length > 0;
-  return group.protocolType === protocolType && protocols.some(({ name }) => group.supportedProtocols[name] === group.members.size);
+  return (
+    group.protocolType === protocolType &&
+    protocols.some(({ name }) => group.supportedProtocols[name] === group.members.size)
+  );
 }
 
 /** Each member votes for the first protocol on its list that all support; most votes win, in a tie the first that was voted for. */

@@ -8,9 +8,19 @@ import { findGroup, groupError, setGroupTimer } from './group-work.ts';
 import { generationError } from './member-checks.ts';
 
 /** Heartbeat (GroupCoordinator.handleHeartbeat): the member's session begins anew, and it hears whether it has to join again. */
-export function onHeartbeat(state: BrokerState, requestId: number, { body }: RequestFrameOf<'Heartbeat'>, scope: BrokerScope): BrokerState {
+export function onHeartbeat(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'Heartbeat'>,
+  scope: BrokerScope,
+): BrokerState {
   const error = heartbeat(state, body, scope);
-  scope.effects.push({ type: 'respond', requestId, api: 'Heartbeat', body: { throttleTimeMs: 0, errorCode: errorCode(error) } });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'Heartbeat',
+    body: { throttleTimeMs: 0, errorCode: errorCode(error) },
+  });
   return state;
 }
 

@@ -51,16 +51,24 @@ const HAS_REVOKED = 'need to revoke partitions and re-join';
 /** JoinGroup (GroupCoordinator.handleJoinGroup): parked until the group's next generation begins, unless there is nothing to wait for. */
 export function onJoinGroup(
   state: BrokerState,
-  { requestId, frame, clientHost }: { readonly requestId: number; readonly frame: RequestFrameOf<'JoinGroup'>; readonly clientHost: string },
+  {
+    requestId,
+    frame,
+    clientHost,
+  }: { readonly requestId: number; readonly frame: RequestFrameOf<'JoinGroup'>; readonly clientHost: string },
   scope: BrokerScope,
 ): BrokerState {
   const { body, version, clientId } = frame;
   const { groupId, memberId, sessionTimeoutMs } = body;
   const request: ParkedRequest = { requestId, version };
   const { groups: config } = state.config;
-  const isTimeoutValid = sessionTimeoutMs >= config.minSessionTimeoutMs && sessionTimeoutMs <= config.maxSessionTimeoutMs;
+  const isTimeoutValid =
+    sessionTimeoutMs >= config.minSessionTimeoutMs && sessionTimeoutMs <= config.maxSessionTimeoutMs;
   const isModern = (findConsumerGroup(state, groupId)?.members.size ?? 0) > 0;
-  const error = groupError(state, groupId) ?? (isTimeoutValid ? null : 'INVALID_SESSION_TIMEOUT') ?? (isModern ? 'INCONSISTENT_GROUP_PROTOCOL' : null);
+  const error =
+    groupError(state, groupId) ??
+    (isTimeoutValid ? null : 'INVALID_SESSION_TIMEOUT') ??
+    (isModern ? 'INCONSISTENT_GROUP_PROTOCOL' : null);
   const known = findGroup(state, groupId);
   if (error !== null || (known === null && memberId !== UNKNOWN_MEMBER)) {
     refuseJoin(request, memberId, error ?? 'UNKNOWN_MEMBER_ID', scope);
@@ -68,7 +76,18 @@ export function onJoinGroup(
   }
   const group = known ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), scope.context.nowMs);
   const { groupInstanceId, rebalanceTimeoutMs, protocolType, protocols, reason } = body;
-  const join: Join = { request, memberId, groupInstanceId, clientId, clientHost, rebalanceTimeoutMs, sessionTimeoutMs, protocolType, protocols, reason };
+  const join: Join = {
+    request,
+    memberId,
+    groupInstanceId,
+    clientId,
+    clientHost,
+    rebalanceTimeoutMs,
+    sessionTimeoutMs,
+    protocolType,
+    protocols,
+    reason,
+  };
   return changeGroup(state, group, scope, (work) => {
     if (!hasRoomFor(work, memberId)) {
       removeMembers(work.group, [memberId]);
@@ -84,14 +103,16 @@ function hasRoomFor({ group, state }: GroupWork, memberId: string): boolean {
   const { maxSize } = state.config.groups;
   const member = findMember(group, memberId);
   if (group.state === 'Empty' || group.state === 'Dead') return true;
-  if (group.state === 'PreparingRebalance') return (member !== null && member.join !== null) || group.awaitingJoinCount < maxSize;
+  if (group.state === 'PreparingRebalance')
+    return (member !== null && member.join !== null) || group.awaitingJoinCount < maxSize;
   return member !== null || group.members.size < maxSize;
 }
 
 /** Without a member id: it gets one. A dynamic member has to come again with it, so that a lost answer leaves no member behind (KIP-394). */
 function joinAsNewMember(work: GroupWork, join: Join): void {
   const { group, scope } = work;
-  if (!supportsProtocols(group, join.protocolType, join.protocols)) return refuseJoin(join.request, UNKNOWN_MEMBER, 'INCONSISTENT_GROUP_PROTOCOL', scope);
+  if (!supportsProtocols(group, join.protocolType, join.protocols))
+    return refuseJoin(join.request, UNKNOWN_MEMBER, 'INCONSISTENT_GROUP_PROTOCOL', scope);
   const memberId = `${join.groupInstanceId ?? join.clientId}-${uuidText(scope)}`;
   if (join.groupInstanceId !== null) {
     const oldMemberId = mapGet(group.staticMembers, join.groupInstanceId);
@@ -144,7 +165,8 @@ function newMember(join: Join): GroupMember {
 function joinAgain(work: GroupWork, join: Join): void {
   const { group, scope } = work;
   const { memberId, request, protocols } = join;
-  if (!supportsProtocols(group, join.protocolType, protocols)) return refuseJoin(request, memberId, 'INCONSISTENT_GROUP_PROTOCOL', scope);
+  if (!supportsProtocols(group, join.protocolType, protocols))
+    return refuseJoin(request, memberId, 'INCONSISTENT_GROUP_PROTOCOL', scope);
   if (mapHas(group.pendingMembers, memberId)) return addMember(work, { ...join, groupInstanceId: null });
   const error = memberError(group, join);
   if (error !== null) return refuseJoin(request, memberId, error, scope);
@@ -154,10 +176,14 @@ function joinAgain(work: GroupWork, join: Join): void {
     case 'PreparingRebalance':
       return rejoin(work, member, join, 'memberRejoined');
     case 'CompletingRebalance':
-      return sameProtocols(member.protocols, protocols) ? acceptJoin(group, { request, memberId }, scope) : rejoin(work, member, join, 'protocolsChanged');
+      return sameProtocols(member.protocols, protocols)
+        ? acceptJoin(group, { request, memberId }, scope)
+        : rejoin(work, member, join, 'protocolsChanged');
     case 'Stable':
       if (group.leaderId === memberId) return rejoin(work, member, join, 'leaderRejoined');
-      return sameProtocols(member.protocols, protocols) ? acceptJoin(group, { request, memberId }, scope) : rejoin(work, member, join, 'protocolsChanged');
+      return sameProtocols(member.protocols, protocols)
+        ? acceptJoin(group, { request, memberId }, scope)
+        : rejoin(work, member, join, 'protocolsChanged');
     case 'Empty':
     case 'Dead':
       return refuseJoin(request, memberId, 'UNKNOWN_MEMBER_ID', scope);
@@ -173,7 +199,10 @@ function rejoin(work: GroupWork, member: GroupMember, join: Join, seen: Rebalanc
 }
 
 function sameProtocols(some: readonly MemberProtocol[], others: readonly MemberProtocol[]): boolean {
-  return some.length === others.length && some.every((one, i) => one.name === others[i]?.name && sameBytes(one.metadata, others[i].metadata));
+  return (
+    some.length === others.length &&
+    some.every((one, i) => one.name === others[i]?.name && sameBytes(one.metadata, others[i].metadata))
+  );
 }
 
 function sameBytes(a: Uint8Array, b: Uint8Array): boolean {

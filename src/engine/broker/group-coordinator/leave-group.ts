@@ -15,8 +15,16 @@ import { maybePrepareRebalance, tryCompleteJoin } from './rebalance.ts';
 const FIRST_VERSION_WITH_MANY_MEMBERS = 3;
 
 /** LeaveGroup (GroupCoordinator.handleLeaveGroup): members go at once, static ones also by their instance id alone. */
-export function onLeaveGroup(state: BrokerState, requestId: number, { body, version }: RequestFrameOf<'LeaveGroup'>, scope: BrokerScope): BrokerState {
-  const leaving = version >= FIRST_VERSION_WITH_MANY_MEMBERS ? body.members : [{ memberId: body.memberId, groupInstanceId: null, reason: null }];
+export function onLeaveGroup(
+  state: BrokerState,
+  requestId: number,
+  { body, version }: RequestFrameOf<'LeaveGroup'>,
+  scope: BrokerScope,
+): BrokerState {
+  const leaving =
+    version >= FIRST_VERSION_WITH_MANY_MEMBERS
+      ? body.members
+      : [{ memberId: body.memberId, groupInstanceId: null, reason: null }];
   const error = groupError(state, body.groupId);
   const group = error === null ? findGroup(state, body.groupId) : null;
   const errors: ErrorName[] = [];
@@ -34,7 +42,10 @@ export function onLeaveGroup(state: BrokerState, requestId: number, { body, vers
   return next;
 }
 
-function answerOf({ memberId, groupInstanceId }: LeaveGroupRequestMemberIdentity, error: ErrorName): LeaveGroupResponse['members'][number] {
+function answerOf(
+  { memberId, groupInstanceId }: LeaveGroupRequestMemberIdentity,
+  error: ErrorName,
+): LeaveGroupResponse['members'][number] {
   return { memberId, groupInstanceId, errorCode: errorCode(error) };
 }
 
@@ -72,9 +83,21 @@ function removeMember(work: GroupWork, memberId: string, reason: 'left' | 'sessi
   if (member.join !== null) refuseJoin(member.join, '', 'UNKNOWN_MEMBER_ID', scope);
   removeMembers(group, [memberId]);
   cancelGroupTimer(scope, { timer: 'session', groupId, memberId });
-  traceGroup(work, { type: 'GroupMemberRemoved', brokerId: state.identity.brokerId, groupId, memberId, clientId: member.clientId, reason });
+  traceGroup(work, {
+    type: 'GroupMemberRemoved',
+    brokerId: state.identity.brokerId,
+    groupId,
+    memberId,
+    clientId: member.clientId,
+    reason,
+  });
   if (group.state === 'PreparingRebalance') tryCompleteJoin(work);
-  else maybePrepareRebalance(work, { reason: reason === 'left' ? 'memberLeft' : reason, memberId, clientId: member.clientId });
+  else
+    maybePrepareRebalance(work, {
+      reason: reason === 'left' ? 'memberLeft' : reason,
+      memberId,
+      clientId: member.clientId,
+    });
 }
 
 /** GroupCoordinator.onExpireHeartbeat: nothing was heard of a member for its session timeout. Whoever waits for an answer of ours is not to blame. */

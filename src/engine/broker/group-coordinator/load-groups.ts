@@ -1,8 +1,23 @@
 import type { Codecs } from '../../kernel/codecs.ts';
-import { emptyMap, mapDelete, mapGet, mapHas, mapKeys, mapSet, mapValues, type PersistentMap } from '../../kernel/persistent-map.ts';
+import {
+  emptyMap,
+  mapDelete,
+  mapGet,
+  mapHas,
+  mapKeys,
+  mapSet,
+  mapValues,
+  type PersistentMap,
+} from '../../kernel/persistent-map.ts';
 import type { EpochMs, Offset, PartitionId } from '../../kernel/units.ts';
 import { readControlRecord } from '../../protocol/control-batch.ts';
-import { isControlBatch, isTransactional, producerId, readRecords, type BatchRecord } from '../../protocol/record-batch.ts';
+import {
+  isControlBatch,
+  isTransactional,
+  producerId,
+  readRecords,
+  type BatchRecord,
+} from '../../protocol/record-batch.ts';
 import { partitionKey } from '../broker-state.ts';
 import { readGroupRecord, readOffsetRecord, readRecordKey } from './group-records.ts';
 import { copyGroup, newGroup, type Group, type StoredOffset } from './group.ts';
@@ -31,7 +46,10 @@ export function readGroups(
       const read = readRecords(batch, at.codecs);
       // A batch that cannot be read ends the loading in Kafka, too: what was read before it counts.
       if (!read.ok) break;
-      const from = { baseOffset: read.records[0]?.offset ?? 0, producer: isTransactional(batch) ? String(producerId(batch)) : null };
+      const from = {
+        baseOffset: read.records[0]?.offset ?? 0,
+        producer: isTransactional(batch) ? String(producerId(batch)) : null,
+      };
       for (const record of read.records) takeRecord(loaded, record, from, at);
     }
   }
@@ -54,10 +72,16 @@ function takeRecord(
         : mapSet(loaded.groups, groupId, readGroupRecord({ groupId, partition: at.partition }, value, at.nowMs));
     return;
   }
-  const offset = value === null ? null : { ...readOffsetRecord(named.key, value), appendedBatchOffset: from.baseOffset };
+  const offset =
+    value === null ? null : { ...readOffsetRecord(named.key, value), appendedBatchOffset: from.baseOffset };
   const place = { groupId: named.key.group, key: partitionKey(named.key.topic, named.key.partition) };
   if (from.producer === null) loaded.offsets = withOffset(loaded.offsets, place, offset);
-  else loaded.pending = mapSet(loaded.pending, from.producer, withOffset(mapGet(loaded.pending, from.producer) ?? emptyMap(), place, offset));
+  else
+    loaded.pending = mapSet(
+      loaded.pending,
+      from.producer,
+      withOffset(mapGet(loaded.pending, from.producer) ?? emptyMap(), place, offset),
+    );
 }
 
 function withOffset(
@@ -88,19 +112,24 @@ function endTransaction(loaded: Loaded, batch: Uint8Array): void {
 }
 
 /** Also groups that only keep offsets, and have no record of their own. */
-function collectGroups({ groups, offsets, pending }: Loaded, at: { readonly partition: PartitionId; readonly nowMs: EpochMs }): readonly Group[] {
+function collectGroups(
+  { groups, offsets, pending }: Loaded,
+  at: { readonly partition: PartitionId; readonly nowMs: EpochMs },
+): readonly Group[] {
   let all = groups;
   const ids = [
     ...mapKeys(offsets).filter((groupId) => (mapGet(offsets, groupId)?.size ?? 0) > 0),
     ...mapValues(pending).flatMap((byGroup) => mapKeys(byGroup)),
   ];
-  for (const groupId of ids) if (!mapHas(all, groupId)) all = mapSet(all, groupId, newGroup(groupId, at.partition, at.nowMs));
+  for (const groupId of ids)
+    if (!mapHas(all, groupId)) all = mapSet(all, groupId, newGroup(groupId, at.partition, at.nowMs));
   return mapValues(all).map((group) => {
     const next = copyGroup(group);
     next.offsets = mapGet(offsets, group.groupId) ?? emptyMap();
     for (const producer of mapKeys(pending)) {
       const ofGroup = mapGet(mapGet(pending, producer) ?? emptyMap<PersistentMap<StoredOffset>>(), group.groupId);
-      if (ofGroup !== undefined && ofGroup.size > 0) next.pendingTxnOffsets = mapSet(next.pendingTxnOffsets, producer, ofGroup);
+      if (ofGroup !== undefined && ofGroup.size > 0)
+        next.pendingTxnOffsets = mapSet(next.pendingTxnOffsets, producer, ofGroup);
     }
     return next;
   });

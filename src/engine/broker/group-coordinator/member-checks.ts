@@ -19,6 +19,9 @@ export function memberError(group: Group, { memberId, groupInstanceId }: MemberI
 }
 
 /** The same, and that it is of the present generation. */
-export function generationError(group: Group, from: MemberIdentity & { readonly generationId: number }): ErrorName | null {
+export function generationError(
+  group: Group,
+  from: MemberIdentity & { readonly generationId: number },
+): ErrorName | null {
   return memberError(group, from) ?? (from.generationId === group.generationId ? null : 'ILLEGAL_GENERATION');
 }

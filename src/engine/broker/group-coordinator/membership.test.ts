@@ -13,7 +13,11 @@ describe('joining', () => {
     expect(first.answer?.memberId).toMatch(/^shop-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
     expect(theGroup(calls.broker)).toMatchObject({ state: 'Empty', members: { size: 0 }, pendingMembers: { size: 1 } });
     expect(errorOf(calls.join({ memberId: first.answer?.memberId ?? '' }))).toBe('parked');
-    expect(theGroup(calls.broker)).toMatchObject({ state: 'PreparingRebalance', members: { size: 1 }, pendingMembers: { size: 0 } });
+    expect(theGroup(calls.broker)).toMatchObject({
+      state: 'PreparingRebalance',
+      members: { size: 1 },
+      pendingMembers: { size: 0 },
+    });
   });
 
   it('[R1] an id that was handed out is no member yet, and is forgotten after the session timeout', () => {
@@ -46,7 +50,12 @@ describe('joining', () => {
     alone.advance(2999);
     expect(errorOf(only)).toBe('parked');
     alone.advance(1);
-    expect(only.answer).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range', members: [{ groupInstanceId: null }] });
+    expect(only.answer).toMatchObject({
+      errorCode: 0,
+      generationId: 1,
+      protocolName: 'range',
+      members: [{ groupInstanceId: null }],
+    });
 
     const calls = newCalls();
     const first = calls.joinWithId({ clientId: 'a' });
@@ -108,10 +117,15 @@ describe('rebalance', () => {
       calls.join({ memberId, protocols: changed, ...fields });
       return calls.broker.traces.findLast((event) => event.type === 'GroupRebalanceStarted');
     };
-    expect(reasonAfter(b, { reason: 'need to revoke partitions and re-join' })).toMatchObject({ reason: 'partitionsRevoked', memberId: b });
+    expect(reasonAfter(b, { reason: 'need to revoke partitions and re-join' })).toMatchObject({
+      reason: 'partitionsRevoked',
+      memberId: b,
+    });
     const other = pair();
     other.calls.join({ memberId: other.b, protocols: changed });
-    expect(other.calls.broker.traces.findLast((event) => event.type === 'GroupRebalanceStarted')).toMatchObject({ reason: 'protocolsChanged' });
+    expect(other.calls.broker.traces.findLast((event) => event.type === 'GroupRebalanceStarted')).toMatchObject({
+      reason: 'protocolsChanged',
+    });
     expect(a).not.toBe(b);
   });
 
@@ -128,7 +142,11 @@ describe('rebalance', () => {
 
   it('[R3] [R4] who does not come back in time is out, heartbeats or not; of those who do, one leads', () => {
     const { calls, a, b } = pair();
-    const rejoined = calls.join({ memberId: b, clientId: 'b', protocols: [{ name: 'range', metadata: subscription(['orders', 'payments']) }] });
+    const rejoined = calls.join({
+      memberId: b,
+      clientId: 'b',
+      protocols: [{ name: 'range', metadata: subscription(['orders', 'payments']) }],
+    });
     for (let i = 0; i < 12; i++) {
       expect(calls.heartbeat(a)).toBe('REBALANCE_IN_PROGRESS');
       calls.advance(5000);
@@ -165,7 +183,9 @@ describe('rebalance', () => {
     calls.advance(1000);
     expect(calls.heartbeat(b)).toBe('UNKNOWN_MEMBER_ID');
     expect(calls.heartbeat(a)).toBe('REBALANCE_IN_PROGRESS');
-    expect(calls.broker.traces).toContainEqual(expect.objectContaining({ type: 'GroupMemberRemoved', memberId: b, reason: 'sessionExpired' }));
+    expect(calls.broker.traces).toContainEqual(
+      expect.objectContaining({ type: 'GroupMemberRemoved', memberId: b, reason: 'sessionExpired' }),
+    );
   });
 
   it('[R6] heartbeats and syncs of another generation are refused', () => {
@@ -181,7 +201,12 @@ describe('rebalance', () => {
     const members = [a, 'nobody', b].map((memberId) => ({ memberId, groupInstanceId: null, reason: null }));
     const left = calls.send('LeaveGroup', { groupId: BILLING, memberId: '', members });
     expect(left.answer?.members.map((member) => member.errorCode)).toEqual([0, 25, 0]);
-    expect(theGroup(calls.broker)).toMatchObject({ state: 'Empty', generationId: 2, members: { size: 0 }, leaderId: null });
+    expect(theGroup(calls.broker)).toMatchObject({
+      state: 'Empty',
+      generationId: 2,
+      members: { size: 0 },
+      leaderId: null,
+    });
     const next = calls.joinWithId().call;
     calls.advance(3000);
     expect(next.answer?.generationId).toBe(3);
@@ -210,7 +235,11 @@ describe('static members', () => {
     const { memberId } = calls.joinWithId({ clientId: 'b' });
     calls.advance(6000);
     expect(theGroup(calls.broker).members.size).toBe(2);
-    const rejoined = calls.join({ memberId, clientId: 'b', protocols: [{ name: 'range', metadata: subscription(['payments']) }] });
+    const rejoined = calls.join({
+      memberId,
+      clientId: 'b',
+      protocols: [{ name: 'range', metadata: subscription(['payments']) }],
+    });
     calls.advance(60_000);
     expect(rejoined.answer).toMatchObject({ generationId: 2, leader: memberId, members: [{}, {}] });
     expect(theGroup(calls.broker)).toMatchObject({ state: 'CompletingRebalance', members: { size: 2 } });

@@ -29,7 +29,12 @@ export interface Commit extends Omit<OffsetWrite, 'answers' | 'offsets'>, Member
 }
 
 /** OffsetCommit (GroupCoordinator.handleCommitOffsets): answered once the offsets are committed to the log. */
-export function onOffsetCommit(state: BrokerState, requestId: number, { body }: RequestFrameOf<'OffsetCommit'>, scope: BrokerScope): BrokerState {
+export function onOffsetCommit(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'OffsetCommit'>,
+  scope: BrokerScope,
+): BrokerState {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch: generationId } = body;
   const { partitions, answers } = judgePartitions(state, offsetsOf(body, scope.context.nowMs));
   const commit: Commit = {
@@ -50,7 +55,8 @@ export function onOffsetCommit(state: BrokerState, requestId: number, { body }: 
   const known = findGroup(state, groupId);
   // Without a generation it is somebody who keeps offsets here and does the rest alone.
   const modern = findConsumerGroup(state, groupId);
-  if (known === null && modern === null && generationId >= 0) return refuseCommit(state, commit, 'ILLEGAL_GENERATION', scope);
+  if (known === null && modern === null && generationId >= 0)
+    return refuseCommit(state, commit, 'ILLEGAL_GENERATION', scope);
   const group = known ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), scope.context.nowMs);
   const refusal = modern === null ? commitError(group, commit) : epochError(modern, commit);
   if (refusal !== null) return refuseCommit(state, commit, refusal, scope);
@@ -81,7 +87,8 @@ export function judgePartitions(
   { metadata }: BrokerState,
   asked: readonly CommittedOffset[],
 ): { readonly partitions: readonly CommittedOffset[]; readonly answers: readonly PartitionAnswer[] } {
-  const isKnown = ({ topic, partition }: CommittedOffset): boolean => findPartition(metadata, topic, partition) !== null;
+  const isKnown = ({ topic, partition }: CommittedOffset): boolean =>
+    findPartition(metadata, topic, partition) !== null;
   const answers = asked.map((each) => ({
     topic: each.topic,
     partition: each.partition,
@@ -100,7 +107,10 @@ function commitError(group: Group, commit: Commit): ErrorName | null {
 }
 
 /** ConsumerGroup.validateOffsetCommit: of a group of the next generation protocol members commit in their own epoch. */
-export function epochError(group: ConsumerGroup, { memberId, generationId }: Pick<Commit, 'memberId' | 'generationId'>): ErrorName | null {
+export function epochError(
+  group: ConsumerGroup,
+  { memberId, generationId }: Pick<Commit, 'memberId' | 'generationId'>,
+): ErrorName | null {
   if (generationId < 0 && group.members.size === 0) return null;
   const member = mapGet(group.members, memberId);
   if (member === undefined) return 'UNKNOWN_MEMBER_ID';
@@ -111,9 +121,12 @@ export function epochError(group: ConsumerGroup, { memberId, generationId }: Pic
 export function storeOffsets(work: GroupWork, commit: Commit): void {
   const { group, scope, state } = work;
   const { producerId, producerEpoch, groupId } = commit;
-  const isKept = ({ metadata }: CommittedOffset): boolean => metadata.length <= state.config.groups.offsetMetadataMaxBytes;
+  const isKept = ({ metadata }: CommittedOffset): boolean =>
+    metadata.length <= state.config.groups.offsetMetadataMaxBytes;
   const offsets = commit.partitions.filter(isKept);
-  const tooLarge = new Set(commit.partitions.filter((each) => !isKept(each)).map((each) => partitionKey(each.topic, each.partition)));
+  const tooLarge = new Set(
+    commit.partitions.filter((each) => !isKept(each)).map((each) => partitionKey(each.topic, each.partition)),
+  );
   const answers = commit.answers.map((answer) =>
     answer.errorCode === null && tooLarge.has(partitionKey(answer.topic, answer.partition))
       ? { ...answer, errorCode: errorCode('OFFSET_METADATA_TOO_LARGE') }
@@ -124,13 +137,23 @@ export function storeOffsets(work: GroupWork, commit: Commit): void {
   if (offsets.length === 0) return answerCommit(write, 'NONE', scope);
   const records = offsets.map((offset) => offsetRecord(groupId, offset, scope.context.nowMs));
   if (producerId === NOT_GIVEN) {
-    for (const offset of offsets) group.pendingOffsets = mapSet(group.pendingOffsets, partitionKey(offset.topic, offset.partition), offset);
+    for (const offset of offsets)
+      group.pendingOffsets = mapSet(group.pendingOffsets, partitionKey(offset.topic, offset.partition), offset);
     return appendForGroup(work, records, { type: 'offsets', commit: write });
   }
   let pending = mapGet(group.pendingTxnOffsets, String(producerId)) ?? NO_OFFSETS;
-  for (const offset of offsets) pending = mapSet(pending, partitionKey(offset.topic, offset.partition), { ...offset, appendedBatchOffset: NOT_GIVEN });
+  for (const offset of offsets)
+    pending = mapSet(pending, partitionKey(offset.topic, offset.partition), {
+      ...offset,
+      appendedBatchOffset: NOT_GIVEN,
+    });
   group.pendingTxnOffsets = mapSet(group.pendingTxnOffsets, String(producerId), pending);
-  appendForGroup(work, records, { type: 'offsets', commit: write }, { producerId, producerEpoch, baseSequence: 0, isTransactional: true });
+  appendForGroup(
+    work,
+    records,
+    { type: 'offsets', commit: write },
+    { producerId, producerEpoch, baseSequence: 0, isTransactional: true },
+  );
 }
 
 function refuseCommit(state: BrokerState, commit: Commit, error: ErrorName, scope: BrokerScope): BrokerState {
@@ -139,7 +162,11 @@ function refuseCommit(state: BrokerState, commit: Commit, error: ErrorName, scop
 }
 
 /** Partitions without an error of their own get this one. */
-export function answerCommit({ api, requestId, answers }: Pick<OffsetWrite, 'api' | 'requestId' | 'answers'>, error: ErrorName, scope: BrokerScope): void {
+export function answerCommit(
+  { api, requestId, answers }: Pick<OffsetWrite, 'api' | 'requestId' | 'answers'>,
+  error: ErrorName,
+  scope: BrokerScope,
+): void {
   const topics: { name: string; partitions: { partitionIndex: number; errorCode: number }[] }[] = [];
   for (const { topic, partition, errorCode: own } of answers) {
     let at = topics.find((each) => each.name === topic);
@@ -153,13 +180,19 @@ export function answerCommit({ api, requestId, answers }: Pick<OffsetWrite, 'api
  * The offsets stand in the log and are committed there, or are not going to be (GroupMetadataManager.createPutCacheCallback). Only now do they count. Of two
  * commits for a partition the one that stands later in the log wins.
  */
-export function onOffsetsWritten(state: BrokerState, write: OffsetWrite, result: CoordinatorAppendResult, scope: BrokerScope): BrokerState {
+export function onOffsetsWritten(
+  state: BrokerState,
+  write: OffsetWrite,
+  result: CoordinatorAppendResult,
+  scope: BrokerScope,
+): BrokerState {
   answerCommit(write, storeOffsetsError(result.error), scope);
   const group = findGroup(state, write.groupId);
   if (group === null) return state;
   const isCommitted = result.error === 'NONE';
   return changeGroup(state, group, scope, (work) => {
-    if (write.producerId !== NOT_GIVEN) return isCommitted ? noteTxnOffsets(work, write, result.baseOffset) : forgetTxnOffsets(work, write);
+    if (write.producerId !== NOT_GIVEN)
+      return isCommitted ? noteTxnOffsets(work, write, result.baseOffset) : forgetTxnOffsets(work, write);
     for (const offset of write.offsets) settleOffset(work, offset, isCommitted ? result.baseOffset : null);
     if (isCommitted) traceCommit(work, write, write.offsets);
   });
@@ -177,5 +210,10 @@ function settleOffset({ group }: GroupWork, offset: CommittedOffset, appendedBat
 }
 
 function isSame(a: CommittedOffset, b: CommittedOffset): boolean {
-  return a.offset === b.offset && a.commitTimestampMs === b.commitTimestampMs && a.metadata === b.metadata && a.leaderEpoch === b.leaderEpoch;
+  return (
+    a.offset === b.offset &&
+    a.commitTimestampMs === b.commitTimestampMs &&
+    a.metadata === b.metadata &&
+    a.leaderEpoch === b.leaderEpoch
+  );
 }

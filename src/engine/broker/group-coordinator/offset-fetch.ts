@@ -16,7 +16,12 @@ const FIRST_VERSION_WITH_MANY_GROUPS = 8;
 const NO_OFFSET = -1;
 
 /** OffsetFetch (GroupMetadataManager.getOffsets): what groups have committed; -1 where there is nothing. Without topics all that there is. */
-export function onOffsetFetch(state: BrokerState, requestId: number, { body, version }: RequestFrameOf<'OffsetFetch'>, scope: BrokerScope): BrokerState {
+export function onOffsetFetch(
+  state: BrokerState,
+  requestId: number,
+  { body, version }: RequestFrameOf<'OffsetFetch'>,
+  scope: BrokerScope,
+): BrokerState {
   const { requireStable } = body;
   if (version >= FIRST_VERSION_WITH_MANY_GROUPS) {
     const groups = body.groups.map((asked) => fetchOffsets(state, asked, requireStable));
@@ -25,7 +30,12 @@ export function onOffsetFetch(state: BrokerState, requestId: number, { body, ver
   }
   const { groupId, topics } = body;
   const answer = fetchOffsets(state, { groupId, memberId: null, memberEpoch: -1, topics }, requireStable);
-  scope.effects.push({ type: 'respond', requestId, api: 'OffsetFetch', body: offsetFetchResponse({ errorCode: answer.errorCode, topics: answer.topics }) });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'OffsetFetch',
+    body: offsetFetchResponse({ errorCode: answer.errorCode, topics: answer.topics }),
+  });
   return state;
 }
 
@@ -75,5 +85,7 @@ function offsetAnswer(
 }
 
 export function hasPendingOffset(group: Group, key: string): boolean {
-  return mapHas(group.pendingOffsets, key) || mapValues(group.pendingTxnOffsets).some((pending) => mapHas(pending, key));
+  return (
+    mapHas(group.pendingOffsets, key) || mapValues(group.pendingTxnOffsets).some((pending) => mapHas(pending, key))
+  );
 }

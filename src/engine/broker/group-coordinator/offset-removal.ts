@@ -36,7 +36,9 @@ export function removeOffsets(work: GroupWork, removed: readonly StoredOffset[],
 /** GroupMetadata.removeOffsets: also what is being written, or belongs to an open transaction. */
 export function forgetPartitions(work: GroupWork, keys: readonly string[], reason: RemovalReason): void {
   const { group } = work;
-  const removed = mapValues(group.offsets).filter((offset) => keys.includes(partitionKey(offset.topic, offset.partition)));
+  const removed = mapValues(group.offsets).filter((offset) =>
+    keys.includes(partitionKey(offset.topic, offset.partition)),
+  );
   for (const key of keys) group.pendingOffsets = mapDelete(group.pendingOffsets, key);
   for (const [producer, pending] of mapEntries(group.pendingTxnOffsets)) {
     const left = keys.reduce((offsets, key) => mapDelete(offsets, key), pending);
@@ -58,9 +60,13 @@ export function forgetDeletedTopics(
 /** The task `delete-expired-group-metadata`, every `offsets.retention.check.interval.ms`. */
 export function removeExpiredOffsets(state: BrokerState, scope: BrokerScope): BrokerState {
   return forEachGroup(state, scope, (work) => {
-    const expired = expiredOffsets(work.group, { nowMs: scope.context.nowMs, retentionMs: work.state.config.groups.offsetsRetentionMs });
+    const expired = expiredOffsets(work.group, {
+      nowMs: scope.context.nowMs,
+      retentionMs: work.state.config.groups.offsetsRetentionMs,
+    });
     const modern = findConsumerGroup(work.state, work.group.groupId);
-    const isRead = ({ topic }: StoredOffset): boolean => modern !== null && modern.members.size > 0 && modern.topics.some((known) => known.topic === topic);
+    const isRead = ({ topic }: StoredOffset): boolean =>
+      modern !== null && modern.members.size > 0 && modern.topics.some((known) => known.topic === topic);
     removeOffsets(
       work,
       expired.filter((offset) => !isRead(offset)),
@@ -82,7 +88,10 @@ function forEachGroup(state: BrokerState, scope: BrokerScope, change: (work: Gro
  * GroupMetadata.removeExpiredOffsets. An empty group's count from when it became empty, those of a consumer without a group from their commit; a stable
  * group's only for topics that nobody is subscribed to any more.
  */
-export function expiredOffsets(group: Group, { nowMs, retentionMs }: { readonly nowMs: EpochMs; readonly retentionMs: number }): readonly StoredOffset[] {
+export function expiredOffsets(
+  group: Group,
+  { nowMs, retentionMs }: { readonly nowMs: EpochMs; readonly retentionMs: number },
+): readonly StoredOffset[] {
   const keeps = keepsSince(group);
   if (keeps === null) return [];
   return mapValues(group.offsets).filter((offset) => {

@@ -3,13 +3,26 @@ import { mapGet } from '../../kernel/persistent-map.ts';
 import { describeGroupsRequest } from '../../protocol/generated/describe-groups-request.ts';
 import { listGroupsRequest } from '../../protocol/generated/list-groups-request.ts';
 import { txnOffsetCommitRequest } from '../../protocol/generated/txn-offset-commit-request.ts';
-import { updateMetadataRequest, updateMetadataRequestUpdateMetadataPartitionState } from '../../protocol/generated/update-metadata-request.ts';
+import {
+  updateMetadataRequest,
+  updateMetadataRequestUpdateMetadataPartitionState,
+} from '../../protocol/generated/update-metadata-request.ts';
 import { recordCount } from '../../protocol/record-batch.ts';
 import { batchesBetween } from '../../log/read.ts';
 import { requirePartition } from '../broker-state.ts';
 import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
 import { CONTROLLER_EPOCH, request, runInStep, TOPIC_ID, type TestBroker } from '../test-support.ts';
-import { assignment, BILLING, Calls, commitErrorOf, errorOf, GROUPS, newCoordinator, subscription, theGroup } from './test-groups.ts';
+import {
+  assignment,
+  BILLING,
+  Calls,
+  commitErrorOf,
+  errorOf,
+  GROUPS,
+  newCoordinator,
+  subscription,
+  theGroup,
+} from './test-groups.ts';
 import { onTransactionCompleted } from './txn-offsets.ts';
 
 function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
@@ -63,15 +76,25 @@ describe('committed offsets', () => {
     const { broker } = calls;
     const commit = (producerId: number, committedOffset: number): void => {
       const partitions = [{ partitionIndex: 0, committedOffset, committedLeaderEpoch: -1, committedMetadata: null }];
-      const body = txnOffsetCommitRequest({ transactionalId: 't', groupId: BILLING, producerId, producerEpoch: 0, topics: [{ name: 'orders', partitions }] });
+      const body = txnOffsetCommitRequest({
+        transactionalId: 't',
+        groupId: BILLING,
+        producerId,
+        producerEpoch: 0,
+        topics: [{ name: 'orders', partitions }],
+      });
       expect(calls.send('TxnOffsetCommit', body).answer?.topics[0]?.partitions[0]?.errorCode).toBe(0);
     };
     commit(5, 10);
     expect([calls.committed(), calls.committed(true)]).toEqual([-1, 'UNSTABLE_OFFSET_COMMIT']);
-    runInStep(broker, (state, scope) => onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'COMMIT' }, scope));
+    runInStep(broker, (state, scope) =>
+      onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'COMMIT' }, scope),
+    );
     expect(calls.committed(true)).toBe(10);
     commit(5, 20);
-    runInStep(broker, (state, scope) => onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'ABORT' }, scope));
+    runInStep(broker, (state, scope) =>
+      onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'ABORT' }, scope),
+    );
     expect(calls.committed(true)).toBe(10);
   });
 
@@ -99,9 +122,16 @@ describe('committed offsets', () => {
     calls.commit(1);
     const deleted = updateMetadataRequestUpdateMetadataPartitionState({ leader: -2, partitionIndex: 0 });
     const topicStates = [{ topicName: 'orders', topicId: TOPIC_ID, partitionStates: [deleted] }];
-    request(calls.broker, 'UpdateMetadata', updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates }));
+    request(
+      calls.broker,
+      'UpdateMetadata',
+      updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates }),
+    );
     const told = calls.broker.traces.map((event) => event.type);
-    expect(told.filter((type) => type === 'OffsetsRemoved' || type === 'GroupDeleted')).toEqual(['OffsetsRemoved', 'GroupDeleted']);
+    expect(told.filter((type) => type === 'OffsetsRemoved' || type === 'GroupDeleted')).toEqual([
+      'OffsetsRemoved',
+      'GroupDeleted',
+    ]);
   });
 });
 
@@ -118,7 +148,13 @@ describe('a new leader of the group’s partition', () => {
     expect(waiting.id).toBeGreaterThan(0);
     tellCoordinatorPartition(calls.broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
     const { subscribedTopics, members, ...rest } = theGroup(calls.broker);
-    expect(rest).toMatchObject({ state: 'Stable', generationId: 1, protocolName: 'range', leaderId: memberId, offsets: before.offsets });
+    expect(rest).toMatchObject({
+      state: 'Stable',
+      generationId: 1,
+      protocolName: 'range',
+      leaderId: memberId,
+      offsets: before.offsets,
+    });
     expect([subscribedTopics, members.size]).toEqual([['orders'], 1]);
     expect(calls.heartbeat(memberId)).toBe('NONE');
     expect(calls.sync(memberId).answer?.assignment).toEqual(assignment([0]));
@@ -141,13 +177,23 @@ describe('a new leader of the group’s partition', () => {
     const partitions = [{ partitionIndex: 0, committedOffset: 9, committedLeaderEpoch: -1, committedMetadata: null }];
     calls.send(
       'TxnOffsetCommit',
-      txnOffsetCommitRequest({ transactionalId: 't', groupId: BILLING, producerId: 5, producerEpoch: 0, topics: [{ name: 'orders', partitions }] }),
+      txnOffsetCommitRequest({
+        transactionalId: 't',
+        groupId: BILLING,
+        producerId: 5,
+        producerEpoch: 0,
+        topics: [{ name: 'orders', partitions }],
+      }),
     );
     loseAndRegain(calls.broker);
     expect(calls.committed(true)).toBe('UNSTABLE_OFFSET_COMMIT');
-    runInStep(calls.broker, (state, scope) => onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'COMMIT' }, scope));
+    runInStep(calls.broker, (state, scope) =>
+      onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'COMMIT' }, scope),
+    );
     expect(calls.committed()).toBe(9);
-    expect(calls.send('DeleteGroups', { groupsNames: [BILLING] }).answer?.results).toEqual([{ groupId: BILLING, errorCode: 0 }]);
+    expect(calls.send('DeleteGroups', { groupsNames: [BILLING] }).answer?.results).toEqual([
+      { groupId: BILLING, errorCode: 0 },
+    ]);
     loseAndRegain(calls.broker);
     expect(calls.committed()).toBe(-1);
   });
@@ -160,19 +206,35 @@ describe('administration of groups', () => {
     calls.commit(1, { memberId, generationId: 1 });
     const list = (statesFilter: readonly string[] = []): readonly unknown[] =>
       calls.send('ListGroups', listGroupsRequest({ statesFilter })).answer?.groups ?? [];
-    expect(list(['stable'])).toEqual([{ groupId: BILLING, protocolType: 'consumer', groupState: 'Stable', groupType: 'classic' }]);
+    expect(list(['stable'])).toEqual([
+      { groupId: BILLING, protocolType: 'consumer', groupState: 'Stable', groupType: 'classic' },
+    ]);
     expect(list(['Empty'])).toEqual([]);
-    const describeGroup = (groupId: string): unknown => calls.send('DescribeGroups', describeGroupsRequest({ groups: [groupId] })).answer?.groups[0];
+    const describeGroup = (groupId: string): unknown =>
+      calls.send('DescribeGroups', describeGroupsRequest({ groups: [groupId] })).answer?.groups[0];
     expect(describeGroup(BILLING)).toMatchObject({
       groupState: 'Stable',
       protocolData: 'range',
-      members: [{ memberId, clientId: 'shop', clientHost: '/shop', memberMetadata: subscription(['orders']), memberAssignment: assignment([0]) }],
+      members: [
+        {
+          memberId,
+          clientId: 'shop',
+          clientHost: '/shop',
+          memberMetadata: subscription(['orders']),
+          memberAssignment: assignment([0]),
+        },
+      ],
     });
     expect(describeGroup('nobody')).toMatchObject({ errorCode: 0, groupState: 'Dead', members: [] });
     const remove = (): readonly number[] =>
-      calls.send('DeleteGroups', { groupsNames: [BILLING, 'nobody'] }).answer?.results.map((each) => each.errorCode) ?? [];
+      calls.send('DeleteGroups', { groupsNames: [BILLING, 'nobody'] }).answer?.results.map((each) => each.errorCode) ??
+      [];
     expect(remove()).toEqual([68, 69]);
-    calls.send('LeaveGroup', { groupId: BILLING, memberId: '', members: [{ memberId, groupInstanceId: null, reason: null }] });
+    calls.send('LeaveGroup', {
+      groupId: BILLING,
+      memberId: '',
+      members: [{ memberId, groupInstanceId: null, reason: null }],
+    });
     expect(remove()).toEqual([0, 69]);
     expect(list()).toEqual([]);
     const { log } = requirePartition(calls.broker.state, `${GROUPS}-0`);
@@ -185,8 +247,10 @@ describe('administration of groups', () => {
     const memberId = calls.stableMember();
     calls.commit(1, { memberId, generationId: 1 });
     const remove = (): number | undefined =>
-      calls.send('OffsetDelete', { groupId: BILLING, topics: [{ name: 'orders', partitions: [{ partitionIndex: 0 }] }] }).answer?.topics[0]?.partitions[0]
-        ?.errorCode;
+      calls.send('OffsetDelete', {
+        groupId: BILLING,
+        topics: [{ name: 'orders', partitions: [{ partitionIndex: 0 }] }],
+      }).answer?.topics[0]?.partitions[0]?.errorCode;
     expect(remove()).toBe(86);
     calls.advance(10_000);
     expect(remove()).toBe(0);

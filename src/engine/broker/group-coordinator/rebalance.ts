@@ -40,7 +40,15 @@ export function prepareRebalance(work: GroupWork, { reason, memberId, clientId }
   const wasEmpty = group.state === 'Empty';
   transitionTo(work, 'PREPARING_REBALANCE');
   const { brokerId } = work.state.identity;
-  traceGroup(work, { type: 'GroupRebalanceStarted', brokerId, groupId: group.groupId, generationId: group.generationId, reason, memberId, clientId });
+  traceGroup(work, {
+    type: 'GroupRebalanceStarted',
+    brokerId,
+    groupId: group.groupId,
+    generationId: group.generationId,
+    reason,
+    memberId,
+    clientId,
+  });
   if (!wasEmpty) return awaitJoins(work);
   const delayMs = work.state.config.groups.initialRebalanceDelayMs;
   group.initialDelay = { delayMs, remainingMs: Math.max(rebalanceTimeoutMs(group) - delayMs, 0) };
@@ -57,7 +65,8 @@ function awaitJoins(work: GroupWork): void {
 /** After a join, or after one less to wait for. */
 export function tryCompleteJoin(work: GroupWork): void {
   const { group } = work;
-  if (group.state === 'PreparingRebalance' && group.initialDelay === null && hasAllMembersJoined(group)) completeJoin(work);
+  if (group.state === 'PreparingRebalance' && group.initialDelay === null && hasAllMembersJoined(group))
+    completeJoin(work);
 }
 
 /** The time for joining is over. An empty group that somebody came to meanwhile waits once more, as long as the rebalance timeout allows (InitialDelayedJoin). */
@@ -93,12 +102,21 @@ function completeJoin(work: GroupWork): void {
   group.subscribedTopics = subscribedTopics(group);
   if (group.members.size > 0) return beginGeneration(work);
   transitionTo(work, 'EMPTY');
-  traceGroup(work, { type: 'GroupEmptied', brokerId: work.state.identity.brokerId, groupId: group.groupId, generationId: group.generationId });
+  traceGroup(work, {
+    type: 'GroupEmptied',
+    brokerId: work.state.identity.brokerId,
+    groupId: group.groupId,
+    generationId: group.generationId,
+  });
   storeGroup(work, [], { type: 'emptyGroup', groupId: group.groupId });
 }
 
 /** Takes members out who did not keep a time; nobody waits for an answer to them. */
-export function expelMembers(work: GroupWork, members: readonly GroupMember[], reason: 'joinExpired' | 'syncExpired'): void {
+export function expelMembers(
+  work: GroupWork,
+  members: readonly GroupMember[],
+  reason: 'joinExpired' | 'syncExpired',
+): void {
   const { group, scope, state } = work;
   const { groupId } = group;
   removeMembers(
@@ -107,7 +125,14 @@ export function expelMembers(work: GroupWork, members: readonly GroupMember[], r
   );
   for (const { memberId, clientId } of members) {
     cancelGroupTimer(scope, { timer: 'session', groupId, memberId });
-    traceGroup(work, { type: 'GroupMemberRemoved', brokerId: state.identity.brokerId, groupId, memberId, clientId, reason });
+    traceGroup(work, {
+      type: 'GroupMemberRemoved',
+      brokerId: state.identity.brokerId,
+      groupId,
+      memberId,
+      clientId,
+      reason,
+    });
   }
 }
 
@@ -152,7 +177,11 @@ export function onSyncTimer(work: GroupWork): void {
   if ((group.state !== 'CompletingRebalance' && group.state !== 'Stable') || group.pendingSyncCount === 0) return;
   const missing = membersOf(group).filter((member) => member.pendingSync);
   expelMembers(work, missing, 'syncExpired');
-  prepareRebalance(work, { reason: 'syncExpired', memberId: missing[0]?.memberId ?? '', clientId: missing[0]?.clientId ?? '' });
+  prepareRebalance(work, {
+    reason: 'syncExpired',
+    memberId: missing[0]?.memberId ?? '',
+    clientId: missing[0]?.clientId ?? '',
+  });
 }
 
 function clearPendingSyncs(work: GroupWork): void {

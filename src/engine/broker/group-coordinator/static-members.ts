@@ -29,7 +29,8 @@ export function replaceStaticMember(
   putMember(group, { ...before, protocols, rebalanceTimeoutMs, sessionTimeoutMs, join: request });
   const cause = { reason: 'protocolsChanged', memberId: join.memberId, clientId: join.clientId } as const;
   if (group.state === 'CompletingRebalance') return prepareRebalance(work, cause);
-  if (group.state !== 'Stable') return assert(group.state === 'PreparingRebalance', 'a group with a static member not to be empty');
+  if (group.state !== 'Stable')
+    return assert(group.state === 'PreparingRebalance', 'a group with a static member not to be empty');
   if (selectProtocol(group) !== group.protocolName) return maybePrepareRebalance(work, cause);
   const replaced: ReplacedMember = {
     request,

@@ -13,7 +13,12 @@ export function storeGroup(work: GroupWork, assignment: readonly Assignment[], w
   appendForGroup(work, [groupRecord(work.group, assignments, work.scope.context.nowMs)], write);
 }
 
-export function appendForGroup(work: GroupWork, records: readonly RecordToWrite[], write: GroupWrite, fields: BatchFields = {}): void {
+export function appendForGroup(
+  work: GroupWork,
+  records: readonly RecordToWrite[],
+  write: GroupWrite,
+  fields: BatchFields = {},
+): void {
   const { scope, state, group } = work;
   const batch = buildBatch(records, fields, (sizeBytes) => scope.context.allocate(sizeBytes));
   const timeoutMs = state.config.groups.offsetsCommitTimeoutMs;

@@ -27,7 +27,11 @@ export function subscribedTopics(group: Group): readonly string[] | null {
 /** `orders-0`, ... of a member's assignment; empty for bytes that are none of a consumer's. */
 export function assignedPartitions(assignment: Uint8Array): readonly string[] {
   const decoded = assignment.length === 0 ? null : decodeOrNull(consumerProtocolAssignmentCodec, assignment);
-  return decoded === null ? [] : decoded.assignedPartitions.flatMap(({ topic, partitions }) => partitions.map((partition) => partitionKey(topic, partition)));
+  return decoded === null
+    ? []
+    : decoded.assignedPartitions.flatMap(({ topic, partitions }) =>
+        partitions.map((partition) => partitionKey(topic, partition)),
+      );
 }
 
 /** Members may say what they like: bytes of another form are an answer too. */

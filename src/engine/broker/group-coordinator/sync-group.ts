@@ -6,7 +6,15 @@ import type { BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { answerSync, refuseSync } from './group-answers.ts';
 import { findMember, membersOf, NO_ASSIGNMENT, putMember, type Group, type ParkedRequest } from './group.ts';
-import { changeGroup, findGroup, groupError, setGroupTimer, traceGroup, transitionTo, type GroupWork } from './group-work.ts';
+import {
+  changeGroup,
+  findGroup,
+  groupError,
+  setGroupTimer,
+  traceGroup,
+  transitionTo,
+  type GroupWork,
+} from './group-work.ts';
 import type { Assignment, GroupWrite } from './group-writes.ts';
 import { generationError } from './member-checks.ts';
 import { maybePrepareRebalance, notePendingSync, propagateAssignment, propagateError } from './rebalance.ts';
@@ -16,7 +24,12 @@ import { assignedPartitions } from './subscriptions.ts';
 const FIRST_VERSION_WITH_PROTOCOL = 5;
 
 /** SyncGroup (GroupCoordinator.handleSyncGroup): parked until the leader's assignment is written down. */
-export function onSyncGroup(state: BrokerState, requestId: number, { body, version }: RequestFrameOf<'SyncGroup'>, scope: BrokerScope): BrokerState {
+export function onSyncGroup(
+  state: BrokerState,
+  requestId: number,
+  { body, version }: RequestFrameOf<'SyncGroup'>,
+  scope: BrokerScope,
+): BrokerState {
   const request: ParkedRequest = { requestId, version };
   const group = findGroup(state, body.groupId);
   const error = syncError(state, group, body, version);
@@ -29,14 +42,17 @@ export function onSyncGroup(state: BrokerState, requestId: number, { body, versi
 
 function syncError(state: BrokerState, group: Group | null, body: SyncGroupRequest, version: number): ErrorName | null {
   const { groupId, protocolType, protocolName, generationId, memberId, groupInstanceId } = body;
-  if (version >= FIRST_VERSION_WITH_PROTOCOL && (protocolType === null || protocolName === null)) return 'INCONSISTENT_GROUP_PROTOCOL';
+  if (version >= FIRST_VERSION_WITH_PROTOCOL && (protocolType === null || protocolName === null))
+    return 'INCONSISTENT_GROUP_PROTOCOL';
   const error = groupError(state, groupId);
   // What was under way here is lost: the member shall join again. Old clients do not know the other error.
   if (error !== null) return error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'REBALANCE_IN_PROGRESS' : error;
   if (group === null) return 'UNKNOWN_MEMBER_ID';
   const stale = generationError(group, { memberId, groupInstanceId, generationId });
   if (stale !== null) return stale;
-  const fits = (protocolType === null || protocolType === group.protocolType) && (protocolName === null || protocolName === group.protocolName);
+  const fits =
+    (protocolType === null || protocolType === group.protocolType) &&
+    (protocolName === null || protocolName === group.protocolName);
   if (!fits) return 'INCONSISTENT_GROUP_PROTOCOL';
   if (group.state === 'PreparingRebalance') return 'REBALANCE_IN_PROGRESS';
   return group.state === 'Empty' ? 'UNKNOWN_MEMBER_ID' : null;
@@ -57,12 +73,19 @@ function sync(work: GroupWork, request: ParkedRequest, body: SyncGroupRequest): 
   if (group.leaderId !== memberId) return;
   // Whom the leader forgot gets nothing.
   const given = new Map(body.assignments.map((each) => [each.memberId, each.assignment]));
-  const assignment = membersOf(group).map((each): Assignment => ({ memberId: each.memberId, assignment: given.get(each.memberId) ?? NO_ASSIGNMENT }));
+  const assignment = membersOf(group).map((each): Assignment => ({
+    memberId: each.memberId,
+    assignment: given.get(each.memberId) ?? NO_ASSIGNMENT,
+  }));
   storeGroup(work, assignment, { type: 'assignment', groupId, generationId: group.generationId, memberId, assignment });
 }
 
 /** The assignment is written down, or could not be. If the group went on meanwhile, it counts for nothing. */
-export function onAssignmentStored(work: GroupWork, write: Extract<GroupWrite, { type: 'assignment' }>, error: ErrorName): void {
+export function onAssignmentStored(
+  work: GroupWork,
+  write: Extract<GroupWrite, { type: 'assignment' }>,
+  error: ErrorName,
+): void {
   const { group, state } = work;
   if (group.state !== 'CompletingRebalance' || group.generationId !== write.generationId) return;
   if (error !== 'NONE') {
@@ -80,5 +103,11 @@ export function onAssignmentStored(work: GroupWork, write: Extract<GroupWrite, {
     clientId: member.clientId,
     partitions: assignedPartitions(member.assignment),
   }));
-  traceGroup(work, { type: 'GroupAssigned', brokerId: state.identity.brokerId, groupId: group.groupId, generationId: group.generationId, assignment });
+  traceGroup(work, {
+    type: 'GroupAssigned',
+    brokerId: state.identity.brokerId,
+    groupId: group.groupId,
+    generationId: group.generationId,
+    assignment,
+  });
 }

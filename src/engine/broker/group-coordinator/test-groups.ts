@@ -2,7 +2,10 @@ import { errorName } from '../../protocol/errors.ts';
 import type { FeatureSwitches } from '../../protocol/features.ts';
 import type { ApiName, ResponseBodies } from '../../protocol/generated/apis.ts';
 import { consumerProtocolAssignmentCodec } from '../../protocol/generated/consumer-protocol-assignment.ts';
-import { consumerProtocolSubscription, consumerProtocolSubscriptionCodec } from '../../protocol/generated/consumer-protocol-subscription.ts';
+import {
+  consumerProtocolSubscription,
+  consumerProtocolSubscriptionCodec,
+} from '../../protocol/generated/consumer-protocol-subscription.ts';
 import { joinGroupRequest, type JoinGroupRequest } from '../../protocol/generated/join-group-request.ts';
 import { offsetCommitRequest } from '../../protocol/generated/offset-commit-request.ts';
 import { offsetFetchRequest } from '../../protocol/generated/offset-fetch-request.ts';
@@ -18,7 +21,11 @@ export const GROUPS = '__consumer_offsets';
 export const BILLING = 'billing';
 
 /** A broker that coordinates all groups, alone or with a follower 2 that has to fetch. `orders-0` exists. */
-export function newCoordinator(configs: Readonly<Record<string, string>> = {}, replicas: readonly number[] = [1], features: FeatureSwitches = {}): TestBroker {
+export function newCoordinator(
+  configs: Readonly<Record<string, string>> = {},
+  replicas: readonly number[] = [1],
+  features: FeatureSwitches = {},
+): TestBroker {
   const broker = newTestBroker(1, { 'offsets.topic.num.partitions': '1', ...configs }, { features });
   tellMetadata(broker, replicas, { leader: 1, leaderEpoch: 0, isr: replicas, replicas });
   tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas });
@@ -48,8 +55,16 @@ export class Calls {
     this.broker = broker;
   }
 
-  send<Api extends ApiName>(api: Api, body: Parameters<typeof request<Api>>[2], clientId = 'c1', version?: number): Call<Api> {
-    const id = version === undefined ? request(this.broker, api, body, clientId) : request(this.broker, api, body, clientId, version);
+  send<Api extends ApiName>(
+    api: Api,
+    body: Parameters<typeof request<Api>>[2],
+    clientId = 'c1',
+    version?: number,
+  ): Call<Api> {
+    const id =
+      version === undefined
+        ? request(this.broker, api, body, clientId)
+        : request(this.broker, api, body, clientId, version);
     const call: Call<Api> = { id, api, answer: null };
     this.open.push(call);
     this.settle(this.broker.effects);
@@ -64,45 +79,90 @@ export class Calls {
   settle(effects: readonly BrokerEffect[]): void {
     for (const call of this.open) {
       const answers = effects.filter((effect) => effect.type === 'respond' && effect.requestId === call.id);
-      if (answers.length > 1 || (answers.length === 1 && call.answer !== null)) throw new Error(`a second answer to ${call.api}`);
+      if (answers.length > 1 || (answers.length === 1 && call.answer !== null))
+        throw new Error(`a second answer to ${call.api}`);
       call.answer ??= responseTo(effects, call.id, call.api);
     }
   }
 
-  join(fields: Partial<JoinGroupRequest> & { readonly clientId?: string; readonly version?: number } = {}): Call<'JoinGroup'> {
+  join(
+    fields: Partial<JoinGroupRequest> & { readonly clientId?: string; readonly version?: number } = {},
+  ): Call<'JoinGroup'> {
     const { clientId = 'c1', version, ...body } = fields;
     const protocols = [{ name: 'range', metadata: subscription(['orders']) }];
-    const asked = joinGroupRequest({ groupId: BILLING, sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 60_000, protocolType: 'consumer', protocols, ...body });
+    const asked = joinGroupRequest({
+      groupId: BILLING,
+      sessionTimeoutMs: 10_000,
+      rebalanceTimeoutMs: 60_000,
+      protocolType: 'consumer',
+      protocols,
+      ...body,
+    });
     return this.send('JoinGroup', asked, clientId, version);
   }
 
   /** Both JoinGroups of a dynamic member; the second may be parked. */
-  joinWithId(fields: Partial<JoinGroupRequest> & { readonly clientId?: string } = {}): { readonly memberId: string; readonly call: Call<'JoinGroup'> } {
+  joinWithId(fields: Partial<JoinGroupRequest> & { readonly clientId?: string } = {}): {
+    readonly memberId: string;
+    readonly call: Call<'JoinGroup'>;
+  } {
     const memberId = this.join(fields).answer?.memberId ?? '';
     return { memberId, call: this.join({ ...fields, memberId }) };
   }
 
   sync(memberId: string, fields: Partial<SyncGroupRequest> = {}): Call<'SyncGroup'> {
     const { generationId } = theGroup(this.broker);
-    return this.send('SyncGroup', syncGroupRequest({ groupId: BILLING, memberId, generationId, protocolType: 'consumer', protocolName: 'range', ...fields }));
+    return this.send(
+      'SyncGroup',
+      syncGroupRequest({
+        groupId: BILLING,
+        memberId,
+        generationId,
+        protocolType: 'consumer',
+        protocolName: 'range',
+        ...fields,
+      }),
+    );
   }
 
-  heartbeat(memberId: string, generationId = theGroup(this.broker).generationId, groupInstanceId: string | null = null): string {
+  heartbeat(
+    memberId: string,
+    generationId = theGroup(this.broker).generationId,
+    groupInstanceId: string | null = null,
+  ): string {
     return errorOf(this.send('Heartbeat', { groupId: BILLING, memberId, generationId, groupInstanceId }));
   }
 
-  commit(offset: number, from: { memberId?: string; generationId?: number; topic?: string; metadata?: string } = {}): Call<'OffsetCommit'> {
+  commit(
+    offset: number,
+    from: { memberId?: string; generationId?: number; topic?: string; metadata?: string } = {},
+  ): Call<'OffsetCommit'> {
     const { memberId = '', generationId = -1, topic = 'orders', metadata = '' } = from;
-    const partitions = [{ partitionIndex: 0, committedOffset: offset, committedLeaderEpoch: -1, commitTimestamp: -1, committedMetadata: metadata }];
+    const partitions = [
+      {
+        partitionIndex: 0,
+        committedOffset: offset,
+        committedLeaderEpoch: -1,
+        commitTimestamp: -1,
+        committedMetadata: metadata,
+      },
+    ];
     return this.send(
       'OffsetCommit',
-      offsetCommitRequest({ groupId: BILLING, memberId, generationIdOrMemberEpoch: generationId, topics: [{ name: topic, partitions }] }),
+      offsetCommitRequest({
+        groupId: BILLING,
+        memberId,
+        generationIdOrMemberEpoch: generationId,
+        topics: [{ name: topic, partitions }],
+      }),
     );
   }
 
   /** The committed offset of `orders-0`, or the error. */
   committed(requireStable = false): number | string {
-    const groups = [{ groupId: BILLING, memberId: null, memberEpoch: -1, topics: [{ name: 'orders', partitionIndexes: [0] }] }];
+    const groups = [
+      { groupId: BILLING, memberId: null, memberEpoch: -1, topics: [{ name: 'orders', partitionIndexes: [0] }] },
+    ];
     const group = this.send('OffsetFetch', offsetFetchRequest({ groups, requireStable })).answer?.groups[0];
     const partition = group?.topics[0]?.partitions[0];
     const error = errorName(group?.errorCode !== 0 ? (group?.errorCode ?? -1) : (partition?.errorCode ?? -1));
@@ -133,5 +193,9 @@ export function subscription(topics: readonly string[]): Uint8Array {
 
 /** Partitions of `orders`. */
 export function assignment(partitions: readonly number[]): Uint8Array {
-  return encodeStored(consumerProtocolAssignmentCodec, { assignedPartitions: [{ topic: 'orders', partitions }], userData: null }, 3);
+  return encodeStored(
+    consumerProtocolAssignmentCodec,
+    { assignedPartitions: [{ topic: 'orders', partitions }], userData: null },
+    3,
+  );
 }

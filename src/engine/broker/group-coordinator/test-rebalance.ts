@@ -22,13 +22,21 @@ export function rebalance(broker: TestBroker): void {
   const all = membersOf(theGroup(broker));
   join(broker, leaderId ?? '', 'leader');
   for (const { memberId, clientId } of all) if (memberId !== leaderId) join(broker, memberId, clientId);
-  if (theGroup(broker).state !== 'CompletingRebalance' || members.size !== all.length) throw new Error('a new generation of all members expected');
+  if (theGroup(broker).state !== 'CompletingRebalance' || members.size !== all.length)
+    throw new Error('a new generation of all members expected');
   sync(broker);
 }
 
 function join(broker: TestBroker, memberId: string, clientId: string): void {
   const protocols = [{ name: 'range', metadata: subscription(['orders']) }];
-  const body = joinGroupRequest({ groupId: BILLING, memberId, sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000, protocolType: 'consumer', protocols });
+  const body = joinGroupRequest({
+    groupId: BILLING,
+    memberId,
+    sessionTimeoutMs: 45_000,
+    rebalanceTimeoutMs: 300_000,
+    protocolType: 'consumer',
+    protocols,
+  });
   request(broker, 'JoinGroup', body, clientId, JOIN_VERSION);
 }
 
@@ -36,8 +44,18 @@ function sync(broker: TestBroker): void {
   const group = theGroup(broker);
   const members = membersOf(group);
   for (const { memberId, clientId } of members) {
-    const assignments = memberId === group.leaderId ? members.map((member) => ({ memberId: member.memberId, assignment: subscription(['orders']) })) : [];
-    const body = { groupId: BILLING, memberId, generationId: group.generationId, protocolType: 'consumer', protocolName: 'range', assignments };
+    const assignments =
+      memberId === group.leaderId
+        ? members.map((member) => ({ memberId: member.memberId, assignment: subscription(['orders']) }))
+        : [];
+    const body = {
+      groupId: BILLING,
+      memberId,
+      generationId: group.generationId,
+      protocolType: 'consumer',
+      protocolName: 'range',
+      assignments,
+    };
     request(broker, 'SyncGroup', syncGroupRequest(body), clientId);
   }
   if (theGroup(broker).state !== 'Stable') throw new Error(`a stable group expected, got ${theGroup(broker).state}`);

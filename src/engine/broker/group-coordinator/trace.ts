@@ -54,7 +54,11 @@ export type GroupTrace =
       readonly members: readonly string[];
     })
   /** The leader's assignment is committed and told to everybody. */
-  | (OnGroup & { readonly type: 'GroupAssigned'; readonly generationId: number; readonly assignment: readonly AssignedMember[] })
+  | (OnGroup & {
+      readonly type: 'GroupAssigned';
+      readonly generationId: number;
+      readonly assignment: readonly AssignedMember[];
+    })
   /** A new coordinator has the group as the log told it; `offsets` by `topic-partition`. */
   | (OnGroup & {
       readonly type: 'GroupLoaded';
@@ -65,7 +69,12 @@ export type GroupTrace =
   /** The first member of a group of the next generation protocol (KIP-848) has come. */
   | (OnGroup & { readonly type: 'ConsumerGroupCreated' })
   /** The coordinator itself has assigned anew; each member comes to it by itself. */
-  | (OnGroup & { readonly type: 'GroupTargetAssigned'; readonly groupEpoch: number; readonly assignor: string; readonly assignment: readonly AssignedMember[] })
+  | (OnGroup & {
+      readonly type: 'GroupTargetAssigned';
+      readonly groupEpoch: number;
+      readonly assignor: string;
+      readonly assignment: readonly AssignedMember[];
+    })
   /** A member has gone a step towards its target: it has `partitions` now, and has yet to give up `revoking`. */
   | (OnGroup & {
       readonly type: 'GroupMemberReconciled';
@@ -87,4 +96,8 @@ export type GroupTrace =
       readonly generationId: number;
       readonly offsets: readonly { readonly topic: string; readonly partition: PartitionId; readonly offset: Offset }[];
     })
-  | (OnGroup & { readonly type: 'OffsetsRemoved'; readonly reason: 'expired' | 'deleted' | 'topicDeleted'; readonly partitions: readonly string[] });
+  | (OnGroup & {
+      readonly type: 'OffsetsRemoved';
+      readonly reason: 'expired' | 'deleted' | 'topicDeleted';
+      readonly partitions: readonly string[];
+    });

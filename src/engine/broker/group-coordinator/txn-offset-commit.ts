@@ -10,7 +10,12 @@ import { findConsumerGroup } from './modern/consumer-group-work.ts';
 import { answerCommit, epochError, judgePartitions, storeOffsets, type Commit } from './offset-commit.ts';
 
 /** TxnOffsetCommit (GroupCoordinator.handleTxnCommitOffsets): offsets that count with the transaction they belong to. */
-export function onTxnOffsetCommit(state: BrokerState, requestId: number, { body }: RequestFrameOf<'TxnOffsetCommit'>, scope: BrokerScope): BrokerState {
+export function onTxnOffsetCommit(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'TxnOffsetCommit'>,
+  scope: BrokerScope,
+): BrokerState {
   const { groupId, memberId, groupInstanceId, generationId, producerId, producerEpoch } = body;
   const { nowMs } = scope.context;
   const asked = body.topics.flatMap(({ name: topic, partitions }) =>
@@ -37,10 +42,14 @@ export function onTxnOffsetCommit(state: BrokerState, requestId: number, { body 
     partitions,
     answers,
   };
-  const group = findGroup(state, groupId) ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), nowMs);
+  const group =
+    findGroup(state, groupId) ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), nowMs);
   const modern = findConsumerGroup(state, groupId);
   const error =
-    partitions.length === 0 ? 'NONE' : (groupError(state, groupId) ?? (modern === null ? txnCommitError(group, commit) : txnEpochError(modern, commit)));
+    partitions.length === 0
+      ? 'NONE'
+      : (groupError(state, groupId) ??
+        (modern === null ? txnCommitError(group, commit) : txnEpochError(modern, commit)));
   if (error !== null) {
     answerCommit({ api: commit.api, requestId, answers }, error, scope);
     return state;

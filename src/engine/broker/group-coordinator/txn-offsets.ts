@@ -13,7 +13,8 @@ export function noteTxnOffsets({ group }: GroupWork, write: OffsetWrite, appende
   if (pending === undefined) return;
   for (const offset of write.offsets) {
     const key = partitionKey(offset.topic, offset.partition);
-    if (mapGet(pending, key)?.offset === offset.offset) pending = mapSet(pending, key, { ...offset, appendedBatchOffset });
+    if (mapGet(pending, key)?.offset === offset.offset)
+      pending = mapSet(pending, key, { ...offset, appendedBatchOffset });
   }
   group.pendingTxnOffsets = mapSet(group.pendingTxnOffsets, producer, pending);
 }
@@ -24,7 +25,10 @@ export function forgetTxnOffsets({ group }: GroupWork, write: OffsetWrite): void
   let pending = mapGet(group.pendingTxnOffsets, producer);
   if (pending === undefined) return;
   for (const { topic, partition } of write.offsets) pending = mapDelete(pending, partitionKey(topic, partition));
-  group.pendingTxnOffsets = pending.size === 0 ? mapDelete(group.pendingTxnOffsets, producer) : mapSet(group.pendingTxnOffsets, producer, pending);
+  group.pendingTxnOffsets =
+    pending.size === 0
+      ? mapDelete(group.pendingTxnOffsets, producer)
+      : mapSet(group.pendingTxnOffsets, producer, pending);
 }
 
 /**
@@ -33,13 +37,18 @@ export function forgetTxnOffsets({ group }: GroupWork, write: OffsetWrite): void
  */
 export function onTransactionCompleted(
   state: BrokerState,
-  completed: { readonly producerId: number; readonly partitions: readonly PartitionId[]; readonly result: EndTxnResult },
+  completed: {
+    readonly producerId: number;
+    readonly partitions: readonly PartitionId[];
+    readonly result: EndTxnResult;
+  },
   scope: BrokerScope,
 ): BrokerState {
   const producer = String(completed.producerId);
   let next = state;
   for (const group of mapValues(state.groupCoordinator.groups)) {
-    if (!completed.partitions.includes(group.partition) || mapGet(group.pendingTxnOffsets, producer) === undefined) continue;
+    if (!completed.partitions.includes(group.partition) || mapGet(group.pendingTxnOffsets, producer) === undefined)
+      continue;
     next = changeGroup(next, group, scope, (work) => completeTxnOffsets(work, producer, completed.result));
   }
   return next;
@@ -56,7 +65,8 @@ function completeTxnOffsets(work: GroupWork, producer: string, result: EndTxnRes
   for (const offset of committed) {
     const key = partitionKey(offset.topic, offset.partition);
     const before = mapGet(group.offsets, key);
-    if (before === undefined || before.appendedBatchOffset < offset.appendedBatchOffset) group.offsets = mapSet(group.offsets, key, offset);
+    if (before === undefined || before.appendedBatchOffset < offset.appendedBatchOffset)
+      group.offsets = mapSet(group.offsets, key, offset);
   }
   traceCommit(work, { memberId: '', generationId: -1 }, committed);
 }

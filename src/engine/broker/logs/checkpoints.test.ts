@@ -4,7 +4,16 @@ import { describe, expect, test } from 'vitest';
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import { appendToFile, emptyTree, fileExists, readFile, type FileTree } from '../../kernel/files.ts';
 import type { BrokerEffect } from '../contract.ts';
-import { advance, followerFetch, makeLeader, newTestBroker, produce, step, writtenFiles, type TestBroker } from '../test-support.ts';
+import {
+  advance,
+  followerFetch,
+  makeLeader,
+  newTestBroker,
+  produce,
+  step,
+  writtenFiles,
+  type TestBroker,
+} from '../test-support.ts';
 import { newTestDisk } from '../../log/test-support.ts';
 import { resolveLogDirs } from './log-dirs.ts';
 import { loadLogs } from './log-manager.ts';
@@ -17,7 +26,11 @@ function text(files: FileTree, path: string): string | null {
 /** A leader of orders-0 with follower 2, and the files that its steps have written. */
 function leaderWithFiles(): { broker: TestBroker; files: FileTree; note: (effects: readonly BrokerEffect[]) => void } {
   const broker = newTestBroker(1);
-  const disk = { broker, files: emptyTree(), note: (effects: readonly BrokerEffect[]): void => void (disk.files = writtenFiles(disk.files, effects)) };
+  const disk = {
+    broker,
+    files: emptyTree(),
+    note: (effects: readonly BrokerEffect[]): void => void (disk.files = writtenFiles(disk.files, effects)),
+  };
   makeLeader(broker, [1, 2]);
   disk.note(broker.effects);
   return disk;
@@ -42,8 +55,16 @@ describe('checkpoints', () => {
     disk.note(advance(disk.broker, 1));
     expect(text(disk.files, 'recovery-point-offset-checkpoint')).toBe('0\n1\norders 0 0\n');
     expect(text(disk.files, 'log-start-offset-checkpoint')).toBe('0\n0\n');
-    expect(advance(disk.broker, 59_999).some((effect) => effect.type === 'rename' && effect.to === 'recovery-point-offset-checkpoint')).toBe(false);
-    expect(advance(disk.broker, 1).some((effect) => effect.type === 'rename' && effect.to === 'recovery-point-offset-checkpoint')).toBe(true);
+    expect(
+      advance(disk.broker, 59_999).some(
+        (effect) => effect.type === 'rename' && effect.to === 'recovery-point-offset-checkpoint',
+      ),
+    ).toBe(false);
+    expect(
+      advance(disk.broker, 1).some(
+        (effect) => effect.type === 'rename' && effect.to === 'recovery-point-offset-checkpoint',
+      ),
+    ).toBe(true);
   });
 });
 
@@ -59,10 +80,14 @@ describe('clean stop', () => {
     expect(text(disk.files, 'recovery-point-offset-checkpoint')).toBe('0\n1\norders 0 1\n');
     expect(text(disk.files, '.kafka_cleanshutdown')).toBe('{"version":0,"brokerEpoch":-1}');
     const mark = effects.findIndex((effect) => effect.type === 'replace' && effect.path === '.kafka_cleanshutdown');
-    const checkpoints = effects.map((effect, i) => (effect.type === 'rename' && effect.to.endsWith('checkpoint') ? i : -1));
+    const checkpoints = effects.map((effect, i) =>
+      effect.type === 'rename' && effect.to.endsWith('checkpoint') ? i : -1,
+    );
     expect(mark).toBeGreaterThan(Math.max(...checkpoints));
     expect(effects.some((effect) => effect.type === 'shutdownComplete')).toBe(false);
-    expect(step(disk.broker, { type: 'diskDone', owner: 'log-manager', operation: 1, path: '', error: null })).toContainEqual({ type: 'shutdownComplete' });
+    expect(
+      step(disk.broker, { type: 'diskDone', owner: 'log-manager', operation: 1, path: '', error: null }),
+    ).toContainEqual({ type: 'shutdownComplete' });
   });
 
   test('[R14] a restarted broker finds its log, and its replica starts from the checkpointed high watermark', () => {
@@ -74,14 +99,29 @@ describe('clean stop', () => {
     followerFetch(disk.broker, 2, 1);
     disk.note(disk.broker.effects);
     disk.note(advance(disk.broker, 5000));
-    const scope = { context: { nowMs: 0, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs: NO_CODECS }, effects: [] };
+    const scope = {
+      context: {
+        nowMs: 0,
+        draw: () => 0,
+        allocate: (sizeBytes: number) => new Uint8Array(sizeBytes),
+        codecs: NO_CODECS,
+      },
+      effects: [],
+    };
     const outcome = loadLogs(
       disk.files,
-      { logDirs: { online: resolveLogDirs({}), offline: [] }, cleanDirs: [], brokerConfigs: {}, topicConfigs: emptyMap() },
+      {
+        logDirs: { online: resolveLogDirs({}), offline: [] },
+        cleanDirs: [],
+        brokerConfigs: {},
+        topicConfigs: emptyMap(),
+      },
       scope,
     );
     if (!outcome.ok) throw new Error(outcome.message);
-    expect(outcome.loaded.recoveries.map(({ log, recovered }) => [log.dir, log.logEndOffset, recovered.segments])).toEqual([['orders-0', 2, [0]]]);
+    expect(
+      outcome.loaded.recoveries.map(({ log, recovered }) => [log.dir, log.logEndOffset, recovered.segments]),
+    ).toEqual([['orders-0', 2, [0]]]);
     expect(outcome.loaded.recoveredBytes).toBeGreaterThan(0);
     const returned = newTestBroker(1);
     returned.state = {
@@ -97,14 +137,21 @@ describe('clean stop', () => {
   });
 });
 
-test.each(['recovery-point-offset-checkpoint', 'log-start-offset-checkpoint', 'replication-offset-checkpoint', 'cleaner-offset-checkpoint'])(
-  '[R22] a log dir whose %s cannot be read is offline',
-  (name) => {
-    const configs = { 'log.dirs': '/data-1,/data-2' };
-    const logDirs = resolveLogDirs(configs);
-    const files = appendToFile(emptyTree(), `data-1/${name}`, utf8Encode('0\n1\norders 0 1x\n'));
-    const facts = { logDirs: { online: logDirs, offline: [] }, cleanDirs: [], brokerConfigs: configs, topicConfigs: emptyMap<never>() };
-    const outcome = loadLogs(files, facts, newTestDisk().scope);
-    expect(outcome).toMatchObject({ ok: false, failedDir: { path: '/data-1' } });
-  },
-);
+test.each([
+  'recovery-point-offset-checkpoint',
+  'log-start-offset-checkpoint',
+  'replication-offset-checkpoint',
+  'cleaner-offset-checkpoint',
+])('[R22] a log dir whose %s cannot be read is offline', (name) => {
+  const configs = { 'log.dirs': '/data-1,/data-2' };
+  const logDirs = resolveLogDirs(configs);
+  const files = appendToFile(emptyTree(), `data-1/${name}`, utf8Encode('0\n1\norders 0 1x\n'));
+  const facts = {
+    logDirs: { online: logDirs, offline: [] },
+    cleanDirs: [],
+    brokerConfigs: configs,
+    topicConfigs: emptyMap<never>(),
+  };
+  const outcome = loadLogs(files, facts, newTestDisk().scope);
+  expect(outcome).toMatchObject({ ok: false, failedDir: { path: '/data-1' } });
+});

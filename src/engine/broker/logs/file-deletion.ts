@@ -15,7 +15,12 @@ export function armFileDeletion(log: LogState, scope: BrokerScope): void {
   const dueMs = nextDeletionMs(log);
   if (dueMs === null) return;
   const waitUs = Math.max(0, dueMs - scope.context.nowMs) * US_PER_MS;
-  scope.effects.push({ type: 'setTimer', owner: LOG_MANAGER, name: TIMER_PREFIX + logName(log), atUs: scope.context.nowUs + waitUs });
+  scope.effects.push({
+    type: 'setTimer',
+    owner: LOG_MANAGER,
+    name: TIMER_PREFIX + logName(log),
+    atUs: scope.context.nowUs + waitUs,
+  });
 }
 
 /** Key of the log whose files such a timer is about, or null for another timer. */

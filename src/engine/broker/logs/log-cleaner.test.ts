@@ -7,7 +7,17 @@ import { buildBatch } from '../../protocol/record-batch.ts';
 import { putPartition } from '../broker-state.ts';
 import type { BrokerEffect } from '../contract.ts';
 import { truncateReplica } from '../fetcher/truncation.ts';
-import { advance, followerFetch, makeLeader, newTestBroker, request, step, thePartition, TOPIC, type TestBroker } from '../test-support.ts';
+import {
+  advance,
+  followerFetch,
+  makeLeader,
+  newTestBroker,
+  request,
+  step,
+  thePartition,
+  TOPIC,
+  type TestBroker,
+} from '../test-support.ts';
 
 const CONFIGS = { 'cleanup.policy': 'compact', 'segment.bytes': '200', 'min.cleanable.dirty.ratio': '0.01' };
 
@@ -19,7 +29,11 @@ function compacting(configs: Readonly<Record<string, string>> = {}): TestBroker 
 }
 
 function put(broker: TestBroker, key: string, value: string): void {
-  const batch = buildBatch([{ timestamp: 1_700_000_000_000, key: utf8Encode(key), value: utf8Encode(value), headers: [] }], {}, (size) => new Uint8Array(size));
+  const batch = buildBatch(
+    [{ timestamp: 1_700_000_000_000, key: utf8Encode(key), value: utf8Encode(value), headers: [] }],
+    {},
+    (size) => new Uint8Array(size),
+  );
   const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: [batch] }] }];
   request(broker, 'Produce', { transactionalId: null, acks: 1, timeoutMs: 1000, topicData }, 'producer');
 }
@@ -30,17 +44,21 @@ function flushed(broker: TestBroker, effects: readonly BrokerEffect[]): readonly
   for (let i = 0; i < all.length; i++) {
     const effect = all[i];
     if (effect?.type === 'flush' && effect.owner === 'log-cleaner')
-      all.push(...step(broker, { type: 'diskDone', owner: effect.owner, operation: effect.operation, path: '', error: null }));
+      all.push(
+        ...step(broker, { type: 'diskDone', owner: effect.owner, operation: effect.operation, path: '', error: null }),
+      );
   }
   return all;
 }
 
-const traced = (broker: TestBroker, type: string): number => broker.traces.filter((event) => event.type === type).length;
+const traced = (broker: TestBroker, type: string): number =>
+  broker.traces.filter((event) => event.type === type).length;
 
 /** The last text written as `cleaner-offset-checkpoint`. */
 function checkpoint(effects: readonly BrokerEffect[]): string | null {
   let text: string | null = null;
-  for (const effect of effects) if (effect.type === 'replace' && effect.path === 'cleaner-offset-checkpoint.tmp') text = utf8Decode(effect.bytes);
+  for (const effect of effects)
+    if (effect.type === 'replace' && effect.path === 'cleaner-offset-checkpoint.tmp') text = utf8Decode(effect.bytes);
   return text;
 }
 
@@ -64,7 +82,10 @@ describe('the cleaner thread', () => {
   test('[R20] writes a checkpoint anew that is not within its log', () => {
     const broker = compacting();
     put(broker, 'a', 'value');
-    broker.state = { ...broker.state, cleaner: { ...broker.state.cleaner, checkpoints: mapFrom([[`${TOPIC}-0`, 600]]) } };
+    broker.state = {
+      ...broker.state,
+      cleaner: { ...broker.state.cleaner, checkpoints: mapFrom([[`${TOPIC}-0`, 600]]) },
+    };
     expect(checkpoint(advance(broker, 1000))).toBe(`0\n1\n${TOPIC} 0 0\n`);
   });
 
@@ -79,7 +100,11 @@ describe('the cleaner thread', () => {
     expect(effects.some((effect) => effect.type === 'rename' && effect.to.endsWith('.swap'))).toBe(false);
     const done = flushed(broker, effects);
     const active = thePartition(broker).log.active.baseOffset;
-    expect(broker.traces.find((event) => event.type === 'LogCleaned')).toMatchObject({ endOffset: active, records: active, kept: 2 });
+    expect(broker.traces.find((event) => event.type === 'LogCleaned')).toMatchObject({
+      endOffset: active,
+      records: active,
+      kept: 2,
+    });
     expect(checkpoint(done)).toBe(`0\n1\norders 0 ${active}\n`);
     expect(logSizeBytes(thePartition(broker).log)).toBeLessThan(before / 2);
     // Nothing new: the thread sleeps.
@@ -98,10 +123,19 @@ describe('the cleaner thread', () => {
       context: { nowUs: broker.nowUs, nowMs: 0, draw: () => 0, allocate: (size: number) => new Uint8Array(size) },
       effects: [] as BrokerEffect[],
     };
-    const cut = truncateReplica(broker.state, 'orders-0', { to: 2, reason: 'divergingEpoch' }, scope as unknown as Parameters<typeof truncateReplica>[3]);
+    const cut = truncateReplica(
+      broker.state,
+      'orders-0',
+      { to: 2, reason: 'divergingEpoch' },
+      scope as unknown as Parameters<typeof truncateReplica>[3],
+    );
     expect(cut.cleaner.ongoing).toBeNull();
-    expect(scope.effects.filter((effect) => effect.type === 'delete').every((effect) => effect.path.endsWith('.cleaned'))).toBe(true);
-    expect(scope.effects.some((effect) => effect.type === 'trace' && effect.event.type === 'LogCleaningAborted')).toBe(true);
+    expect(
+      scope.effects.filter((effect) => effect.type === 'delete').every((effect) => effect.path.endsWith('.cleaned')),
+    ).toBe(true);
+    expect(scope.effects.some((effect) => effect.type === 'trace' && effect.event.type === 'LogCleaningAborted')).toBe(
+      true,
+    );
     expect([mapGet(cut.cleaner.checkpoints, 'orders-0'), checkpoint(scope.effects)]).toEqual([2, '0\n1\norders 0 2\n']);
     // A flush of the aborted cleaning that is answered late changes nothing.
     broker.state = cut;
@@ -128,17 +162,29 @@ describe('the cleaner thread', () => {
   });
 
   test('[R20] compact and delete: the cleaner thread lets old segments go, the retention task does not', () => {
-    const broker = compacting({ 'cleanup.policy': 'compact,delete', 'retention.ms': '500', 'min.cleanable.dirty.ratio': '1' });
+    const broker = compacting({
+      'cleanup.policy': 'compact,delete',
+      'retention.ms': '500',
+      'min.cleanable.dirty.ratio': '1',
+    });
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
     const effects = advance(broker, 1000);
-    expect(broker.traces.find((event) => event.type === 'SegmentsDeleted')).toMatchObject({ reason: 'retention.ms', logStartOffset: 12 });
+    expect(broker.traces.find((event) => event.type === 'SegmentsDeleted')).toMatchObject({
+      reason: 'retention.ms',
+      logStartOffset: 12,
+    });
     expect(effects.some((effect) => effect.type === 'rename' && effect.to.endsWith('.deleted'))).toBe(true);
   });
 });
 
 describe('DeleteRecords', () => {
   function deleteRecords(broker: TestBroker, offset: number, timeoutMs = 1000): number {
-    return request(broker, 'DeleteRecords', { topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs }, 'admin');
+    return request(
+      broker,
+      'DeleteRecords',
+      { topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs },
+      'admin',
+    );
   }
   const answers = (effects: readonly BrokerEffect[]): readonly (readonly number[])[] =>
     effects.flatMap((effect) =>
@@ -185,11 +231,21 @@ describe('DeleteRecords', () => {
 
   test('[R21] an unknown topic and a replica that does not lead say so', () => {
     const broker = leader();
-    request(broker, 'DeleteRecords', { topics: [{ name: 'other', partitions: [{ partitionIndex: 0, offset: 0 }] }], timeoutMs: 1000 }, 'admin');
+    request(
+      broker,
+      'DeleteRecords',
+      { topics: [{ name: 'other', partitions: [{ partitionIndex: 0, offset: 0 }] }], timeoutMs: 1000 },
+      'admin',
+    );
     expect(answers(broker.effects)).toEqual([[3, -1]]);
     const follower = newTestBroker(2);
     makeLeader(follower, [2, 1]);
-    request(follower, 'DeleteRecords', { topics: [{ name: TOPIC, partitions: [{ partitionIndex: 7, offset: 0 }] }], timeoutMs: 1000 }, 'admin');
+    request(
+      follower,
+      'DeleteRecords',
+      { topics: [{ name: TOPIC, partitions: [{ partitionIndex: 7, offset: 0 }] }], timeoutMs: 1000 },
+      'admin',
+    );
     expect(answers(follower.effects)).toEqual([[3, -1]]);
   });
 });

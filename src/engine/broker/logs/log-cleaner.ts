@@ -4,7 +4,13 @@ import { mapDelete, mapGet, mapSet, mapValues, type PersistentMap } from '../../
 import { msToUs, type Offset } from '../../kernel/units.ts';
 import type { PartitionOffset } from '../../log/checkpoint-files.ts';
 import { cleanableOf, isDue, segmentsBetween, type Cleanable } from '../../log/cleaner/cleanable.ts';
-import { cleanedFiles, cleanGroup, NO_CLEANING_STATS, planCleaning, replaceSegments } from '../../log/cleaner/clean-log.ts';
+import {
+  cleanedFiles,
+  cleanGroup,
+  NO_CLEANING_STATS,
+  planCleaning,
+  replaceSegments,
+} from '../../log/cleaner/clean-log.ts';
 import { NO_TRANSACTIONS_UNDER_WAY } from '../../log/cleaner/cleaned-transactions.ts';
 import { CLEANER_OFFSET_CHECKPOINT } from '../../log/file-names.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
@@ -26,7 +32,12 @@ export function startLogCleaner(state: BrokerState, scope: BrokerScope): void {
 }
 
 function wakeAfter(waitMs: number, scope: BrokerScope): void {
-  scope.effects.push({ type: 'setTimer', owner: LOG_CLEANER, name: THREAD, atUs: scope.context.nowUs + msToUs(waitMs) });
+  scope.effects.push({
+    type: 'setTimer',
+    owner: LOG_CLEANER,
+    name: THREAD,
+    atUs: scope.context.nowUs + msToUs(waitMs),
+  });
 }
 
 /**
@@ -66,7 +77,8 @@ function filthiestLog(state: BrokerState, scope: BrokerScope): Filthy | null {
     const { log } = partition;
     if (!log.config.compact || state.cleaner.uncleanable.includes(partition.key)) continue;
     const cleanable = cleanableOf(log, mapGet(state.cleaner.checkpoints, partition.key) ?? null, scope.context.nowMs);
-    if (isDue(log, cleanable) && (filthiest === null || cleanable.dirtyRatio > filthiest.cleanable.dirtyRatio)) filthiest = { partition, cleanable };
+    if (isDue(log, cleanable) && (filthiest === null || cleanable.dirtyRatio > filthiest.cleanable.dirtyRatio))
+      filthiest = { partition, cleanable };
   }
   return filthiest;
 }
@@ -76,12 +88,19 @@ function beginCleaning(state: BrokerState, { partition, cleanable }: Filthy, sco
   const { firstDirtyOffset, firstUncleanableOffset } = cleanable;
   scope.effects.push({
     type: 'trace',
-    event: { type: 'LogCleaningStarted', ...onReplica(partition, state.identity.brokerId), firstDirtyOffset, firstUncleanableOffset },
+    event: {
+      type: 'LogCleaningStarted',
+      ...onReplica(partition, state.identity.brokerId),
+      firstDirtyOffset,
+      firstUncleanableOffset,
+    },
   });
   const read = [firstDirtyOffset, 0].flatMap((from) => segmentsBetween(log, from, firstUncleanableOffset));
-  for (const { paths, sizeBytes } of read) scope.effects.push({ type: 'read', path: paths.log, position: 0, sizeBytes, by: 'read' });
+  for (const { paths, sizeBytes } of read)
+    scope.effects.push({ type: 'read', path: paths.log, position: 0, sizeBytes, by: 'read' });
   // What the disk gives is not what was written: a cleaning would keep one or the other for good.
-  if (read.some(({ paths }) => scope.context.flippedBits(paths.log) !== null)) return markUncleanable(state, partition.key, scope);
+  if (read.some(({ paths }) => scope.context.flippedBits(paths.log) !== null))
+    return markUncleanable(state, partition.key, scope);
   const plan = planCleaning(log, cleanable, state.config.cleaner, scope);
   if (plan.map.unreadable) return markUncleanable(state, partition.key, scope);
   const number = state.cleaner.nextNumber;
@@ -106,7 +125,8 @@ function writeNextGroup(state: BrokerState, ongoing: OngoingCleaning, scope: Bro
   const { log } = requirePartition(state, ongoing.key);
   const { plan, stats, transactions } = ongoing;
   const written = cleanGroup(log, bases, { plan, stats, config: state.config.cleaner, transactions }, scope);
-  if (written.stats.unreadable > 0) return markUncleanable(withCleaner(state, { ongoing: { ...ongoing, written } }), ongoing.key, scope);
+  if (written.stats.unreadable > 0)
+    return markUncleanable(withCleaner(state, { ongoing: { ...ongoing, written } }), ongoing.key, scope);
   const paths = cleanedFiles(written);
   for (const path of paths) scope.effects.push({ type: 'flush', owner: LOG_CLEANER, operation: ongoing.number, path });
   return withCleaner(state, { ongoing: { ...ongoing, written, flushesLeft: paths.length } });
@@ -116,14 +136,21 @@ function writeNextGroup(state: BrokerState, ongoing: OngoingCleaning, scope: Bro
 function markUncleanable(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const uncleanable = [...state.cleaner.uncleanable, key];
   const { brokerId } = state.identity;
-  scope.effects.push({ type: 'trace', event: { type: 'LogUncleanable', ...onReplica(requirePartition(state, key), brokerId) } });
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'LogUncleanable', ...onReplica(requirePartition(state, key), brokerId) },
+  });
   if (state.cleaner.ongoing?.key === key) return withCleaner(abortCleaning(state, key, scope), { uncleanable });
   wakeAfter(0, scope);
   return withCleaner(state, { uncleanable });
 }
 
 /** A `.cleaned` file is on the device. After the last one the group takes its place. A device that failed takes the log with it. */
-export function onCleanerFlushed(state: BrokerState, done: { readonly operation: number; readonly error: DiskError | null }, scope: BrokerScope): BrokerState {
+export function onCleanerFlushed(
+  state: BrokerState,
+  done: { readonly operation: number; readonly error: DiskError | null },
+  scope: BrokerScope,
+): BrokerState {
   const { ongoing } = state.cleaner;
   if (ongoing?.number !== done.operation || ongoing.written === null) return state;
   if (done.error !== null) return abortCleaning(state, ongoing.key, scope);
@@ -170,23 +197,37 @@ function endCleaning(state: BrokerState, ongoing: OngoingCleaning, scope: Broker
 export function abortCleaning(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const { ongoing } = state.cleaner;
   if (ongoing?.key !== key) return state;
-  for (const path of ongoing.written === null ? [] : cleanedFiles(ongoing.written)) scope.effects.push({ type: 'delete', path });
+  for (const path of ongoing.written === null ? [] : cleanedFiles(ongoing.written))
+    scope.effects.push({ type: 'delete', path });
   const partition = getPartition(state, key);
-  if (partition !== null) scope.effects.push({ type: 'trace', event: { type: 'LogCleaningAborted', ...onReplica(partition, state.identity.brokerId) } });
+  if (partition !== null)
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'LogCleaningAborted', ...onReplica(partition, state.identity.brokerId) },
+    });
   wakeAfter(state.config.cleaner.backoffMs, scope);
   return withCleaner(state, { ongoing: null });
 }
 
 /** A log was cut to `offset`: what was clean beyond it is not any more (LogCleanerManager.maybeTruncateCheckpoint). */
-export function truncateCleanerCheckpoint(state: BrokerState, key: string, offset: Offset, scope: BrokerScope): BrokerState {
+export function truncateCleanerCheckpoint(
+  state: BrokerState,
+  key: string,
+  offset: Offset,
+  scope: BrokerScope,
+): BrokerState {
   const known = mapGet(state.cleaner.checkpoints, key);
-  return known === undefined || known <= offset ? state : checkpointCleaner(state, mapSet(state.cleaner.checkpoints, key, offset), scope);
+  return known === undefined || known <= offset
+    ? state
+    : checkpointCleaner(state, mapSet(state.cleaner.checkpoints, key, offset), scope);
 }
 
 /** A log was deleted: the checkpoint must not name it. */
 export function forgetCleanedLog(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const next = abortCleaning(state, key, scope);
-  return mapGet(next.cleaner.checkpoints, key) === undefined ? next : checkpointCleaner(next, mapDelete(next.cleaner.checkpoints, key), scope);
+  return mapGet(next.cleaner.checkpoints, key) === undefined
+    ? next
+    : checkpointCleaner(next, mapDelete(next.cleaner.checkpoints, key), scope);
 }
 
 /** Each serving log dir has the offsets of its own logs. */

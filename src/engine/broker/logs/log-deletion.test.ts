@@ -2,7 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { emptyTree, listPaths, type FileTree } from '../../kernel/files.ts';
 import { stopReplicaRequest } from '../../protocol/generated/stop-replica-request.ts';
 import type { BrokerEffect } from '../contract.ts';
-import { advance, CONTROLLER_EPOCH, makeLeader, newTestBroker, produce, request, TOPIC, writtenFiles, type TestBroker } from '../test-support.ts';
+import {
+  advance,
+  CONTROLLER_EPOCH,
+  makeLeader,
+  newTestBroker,
+  produce,
+  request,
+  TOPIC,
+  writtenFiles,
+  type TestBroker,
+} from '../test-support.ts';
 
 const DELAY_MS = 60_000;
 const FOLDER = /^orders-0\.[0-9a-f]{32}-delete$/;
@@ -23,14 +33,20 @@ class Site {
 
   /** Folders of the log dir, checkpoints left out. */
   folders(): readonly string[] {
-    const folders = listPaths(this.files).flatMap((path) => (path.includes('/') ? [path.slice(0, path.indexOf('/'))] : []));
+    const folders = listPaths(this.files).flatMap((path) =>
+      path.includes('/') ? [path.slice(0, path.indexOf('/'))] : [],
+    );
     return [...new Set(folders)];
   }
 
   deleteTopic(): void {
     const state = { partitionIndex: 0, leaderEpoch: -2, deletePartition: true };
     const topicStates = [{ topicName: TOPIC, partitionStates: [state] }];
-    request(this.broker, 'StopReplica', stopReplicaRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, brokerEpoch: 101, topicStates }));
+    request(
+      this.broker,
+      'StopReplica',
+      stopReplicaRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, brokerEpoch: 101, topicStates }),
+    );
     this.note(this.broker.effects);
   }
 }

@@ -24,21 +24,32 @@ export function deleteLogLater(state: BrokerState, log: LogState, scope: BrokerS
 export function addLogsToDelete(state: BrokerState, dirs: readonly string[], scope: BrokerScope): BrokerState {
   if (dirs.length === 0) return state;
   const dueMs = scope.context.nowMs + state.config.logSegmentDeleteDelayMs;
-  return waitForNext(changed(copyBroker(state), { logsToDelete: [...state.logsToDelete, ...dirs.map((dir) => ({ dir, dueMs }))] }), scope);
+  return waitForNext(
+    changed(copyBroker(state), { logsToDelete: [...state.logsToDelete, ...dirs.map((dir) => ({ dir, dueMs }))] }),
+    scope,
+  );
 }
 
 /** LogManager.deleteLogs. */
 export function deleteDueLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   const isDue = ({ dueMs }: LogToDelete): boolean => dueMs <= scope.context.nowMs;
   for (const { dir } of state.logsToDelete.filter(isDue)) scope.effects.push({ type: 'delete', path: dir });
-  return waitForNext(changed(copyBroker(state), { logsToDelete: state.logsToDelete.filter((log) => !isDue(log)) }), scope);
+  return waitForNext(
+    changed(copyBroker(state), { logsToDelete: state.logsToDelete.filter((log) => !isDue(log)) }),
+    scope,
+  );
 }
 
 function waitForNext(state: BrokerState, scope: BrokerScope): BrokerState {
   const [next] = state.logsToDelete;
   if (next !== undefined) {
     const waitMs = Math.max(0, next.dueMs - scope.context.nowMs);
-    scope.effects.push({ type: 'setTimer', owner: LOG_MANAGER, name: DELETE_LOGS, atUs: scope.context.nowUs + msToUs(waitMs) });
+    scope.effects.push({
+      type: 'setTimer',
+      owner: LOG_MANAGER,
+      name: DELETE_LOGS,
+      atUs: scope.context.nowUs + msToUs(waitMs),
+    });
   }
   return state;
 }

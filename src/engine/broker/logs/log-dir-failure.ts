@@ -13,7 +13,10 @@ const EVENT_PATH = '/log_dir_event_notification/log_dir_event_';
 const LOG_DIR_FAILURE = 1;
 
 /** What lies in a log dir, by `topic-partition`: replicas that are hosted, and logs that no LeaderAndIsr has named yet. */
-export function logsInDir(state: BrokerState, dir: LogDir): { readonly hosted: readonly string[]; readonly idle: readonly string[] } {
+export function logsInDir(
+  state: BrokerState,
+  dir: LogDir,
+): { readonly hosted: readonly string[]; readonly idle: readonly string[] } {
   const isHere = (log: LogState): boolean => prefixOfLog(log) === dir.prefix;
   return {
     hosted: mapValues(state.partitions).flatMap(({ key, log }) => (isHere(log) ? [key] : [])),
@@ -37,7 +40,14 @@ export function takeLogDirOffline(state: BrokerState, dir: LogDir, scope: Broker
   for (const key of idle) idleLogs = mapDelete(idleLogs, key);
   const offlinePartitions = [...state.offlinePartitions, ...hosted].sort(compareTexts);
   const logsToDelete = state.logsToDelete.filter((log) => !log.dir.startsWith(dir.prefix));
-  next = changed(copyBroker(next), { partitions, idleLogs, logsById, logsToDelete, offlinePartitions, logDirs: withoutDir(state.logDirs, dir) });
+  next = changed(copyBroker(next), {
+    partitions,
+    idleLogs,
+    logsById,
+    logsToDelete,
+    offlinePartitions,
+    logDirs: withoutDir(state.logDirs, dir),
+  });
   next = forgetLogsOfFailedDir(next, [...hosted, ...idle], scope);
   scope.effects.push({
     type: 'zk',

@@ -55,7 +55,8 @@ export interface LoadedLogs {
 
 /** A log dir that cannot be loaded (an IOException) ends the start only if it is the last one. */
 export type LoadOutcome =
-  { readonly ok: true; readonly loaded: LoadedLogs } | { readonly ok: false; readonly message: string; readonly failedDir: LogDir | null };
+  | { readonly ok: true; readonly loaded: LoadedLogs }
+  | { readonly ok: false; readonly message: string; readonly failedDir: LogDir | null };
 
 export interface LoadFacts {
   readonly logDirs: LogDirs;
@@ -86,7 +87,10 @@ export function loadLogs(files: FileTree, facts: LoadFacts, scope: LogScope): Lo
 }
 
 /** Loaded logs in the making. */
-type Loading = { -readonly [Field in keyof LoadedLogs]: LoadedLogs[Field] } & { readonly recoveries: LoadedLog[]; readonly deletedDirs: string[] };
+type Loading = { -readonly [Field in keyof LoadedLogs]: LoadedLogs[Field] } & {
+  readonly recoveries: LoadedLog[];
+  readonly deletedDirs: string[];
+};
 
 interface DirToLoad {
   readonly dir: LogDir;
@@ -95,7 +99,11 @@ interface DirToLoad {
 }
 
 /** One log dir with its checkpoints; what keeps the broker from it, or null. */
-function loadDir(loading: Loading, { dir, files, facts }: DirToLoad, scope: LogScope): Extract<LoadOutcome, { ok: false }> | null {
+function loadDir(
+  loading: Loading,
+  { dir, files, facts }: DirToLoad,
+  scope: LogScope,
+): Extract<LoadOutcome, { ok: false }> | null {
   const { prefix } = dir;
   const unreadable = OFFSET_CHECKPOINTS.flatMap((name) => checkpointProblem(files, prefix + name) ?? [])[0];
   if (unreadable !== undefined) return { ok: false, message: unreadable, failedDir: dir };
@@ -110,7 +118,8 @@ function loadDir(loading: Loading, { dir, files, facts }: DirToLoad, scope: LogS
     const named = parseLogDirName(key);
     if (named === null) continue;
     const twice = mapGet(loading.logs, key);
-    if (twice !== undefined) return { ok: false, message: duplicateLogs(key, [twice.dir, prefix + key]), failedDir: null };
+    if (twice !== undefined)
+      return { ok: false, message: duplicateLogs(key, [twice.dir, prefix + key]), failedDir: null };
     const options = {
       ...named,
       parent: prefix,
@@ -121,11 +130,18 @@ function loadDir(loading: Loading, { dir, files, facts }: DirToLoad, scope: LogS
       logStartOffset: mapGet(logStarts, key) ?? 0,
     };
     const result = loadLog(files, options, scope);
-    if (!result.ok) return { ok: false, message: result.message, failedDir: result.exception === 'IOException' ? dir : null };
+    if (!result.ok)
+      return { ok: false, message: result.message, failedDir: result.exception === 'IOException' ? dir : null };
     takeLog(loading, { log: result.log, recovered: result.recovered, cleanShutdown });
   }
-  loading.checkpointedHighWatermarks = withAll(loading.checkpointedHighWatermarks, offsetsOf(files, prefix + REPLICATION_OFFSET_CHECKPOINT));
-  loading.cleanerCheckpoints = withAll(loading.cleanerCheckpoints, offsetsOf(files, prefix + CLEANER_OFFSET_CHECKPOINT));
+  loading.checkpointedHighWatermarks = withAll(
+    loading.checkpointedHighWatermarks,
+    offsetsOf(files, prefix + REPLICATION_OFFSET_CHECKPOINT),
+  );
+  loading.cleanerCheckpoints = withAll(
+    loading.cleanerCheckpoints,
+    offsetsOf(files, prefix + CLEANER_OFFSET_CHECKPOINT),
+  );
   return null;
 }
 
@@ -149,7 +165,12 @@ function withAll(offsets: PersistentMap<Offset>, others: PersistentMap<Offset>):
   return all;
 }
 
-const OFFSET_CHECKPOINTS = [RECOVERY_POINT_CHECKPOINT, LOG_START_OFFSET_CHECKPOINT, REPLICATION_OFFSET_CHECKPOINT, CLEANER_OFFSET_CHECKPOINT];
+const OFFSET_CHECKPOINTS = [
+  RECOVERY_POINT_CHECKPOINT,
+  LOG_START_OFFSET_CHECKPOINT,
+  REPLICATION_OFFSET_CHECKPOINT,
+  CLEANER_OFFSET_CHECKPOINT,
+];
 
 /** A checkpoint that cannot be read takes its log dir offline (CheckpointFileWithFailureHandler.read). */
 function checkpointProblem(files: FileTree, path: string): string | null {
@@ -199,23 +220,39 @@ export function openLog(
   const found = mapGet(state.idleLogs, key);
   const highWatermark = mapGet(state.checkpointedHighWatermarks, key) ?? 0;
   if (found !== undefined)
-    return { state: changed(copyBroker(state), { idleLogs: mapDelete(state.idleLogs, key) }), log: updateHighWatermark(found, highWatermark) };
+    return {
+      state: changed(copyBroker(state), { idleLogs: mapDelete(state.idleLogs, key) }),
+      log: updateHighWatermark(found, highWatermark),
+    };
   const dir = nextLogDir(state.logDirs, () => allLogs(state));
   if (dir === undefined || (!named.isNew && state.logDirs.offline.length > 0)) return null;
   const config = resolveLogConfig(state.config.texts, topicOverrides(state.topicConfigs, topic));
   const log = createLog({ topic, partition, parent: dir.prefix, logId: state.nextLogId, config }, scope);
-  const next: BrokerState = changed(copyBroker(state), { nextLogId: state.nextLogId + 1, logsById: mapSet(state.logsById, String(log.logId), key) });
+  const next: BrokerState = changed(copyBroker(state), {
+    nextLogId: state.nextLogId + 1,
+    logsById: mapSet(state.logsById, String(log.logId), key),
+  });
   return { state: next, log: updateHighWatermark(log, highWatermark) };
 }
 
 /** A flush of some log is done; its recovery point follows. */
-export function onLogFlushed(state: BrokerState, done: { readonly operation: number; readonly error: DiskError | null }, scope: BrokerScope): BrokerState {
+export function onLogFlushed(
+  state: BrokerState,
+  done: { readonly operation: number; readonly error: DiskError | null },
+  scope: BrokerScope,
+): BrokerState {
   const dir = mapGet(state.logsById, String(logIdOfOperation(done.operation)));
   if (dir === undefined) return state;
   const partition = getPartition(state, dir);
-  if (partition !== null) return putPartition(state, changed(copyPartition(partition), { log: onFlushDone(partition.log, done.operation, done.error, scope) }));
+  if (partition !== null)
+    return putPartition(
+      state,
+      changed(copyPartition(partition), { log: onFlushDone(partition.log, done.operation, done.error, scope) }),
+    );
   const idle = mapGet(state.idleLogs, dir);
   return idle === undefined
     ? state
-    : changed(copyBroker(state), { idleLogs: mapSet(state.idleLogs, dir, onFlushDone(idle, done.operation, done.error, scope)) });
+    : changed(copyBroker(state), {
+        idleLogs: mapSet(state.idleLogs, dir, onFlushDone(idle, done.operation, done.error, scope)),
+      });
 }

@@ -12,7 +12,13 @@ export function retainLog(partition: Partition, brokerId: BrokerId, scope: Broke
   for (const { reason, baseOffsets } of deleted)
     scope.effects.push({
       type: 'trace',
-      event: { type: 'SegmentsDeleted', ...onReplica(partition, brokerId), reason, baseOffsets, logStartOffset: log.logStartOffset },
+      event: {
+        type: 'SegmentsDeleted',
+        ...onReplica(partition, brokerId),
+        reason,
+        baseOffsets,
+        logStartOffset: log.logStartOffset,
+      },
     });
   return log;
 }

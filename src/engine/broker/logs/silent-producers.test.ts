@@ -1,19 +1,34 @@
 import { expect, test } from 'vitest';
 import { utf8Encode } from '../../kernel/bytes.ts';
 import { buildBatch } from '../../protocol/record-batch.ts';
-import { advance, EPOCH_MS, makeLeader, newTestBroker, request, thePartition, TOPIC, type TestBroker } from '../test-support.ts';
+import {
+  advance,
+  EPOCH_MS,
+  makeLeader,
+  newTestBroker,
+  request,
+  thePartition,
+  TOPIC,
+  type TestBroker,
+} from '../test-support.ts';
 
 function put(broker: TestBroker, producerId: number, baseSequence: number): void {
-  const records = [{ timestamp: EPOCH_MS + Math.floor(broker.nowUs / 1000), key: null, value: utf8Encode('m'), headers: [] }];
+  const records = [
+    { timestamp: EPOCH_MS + Math.floor(broker.nowUs / 1000), key: null, value: utf8Encode('m'), headers: [] },
+  ];
   const batch = buildBatch(records, { producerId, producerEpoch: 0, baseSequence }, (size) => new Uint8Array(size));
   const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: [batch] }] }];
   request(broker, 'Produce', { transactionalId: null, acks: 1, timeoutMs: 1000, topicData }, 'producer');
 }
 
-const known = (broker: TestBroker): number[] => thePartition(broker).log.producers.producers.map((producer) => producer.producerId);
+const known = (broker: TestBroker): number[] =>
+  thePartition(broker).log.producers.producers.map((producer) => producer.producerId);
 
 test('[R44] a producer that was silent for producer.id.expiration.ms is forgotten while the broker runs, at the next check', () => {
-  const broker = newTestBroker(1, { 'producer.id.expiration.ms': '60000', 'producer.id.expiration.check.interval.ms': '25000' });
+  const broker = newTestBroker(1, {
+    'producer.id.expiration.ms': '60000',
+    'producer.id.expiration.check.interval.ms': '25000',
+  });
   makeLeader(broker, [1]);
   put(broker, 7, 0);
   put(broker, 8, 0);

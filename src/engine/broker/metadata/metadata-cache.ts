@@ -1,6 +1,14 @@
 import { arrayForEach, arrayGet, arraySet, emptyArray, type PersistentArray } from '../../kernel/persistent-array.ts';
 import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
-import type { BrokerId, ControllerEpoch, HostName, LeaderEpoch, PartitionEpoch, PartitionId, Uuid } from '../../kernel/units.ts';
+import type {
+  BrokerId,
+  ControllerEpoch,
+  HostName,
+  LeaderEpoch,
+  PartitionEpoch,
+  PartitionId,
+  Uuid,
+} from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import type {
@@ -84,7 +92,8 @@ export function deletedPartitions(
   const deleted: { readonly topic: string; readonly partition: PartitionId }[] = [];
   for (const { topicName: topic, partitionStates } of request.topicStates) {
     for (const { leader, partitionIndex: partition } of partitionStates)
-      if (leader === LEADER_DURING_DELETE && findPartition(cache, topic, partition) !== null) deleted.push({ topic, partition });
+      if (leader === LEADER_DURING_DELETE && findPartition(cache, topic, partition) !== null)
+        deleted.push({ topic, partition });
   }
   return deleted;
 }
@@ -99,7 +108,11 @@ function withPartition(topic: TopicMetadata, state: UpdateMetadataRequestUpdateM
   let { partitions } = topic;
   while (partitions.length < state.partitionIndex) partitions = arraySet(partitions, partitions.length, null);
   const gained = (after === null ? 0 : 1) - (before === null ? 0 : 1);
-  return { ...topic, partitions: arraySet(partitions, state.partitionIndex, after), partitionCount: topic.partitionCount + gained };
+  return {
+    ...topic,
+    partitions: arraySet(partitions, state.partitionIndex, after),
+    partitionCount: topic.partitionCount + gained,
+  };
 }
 
 function partitionMetadata(state: UpdateMetadataRequestUpdateMetadataPartitionState): PartitionMetadata {
@@ -118,7 +131,12 @@ function partitionMetadata(state: UpdateMetadataRequestUpdateMetadataPartitionSt
 /** Each broker has one listener. */
 function liveBroker(broker: UpdateMetadataRequestUpdateMetadataBroker): LiveBroker {
   const endpoint = broker.endpoints[0];
-  return { brokerId: broker.id, host: endpoint?.host ?? broker.v0Host, port: endpoint?.port ?? broker.v0Port, rack: broker.rack };
+  return {
+    brokerId: broker.id,
+    host: endpoint?.host ?? broker.v0Host,
+    port: endpoint?.port ?? broker.v0Port,
+    rack: broker.rack,
+  };
 }
 
 export function findBroker(cache: MetadataCache, brokerId: BrokerId): LiveBroker | null {

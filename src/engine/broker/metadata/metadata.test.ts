@@ -1,9 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { errorCode, errorName } from '../../protocol/errors.ts';
 import { metadataRequest } from '../../protocol/generated/metadata-request.ts';
-import { updateMetadataRequest, updateMetadataRequestUpdateMetadataPartitionState } from '../../protocol/generated/update-metadata-request.ts';
+import {
+  updateMetadataRequest,
+  updateMetadataRequestUpdateMetadataPartitionState,
+} from '../../protocol/generated/update-metadata-request.ts';
 import type { ResponseBodies } from '../../protocol/generated/apis.ts';
-import { CONTROLLER_EPOCH, newTestBroker, request, responseTo, step, tellMetadata, TOPIC, TOPIC_ID, type TestBroker } from '../test-support.ts';
+import {
+  CONTROLLER_EPOCH,
+  newTestBroker,
+  request,
+  responseTo,
+  step,
+  tellMetadata,
+  TOPIC,
+  TOPIC_ID,
+  type TestBroker,
+} from '../test-support.ts';
 import type { BrokerEffect } from '../contract.ts';
 import { findPartition, topicNameOf } from './metadata-cache.ts';
 
@@ -31,14 +44,23 @@ describe('metadata cache', () => {
       ],
     });
     expect(body.topics).toMatchObject([
-      { errorCode: 0, name: TOPIC, topicId: TOPIC_ID, partitions: [{ errorCode: 0, leaderId: 2, leaderEpoch: 4, replicaNodes: [1, 2], isrNodes: [2] }] },
+      {
+        errorCode: 0,
+        name: TOPIC,
+        topicId: TOPIC_ID,
+        partitions: [{ errorCode: 0, leaderId: 2, leaderEpoch: 4, replicaNodes: [1, 2], isrNodes: [2] }],
+      },
     ]);
   });
 
   test('[R2] a leader that is not alive is LEADER_NOT_AVAILABLE, with its epoch', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2] });
-    expect(ask(broker, [TOPIC]).topics[0]?.partitions[0]).toMatchObject({ errorCode: errorCode('LEADER_NOT_AVAILABLE'), leaderId: -1, leaderEpoch: 4 });
+    expect(ask(broker, [TOPIC]).topics[0]?.partitions[0]).toMatchObject({
+      errorCode: errorCode('LEADER_NOT_AVAILABLE'),
+      leaderId: -1,
+      leaderEpoch: 4,
+    });
   });
 
   test('[R2] unknown topics, by name and by id', () => {
@@ -48,7 +70,11 @@ describe('metadata cache', () => {
       errorCode('INVALID_TOPIC_EXCEPTION'),
     ]);
     const id = request(broker, 'Metadata', metadataRequest({ topics: [{ name: null, topicId: TOPIC_ID }] }));
-    expect(responseTo(broker.effects, id, 'Metadata')?.topics[0]).toMatchObject({ errorCode: errorCode('UNKNOWN_TOPIC_ID'), name: null, topicId: TOPIC_ID });
+    expect(responseTo(broker.effects, id, 'Metadata')?.topics[0]).toMatchObject({
+      errorCode: errorCode('UNKNOWN_TOPIC_ID'),
+      name: null,
+      topicId: TOPIC_ID,
+    });
   });
 
   test('[R2] an update without partitions changes brokers alone; leader -2 takes a topic out', () => {
@@ -65,7 +91,8 @@ describe('metadata cache', () => {
 
   test('[R2] partitions may come in any order, and be missing in between', () => {
     const broker = newTestBroker(1);
-    for (const partitionIndex of [3, 1]) tellMetadata(broker, [1], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
+    for (const partitionIndex of [3, 1])
+      tellMetadata(broker, [1], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
     expect(ask(broker, [TOPIC]).topics[0]?.partitions.map((each) => each.partitionIndex)).toEqual([1, 3]);
   });
 
@@ -76,9 +103,14 @@ describe('metadata cache', () => {
     const id = request(
       broker,
       'UpdateMetadata',
-      updateMetadataRequest({ controllerEpoch: CONTROLLER_EPOCH - 1, topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates }] }),
+      updateMetadataRequest({
+        controllerEpoch: CONTROLLER_EPOCH - 1,
+        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates }],
+      }),
     );
-    expect(responseTo(broker.effects, id, 'UpdateMetadata')).toEqual({ errorCode: errorCode('STALE_CONTROLLER_EPOCH') });
+    expect(responseTo(broker.effects, id, 'UpdateMetadata')).toEqual({
+      errorCode: errorCode('STALE_CONTROLLER_EPOCH'),
+    });
     expect(broker.state.metadata.brokers).toHaveLength(2);
   });
 });
@@ -87,7 +119,11 @@ describe('a topic that is not there', () => {
   const SETTINGS = { 'num.partitions': '3', 'default.replication.factor': '2' };
 
   function askFor(broker: TestBroker, ...names: readonly string[]): number {
-    return request(broker, 'Metadata', metadataRequest({ topics: names.map((name) => ({ name, topicId: NO_TOPIC_ID })), allowAutoTopicCreation: true }));
+    return request(
+      broker,
+      'Metadata',
+      metadataRequest({ topics: names.map((name) => ({ name, topicId: NO_TOPIC_ID })), allowAutoTopicCreation: true }),
+    );
   }
 
   function errorsIn(broker: TestBroker, requestId: number): Readonly<Record<string, string>> | undefined {
@@ -103,7 +139,9 @@ describe('a topic that is not there', () => {
     const broker = newTestBroker(1, SETTINGS);
     const id = askFor(broker, 'clicks', 'two words');
     expect(errorsIn(broker, id)).toBeUndefined();
-    expect(creationsIn(broker)).toMatchObject([{ topics: [{ name: 'clicks', numPartitions: 3, replicationFactor: 2, configs: [] }] }]);
+    expect(creationsIn(broker)).toMatchObject([
+      { topics: [{ name: 'clicks', numPartitions: 3, replicationFactor: 2, configs: [] }] },
+    ]);
     step(broker, { type: 'topicsCreated', creation: 1, results: [{ topic: 'clicks', error: 'REQUEST_TIMED_OUT' }] });
     expect(errorsIn(broker, id)).toEqual({ clicks: 'LEADER_NOT_AVAILABLE', 'two words': 'INVALID_TOPIC_EXCEPTION' });
   });
@@ -124,7 +162,11 @@ describe('a topic that is not there', () => {
   test('[R24] that cannot be created is told with the reason', () => {
     const broker = newTestBroker(1);
     const id = askFor(broker, 'clicks');
-    step(broker, { type: 'topicsCreated', creation: 1, results: [{ topic: 'clicks', error: 'INVALID_REPLICATION_FACTOR' }] });
+    step(broker, {
+      type: 'topicsCreated',
+      creation: 1,
+      results: [{ topic: 'clicks', error: 'INVALID_REPLICATION_FACTOR' }],
+    });
     expect(errorsIn(broker, id)).toEqual({ clicks: 'INVALID_REPLICATION_FACTOR' });
   });
 

@@ -1,6 +1,12 @@
 import { bytesBetween } from '../../log/read.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
-import { getPartition, notHostedError, withDelayedFetch, withDelayedProduce, type BrokerState } from '../broker-state.ts';
+import {
+  getPartition,
+  notHostedError,
+  withDelayedFetch,
+  withDelayedProduce,
+  type BrokerState,
+} from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
 import { shouldLeaderThrottle } from '../quotas/throttling.ts';
@@ -28,7 +34,8 @@ export function completeFetches(state: BrokerState, key: string, scope: BrokerSc
   let next = state;
   for (const requestId of watchersOf(state.delayedFetch, key)) {
     const operation = findOperation(next.delayedFetch, requestId);
-    if (operation !== null && canCompleteFetch(next, operation, key, scope)) next = completeFetch(next, operation, scope);
+    if (operation !== null && canCompleteFetch(next, operation, key, scope))
+      next = completeFetch(next, operation, scope);
   }
   return next;
 }
@@ -43,30 +50,57 @@ export function completeFetch(state: BrokerState, operation: DelayedFetch, scope
  * DelayedFetch.tryComplete after something happened to one partition. As long as nothing can be read there, what the others hold was judged
  * when it changed.
  */
-function canCompleteFetch(state: BrokerState, operation: DelayedFetch, changedKey: string, scope: BrokerScope): boolean {
+function canCompleteFetch(
+  state: BrokerState,
+  operation: DelayedFetch,
+  changedKey: string,
+  scope: BrokerScope,
+): boolean {
   const asked = operation.partitions.find((each) => each.key === changedKey);
   const available = asked === undefined ? 0 : availableInPartition(state, operation, asked, scope);
   if (available === 0) return false;
-  return available >= Math.max(1, operation.params.minBytes) || canComplete(state, operation, operation.partitions, scope);
+  return (
+    available >= Math.max(1, operation.params.minBytes) || canComplete(state, operation, operation.partitions, scope)
+  );
 }
 
 /** Whether a fetch would find enough in these partitions, or must be answered for another reason. */
-export function canComplete(state: BrokerState, operation: DelayedFetch, partitions: readonly FetchedPartition[], scope: BrokerScope): boolean {
+export function canComplete(
+  state: BrokerState,
+  operation: DelayedFetch,
+  partitions: readonly FetchedPartition[],
+  scope: BrokerScope,
+): boolean {
   let sizeBytes = 0;
   for (const asked of partitions) sizeBytes += availableInPartition(state, operation, asked, scope);
   return sizeBytes >= operation.params.minBytes;
 }
 
 /** Bytes that a fetch would find in one partition; infinite when it must be answered for another reason. */
-function availableInPartition(state: BrokerState, operation: DelayedFetch, asked: FetchedPartition, scope: BrokerScope): number {
+function availableInPartition(
+  state: BrokerState,
+  operation: DelayedFetch,
+  asked: FetchedPartition,
+  scope: BrokerScope,
+): number {
   const { fetch } = asked;
   const partition = getPartition(state, asked.key);
-  if (partition === null || checkAccess(partition, { currentLeaderEpoch: fetch.currentLeaderEpoch, onlyLeader: operation.params.onlyLeader }) !== null)
+  if (
+    partition === null ||
+    checkAccess(partition, {
+      currentLeaderEpoch: fetch.currentLeaderEpoch,
+      onlyLeader: operation.params.onlyLeader,
+    }) !== null
+  )
     return Infinity;
   const end = upperBound(partition.log, operation.params.isolation);
   if (fetch.fetchOffset > end) return Infinity;
   if (fetch.lastFetchedEpoch !== NO_FETCHED_EPOCH && compareEpochs(partition.log, fetch) !== null) return Infinity;
-  if (fetch.fetchOffset === end || shouldLeaderThrottle(state, partition, operation.params.replicaId, scope.context.nowMs)) return 0;
+  if (
+    fetch.fetchOffset === end ||
+    shouldLeaderThrottle(state, partition, operation.params.replicaId, scope.context.nowMs)
+  )
+    return 0;
   const { sizeBytes, olderSegment } = bytesBetween(partition.log, fetch.fetchOffset, end);
   return olderSegment ? Infinity : Math.min(sizeBytes, fetch.partitionMaxBytes);
 }
@@ -91,7 +125,8 @@ function checkProduce(state: BrokerState, operation: DelayedProduce, scope: Brok
     requester,
     partitions: operation.partitions.map((status) => checkAcks(state, status)),
   };
-  if (checked.partitions.some((status) => status.acksPending)) return withDelayedProduce(state, replaceOperation(state.delayedProduce, checked));
+  if (checked.partitions.some((status) => status.acksPending))
+    return withDelayedProduce(state, replaceOperation(state.delayedProduce, checked));
   return completeProduce(state, checked, scope);
 }
 
@@ -105,7 +140,9 @@ export function completeProduce(state: BrokerState, operation: DelayedProduce, s
 export function checkAcks(state: BrokerState, status: ProduceStatus): ProduceStatus {
   if (!status.acksPending) return status;
   const outcome = acksOutcome(state, status);
-  return outcome === null ? status : { ...status, acksPending: false, response: { ...status.response, errorCode: errorCode(outcome) } };
+  return outcome === null
+    ? status
+    : { ...status, acksPending: false, response: { ...status.response, errorCode: errorCode(outcome) } };
 }
 
 /** Partition.checkEnoughReplicasReachOffset: null while it must wait. */
@@ -114,5 +151,7 @@ function acksOutcome(state: BrokerState, status: ProduceStatus): ErrorName | nul
   if (partition === null) return notHostedError(state, status.topic, status.partition);
   if (partition.role.kind !== 'leader') return 'NOT_LEADER_OR_FOLLOWER';
   if (partition.log.highWatermark < status.requiredOffset) return null;
-  return effectiveMinIsr(partition, state.features) <= maximalIsr(partition.role).length ? 'NONE' : 'NOT_ENOUGH_REPLICAS_AFTER_APPEND';
+  return effectiveMinIsr(partition, state.features) <= maximalIsr(partition.role).length
+    ? 'NONE'
+    : 'NOT_ENOUGH_REPLICAS_AFTER_APPEND';
 }

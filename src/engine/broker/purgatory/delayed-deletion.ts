@@ -1,7 +1,10 @@
 import { changed } from '../../kernel/mutable.ts';
 import type { Offset } from '../../kernel/units.ts';
 import { errorCode } from '../../protocol/errors.ts';
-import { deleteRecordsResponse, deleteRecordsResponseDeleteRecordsPartitionResult } from '../../protocol/generated/delete-records-response.ts';
+import {
+  deleteRecordsResponse,
+  deleteRecordsResponseDeleteRecordsPartitionResult,
+} from '../../protocol/generated/delete-records-response.ts';
 import { copyBroker, getPartition, notHostedError, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { hasAliveBroker } from '../metadata/metadata-cache.ts';
@@ -13,17 +16,21 @@ import { findOperation, replaceOperation, unpark, watchersOf } from './purgatory
 export function checkLowWatermark(state: BrokerState, status: DeleteRecordsStatus): DeleteRecordsStatus {
   if (!status.pending) return status;
   const partition = getPartition(state, status.key);
-  if (partition === null) return { ...status, pending: false, error: notHostedError(state, status.topic, status.partition) };
+  if (partition === null)
+    return { ...status, pending: false, error: notHostedError(state, status.topic, status.partition) };
   const lowWatermark = lowWatermarkOf(state, partition);
   if (lowWatermark === null) return { ...status, pending: false, error: 'NOT_LEADER_OR_FOLLOWER' };
-  return lowWatermark < status.requestedOffset ? { ...status, lowWatermark } : { ...status, pending: false, lowWatermark, error: 'NONE' };
+  return lowWatermark < status.requestedOffset
+    ? { ...status, lowWatermark }
+    : { ...status, pending: false, lowWatermark, error: 'NONE' };
 }
 
 /** Partition.lowWatermarkIfLeader: the least log start of the live replicas, or null for a follower. */
 function lowWatermarkOf(state: BrokerState, { role, log }: Partition): Offset | null {
   if (role.kind !== 'leader') return null;
   let least = log.logStartOffset;
-  for (const follower of role.followers) if (hasAliveBroker(state.metadata, follower.brokerId)) least = Math.min(least, follower.logStartOffset);
+  for (const follower of role.followers)
+    if (hasAliveBroker(state.metadata, follower.brokerId)) least = Math.min(least, follower.logStartOffset);
   return least;
 }
 
@@ -34,8 +41,12 @@ export function completeDeletions(state: BrokerState, key: string, scope: Broker
   for (const requestId of watchersOf(state.delayedDelete, key)) {
     const operation = findOperation(next.delayedDelete, requestId);
     if (operation === null) continue;
-    const checked: DelayedDeleteRecords = { ...operation, partitions: operation.partitions.map((status) => checkLowWatermark(next, status)) };
-    if (checked.partitions.some((status) => status.pending)) next = changed(copyBroker(next), { delayedDelete: replaceOperation(next.delayedDelete, checked) });
+    const checked: DelayedDeleteRecords = {
+      ...operation,
+      partitions: operation.partitions.map((status) => checkLowWatermark(next, status)),
+    };
+    if (checked.partitions.some((status) => status.pending))
+      next = changed(copyBroker(next), { delayedDelete: replaceOperation(next.delayedDelete, checked) });
     else next = completeDeletion(next, checked, scope);
   }
   return next;
@@ -56,7 +67,11 @@ export function respondToDeletion({ requestId, partitions }: DelayedDeleteRecord
     partitions: partitions
       .filter((status) => status.topic === name)
       .map(({ partition, lowWatermark, error }) =>
-        deleteRecordsResponseDeleteRecordsPartitionResult({ partitionIndex: partition, lowWatermark, errorCode: errorCode(error) }),
+        deleteRecordsResponseDeleteRecordsPartitionResult({
+          partitionIndex: partition,
+          lowWatermark,
+          errorCode: errorCode(error),
+        }),
       ),
   }));
   scope.effects.push({ type: 'respond', requestId, api: 'DeleteRecords', body: deleteRecordsResponse({ topics }) });

@@ -23,7 +23,11 @@ function stopReplica(broker: TestBroker, deletePartition: boolean): void {
   request(
     broker,
     'StopReplica',
-    stopReplicaRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates: [{ topicName: TOPIC, partitionStates }] }),
+    stopReplicaRequest({
+      controllerId: 1,
+      controllerEpoch: CONTROLLER_EPOCH,
+      topicStates: [{ topicName: TOPIC, partitionStates }],
+    }),
   );
 }
 

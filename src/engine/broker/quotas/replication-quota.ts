@@ -28,7 +28,11 @@ function emptySample(nowMs: EpochMs): RateSample {
 }
 
 /** Adds what was transferred now, whatever the quota says. */
-export function recordBytes(rate: ReplicationRate, bytes: number, at: RateWindows & { readonly nowMs: EpochMs }): ReplicationRate {
+export function recordBytes(
+  rate: ReplicationRate,
+  bytes: number,
+  at: RateWindows & { readonly nowMs: EpochMs },
+): ReplicationRate {
   const { nowMs, windowMs, sampleCount } = at;
   const samples = rate.samples.length === 0 ? [emptySample(nowMs)] : rate.samples.slice();
   let { current } = rate;
@@ -48,7 +52,10 @@ export function purgeSamples(rate: ReplicationRate, at: RateWindows & { readonly
   if (rate.samples.length === 0) return { samples: [emptySample(nowMs)], current: 0 };
   const isObsolete = (sample: RateSample): boolean => nowMs - sample.lastEventMs >= at.sampleCount * at.windowMs;
   if (!rate.samples.some(isObsolete)) return rate;
-  return { samples: rate.samples.map((sample) => (isObsolete(sample) ? emptySample(nowMs) : sample)), current: rate.current };
+  return {
+    samples: rate.samples.map((sample) => (isObsolete(sample) ? emptySample(nowMs) : sample)),
+    current: rate.current,
+  };
 }
 
 /** Bytes a second since the oldest sample began, or in one window if that is less ago. The samples must have been purged. */
@@ -69,6 +76,7 @@ export function bytesPerSecond(rate: ReplicationRate, at: RateWindows & { readon
 export function quietRate(at: RateWindows & { readonly nowMs: EpochMs }): ReplicationRate {
   const { nowMs, windowMs, sampleCount } = at;
   const samples: RateSample[] = [];
-  for (let i = sampleCount; i >= 0; i--) samples.push({ bytes: 0, startMs: nowMs - i * windowMs, lastEventMs: nowMs - Math.max(0, i - 1) * windowMs });
+  for (let i = sampleCount; i >= 0; i--)
+    samples.push({ bytes: 0, startMs: nowMs - i * windowMs, lastEventMs: nowMs - Math.max(0, i - 1) * windowMs });
   return { samples, current: sampleCount };
 }

@@ -1,6 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import { act, brokerOf, elect, newTestCluster, run, takeDown, values, bringUp, type TestCluster } from '../test-cluster.ts';
-import { advance, fetched, followerFetch, leaderRole, makeLeader, newTestBroker, produce, thePartition, type TestBroker } from '../test-support.ts';
+import {
+  act,
+  brokerOf,
+  elect,
+  newTestCluster,
+  run,
+  takeDown,
+  values,
+  bringUp,
+  type TestCluster,
+} from '../test-cluster.ts';
+import {
+  advance,
+  fetched,
+  followerFetch,
+  leaderRole,
+  makeLeader,
+  newTestBroker,
+  produce,
+  thePartition,
+  type TestBroker,
+} from '../test-support.ts';
 
 const BIG = 'x'.repeat(1000);
 
@@ -19,15 +39,18 @@ function recordsFor(broker: TestBroker, replicaId: number, fetchOffset: number):
 }
 
 describe('a leader with a quota', () => {
-  test.each([['*'], ['0:1'], ['7:1,0:1']])('[R35] sends no records to a replica that is out of sync while the quota is exceeded (%s)', (replicas) => {
-    const broker = throttlingLeader(replicas);
-    expect(recordsFor(broker, 3, 0)).toBe(1);
-    // 1,100 bytes in eleven seconds are 100 a second.
-    expect(recordsFor(broker, 3, 1)).toBe(0);
-    expect(leaderRole(broker).followers[1]?.logEndOffset).toBe(1);
-    advance(broker, 11_000);
-    expect(recordsFor(broker, 3, 1)).toBe(1);
-  });
+  test.each([['*'], ['0:1'], ['7:1,0:1']])(
+    '[R35] sends no records to a replica that is out of sync while the quota is exceeded (%s)',
+    (replicas) => {
+      const broker = throttlingLeader(replicas);
+      expect(recordsFor(broker, 3, 0)).toBe(1);
+      // 1,100 bytes in eleven seconds are 100 a second.
+      expect(recordsFor(broker, 3, 1)).toBe(0);
+      expect(leaderRole(broker).followers[1]?.logEndOffset).toBe(1);
+      advance(broker, 11_000);
+      expect(recordsFor(broker, 3, 1)).toBe(1);
+    },
+  );
 
   test('[R35] never holds back a replica in sync, although its records count', () => {
     const broker = throttlingLeader('*');
@@ -57,7 +80,11 @@ describe('a leader with a quota', () => {
 });
 
 describe('a follower with a quota', () => {
-  const THROTTLED = { 'follower.replication.throttled.rate': '500', 'replica.fetch.max.bytes': '1200', 'replica.lag.time.max.ms': '10000' };
+  const THROTTLED = {
+    'follower.replication.throttled.rate': '500',
+    'replica.fetch.max.bytes': '1200',
+    'replica.lag.time.max.ms': '10000',
+  };
 
   function send(cluster: TestCluster, count: number): void {
     for (let i = 0; i < count; i++) act(cluster, 1, (broker) => produce(broker, 1, [BIG]));
@@ -65,7 +92,9 @@ describe('a follower with a quota', () => {
 
   /** Follower 2 comes back with 20 records to copy. */
   function catchingUp(replicas: string): TestCluster {
-    const cluster = newTestCluster([1, 2], THROTTLED, { topicConfigs: { 'follower.replication.throttled.replicas': replicas } });
+    const cluster = newTestCluster([1, 2], THROTTLED, {
+      topicConfigs: { 'follower.replication.throttled.replicas': replicas },
+    });
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
     takeDown(cluster, 2);

@@ -4,7 +4,15 @@ import type { BrokerConfig } from '../broker-config.ts';
 import { copyBroker, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import type { Partition } from '../replication/partition.ts';
-import { bytesPerSecond, NO_RATE, purgeSamples, quietRate, recordBytes, type RateWindows, type ReplicationRate } from './replication-quota.ts';
+import {
+  bytesPerSecond,
+  NO_RATE,
+  purgeSamples,
+  quietRate,
+  recordBytes,
+  type RateWindows,
+  type ReplicationRate,
+} from './replication-quota.ts';
 
 /** Throttled replication as leader and as follower: each has its quota, its replicas and its books (QuotaFactory.QuotaManagers, KIP-73). */
 export type ThrottledSide = 'leader' | 'follower';
@@ -29,12 +37,17 @@ function quotaOf(config: BrokerConfig, side: ThrottledSide): number | null {
  * the list when the topic's configs change, and at a start.
  */
 export function isThrottled({ log }: Partition, side: ThrottledSide, brokerId: BrokerId): boolean {
-  const replicas = side === 'leader' ? log.config.leaderReplicationThrottledReplicas : log.config.followerReplicationThrottledReplicas;
+  const replicas =
+    side === 'leader' ? log.config.leaderReplicationThrottledReplicas : log.config.followerReplicationThrottledReplicas;
   return replicas.length > 0 && (replicas[0] === '*' || replicas.includes(`${log.partition}:${brokerId}`));
 }
 
 function windowsOf(state: BrokerState, nowMs: EpochMs): RateWindows & { readonly nowMs: EpochMs } {
-  return { sampleCount: state.config.replicationQuotaWindowNum, windowMs: state.config.replicationQuotaWindowSizeSeconds * 1000, nowMs };
+  return {
+    sampleCount: state.config.replicationQuotaWindowNum,
+    windowMs: state.config.replicationQuotaWindowSizeSeconds * 1000,
+    nowMs,
+  };
 }
 
 function isExceeded(state: BrokerState, side: ThrottledSide, nowMs: EpochMs): boolean {
@@ -44,14 +57,25 @@ function isExceeded(state: BrokerState, side: ThrottledSide, nowMs: EpochMs): bo
 }
 
 /** Whether a follower gets no records for now (ReplicaManager.shouldLeaderThrottle). One in sync is never slowed down, so that it stays there. */
-export function shouldLeaderThrottle(state: BrokerState, partition: Partition, replicaId: BrokerId, nowMs: EpochMs): boolean {
+export function shouldLeaderThrottle(
+  state: BrokerState,
+  partition: Partition,
+  replicaId: BrokerId,
+  nowMs: EpochMs,
+): boolean {
   if (replicaId < 0 || quotaOf(state.config, 'leader') === null || partition.role.kind !== 'leader') return false;
-  if (partition.role.committedIsr.includes(replicaId) || !isThrottled(partition, 'leader', state.identity.brokerId)) return false;
+  if (partition.role.committedIsr.includes(replicaId) || !isThrottled(partition, 'leader', state.identity.brokerId))
+    return false;
   return isExceeded(state, 'leader', nowMs);
 }
 
 /** Whether a follower asks for no records for now (RemoteLeaderEndPoint.shouldFollowerThrottle). */
-export function shouldFollowerThrottle(state: BrokerState, partition: Partition, lag: number | null, nowMs: EpochMs): boolean {
+export function shouldFollowerThrottle(
+  state: BrokerState,
+  partition: Partition,
+  lag: number | null,
+  nowMs: EpochMs,
+): boolean {
   if (quotaOf(state.config, 'follower') === null || (lag !== null && lag <= 0)) return false;
   return isThrottled(partition, 'follower', state.identity.brokerId) && isExceeded(state, 'follower', nowMs);
 }
@@ -61,7 +85,9 @@ export function measureTransfers(state: BrokerState, side: ThrottledSide, scope:
   if (!hasQuota(state, side)) return state;
   const known = state.replicationRates[side];
   const purged = purgeSamples(known, windowsOf(state, scope.context.nowMs));
-  return purged === known ? state : changed(copyBroker(state), { replicationRates: withRate(state.replicationRates, side, purged) });
+  return purged === known
+    ? state
+    : changed(copyBroker(state), { replicationRates: withRate(state.replicationRates, side, purged) });
 }
 
 function withRate(rates: ReplicationRates, side: ThrottledSide, rate: ReplicationRate): ReplicationRates {
@@ -69,13 +95,20 @@ function withRate(rates: ReplicationRates, side: ThrottledSide, rate: Replicatio
 }
 
 /** Counts what went to a follower, or came from a leader; nothing without a quota on this side. */
-export function recordTransfer(state: BrokerState, side: ThrottledSide, bytes: number, scope: BrokerScope): BrokerState {
+export function recordTransfer(
+  state: BrokerState,
+  side: ThrottledSide,
+  bytes: number,
+  scope: BrokerScope,
+): BrokerState {
   if (!hasQuota(state, side)) return state;
   const at = windowsOf(state, scope.context.nowMs);
   const known = state.replicationRates[side];
   // A leader answers followers all the time, and Kafka records each answer, so its books are never new.
   const before = side === 'leader' && isStale(known, at) ? quietRate(at) : known;
-  return changed(copyBroker(state), { replicationRates: withRate(state.replicationRates, side, recordBytes(before, bytes, at)) });
+  return changed(copyBroker(state), {
+    replicationRates: withRate(state.replicationRates, side, recordBytes(before, bytes, at)),
+  });
 }
 
 function isStale({ samples, current }: ReplicationRate, at: RateWindows & { readonly nowMs: EpochMs }): boolean {

@@ -1,5 +1,13 @@
 import type { SystemInput } from '../../kernel/system.ts';
-import { msToUs, type BrokerEpoch, type BrokerId, type LeaderEpoch, type PartitionEpoch, type PartitionId, type Uuid } from '../../kernel/units.ts';
+import {
+  msToUs,
+  type BrokerEpoch,
+  type BrokerId,
+  type LeaderEpoch,
+  type PartitionEpoch,
+  type PartitionId,
+  type Uuid,
+} from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import {
@@ -9,11 +17,19 @@ import {
   type AlterPartitionRequest,
   type AlterPartitionRequestTopicData,
 } from '../../protocol/generated/alter-partition-request.ts';
-import type { AlterPartitionResponse, AlterPartitionResponsePartitionData } from '../../protocol/generated/alter-partition-response.ts';
+import type {
+  AlterPartitionResponse,
+  AlterPartitionResponsePartitionData,
+} from '../../protocol/generated/alter-partition-response.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import { ALTER_PARTITION_RETRY_MS, type BrokerConfig } from '../broker-config.ts';
 import type { BrokerScope } from '../contract.ts';
-import { newControllerChannel, onChannelInput, sendToController, type ControllerChannel } from '../controller-channel.ts';
+import {
+  newControllerChannel,
+  onChannelInput,
+  sendToController,
+  type ControllerChannel,
+} from '../controller-channel.ts';
 import { ALTER_PARTITION } from '../owners.ts';
 
 /** One ISR change that a leader wants. */
@@ -72,7 +88,11 @@ export function submitAlterPartition(
 function propagate(manager: AlterPartitionManager, facts: ControllerFacts, scope: BrokerScope): AlterPartitionManager {
   if (manager.unsent.length === 0 || manager.inFlight !== null) return manager;
   const body = buildRequest(manager.unsent, facts);
-  return { ...manager, inFlight: manager.unsent, channel: sendToController(manager.channel, { api: 'AlterPartition', body }, facts.controller, scope) };
+  return {
+    ...manager,
+    inFlight: manager.unsent,
+    channel: sendToController(manager.channel, { api: 'AlterPartition', body }, facts.controller, scope),
+  };
 }
 
 function buildRequest(items: readonly AlterPartitionItem[], facts: ControllerFacts): AlterPartitionRequest {
@@ -87,7 +107,8 @@ function buildRequest(items: readonly AlterPartitionItem[], facts: ControllerFac
     });
     const at = topics.findIndex((topic) => topic.topicId === item.topicId);
     const topic = topics[at];
-    if (topic === undefined) topics.push(alterPartitionRequestTopicData({ topicId: item.topicId, partitions: [partition] }));
+    if (topic === undefined)
+      topics.push(alterPartitionRequestTopicData({ topicId: item.topicId, partitions: [partition] }));
     else topics[at] = { ...topic, partitions: [...topic.partitions, partition] };
   }
   return alterPartitionRequest({ brokerId: facts.brokerId, brokerEpoch: facts.brokerEpoch, topics });
@@ -103,19 +124,28 @@ export function onAlterPartitionInput(
   facts: ControllerFacts,
   scope: BrokerScope,
 ): { readonly manager: AlterPartitionManager; readonly answers: readonly AlterPartitionAnswer[] | null } {
-  if (input.type === 'timer' && input.name === RETRY) return { manager: propagate(manager, facts, scope), answers: null };
+  if (input.type === 'timer' && input.name === RETRY)
+    return { manager: propagate(manager, facts, scope), answers: null };
   const { channel, response } = onChannelInput(manager.channel, input, facts.controller, scope);
   const next: AlterPartitionManager = { ...manager, channel };
   if (response === null || response.api !== 'AlterPartition') return { manager: next, answers: null };
   if (errorName(response.body.errorCode) !== 'NONE') {
-    scope.effects.push({ type: 'setTimer', owner: ALTER_PARTITION, name: RETRY, atUs: scope.context.nowUs + msToUs(ALTER_PARTITION_RETRY_MS) });
+    scope.effects.push({
+      type: 'setTimer',
+      owner: ALTER_PARTITION,
+      name: RETRY,
+      atUs: scope.context.nowUs + msToUs(ALTER_PARTITION_RETRY_MS),
+    });
     return { manager: { ...next, inFlight: null }, answers: null };
   }
   return readAnswers(next, response.body);
 }
 
 /** An item that the answer leaves out stays in `unsent` and goes again. */
-function readAnswers(manager: AlterPartitionManager, body: AlterPartitionResponse): ReturnType<typeof onAlterPartitionInput> {
+function readAnswers(
+  manager: AlterPartitionManager,
+  body: AlterPartitionResponse,
+): ReturnType<typeof onAlterPartitionInput> {
   const answers: AlterPartitionAnswer[] = [];
   for (const item of manager.inFlight ?? []) {
     const state = findAnswer(body, item);
@@ -127,12 +157,19 @@ function readAnswers(manager: AlterPartitionManager, body: AlterPartitionRespons
   return { manager: { ...manager, unsent: manager.unsent.filter((item) => !answered.has(item.key)) }, answers };
 }
 
-function findAnswer(body: AlterPartitionResponse, item: AlterPartitionItem): AlterPartitionResponsePartitionData | undefined {
+function findAnswer(
+  body: AlterPartitionResponse,
+  item: AlterPartitionItem,
+): AlterPartitionResponsePartitionData | undefined {
   const topic = body.topics.find((each) => each.topicId === item.topicId);
   return topic?.partitions.find((each) => each.partitionIndex === item.partition);
 }
 
 /** After the answers were acted upon: the request is done, the next one may go. */
-export function settleAlterPartition(manager: AlterPartitionManager, facts: ControllerFacts, scope: BrokerScope): AlterPartitionManager {
+export function settleAlterPartition(
+  manager: AlterPartitionManager,
+  facts: ControllerFacts,
+  scope: BrokerScope,
+): AlterPartitionManager {
   return propagate({ ...manager, inFlight: null }, facts, scope);
 }

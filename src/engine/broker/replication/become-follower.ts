@@ -17,11 +17,19 @@ type PartitionState = LeaderAndIsrRequestLeaderAndIsrPartitionState;
  * leader, also when the leader is the old one under a new epoch. A leader that is not alive in the metadata cache (or -1) changes
  * nothing; the log is there, so that its high watermark is checkpointed.
  */
-export function becomeFollower(state: BrokerState, partition: Partition, told: PartitionState, scope: BrokerScope): BrokerState {
+export function becomeFollower(
+  state: BrokerState,
+  partition: Partition,
+  told: PartitionState,
+  scope: BrokerScope,
+): BrokerState {
   const source = nodeOf(state.metadata, told.leader);
   if (source === null || told.partitionEpoch < partition.partitionEpoch) return state;
   const { brokerId } = state.identity;
-  const following: Partition = changed(copyPartition(partition), { ...assignmentOf(told), role: { kind: 'follower', leader: told.leader } });
+  const following: Partition = changed(copyPartition(partition), {
+    ...assignmentOf(told),
+    role: { kind: 'follower', leader: told.leader },
+  });
   const { logEndOffset } = partition.log;
   scope.effects.push({
     type: 'trace',
@@ -35,7 +43,11 @@ export function becomeFollower(state: BrokerState, partition: Partition, told: P
     },
   });
   const stopped = removeFromFetchers(putPartition(state, following), partition.key);
-  const settled = completeAfterRoleChange(cutForNewLeader(stopped, partition, told.leader, scope), partition.key, scope);
+  const settled = completeAfterRoleChange(
+    cutForNewLeader(stopped, partition, told.leader, scope),
+    partition.key,
+    scope,
+  );
   return state.shuttingDown ? settled : addToFetcher(settled, requirePartition(settled, partition.key), source);
 }
 
@@ -44,6 +56,7 @@ export function becomeFollower(state: BrokerState, partition: Partition, told: P
  * one fetch later. The same leader in a new epoch changes nothing.
  */
 function cutForNewLeader(state: BrokerState, before: Partition, leader: BrokerId, scope: BrokerScope): BrokerState {
-  if (state.features.truncation !== 'highWatermark' || leaderOf(before, state.identity.brokerId) === leader) return state;
+  if (state.features.truncation !== 'highWatermark' || leaderOf(before, state.identity.brokerId) === leader)
+    return state;
   return truncateReplica(state, before.key, { to: before.log.highWatermark, reason: 'highWatermark' }, scope);
 }

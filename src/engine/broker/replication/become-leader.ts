@@ -17,7 +17,12 @@ type PartitionState = LeaderAndIsrRequestLeaderAndIsrPartitionState;
  * followers counts anew; then the high watermark may move, as the ISR may be this replica alone.
  * An older partition epoch than the known one changes nothing.
  */
-export function becomeLeader(state: BrokerState, partition: Partition, told: PartitionState, scope: BrokerScope): BrokerState {
+export function becomeLeader(
+  state: BrokerState,
+  partition: Partition,
+  told: PartitionState,
+  scope: BrokerScope,
+): BrokerState {
   const stopped = removeFromFetchers(state, partition.key);
   if (told.partitionEpoch < partition.partitionEpoch) return stopped;
   const { brokerId } = state.identity;
@@ -49,7 +54,11 @@ export function becomeLeader(state: BrokerState, partition: Partition, told: Par
 }
 
 /** A leader that leads on keeps what it knows of the followers' ends; a new one knows nothing of them. */
-function followersOf(partition: Partition, told: PartitionState, at: { readonly brokerId: BrokerId; readonly nowMs: number }): readonly FollowerReplica[] {
+function followersOf(
+  partition: Partition,
+  told: PartitionState,
+  at: { readonly brokerId: BrokerId; readonly nowMs: number },
+): readonly FollowerReplica[] {
   const before = partition.role.kind === 'leader' ? partition.role : null;
   const leaderEndOffset = partition.log.logEndOffset;
   const followers: FollowerReplica[] = [];
@@ -67,7 +76,10 @@ function followersOf(partition: Partition, told: PartitionState, at: { readonly 
 /** What LeaderAndIsr says of a partition, whoever leads it. */
 export function assignmentOf(
   told: PartitionState,
-): Pick<Partition, 'replicas' | 'addingReplicas' | 'removingReplicas' | 'leaderEpoch' | 'partitionEpoch' | 'controllerEpoch'> {
+): Pick<
+  Partition,
+  'replicas' | 'addingReplicas' | 'removingReplicas' | 'leaderEpoch' | 'partitionEpoch' | 'controllerEpoch'
+> {
   const { replicas, addingReplicas, removingReplicas, leaderEpoch, partitionEpoch, controllerEpoch } = told;
   return { replicas, addingReplicas, removingReplicas, leaderEpoch, partitionEpoch, controllerEpoch };
 }

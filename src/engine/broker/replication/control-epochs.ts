@@ -24,7 +24,11 @@ function isStaleBrokerEpoch(state: BrokerState, brokerEpoch: BrokerEpoch): boole
 
 export function traceControlRefusal(
   state: BrokerState,
-  refused: { readonly api: 'LeaderAndIsr' | 'UpdateMetadata' | 'StopReplica'; readonly body: ControlRequest; readonly error: ControlRefusal },
+  refused: {
+    readonly api: 'LeaderAndIsr' | 'UpdateMetadata' | 'StopReplica';
+    readonly body: ControlRequest;
+    readonly error: ControlRefusal;
+  },
   scope: BrokerScope,
 ): void {
   const { api, body, error } = refused;

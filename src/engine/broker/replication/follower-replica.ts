@@ -94,7 +94,8 @@ export interface FollowerFetch {
 export function updateFetchState(replica: FollowerReplica, fetch: FollowerFetch): FollowerReplica {
   let { lastCaughtUpTimeMs } = replica;
   if (fetch.fetchOffset >= fetch.leaderEndOffset) lastCaughtUpTimeMs = Math.max(lastCaughtUpTimeMs, fetch.timeMs);
-  else if (fetch.fetchOffset >= replica.lastFetchLeaderLogEndOffset) lastCaughtUpTimeMs = Math.max(lastCaughtUpTimeMs, replica.lastFetchTimeMs);
+  else if (fetch.fetchOffset >= replica.lastFetchLeaderLogEndOffset)
+    lastCaughtUpTimeMs = Math.max(lastCaughtUpTimeMs, replica.lastFetchTimeMs);
   return {
     brokerId: replica.brokerId,
     logEndOffset: fetch.fetchOffset,

@@ -1,6 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { errorCode } from '../../protocol/errors.ts';
-import { advance, consumerFetch, fetched, followerFetch, makeLeader, newTestBroker, offsets, produce, produceError, produceNow } from '../test-support.ts';
+import {
+  advance,
+  consumerFetch,
+  fetched,
+  followerFetch,
+  makeLeader,
+  newTestBroker,
+  offsets,
+  produce,
+  produceError,
+  produceNow,
+} from '../test-support.ts';
 
 describe('high watermark of a leader', () => {
   test('[R4] moves with the slowest member of the ISR, which tells its end by its next fetch', () => {

@@ -3,7 +3,12 @@ import { inSetOrder } from './isr-order.ts';
 
 /** What sets of scala-library 2.13.15 did: members in the order in which they were added, the set, two that were removed, what was left. */
 const SETS = [
-  { added: [8, 9, 4, 10, 5, 6, 0, 7, 3, 2], set: [0, 5, 10, 6, 9, 2, 7, 3, 8, 4], removed: [0, 4], left: [5, 10, 6, 9, 2, 7, 3, 8] },
+  {
+    added: [8, 9, 4, 10, 5, 6, 0, 7, 3, 2],
+    set: [0, 5, 10, 6, 9, 2, 7, 3, 8, 4],
+    removed: [0, 4],
+    left: [5, 10, 6, 9, 2, 7, 3, 8],
+  },
   {
     added: [1239, 1400, 576, 1811, 123, 73, 679, 1891],
     set: [1811, 679, 73, 1239, 123, 1400, 576, 1891],

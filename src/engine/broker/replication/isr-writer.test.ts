@@ -2,7 +2,18 @@ import { describe, expect, test } from 'vitest';
 import type { WireStat } from '../../protocol/zookeeper-types.ts';
 import type { ZkOperation, ZkResult } from '../../zookeeper-client/contract.ts';
 import type { BrokerEffect } from '../contract.ts';
-import { advance, followerFetch, leaderRole, makeLeader, newTestBroker, offsets, produce, step, thePartition, type TestBroker } from '../test-support.ts';
+import {
+  advance,
+  followerFetch,
+  leaderRole,
+  makeLeader,
+  newTestBroker,
+  offsets,
+  produce,
+  step,
+  thePartition,
+  type TestBroker,
+} from '../test-support.ts';
 
 const STATE = '/brokers/topics/orders/partitions/0/state';
 const SHRUNK = '{"controller_epoch":5,"leader":1,"version":1,"leader_epoch":0,"isr":[1]}';
@@ -12,7 +23,18 @@ function callsOf(effects: readonly BrokerEffect[]): readonly (readonly ZkOperati
 }
 
 function statOf(version: number): WireStat {
-  return { czxid: 1, mzxid: 1, pzxid: 1, ctimeMs: 0, mtimeMs: 0, version, cversion: 0, ephemeralOwner: null, dataLength: 0, numChildren: 0 };
+  return {
+    czxid: 1,
+    mzxid: 1,
+    pzxid: 1,
+    ctimeMs: 0,
+    mtimeMs: 0,
+    version,
+    cversion: 0,
+    ephemeralOwner: null,
+    dataLength: 0,
+    numChildren: 0,
+  };
 }
 
 /** Leader 1 wants to let go of follower 2, which had its chance. */
@@ -48,13 +70,18 @@ describe('a leader that writes its ISR itself', () => {
     expect([thePartition(leader).partitionEpoch, offsets(leader).hw]).toEqual([4, 1]);
     expect(callsOf(advance(leader, 4999))).toEqual([]);
     const data = '{"version":1,"partitions":[{"topic":"orders","partition":0}]}';
-    const told = [{ op: 'create', path: '/isr_change_notification/isr_change_', data, ephemeral: false, sequential: true }];
+    const told = [
+      { op: 'create', path: '/isr_change_notification/isr_change_', data, ephemeral: false, sequential: true },
+    ];
     expect(callsOf(advance(leader, 2501))).toEqual([told]);
   });
 
   test('[R36] finds another version there and skips it, again and again: only LeaderAndIsr could help', () => {
     const leader = shrinking();
-    answer(leader, [REFUSED, { ok: true, op: 'getData', data: SHRUNK.replace('"leader":1', '"leader":2'), stat: statOf(9) }]);
+    answer(leader, [
+      REFUSED,
+      { ok: true, op: 'getData', data: SHRUNK.replace('"leader":1', '"leader":2'), stat: statOf(9) },
+    ]);
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1, 2], pendingIsr: null });
     expect(callsOf(advance(leader, 5000))).toHaveLength(1);
   });

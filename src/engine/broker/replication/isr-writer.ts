@@ -81,8 +81,16 @@ export function onIsrWriterAnswer(
   const version = writtenVersion(write, results);
   if (version === null) return { writer: next, answer: { item, error: 'INVALID_UPDATE_VERSION' } };
   const { partition, leaderEpoch, isr } = item;
-  const state = alterPartitionResponsePartitionData({ partitionIndex: partition, leaderEpoch, isr, partitionEpoch: version });
-  return { writer: { ...next, untold: union(next.untold, [{ topic: item.topic, partition }]), lastChangeMs: nowMs }, answer: { item, error: null, state } };
+  const state = alterPartitionResponsePartitionData({
+    partitionIndex: partition,
+    leaderEpoch,
+    isr,
+    partitionEpoch: version,
+  });
+  return {
+    writer: { ...next, untold: union(next.untold, [{ topic: item.topic, partition }]), lastChangeMs: nowMs },
+    answer: { item, error: null, state },
+  };
 }
 
 /** A write that was repeated after a lost connection has succeeded before if the znode says just what was wanted (checkLeaderAndIsrZkData). */
@@ -92,7 +100,10 @@ function writtenVersion({ data }: IsrWrite, [written, read]: readonly ZkResult[]
 }
 
 function union(some: readonly ChangedPartition[], others: readonly ChangedPartition[]): readonly ChangedPartition[] {
-  return [...some, ...others.filter((one) => !some.some((other) => other.topic === one.topic && other.partition === one.partition))];
+  return [
+    ...some,
+    ...others.filter((one) => !some.some((other) => other.topic === one.topic && other.partition === one.partition)),
+  ];
 }
 
 /** Task `isr-change-propagation`: news goes to the controller when no more has come for a while, or when the last was long ago. */

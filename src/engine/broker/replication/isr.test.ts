@@ -44,14 +44,21 @@ function alterPartitionIn(effects: Parameters<typeof sentRequests>[0]): RequestF
   return frame;
 }
 
-function confirm(broker: TestBroker, to: OpenConnection, sent: RequestFrame, fields: Partial<AlterPartitionResponsePartitionData>): void {
+function confirm(
+  broker: TestBroker,
+  to: OpenConnection,
+  sent: RequestFrame,
+  fields: Partial<AlterPartitionResponsePartitionData>,
+): void {
   const partition = alterPartitionResponsePartitionData({ leaderId: 1, ...fields });
   answer(
     broker,
     to,
     sent,
     'AlterPartition',
-    alterPartitionResponse({ topics: [alterPartitionResponseTopicData({ topicId: TOPIC_ID, partitions: [partition] })] }),
+    alterPartitionResponse({
+      topics: [alterPartitionResponseTopicData({ topicId: TOPIC_ID, partitions: [partition] })],
+    }),
   );
 }
 
@@ -125,7 +132,11 @@ describe('ISR shrink', () => {
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
     expect(offsets(leader)).toEqual({ leo: 2, hw: 2 });
     expect(produceError(leader.effects, parked)).toBe(0);
-    expect(leader.traces.find((event) => event.type === 'IsrShrunk')).toMatchObject({ isr: [1], removed: [2], partitionEpoch: 1 });
+    expect(leader.traces.find((event) => event.type === 'IsrShrunk')).toMatchObject({
+      isr: [1],
+      removed: [2],
+      partitionEpoch: 1,
+    });
   });
 
   test('[R6] below min.insync.replicas the confirmed shrink moves nothing, and acks=all times out with its record in the log', () => {
@@ -261,7 +272,9 @@ describe('AlterPartition', () => {
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
     refuse(leader, to, sent, 'NOT_CONTROLLER');
-    expect(leader.effects.filter((effect) => effect.type === 'trace' && effect.event.type === 'IsrChangeRefused')).toEqual([]);
+    expect(
+      leader.effects.filter((effect) => effect.type === 'trace' && effect.event.type === 'IsrChangeRefused'),
+    ).toEqual([]);
     expect(connects(advance(leader, 100))).toMatchObject([{ owner: 'alter-partition', host: 'b1' }]);
   });
 
@@ -272,22 +285,26 @@ describe('AlterPartition', () => {
     const { to, sent } = openToController(leader);
     refuse(leader, to, sent, 'INELIGIBLE_REPLICA');
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
-    expect(leader.traces.find((event) => event.type === 'IsrChangeRefused')).toMatchObject({ error: 'INELIGIBLE_REPLICA' });
+    expect(leader.traces.find((event) => event.type === 'IsrChangeRefused')).toMatchObject({
+      error: 'INELIGIBLE_REPLICA',
+    });
   });
 
-  test.each<ErrorName>(['FENCED_LEADER_EPOCH', 'INVALID_UPDATE_VERSION', 'INVALID_REQUEST', 'UNKNOWN_TOPIC_OR_PARTITION'])(
-    '[R8] %s stays pending until LeaderAndIsr brings news',
-    (error) => {
-      const leader = leaderWithSilentFollower();
-      advance(leader, 15_000);
-      const { to, sent } = openToController(leader);
-      refuse(leader, to, sent, error);
-      expect(leaderRole(leader).pendingIsr).not.toBeNull();
-      expect(sentRequests(leader.effects)).toEqual([]);
-      tellLeader(leader, { leader: 1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 3 });
-      expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
-    },
-  );
+  test.each<ErrorName>([
+    'FENCED_LEADER_EPOCH',
+    'INVALID_UPDATE_VERSION',
+    'INVALID_REQUEST',
+    'UNKNOWN_TOPIC_OR_PARTITION',
+  ])('[R8] %s stays pending until LeaderAndIsr brings news', (error) => {
+    const leader = leaderWithSilentFollower();
+    advance(leader, 15_000);
+    const { to, sent } = openToController(leader);
+    refuse(leader, to, sent, error);
+    expect(leaderRole(leader).pendingIsr).not.toBeNull();
+    expect(sentRequests(leader.effects)).toEqual([]);
+    tellLeader(leader, { leader: 1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 3 });
+    expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
+  });
 
   test('[R8] any other error of the partition is tried again', () => {
     const leader = leaderWithSilentFollower();

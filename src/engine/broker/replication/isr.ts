@@ -26,7 +26,12 @@ import { inSetOrder } from './isr-order.ts';
 import { copyPartition, onReplica, type LeaderRole, type Partition, type PendingIsr } from './partition.ts';
 
 /** Asks the controller to let a follower in, if nothing else is on its way and the follower qualifies (Partition.maybeExpandIsr). */
-export function maybeExpandIsr(state: BrokerState, partition: Partition, follower: FollowerReplica, scope: BrokerScope): BrokerState {
+export function maybeExpandIsr(
+  state: BrokerState,
+  partition: Partition,
+  follower: FollowerReplica,
+  scope: BrokerScope,
+): BrokerState {
   const { role } = partition;
   if (role.kind !== 'leader' || !mayJoin(state, partition, role, follower)) return state;
   const isr = inSetOrder([...role.committedIsr, follower.brokerId]);
@@ -62,7 +67,12 @@ export function shrinkIsrs(state: BrokerState, scope: BrokerScope): BrokerState 
 }
 
 /** ISR members whose end is not the leader's and who were not caught up for replica.lag.time.max.ms. */
-function outOfSyncReplicas(state: BrokerState, partition: Partition, role: LeaderRole, scope: BrokerScope): readonly BrokerId[] {
+function outOfSyncReplicas(
+  state: BrokerState,
+  partition: Partition,
+  role: LeaderRole,
+  scope: BrokerScope,
+): readonly BrokerId[] {
   const at = {
     leaderEndOffset: partition.log.logEndOffset,
     nowMs: scope.context.nowMs,
@@ -78,11 +88,24 @@ function outOfSyncReplicas(state: BrokerState, partition: Partition, role: Leade
 
 type IsrChange = Pick<PendingIsr, 'change' | 'replicas' | 'isr'>;
 
-function requestIsrChange(state: BrokerState, partition: Partition, role: LeaderRole, change: IsrChange, scope: BrokerScope): BrokerState {
+function requestIsrChange(
+  state: BrokerState,
+  partition: Partition,
+  role: LeaderRole,
+  change: IsrChange,
+  scope: BrokerScope,
+): BrokerState {
   const { leaderEpoch, partitionEpoch } = partition;
   const pendingIsr: PendingIsr = { ...change, leaderEpoch, partitionEpoch };
-  scope.effects.push({ type: 'trace', event: { type: 'IsrChangeRequested', ...onReplica(partition, state.identity.brokerId), leaderEpoch, ...change } });
-  return submit(putPartition(state, changed(copyPartition(partition), { role: { ...role, pendingIsr } })), partition.key, scope);
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'IsrChangeRequested', ...onReplica(partition, state.identity.brokerId), leaderEpoch, ...change },
+  });
+  return submit(
+    putPartition(state, changed(copyPartition(partition), { role: { ...role, pendingIsr } })),
+    partition.key,
+    scope,
+  );
 }
 
 /** Hands a pending change to the manager; if that has one of this partition already, the change is given up. */
@@ -99,8 +122,11 @@ function submit(state: BrokerState, key: string, scope: BrokerScope): BrokerStat
     leaderEpoch,
     partitionEpoch,
   };
-  const { next, accepted } = state.features.isrWriter === 'leader' ? write(state, partition, item, scope) : askController(state, item, scope);
-  return accepted ? next : putPartition(next, changed(copyPartition(partition), { role: { ...partition.role, pendingIsr: null } }));
+  const { next, accepted } =
+    state.features.isrWriter === 'leader' ? write(state, partition, item, scope) : askController(state, item, scope);
+  return accepted
+    ? next
+    : putPartition(next, changed(copyPartition(partition), { role: { ...partition.role, pendingIsr: null } }));
 }
 
 interface Submitted {
@@ -113,8 +139,18 @@ function askController(state: BrokerState, item: AlterPartitionItem, scope: Brok
   return { next: changed(copyBroker(state), { alterPartition: manager }), accepted };
 }
 
-function write(state: BrokerState, { controllerEpoch }: Partition, item: AlterPartitionItem, scope: BrokerScope): Submitted {
-  const { writer, accepted } = writeIsr(state.isrWriter, item, { leader: state.identity.brokerId, controllerEpoch }, scope);
+function write(
+  state: BrokerState,
+  { controllerEpoch }: Partition,
+  item: AlterPartitionItem,
+  scope: BrokerScope,
+): Submitted {
+  const { writer, accepted } = writeIsr(
+    state.isrWriter,
+    item,
+    { leader: state.identity.brokerId, controllerEpoch },
+    scope,
+  );
   return { next: changed(copyBroker(state), { isrWriter: writer }), accepted };
 }
 
@@ -131,12 +167,18 @@ export function controllerFacts(state: BrokerState): ControllerFacts {
 }
 
 /** Handles what is addressed to the AlterPartition manager: its answers change partitions. */
-export function onAlterPartition(state: BrokerState, input: SystemInput<WireMessage, never>, scope: BrokerScope): BrokerState {
+export function onAlterPartition(
+  state: BrokerState,
+  input: SystemInput<WireMessage, never>,
+  scope: BrokerScope,
+): BrokerState {
   const { manager, answers } = onAlterPartitionInput(state.alterPartition, input, controllerFacts(state), scope);
   let next: BrokerState = changed(copyBroker(state), { alterPartition: manager });
   if (answers === null) return next;
   for (const answer of answers) next = onAnswer(next, answer, scope);
-  return changed(copyBroker(next), { alterPartition: settleAlterPartition(next.alterPartition, controllerFacts(next), scope) });
+  return changed(copyBroker(next), {
+    alterPartition: settleAlterPartition(next.alterPartition, controllerFacts(next), scope),
+  });
 }
 
 /** An answer counts only for the very change it was asked for; since then the partition may have a new epoch or another role. */
@@ -145,15 +187,30 @@ function onAnswer(state: BrokerState, answer: AlterPartitionAnswer, scope: Broke
   const partition = getPartition(state, item.key);
   if (partition === null || partition.role.kind !== 'leader') return state;
   const { pendingIsr } = partition.role;
-  if (pendingIsr === null || pendingIsr.leaderEpoch !== item.leaderEpoch || pendingIsr.partitionEpoch !== item.partitionEpoch) return state;
+  if (
+    pendingIsr === null ||
+    pendingIsr.leaderEpoch !== item.leaderEpoch ||
+    pendingIsr.partitionEpoch !== item.partitionEpoch
+  )
+    return state;
   if (answer.error !== null) return onRefused(state, partition, partition.role, answer.error, scope);
   return onConfirmed(state, partition, { role: partition.role, pendingIsr, confirmed: answer.state }, scope);
 }
 
 /** Partition.handleAlterPartitionError. */
-function onRefused(state: BrokerState, partition: Partition, role: LeaderRole, error: ErrorName, scope: BrokerScope): BrokerState {
-  scope.effects.push({ type: 'trace', event: { type: 'IsrChangeRefused', ...onReplica(partition, state.identity.brokerId), error } });
-  const giveUp = (): BrokerState => putPartition(state, changed(copyPartition(partition), { role: { ...role, pendingIsr: null } }));
+function onRefused(
+  state: BrokerState,
+  partition: Partition,
+  role: LeaderRole,
+  error: ErrorName,
+  scope: BrokerScope,
+): BrokerState {
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'IsrChangeRefused', ...onReplica(partition, state.identity.brokerId), error },
+  });
+  const giveUp = (): BrokerState =>
+    putPartition(state, changed(copyPartition(partition), { role: { ...role, pendingIsr: null } }));
   // Whoever writes the ISR itself keeps the one it knows, and tries again and again ("skip updating ISR").
   if (state.features.isrWriter === 'leader') return giveUp();
   switch (error) {
@@ -178,11 +235,16 @@ function onRefused(state: BrokerState, partition: Partition, role: LeaderRole, e
 function onConfirmed(
   state: BrokerState,
   partition: Partition,
-  change: { readonly role: LeaderRole; readonly pendingIsr: PendingIsr; readonly confirmed: AlterPartitionResponsePartitionData },
+  change: {
+    readonly role: LeaderRole;
+    readonly pendingIsr: PendingIsr;
+    readonly confirmed: AlterPartitionResponsePartitionData;
+  },
   scope: BrokerScope,
 ): BrokerState {
   const { role, pendingIsr, confirmed } = change;
-  if (confirmed.leaderEpoch !== partition.leaderEpoch || confirmed.partitionEpoch < partition.partitionEpoch) return state;
+  if (confirmed.leaderEpoch !== partition.leaderEpoch || confirmed.partitionEpoch < partition.partitionEpoch)
+    return state;
   const { leaderEpoch, partitionEpoch } = confirmed;
   const facts = { ...onReplica(partition, state.identity.brokerId), isr: confirmed.isr, leaderEpoch, partitionEpoch };
   scope.effects.push({
@@ -192,7 +254,10 @@ function onConfirmed(
         ? { type: 'IsrShrunk', ...facts, removed: pendingIsr.replicas }
         : { type: 'IsrExpanded', ...facts, added: pendingIsr.replicas },
   });
-  const committed: Partition = changed(copyPartition(partition), { partitionEpoch, role: { ...role, committedIsr: confirmed.isr, pendingIsr: null } });
+  const committed: Partition = changed(copyPartition(partition), {
+    partitionEpoch,
+    role: { ...role, committedIsr: confirmed.isr, pendingIsr: null },
+  });
   const advanced = maybeIncrementLeaderHighWatermark(committed, replicationFacts(state), scope);
   const next = putPartition(state, advanced);
   return advanced === committed ? next : completeAllOperations(next, partition.key, scope);

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { emptyTree } from '../../kernel/files.ts';
 import { errorCode } from '../../protocol/errors.ts';
-import { leaderAndIsrRequest, leaderAndIsrRequestLeaderAndIsrPartitionState } from '../../protocol/generated/leader-and-isr-request.ts';
+import {
+  leaderAndIsrRequest,
+  leaderAndIsrRequestLeaderAndIsrPartitionState,
+} from '../../protocol/generated/leader-and-isr-request.ts';
 import { stopReplicaRequest } from '../../protocol/generated/stop-replica-request.ts';
 import { updateMetadataRequest } from '../../protocol/generated/update-metadata-request.ts';
 import { getPartition } from '../broker-state.ts';
@@ -64,10 +67,21 @@ describe('LeaderAndIsr', () => {
     produce(before, 1);
     files = writtenFiles(files, before.effects);
     const restarted = newTestBroker(1, {}, { files });
-    const anew = leaderAndIsrRequestLeaderAndIsrPartitionState({ controllerEpoch: CONTROLLER_EPOCH, leader: 1, replicas: [1], isr: [1] });
+    const anew = leaderAndIsrRequestLeaderAndIsrPartitionState({
+      controllerEpoch: CONTROLLER_EPOCH,
+      leader: 1,
+      replicas: [1],
+      isr: [1],
+    });
     const topicStates = [{ topicName: TOPIC, topicId: 'f'.repeat(32), partitionStates: [anew] }];
-    const id = request(restarted, 'LeaderAndIsr', leaderAndIsrRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates }));
-    expect(responseTo(restarted.effects, id, 'LeaderAndIsr')?.topics[0]?.partitionErrors[0]?.errorCode).toBe(errorCode('INCONSISTENT_TOPIC_ID'));
+    const id = request(
+      restarted,
+      'LeaderAndIsr',
+      leaderAndIsrRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates }),
+    );
+    expect(responseTo(restarted.effects, id, 'LeaderAndIsr')?.topics[0]?.partitionErrors[0]?.errorCode).toBe(
+      errorCode('INCONSISTENT_TOPIC_ID'),
+    );
     expect(getPartition(restarted.state, `${TOPIC}-0`)).toBe(null);
     expect(tellLeader(restarted, { leader: 1, replicas: [1] })).toBe(0);
     expect(offsets(restarted).leo).toBe(1);
@@ -88,9 +102,15 @@ describe('LeaderAndIsr', () => {
   test('[R1] an epoch that is not new is refused for the partition, an old controller for the request', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2], { leaderEpoch: 4 });
-    expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 1 })).toBe(STALE_CONTROLLER);
-    expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 1 })).toBe(STALE_CONTROLLER);
-    expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 9, partitionEpoch: 1 }, {}, CONTROLLER_EPOCH - 1)).toBe(STALE_CONTROLLER);
+    expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 1 })).toBe(
+      STALE_CONTROLLER,
+    );
+    expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 1 })).toBe(
+      STALE_CONTROLLER,
+    );
+    expect(
+      tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 9, partitionEpoch: 1 }, {}, CONTROLLER_EPOCH - 1),
+    ).toBe(STALE_CONTROLLER);
     expect(broker.traces.filter((event) => event.type === 'ControlRequestRefused')).toEqual([
       {
         type: 'ControlRequestRefused',
@@ -111,9 +131,15 @@ describe('LeaderAndIsr', () => {
     const id = request(
       broker,
       'LeaderAndIsr',
-      leaderAndIsrRequest({ controllerEpoch: 5, brokerEpoch: 100, topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }] }),
+      leaderAndIsrRequest({
+        controllerEpoch: 5,
+        brokerEpoch: 100,
+        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }],
+      }),
     );
-    expect(responseTo(broker.effects, id, 'LeaderAndIsr')).toMatchObject({ errorCode: errorCode('STALE_BROKER_EPOCH') });
+    expect(responseTo(broker.effects, id, 'LeaderAndIsr')).toMatchObject({
+      errorCode: errorCode('STALE_BROKER_EPOCH'),
+    });
     expect(getPartition(broker.state, 'orders-0')).toBeNull();
   });
 
@@ -129,9 +155,14 @@ describe('LeaderAndIsr', () => {
     const id = request(
       broker,
       'LeaderAndIsr',
-      leaderAndIsrRequest({ controllerEpoch: 5, topicStates: [{ topicName: TOPIC, topicId: 'f'.repeat(32), partitionStates: [told] }] }),
+      leaderAndIsrRequest({
+        controllerEpoch: 5,
+        topicStates: [{ topicName: TOPIC, topicId: 'f'.repeat(32), partitionStates: [told] }],
+      }),
     );
-    expect(responseTo(broker.effects, id, 'LeaderAndIsr')?.topics[0]?.partitionErrors[0]?.errorCode).toBe(errorCode('INCONSISTENT_TOPIC_ID'));
+    expect(responseTo(broker.effects, id, 'LeaderAndIsr')?.topics[0]?.partitionErrors[0]?.errorCode).toBe(
+      errorCode('INCONSISTENT_TOPIC_ID'),
+    );
   });
 
   test('[R1] a follower whose leader is not alive has its log but follows nobody', () => {
@@ -168,7 +199,10 @@ describe('LeaderAndIsr', () => {
     const first = request(
       broker,
       'LeaderAndIsr',
-      leaderAndIsrRequest({ controllerEpoch: 5, topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }] }),
+      leaderAndIsrRequest({
+        controllerEpoch: 5,
+        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }],
+      }),
     );
     expect(broker.effects).toContainEqual({
       type: 'zk',
@@ -177,7 +211,11 @@ describe('LeaderAndIsr', () => {
     });
     const second = request(broker, 'UpdateMetadata', updateMetadataRequest({ controllerId: 1, controllerEpoch: 5 }));
     expect(responseTo(broker.effects, second, 'UpdateMetadata')).toBeNull();
-    step(broker, { type: 'zkAnswer', tag: `broker-topic-configs-${first}`, results: [{ ok: false, op: 'getData', error: 'NONODE' }] });
+    step(broker, {
+      type: 'zkAnswer',
+      tag: `broker-topic-configs-${first}`,
+      results: [{ ok: false, op: 'getData', error: 'NONODE' }],
+    });
     expect(responseTo(broker.effects, first, 'LeaderAndIsr')).not.toBeNull();
     expect(responseTo(broker.effects, second, 'UpdateMetadata')).toEqual({ errorCode: 0 });
     expect(thePartition(broker).role.kind).toBe('leader');
@@ -190,9 +228,16 @@ describe('LeaderAndIsr', () => {
     const id = request(
       broker,
       'LeaderAndIsr',
-      leaderAndIsrRequest({ controllerEpoch: 5, topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }] }),
+      leaderAndIsrRequest({
+        controllerEpoch: 5,
+        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }],
+      }),
     );
-    step(broker, { type: 'zkAnswer', tag: `broker-topic-configs-${id}`, results: [{ ok: false, op: 'getData', error: 'SESSIONEXPIRED' }] });
+    step(broker, {
+      type: 'zkAnswer',
+      tag: `broker-topic-configs-${id}`,
+      results: [{ ok: false, op: 'getData', error: 'SESSIONEXPIRED' }],
+    });
     expect(getPartition(broker.state, 'orders-0')).toBeNull();
     step(broker, { type: 'zkSession', state: 'established', sessionId: '1' });
     expect(broker.effects.map((effect) => effect.type)).toEqual(['zk']);
@@ -215,15 +260,29 @@ describe('StopReplica', () => {
     expect(stopReplica(broker, { leaderEpoch: -2, deletePartition: true })).toEqual({ error: 0, partition: 0 });
     expect(fetched(broker.effects, waiting)).toMatchObject({ error: errorCode('NOT_LEADER_OR_FOLLOWER') });
     expect(getPartition(broker.state, 'orders-0')).toBeNull();
-    expect(broker.effects).toContainEqual({ type: 'rename', from: 'orders-0', to: expect.stringMatching(/^orders-0\.[0-9a-f]{32}-delete$/) });
-    expect(broker.traces).toContainEqual({ type: 'ReplicaStopped', brokerId: 1, topic: TOPIC, partition: 0, deleted: true });
+    expect(broker.effects).toContainEqual({
+      type: 'rename',
+      from: 'orders-0',
+      to: expect.stringMatching(/^orders-0\.[0-9a-f]{32}-delete$/),
+    });
+    expect(broker.traces).toContainEqual({
+      type: 'ReplicaStopped',
+      brokerId: 1,
+      topic: TOPIC,
+      partition: 0,
+      deleted: true,
+    });
   });
 
   test('[R1] an older leader epoch is fenced, an older controller refused', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2], { leaderEpoch: 3 });
-    expect(stopReplica(broker, { leaderEpoch: 2, deletePartition: true }).partition).toBe(errorCode('FENCED_LEADER_EPOCH'));
-    expect(stopReplica(broker, { leaderEpoch: -1, deletePartition: true }, CONTROLLER_EPOCH - 1).error).toBe(STALE_CONTROLLER);
+    expect(stopReplica(broker, { leaderEpoch: 2, deletePartition: true }).partition).toBe(
+      errorCode('FENCED_LEADER_EPOCH'),
+    );
+    expect(stopReplica(broker, { leaderEpoch: -1, deletePartition: true }, CONTROLLER_EPOCH - 1).error).toBe(
+      STALE_CONTROLLER,
+    );
     expect(getPartition(broker.state, 'orders-0')).not.toBeNull();
   });
 });

@@ -4,10 +4,25 @@ import { assignTopicId } from '../../log/close.ts';
 import type { LogState } from '../../log/log-state.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
-import type { LeaderAndIsrRequest, LeaderAndIsrRequestLeaderAndIsrPartitionState } from '../../protocol/generated/leader-and-isr-request.ts';
-import type { LeaderAndIsrResponse, LeaderAndIsrResponseLeaderAndIsrTopicError } from '../../protocol/generated/leader-and-isr-response.ts';
+import type {
+  LeaderAndIsrRequest,
+  LeaderAndIsrRequestLeaderAndIsrPartitionState,
+} from '../../protocol/generated/leader-and-isr-request.ts';
+import type {
+  LeaderAndIsrResponse,
+  LeaderAndIsrResponseLeaderAndIsrTopicError,
+} from '../../protocol/generated/leader-and-isr-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { copyBroker, getPartition, isOffline, noteForCoordinators, partitionKey, putPartition, requirePartition, type BrokerState } from '../broker-state.ts';
+import {
+  copyBroker,
+  getPartition,
+  isOffline,
+  noteForCoordinators,
+  partitionKey,
+  putPartition,
+  requirePartition,
+  type BrokerState,
+} from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { isCoordinatorTopic } from '../coordinators/internal-topics.ts';
 import { settleFetchers } from '../fetcher/replica-fetcher.ts';
@@ -34,14 +49,24 @@ export function topicsToConfigure(state: BrokerState, body: LeaderAndIsrRequest)
 
 function needsNewLog(state: BrokerState, topic: string, told: PartitionState): boolean {
   const key = partitionKey(topic, told.partitionIndex);
-  return told.replicas.includes(state.identity.brokerId) && !mapHas(state.partitions, key) && !mapHas(state.idleLogs, key) && !isOffline(state, key);
+  return (
+    told.replicas.includes(state.identity.brokerId) &&
+    !mapHas(state.partitions, key) &&
+    !mapHas(state.idleLogs, key) &&
+    !isOffline(state, key)
+  );
 }
 
 /**
  * LeaderAndIsr (ReplicaManager.becomeLeaderOrFollower). Partition by partition an epoch that is not new is refused; then all new
  * leaders, then all new followers, and fetchers without partitions end.
  */
-export function onLeaderAndIsr(state: BrokerState, requestId: number, frame: RequestFrameOf<'LeaderAndIsr'>, scope: BrokerScope): BrokerState {
+export function onLeaderAndIsr(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'LeaderAndIsr'>,
+  scope: BrokerScope,
+): BrokerState {
   const { body } = frame;
   const refusal = controlRefusal(state, body);
   if (refusal !== null) {
@@ -55,14 +80,20 @@ export function onLeaderAndIsr(state: BrokerState, requestId: number, frame: Req
   for (const topic of body.topicStates) {
     const partitionErrors = topic.partitionStates.map((told) => {
       let error = judge(next, { topic: topic.topicName, topicId: topic.topicId, told });
-      if (error === null) ({ state: next, error } = host(next, { topic: topic.topicName, topicId: topic.topicId, told }, work, scope));
+      if (error === null)
+        ({ state: next, error } = host(next, { topic: topic.topicName, topicId: topic.topicId, told }, work, scope));
       return { topicName: '', partitionIndex: told.partitionIndex, errorCode: errorCode(error ?? 'NONE') };
     });
     topics.push({ topicId: topic.topicId, partitionErrors });
   }
   next = changeRoles(next, work, scope);
   next = settleFetchers(startHighWatermarkCheckpoint(next, scope), scope);
-  scope.effects.push({ type: 'respond', requestId, api: 'LeaderAndIsr', body: { errorCode: 0, partitionErrors: [], topics } });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'LeaderAndIsr',
+    body: { errorCode: 0, partitionErrors: [], topics },
+  });
   return next;
 }
 
@@ -98,9 +129,15 @@ function host(
 ): { readonly state: BrokerState; readonly error: ErrorName | null } {
   const key = partitionKey(topic, told.partitionIndex);
   const hosted = getPartition(state, key);
-  const opened = hosted === null ? openLog(state, { topic, partition: told.partitionIndex, isNew: told.isNew }, scope) : { state, log: hosted.log };
+  const opened =
+    hosted === null
+      ? openLog(state, { topic, partition: told.partitionIndex, isNew: told.isNew }, scope)
+      : { state, log: hosted.log };
   if (opened === null) return { state: markOffline(state, key), error: 'KAFKA_STORAGE_ERROR' };
-  const partition: Partition = { ...(hosted ?? newPartition(opened.log)), log: withTopicId(opened.log, topicId, scope) };
+  const partition: Partition = {
+    ...(hosted ?? newPartition(opened.log)),
+    log: withTopicId(opened.log, topicId, scope),
+  };
   (told.leader === state.identity.brokerId ? work.leaders : work.followers).push({ key, told });
   return { state: putPartition(opened.state, partition), error: null };
 }
@@ -128,7 +165,9 @@ function noteRole(state: BrokerState, { key, topic, partition, role: before }: P
   const { role, leaderEpoch } = requirePartition(state, key);
   if (role.kind === before.kind) return state;
   if (role.kind === 'leader') return noteForCoordinators(state, { type: 'elected', topic, partition, leaderEpoch });
-  return before.kind === 'leader' ? noteForCoordinators(state, { type: 'resigned', topic, partition, leaderEpoch }) : state;
+  return before.kind === 'leader'
+    ? noteForCoordinators(state, { type: 'resigned', topic, partition, leaderEpoch })
+    : state;
 }
 
 /** The error for the request as a whole and for each partition in it. */
@@ -136,7 +175,11 @@ function errorForAll(body: LeaderAndIsrRequest, error: ErrorName): LeaderAndIsrR
   const code = errorCode(error);
   const topics = body.topicStates.map((topic) => ({
     topicId: topic.topicId,
-    partitionErrors: topic.partitionStates.map((told) => ({ topicName: '', partitionIndex: told.partitionIndex, errorCode: code })),
+    partitionErrors: topic.partitionStates.map((told) => ({
+      topicName: '',
+      partitionIndex: told.partitionIndex,
+      errorCode: code,
+    })),
   }));
   return { errorCode: code, partitionErrors: [], topics };
 }

@@ -1,4 +1,11 @@
-import type { BrokerId, ControllerEpoch, LeaderEpoch, Offset, PartitionEpoch, PartitionId } from '../../kernel/units.ts';
+import type {
+  BrokerId,
+  ControllerEpoch,
+  LeaderEpoch,
+  Offset,
+  PartitionEpoch,
+  PartitionId,
+} from '../../kernel/units.ts';
 import { NO_EPOCH } from '../../kernel/units.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
@@ -130,7 +137,13 @@ export function findFollower(role: LeaderRole, brokerId: BrokerId): FollowerRepl
 
 export function withFollower(role: LeaderRole, replica: FollowerReplica): LeaderRole {
   const followers = role.followers.map((follower) => (follower.brokerId === replica.brokerId ? replica : follower));
-  return { kind: 'leader', committedIsr: role.committedIsr, pendingIsr: role.pendingIsr, epochStartOffset: role.epochStartOffset, followers };
+  return {
+    kind: 'leader',
+    committedIsr: role.committedIsr,
+    pendingIsr: role.pendingIsr,
+    epochStartOffset: role.epochStartOffset,
+    followers,
+  };
 }
 
 export function withLog(partition: Partition, log: LogState): Partition {
@@ -168,6 +181,9 @@ export function topicIdText(partition: Partition): string {
 }
 
 /** Everything that an event about this replica carries. */
-export function onReplica(partition: Partition, brokerId: BrokerId): { readonly brokerId: BrokerId; readonly topic: string; readonly partition: PartitionId } {
+export function onReplica(
+  partition: Partition,
+  brokerId: BrokerId,
+): { readonly brokerId: BrokerId; readonly topic: string; readonly partition: PartitionId } {
   return { brokerId, topic: partition.topic, partition: partition.partition };
 }

@@ -5,7 +5,14 @@ import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { StopReplicaRequestStopReplicaPartitionState } from '../../protocol/generated/stop-replica-request.ts';
 import type { StopReplicaResponseStopReplicaPartitionError } from '../../protocol/generated/stop-replica-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { copyBroker, getPartition, isOffline, noteForCoordinators, partitionKey, type BrokerState } from '../broker-state.ts';
+import {
+  copyBroker,
+  getPartition,
+  isOffline,
+  noteForCoordinators,
+  partitionKey,
+  type BrokerState,
+} from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { isCoordinatorTopic } from '../coordinators/internal-topics.ts';
 import { removeFromFetchers } from '../fetcher/replica-fetcher.ts';
@@ -19,13 +26,23 @@ import { controlRefusal, traceControlRefusal } from './control-epochs.ts';
 const EPOCH_DURING_DELETE = -2;
 
 /** StopReplica (ReplicaManager.stopReplicas): copying stops, whoever waits is told, and with `deletePartition` the log goes. */
-export function onStopReplica(state: BrokerState, requestId: number, frame: RequestFrameOf<'StopReplica'>, scope: BrokerScope): BrokerState {
+export function onStopReplica(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'StopReplica'>,
+  scope: BrokerScope,
+): BrokerState {
   const { body } = frame;
   const refusal = controlRefusal(state, body);
   const partitionErrors: StopReplicaResponseStopReplicaPartitionError[] = [];
   if (refusal !== null) {
     traceControlRefusal(state, { api: 'StopReplica', body, error: refusal }, scope);
-    scope.effects.push({ type: 'respond', requestId, api: 'StopReplica', body: { errorCode: errorCode(refusal), partitionErrors } });
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'StopReplica',
+      body: { errorCode: errorCode(refusal), partitionErrors },
+    });
     return state;
   }
   let next: BrokerState = changed(copyBroker(state), { controllerEpoch: body.controllerEpoch });
@@ -33,9 +50,17 @@ export function onStopReplica(state: BrokerState, requestId: number, frame: Requ
   for (const topic of body.topicStates) {
     for (const told of topic.partitionStates) {
       const error = judge(next, topic.topicName, told);
-      partitionErrors.push({ topicName: topic.topicName, partitionIndex: told.partitionIndex, errorCode: errorCode(error ?? 'NONE') });
+      partitionErrors.push({
+        topicName: topic.topicName,
+        partitionIndex: told.partitionIndex,
+        errorCode: errorCode(error ?? 'NONE'),
+      });
       if (error !== null) continue;
-      next = stopPartition(next, { topic: topic.topicName, partition: told.partitionIndex, deleted: told.deletePartition }, scope);
+      next = stopPartition(
+        next,
+        { topic: topic.topicName, partition: told.partitionIndex, deleted: told.deletePartition },
+        scope,
+      );
       if (told.deletePartition) next = noteResignation(next, topic.topicName, told);
       anyDeleted ||= told.deletePartition;
     }
@@ -46,7 +71,11 @@ export function onStopReplica(state: BrokerState, requestId: number, frame: Requ
 }
 
 /** A coordinator forgets what it kept in a partition that goes. */
-function noteResignation(state: BrokerState, topic: string, told: StopReplicaRequestStopReplicaPartitionState): BrokerState {
+function noteResignation(
+  state: BrokerState,
+  topic: string,
+  told: StopReplicaRequestStopReplicaPartitionState,
+): BrokerState {
   if (!isCoordinatorTopic(topic)) return state;
   const leaderEpoch = told.leaderEpoch >= 0 ? told.leaderEpoch : null;
   return noteForCoordinators(state, { type: 'resigned', topic, partition: told.partitionIndex, leaderEpoch });
@@ -69,9 +98,17 @@ function stopPartition(
   const key = partitionKey(topic, partition);
   const hosted = getPartition(state, key);
   const log = hosted?.log ?? mapGet(state.idleLogs, key);
-  if (log !== undefined) scope.effects.push({ type: 'trace', event: { type: 'ReplicaStopped', brokerId: state.identity.brokerId, topic, partition, deleted } });
+  if (log !== undefined)
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'ReplicaStopped', brokerId: state.identity.brokerId, topic, partition, deleted },
+    });
   let next = removeFromFetchers(deleted ? forgetCleanedLog(state, key, scope) : state, key);
-  if (deleted) next = changed(copyBroker(next), { partitions: mapDelete(next.partitions, key), idleLogs: mapDelete(next.idleLogs, key) });
+  if (deleted)
+    next = changed(copyBroker(next), {
+      partitions: mapDelete(next.partitions, key),
+      idleLogs: mapDelete(next.idleLogs, key),
+    });
   next = completeAfterRoleChange(next, key, scope);
   if (!deleted || log === undefined) return next;
   next = deleteLogLater(next, log, scope);

@@ -17,10 +17,19 @@ import type { BatchProducer } from '../trace.ts';
 import { onReplica, type Partition } from './partition.ts';
 
 /** One event a batch, as replicas append the same batches in other portions. `sent`: the one batch of a Produce request, as it came. */
-export function traceAppend(partition: Partition, info: AppendInfo, brokerId: BrokerId, scope: BrokerScope, sent?: Uint8Array): void {
+export function traceAppend(
+  partition: Partition,
+  info: AppendInfo,
+  brokerId: BrokerId,
+  scope: BrokerScope,
+  sent?: Uint8Array,
+): void {
   const role = partition.role.kind === 'leader' ? 'leader' : 'follower';
   if (info.rolledTo !== null)
-    scope.effects.push({ type: 'trace', event: { type: 'SegmentRolled', ...onReplica(partition, brokerId), baseOffset: info.rolledTo } });
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'SegmentRolled', ...onReplica(partition, brokerId), baseOffset: info.rolledTo },
+    });
   for (const batch of info.batches) {
     const batchCrc = storedCrc(batch);
     scope.effects.push({

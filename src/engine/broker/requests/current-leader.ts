@@ -34,7 +34,8 @@ export function endpointsOf(state: BrokerState, brokerIds: readonly BrokerId[]):
   const endpoints: NodeEndpoint[] = [];
   for (const brokerId of brokerIds) {
     const broker = findBroker(state.metadata, brokerId);
-    if (broker !== null && !endpoints.some((endpoint) => endpoint.nodeId === brokerId)) endpoints.push(endpointOf(broker));
+    if (broker !== null && !endpoints.some((endpoint) => endpoint.nodeId === brokerId))
+      endpoints.push(endpointOf(broker));
   }
   return endpoints;
 }

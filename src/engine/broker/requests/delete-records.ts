@@ -3,7 +3,14 @@ import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { incrementLogStartOffset } from '../../log/retention.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { copyBroker, getPartition, notHostedError, partitionKey, putPartition, type BrokerState } from '../broker-state.ts';
+import {
+  copyBroker,
+  getPartition,
+  notHostedError,
+  partitionKey,
+  putPartition,
+  type BrokerState,
+} from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
 import type { DelayedDeleteRecords, DeleteRecordsStatus } from '../purgatory/delayed-operations.ts';
@@ -20,12 +27,21 @@ const HIGH_WATERMARK = -1;
  * DeleteRecords (ReplicaManager.deleteRecords): the leader's log starts later at once; the answer waits until every live replica's does.
  * The files go when retention next looks.
  */
-export function onDeleteRecords(state: BrokerState, requestId: number, frame: RequestFrameOf<'DeleteRecords'>, scope: BrokerScope): BrokerState {
+export function onDeleteRecords(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'DeleteRecords'>,
+  scope: BrokerScope,
+): BrokerState {
   let next = state;
   const partitions: DeleteRecordsStatus[] = [];
   for (const topic of frame.body.topics) {
     for (const { partitionIndex, offset } of topic.partitions) {
-      const done = deleteFromPartition(next, { topic: topic.name, partition: partitionIndex, offset }, { from: frame.clientId, scope });
+      const done = deleteFromPartition(
+        next,
+        { topic: topic.name, partition: partitionIndex, offset },
+        { from: frame.clientId, scope },
+      );
       next = done.state;
       partitions.push(checkLowWatermark(next, done.status));
     }
@@ -39,7 +55,8 @@ export function onDeleteRecords(state: BrokerState, requestId: number, frame: Re
     keys: pending.map((status) => status.key),
     partitions,
   };
-  if (pending.length > 0) return changed(copyBroker(next), { delayedDelete: park(next.delayedDelete, operation, scope) });
+  if (pending.length > 0)
+    return changed(copyBroker(next), { delayedDelete: park(next.delayedDelete, operation, scope) });
   respondToDeletion(operation, scope);
   return next;
 }
@@ -61,8 +78,22 @@ function deleteFromPartition(
   const key = partitionKey(topic, partition);
   const hosted = getPartition(state, key);
   const refused = (error: ErrorName): ReturnType<typeof deleteFromPartition> => {
-    scope.effects.push({ type: 'trace', event: { type: 'RequestRefused', brokerId, topic, partition, api: 'DeleteRecords', error, from } });
-    return { state, status: { key, topic, partition, requestedOffset: -1, pending: false, lowWatermark: INVALID_LOW_WATERMARK, error } };
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'RequestRefused', brokerId, topic, partition, api: 'DeleteRecords', error, from },
+    });
+    return {
+      state,
+      status: {
+        key,
+        topic,
+        partition,
+        requestedOffset: -1,
+        pending: false,
+        lowWatermark: INVALID_LOW_WATERMARK,
+        error,
+      },
+    };
   };
   const error = refusal(state, wanted, hosted);
   if (error !== null || hosted === null) return refused(error ?? 'NOT_LEADER_OR_FOLLOWER');
@@ -73,7 +104,12 @@ function deleteFromPartition(
   if (raised.changed)
     scope.effects.push({
       type: 'trace',
-      event: { type: 'LogStartOffsetIncremented', ...onReplica(hosted, brokerId), logStartOffset: requestedOffset, reason: 'clientRecordDeletion' },
+      event: {
+        type: 'LogStartOffsetIncremented',
+        ...onReplica(hosted, brokerId),
+        logStartOffset: requestedOffset,
+        reason: 'clientRecordDeletion',
+      },
     });
   const status: DeleteRecordsStatus = {
     key,

@@ -60,7 +60,12 @@ export function bytesRead({ found }: FetchReading): number {
 }
 
 /** Reads one partition and books its bytes. The first one with records may exceed the limits, so that a fetcher gets on. */
-export function readNext(state: BrokerState, asked: FetchedPartition, reading: FetchReading, scope: BrokerScope): PartitionRead {
+export function readNext(
+  state: BrokerState,
+  asked: FetchedPartition,
+  reading: FetchReading,
+  scope: BrokerScope,
+): PartitionRead {
   const limits = { maxBytes: reading.limitBytes, minOneMessage: reading.minOneMessage, nowMs: scope.context.nowMs };
   const read = asOnDisk(state, asked, readPartition(state, asked, reading.params, limits), scope);
   if (read.fileRead !== null) {
@@ -68,7 +73,8 @@ export function readNext(state: BrokerState, asked: FetchedPartition, reading: F
     reading.fileReads.push(read.fileRead);
   }
   reading.limitBytes = Math.max(0, reading.limitBytes - read.sizeBytes);
-  if (read.error !== null || read.divergingEpoch !== null || read.preferredReadReplica !== NO_PREFERRED_REPLICA) reading.mustAnswer = true;
+  if (read.error !== null || read.divergingEpoch !== null || read.preferredReadReplica !== NO_PREFERRED_REPLICA)
+    reading.mustAnswer = true;
   reading.found.push({ asked, read });
   return read;
 }
@@ -95,7 +101,12 @@ function asOnDisk(state: BrokerState, asked: FetchedPartition, read: PartitionRe
 }
 
 /** Reads everything anew, as a parked fetch does when its time has come: data and offsets of this moment. */
-export function readAll(state: BrokerState, partitions: readonly FetchedPartition[], params: FetchParams, scope: BrokerScope): FetchReading {
+export function readAll(
+  state: BrokerState,
+  partitions: readonly FetchedPartition[],
+  params: FetchParams,
+  scope: BrokerScope,
+): FetchReading {
   const reading = startReading(params);
   for (const asked of partitions) {
     const partition = getPartition(state, asked.key);
@@ -116,7 +127,12 @@ export function answeredPartitions(
   return answers;
 }
 
-function partitionAnswer(state: BrokerState, asked: FetchedPartition, read: PartitionRead, params: FetchParams): FetchResponsePartitionData {
+function partitionAnswer(
+  state: BrokerState,
+  asked: FetchedPartition,
+  read: PartitionRead,
+  params: FetchParams,
+): FetchResponsePartitionData {
   const { divergingEpoch } = read;
   return {
     partitionIndex: asked.fetch.partition,
@@ -124,18 +140,31 @@ function partitionAnswer(state: BrokerState, asked: FetchedPartition, read: Part
     highWatermark: read.highWatermark,
     lastStableOffset: read.lastStableOffset,
     logStartOffset: read.logStartOffset,
-    divergingEpoch: divergingEpoch === null ? NO_DIVERGENCE : { epoch: divergingEpoch.leaderEpoch, endOffset: divergingEpoch.endOffset },
+    divergingEpoch:
+      divergingEpoch === null
+        ? NO_DIVERGENCE
+        : { epoch: divergingEpoch.leaderEpoch, endOffset: divergingEpoch.endOffset },
     currentLeader: read.error === null ? NO_LEADER : leaderAfter(state, asked, read.error, params),
     snapshotId: NO_SNAPSHOT,
-    abortedTransactions: read.abortedTransactions?.map(({ producerId, firstOffset }) => ({ producerId, firstOffset })) ?? null,
+    abortedTransactions:
+      read.abortedTransactions?.map(({ producerId, firstOffset }) => ({ producerId, firstOffset })) ?? null,
     preferredReadReplica: read.preferredReadReplica,
     records: read.records,
   };
 }
 
 /** A fetcher that asked the wrong broker is told whom to ask (KIP-951). */
-function leaderAfter(state: BrokerState, asked: FetchedPartition, error: ErrorName, params: FetchParams): FetchResponsePartitionData['currentLeader'] {
-  if (params.version < FIRST_VERSION_WITH_LEADERS || (error !== 'NOT_LEADER_OR_FOLLOWER' && error !== 'FENCED_LEADER_EPOCH')) return NO_LEADER;
+function leaderAfter(
+  state: BrokerState,
+  asked: FetchedPartition,
+  error: ErrorName,
+  params: FetchParams,
+): FetchResponsePartitionData['currentLeader'] {
+  if (
+    params.version < FIRST_VERSION_WITH_LEADERS ||
+    (error !== 'NOT_LEADER_OR_FOLLOWER' && error !== 'FENCED_LEADER_EPOCH')
+  )
+    return NO_LEADER;
   return currentLeader(state, asked.topic, asked.fetch.partition);
 }
 
@@ -155,15 +184,31 @@ function refusedAnswer(asked: FetchedPartition, error: ErrorName): FetchResponse
   };
 }
 
-export function fetchResponseOf(state: BrokerState, sessionId: number, answers: readonly AnsweredPartition[]): FetchResponse {
+export function fetchResponseOf(
+  state: BrokerState,
+  sessionId: number,
+  answers: readonly AnsweredPartition[],
+): FetchResponse {
   const leaders: number[] = [];
   for (const { data } of answers) if (data.currentLeader.leaderId >= 0) leaders.push(data.currentLeader.leaderId);
-  return { throttleTimeMs: 0, errorCode: 0, sessionId, responses: groupByTopic(answers), nodeEndpoints: endpointsOf(state, leaders) };
+  return {
+    throttleTimeMs: 0,
+    errorCode: 0,
+    sessionId,
+    responses: groupByTopic(answers),
+    nodeEndpoints: endpointsOf(state, leaders),
+  };
 }
 
 /** The answer to a request whose session is not as it says: nothing is known of its partitions. */
 export function sessionErrorResponse(error: ErrorName): FetchResponse {
-  return { throttleTimeMs: 0, errorCode: errorCode(error), sessionId: NO_SESSION, responses: NO_RESPONSES, nodeEndpoints: [] };
+  return {
+    throttleTimeMs: 0,
+    errorCode: errorCode(error),
+    sessionId: NO_SESSION,
+    responses: NO_RESPONSES,
+    nodeEndpoints: [],
+  };
 }
 
 /** Partitions share a topic's entry only while they follow one another (FetchResponse.toMessage). */

@@ -123,7 +123,11 @@ describe('fencing', () => {
     const unknownId = request(
       leader,
       'Fetch',
-      fetchRequest({ maxWaitMs: 500, minBytes: 1, topics: [{ topic: '', topicId: 'f'.repeat(32), partitions: [partition] }] }),
+      fetchRequest({
+        maxWaitMs: 500,
+        minBytes: 1,
+        topics: [{ topic: '', topicId: 'f'.repeat(32), partitions: [partition] }],
+      }),
     );
     expect(fetched(leader.effects, unknownId)).toMatchObject({ error: errorCode('UNKNOWN_TOPIC_ID') });
     const unknownPartition = consumerFetch(leader, 0, { partition: 9 });
@@ -185,7 +189,12 @@ describe('limits', () => {
     const id = request(
       leader,
       'Fetch',
-      fetchRequest({ maxWaitMs: 500, minBytes: 1, maxBytes: 1000, topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions }] }),
+      fetchRequest({
+        maxWaitMs: 500,
+        minBytes: 1,
+        maxBytes: 1000,
+        topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions }],
+      }),
     );
     const answered = responseTo(leader.effects, id, 'Fetch')?.responses[0]?.partitions;
     expect(answered?.map((each) => [each.partitionIndex, each.errorCode, each.records?.length])).toEqual([

@@ -8,7 +8,13 @@ import { leaveSession, openFetch, touchSession } from '../fetch-sessions/fetch-c
 import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
 import { findTopic, type TopicMetadata } from '../metadata/metadata-cache.ts';
 import { canComplete, completeAllOperations } from '../purgatory/completion.ts';
-import { isFromFollower, type DelayedFetch, type FetchIsolation, type FetchParams, type RefusedPartition } from '../purgatory/delayed-operations.ts';
+import {
+  isFromFollower,
+  type DelayedFetch,
+  type FetchIsolation,
+  type FetchParams,
+  type RefusedPartition,
+} from '../purgatory/delayed-operations.ts';
 import { completeDeletions } from '../purgatory/delayed-deletion.ts';
 import { expiryUs, park } from '../purgatory/purgatory.ts';
 import { settleFetchTimes, updateFetchState } from '../replication/follower-replica.ts';
@@ -27,30 +33,52 @@ const NOBODY_REFUSED: readonly RefusedPartition[] = [];
  * Fetch of a follower or consumer (KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages). A follower's fetch is also its
  * report of how far it is: that may let it into the ISR and move the high watermark, but the answer carries the offsets from before.
  */
-export function onFetch(state: BrokerState, requestId: number, frame: RequestFrameOf<'Fetch'>, scope: BrokerScope): BrokerState {
+export function onFetch(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'Fetch'>,
+  scope: BrokerScope,
+): BrokerState {
   const opened = openFetch(state, frame);
   if (opened.error !== null) {
     scope.effects.push({ type: 'respond', requestId, api: 'Fetch', body: sessionErrorResponse(opened.error) });
     return state;
   }
   const params = fetchParams(state, frame);
-  const from: Fetcher = { params, sessionId: opened.context.kind === 'incremental' ? opened.context.session.sessionId : 0 };
+  const from: Fetcher = {
+    params,
+    sessionId: opened.context.kind === 'incremental' ? opened.context.session.sessionId : 0,
+  };
   const refused = refusedPartitions(opened.state, opened.partitions);
-  const partitions = refused.length === 0 ? opened.partitions : opened.partitions.filter((asked) => !refused.some((each) => each.asked === asked));
+  const partitions =
+    refused.length === 0
+      ? opened.partitions
+      : opened.partitions.filter((asked) => !refused.some((each) => each.asked === asked));
   const reading = startReading(params);
   let next = opened.state;
   for (const each of refused) next = refuse(next, each, from, scope);
   for (const asked of partitions) next = fetchPartition(next, asked, { from, reading }, scope);
   let { context } = opened;
   if (context.kind === 'incremental') ({ state: next, context } = touchSession(next, context.session, scope));
-  const answersNow = reading.mustAnswer || params.maxWaitMs <= 0 || partitions.length === 0 || bytesRead(reading) >= params.minBytes;
+  const answersNow =
+    reading.mustAnswer || params.maxWaitMs <= 0 || partitions.length === 0 || bytesRead(reading) >= params.minBytes;
   if (!answersNow) {
     const { nowUs } = scope.context;
     const keys = partitions.map((asked) => asked.key);
-    const operation: DelayedFetch = { requestId, parkedUs: nowUs, expiresUs: expiryUs(nowUs, params.maxWaitMs), keys, params, context, partitions, refused };
+    const operation: DelayedFetch = {
+      requestId,
+      parkedUs: nowUs,
+      expiresUs: expiryUs(nowUs, params.maxWaitMs),
+      keys,
+      params,
+      context,
+      partitions,
+      refused,
+    };
     // Partitions without news hold nothing.
     const withNews = reading.found.map((each) => each.asked);
-    if (!canComplete(next, operation, withNews, scope)) return withDelayedFetch(next, park(next.delayedFetch, operation, scope));
+    if (!canComplete(next, operation, withNews, scope))
+      return withDelayedFetch(next, park(next.delayedFetch, operation, scope));
   }
   return respondToFetch(next, { requestId, params, context, refused }, reading, scope);
 }
@@ -69,7 +97,8 @@ function fetchParams(state: BrokerState, frame: RequestFrameOf<'Fetch'>): FetchP
     maxBytes,
     isolation: fromFollower ? 'logEnd' : isolationOf(body),
     onlyLeader: fromFollower || version < FIRST_VERSION_WITH_RACK,
-    rackId: fromFollower || version < FIRST_VERSION_WITH_RACK || !state.config.rackAwareReplicaSelector ? '' : body.rackId,
+    rackId:
+      fromFollower || version < FIRST_VERSION_WITH_RACK || !state.config.rackAwareReplicaSelector ? '' : body.rackId,
     from: fromFollower ? `broker-${replicaId}` : frame.clientId,
   };
 }
@@ -84,7 +113,8 @@ function refusedPartitions(state: BrokerState, partitions: readonly FetchedParti
   let topic: TopicMetadata | null = null;
   for (const asked of partitions) {
     if (topic === null || topic.topic !== asked.topic) topic = findTopic(state.metadata, asked.topic);
-    if (asked.key !== '' && topic !== null && (arrayGet(topic.partitions, asked.fetch.partition) ?? null) !== null) continue;
+    if (asked.key !== '' && topic !== null && (arrayGet(topic.partitions, asked.fetch.partition) ?? null) !== null)
+      continue;
     refused ??= [];
     refused.push({ asked, error: asked.key === '' ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION' });
   }
@@ -97,7 +127,12 @@ interface Fetcher {
   readonly sessionId: number;
 }
 
-function refuse(state: BrokerState, { asked, error }: RefusedPartition, from: Fetcher, scope: BrokerScope): BrokerState {
+function refuse(
+  state: BrokerState,
+  { asked, error }: RefusedPartition,
+  from: Fetcher,
+  scope: BrokerScope,
+): BrokerState {
   traceRefusal(state, { asked, params: from.params, error }, scope);
   return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, asked.key);
 }
@@ -111,11 +146,17 @@ function fetchPartition(
 ): BrokerState {
   const { from, reading } = fetch;
   const partition = getPartition(state, asked.key);
-  if (partition !== null && hasNoNews(partition, asked, from.params) && (!isFromFollower(from.params) || isNoted(partition, asked, from))) return state;
+  if (
+    partition !== null &&
+    hasNoNews(partition, asked, from.params) &&
+    (!isFromFollower(from.params) || isNoted(partition, asked, from))
+  )
+    return state;
   const read = readNext(state, asked, reading, scope);
   if (read.error !== null) traceRefusal(state, { asked, params: from.params, error: read.error }, scope);
   if (!isFromFollower(from.params)) return state;
-  if (read.error === null && read.divergingEpoch === null) return recordFollowerFetch(state, asked, { read, from }, scope);
+  if (read.error === null && read.divergingEpoch === null)
+    return recordFollowerFetch(state, asked, { read, from }, scope);
   return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, asked.key);
 }
 
@@ -156,10 +197,12 @@ function recordFollowerFetch(
   });
   const updated = withRole(partition, withFollower(partition.role, follower));
   const next = maybeExpandIsr(putPartition(state, updated), updated, follower, scope);
-  if (before.logEndOffset === follower.logEndOffset) return before.logStartOffset < follower.logStartOffset ? completeDeletions(next, asked.key, scope) : next;
+  if (before.logEndOffset === follower.logEndOffset)
+    return before.logStartOffset < follower.logStartOffset ? completeDeletions(next, asked.key, scope) : next;
   const current = getPartition(next, asked.key) ?? updated;
   const advanced = maybeIncrementLeaderHighWatermark(current, replicationFacts(next), scope);
-  if (advanced === current && before.logStartOffset < follower.logStartOffset) return completeDeletions(next, asked.key, scope);
+  if (advanced === current && before.logStartOffset < follower.logStartOffset)
+    return completeDeletions(next, asked.key, scope);
   return advanced === current ? next : completeAllOperations(putPartition(next, advanced), asked.key, scope);
 }
 
@@ -171,5 +214,16 @@ function traceRefusal(
   const { asked, params, error } = refusal;
   const { brokerId } = state.identity;
   const { topic, fetch } = asked;
-  scope.effects.push({ type: 'trace', event: { type: 'RequestRefused', brokerId, topic, partition: fetch.partition, api: 'Fetch', error, from: params.from } });
+  scope.effects.push({
+    type: 'trace',
+    event: {
+      type: 'RequestRefused',
+      brokerId,
+      topic,
+      partition: fetch.partition,
+      api: 'Fetch',
+      error,
+      from: params.from,
+    },
+  });
 }

@@ -1,5 +1,11 @@
 import type { Codecs } from '../../kernel/codecs.ts';
-import { EARLIEST_LOCAL_TIMESTAMP, EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, offsetForTimestamp, type TimestampAndOffset } from '../../log/list-offsets.ts';
+import {
+  EARLIEST_LOCAL_TIMESTAMP,
+  EARLIEST_TIMESTAMP,
+  LATEST_TIMESTAMP,
+  offsetForTimestamp,
+  type TimestampAndOffset,
+} from '../../log/list-offsets.ts';
 import { lastStableOffset } from '../../log/log-state.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { ListOffsetsRequestListOffsetsPartition } from '../../protocol/generated/list-offsets-request.ts';
@@ -24,7 +30,12 @@ interface Asker {
 }
 
 /** ListOffsets (KafkaApis.handleListOffsetRequestV1AndAbove). */
-export function onListOffsets(state: BrokerState, requestId: number, frame: RequestFrameOf<'ListOffsets'>, scope: BrokerScope): BrokerState {
+export function onListOffsets(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'ListOffsets'>,
+  scope: BrokerScope,
+): BrokerState {
   const asker = askerOf(frame, scope.context.codecs);
   const topics = frame.body.topics.map((topic) => ({
     name: topic.name,
@@ -32,7 +43,10 @@ export function onListOffsets(state: BrokerState, requestId: number, frame: Requ
       const result = lookUp(state, topic.name, asked, asker);
       if (result.error !== null) {
         const at = { brokerId: state.identity.brokerId, topic: topic.name, partition: asked.partitionIndex };
-        scope.effects.push({ type: 'trace', event: { type: 'RequestRefused', ...at, api: 'ListOffsets', error: result.error, from: asker.from } });
+        scope.effects.push({
+          type: 'trace',
+          event: { type: 'RequestRefused', ...at, api: 'ListOffsets', error: result.error, from: asker.from },
+        });
       }
       return answer(asked.partitionIndex, result);
     }),
@@ -45,11 +59,22 @@ export function onListOffsets(state: BrokerState, requestId: number, frame: Requ
 function askerOf(frame: RequestFrameOf<'ListOffsets'>, codecs: Codecs): Asker {
   const { replicaId, isolationLevel } = frame.body;
   const onlyLeader = replicaId !== DEBUGGING_REPLICA_ID;
-  if (replicaId !== CONSUMER_REPLICA_ID) return { bound: 'logEnd', onlyLeader, from: replicaId >= 0 ? `broker-${replicaId}` : frame.clientId, codecs };
-  return { bound: isolationLevel === READ_COMMITTED ? 'txnCommitted' : 'highWatermark', onlyLeader, from: frame.clientId, codecs };
+  if (replicaId !== CONSUMER_REPLICA_ID)
+    return { bound: 'logEnd', onlyLeader, from: replicaId >= 0 ? `broker-${replicaId}` : frame.clientId, codecs };
+  return {
+    bound: isolationLevel === READ_COMMITTED ? 'txnCommitted' : 'highWatermark',
+    onlyLeader,
+    from: frame.clientId,
+    codecs,
+  };
 }
 
-function lookUp(state: BrokerState, topic: string, asked: ListOffsetsRequestListOffsetsPartition, asker: Asker): Lookup {
+function lookUp(
+  state: BrokerState,
+  topic: string,
+  asked: ListOffsetsRequestListOffsetsPartition,
+  asker: Asker,
+): Lookup {
   const partition = getPartition(state, partitionKey(topic, asked.partitionIndex));
   if (partition === null) return { error: notHostedError(state, topic, asked.partitionIndex) };
   const error = checkAccess(partition, { currentLeaderEpoch: asked.currentLeaderEpoch, onlyLeader: asker.onlyLeader });
@@ -66,7 +91,9 @@ function fetchOffset(partition: Partition, timestampMs: number, { bound, codecs 
   const lagging = bound !== 'logEnd' && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
   switch (timestampMs) {
     case LATEST_TIMESTAMP:
-      return lagging ? { error: 'OFFSET_NOT_AVAILABLE' } : { error: null, found: { timestampMs: -1, offset: end, leaderEpoch: partition.leaderEpoch } };
+      return lagging
+        ? { error: 'OFFSET_NOT_AVAILABLE' }
+        : { error: null, found: { timestampMs: -1, offset: end, leaderEpoch: partition.leaderEpoch } };
     default: {
       const found = offsetForTimestamp(log, timestampMs, codecs);
       if (found === 'CORRUPT_MESSAGE') return { error: found };

@@ -2,7 +2,10 @@ import { mapKeys } from '../../kernel/persistent-map.ts';
 import { NO_EPOCH, type BrokerId } from '../../kernel/units.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
-import type { MetadataRequest, MetadataRequestMetadataRequestTopic } from '../../protocol/generated/metadata-request.ts';
+import type {
+  MetadataRequest,
+  MetadataRequestMetadataRequestTopic,
+} from '../../protocol/generated/metadata-request.ts';
 import {
   metadataResponse,
   metadataResponseMetadataResponseTopic,
@@ -11,7 +14,14 @@ import {
   type MetadataResponseMetadataResponseTopic,
 } from '../../protocol/generated/metadata-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { creatableTopic, createTopics, endCreation, errorAfterCreation, uncreatable, type TopicErrors } from '../admin/auto-topic-creation.ts';
+import {
+  creatableTopic,
+  createTopics,
+  endCreation,
+  errorAfterCreation,
+  uncreatable,
+  type TopicErrors,
+} from '../admin/auto-topic-creation.ts';
 import { topicNameProblem } from '../admin/topic-name.ts';
 import type { BrokerState } from '../broker-state.ts';
 import type { BrokerScope, TopicsCreated } from '../contract.ts';
@@ -33,30 +43,53 @@ const NO_ERRORS: TopicErrors = {};
  * Metadata: what this broker's cache says, errors of partitions included (KafkaApis.handleTopicMetadataRequest). Topics that are asked for by name and are
  * not there are created first where client and broker allow it.
  */
-export function onMetadata(state: BrokerState, requestId: number, frame: RequestFrameOf<'Metadata'>, scope: BrokerScope): BrokerState {
+export function onMetadata(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'Metadata'>,
+  scope: BrokerScope,
+): BrokerState {
   const missing = missingTopics(state, frame.body);
   if (missing.length === 0) return answer(state, requestId, { frame, errors: NO_ERRORS }, scope);
   const refused = uncreatable(state, missing);
-  const topics = missing.filter((name) => refused[name] === undefined).map((name) => creatableTopic(name, state.config));
+  const topics = missing
+    .filter((name) => refused[name] === undefined)
+    .map((name) => creatableTopic(name, state.config));
   if (topics.length === 0) return answer(state, requestId, { frame, errors: refused }, scope);
   return createTopics(state, topics, { type: 'metadata', requestId, frame, refused }, scope);
 }
 
 /** Topics that this request would have created. */
-function missingTopics({ config, metadata }: BrokerState, { topics, allowAutoTopicCreation }: MetadataRequest): readonly string[] {
-  if (topics === null || !allowAutoTopicCreation || !config.autoCreateTopicsEnable || topics.some((topic) => topic.topicId !== ZERO_UUID)) return [];
+function missingTopics(
+  { config, metadata }: BrokerState,
+  { topics, allowAutoTopicCreation }: MetadataRequest,
+): readonly string[] {
+  if (
+    topics === null ||
+    !allowAutoTopicCreation ||
+    !config.autoCreateTopicsEnable ||
+    topics.some((topic) => topic.topicId !== ZERO_UUID)
+  )
+    return [];
   const missing = topics.flatMap(({ name }) => (name === null || findTopic(metadata, name) !== null ? [] : [name]));
   return missing.length < 2 ? missing : [...new Set(missing)];
 }
 
 /** ZooKeeper has the topics, or they were refused: whoever waits for it is answered. */
-export function onTopicsCreated(state: BrokerState, { creation, results }: TopicsCreated, scope: BrokerScope): BrokerState {
+export function onTopicsCreated(
+  state: BrokerState,
+  { creation, results }: TopicsCreated,
+  scope: BrokerScope,
+): BrokerState {
   const { state: next, ended } = endCreation(state, creation);
   if (ended === null) return state;
   const { asker } = ended;
   if (asker.type === 'answer') scope.effects.push(asker.answer);
   if (asker.type !== 'metadata') return next;
-  const errors = { ...asker.refused, ...Object.fromEntries(results.map(({ topic, error }) => [topic, errorAfterCreation(error)])) };
+  const errors = {
+    ...asker.refused,
+    ...Object.fromEntries(results.map(({ topic, error }) => [topic, errorAfterCreation(error)])),
+  };
   return answer(next, asker.requestId, { frame: asker.frame, errors }, scope);
 }
 
@@ -67,16 +100,32 @@ function answer(
   asked: { readonly frame: RequestFrameOf<'Metadata'>; readonly errors: TopicErrors },
   scope: BrokerScope,
 ): BrokerState {
-  scope.effects.push({ type: 'respond', requestId, api: 'Metadata', body: metadataBody(state, asked.frame.body.topics, asked.errors) });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'Metadata',
+    body: metadataBody(state, asked.frame.body.topics, asked.errors),
+  });
   return state;
 }
 
-function metadataBody(state: BrokerState, asked: readonly MetadataRequestMetadataRequestTopic[] | null, errors: TopicErrors): MetadataResponse {
+function metadataBody(
+  state: BrokerState,
+  asked: readonly MetadataRequestMetadataRequestTopic[] | null,
+  errors: TopicErrors,
+): MetadataResponse {
   const { metadata } = state;
   const topics =
-    asked === null ? mapKeys(metadata.topics).map((name) => topicByName(metadata, name)) : asked.map((topic) => topicAsked(metadata, topic, errors));
+    asked === null
+      ? mapKeys(metadata.topics).map((name) => topicByName(metadata, name))
+      : asked.map((topic) => topicAsked(metadata, topic, errors));
   return metadataResponse({
-    brokers: metadata.brokers.map((broker) => ({ nodeId: broker.brokerId, host: broker.host, port: broker.port, rack: broker.rack })),
+    brokers: metadata.brokers.map((broker) => ({
+      nodeId: broker.brokerId,
+      host: broker.host,
+      port: broker.port,
+      rack: broker.rack,
+    })),
     clusterId: state.identity.clusterId,
     controllerId: metadata.controllerId,
     topics: state.features.fencesLeaderEpochs ? topics : topics.map(withoutEpochs),
@@ -88,18 +137,30 @@ function withoutEpochs(topic: MetadataResponseMetadataResponseTopic): MetadataRe
   return { ...topic, partitions: topic.partitions.map((partition) => ({ ...partition, leaderEpoch: NO_EPOCH })) };
 }
 
-function topicAsked(metadata: MetadataCache, topic: MetadataRequestMetadataRequestTopic, errors: TopicErrors): MetadataResponseMetadataResponseTopic {
+function topicAsked(
+  metadata: MetadataCache,
+  topic: MetadataRequestMetadataRequestTopic,
+  errors: TopicErrors,
+): MetadataResponseMetadataResponseTopic {
   const error = topic.name === null ? undefined : errors[topic.name];
   if (error !== undefined) return topicWithError(topic.name ?? '', error);
   if (topic.topicId === ZERO_UUID) return topicByName(metadata, topic.name ?? '');
   const name = topicNameOf(metadata, topic.topicId);
   if (name !== null) return topicByName(metadata, name);
-  return metadataResponseMetadataResponseTopic({ errorCode: errorCode('UNKNOWN_TOPIC_ID'), name: null, topicId: topic.topicId });
+  return metadataResponseMetadataResponseTopic({
+    errorCode: errorCode('UNKNOWN_TOPIC_ID'),
+    name: null,
+    topicId: topic.topicId,
+  });
 }
 
 function topicByName(metadata: MetadataCache, name: string): MetadataResponseMetadataResponseTopic {
   const topic = findTopic(metadata, name);
-  if (topic === null) return topicWithError(name, topicNameProblem(name) === null ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION');
+  if (topic === null)
+    return topicWithError(
+      name,
+      topicNameProblem(name) === null ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION',
+    );
   return metadataResponseMetadataResponseTopic({
     name,
     topicId: topic.topicId,
@@ -109,7 +170,11 @@ function topicByName(metadata: MetadataCache, name: string): MetadataResponseMet
 }
 
 function topicWithError(name: string, error: ErrorName): MetadataResponseMetadataResponseTopic {
-  return metadataResponseMetadataResponseTopic({ errorCode: errorCode(error), name, isInternal: INTERNAL_TOPICS.includes(name) });
+  return metadataResponseMetadataResponseTopic({
+    errorCode: errorCode(error),
+    name,
+    isInternal: INTERNAL_TOPICS.includes(name),
+  });
 }
 
 function partitionAnswers(metadata: MetadataCache, topic: TopicMetadata): MetadataResponseMetadataResponsePartition[] {
@@ -117,7 +182,10 @@ function partitionAnswers(metadata: MetadataCache, topic: TopicMetadata): Metada
 }
 
 /** A leader that is not alive is no leader to a client. */
-function partitionAnswer(metadata: MetadataCache, partition: PartitionMetadata): MetadataResponseMetadataResponsePartition {
+function partitionAnswer(
+  metadata: MetadataCache,
+  partition: PartitionMetadata,
+): MetadataResponseMetadataResponsePartition {
   const alive: boolean = hasAliveBroker(metadata, partition.leader);
   const leaderId: BrokerId = alive ? partition.leader : NO_LEADER_ID;
   return {

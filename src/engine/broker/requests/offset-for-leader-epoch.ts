@@ -8,7 +8,12 @@ import type { BrokerScope } from '../contract.ts';
 import { checkAccess } from '../replication/partition.ts';
 
 /** OffsetForLeaderEpoch: where an epoch ends in the leader's log (ReplicaManager.lastOffsetForLeaderEpoch). Only the leader answers. */
-export function onOffsetForLeaderEpoch(state: BrokerState, requestId: number, frame: RequestFrameOf<'OffsetForLeaderEpoch'>, scope: BrokerScope): BrokerState {
+export function onOffsetForLeaderEpoch(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'OffsetForLeaderEpoch'>,
+  scope: BrokerScope,
+): BrokerState {
   const { replicaId } = frame.body;
   const from = replicaId >= 0 ? `broker-${replicaId}` : frame.clientId;
   const topics = frame.body.topics.map((topic) => ({
@@ -17,7 +22,10 @@ export function onOffsetForLeaderEpoch(state: BrokerState, requestId: number, fr
       const error = accessError(state, topic.topic, asked);
       if (error === null) return found(state, topic.topic, asked);
       const at = { brokerId: state.identity.brokerId, topic: topic.topic, partition: asked.partition };
-      scope.effects.push({ type: 'trace', event: { type: 'RequestRefused', ...at, api: 'OffsetForLeaderEpoch', error, from } });
+      scope.effects.push({
+        type: 'trace',
+        event: { type: 'RequestRefused', ...at, api: 'OffsetForLeaderEpoch', error, from },
+      });
       return { errorCode: errorCode(error), partition: asked.partition, leaderEpoch: -1, endOffset: -1 };
     }),
   }));
@@ -35,6 +43,7 @@ function accessError(state: BrokerState, topic: string, asked: Asked): ErrorName
 
 function found(state: BrokerState, topic: string, asked: Asked): OffsetForLeaderEpochResponseEpochEndOffset {
   const partition = getPartition(state, partitionKey(topic, asked.partition));
-  const end = partition === null ? { leaderEpoch: -1, endOffset: -1 } : endOffsetForEpoch(partition.log, asked.leaderEpoch);
+  const end =
+    partition === null ? { leaderEpoch: -1, endOffset: -1 } : endOffsetForEpoch(partition.log, asked.leaderEpoch);
   return { errorCode: 0, partition: asked.partition, leaderEpoch: end.leaderEpoch, endOffset: end.endOffset };
 }

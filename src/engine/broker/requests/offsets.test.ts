@@ -6,7 +6,18 @@ import {
   type ListOffsetsRequestListOffsetsPartition,
 } from '../../protocol/generated/list-offsets-request.ts';
 import { offsetForLeaderEpochRequest } from '../../protocol/generated/offset-for-leader-epoch-request.ts';
-import { followerFetch, makeFollower, makeLeader, newTestBroker, produce, request, responseTo, tellLeader, TOPIC, type TestBroker } from '../test-support.ts';
+import {
+  followerFetch,
+  makeFollower,
+  makeLeader,
+  newTestBroker,
+  produce,
+  request,
+  responseTo,
+  tellLeader,
+  TOPIC,
+  type TestBroker,
+} from '../test-support.ts';
 
 function listOffset(
   broker: TestBroker,
@@ -14,12 +25,20 @@ function listOffset(
   options: { replicaId?: number; fields?: Partial<ListOffsetsRequestListOffsetsPartition> } = {},
 ): { error: number; offset: number; epoch: number } {
   const partitions = [listOffsetsRequestListOffsetsPartition({ partitionIndex: 0, timestamp, ...options.fields })];
-  const id = request(broker, 'ListOffsets', listOffsetsRequest({ replicaId: options.replicaId ?? -1, topics: [{ name: TOPIC, partitions }] }));
+  const id = request(
+    broker,
+    'ListOffsets',
+    listOffsetsRequest({ replicaId: options.replicaId ?? -1, topics: [{ name: TOPIC, partitions }] }),
+  );
   const answered = responseTo(broker.effects, id, 'ListOffsets')?.topics[0]?.partitions[0];
   return { error: answered?.errorCode ?? -99, offset: answered?.offset ?? -99, epoch: answered?.leaderEpoch ?? -99 };
 }
 
-function endOfEpoch(broker: TestBroker, leaderEpoch: number, currentLeaderEpoch = -1): { error: number; epoch: number; end: number } {
+function endOfEpoch(
+  broker: TestBroker,
+  leaderEpoch: number,
+  currentLeaderEpoch = -1,
+): { error: number; epoch: number; end: number } {
   const topics = [{ topic: TOPIC, partitions: [{ partition: 0, currentLeaderEpoch, leaderEpoch }] }];
   const id = request(broker, 'OffsetForLeaderEpoch', offsetForLeaderEpochRequest({ replicaId: 2, topics }));
   const answered = responseTo(broker.effects, id, 'OffsetForLeaderEpoch')?.topics[0]?.partitions[0];

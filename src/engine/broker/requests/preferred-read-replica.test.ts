@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { errorCode } from '../../protocol/errors.ts';
 import { fetchRequest, fetchRequestFetchPartition } from '../../protocol/generated/fetch-request.ts';
 import type { FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
-import { updateMetadataRequest, updateMetadataRequestUpdateMetadataBroker } from '../../protocol/generated/update-metadata-request.ts';
+import {
+  updateMetadataRequest,
+  updateMetadataRequestUpdateMetadataBroker,
+} from '../../protocol/generated/update-metadata-request.ts';
 import { act, brokerOf, elect, newTestCluster, run } from '../test-cluster.ts';
 import {
   CONTROLLER_EPOCH,
@@ -21,7 +24,10 @@ import {
 const RACK_AWARE = { 'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector' };
 
 /** Leader 1 of [1, 2, 3] with one committed record; broker n is in rack `rn`, 3 in that of 2. */
-function leader(configs: Readonly<Record<string, string>> = RACK_AWARE, isr: readonly number[] = [1, 2, 3]): TestBroker {
+function leader(
+  configs: Readonly<Record<string, string>> = RACK_AWARE,
+  isr: readonly number[] = [1, 2, 3],
+): TestBroker {
   const broker = newTestBroker(1, configs, { rack: 'r1' });
   makeLeader(broker, [1, 2, 3], { isr });
   const racks: readonly (readonly [number, string])[] = [
@@ -30,16 +36,30 @@ function leader(configs: Readonly<Record<string, string>> = RACK_AWARE, isr: rea
     [3, 'r2'],
   ];
   const liveBrokers = racks.map(([id, rack]) =>
-    updateMetadataRequestUpdateMetadataBroker({ id, rack, endpoints: [{ port: 9092, host: `b${id}`, listener: 'PLAINTEXT', securityProtocol: 0 }] }),
+    updateMetadataRequestUpdateMetadataBroker({
+      id,
+      rack,
+      endpoints: [{ port: 9092, host: `b${id}`, listener: 'PLAINTEXT', securityProtocol: 0 }],
+    }),
   );
-  request(broker, 'UpdateMetadata', updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, liveBrokers }));
+  request(
+    broker,
+    'UpdateMetadata',
+    updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, liveBrokers }),
+  );
   produce(broker, 1);
   return broker;
 }
 
 function consume(broker: TestBroker, rackId: string, fetchOffset = 0): FetchResponsePartitionData | undefined {
   const partitions = [fetchRequestFetchPartition({ partition: 0, fetchOffset, partitionMaxBytes: 1_048_576 })];
-  const body = fetchRequest({ maxWaitMs: 500, minBytes: 1, maxBytes: 10_485_760, rackId, topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions }] });
+  const body = fetchRequest({
+    maxWaitMs: 500,
+    minBytes: 1,
+    maxBytes: 10_485_760,
+    rackId,
+    topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions }],
+  });
   const requestId = request(broker, 'Fetch', body, 'consumer');
   return responseTo(broker.effects, requestId, 'Fetch')?.responses[0]?.partitions[0];
 }
@@ -49,7 +69,12 @@ describe('which replica a consumer is sent to', () => {
     const broker = leader();
     followerFetch(broker, 2, 0, {}, 0);
     followerFetch(broker, 3, 1, {}, 0);
-    expect(consume(broker, 'r2')).toMatchObject({ preferredReadReplica: 3, errorCode: 0, records: [], highWatermark: 0 });
+    expect(consume(broker, 'r2')).toMatchObject({
+      preferredReadReplica: 3,
+      errorCode: 0,
+      records: [],
+      highWatermark: 0,
+    });
     followerFetch(broker, 2, 1, {}, 0);
     // Both are as far now, and were caught up at the same moment: the greater id.
     expect(consume(broker, 'r2')).toMatchObject({ preferredReadReplica: 3, highWatermark: 1 });
@@ -91,7 +116,12 @@ describe('reading from a follower', () => {
     let requestId = -1;
     act(cluster, 2, (broker) => {
       const partitions = [fetchRequestFetchPartition({ partition: 0, partitionMaxBytes: 1_048_576 })];
-      const body = fetchRequest({ maxWaitMs: 60_000, minBytes: 1, maxBytes: 1_000_000, topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions }] });
+      const body = fetchRequest({
+        maxWaitMs: 60_000,
+        minBytes: 1,
+        maxBytes: 1_000_000,
+        topics: [{ topic: TOPIC, topicId: TOPIC_ID, partitions }],
+      });
       requestId = request(broker, 'Fetch', body, 'consumer');
     });
     const follower = brokerOf(cluster, 2);

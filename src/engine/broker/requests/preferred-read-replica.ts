@@ -20,7 +20,12 @@ export function findPreferredReadReplica(
   if (role.kind !== 'leader' || rackId === '' || state.identity.rack === rackId) return NO_PREFERRED_REPLICA;
   let best: FollowerReplica | null = null;
   for (const follower of role.followers) {
-    if (!role.committedIsr.includes(follower.brokerId) || follower.logEndOffset < fetchOffset || follower.logStartOffset > fetchOffset) continue;
+    if (
+      !role.committedIsr.includes(follower.brokerId) ||
+      follower.logEndOffset < fetchOffset ||
+      follower.logStartOffset > fetchOffset
+    )
+      continue;
     if (findBroker(state.metadata, follower.brokerId)?.rack !== rackId) continue;
     if (best === null || compareProgress(state, follower, best) > 0) best = follower;
   }
@@ -29,5 +34,9 @@ export function findPreferredReadReplica(
 
 /** ReplicaView.comparator: by end, then by who was caught up later, then by id. */
 function compareProgress(state: BrokerState, a: FollowerReplica, b: FollowerReplica): number {
-  return a.logEndOffset - b.logEndOffset || lastCaughtUpMs(a, state.fetchSessions) - lastCaughtUpMs(b, state.fetchSessions) || a.brokerId - b.brokerId;
+  return (
+    a.logEndOffset - b.logEndOffset ||
+    lastCaughtUpMs(a, state.fetchSessions) - lastCaughtUpMs(b, state.fetchSessions) ||
+    a.brokerId - b.brokerId
+  );
 }

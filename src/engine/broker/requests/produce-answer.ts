@@ -20,7 +20,10 @@ export const NO_CURRENT_LEADER = produceResponseLeaderIdAndEpoch();
 const NO_OFFSET = -1;
 
 /** The answer for one partition: where the batch went, or why not. */
-export function produceResult(index: number, fields: Partial<ProduceResponsePartitionProduceResponse>): ProduceResponsePartitionProduceResponse {
+export function produceResult(
+  index: number,
+  fields: Partial<ProduceResponsePartitionProduceResponse>,
+): ProduceResponsePartitionProduceResponse {
   return {
     index,
     errorCode: fields.errorCode ?? 0,
@@ -34,7 +37,11 @@ export function produceResult(index: number, fields: Partial<ProduceResponsePart
 }
 
 /** Ends an append: the producer is answered, the coordinator finds a note. */
-export function finishProduce(state: BrokerState, { requester, acks, statuses }: ProduceAnswer, scope: BrokerScope): BrokerState {
+export function finishProduce(
+  state: BrokerState,
+  { requester, acks, statuses }: ProduceAnswer,
+  scope: BrokerScope,
+): BrokerState {
   if (requester.kind === 'coordinator') {
     if (requester.write === null) return state;
     const results = statuses.map(({ topic, partition, response }) => ({
@@ -67,13 +74,21 @@ function respondToProduce(state: BrokerState, answer: ClientAnswer, scope: Broke
     scope.effects.push({ type: failed.length > 0 ? 'closeRequest' : 'finish', requestId: answer.requestId });
     return;
   }
-  scope.effects.push({ type: 'respond', requestId: answer.requestId, api: 'Produce', body: produceBody(state, answer.statuses) });
+  scope.effects.push({
+    type: 'respond',
+    requestId: answer.requestId,
+    api: 'Produce',
+    body: produceBody(state, answer.statuses),
+  });
 }
 
 function traceRefusal(state: BrokerState, from: string, status: ProduceStatus, scope: BrokerScope): void {
   const { topic, partition } = status;
   const error = errorName(status.response.errorCode);
-  scope.effects.push({ type: 'trace', event: { type: 'RequestRefused', brokerId: state.identity.brokerId, topic, partition, api: 'Produce', error, from } });
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'RequestRefused', brokerId: state.identity.brokerId, topic, partition, api: 'Produce', error, from },
+  });
 }
 
 function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): ProduceResponse {
@@ -87,12 +102,21 @@ function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): Pr
     }
     topic.partitionResponses.push(withLeader(state, status, leaders));
   }
-  return { responses: responses satisfies ProduceResponseTopicProduceResponse[], throttleTimeMs: 0, nodeEndpoints: endpointsOf(state, leaders) };
+  return {
+    responses: responses satisfies ProduceResponseTopicProduceResponse[],
+    throttleTimeMs: 0,
+    nodeEndpoints: endpointsOf(state, leaders),
+  };
 }
 
 /** A producer that asked the wrong broker is told whom to ask (KIP-951). */
-function withLeader(state: BrokerState, status: ProduceStatus, leaders: number[]): ProduceResponsePartitionProduceResponse {
-  if (status.response.errorCode === 0 || errorName(status.response.errorCode) !== 'NOT_LEADER_OR_FOLLOWER') return status.response;
+function withLeader(
+  state: BrokerState,
+  status: ProduceStatus,
+  leaders: number[],
+): ProduceResponsePartitionProduceResponse {
+  if (status.response.errorCode === 0 || errorName(status.response.errorCode) !== 'NOT_LEADER_OR_FOLLOWER')
+    return status.response;
   const leader = currentLeader(state, status.topic, status.partition);
   leaders.push(leader.leaderId);
   return { ...status.response, currentLeader: leader };

@@ -25,7 +25,11 @@ describe('Produce', () => {
     makeLeader(leader, [1, 2]);
     produce(leader, 1, ['a', 'b']);
     const id = produce(leader, 1);
-    expect(responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0]).toMatchObject({ errorCode: 0, baseOffset: 2, logStartOffset: 0 });
+    expect(responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0]).toMatchObject({
+      errorCode: 0,
+      baseOffset: 2,
+      logStartOffset: 0,
+    });
   });
 
   test('[R3] acks=0 has no answer; an error closes the connection', () => {
@@ -47,7 +51,10 @@ describe('Produce', () => {
     const id = produce(leader, -1);
     expect(produceError(leader.effects, id)).toBeNull();
     followerFetch(leader, 2, 1);
-    expect(responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0]).toMatchObject({ errorCode: 0, baseOffset: 0 });
+    expect(responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0]).toMatchObject({
+      errorCode: 0,
+      baseOffset: 0,
+    });
   });
 
   test('[R3] acks=all of a leader alone in the ISR is answered at once', () => {
@@ -144,10 +151,19 @@ describe('Produce', () => {
     const id = request(
       leader,
       'Produce',
-      produceRequest({ acks: 1, timeoutMs: 1000, topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: [damaged] }] }] }),
+      produceRequest({
+        acks: 1,
+        timeoutMs: 1000,
+        topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: [damaged] }] }],
+      }),
     );
     const answer = responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0];
-    expect(answer).toMatchObject({ errorCode: errorCode('CORRUPT_MESSAGE'), errorMessage: null, recordErrors: [], logStartOffset: -1 });
+    expect(answer).toMatchObject({
+      errorCode: errorCode('CORRUPT_MESSAGE'),
+      errorMessage: null,
+      recordErrors: [],
+      logStartOffset: -1,
+    });
     expect(offsets(leader).leo).toBe(0);
   });
 });

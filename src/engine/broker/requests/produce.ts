@@ -1,9 +1,20 @@
 import { appendAsLeader, type AppendInfo } from '../../log/append.ts';
 import type { AppendError } from '../../log/log-validator.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
-import type { ProduceRequestPartitionProduceData, ProduceRequestTopicProduceData } from '../../protocol/generated/produce-request.ts';
+import type {
+  ProduceRequestPartitionProduceData,
+  ProduceRequestTopicProduceData,
+} from '../../protocol/generated/produce-request.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { getPartition, notHostedError, partitionKey, putPartition, replicationFacts, withDelayedProduce, type BrokerState } from '../broker-state.ts';
+import {
+  getPartition,
+  notHostedError,
+  partitionKey,
+  putPartition,
+  replicationFacts,
+  withDelayedProduce,
+  type BrokerState,
+} from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
 import { checkAcks, completeAllOperations, completeFetches } from '../purgatory/completion.ts';
@@ -26,9 +37,18 @@ interface Appended {
 }
 
 /** Produce (KafkaApis.handleProduceRequest). */
-export function onProduce(state: BrokerState, requestId: number, frame: RequestFrameOf<'Produce'>, scope: BrokerScope): BrokerState {
+export function onProduce(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'Produce'>,
+  scope: BrokerScope,
+): BrokerState {
   const { acks, timeoutMs, topicData } = frame.body;
-  return appendRecords(state, { requester: { kind: 'client', requestId, clientId: frame.clientId }, acks, timeoutMs, topicData }, scope);
+  return appendRecords(
+    state,
+    { requester: { kind: 'client', requestId, clientId: frame.clientId }, acks, timeoutMs, topicData },
+    scope,
+  );
 }
 
 /** Records for some partitions, and who wants to hear of them. */
@@ -70,7 +90,8 @@ export function appendRecords(state: BrokerState, records: RecordsToAppend, scop
     }
   }
   next = answerOrPark(next, records, statuses, scope);
-  for (const { key, highWatermarkMoved } of appended) next = highWatermarkMoved ? completeAllOperations(next, key, scope) : completeFetches(next, key, scope);
+  for (const { key, highWatermarkMoved } of appended)
+    next = highWatermarkMoved ? completeAllOperations(next, key, scope) : completeFetches(next, key, scope);
   return next;
 }
 
@@ -85,7 +106,14 @@ function answerOrPark(
   const { nowUs } = scope.context;
   const keys = statuses.filter((status) => status.acksPending).map((status) => status.key);
   const requestId = requester.kind === 'client' ? requester.requestId : freeOperationId(state);
-  const operation: DelayedProduce = { requestId, parkedUs: nowUs, expiresUs: expiryUs(nowUs, timeoutMs), keys, requester, partitions: statuses };
+  const operation: DelayedProduce = {
+    requestId,
+    parkedUs: nowUs,
+    expiresUs: expiryUs(nowUs, timeoutMs),
+    keys,
+    requester,
+    partitions: statuses,
+  };
   return withDelayedProduce(state, park(state.delayedProduce, operation, scope));
 }
 
@@ -117,11 +145,19 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
   if (error !== null || partition === null)
     return {
       state,
-      status: refusedStatus(produce, key, { error: error ?? 'NOT_LEADER_OR_FOLLOWER', logStartOffset: startAfter(error, partition) }),
+      status: refusedStatus(produce, key, {
+        error: error ?? 'NOT_LEADER_OR_FOLLOWER',
+        logStartOffset: startAfter(error, partition),
+      }),
       appended: null,
     };
   const origin = produce.requester.kind;
-  const result = appendAsLeader(partition.log, data.records ?? [], { leaderEpoch: partition.leaderEpoch, origin }, scope);
+  const result = appendAsLeader(
+    partition.log,
+    data.records ?? [],
+    { leaderEpoch: partition.leaderEpoch, origin },
+    scope,
+  );
   const written = withLog(partition, result.log);
   if (result.error !== null) {
     // A reason is given only beside the records that are to blame.
@@ -173,7 +209,10 @@ interface Refusal {
 }
 
 function refusedStatus(produce: PartitionProduce, key: string, refusal: Refusal): ProduceStatus {
-  const recordErrors = (refusal.recordErrors ?? []).map((each) => ({ batchIndex: each.batchIndex, batchIndexErrorMessage: each.message }));
+  const recordErrors = (refusal.recordErrors ?? []).map((each) => ({
+    batchIndex: each.batchIndex,
+    batchIndexErrorMessage: each.message,
+  }));
   const response = produceResult(produce.data.index, {
     errorCode: errorCode(refusal.error),
     logStartOffset: refusal.logStartOffset,
@@ -191,5 +230,12 @@ function appendedStatus(produce: PartitionProduce, key: string, info: AppendInfo
     logAppendTimeMs: info.logAppendTimeMs,
     logStartOffset: info.logStartOffset,
   });
-  return { key, topic: produce.topic, partition: produce.data.index, requiredOffset: info.lastOffset + 1, acksPending, response };
+  return {
+    key,
+    topic: produce.topic,
+    partition: produce.data.index,
+    requiredOffset: info.lastOffset + 1,
+    acksPending,
+    response,
+  };
 }

@@ -4,7 +4,17 @@ import { allocateProducerIdsResponse } from '../../protocol/generated/allocate-p
 import { apiVersionsResponse } from '../../protocol/generated/api-versions-response.ts';
 import { initProducerIdRequest } from '../../protocol/generated/init-producer-id-request.ts';
 import type { ResponseBodies } from '../../protocol/generated/apis.ts';
-import { acceptConnection, answer, connects, newTestBroker, request, responseTo, sentRequests, tellMetadata, type TestBroker } from '../test-support.ts';
+import {
+  acceptConnection,
+  answer,
+  connects,
+  newTestBroker,
+  request,
+  responseTo,
+  sentRequests,
+  tellMetadata,
+  type TestBroker,
+} from '../test-support.ts';
 
 function initProducerId(broker: TestBroker): ResponseBodies['InitProducerId'] {
   const id = request(broker, 'InitProducerId', initProducerIdRequest({ transactionalId: null }));
@@ -25,8 +35,18 @@ describe('producer ids', () => {
     if (versions === undefined) throw new Error('ApiVersions expected');
     const [allocate] = sentRequests(answer(broker, to, versions.frame, 'ApiVersions', apiVersionsResponse()));
     if (allocate === undefined) throw new Error('AllocateProducerIds expected');
-    expect(allocate.frame).toMatchObject({ api: 'AllocateProducerIds', clientId: '2', body: { brokerId: 2, brokerEpoch: 102 } });
-    answer(broker, to, allocate.frame, 'AllocateProducerIds', allocateProducerIdsResponse({ producerIdStart: 3000, producerIdLen: 1000 }));
+    expect(allocate.frame).toMatchObject({
+      api: 'AllocateProducerIds',
+      clientId: '2',
+      body: { brokerId: 2, brokerEpoch: 102 },
+    });
+    answer(
+      broker,
+      to,
+      allocate.frame,
+      'AllocateProducerIds',
+      allocateProducerIdsResponse({ producerIdStart: 3000, producerIdLen: 1000 }),
+    );
     expect([initProducerId(broker), initProducerId(broker)]).toMatchObject([
       { errorCode: 0, producerId: 3000, producerEpoch: 0 },
       { errorCode: 0, producerId: 3001, producerEpoch: 0 },

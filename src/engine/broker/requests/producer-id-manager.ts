@@ -7,7 +7,12 @@ import type { WireMessage } from '../../protocol/wire.ts';
 import type { BrokerConfig } from '../broker-config.ts';
 import type { BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
-import { newControllerChannel, onChannelInput, sendToController, type ControllerChannel } from '../controller-channel.ts';
+import {
+  newControllerChannel,
+  onChannelInput,
+  sendToController,
+  type ControllerChannel,
+} from '../controller-channel.ts';
 import { nodeOf } from '../metadata/metadata-cache.ts';
 import { PRODUCER_IDS } from '../owners.ts';
 
@@ -36,41 +41,73 @@ export function newProducerIdManager(config: BrokerConfig, brokerId: BrokerId): 
 }
 
 /** ProducerIdManager.generateProducerId: a fresh id, or null while there is no block at hand; then one is asked for. */
-export function generateProducerId(state: BrokerState, scope: BrokerScope): { readonly state: BrokerState; readonly producerId: number | null } {
+export function generateProducerId(
+  state: BrokerState,
+  scope: BrokerScope,
+): { readonly state: BrokerState; readonly producerId: number | null } {
   const { manager, producerId } = claimId(state.producerIds);
   const wantsMore = producerId === null || isPrefetchTarget(manager.current, producerId);
   const producerIds = wantsMore ? requestBlock(manager, state, scope) : manager;
   return { state: changed(copyBroker(state), { producerIds }), producerId };
 }
 
-function claimId(manager: ProducerIdManager): { readonly manager: ProducerIdManager; readonly producerId: number | null } {
+function claimId(manager: ProducerIdManager): {
+  readonly manager: ProducerIdManager;
+  readonly producerId: number | null;
+} {
   const { current, next } = manager;
   if (current !== null && current.claimed < current.size) {
-    return { manager: { ...manager, current: { ...current, claimed: current.claimed + 1 } }, producerId: current.firstId + current.claimed };
+    return {
+      manager: { ...manager, current: { ...current, claimed: current.claimed + 1 } },
+      producerId: current.firstId + current.claimed,
+    };
   }
   return next === null ? { manager, producerId: null } : claimId({ ...manager, current: next, next: null });
 }
 
 function isPrefetchTarget(block: ProducerIdBlock | null, producerId: number): boolean {
-  return block !== null && producerId === block.firstId + Math.floor((block.size * PREFETCH_NUMERATOR) / PREFETCH_DENOMINATOR);
+  return (
+    block !== null &&
+    producerId === block.firstId + Math.floor((block.size * PREFETCH_NUMERATOR) / PREFETCH_DENOMINATOR)
+  );
 }
 
 function requestBlock(manager: ProducerIdManager, state: BrokerState, scope: BrokerScope): ProducerIdManager {
-  if (manager.next !== null || manager.channel.request !== null || scope.context.nowMs < manager.retryAtMs) return manager;
+  if (manager.next !== null || manager.channel.request !== null || scope.context.nowMs < manager.retryAtMs)
+    return manager;
   const body = { brokerId: state.identity.brokerId, brokerEpoch: state.brokerEpoch };
   return {
     ...manager,
-    channel: sendToController(manager.channel, { api: 'AllocateProducerIds', body }, nodeOf(state.metadata, state.metadata.controllerId), scope),
+    channel: sendToController(
+      manager.channel,
+      { api: 'AllocateProducerIds', body },
+      nodeOf(state.metadata, state.metadata.controllerId),
+      scope,
+    ),
   };
 }
 
 /** Handles what is addressed to the manager's owner. */
-export function onProducerIdInput(state: BrokerState, input: SystemInput<WireMessage, never>, scope: BrokerScope): BrokerState {
-  const { channel, response } = onChannelInput(state.producerIds.channel, input, nodeOf(state.metadata, state.metadata.controllerId), scope);
+export function onProducerIdInput(
+  state: BrokerState,
+  input: SystemInput<WireMessage, never>,
+  scope: BrokerScope,
+): BrokerState {
+  const { channel, response } = onChannelInput(
+    state.producerIds.channel,
+    input,
+    nodeOf(state.metadata, state.metadata.controllerId),
+    scope,
+  );
   const manager: ProducerIdManager = { ...state.producerIds, channel };
-  if (response === null || response.api !== 'AllocateProducerIds') return changed(copyBroker(state), { producerIds: manager });
+  if (response === null || response.api !== 'AllocateProducerIds')
+    return changed(copyBroker(state), { producerIds: manager });
   const { body } = response;
   if (errorName(body.errorCode) !== 'NONE')
-    return changed(copyBroker(state), { producerIds: { ...manager, retryAtMs: scope.context.nowMs + RETRY_BACKOFF_MS } });
-  return changed(copyBroker(state), { producerIds: { ...manager, next: { firstId: body.producerIdStart, size: body.producerIdLen, claimed: 0 } } });
+    return changed(copyBroker(state), {
+      producerIds: { ...manager, retryAtMs: scope.context.nowMs + RETRY_BACKOFF_MS },
+    });
+  return changed(copyBroker(state), {
+    producerIds: { ...manager, next: { firstId: body.producerIdStart, size: body.producerIdLen, claimed: 0 } },
+  });
 }

@@ -8,7 +8,12 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { getPartition, notHostedError, type BrokerState } from '../broker-state.ts';
 import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
-import { isFromFollower, NO_FETCHED_EPOCH, type FetchIsolation, type FetchParams } from '../purgatory/delayed-operations.ts';
+import {
+  isFromFollower,
+  NO_FETCHED_EPOCH,
+  type FetchIsolation,
+  type FetchParams,
+} from '../purgatory/delayed-operations.ts';
 import { shouldLeaderThrottle } from '../quotas/throttling.ts';
 import { findPreferredReadReplica, NO_PREFERRED_REPLICA } from './preferred-read-replica.ts';
 import { checkAccess, findFollower, type Partition } from '../replication/partition.ts';
@@ -45,14 +50,22 @@ type FoundRecords = Pick<ReadData, 'batches' | 'sizeBytes' | 'path' | 'position'
 const NOTHING: FoundRecords = { batches: NO_RECORDS, sizeBytes: 0, path: '', position: 0 };
 
 /** ReplicaManager.readFromLog for one partition: checks in Kafka's order, then reads whole batches. Changes nothing. */
-export function readPartition(state: BrokerState, asked: FetchedPartition, params: FetchParams, limits: ReadLimits): PartitionRead {
+export function readPartition(
+  state: BrokerState,
+  asked: FetchedPartition,
+  params: FetchParams,
+  limits: ReadLimits,
+): PartitionRead {
   const { fetch } = asked;
   const partition = getPartition(state, asked.key);
   if (partition === null) return refusedRead(notHostedError(state, asked.topic, fetch.partition));
   const error = fetchError(partition, asked, params);
   if (error !== null) return refusedRead(error);
   const { log } = partition;
-  const preferred = findPreferredReadReplica(state, partition, { rackId: params.rackId, fetchOffset: fetch.fetchOffset });
+  const preferred = findPreferredReadReplica(state, partition, {
+    rackId: params.rackId,
+    fetchOffset: fetch.fetchOffset,
+  });
   if (preferred !== NO_PREFERRED_REPLICA) return readResult(log, { preferredReadReplica: preferred });
   if (fetch.lastFetchedEpoch !== NO_FETCHED_EPOCH) {
     const divergence = compareEpochs(log, fetch);
@@ -60,10 +73,19 @@ export function readPartition(state: BrokerState, asked: FetchedPartition, param
     if (divergence !== null) return readResult(log, { divergingEpoch: divergence });
   }
   const maxBytes = Math.min(fetch.partitionMaxBytes, limits.maxBytes);
-  const read = readLog(log, { startOffset: fetch.fetchOffset, maxBytes, upperBound: upperBound(log, params.isolation), minOneMessage: limits.minOneMessage });
+  const read = readLog(log, {
+    startOffset: fetch.fetchOffset,
+    maxBytes,
+    upperBound: upperBound(log, params.isolation),
+    minOneMessage: limits.minOneMessage,
+  });
   if (read.error !== null) return refusedRead(read.error);
-  if (read.sizeBytes > 0 && shouldLeaderThrottle(state, partition, params.replicaId, limits.nowMs)) return readResult(log, {});
-  return readResult(log, { read, abortedTransactions: params.isolation === 'txnCommitted' ? abortedTransactions(log, read, fetch.fetchOffset) : null });
+  if (read.sizeBytes > 0 && shouldLeaderThrottle(state, partition, params.replicaId, limits.nowMs))
+    return readResult(log, {});
+  return readResult(log, {
+    read,
+    abortedTransactions: params.isolation === 'txnCommitted' ? abortedTransactions(log, read, fetch.fetchOffset) : null,
+  });
 }
 
 /**
@@ -88,7 +110,8 @@ function fetchError(partition: Partition, asked: FetchedPartition, params: Fetch
   const { fetch } = asked;
   // The topic may have been deleted and made again.
   const logTopicId = partition.log.topicId;
-  if (logTopicId !== null && asked.topicId !== ZERO_UUID && asked.topicId !== logTopicId) return 'INCONSISTENT_TOPIC_ID';
+  if (logTopicId !== null && asked.topicId !== ZERO_UUID && asked.topicId !== logTopicId)
+    return 'INCONSISTENT_TOPIC_ID';
   const error = checkAccess(partition, { currentLeaderEpoch: fetch.currentLeaderEpoch, onlyLeader: params.onlyLeader });
   if (error !== null || !isFromFollower(params) || partition.role.kind !== 'leader') return error;
   if (findFollower(partition.role, params.replicaId) !== null) return null;
@@ -97,10 +120,18 @@ function fetchError(partition: Partition, asked: FetchedPartition, params: Fetch
 }
 
 /** Where the fetcher's log parts from this one: null if it does not, `unknown` if that cannot be told or its offset is below the start. */
-export function compareEpochs(log: LogState, fetch: { readonly lastFetchedEpoch: LeaderEpoch; readonly fetchOffset: Offset }): EpochEnd | 'unknown' | null {
+export function compareEpochs(
+  log: LogState,
+  fetch: { readonly lastFetchedEpoch: LeaderEpoch; readonly fetchOffset: Offset },
+): EpochEnd | 'unknown' | null {
   // The usual case, told without making an answer: the fetcher has the latest epoch and stands within the log.
   const { fetchOffset } = fetch;
-  if (fetch.lastFetchedEpoch >= 0 && fetch.lastFetchedEpoch === latestLeaderEpoch(log) && fetchOffset >= log.logStartOffset && fetchOffset <= log.logEndOffset)
+  if (
+    fetch.lastFetchedEpoch >= 0 &&
+    fetch.lastFetchedEpoch === latestLeaderEpoch(log) &&
+    fetchOffset >= log.logStartOffset &&
+    fetchOffset <= log.logEndOffset
+  )
     return null;
   const end = endOffsetForEpoch(log, fetch.lastFetchedEpoch);
   if (end.endOffset < 0 || end.leaderEpoch < 0 || fetch.fetchOffset < log.logStartOffset) return 'unknown';
@@ -126,7 +157,10 @@ interface Found {
   readonly abortedTransactions?: readonly AbortedTxn[] | null;
 }
 
-function readResult(log: LogState, { read = NOTHING, divergingEpoch, preferredReadReplica, abortedTransactions: aborted }: Found): PartitionRead {
+function readResult(
+  log: LogState,
+  { read = NOTHING, divergingEpoch, preferredReadReplica, abortedTransactions: aborted }: Found,
+): PartitionRead {
   const { sizeBytes } = read;
   return {
     error: null,
@@ -139,7 +173,8 @@ function readResult(log: LogState, { read = NOTHING, divergingEpoch, preferredRe
     sizeBytes,
     preferredReadReplica: preferredReadReplica ?? NO_PREFERRED_REPLICA,
     abortedTransactions: aborted ?? null,
-    fileRead: sizeBytes === 0 ? null : { type: 'read', path: read.path, position: read.position, sizeBytes, by: 'sendfile' },
+    fileRead:
+      sizeBytes === 0 ? null : { type: 'read', path: read.path, position: read.position, sizeBytes, by: 'sendfile' },
   };
 }
 

@@ -5,7 +5,12 @@ import type { BrokerScope } from '../contract.ts';
 import { createSession } from '../fetch-sessions/fetch-context.ts';
 import { copySession, type FetchedPartition, type FetchSession } from '../fetch-sessions/fetch-session.ts';
 import { findSession, putSession } from '../fetch-sessions/session-cache.ts';
-import { isFromFollower, type DelayedFetch, type FetchParams, type RefusedPartition } from '../purgatory/delayed-operations.ts';
+import {
+  isFromFollower,
+  type DelayedFetch,
+  type FetchParams,
+  type RefusedPartition,
+} from '../purgatory/delayed-operations.ts';
 import { hasQuota, isThrottled, recordTransfer } from '../quotas/throttling.ts';
 import { NO_PREFERRED_REPLICA } from './preferred-read-replica.ts';
 import {
@@ -29,13 +34,18 @@ export function respondToFetch(
   scope: BrokerScope,
 ): BrokerState {
   const { requestId, context, params } = fetch;
-  if (context.kind === 'incremental') return respondInSession(state, requestId, { session: context.session, refused: fetch.refused, reading }, scope);
+  if (context.kind === 'incremental')
+    return respondInSession(state, requestId, { session: context.session, refused: fetch.refused, reading }, scope);
   const answers = answeredPartitions(state, reading.found, fetch);
   let next = state;
   let sessionId = 0;
   if (context.kind === 'full') {
     const usesTopicIds = params.version >= FIRST_VERSION_WITH_TOPIC_IDS;
-    const wanted = { privileged: isFromFollower(params), usesTopicIds, partitions: answers.map(({ asked, data }) => toldOf(asked, data)) };
+    const wanted = {
+      privileged: isFromFollower(params),
+      usesTopicIds,
+      partitions: answers.map(({ asked, data }) => toldOf(asked, data)),
+    };
     ({ state: next, sessionId } = createSession(state, wanted, scope));
   }
   sendFiles(reading, scope);
@@ -44,13 +54,23 @@ export function respondToFetch(
 }
 
 /** What a follower is sent counts by the size of an answer with its throttled partitions alone (KafkaApis.sizeOfThrottledPartitions). */
-function countThrottled(state: BrokerState, answers: readonly AnsweredPartition[], params: FetchParams, scope: BrokerScope): BrokerState {
+function countThrottled(
+  state: BrokerState,
+  answers: readonly AnsweredPartition[],
+  params: FetchParams,
+  scope: BrokerScope,
+): BrokerState {
   if (!isFromFollower(params) || !hasQuota(state, 'leader')) return state;
   const throttled = answers.filter(({ asked }) => {
     const partition = getPartition(state, asked.key);
     return partition !== null && isThrottled(partition, 'leader', state.identity.brokerId);
   });
-  return recordTransfer(state, 'leader', LENGTH_PREFIX_BYTES + fetchResponseCodec.size(fetchResponseOf(state, 0, throttled), params.version), scope);
+  return recordTransfer(
+    state,
+    'leader',
+    LENGTH_PREFIX_BYTES + fetchResponseCodec.size(fetchResponseOf(state, 0, throttled), params.version),
+    scope,
+  );
 }
 
 interface SessionAnswer {
@@ -60,7 +80,12 @@ interface SessionAnswer {
 }
 
 /** Only partitions with news are told. The session may have been pushed out of the cache meanwhile; the fetcher learns that next time. */
-function respondInSession(state: BrokerState, requestId: number, answer: SessionAnswer, scope: BrokerScope): BrokerState {
+function respondInSession(
+  state: BrokerState,
+  requestId: number,
+  answer: SessionAnswer,
+  scope: BrokerScope,
+): BrokerState {
   const { session, refused, reading } = answer;
   const cached = findSession(state.fetchSessions, session.sessionId);
   if (cached !== null && cached.epoch !== session.epoch) {
@@ -70,7 +95,12 @@ function respondInSession(state: BrokerState, requestId: number, answer: Session
   }
   const news = answeredPartitions(state, reading.found.filter(isNews), { refused, params: reading.params });
   sendFiles(reading, scope);
-  scope.effects.push({ type: 'respond', requestId, api: 'Fetch', body: fetchResponseOf(state, session.sessionId, news) });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'Fetch',
+    body: fetchResponseOf(state, session.sessionId, news),
+  });
   const counted = countThrottled(state, news, reading.params, scope);
   if (cached === null || news.length === 0) return counted;
   const told = changed(copySession(session), { partitions: withNews(session.partitions, news, refused) });
@@ -92,7 +122,14 @@ function isNews({ asked, read }: FoundPartition): boolean {
 }
 
 function toldOf({ key, topic, topicId, fetch }: FetchedPartition, data: FetchResponsePartitionData): FetchedPartition {
-  return { key, topic, topicId, fetch, highWatermark: data.errorCode === 0 ? data.highWatermark : -1, logStartOffset: data.logStartOffset };
+  return {
+    key,
+    topic,
+    topicId,
+    fetch,
+    highWatermark: data.errorCode === 0 ? data.highWatermark : -1,
+    logStartOffset: data.logStartOffset,
+  };
 }
 
 /** Who got records stands at the end from now on. News come in the order of the session, but for those of refused partitions. */

@@ -1,4 +1,7 @@
-import { apiVersionsResponse, type ApiVersionsResponseApiVersion } from '../../protocol/generated/api-versions-response.ts';
+import {
+  apiVersionsResponse,
+  type ApiVersionsResponseApiVersion,
+} from '../../protocol/generated/api-versions-response.ts';
 import { API_KEYS, LATEST_VERSIONS, REQUEST_CODECS, type ApiName } from '../../protocol/generated/apis.ts';
 import { describeClusterResponse } from '../../protocol/generated/describe-cluster-response.ts';
 import type { BrokerState } from '../broker-state.ts';
@@ -48,14 +51,24 @@ const API_VERSIONS: readonly ApiVersionsResponseApiVersion[] = SERVED.slice()
 
 /** ApiVersions: every API that this broker answers, with its versions. */
 export function onApiVersions(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
-  scope.effects.push({ type: 'respond', requestId, api: 'ApiVersions', body: apiVersionsResponse({ apiKeys: API_VERSIONS }) });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'ApiVersions',
+    body: apiVersionsResponse({ apiKeys: API_VERSIONS }),
+  });
   return state;
 }
 
 /** DescribeCluster: brokers and controller as the metadata cache has them. */
 export function onDescribeCluster(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
   const { metadata, identity } = state;
-  const brokers = metadata.brokers.map((broker) => ({ brokerId: broker.brokerId, host: broker.host, port: broker.port, rack: broker.rack }));
+  const brokers = metadata.brokers.map((broker) => ({
+    brokerId: broker.brokerId,
+    host: broker.host,
+    port: broker.port,
+    rack: broker.rack,
+  }));
   scope.effects.push({
     type: 'respond',
     requestId,

@@ -13,7 +13,13 @@ import { findPartition } from '../metadata/metadata-cache.ts';
 import { ownedTransaction } from './coordinator-state.ts';
 import { storeTransaction } from './store-transaction.ts';
 import type { AddedPartitions } from './transaction-writes.ts';
-import { hasPartition, prepareAddPartitions, producerProblem, type TopicPartition, type Transaction } from './transaction.ts';
+import {
+  hasPartition,
+  prepareAddPartitions,
+  producerProblem,
+  type TopicPartition,
+  type Transaction,
+} from './transaction.ts';
 
 /** Brokers name many transactions at once, and only ask whether partitions belong to them. */
 const FIRST_VERSION_OF_BROKERS = 4;
@@ -26,24 +32,51 @@ type Results = readonly AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult[
  * AddPartitionsToTxn. Up to version 3 a producer begins its transaction, or extends it; the answer comes when that is committed. From version 4 on
  * leaders of partitions verify. `Simplified:` those requests are taken for verification only, as 3.9's brokers send no others.
  */
-export function onAddPartitionsToTxn(state: BrokerState, requestId: number, frame: RequestFrameOf<'AddPartitionsToTxn'>, scope: BrokerScope): BrokerState {
+export function onAddPartitionsToTxn(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'AddPartitionsToTxn'>,
+  scope: BrokerScope,
+): BrokerState {
   const { version, body } = frame;
   if (version >= FIRST_VERSION_OF_BROKERS) {
-    const resultsByTransaction = body.transactions.map((asked) => ({ transactionalId: asked.transactionalId, topicResults: verify(state, asked) }));
-    scope.effects.push({ type: 'respond', requestId, api: 'AddPartitionsToTxn', body: addPartitionsToTxnResponse({ resultsByTransaction }) });
+    const resultsByTransaction = body.transactions.map((asked) => ({
+      transactionalId: asked.transactionalId,
+      topicResults: verify(state, asked),
+    }));
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'AddPartitionsToTxn',
+      body: addPartitionsToTxnResponse({ resultsByTransaction }),
+    });
     return state;
   }
   const topics = body.v3AndBelowTopics;
-  const missing = partitionsOf(topics).filter(({ topic, partition }) => findPartition(state.metadata, topic, partition) === null);
+  const missing = partitionsOf(topics).filter(
+    ({ topic, partition }) => findPartition(state.metadata, topic, partition) === null,
+  );
   if (missing.length > 0) {
-    const isMissing = (part: TopicPartition): boolean => missing.some((each) => each.topic === part.topic && each.partition === part.partition);
-    const results = resultsOf(topics, (part) => (isMissing(part) ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'OPERATION_NOT_ATTEMPTED'));
-    scope.effects.push({ type: 'respond', requestId, api: 'AddPartitionsToTxn', body: addPartitionsToTxnResponse({ resultsByTopicV3AndBelow: results }) });
+    const isMissing = (part: TopicPartition): boolean =>
+      missing.some((each) => each.topic === part.topic && each.partition === part.partition);
+    const results = resultsOf(topics, (part) =>
+      isMissing(part) ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'OPERATION_NOT_ATTEMPTED',
+    );
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'AddPartitionsToTxn',
+      body: addPartitionsToTxnResponse({ resultsByTopicV3AndBelow: results }),
+    });
     return state;
   }
   const producer = { producerId: body.v3AndBelowProducerId, producerEpoch: body.v3AndBelowProducerEpoch };
   const added: AddedPartitions = { type: 'addPartitions', requestId, version, topics };
-  return addPartitions(state, { transactionalId: body.v3AndBelowTransactionalId, producer, partitions: partitionsOf(topics), added }, scope);
+  return addPartitions(
+    state,
+    { transactionalId: body.v3AndBelowTransactionalId, producer, partitions: partitionsOf(topics), added },
+    scope,
+  );
 }
 
 /** AddOffsetsToTxn: the group's partition of `__consumer_offsets` becomes part of the transaction. */
@@ -67,7 +100,11 @@ interface Addition {
 }
 
 /** TransactionCoordinator.handleAddPartitionsToTransaction. */
-function addPartitions(state: BrokerState, { transactionalId, producer, partitions, added }: Addition, scope: BrokerScope): BrokerState {
+function addPartitions(
+  state: BrokerState,
+  { transactionalId, producer, partitions, added }: Addition,
+  scope: BrokerScope,
+): BrokerState {
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
   const error = typeof owned === 'string' ? owned : whyNot(owned.transaction, producer, partitions);
   if (error !== null || typeof owned === 'string' || owned.transaction === null) {
@@ -79,19 +116,34 @@ function addPartitions(state: BrokerState, { transactionalId, producer, partitio
 }
 
 /** Null when they can be added. NONE: they are there already. */
-function whyNot(transaction: Transaction | null, producer: Addition['producer'], partitions: readonly TopicPartition[]): ErrorName | null {
+function whyNot(
+  transaction: Transaction | null,
+  producer: Addition['producer'],
+  partitions: readonly TopicPartition[],
+): ErrorName | null {
   if (transaction === null) return 'INVALID_PRODUCER_ID_MAPPING';
   const problem = producerProblem(transaction, producer);
   if (problem !== null) return problem;
-  if (transaction.pendingState !== null || transaction.state === 'PrepareCommit' || transaction.state === 'PrepareAbort') return 'CONCURRENT_TRANSACTIONS';
+  if (
+    transaction.pendingState !== null ||
+    transaction.state === 'PrepareCommit' ||
+    transaction.state === 'PrepareAbort'
+  )
+    return 'CONCURRENT_TRANSACTIONS';
   return transaction.state === 'Ongoing' && partitions.every((part) => hasPartition(transaction, part)) ? 'NONE' : null;
 }
 
 export function onPartitionsAdded(added: AddedPartitions, error: ErrorName, scope: BrokerScope): void {
   const { requestId, version, topics } = added;
-  const told = error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED ? 'INVALID_PRODUCER_EPOCH' : error;
+  const told =
+    error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED ? 'INVALID_PRODUCER_EPOCH' : error;
   if (topics === null) {
-    scope.effects.push({ type: 'respond', requestId, api: 'AddOffsetsToTxn', body: addOffsetsToTxnResponse({ errorCode: errorCode(told) }) });
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'AddOffsetsToTxn',
+      body: addOffsetsToTxnResponse({ errorCode: errorCode(told) }),
+    });
     return;
   }
   const body = addPartitionsToTxnResponse({ resultsByTopicV3AndBelow: resultsOf(topics, () => told) });
@@ -105,9 +157,12 @@ function verify(state: BrokerState, asked: AddPartitionsToTxnRequestAddPartition
   if (typeof owned === 'string') return resultsOf(topics, () => owned);
   const { transaction } = owned;
   const problem = transaction === null ? 'INVALID_PRODUCER_ID_MAPPING' : producerProblem(transaction, asked);
-  if (transaction === null || problem !== null) return resultsOf(topics, () => problem ?? 'INVALID_PRODUCER_ID_MAPPING');
+  if (transaction === null || problem !== null)
+    return resultsOf(topics, () => problem ?? 'INVALID_PRODUCER_ID_MAPPING');
   const isEnding = transaction.state === 'PrepareCommit' || transaction.state === 'PrepareAbort';
-  return resultsOf(topics, (part) => (isEnding ? 'CONCURRENT_TRANSACTIONS' : hasPartition(transaction, part) ? 'NONE' : 'TRANSACTION_ABORTABLE'));
+  return resultsOf(topics, (part) =>
+    isEnding ? 'CONCURRENT_TRANSACTIONS' : hasPartition(transaction, part) ? 'NONE' : 'TRANSACTION_ABORTABLE',
+  );
 }
 
 function partitionsOf(topics: Topics): readonly TopicPartition[] {
@@ -117,13 +172,20 @@ function partitionsOf(topics: Topics): readonly TopicPartition[] {
 function resultsOf(topics: Topics, errorOf: (part: TopicPartition) => ErrorName): Results {
   return topics.map(({ name, partitions }) => ({
     name,
-    resultsByPartition: partitions.map((partition) => ({ partitionIndex: partition, partitionErrorCode: errorCode(errorOf({ topic: name, partition })) })),
+    resultsByPartition: partitions.map((partition) => ({
+      partitionIndex: partition,
+      partitionErrorCode: errorCode(errorOf({ topic: name, partition })),
+    })),
   }));
 }
 
 /** The errors of a verification that was answered, by partition. */
 export function verifiedErrors(results: Results): readonly (TopicPartition & { readonly error: ErrorName })[] {
   return results.flatMap(({ name, resultsByPartition }) =>
-    resultsByPartition.map((part) => ({ topic: name, partition: part.partitionIndex, error: errorName(part.partitionErrorCode) })),
+    resultsByPartition.map((part) => ({
+      topic: name,
+      partition: part.partitionIndex,
+      error: errorName(part.partitionErrorCode),
+    })),
   );
 }

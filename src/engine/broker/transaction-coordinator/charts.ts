@@ -1,14 +1,29 @@
 import type { Chart } from '../../kernel/chart.ts';
 
 /** TransactionState of the coordinator. */
-export type TransactionState = 'Empty' | 'Ongoing' | 'PrepareCommit' | 'PrepareAbort' | 'CompleteCommit' | 'CompleteAbort' | 'Dead' | 'PrepareEpochFence';
+export type TransactionState =
+  | 'Empty'
+  | 'Ongoing'
+  | 'PrepareCommit'
+  | 'PrepareAbort'
+  | 'CompleteCommit'
+  | 'CompleteAbort'
+  | 'Dead'
+  | 'PrepareEpochFence';
 
 /** TransactionState's valid previous states, the other way round. Events are named after their target. */
 export const TRANSACTION_CHART: Chart<TransactionState> = {
   initial: 'Empty',
   states: {
     Empty: { on: { EMPTY: 'Empty', ONGOING: 'Ongoing', DEAD: 'Dead' } },
-    Ongoing: { on: { ONGOING: 'Ongoing', PREPARE_COMMIT: 'PrepareCommit', PREPARE_ABORT: 'PrepareAbort', PREPARE_EPOCH_FENCE: 'PrepareEpochFence' } },
+    Ongoing: {
+      on: {
+        ONGOING: 'Ongoing',
+        PREPARE_COMMIT: 'PrepareCommit',
+        PREPARE_ABORT: 'PrepareAbort',
+        PREPARE_EPOCH_FENCE: 'PrepareEpochFence',
+      },
+    },
     PrepareCommit: { on: { COMPLETE_COMMIT: 'CompleteCommit' } },
     PrepareAbort: { on: { COMPLETE_ABORT: 'CompleteAbort' } },
     CompleteCommit: { on: { EMPTY: 'Empty', ONGOING: 'Ongoing', DEAD: 'Dead' } },

@@ -34,8 +34,12 @@ export const NEW_TRANSACTION_COORDINATOR: TransactionCoordinator = {
   verificationNetwork: null,
 };
 
-export function withTransactions(state: BrokerState, change: (coordinator: Mutable<TransactionCoordinator>) => void): BrokerState {
-  const { transactions, checksScheduled, markers, markerRequests, verifications, verificationNetwork } = state.transactionCoordinator;
+export function withTransactions(
+  state: BrokerState,
+  change: (coordinator: Mutable<TransactionCoordinator>) => void,
+): BrokerState {
+  const { transactions, checksScheduled, markers, markerRequests, verifications, verificationNetwork } =
+    state.transactionCoordinator;
   const coordinator = { transactions, checksScheduled, markers, markerRequests, verifications, verificationNetwork };
   change(coordinator);
   const next = copyBroker(state);
@@ -44,11 +48,18 @@ export function withTransactions(state: BrokerState, change: (coordinator: Mutab
 }
 
 export function putTransaction(state: BrokerState, transaction: Transaction): BrokerState {
-  return withTransactions(state, (coordinator) => (coordinator.transactions = mapSet(coordinator.transactions, transaction.transactionalId, transaction)));
+  return withTransactions(
+    state,
+    (coordinator) =>
+      (coordinator.transactions = mapSet(coordinator.transactions, transaction.transactionalId, transaction)),
+  );
 }
 
 export function removeTransaction(state: BrokerState, transactionalId: string): BrokerState {
-  return withTransactions(state, (coordinator) => (coordinator.transactions = mapDelete(coordinator.transactions, transactionalId)));
+  return withTransactions(
+    state,
+    (coordinator) => (coordinator.transactions = mapDelete(coordinator.transactions, transactionalId)),
+  );
 }
 
 /** Where a transactional id is kept, and since which epoch this broker answers for it. */
@@ -64,8 +75,13 @@ export function ownedTransaction(state: BrokerState, transactionalId: string): O
   const partition = partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state);
   const error = coordinatorError(state, TRANSACTION_STATE_TOPIC, partition);
   if (error !== null) return error;
-  const coordinatorEpoch = coordinatorPartition(state, partitionKey(TRANSACTION_STATE_TOPIC, partition))?.coordinatorEpoch ?? -1;
-  return { partition, coordinatorEpoch, transaction: mapGet(state.transactionCoordinator.transactions, transactionalId) ?? null };
+  const coordinatorEpoch =
+    coordinatorPartition(state, partitionKey(TRANSACTION_STATE_TOPIC, partition))?.coordinatorEpoch ?? -1;
+  return {
+    partition,
+    coordinatorEpoch,
+    transaction: mapGet(state.transactionCoordinator.transactions, transactionalId) ?? null,
+  };
 }
 
 /** Tells of a state that is committed, or that markers are sent for. */

@@ -16,10 +16,19 @@ import { NO_EPOCH, prepareComplete, prepareEnd, type Transaction } from './trans
 const FIRST_VERSION_WITH_PRODUCER_FENCED = { EndTxn: 2, InitProducerId: 4 } as const;
 
 /** EndTxn (TransactionCoordinator.handleEndTransaction). The answer comes when the decision is committed; markers follow. */
-export function onEndTxn(state: BrokerState, requestId: number, { version, body }: RequestFrameOf<'EndTxn'>, scope: BrokerScope): BrokerState {
+export function onEndTxn(
+  state: BrokerState,
+  requestId: number,
+  { version, body }: RequestFrameOf<'EndTxn'>,
+  scope: BrokerScope,
+): BrokerState {
   const { transactionalId, producerId, producerEpoch, committed } = body;
   const reply = { to: 'EndTxn', requestId, version } as const;
-  return endTransaction(state, { transactionalId, producerId, producerEpoch, result: committed ? 'COMMIT' : 'ABORT', reply }, scope);
+  return endTransaction(
+    state,
+    { transactionalId, producerId, producerEpoch, result: committed ? 'COMMIT' : 'ABORT', reply },
+    scope,
+  );
 }
 
 export interface End {
@@ -39,17 +48,33 @@ export function endTransaction(state: BrokerState, end: End, scope: BrokerScope)
     return state;
   }
   const isEpochFence = owned.transaction.pendingState === 'PrepareEpochFence';
-  const fenced: Transaction = { ...owned.transaction, pendingState: null, producerEpoch: end.producerEpoch, lastProducerEpoch: NO_EPOCH };
-  const prepared = prepareEnd(isEpochFence ? fenced : owned.transaction, result === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort', scope.context.nowMs);
-  return storeTransaction(state, prepared, { coordinatorEpoch: owned.coordinatorEpoch, then: { type: 'end', result, isEpochFence, reply } }, scope);
+  const fenced: Transaction = {
+    ...owned.transaction,
+    pendingState: null,
+    producerEpoch: end.producerEpoch,
+    lastProducerEpoch: NO_EPOCH,
+  };
+  const prepared = prepareEnd(
+    isEpochFence ? fenced : owned.transaction,
+    result === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort',
+    scope.context.nowMs,
+  );
+  return storeTransaction(
+    state,
+    prepared,
+    { coordinatorEpoch: owned.coordinatorEpoch, then: { type: 'end', result, isEpochFence, reply } },
+    scope,
+  );
 }
 
 /** Null when the transaction can be ended now. NONE: it has been, in this way. */
 function whyNot(transaction: Transaction | null, end: End): ErrorName | null {
   if (transaction === null || transaction.producerId !== end.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
   const isStale = end.producerEpoch < transaction.producerEpoch;
-  if (isStale || (end.reply.to === 'EndTxn' && end.producerEpoch !== transaction.producerEpoch)) return 'PRODUCER_FENCED';
-  if (transaction.pendingState !== null && transaction.pendingState !== 'PrepareEpochFence') return 'CONCURRENT_TRANSACTIONS';
+  if (isStale || (end.reply.to === 'EndTxn' && end.producerEpoch !== transaction.producerEpoch))
+    return 'PRODUCER_FENCED';
+  if (transaction.pendingState !== null && transaction.pendingState !== 'PrepareEpochFence')
+    return 'CONCURRENT_TRANSACTIONS';
   switch (transaction.state) {
     case 'Ongoing':
       return null;
@@ -67,7 +92,13 @@ function whyNot(transaction: Transaction | null, end: End): ErrorName | null {
 }
 
 /** The decision is committed: the producer may go on, and each partition gets its marker. */
-export function onEndStored(state: BrokerState, write: TransitWrite, end: StoredEnd, error: ErrorName, scope: BrokerScope): BrokerState {
+export function onEndStored(
+  state: BrokerState,
+  write: TransitWrite,
+  end: StoredEnd,
+  error: ErrorName,
+  scope: BrokerScope,
+): BrokerState {
   const owned = ownedTransaction(state, write.transactionalId);
   if (error !== 'NONE') {
     replyTo(end.reply, error, scope);
@@ -76,11 +107,21 @@ export function onEndStored(state: BrokerState, write: TransitWrite, end: Stored
   assert(typeof owned !== 'string' && owned.transaction !== null, 'a transaction that was just stored');
   replyTo(end.reply, 'NONE', scope);
   const { transaction, transit } = prepareComplete(owned.transaction, scope.context.nowMs);
-  return sendMarkers(putTransaction(state, transaction), { transaction, transit, result: end.result, coordinatorEpoch: owned.coordinatorEpoch }, scope);
+  return sendMarkers(
+    putTransaction(state, transaction),
+    { transaction, transit, result: end.result, coordinatorEpoch: owned.coordinatorEpoch },
+    scope,
+  );
 }
 
-function noteFailedFence(state: BrokerState, { transaction, coordinatorEpoch }: Owned, write: TransitWrite): BrokerState {
-  return transaction === null || coordinatorEpoch !== write.coordinatorEpoch ? state : putTransaction(state, { ...transaction, hasFailedEpochFence: true });
+function noteFailedFence(
+  state: BrokerState,
+  { transaction, coordinatorEpoch }: Owned,
+  write: TransitWrite,
+): BrokerState {
+  return transaction === null || coordinatorEpoch !== write.coordinatorEpoch
+    ? state
+    : putTransaction(state, { ...transaction, hasFailedEpochFence: true });
 }
 
 function replyTo(reply: EndReply, error: ErrorName, scope: BrokerScope): void {
@@ -89,10 +130,19 @@ function replyTo(reply: EndReply, error: ErrorName, scope: BrokerScope): void {
   const isOld = version < FIRST_VERSION_WITH_PRODUCER_FENCED[reply.to];
   const told = error === 'PRODUCER_FENCED' && isOld ? 'INVALID_PRODUCER_EPOCH' : error;
   if (reply.to === 'EndTxn') {
-    scope.effects.push({ type: 'respond', requestId, api: 'EndTxn', body: endTxnResponse({ errorCode: errorCode(told) }) });
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'EndTxn',
+      body: endTxnResponse({ errorCode: errorCode(told) }),
+    });
     return;
   }
   // The open transaction is being aborted: who begins anew under the id has to ask again.
-  const body = initProducerIdResponse({ errorCode: errorCode(told === 'NONE' ? 'CONCURRENT_TRANSACTIONS' : told), producerId: -1, producerEpoch: -1 });
+  const body = initProducerIdResponse({
+    errorCode: errorCode(told === 'NONE' ? 'CONCURRENT_TRANSACTIONS' : told),
+    producerId: -1,
+    producerEpoch: -1,
+  });
   scope.effects.push({ type: 'respond', requestId, api: 'InitProducerId', body });
 }

@@ -24,9 +24,21 @@ export function startChecks(state: BrokerState, scope: BrokerScope): BrokerState
   return withTransactions(state, (coordinator) => (coordinator.checksScheduled = true));
 }
 
-function schedule({ config }: BrokerState, name: typeof ABORT_TIMED_OUT | typeof REMOVE_EXPIRED, scope: BrokerScope): void {
-  const waitMs = name === ABORT_TIMED_OUT ? config.transactions.abortTimedOutIntervalMs : config.transactions.removeExpiredIntervalMs;
-  scope.effects.push({ type: 'setTimer', owner: TRANSACTION_COORDINATOR, name, atUs: scope.context.nowUs + msToUs(waitMs) });
+function schedule(
+  { config }: BrokerState,
+  name: typeof ABORT_TIMED_OUT | typeof REMOVE_EXPIRED,
+  scope: BrokerScope,
+): void {
+  const waitMs =
+    name === ABORT_TIMED_OUT
+      ? config.transactions.abortTimedOutIntervalMs
+      : config.transactions.removeExpiredIntervalMs;
+  scope.effects.push({
+    type: 'setTimer',
+    owner: TRANSACTION_COORDINATOR,
+    name,
+    atUs: scope.context.nowUs + msToUs(waitMs),
+  });
 }
 
 export function onTransactionTimer(state: BrokerState, name: string, scope: BrokerScope): BrokerState {
@@ -43,7 +55,10 @@ function abortTimedOut(state: BrokerState, scope: BrokerScope): BrokerState {
     const { transactionalId, startMs, timeoutMs } = transaction;
     if (transaction.state !== 'Ongoing' || transaction.pendingState !== null || startMs + timeoutMs >= nowMs) continue;
     const { brokerId } = state.identity;
-    scope.effects.push({ type: 'trace', event: { type: 'TransactionTimedOut', brokerId, transactionalId, openMs: nowMs - startMs, timeoutMs } });
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'TransactionTimedOut', brokerId, transactionalId, openMs: nowMs - startMs, timeoutMs },
+    });
     const fence = prepareFence(transaction);
     const { producerId, producerEpoch } = fence.transit;
     const end = { transactionalId, producerId, producerEpoch, result: 'ABORT', reply: { to: 'nobody' } } as const;
@@ -57,9 +72,16 @@ function removeExpired(state: BrokerState, scope: BrokerScope): BrokerState {
   const oldestMs = scope.context.nowMs - state.config.transactions.expirationMs;
   const byPartition = new Map<PartitionId, Transaction[]>();
   for (const transaction of mapValues(state.transactionCoordinator.transactions)) {
-    const mayExpire = transaction.state === 'Empty' || transaction.state === 'CompleteCommit' || transaction.state === 'CompleteAbort';
+    const mayExpire =
+      transaction.state === 'Empty' || transaction.state === 'CompleteCommit' || transaction.state === 'CompleteAbort';
     const owned = ownedTransaction(state, transaction.transactionalId);
-    if (!mayExpire || transaction.pendingState !== null || transaction.lastUpdateMs > oldestMs || typeof owned === 'string') continue;
+    if (
+      !mayExpire ||
+      transaction.pendingState !== null ||
+      transaction.lastUpdateMs > oldestMs ||
+      typeof owned === 'string'
+    )
+      continue;
     byPartition.set(owned.partition, [...(byPartition.get(owned.partition) ?? []), transaction]);
   }
   let next = state;
@@ -67,27 +89,47 @@ function removeExpired(state: BrokerState, scope: BrokerScope): BrokerState {
   return next;
 }
 
-function writeTombstones(state: BrokerState, partition: PartitionId, expired: readonly Transaction[], scope: BrokerScope): BrokerState {
+function writeTombstones(
+  state: BrokerState,
+  partition: PartitionId,
+  expired: readonly Transaction[],
+  scope: BrokerScope,
+): BrokerState {
   let next = state;
   for (const transaction of expired) next = putTransaction(next, prepareDead(transaction).transaction);
   const records = expired.map(({ transactionalId }) => transactionTombstone(transactionalId, scope.context.nowMs));
   const batch = buildBatch(records, {}, (sizeBytes) => scope.context.allocate(sizeBytes));
   const ids = expired.map(({ transactionalId, producerEpoch }) => ({ transactionalId, producerEpoch }));
   const owned = ownedTransaction(next, ids[0]?.transactionalId ?? '');
-  const write: TransactionWrite = { type: 'expired', coordinatorEpoch: typeof owned === 'string' ? -1 : owned.coordinatorEpoch, ids };
+  const write: TransactionWrite = {
+    type: 'expired',
+    coordinatorEpoch: typeof owned === 'string' ? -1 : owned.coordinatorEpoch,
+    ids,
+  };
   const entries = [{ topic: TRANSACTION_STATE_TOPIC, partition, batch }];
-  return appendAsCoordinator(next, { entries, timeoutMs: state.config.requestTimeoutMs, write: { coordinator: 'transaction', write } }, scope);
+  return appendAsCoordinator(
+    next,
+    { entries, timeoutMs: state.config.requestTimeoutMs, write: { coordinator: 'transaction', write } },
+    scope,
+  );
 }
 
 /** The tombstones are committed: the ids are forgotten. Otherwise they expire the next time. */
-export function onExpiredWritten(state: BrokerState, write: Extract<TransactionWrite, { type: 'expired' }>, { error }: CoordinatorAppendResult): BrokerState {
+export function onExpiredWritten(
+  state: BrokerState,
+  write: Extract<TransactionWrite, { type: 'expired' }>,
+  { error }: CoordinatorAppendResult,
+): BrokerState {
   let next = state;
   for (const { transactionalId, producerEpoch } of write.ids) {
     const transaction = mapGet(next.transactionCoordinator.transactions, transactionalId);
     const owned = ownedTransaction(next, transactionalId);
     if (transaction?.pendingState !== 'Dead' || typeof owned === 'string') continue;
     const isSame = owned.coordinatorEpoch === write.coordinatorEpoch && transaction.producerEpoch === producerEpoch;
-    next = error === 'NONE' && isSame ? removeTransaction(next, transactionalId) : putTransaction(next, { ...transaction, pendingState: null });
+    next =
+      error === 'NONE' && isSame
+        ? removeTransaction(next, transactionalId)
+        : putTransaction(next, { ...transaction, pendingState: null });
   }
   return next;
 }

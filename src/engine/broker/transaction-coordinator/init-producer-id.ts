@@ -1,5 +1,8 @@
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
-import { initProducerIdResponse, type InitProducerIdResponse } from '../../protocol/generated/init-producer-id-response.ts';
+import {
+  initProducerIdResponse,
+  type InitProducerIdResponse,
+} from '../../protocol/generated/init-producer-id-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
@@ -26,9 +29,15 @@ const FIRST_VERSION_WITH_PRODUCER_FENCED = 4;
  * InitProducerId (KafkaApis.handleInitProducerIdRequest, TransactionCoordinator.handleInitProducerId). Without a transactional id: a fresh id with epoch 0. With one:
  * the next epoch, which fences whoever had the one before; an open transaction of theirs is aborted first, and the producer asks again.
  */
-export function onInitProducerId(state: BrokerState, requestId: number, frame: RequestFrameOf<'InitProducerId'>, scope: BrokerScope): BrokerState {
+export function onInitProducerId(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'InitProducerId'>,
+  scope: BrokerScope,
+): BrokerState {
   const { version, body } = frame;
-  const respond = (answer: InitProducerIdResponse): void => void scope.effects.push({ type: 'respond', requestId, api: 'InitProducerId', body: answer });
+  const respond = (answer: InitProducerIdResponse): void =>
+    void scope.effects.push({ type: 'respond', requestId, api: 'InitProducerId', body: answer });
   if ((body.producerId === NO_ID) !== (body.producerEpoch === NO_EPOCH)) {
     respond(refusal('INVALID_REQUEST', version));
     return state;
@@ -50,19 +59,31 @@ export function onInitProducerId(state: BrokerState, requestId: number, frame: R
   const { owned, prepared } = begun;
   const { transactionalId } = prepared.transaction;
   if (prepared.transit.state !== 'PrepareEpochFence')
-    return storeTransaction(begun.state, prepared, { coordinatorEpoch: owned.coordinatorEpoch, then: { type: 'initProducerId', requestId, version } }, scope);
+    return storeTransaction(
+      begun.state,
+      prepared,
+      { coordinatorEpoch: owned.coordinatorEpoch, then: { type: 'initProducerId', requestId, version } },
+      scope,
+    );
   const { producerId, producerEpoch } = prepared.transit;
   const reply = { to: 'InitProducerId', requestId, version } as const;
-  return endTransaction(putTransaction(begun.state, prepared.transaction), { transactionalId, producerId, producerEpoch, result: 'ABORT', reply }, scope);
+  return endTransaction(
+    putTransaction(begun.state, prepared.transaction),
+    { transactionalId, producerId, producerEpoch, result: 'ABORT', reply },
+    scope,
+  );
 }
 
-type Begun = { readonly state: BrokerState } & ({ readonly error: ErrorName } | { readonly owned: Owned; readonly prepared: Prepared });
+type Begun = { readonly state: BrokerState } & (
+  { readonly error: ErrorName } | { readonly owned: Owned; readonly prepared: Prepared }
+);
 type Asked = Pick<RequestFrameOf<'InitProducerId'>['body'], 'producerId' | 'producerEpoch' | 'transactionTimeoutMs'>;
 
 function prepareInit(state: BrokerState, transactionalId: string, asked: Asked, scope: BrokerScope): Begun {
   const timeoutMs = asked.transactionTimeoutMs;
   if (transactionalId === '') return { state, error: 'INVALID_REQUEST' };
-  if (timeoutMs <= 0 || timeoutMs > state.config.transactions.maxTimeoutMs) return { state, error: 'INVALID_TRANSACTION_TIMEOUT' };
+  if (timeoutMs <= 0 || timeoutMs > state.config.transactions.maxTimeoutMs)
+    return { state, error: 'INVALID_TRANSACTION_TIMEOUT' };
   const owned = ownedTransaction(state, transactionalId);
   if (typeof owned === 'string') return { state, error: owned };
   const { nowMs } = scope.context;
@@ -71,14 +92,22 @@ function prepareInit(state: BrokerState, transactionalId: string, asked: Asked, 
   if (owned.transaction === null) {
     const generated = generateProducerId(state, scope);
     if (generated.producerId === null) return { state: generated.state, error: 'COORDINATOR_LOAD_IN_PROGRESS' };
-    return begin(generated.state, owned, prepareNextEpoch(newTransaction(transactionalId, generated.producerId, { timeoutMs, nowMs }), how));
+    return begin(
+      generated.state,
+      owned,
+      prepareNextEpoch(newTransaction(transactionalId, generated.producerId, { timeoutMs, nowMs }), how),
+    );
   }
   const { transaction } = owned;
   if (transaction.pendingState !== null) return { state, error: 'CONCURRENT_TRANSACTIONS' };
   if (expectedEpoch !== null && !isKnownProducer(transaction, asked)) return { state, error: 'PRODUCER_FENCED' };
-  if (transaction.state === 'PrepareCommit' || transaction.state === 'PrepareAbort') return { state, error: 'CONCURRENT_TRANSACTIONS' };
+  if (transaction.state === 'PrepareCommit' || transaction.state === 'PrepareAbort')
+    return { state, error: 'CONCURRENT_TRANSACTIONS' };
   if (transaction.state === 'Ongoing') return begin(state, owned, prepareFence(transaction));
-  if (!isEpochExhausted(transaction.producerEpoch) || (expectedEpoch !== null && expectedEpoch !== transaction.producerEpoch))
+  if (
+    !isEpochExhausted(transaction.producerEpoch) ||
+    (expectedEpoch !== null && expectedEpoch !== transaction.producerEpoch)
+  )
     return begin(state, owned, prepareNextEpoch(transaction, how));
   const generated = generateProducerId(state, scope);
   if (generated.producerId === null) return { state: generated.state, error: 'COORDINATOR_LOAD_IN_PROGRESS' };
@@ -98,13 +127,19 @@ function isKnownProducer(transaction: Transaction, asked: Asked): boolean {
   );
 }
 
-export function onIdStored(write: TransitWrite, asked: { readonly requestId: number; readonly version: number }, error: ErrorName, scope: BrokerScope): void {
+export function onIdStored(
+  write: TransitWrite,
+  asked: { readonly requestId: number; readonly version: number },
+  error: ErrorName,
+  scope: BrokerScope,
+): void {
   const { producerId, producerEpoch } = write.transit;
   const body = error === 'NONE' ? initProducerIdResponse({ producerId, producerEpoch }) : refusal(error, asked.version);
   scope.effects.push({ type: 'respond', requestId: asked.requestId, api: 'InitProducerId', body });
 }
 
 function refusal(error: ErrorName, version: number): InitProducerIdResponse {
-  const told = error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED ? 'INVALID_PRODUCER_EPOCH' : error;
+  const told =
+    error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED ? 'INVALID_PRODUCER_EPOCH' : error;
   return initProducerIdResponse({ errorCode: errorCode(told), producerId: NO_ID, producerEpoch: NO_EPOCH });
 }

@@ -1,7 +1,21 @@
-import { emptyMap, mapDelete, mapEntries, mapGet, mapSet, mapValues, type PersistentMap } from '../../kernel/persistent-map.ts';
+import {
+  emptyMap,
+  mapDelete,
+  mapEntries,
+  mapGet,
+  mapSet,
+  mapValues,
+  type PersistentMap,
+} from '../../kernel/persistent-map.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import { msToUs, type BrokerId, type LeaderEpoch, type PartitionId } from '../../kernel/units.ts';
-import { newNetworkClient, onNetworkInput, queueRequest, type NetworkClientState, type NetworkResult } from '../../network-client/network-client.ts';
+import {
+  newNetworkClient,
+  onNetworkInput,
+  queueRequest,
+  type NetworkClientState,
+  type NetworkResult,
+} from '../../network-client/network-client.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
@@ -66,7 +80,12 @@ const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 /** TransactionMarkerChannelManager.addTxnMarkersToSend. `transaction` has its last state pending, and its partitions still. */
 export function sendMarkers(
   state: BrokerState,
-  decided: { readonly transaction: Transaction; readonly transit: Transit; readonly result: EndTxnResult; readonly coordinatorEpoch: LeaderEpoch },
+  decided: {
+    readonly transaction: Transaction;
+    readonly transit: Transit;
+    readonly result: EndTxnResult;
+    readonly coordinatorEpoch: LeaderEpoch;
+  },
   scope: BrokerScope,
 ): BrokerState {
   const { transaction, transit, result, coordinatorEpoch } = decided;
@@ -75,9 +94,20 @@ export function sendMarkers(
   if (typeof owned === 'string') return state;
   const pending = withTransactions(state, (coordinator) => {
     const completion = { transactionalId, coordinatorEpoch, transit };
-    coordinator.markers = { ...coordinator.markers, pending: mapSet(coordinator.markers.pending, transactionalId, completion) };
+    coordinator.markers = {
+      ...coordinator.markers,
+      pending: mapSet(coordinator.markers.pending, transactionalId, completion),
+    };
   });
-  const marker: Marker = { transactionalId, partition: owned.partition, coordinatorEpoch, producerId, producerEpoch, result, partitions };
+  const marker: Marker = {
+    transactionalId,
+    partition: owned.partition,
+    coordinatorEpoch,
+    producerId,
+    producerEpoch,
+    result,
+    partitions,
+  };
   return maybeComplete(flush(enqueue(pending, marker, scope), scope), transactionalId, scope);
 }
 
@@ -101,7 +131,12 @@ function enqueue(state: BrokerState, marker: Marker, scope: BrokerScope): Broker
   }
   for (const [leader, partitions] of byLeader) next = addToQueue(next, leader, { ...marker, partitions });
   if (byLeader.has(NO_LEADER))
-    scope.effects.push({ type: 'setTimer', owner: TRANSACTION_MARKERS, name: LOOK_AGAIN, atUs: scope.context.nowUs + msToUs(LOOK_AGAIN_MS) });
+    scope.effects.push({
+      type: 'setTimer',
+      owner: TRANSACTION_MARKERS,
+      name: LOOK_AGAIN,
+      atUs: scope.context.nowUs + msToUs(LOOK_AGAIN_MS),
+    });
   return next;
 }
 
@@ -118,14 +153,19 @@ function putQueue(state: BrokerState, brokerId: BrokerId, queue: MarkerQueue): B
   return withTransactions(state, (coordinator) => {
     const { queues } = coordinator.markers;
     const isEmpty = queue.waiting.length === 0 && queue.sent.length === 0;
-    coordinator.markers = { ...coordinator.markers, queues: isEmpty ? mapDelete(queues, String(brokerId)) : mapSet(queues, String(brokerId), queue) };
+    coordinator.markers = {
+      ...coordinator.markers,
+      queues: isEmpty ? mapDelete(queues, String(brokerId)) : mapSet(queues, String(brokerId), queue),
+    };
   });
 }
 
 function withoutPartition(state: BrokerState, transactionalId: string, done: TopicPartition): BrokerState {
   const transaction = mapGet(state.transactionCoordinator.transactions, transactionalId);
   if (transaction === undefined || !hasPartition(transaction, done)) return state;
-  const partitions = transaction.partitions.filter((each) => each.topic !== done.topic || each.partition !== done.partition);
+  const partitions = transaction.partitions.filter(
+    (each) => each.topic !== done.topic || each.partition !== done.partition,
+  );
   return putTransaction(state, { ...transaction, partitions });
 }
 
@@ -168,16 +208,26 @@ function newMarkerNetwork({ config, identity }: BrokerState): NetworkClientState
 
 function writableMarker(marker: Marker): WriteTxnMarkersRequestWritableTxnMarker {
   const { producerId, producerEpoch, result, coordinatorEpoch, partitions } = marker;
-  const topics = byTopic(partitions).map(({ topic, partitionIds }) => ({ name: topic, partitionIndexes: partitionIds }));
+  const topics = byTopic(partitions).map(({ topic, partitionIds }) => ({
+    name: topic,
+    partitionIndexes: partitionIds,
+  }));
   return { producerId, producerEpoch, transactionResult: result === 'COMMIT', topics, coordinatorEpoch };
 }
 
 /** Handles what is addressed to the sender of markers. */
-export function onMarkerInput(state: BrokerState, input: SystemInput<WireMessage, never>, scope: BrokerScope): BrokerState {
+export function onMarkerInput(
+  state: BrokerState,
+  input: SystemInput<WireMessage, never>,
+  scope: BrokerScope,
+): BrokerState {
   if (input.type === 'timer' && input.name === LOOK_AGAIN) return lookForLeaders(state, scope);
-  if (input.type === 'timer' && input.name.startsWith(APPEND_AGAIN)) return maybeComplete(state, input.name.slice(APPEND_AGAIN.length), scope);
+  if (input.type === 'timer' && input.name.startsWith(APPEND_AGAIN))
+    return maybeComplete(state, input.name.slice(APPEND_AGAIN.length), scope);
   const { network } = state.transactionCoordinator.markers;
-  return network === null ? state : flush(takeNetwork(state, onNetworkInput(network, input, networkScope(scope)), scope), scope);
+  return network === null
+    ? state
+    : flush(takeNetwork(state, onNetworkInput(network, input, networkScope(scope)), scope), scope);
 }
 
 function lookForLeaders(state: BrokerState, scope: BrokerScope): BrokerState {
@@ -188,15 +238,22 @@ function lookForLeaders(state: BrokerState, scope: BrokerScope): BrokerState {
 }
 
 function takeNetwork(state: BrokerState, result: NetworkResult, scope: BrokerScope): BrokerState {
-  let next = withTransactions(state, (coordinator) => (coordinator.markers = { ...coordinator.markers, network: result.client }));
+  let next = withTransactions(
+    state,
+    (coordinator) => (coordinator.markers = { ...coordinator.markers, network: result.client }),
+  );
   for (const event of result.events) {
-    if (event.type === 'response' && event.frame.api === 'WriteTxnMarkers') next = onMarkersWritten(next, event.nodeId, event.frame.body, scope);
+    if (event.type === 'response' && event.frame.api === 'WriteTxnMarkers')
+      next = onMarkersWritten(next, event.nodeId, event.frame.body, scope);
     else if (event.type === 'failed') next = onMarkersLost(next, event.nodeId, scope);
   }
   return next;
 }
 
-function takeSent(state: BrokerState, brokerId: BrokerId): { readonly state: BrokerState; readonly sent: readonly Marker[] } {
+function takeSent(
+  state: BrokerState,
+  brokerId: BrokerId,
+): { readonly state: BrokerState; readonly sent: readonly Marker[] } {
   const { waiting, sent } = queueOf(state, brokerId);
   return { state: putQueue(state, brokerId, { waiting, sent: [] }), sent };
 }
@@ -211,7 +268,8 @@ function isCurrent(state: BrokerState, marker: Marker): boolean {
 function onMarkersLost(state: BrokerState, brokerId: BrokerId, scope: BrokerScope): BrokerState {
   const { state: taken, sent } = takeSent(state, brokerId);
   let next = taken;
-  for (const marker of sent) if (isCurrent(next, marker)) next = maybeComplete(enqueue(next, marker, scope), marker.transactionalId, scope);
+  for (const marker of sent)
+    if (isCurrent(next, marker)) next = maybeComplete(enqueue(next, marker, scope), marker.transactionalId, scope);
   return next;
 }
 
@@ -219,11 +277,17 @@ function onMarkersLost(state: BrokerState, brokerId: BrokerId, scope: BrokerScop
 const GIVES_UP: readonly ErrorName[] = ['INVALID_PRODUCER_EPOCH', 'TRANSACTION_COORDINATOR_FENCED'];
 
 /** TransactionMarkerRequestCompletionHandler. */
-function onMarkersWritten(state: BrokerState, brokerId: BrokerId, response: WriteTxnMarkersResponse, scope: BrokerScope): BrokerState {
+function onMarkersWritten(
+  state: BrokerState,
+  brokerId: BrokerId,
+  response: WriteTxnMarkersResponse,
+  scope: BrokerScope,
+): BrokerState {
   const errors = new Map<string, ErrorName>();
   for (const { producerId, topics } of response.markers)
     for (const { name, partitions } of topics)
-      for (const part of partitions) errors.set(`${producerId} ${partitionKey(name, part.partitionIndex)}`, errorName(part.errorCode));
+      for (const part of partitions)
+        errors.set(`${producerId} ${partitionKey(name, part.partitionIndex)}`, errorName(part.errorCode));
   const { state: taken, sent } = takeSent(state, brokerId);
   let next = taken;
   for (const marker of sent) {
@@ -234,7 +298,8 @@ function onMarkersWritten(state: BrokerState, brokerId: BrokerId, response: Writ
       next = forgetCompletion(next, marker.transactionalId);
       continue;
     }
-    for (const part of marker.partitions) if (errorOf(part) === 'NONE') next = withoutPartition(next, marker.transactionalId, part);
+    for (const part of marker.partitions)
+      if (errorOf(part) === 'NONE') next = withoutPartition(next, marker.transactionalId, part);
     const again = marker.partitions.filter((part) => errorOf(part) !== 'NONE');
     if (again.length > 0) next = enqueue(next, { ...marker, partitions: again }, scope);
     next = maybeComplete(next, marker.transactionalId, scope);
@@ -252,23 +317,42 @@ function forgetCompletion(state: BrokerState, transactionalId: string): BrokerSt
 function maybeComplete(state: BrokerState, transactionalId: string, scope: BrokerScope): BrokerState {
   const completion = mapGet(state.transactionCoordinator.markers.pending, transactionalId);
   const owned = ownedTransaction(state, transactionalId);
-  if (completion === undefined || typeof owned === 'string' || owned.transaction === null || owned.transaction.partitions.length > 0) return state;
+  if (
+    completion === undefined ||
+    typeof owned === 'string' ||
+    owned.transaction === null ||
+    owned.transaction.partitions.length > 0
+  )
+    return state;
   const forgotten = forgetCompletion(state, transactionalId);
   if (owned.coordinatorEpoch !== completion.coordinatorEpoch) return forgotten;
   return storeCompletion(forgotten, owned.transaction, completion, scope);
 }
 
-function storeCompletion(state: BrokerState, transaction: Transaction, { coordinatorEpoch, transit }: PendingCompletion, scope: BrokerScope): BrokerState {
+function storeCompletion(
+  state: BrokerState,
+  transaction: Transaction,
+  { coordinatorEpoch, transit }: PendingCompletion,
+  scope: BrokerScope,
+): BrokerState {
   return storeTransaction(state, { transaction, transit }, { coordinatorEpoch, then: { type: 'complete' } }, scope);
 }
 
 /** Where the log cannot take it now, it is written again until it can; all others wait for this transaction to be complete. */
-export function onCompletionStored(state: BrokerState, write: TransitWrite, error: ErrorName, scope: BrokerScope): BrokerState {
+export function onCompletionStored(
+  state: BrokerState,
+  write: TransitWrite,
+  error: ErrorName,
+  scope: BrokerScope,
+): BrokerState {
   if (error !== 'COORDINATOR_NOT_AVAILABLE') return state;
   const { transactionalId, coordinatorEpoch, transit } = write;
   const retried = withTransactions(state, (coordinator) => {
     const completion = { transactionalId, coordinatorEpoch, transit };
-    coordinator.markers = { ...coordinator.markers, pending: mapSet(coordinator.markers.pending, transactionalId, completion) };
+    coordinator.markers = {
+      ...coordinator.markers,
+      pending: mapSet(coordinator.markers.pending, transactionalId, completion),
+    };
   });
   scope.effects.push({
     type: 'setTimer',
@@ -283,12 +367,17 @@ export function onCompletionStored(state: BrokerState, write: TransitWrite, erro
 export function removeMarkers(state: BrokerState, partition: PartitionId): BrokerState {
   return withTransactions(state, (coordinator) => {
     const { markers } = coordinator;
-    const gone = mapValues(markers.queues).flatMap((queue) => queue.waiting.filter((marker) => marker.partition === partition));
+    const gone = mapValues(markers.queues).flatMap((queue) =>
+      queue.waiting.filter((marker) => marker.partition === partition),
+    );
     let { pending } = markers;
     for (const marker of gone) pending = mapDelete(pending, marker.transactionalId);
     let queues = emptyMap<MarkerQueue>();
     for (const [brokerId, queue] of mapEntries(markers.queues))
-      queues = mapSet(queues, brokerId, { waiting: queue.waiting.filter((marker) => marker.partition !== partition), sent: queue.sent });
+      queues = mapSet(queues, brokerId, {
+        waiting: queue.waiting.filter((marker) => marker.partition !== partition),
+        sent: queue.sent,
+      });
     coordinator.markers = { pending, queues, network: markers.network };
   });
 }

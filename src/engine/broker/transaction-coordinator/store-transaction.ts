@@ -23,9 +23,17 @@ export function storeTransaction(
   const { transactionalId } = transaction;
   const owned = ownedTransaction(state, transactionalId);
   assert(typeof owned !== 'string', 'a coordinator that stores what is its own');
-  const batch = buildBatch([transactionRecord(transactionalId, transit, scope.context.nowMs)], {}, (sizeBytes) => scope.context.allocate(sizeBytes));
+  const batch = buildBatch([transactionRecord(transactionalId, transit, scope.context.nowMs)], {}, (sizeBytes) =>
+    scope.context.allocate(sizeBytes),
+  );
   const entries = [{ topic: TRANSACTION_STATE_TOPIC, partition: owned.partition, batch }];
-  const write: TransitWrite = { type: 'transit', transactionalId, coordinatorEpoch: how.coordinatorEpoch, transit, then: how.then };
+  const write: TransitWrite = {
+    type: 'transit',
+    transactionalId,
+    coordinatorEpoch: how.coordinatorEpoch,
+    transit,
+    then: how.then,
+  };
   return appendAsCoordinator(
     putTransaction(state, transaction),
     { entries, timeoutMs: transit.timeoutMs, write: { coordinator: 'transaction', write } },

@@ -2,7 +2,10 @@ import { mapGet } from '../../kernel/persistent-map.ts';
 import { allocateProducerIdsResponse } from '../../protocol/generated/allocate-producer-ids-response.ts';
 import { apiVersionsResponse } from '../../protocol/generated/api-versions-response.ts';
 import type { ApiName, RequestBodies, ResponseBodies } from '../../protocol/generated/apis.ts';
-import { initProducerIdRequest, type InitProducerIdRequest } from '../../protocol/generated/init-producer-id-request.ts';
+import {
+  initProducerIdRequest,
+  type InitProducerIdRequest,
+} from '../../protocol/generated/init-producer-id-request.ts';
 import type { InitProducerIdResponse } from '../../protocol/generated/init-producer-id-response.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import { LATEST_VERSIONS, makeResponse } from '../../protocol/frames.ts';
@@ -13,7 +16,17 @@ import { readControlRecord } from '../../protocol/control-batch.ts';
 import { valuesOf } from '../test-cluster.ts';
 import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
 import { batchesBetween } from '../../log/read.ts';
-import { advance, EPOCH_MS, makeLeader, newTestBroker, request, step, thePartition, TOPIC, type TestBroker } from '../test-support.ts';
+import {
+  advance,
+  EPOCH_MS,
+  makeLeader,
+  newTestBroker,
+  request,
+  step,
+  thePartition,
+  TOPIC,
+  type TestBroker,
+} from '../test-support.ts';
 import type { BrokerEffect } from '../contract.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -28,12 +41,21 @@ export class Transactions {
   /** Client ids and APIs of what the broker asked itself, in order. */
   readonly requests: string[] = [];
   private readonly answers = new Map<number, ResponseBodies[ApiName]>();
-  private readonly asked = new Map<number, { readonly owner: string; readonly connection: number; readonly frame: RequestFrame }>();
+  private readonly asked = new Map<
+    number,
+    { readonly owner: string; readonly connection: number; readonly frame: RequestFrame }
+  >();
   private readonly owners = new Map<number, string>();
   private firstProducerId = 0;
 
   constructor(configs: Readonly<Record<string, string>> = {}, broker?: TestBroker) {
-    this.broker = broker ?? newTestBroker(1, { 'transaction.state.log.num.partitions': '1', 'transaction.state.log.min.isr': '1', ...configs });
+    this.broker =
+      broker ??
+      newTestBroker(1, {
+        'transaction.state.log.num.partitions': '1',
+        'transaction.state.log.min.isr': '1',
+        ...configs,
+      });
     if (broker !== undefined) return;
     makeLeader(this.broker, [1]);
     this.route(this.broker.effects);
@@ -42,7 +64,11 @@ export class Transactions {
   }
 
   /** Null while it is not answered. */
-  call<Api extends ApiName>(api: Api, body: RequestBodies[Api], version = LATEST_VERSIONS[api]): ResponseBodies[Api] | null {
+  call<Api extends ApiName>(
+    api: Api,
+    body: RequestBodies[Api],
+    version = LATEST_VERSIONS[api],
+  ): ResponseBodies[Api] | null {
     const id = request(this.broker, api, body, 'client', version);
     this.route(this.broker.effects);
     return this.answerTo(id);
@@ -60,7 +86,10 @@ export class Transactions {
   init(fields: Partial<InitProducerIdRequest> = {}): InitProducerIdResponse {
     const body = initProducerIdRequest({ transactionalId: PAY, transactionTimeoutMs: 60_000, ...fields });
     const first = this.call('InitProducerId', body);
-    const answer = first !== null && errorName(first.errorCode) === 'COORDINATOR_LOAD_IN_PROGRESS' ? this.call('InitProducerId', body) : first;
+    const answer =
+      first !== null && errorName(first.errorCode) === 'COORDINATOR_LOAD_IN_PROGRESS'
+        ? this.call('InitProducerId', body)
+        : first;
     if (answer === null) throw new Error('InitProducerId was not answered');
     return answer;
   }
@@ -86,7 +115,11 @@ export class Transactions {
     baseSequence = 0,
   ): { readonly error: ErrorName; readonly message: string | null } {
     const records = [{ timestamp: EPOCH_MS, key: null, value: utf8Encode(value), headers: [] }];
-    const batch = buildBatch(records, { ...producer, baseSequence, isTransactional: true }, (sizeBytes) => new Uint8Array(sizeBytes));
+    const batch = buildBatch(
+      records,
+      { ...producer, baseSequence, isTransactional: true },
+      (sizeBytes) => new Uint8Array(sizeBytes),
+    );
     const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: [batch] }] }];
     const answer = this.call('Produce', { transactionalId: PAY, acks: -1, timeoutMs: 1000, topicData });
     const part = answer?.responses[0]?.partitionResponses[0];
@@ -95,7 +128,9 @@ export class Transactions {
 
   end(producer: { readonly producerId: number; readonly producerEpoch: number }, committed: boolean): ErrorName {
     const { producerId, producerEpoch } = producer;
-    return errorName(this.call('EndTxn', { transactionalId: PAY, producerId, producerEpoch, committed })?.errorCode ?? -1);
+    return errorName(
+      this.call('EndTxn', { transactionalId: PAY, producerId, producerEpoch, committed })?.errorCode ?? -1,
+    );
   }
 
   transaction(): Transaction {
@@ -120,8 +155,14 @@ export class Transactions {
       else if (effect.type === 'connect') {
         this.owners.set(effect.connection, effect.owner);
         const input = { owner: effect.owner, connection: effect.connection } as const;
-        this.route(step(this.broker, this.cut ? { type: 'closed', ...input, reason: 'refused' } : { type: 'connected', ...input }));
-      } else if (effect.type === 'send' && effect.message.kind === 'request') this.onSend(effect.connection, effect.message);
+        this.route(
+          step(
+            this.broker,
+            this.cut ? { type: 'closed', ...input, reason: 'refused' } : { type: 'connected', ...input },
+          ),
+        );
+      } else if (effect.type === 'send' && effect.message.kind === 'request')
+        this.onSend(effect.connection, effect.message);
     }
   }
 
@@ -131,7 +172,10 @@ export class Transactions {
     else this.receive(own, body);
   }
 
-  private receive(own: { readonly owner: string; readonly connection: number; readonly frame: RequestFrame }, body: ResponseBodies[ApiName]): void {
+  private receive(
+    own: { readonly owner: string; readonly connection: number; readonly frame: RequestFrame },
+    body: ResponseBodies[ApiName],
+  ): void {
     const { api, version, correlationId } = own.frame;
     const message = makeResponse<ApiName>({ api, version, correlationId }, body) as WireMessage;
     this.route(step(this.broker, { type: 'received', owner: own.owner, connection: own.connection, message }));
@@ -143,9 +187,13 @@ export class Transactions {
     if (frame.api === 'ApiVersions') return this.receive(own, apiVersionsResponse());
     if (frame.api === 'AllocateProducerIds') {
       this.firstProducerId += 1000;
-      return this.receive(own, allocateProducerIdsResponse({ producerIdStart: this.firstProducerId, producerIdLen: 1000 }));
+      return this.receive(
+        own,
+        allocateProducerIdsResponse({ producerIdStart: this.firstProducerId, producerIdLen: 1000 }),
+      );
     }
-    if (this.cut) return this.route(step(this.broker, { type: 'closed', owner: own.owner, connection, reason: 'reset' }));
+    if (this.cut)
+      return this.route(step(this.broker, { type: 'closed', owner: own.owner, connection, reason: 'reset' }));
     const requestId = this.broker.nextRequestId++;
     this.asked.set(requestId, own);
     this.route(step(this.broker, { type: 'request', requestId, frame, clientHost: 'b1' }));

@@ -40,12 +40,18 @@ export function onTransactionWritten(
 }
 
 /** The cache follows what is committed, unless another coordinator's time has come meanwhile. */
-function onTransitWritten(state: BrokerState, write: TransitWrite, result: CoordinatorAppendResult, scope: BrokerScope): BrokerState {
+function onTransitWritten(
+  state: BrokerState,
+  write: TransitWrite,
+  result: CoordinatorAppendResult,
+  scope: BrokerScope,
+): BrokerState {
   const error = storedError(result.error);
   const owned = ownedTransaction(state, write.transactionalId);
   if (typeof owned === 'string') return goOn(state, write, error === 'NONE' ? owned : error, scope);
   const { transaction } = owned;
-  if (transaction === null || owned.coordinatorEpoch !== write.coordinatorEpoch) return goOn(state, write, error === 'NONE' ? 'NOT_COORDINATOR' : error, scope);
+  if (transaction === null || owned.coordinatorEpoch !== write.coordinatorEpoch)
+    return goOn(state, write, error === 'NONE' ? 'NOT_COORDINATOR' : error, scope);
   if (error === 'NONE') {
     const completed = completeTransit(transaction, write.transit);
     traceTransaction(state, completed, scope);
@@ -85,17 +91,26 @@ function goOn(state: BrokerState, write: TransitWrite, error: ErrorName, scope: 
 }
 
 /** TransactionStateManager.loadTransactionsForTxnTopicPartition: what was decided and not completed is taken up where the last coordinator left it. */
-export function loadTransactions(state: BrokerState, { key, partition, coordinatorEpoch }: CoordinatorPartition, scope: BrokerScope): BrokerState {
+export function loadTransactions(
+  state: BrokerState,
+  { key, partition, coordinatorEpoch }: CoordinatorPartition,
+  scope: BrokerScope,
+): BrokerState {
   const loaded = mapValues(readTransactions(storedBatches(state, key), scope.context.codecs));
   let next = startChecks(removeMarkers(state, partition), scope);
   next = withTransactions(next, (coordinator) => {
-    for (const transaction of loaded) coordinator.transactions = mapSet(coordinator.transactions, transaction.transactionalId, transaction);
+    for (const transaction of loaded)
+      coordinator.transactions = mapSet(coordinator.transactions, transaction.transactionalId, transaction);
   });
   for (const transaction of loaded) {
     if (transaction.state !== 'PrepareCommit' && transaction.state !== 'PrepareAbort') continue;
     const completing = prepareComplete(transaction, scope.context.nowMs);
     const result = transaction.state === 'PrepareCommit' ? 'COMMIT' : 'ABORT';
-    next = sendMarkers(putTransaction(next, completing.transaction), { ...completing, result, coordinatorEpoch }, scope);
+    next = sendMarkers(
+      putTransaction(next, completing.transaction),
+      { ...completing, result, coordinatorEpoch },
+      scope,
+    );
   }
   return next;
 }

@@ -38,7 +38,9 @@ function transactionKey(transactionalId: string): Uint8Array {
 }
 
 /** Partitions by topic, both in order of their first coming. */
-export function byTopic(partitions: readonly TopicPartition[]): readonly { readonly topic: string; readonly partitionIds: readonly number[] }[] {
+export function byTopic(
+  partitions: readonly TopicPartition[],
+): readonly { readonly topic: string; readonly partitionIds: readonly number[] }[] {
   const topics = new Map<string, number[]>();
   for (const { topic, partition } of partitions) {
     const ids = topics.get(topic);
@@ -59,7 +61,10 @@ export function readTransactions(batches: readonly Uint8Array[], codecs: Codecs)
     for (const { key, value } of read.records) {
       if (key === null || storedVersion(key) > VERSION) continue;
       const { transactionalId } = decodeStored(transactionLogKeyCodec, key);
-      transactions = value === null ? mapDelete(transactions, transactionalId) : mapSet(transactions, transactionalId, readTransaction(transactionalId, value));
+      transactions =
+        value === null
+          ? mapDelete(transactions, transactionalId)
+          : mapSet(transactions, transactionalId, readTransaction(transactionalId, value));
     }
   }
   return transactions;
@@ -76,7 +81,9 @@ function readTransaction(transactionalId: string, bytes: Uint8Array): Transactio
     timeoutMs: value.transactionTimeoutMs,
     state: STATE_IDS[value.transactionStatus] ?? 'Empty',
     pendingState: null,
-    partitions: (value.transactionPartitions ?? []).flatMap(({ topic, partitionIds }) => partitionIds.map((partition) => ({ topic, partition }))),
+    partitions: (value.transactionPartitions ?? []).flatMap(({ topic, partitionIds }) =>
+      partitionIds.map((partition) => ({ topic, partition })),
+    ),
     startMs: value.transactionStartTimestampMs,
     lastUpdateMs: value.transactionLastUpdateTimestampMs,
     hasFailedEpochFence: false,

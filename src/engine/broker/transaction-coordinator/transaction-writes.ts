@@ -12,7 +12,12 @@ export type TransactionWrite =
       readonly ids: readonly { readonly transactionalId: string; readonly producerEpoch: number }[];
     }
   /** Markers in partitions that this broker leads, for the coordinator that asked for them. */
-  | { readonly type: 'markers'; readonly requestId: number; readonly producerId: number; readonly result: EndTxnResult };
+  | {
+      readonly type: 'markers';
+      readonly requestId: number;
+      readonly producerId: number;
+      readonly result: EndTxnResult;
+    };
 
 export interface TransitWrite {
   readonly type: 'transit';

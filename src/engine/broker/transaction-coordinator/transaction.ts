@@ -31,7 +31,15 @@ export interface Transaction {
 /** TxnTransitMetadata: a transaction as it will be once that is committed in `__transaction_state`. */
 export type Transit = Pick<
   Transaction,
-  'producerId' | 'lastProducerId' | 'producerEpoch' | 'lastProducerEpoch' | 'timeoutMs' | 'state' | 'partitions' | 'startMs' | 'lastUpdateMs'
+  | 'producerId'
+  | 'lastProducerId'
+  | 'producerEpoch'
+  | 'lastProducerEpoch'
+  | 'timeoutMs'
+  | 'state'
+  | 'partitions'
+  | 'startMs'
+  | 'lastUpdateMs'
 >;
 
 /** The transaction with its next state pending, and what has to be written for that. */
@@ -45,7 +53,11 @@ export const NO_EPOCH = -1;
 const MAX_EPOCH = 32767;
 const NO_PARTITIONS: readonly TopicPartition[] = [];
 
-export function newTransaction(transactionalId: string, producerId: number, at: { readonly timeoutMs: number; readonly nowMs: EpochMs }): Transaction {
+export function newTransaction(
+  transactionalId: string,
+  producerId: number,
+  at: { readonly timeoutMs: number; readonly nowMs: EpochMs },
+): Transaction {
   return {
     transactionalId,
     producerId,
@@ -62,7 +74,10 @@ export function newTransaction(transactionalId: string, producerId: number, at: 
   };
 }
 
-export function hasPartition(transaction: Pick<Transaction, 'partitions'>, { topic, partition }: TopicPartition): boolean {
+export function hasPartition(
+  transaction: Pick<Transaction, 'partitions'>,
+  { topic, partition }: TopicPartition,
+): boolean {
   return transaction.partitions.some((each) => each.topic === topic && each.partition === partition);
 }
 
@@ -74,7 +89,10 @@ export function isEpochExhausted(producerEpoch: number): boolean {
 /** TransactionMetadata.prepareTransitionTo. */
 function prepare(transaction: Transaction, change: Partial<Transit> & Pick<Transit, 'state'>): Prepared {
   assert(transaction.pendingState === null, 'a transaction without a pending state');
-  assert(canStep(TRANSACTION_CHART, transaction.state, eventTo(change.state)), `${transaction.state} to be followed by ${change.state}`);
+  assert(
+    canStep(TRANSACTION_CHART, transaction.state, eventTo(change.state)),
+    `${transaction.state} to be followed by ${change.state}`,
+  );
   const transit: Transit = {
     producerId: change.producerId ?? transaction.producerId,
     lastProducerId: change.state === 'Empty' ? transaction.producerId : transaction.lastProducerId,
@@ -104,17 +122,27 @@ interface NewEpoch {
 }
 
 /** TransactionMetadata.prepareIncrementProducerEpoch: the next epoch, or the present one for a call that is only repeated. */
-export function prepareNextEpoch(transaction: Transaction, { timeoutMs, expectedEpoch, nowMs }: NewEpoch): Prepared | 'PRODUCER_FENCED' {
+export function prepareNextEpoch(
+  transaction: Transaction,
+  { timeoutMs, expectedEpoch, nowMs }: NewEpoch,
+): Prepared | 'PRODUCER_FENCED' {
   const { producerEpoch, lastProducerEpoch } = transaction;
   const fresh = { state: 'Empty', timeoutMs, partitions: NO_PARTITIONS, startMs: -1, lastUpdateMs: nowMs } as const;
-  if (expectedEpoch === null) return prepare(transaction, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: NO_EPOCH });
+  if (expectedEpoch === null)
+    return prepare(transaction, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: NO_EPOCH });
   if (producerEpoch === NO_EPOCH || expectedEpoch === producerEpoch)
     return prepare(transaction, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch });
-  return expectedEpoch === lastProducerEpoch ? prepare(transaction, { ...fresh, producerEpoch, lastProducerEpoch }) : 'PRODUCER_FENCED';
+  return expectedEpoch === lastProducerEpoch
+    ? prepare(transaction, { ...fresh, producerEpoch, lastProducerEpoch })
+    : 'PRODUCER_FENCED';
 }
 
 /** The epochs of an id are used up: the transactional id goes on with another one. */
-export function prepareIdRotation(transaction: Transaction, producerId: number, { timeoutMs, expectedEpoch, nowMs }: NewEpoch): Prepared {
+export function prepareIdRotation(
+  transaction: Transaction,
+  producerId: number,
+  { timeoutMs, expectedEpoch, nowMs }: NewEpoch,
+): Prepared {
   const lastProducerEpoch = expectedEpoch === null ? NO_EPOCH : transaction.producerEpoch;
   return prepare(transaction, {
     state: 'Empty',
@@ -128,18 +156,34 @@ export function prepareIdRotation(transaction: Transaction, producerId: number, 
   });
 }
 
-export function prepareAddPartitions(transaction: Transaction, added: readonly TopicPartition[], nowMs: EpochMs): Prepared {
+export function prepareAddPartitions(
+  transaction: Transaction,
+  added: readonly TopicPartition[],
+  nowMs: EpochMs,
+): Prepared {
   const partitions = [...transaction.partitions, ...added.filter((each) => !hasPartition(transaction, each))];
-  return prepare(transaction, { state: 'Ongoing', partitions, startMs: transaction.state === 'Ongoing' ? transaction.startMs : nowMs, lastUpdateMs: nowMs });
+  return prepare(transaction, {
+    state: 'Ongoing',
+    partitions,
+    startMs: transaction.state === 'Ongoing' ? transaction.startMs : nowMs,
+    lastUpdateMs: nowMs,
+  });
 }
 
-export function prepareEnd(transaction: Transaction, state: 'PrepareCommit' | 'PrepareAbort', nowMs: EpochMs): Prepared {
+export function prepareEnd(
+  transaction: Transaction,
+  state: 'PrepareCommit' | 'PrepareAbort',
+  nowMs: EpochMs,
+): Prepared {
   return prepare(transaction, { state, lastUpdateMs: nowMs });
 }
 
 export function prepareComplete(transaction: Transaction, nowMs: EpochMs): Prepared {
   const state = transaction.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
-  return prepare({ ...transaction, hasFailedEpochFence: false }, { state, partitions: NO_PARTITIONS, lastUpdateMs: nowMs });
+  return prepare(
+    { ...transaction, hasFailedEpochFence: false },
+    { state, partitions: NO_PARTITIONS, lastUpdateMs: nowMs },
+  );
 }
 
 export function prepareDead(transaction: Transaction): Prepared {
@@ -154,7 +198,10 @@ export function completeTransit(transaction: Transaction, transit: Transit): Tra
 }
 
 /** Why the coordinator refuses a producer that names this id and epoch (the checks that AddPartitionsToTxn and EndTxn begin with). */
-export function producerProblem(transaction: Transaction, producer: { readonly producerId: number; readonly producerEpoch: number }): ErrorName | null {
+export function producerProblem(
+  transaction: Transaction,
+  producer: { readonly producerId: number; readonly producerEpoch: number },
+): ErrorName | null {
   if (transaction.producerId !== producer.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
   return transaction.producerEpoch === producer.producerEpoch ? null : 'PRODUCER_FENCED';
 }

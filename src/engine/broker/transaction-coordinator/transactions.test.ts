@@ -28,7 +28,11 @@ describe('InitProducerId', () => {
     transactions.produce(old, 'a');
     expect(errorName(transactions.init().errorCode)).toBe('CONCURRENT_TRANSACTIONS');
     expect(transactions.log()).toEqual(['a', 'ABORT']);
-    expect(transactions.init()).toMatchObject({ errorCode: 0, producerId: old.producerId, producerEpoch: old.producerEpoch + 2 });
+    expect(transactions.init()).toMatchObject({
+      errorCode: 0,
+      producerId: old.producerId,
+      producerEpoch: old.producerEpoch + 2,
+    });
     expect(transactions.produce(old, 'late', 1).error).toBe('INVALID_PRODUCER_EPOCH');
     expect(transactions.end(old, true)).toBe('PRODUCER_FENCED');
   });
@@ -38,12 +42,16 @@ describe('InitProducerId', () => {
     const { producerId, producerEpoch } = transactions.init();
     expect(transactions.init({ producerId, producerEpoch })).toMatchObject({ errorCode: 0, producerEpoch: 1 });
     expect(transactions.init({ producerId, producerEpoch })).toMatchObject({ errorCode: 0, producerEpoch: 1 });
-    expect(errorName(transactions.init({ producerId: producerId + 7, producerEpoch }).errorCode)).toBe('PRODUCER_FENCED');
+    expect(errorName(transactions.init({ producerId: producerId + 7, producerEpoch }).errorCode)).toBe(
+      'PRODUCER_FENCED',
+    );
   });
 
   test('[R1] what makes no sense is refused', () => {
     const transactions = new Transactions({ 'transaction.max.timeout.ms': '60000' });
-    expect(errorName(transactions.init({ transactionTimeoutMs: 60_001 }).errorCode)).toBe('INVALID_TRANSACTION_TIMEOUT');
+    expect(errorName(transactions.init({ transactionTimeoutMs: 60_001 }).errorCode)).toBe(
+      'INVALID_TRANSACTION_TIMEOUT',
+    );
     expect(errorName(transactions.init({ transactionalId: '' }).errorCode)).toBe('INVALID_REQUEST');
     expect(errorName(transactions.init({ producerId: 7 }).errorCode)).toBe('INVALID_REQUEST');
   });
@@ -58,7 +66,9 @@ describe('a transaction', () => {
     expect(transactions.end(producer, true)).toBe('NONE');
     expect(transactions.log()).toEqual(['a', 'COMMIT']);
     expect(lastStableOffset(thePartition(transactions.broker).log)).toBe(2);
-    const states = transactions.broker.traces.flatMap((event) => (event.type === 'TransactionStateChanged' ? [event.state] : []));
+    const states = transactions.broker.traces.flatMap((event) =>
+      event.type === 'TransactionStateChanged' ? [event.state] : [],
+    );
     expect(states).toEqual(['Empty', 'Ongoing', 'PrepareCommit', 'CompleteCommit']);
   });
 
@@ -128,7 +138,12 @@ describe('a new coordinator', () => {
     transactions.advance(200);
     // The old coordinator's marker may still come; a second one says nothing new.
     expect([...new Set(transactions.log())]).toEqual(['a', 'ABORT']);
-    expect(transactions.transaction()).toMatchObject({ transactionalId: PAY, state: 'CompleteAbort', producerId: producer.producerId, pendingState: null });
+    expect(transactions.transaction()).toMatchObject({
+      transactionalId: PAY,
+      state: 'CompleteAbort',
+      producerId: producer.producerId,
+      pendingState: null,
+    });
   });
 });
 

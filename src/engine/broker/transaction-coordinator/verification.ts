@@ -1,6 +1,12 @@
 import type { SystemInput } from '../../kernel/system.ts';
 import { findProducer } from '../../log/producer-state.ts';
-import { newNetworkClient, onNetworkInput, queueRequest, type NetworkClientState, type NetworkResult } from '../../network-client/network-client.ts';
+import {
+  newNetworkClient,
+  onNetworkInput,
+  queueRequest,
+  type NetworkClientState,
+  type NetworkResult,
+} from '../../network-client/network-client.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { addPartitionsToTxnRequest } from '../../protocol/generated/add-partitions-to-txn-request.ts';
@@ -38,12 +44,22 @@ const RECONNECT_BACKOFF_MS = 50;
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
 /** Produce of a transactional producer (ReplicaManager.handleProduceAppend). */
-export function onTransactionalProduce(state: BrokerState, requestId: number, frame: RequestFrameOf<'Produce'>, scope: BrokerScope): BrokerState {
+export function onTransactionalProduce(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'Produce'>,
+  scope: BrokerScope,
+): BrokerState {
   const partitions = state.config.transactions.verifiesPartitions ? partitionsToVerify(state, frame) : [];
   const first = partitions[0];
   if (first === undefined) return append(state, requestId, frame, [], scope);
   const transactionalId = frame.body.transactionalId ?? '';
-  const leader = findPartition(state.metadata, TRANSACTION_STATE_TOPIC, partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state))?.leader ?? -1;
+  const leader =
+    findPartition(
+      state.metadata,
+      TRANSACTION_STATE_TOPIC,
+      partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state),
+    )?.leader ?? -1;
   const node = nodeOf(state.metadata, leader);
   if (node === null)
     return append(
@@ -55,9 +71,18 @@ export function onTransactionalProduce(state: BrokerState, requestId: number, fr
     );
   const { batch } = first;
   const pending: PendingVerification = { requestId, frame, producerId: producerId(batch), partitions, ended: [] };
-  const parked = withTransactions(state, (coordinator) => (coordinator.verifications = [...coordinator.verifications, pending]));
+  const parked = withTransactions(
+    state,
+    (coordinator) => (coordinator.verifications = [...coordinator.verifications, pending]),
+  );
   const topics = byTopic(partitions).map(({ topic, partitionIds }) => ({ name: topic, partitions: partitionIds }));
-  const transaction = { transactionalId, producerId: producerId(batch), producerEpoch: producerEpoch(batch), verifyOnly: true, topics };
+  const transaction = {
+    transactionalId,
+    producerId: producerId(batch),
+    producerEpoch: producerEpoch(batch),
+    verifyOnly: true,
+    topics,
+  };
   const body = addPartitionsToTxnRequest({ transactions: [transaction] });
   const network = parked.transactionCoordinator.verificationNetwork ?? newVerificationNetwork(state);
   const request = {
@@ -85,7 +110,10 @@ function newVerificationNetwork({ config, identity }: BrokerState): NetworkClien
 }
 
 /** Those that this broker leads and in whose log the producer has no open transaction yet. */
-function partitionsToVerify(state: BrokerState, frame: RequestFrameOf<'Produce'>): readonly (TopicPartition & { readonly batch: Uint8Array })[] {
+function partitionsToVerify(
+  state: BrokerState,
+  frame: RequestFrameOf<'Produce'>,
+): readonly (TopicPartition & { readonly batch: Uint8Array })[] {
   return frame.body.topicData.flatMap((topic) =>
     topic.partitionData.flatMap(({ index, records }) => {
       const batch = records?.[0];
@@ -100,37 +128,59 @@ function partitionsToVerify(state: BrokerState, frame: RequestFrameOf<'Produce'>
 }
 
 /** Handles what is addressed to the sender of verifications. */
-export function onVerificationInput(state: BrokerState, input: SystemInput<WireMessage, never>, scope: BrokerScope): BrokerState {
+export function onVerificationInput(
+  state: BrokerState,
+  input: SystemInput<WireMessage, never>,
+  scope: BrokerScope,
+): BrokerState {
   const { verificationNetwork } = state.transactionCoordinator;
-  return verificationNetwork === null ? state : takeNetwork(state, onNetworkInput(verificationNetwork, input, networkScope(scope)), scope);
+  return verificationNetwork === null
+    ? state
+    : takeNetwork(state, onNetworkInput(verificationNetwork, input, networkScope(scope)), scope);
 }
 
 function takeNetwork(state: BrokerState, result: NetworkResult, scope: BrokerScope): BrokerState {
   let next = withTransactions(state, (coordinator) => (coordinator.verificationNetwork = result.client));
   for (const event of result.events) {
-    if (event.type === 'response' && event.frame.api === 'AddPartitionsToTxn') next = onVerified(next, Number(event.tag), event.frame.body, scope);
+    if (event.type === 'response' && event.frame.api === 'AddPartitionsToTxn')
+      next = onVerified(next, Number(event.tag), event.frame.body, scope);
     else if (event.type === 'failed') next = onVerified(next, Number(event.tag), null, scope);
   }
   return next;
 }
 
 /** The coordinator has answered, or the connection to it was lost (`response` null): what is verified is written. */
-function onVerified(state: BrokerState, requestId: number, response: AddPartitionsToTxnResponse | null, scope: BrokerScope): BrokerState {
+function onVerified(
+  state: BrokerState,
+  requestId: number,
+  response: AddPartitionsToTxnResponse | null,
+  scope: BrokerScope,
+): BrokerState {
   const { verifications } = state.transactionCoordinator;
   const pending = verifications.find((each) => each.requestId === requestId);
   if (pending === undefined) return state;
-  const next = withTransactions(state, (coordinator) => (coordinator.verifications = verifications.filter((each) => each !== pending)));
+  const next = withTransactions(
+    state,
+    (coordinator) => (coordinator.verifications = verifications.filter((each) => each !== pending)),
+  );
   const errors = verifiedErrors(response?.resultsByTransaction[0]?.topicResults ?? []);
   const errorOf = (part: TopicPartition): ErrorName => {
     if (response === null) return 'NETWORK_EXCEPTION';
     if (pending.ended.includes(partitionKey(part.topic, part.partition))) return 'INVALID_TXN_STATE';
-    return errors.find((each) => each.topic === part.topic && each.partition === part.partition)?.error ?? 'UNKNOWN_SERVER_ERROR';
+    return (
+      errors.find((each) => each.topic === part.topic && each.partition === part.partition)?.error ??
+      'UNKNOWN_SERVER_ERROR'
+    );
   };
   return append(next, requestId, pending.frame, refuse(pending.partitions, errorOf, pending.frame.version), scope);
 }
 
 /** What a producer is told of partitions that could not be verified, in errors that it knows. */
-function refuse(partitions: readonly TopicPartition[], errorOf: (part: TopicPartition) => ErrorName, version = 0): readonly RefusedRecords[] {
+function refuse(
+  partitions: readonly TopicPartition[],
+  errorOf: (part: TopicPartition) => ErrorName,
+  version = 0,
+): readonly RefusedRecords[] {
   return partitions.flatMap(({ topic, partition }): RefusedRecords[] => {
     const error = errorOf({ topic, partition });
     switch (error) {
@@ -162,9 +212,19 @@ function refuse(partitions: readonly TopicPartition[], errorOf: (part: TopicPart
 
 const NOT_ADDED = 'Partition was not added to the transaction';
 
-function append(state: BrokerState, requestId: number, frame: RequestFrameOf<'Produce'>, refused: readonly RefusedRecords[], scope: BrokerScope): BrokerState {
+function append(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'Produce'>,
+  refused: readonly RefusedRecords[],
+  scope: BrokerScope,
+): BrokerState {
   const { acks, timeoutMs, topicData } = frame.body;
-  return appendRecords(state, { requester: { kind: 'client', requestId, clientId: frame.clientId }, acks, timeoutMs, topicData, refused }, scope);
+  return appendRecords(
+    state,
+    { requester: { kind: 'client', requestId, clientId: frame.clientId }, acks, timeoutMs, topicData, refused },
+    scope,
+  );
 }
 
 /** A marker ends the producer's transaction in a partition: what was asked before says nothing about what comes now (VerificationGuard). */
@@ -172,7 +232,9 @@ export function endVerifications(state: BrokerState, endedProducerId: number, ke
   const { verifications } = state.transactionCoordinator;
   if (!verifications.some((each) => each.producerId === endedProducerId)) return state;
   return withTransactions(state, (coordinator) => {
-    coordinator.verifications = verifications.map((each) => (each.producerId === endedProducerId ? { ...each, ended: [...each.ended, ...keys] } : each));
+    coordinator.verifications = verifications.map((each) =>
+      each.producerId === endedProducerId ? { ...each, ended: [...each.ended, ...keys] } : each,
+    );
   });
 }
 

@@ -21,13 +21,23 @@ export interface MarkerRequest {
 }
 
 /** WriteTxnMarkers (KafkaApis.handleWriteTxnMarkersRequest): this broker leads the partitions, or says that it does not. */
-export function onWriteTxnMarkers(state: BrokerState, requestId: number, { body }: RequestFrameOf<'WriteTxnMarkers'>, scope: BrokerScope): BrokerState {
+export function onWriteTxnMarkers(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'WriteTxnMarkers'>,
+  scope: BrokerScope,
+): BrokerState {
   let next = putRequest(state, requestId, { waitingCount: body.markers.length, results: [] });
   for (const marker of body.markers) next = writeMarkers(next, requestId, marker, scope);
   return answerWhenDone(next, requestId, scope);
 }
 
-function writeMarkers(state: BrokerState, requestId: number, marker: WriteTxnMarkersRequestWritableTxnMarker, scope: BrokerScope): BrokerState {
+function writeMarkers(
+  state: BrokerState,
+  requestId: number,
+  marker: WriteTxnMarkersRequestWritableTxnMarker,
+  scope: BrokerScope,
+): BrokerState {
   const { producerId, producerEpoch, coordinatorEpoch } = marker;
   const result = marker.transactionResult ? 'COMMIT' : 'ABORT';
   const timestampMs = scope.context.nowMs;
@@ -38,7 +48,10 @@ function writeMarkers(state: BrokerState, requestId: number, marker: WriteTxnMar
       if (getPartition(state, partitionKey(name, partition)) === null)
         unknown.push({ topic: name, partition, error: 'UNKNOWN_TOPIC_OR_PARTITION', baseOffset: -1 });
       else {
-        const batch = buildEndTxnMarker({ result, coordinatorEpoch, producerId, producerEpoch, timestampMs }, (sizeBytes) => scope.context.allocate(sizeBytes));
+        const batch = buildEndTxnMarker(
+          { result, coordinatorEpoch, producerId, producerEpoch, timestampMs },
+          (sizeBytes) => scope.context.allocate(sizeBytes),
+        );
         entries.push({ topic: name, partition, batch });
       }
     }
@@ -51,7 +64,11 @@ function writeMarkers(state: BrokerState, requestId: number, marker: WriteTxnMar
   );
   const noted = addResults(ended, write, unknown, entries.length === 0 ? 1 : 0);
   if (entries.length === 0) return noted;
-  return appendAsCoordinator(noted, { entries, timeoutMs: state.config.requestTimeoutMs, write: { coordinator: 'transaction', write } }, scope);
+  return appendAsCoordinator(
+    noted,
+    { entries, timeoutMs: state.config.requestTimeoutMs, write: { coordinator: 'transaction', write } },
+    scope,
+  );
 }
 
 /** The markers of one producer are committed, or are not going to be. Offsets that a group committed within the transaction count now, or are forgotten. */
@@ -62,8 +79,11 @@ export function onMarkersAppended(
   scope: BrokerScope,
 ): BrokerState {
   const { producerId, result, requestId } = write;
-  const partitions = results.flatMap((each) => (each.topic === GROUP_METADATA_TOPIC && each.error === 'NONE' ? [each.partition] : []));
-  const told = partitions.length === 0 ? state : onTransactionCompleted(state, { producerId, partitions, result }, scope);
+  const partitions = results.flatMap((each) =>
+    each.topic === GROUP_METADATA_TOPIC && each.error === 'NONE' ? [each.partition] : [],
+  );
+  const told =
+    partitions.length === 0 ? state : onTransactionCompleted(state, { producerId, partitions, result }, scope);
   return answerWhenDone(addResults(told, write, results, 1), requestId, scope);
 }
 
@@ -77,7 +97,9 @@ function addResults(
   if (request === undefined) return state;
   const topics = [...new Set(results.map((each) => each.topic))].map((name) => ({
     name,
-    partitions: results.filter((each) => each.topic === name).map(({ partition, error }) => ({ partitionIndex: partition, errorCode: errorCode(error) })),
+    partitions: results
+      .filter((each) => each.topic === name)
+      .map(({ partition, error }) => ({ partitionIndex: partition, errorCode: errorCode(error) })),
   }));
   return putRequest(state, requestId, {
     waitingCount: request.waitingCount - doneCount,
@@ -86,12 +108,18 @@ function addResults(
 }
 
 function putRequest(state: BrokerState, requestId: number, request: MarkerRequest): BrokerState {
-  return withTransactions(state, (coordinator) => (coordinator.markerRequests = mapSet(coordinator.markerRequests, String(requestId), request)));
+  return withTransactions(
+    state,
+    (coordinator) => (coordinator.markerRequests = mapSet(coordinator.markerRequests, String(requestId), request)),
+  );
 }
 
 function answerWhenDone(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
   const request = mapGet(state.transactionCoordinator.markerRequests, String(requestId));
   if (request === undefined || request.waitingCount > 0) return state;
   scope.effects.push({ type: 'respond', requestId, api: 'WriteTxnMarkers', body: { markers: request.results } });
-  return withTransactions(state, (coordinator) => (coordinator.markerRequests = mapDelete(coordinator.markerRequests, String(requestId))));
+  return withTransactions(
+    state,
+    (coordinator) => (coordinator.markerRequests = mapDelete(coordinator.markerRequests, String(requestId))),
+  );
 }

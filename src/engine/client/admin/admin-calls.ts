@@ -3,7 +3,10 @@ import { compareTexts } from '../../kernel/order.ts';
 import type { NodeAddress, QueuedRequest } from '../../network-client/contract.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
-import { createPartitionsRequest, createPartitionsRequestCreatePartitionsTopic } from '../../protocol/generated/create-partitions-request.ts';
+import {
+  createPartitionsRequest,
+  createPartitionsRequestCreatePartitionsTopic,
+} from '../../protocol/generated/create-partitions-request.ts';
 import {
   createTopicsRequest,
   createTopicsRequestCreatableReplicaAssignment,
@@ -20,10 +23,16 @@ import {
   alterPartitionReassignmentsRequestReassignablePartition,
   alterPartitionReassignmentsRequestReassignableTopic,
 } from '../../protocol/generated/alter-partition-reassignments-request.ts';
-import { deleteTopicsRequest, deleteTopicsRequestDeleteTopicState } from '../../protocol/generated/delete-topics-request.ts';
+import {
+  deleteTopicsRequest,
+  deleteTopicsRequestDeleteTopicState,
+} from '../../protocol/generated/delete-topics-request.ts';
 import { listPartitionReassignmentsRequest } from '../../protocol/generated/list-partition-reassignments-request.ts';
 import type { ListPartitionReassignmentsResponse } from '../../protocol/generated/list-partition-reassignments-response.ts';
-import { electLeadersRequest, electLeadersRequestTopicPartitions } from '../../protocol/generated/elect-leaders-request.ts';
+import {
+  electLeadersRequest,
+  electLeadersRequestTopicPartitions,
+} from '../../protocol/generated/elect-leaders-request.ts';
 import {
   listOffsetsRequest,
   listOffsetsRequestListOffsetsPartition,
@@ -31,7 +40,14 @@ import {
 } from '../../protocol/generated/list-offsets-request.ts';
 import { metadataRequest } from '../../protocol/generated/metadata-request.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
-import { alteredText, alterRequest, configsText, describeRequest, type ConfigAlteration, type ConfiguredEntity } from './config-calls.ts';
+import {
+  alteredText,
+  alterRequest,
+  configsText,
+  describeRequest,
+  type ConfigAlteration,
+  type ConfiguredEntity,
+} from './config-calls.ts';
 import type { TopicReport } from './describe.ts';
 import { resetRequest, type ResetOffsets } from './reset-offsets.ts';
 
@@ -46,8 +62,18 @@ export interface TopicToCreate {
 /** What may be asked; the world's commands of these names have the same shape. */
 export type AdminCommand =
   | ({ readonly type: 'createTopic'; readonly commandId: number } & TopicToCreate)
-  | { readonly type: 'createPartitions'; readonly commandId: number; readonly topic: string; readonly totalCount: number }
-  | { readonly type: 'describeTopics'; readonly commandId: number; readonly topics: readonly string[]; readonly report?: TopicReport }
+  | {
+      readonly type: 'createPartitions';
+      readonly commandId: number;
+      readonly topic: string;
+      readonly totalCount: number;
+    }
+  | {
+      readonly type: 'describeTopics';
+      readonly commandId: number;
+      readonly topics: readonly string[];
+      readonly report?: TopicReport;
+    }
   | {
       readonly type: 'electLeaders';
       readonly commandId: number;
@@ -72,7 +98,13 @@ export type AdminCommand =
   /** The offset that the next committed record will have. */
   | { readonly type: 'listOffsets'; readonly commandId: number; readonly topic: string; readonly partition: number }
   /** Everything below an offset goes; -1 means all that is committed. */
-  | { readonly type: 'deleteRecords'; readonly commandId: number; readonly topic: string; readonly partition: number; readonly beforeOffset: number };
+  | {
+      readonly type: 'deleteRecords';
+      readonly commandId: number;
+      readonly topic: string;
+      readonly partition: number;
+      readonly beforeOffset: number;
+    };
 
 /** ListOffsetsRequest: the end of the log. */
 const LATEST_TIMESTAMP = -1;
@@ -102,7 +134,9 @@ export function requestOf(
       const assignments = Object.entries(command.assignment ?? {}).map(([partition, brokerIds]) =>
         createTopicsRequestCreatableReplicaAssignment({ partitionIndex: Number(partition), brokerIds }),
       );
-      const configs = Object.entries(command.configs ?? {}).map(([name, value]) => createTopicsRequestCreatableTopicConfig({ name, value }));
+      const configs = Object.entries(command.configs ?? {}).map(([name, value]) =>
+        createTopicsRequestCreatableTopicConfig({ name, value }),
+      );
       const manual = assignments.length > 0;
       const topic = createTopicsRequestCreatableTopic({
         name: command.topic,
@@ -111,18 +145,44 @@ export function requestOf(
         assignments,
         configs,
       });
-      return { ...common, api: 'CreateTopics', version: LATEST_VERSIONS.CreateTopics, body: createTopicsRequest({ topics: [topic], timeoutMs }) };
+      return {
+        ...common,
+        api: 'CreateTopics',
+        version: LATEST_VERSIONS.CreateTopics,
+        body: createTopicsRequest({ topics: [topic], timeoutMs }),
+      };
     }
     case 'createPartitions': {
-      const topics = [createPartitionsRequestCreatePartitionsTopic({ name: command.topic, count: command.totalCount, assignments: null })];
-      return { ...common, api: 'CreatePartitions', version: LATEST_VERSIONS.CreatePartitions, body: createPartitionsRequest({ topics, timeoutMs }) };
+      const topics = [
+        createPartitionsRequestCreatePartitionsTopic({
+          name: command.topic,
+          count: command.totalCount,
+          assignments: null,
+        }),
+      ];
+      return {
+        ...common,
+        api: 'CreatePartitions',
+        version: LATEST_VERSIONS.CreatePartitions,
+        body: createPartitionsRequest({ topics, timeoutMs }),
+      };
     }
     case 'deleteTopic': {
       const topics = [deleteTopicsRequestDeleteTopicState({ name: command.topic })];
-      return { ...common, api: 'DeleteTopics', version: LATEST_VERSIONS.DeleteTopics, body: deleteTopicsRequest({ topics, timeoutMs }) };
+      return {
+        ...common,
+        api: 'DeleteTopics',
+        version: LATEST_VERSIONS.DeleteTopics,
+        body: deleteTopicsRequest({ topics, timeoutMs }),
+      };
     }
     case 'alterPartitionReassignments': {
-      const partitions = [alterPartitionReassignmentsRequestReassignablePartition({ partitionIndex: command.partition, replicas: command.replicas })];
+      const partitions = [
+        alterPartitionReassignmentsRequestReassignablePartition({
+          partitionIndex: command.partition,
+          replicas: command.replicas,
+        }),
+      ];
       const topics = [alterPartitionReassignmentsRequestReassignableTopic({ name: command.topic, partitions })];
       return {
         ...common,
@@ -134,18 +194,34 @@ export function requestOf(
     case 'listPartitionReassignments':
       return { ...common, ...reassignmentsRequest(timeoutMs) };
     case 'electLeaders': {
-      const topicPartitions = [electLeadersRequestTopicPartitions({ topic: command.topic, partitions: [command.partition] })];
+      const topicPartitions = [
+        electLeadersRequestTopicPartitions({ topic: command.topic, partitions: [command.partition] }),
+      ];
       return {
         ...common,
         api: 'ElectLeaders',
         version: LATEST_VERSIONS.ElectLeaders,
-        body: electLeadersRequest({ electionType: command.electionType === 'PREFERRED' ? 0 : 1, topicPartitions, timeoutMs }),
+        body: electLeadersRequest({
+          electionType: command.electionType === 'PREFERRED' ? 0 : 1,
+          topicPartitions,
+          timeoutMs,
+        }),
       };
     }
     case 'alterConfig':
-      return { ...common, api: 'IncrementalAlterConfigs', version: LATEST_VERSIONS.IncrementalAlterConfigs, body: alterRequest(command, command) };
+      return {
+        ...common,
+        api: 'IncrementalAlterConfigs',
+        version: LATEST_VERSIONS.IncrementalAlterConfigs,
+        body: alterRequest(command, command),
+      };
     case 'describeConfigs':
-      return { ...common, api: 'DescribeConfigs', version: LATEST_VERSIONS.DescribeConfigs, body: describeRequest([command]) };
+      return {
+        ...common,
+        api: 'DescribeConfigs',
+        version: LATEST_VERSIONS.DescribeConfigs,
+        body: describeRequest([command]),
+      };
     case 'describeTopics': {
       if (how.answers.length > 0) return { ...common, ...reassignmentsRequest(timeoutMs) };
       const body = describeRequest(command.topics.map((topic) => ({ topic })));
@@ -154,16 +230,35 @@ export function requestOf(
     case 'resetOffsets':
       return resetRequest(command, common, how.answers);
     case 'listTopics':
-      return { ...common, api: 'Metadata', version: LATEST_VERSIONS.Metadata, body: metadataRequest({ topics: null, allowAutoTopicCreation: false }) };
+      return {
+        ...common,
+        api: 'Metadata',
+        version: LATEST_VERSIONS.Metadata,
+        body: metadataRequest({ topics: null, allowAutoTopicCreation: false }),
+      };
     case 'listOffsets': {
-      const partitions = [listOffsetsRequestListOffsetsPartition({ partitionIndex: command.partition, timestamp: LATEST_TIMESTAMP })];
+      const partitions = [
+        listOffsetsRequestListOffsetsPartition({ partitionIndex: command.partition, timestamp: LATEST_TIMESTAMP }),
+      ];
       const topics = [listOffsetsRequestListOffsetsTopic({ name: command.topic, partitions })];
-      return { ...common, api: 'ListOffsets', version: LATEST_VERSIONS.ListOffsets, body: listOffsetsRequest({ replicaId: -1, topics }) };
+      return {
+        ...common,
+        api: 'ListOffsets',
+        version: LATEST_VERSIONS.ListOffsets,
+        body: listOffsetsRequest({ replicaId: -1, topics }),
+      };
     }
     case 'deleteRecords': {
-      const partitions = [deleteRecordsRequestDeleteRecordsPartition({ partitionIndex: command.partition, offset: command.beforeOffset })];
+      const partitions = [
+        deleteRecordsRequestDeleteRecordsPartition({ partitionIndex: command.partition, offset: command.beforeOffset }),
+      ];
       const topics = [deleteRecordsRequestDeleteRecordsTopic({ name: command.topic, partitions })];
-      return { ...common, api: 'DeleteRecords', version: LATEST_VERSIONS.DeleteRecords, body: deleteRecordsRequest({ topics, timeoutMs }) };
+      return {
+        ...common,
+        api: 'DeleteRecords',
+        version: LATEST_VERSIONS.DeleteRecords,
+        body: deleteRecordsRequest({ topics, timeoutMs }),
+      };
     }
     default:
       return unreachable(command);
@@ -179,9 +274,15 @@ function reassignmentsRequest(timeoutMs: number) {
 export function verdictOf(frame: ResponseFrame): { readonly error: ErrorName; readonly message: string | null } {
   switch (frame.api) {
     case 'CreateTopics':
-      return { error: errorName(frame.body.topics[0]?.errorCode ?? -1), message: frame.body.topics[0]?.errorMessage ?? null };
+      return {
+        error: errorName(frame.body.topics[0]?.errorCode ?? -1),
+        message: frame.body.topics[0]?.errorMessage ?? null,
+      };
     case 'CreatePartitions':
-      return { error: errorName(frame.body.results[0]?.errorCode ?? -1), message: frame.body.results[0]?.errorMessage ?? null };
+      return {
+        error: errorName(frame.body.results[0]?.errorCode ?? -1),
+        message: frame.body.results[0]?.errorMessage ?? null,
+      };
     case 'ElectLeaders': {
       const part = frame.body.replicaElectionResults[0]?.partitionResult[0];
       return frame.body.errorCode !== 0
@@ -189,7 +290,10 @@ export function verdictOf(frame: ResponseFrame): { readonly error: ErrorName; re
         : { error: errorName(part?.errorCode ?? -1), message: part?.errorMessage ?? null };
     }
     case 'DeleteTopics':
-      return { error: errorName(frame.body.responses[0]?.errorCode ?? -1), message: frame.body.responses[0]?.errorMessage ?? null };
+      return {
+        error: errorName(frame.body.responses[0]?.errorCode ?? -1),
+        message: frame.body.responses[0]?.errorMessage ?? null,
+      };
     case 'AlterPartitionReassignments': {
       const part = frame.body.responses[0]?.partitions[0];
       return frame.body.errorCode !== 0
@@ -199,13 +303,19 @@ export function verdictOf(frame: ResponseFrame): { readonly error: ErrorName; re
     case 'ListPartitionReassignments':
       return { error: errorName(frame.body.errorCode), message: frame.body.errorMessage };
     case 'IncrementalAlterConfigs':
-      return { error: errorName(frame.body.responses[0]?.errorCode ?? -1), message: frame.body.responses[0]?.errorMessage ?? null };
+      return {
+        error: errorName(frame.body.responses[0]?.errorCode ?? -1),
+        message: frame.body.responses[0]?.errorMessage ?? null,
+      };
     case 'DescribeConfigs': {
       const failed = frame.body.results.find((result) => result.errorCode !== 0);
       return { error: errorName(failed?.errorCode ?? 0), message: failed?.errorMessage ?? null };
     }
     case 'FindCoordinator':
-      return { error: errorName(frame.body.coordinators[0]?.errorCode ?? -1), message: frame.body.coordinators[0]?.errorMessage ?? null };
+      return {
+        error: errorName(frame.body.coordinators[0]?.errorCode ?? -1),
+        message: frame.body.coordinators[0]?.errorMessage ?? null,
+      };
     case 'DescribeGroups':
       return { error: errorName(frame.body.groups[0]?.errorCode ?? -1), message: null };
     case 'OffsetCommit':
@@ -244,7 +354,8 @@ export function doneText(command: AdminCommand, answer: ResponseFrame): string {
     case 'listOffsets':
       return `${command.topic}:${command.partition}:${answer.api === 'ListOffsets' ? answer.body.topics[0]?.partitions[0]?.offset : -1}`;
     case 'deleteRecords': {
-      const lowWatermark = answer.api === 'DeleteRecords' ? answer.body.topics[0]?.partitions[0]?.lowWatermark : undefined;
+      const lowWatermark =
+        answer.api === 'DeleteRecords' ? answer.body.topics[0]?.partitions[0]?.lowWatermark : undefined;
       return `partition: ${command.topic}-${command.partition}\tlow_watermark: ${lowWatermark ?? -1}`;
     }
     case 'deleteTopic':
@@ -270,5 +381,7 @@ function listText(body: ListPartitionReassignmentsResponse): string {
       return `${name}-${partitionIndex}: replicas: ${replicas.join(',')}.${adding}${removing}`;
     }),
   );
-  return lines.length === 0 ? 'No partition reassignments found.' : ['Current partition reassignments:', ...lines].join('\n');
+  return lines.length === 0
+    ? 'No partition reassignments found.'
+    : ['Current partition reassignments:', ...lines].join('\n');
 }

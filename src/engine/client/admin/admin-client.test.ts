@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { errorCode } from '../../protocol/errors.ts';
-import { createTopicsResponse, createTopicsResponseCreatableTopicResult } from '../../protocol/generated/create-topics-response.ts';
+import {
+  createTopicsResponse,
+  createTopicsResponseCreatableTopicResult,
+} from '../../protocol/generated/create-topics-response.ts';
 import {
   describeConfigsResponse,
   describeConfigsResponseDescribeConfigsResourceResult as describedConfig,
@@ -25,9 +28,18 @@ import { adminClient, type AdminConfig, type AdminState } from './admin-client.t
 type Cluster = TestCluster<AdminState, AdminCommand>;
 
 /** Two brokers, of which 1 is the controller by their metadata; `createTopics` says what each answers. */
-function start(createTopics: (nodeId: number) => Answer, configs: Readonly<Record<string, string>> = {}, topics: AdminConfig['setUp']['topics'] = []): Cluster {
+function start(
+  createTopics: (nodeId: number) => Answer,
+  configs: Readonly<Record<string, string>> = {},
+  topics: AdminConfig['setUp']['topics'] = [],
+): Cluster {
   const brokers = newTestBrokers([1, 2], 1);
-  const config: AdminConfig = { clientId: 'admin', bootstrap: [{ host: 'b2', port: 9092 }], configs, setUp: { brokerCount: 0, topics } };
+  const config: AdminConfig = {
+    clientId: 'admin',
+    bootstrap: [{ host: 'b2', port: 9092 }],
+    configs,
+    setUp: { brokerCount: 0, topics },
+  };
   const hanging: number[] = [];
   const cluster = newTestCluster<AdminConfig, AdminState, AdminCommand>(adminClient, config, (request) => {
     // Nothing overtakes a request that is not answered.
@@ -47,7 +59,9 @@ function create(cluster: Cluster): void {
 
 const answered = (error: 'NONE' | 'NOT_CONTROLLER'): Answer => ({
   kind: 'body',
-  body: createTopicsResponse({ topics: [createTopicsResponseCreatableTopicResult({ name: 'payments', errorCode: errorCode(error) })] }),
+  body: createTopicsResponse({
+    topics: [createTopicsResponseCreatableTopicResult({ name: 'payments', errorCode: errorCode(error) })],
+  }),
 });
 
 describe('a call', () => {
@@ -56,7 +70,9 @@ describe('a call', () => {
     const cluster = start(() => answered(asked++ === 0 ? 'NOT_CONTROLLER' : 'NONE'));
     create(cluster);
     cluster.runUntilMs(2000);
-    expect(cluster.requests.flatMap(({ frame, nodeId }) => (frame.api === 'CreateTopics' ? [nodeId] : []))).toEqual([1, 1]);
+    expect(cluster.requests.flatMap(({ frame, nodeId }) => (frame.api === 'CreateTopics' ? [nodeId] : []))).toEqual([
+      1, 1,
+    ]);
     expect(cluster.events.at(-1)?.event).toMatchObject({ type: 'CommandDone', text: 'Created topic payments.' });
   });
 
@@ -76,7 +92,9 @@ describe('a call', () => {
 
   test('[R5] for a topic of the set-up is made again when its time is over', () => {
     let isReady = false;
-    const cluster = start(() => answered(isReady ? 'NONE' : 'NOT_CONTROLLER'), {}, [{ topic: 'payments', partitionCount: 1, replicationFactor: 1 }]);
+    const cluster = start(() => answered(isReady ? 'NONE' : 'NOT_CONTROLLER'), {}, [
+      { topic: 'payments', partitionCount: 1, replicationFactor: 1 },
+    ]);
     cluster.runUntilMs(65_000);
     expect(cluster.events.map(({ event }) => event).filter(({ type }) => type.startsWith('Command'))).toMatchObject([
       { type: 'CommandRefused', error: 'TimeoutException' },
@@ -96,27 +114,47 @@ describe('a call', () => {
     cluster.runUntilMs(70_000);
     expect(cluster.events.at(-1)?.event).toMatchObject({
       error: 'TimeoutException',
-      message: expect.stringMatching(/^Timed out waiting (for a node assignment|to send the call)\. Call: createTopics$/) as string,
+      message: expect.stringMatching(
+        /^Timed out waiting (for a node assignment|to send the call)\. Call: createTopics$/,
+      ) as string,
     });
   });
 
   test("[R1] about a topic's configuration asks any broker, and tells Kafka's refusal", () => {
     const brokers = newTestBrokers([1, 2], 1);
-    const config: AdminConfig = { clientId: 'admin', bootstrap: [{ host: 'b2', port: 9092 }], configs: {}, setUp: { brokerCount: 0, topics: [] } };
+    const config: AdminConfig = {
+      clientId: 'admin',
+      bootstrap: [{ host: 'b2', port: 9092 }],
+      configs: {},
+      setUp: { brokerCount: 0, topics: [] },
+    };
     const cluster = newTestCluster<AdminConfig, AdminState, AdminCommand>(adminClient, config, (request) => {
       if (request.frame.api !== 'IncrementalAlterConfigs') return brokers.handler(request);
       const [resource] = request.frame.body.resources;
       const valid = resource?.configs.every((one) => one.name === 'retention.ms') === true;
       const refusal = { errorCode: errorCode('INVALID_CONFIG'), errorMessage: 'Unknown topic config name: no.such' };
-      return { kind: 'body', body: incrementalAlterConfigsResponse({ responses: [alterResult({ resourceName: 'shop', ...(valid ? {} : refusal) })] }) };
+      return {
+        kind: 'body',
+        body: incrementalAlterConfigsResponse({
+          responses: [alterResult({ resourceName: 'shop', ...(valid ? {} : refusal) })],
+        }),
+      };
     });
     cluster.runUntilMs(100);
     // The controller is gone: a call that needed it would wait.
     cluster.kill(1);
-    cluster.command({ type: 'alterConfig', commandId: 1, topic: 'shop', set: { 'retention.ms': '5' }, remove: ['retention.ms'] });
+    cluster.command({
+      type: 'alterConfig',
+      commandId: 1,
+      topic: 'shop',
+      set: { 'retention.ms': '5' },
+      remove: ['retention.ms'],
+    });
     cluster.command({ type: 'alterConfig', commandId: 2, topic: 'shop', set: { 'no.such': '5' } });
     cluster.runUntilMs(5000);
-    const done = cluster.events.map(({ event }) => event).filter((event) => event.type === 'CommandDone' || event.type === 'CommandRefused');
+    const done = cluster.events
+      .map(({ event }) => event)
+      .filter((event) => event.type === 'CommandDone' || event.type === 'CommandRefused');
     expect(done).toMatchObject([
       { commandId: 1, text: 'Completed updating config for topic shop.' },
       { commandId: 2, error: 'InvalidConfigurationException', message: 'Unknown topic config name: no.such' },
@@ -125,9 +163,15 @@ describe('a call', () => {
 
   test("[R1] about one broker's configuration goes to that broker, and waits in vain for one that is not there", () => {
     const brokers = newTestBrokers([1, 2], 1);
-    const config: AdminConfig = { clientId: 'admin', bootstrap: [{ host: 'b1', port: 9092 }], configs: {}, setUp: { brokerCount: 0, topics: [] } };
+    const config: AdminConfig = {
+      clientId: 'admin',
+      bootstrap: [{ host: 'b1', port: 9092 }],
+      configs: {},
+      setUp: { brokerCount: 0, topics: [] },
+    };
     const cluster = newTestCluster<AdminConfig, AdminState, AdminCommand>(adminClient, config, (request) => {
-      if (request.frame.api === 'IncrementalAlterConfigs') return { kind: 'body', body: incrementalAlterConfigsResponse({ responses: [alterResult()] }) };
+      if (request.frame.api === 'IncrementalAlterConfigs')
+        return { kind: 'body', body: incrementalAlterConfigsResponse({ responses: [alterResult()] }) };
       if (request.frame.api !== 'DescribeConfigs') return brokers.handler(request);
       const synonyms = [describedSynonym({ name: 'log.retention.ms', value: '5', source: 2 })];
       const configs = [
@@ -141,24 +185,39 @@ describe('a call', () => {
     cluster.command({ type: 'describeConfigs', commandId: 2, broker: 2 });
     cluster.command({ type: 'alterConfig', commandId: 3, broker: 7, set: { a: 'b' } });
     cluster.runUntilMs(5000);
-    expect(cluster.requests.flatMap(({ frame, nodeId }) => (/Configs/.test(frame.api) ? [[frame.api, nodeId]] : []))).toEqual([
+    expect(
+      cluster.requests.flatMap(({ frame, nodeId }) => (/Configs/.test(frame.api) ? [[frame.api, nodeId]] : [])),
+    ).toEqual([
       ['IncrementalAlterConfigs', 2],
       ['DescribeConfigs', 2],
     ]);
     cluster.runUntilMs(70_000);
-    expect(cluster.events.map(({ event }) => event).filter((event) => event.type === 'CommandDone' || event.type === 'CommandRefused')).toMatchObject([
+    expect(
+      cluster.events
+        .map(({ event }) => event)
+        .filter((event) => event.type === 'CommandDone' || event.type === 'CommandRefused'),
+    ).toMatchObject([
       { commandId: 1, text: 'Completed updating config for broker 2.' },
       {
         commandId: 2,
         text: 'Dynamic configs for broker 2 are:\n  log.retention.ms=5 sensitive=false synonyms={DYNAMIC_BROKER_CONFIG:log.retention.ms=5}',
       },
-      { commandId: 3, error: 'TimeoutException', message: 'Timed out waiting for a node assignment. Call: incrementalAlterConfigs' },
+      {
+        commandId: 3,
+        error: 'TimeoutException',
+        message: 'Timed out waiting for a node assignment. Call: incrementalAlterConfigs',
+      },
     ]);
   });
 
   test('[R3] that describes a topic reads metadata newer than the wish, the configs that are not defaults, and the replicas that come and go', () => {
     const brokers = newTestBrokers([1, 2], 1);
-    const config: AdminConfig = { clientId: 'admin', bootstrap: [{ host: 'b1', port: 9092 }], configs: {}, setUp: { brokerCount: 0, topics: [] } };
+    const config: AdminConfig = {
+      clientId: 'admin',
+      bootstrap: [{ host: 'b1', port: 9092 }],
+      configs: {},
+      setUp: { brokerCount: 0, topics: [] },
+    };
     const cluster = newTestCluster<AdminConfig, AdminState, AdminCommand>(adminClient, config, (request) => {
       if (request.frame.api === 'ListPartitionReassignments') {
         const partitions = [{ partitionIndex: 0, replicas: [1, 2], addingReplicas: [2], removingReplicas: [1] }];
@@ -169,7 +228,10 @@ describe('a call', () => {
         describedConfig({ name: 'retention.ms', value: '5', configSource: 1 }),
         describedConfig({ name: 'segment.bytes', value: '1073741824', configSource: 5 }),
       ];
-      return { kind: 'body', body: describeConfigsResponse({ results: [describedResource({ resourceName: TOPIC, configs })] }) };
+      return {
+        kind: 'body',
+        body: describeConfigsResponse({ results: [describedResource({ resourceName: TOPIC, configs })] }),
+      };
     });
     cluster.runUntilMs(100);
     // What the client knows by now says that broker 1 leads.
@@ -178,27 +240,44 @@ describe('a call', () => {
     cluster.runUntilMs(5000);
     const done = cluster.events.map(({ event }) => event).find((event) => event.type === 'CommandDone');
     const [topic, partition] = (done?.text ?? '').split('\n');
-    expect(topic).toMatch(/^Topic: orders\tTopicId: \S{22}\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention\.ms=5$/);
-    expect(partition).toMatch(/^\tTopic: orders\tPartition: 0\tLeader: 2\tReplicas: 1,2\tIsr: \S+\tAdding Replicas: 2\tRemoving Replicas: 1\t/);
+    expect(topic).toMatch(
+      /^Topic: orders\tTopicId: \S{22}\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention\.ms=5$/,
+    );
+    expect(partition).toMatch(
+      /^\tTopic: orders\tPartition: 0\tLeader: 2\tReplicas: 1,2\tIsr: \S+\tAdding Replicas: 2\tRemoving Replicas: 1\t/,
+    );
   });
 
   test('[R1] that deletes records goes to the leader of their partition, and tells the low watermark', () => {
     const brokers = newTestBrokers([1, 2], 1);
-    const config: AdminConfig = { clientId: 'admin', bootstrap: [{ host: 'b2', port: 9092 }], configs: {}, setUp: { brokerCount: 0, topics: [] } };
+    const config: AdminConfig = {
+      clientId: 'admin',
+      bootstrap: [{ host: 'b2', port: 9092 }],
+      configs: {},
+      setUp: { brokerCount: 0, topics: [] },
+    };
     const [only] = brokers.partitions;
     if (only !== undefined) only.leader = 2;
     const cluster = newTestCluster<AdminConfig, AdminState, AdminCommand>(adminClient, config, (request) => {
       if (request.frame.api !== 'DeleteRecords') return brokers.handler(request);
       const offset = request.frame.body.topics[0]?.partitions[0]?.offset ?? -1;
       const fits = offset <= 7;
-      const partitions = [deletedFrom({ partitionIndex: 0, lowWatermark: fits ? offset : -1, errorCode: errorCode(fits ? 'NONE' : 'OFFSET_OUT_OF_RANGE') })];
+      const partitions = [
+        deletedFrom({
+          partitionIndex: 0,
+          lowWatermark: fits ? offset : -1,
+          errorCode: errorCode(fits ? 'NONE' : 'OFFSET_OUT_OF_RANGE'),
+        }),
+      ];
       return { kind: 'body', body: deleteRecordsResponse({ topics: [deletedOf({ name: 'orders', partitions })] }) };
     });
     cluster.runUntilMs(100);
     cluster.command({ type: 'deleteRecords', commandId: 1, topic: 'orders', partition: 0, beforeOffset: 7 });
     cluster.command({ type: 'deleteRecords', commandId: 2, topic: 'orders', partition: 0, beforeOffset: 8 });
     cluster.runUntilMs(5000);
-    expect(cluster.requests.flatMap(({ frame, nodeId }) => (frame.api === 'DeleteRecords' ? [nodeId] : []))).toEqual([2, 2]);
+    expect(cluster.requests.flatMap(({ frame, nodeId }) => (frame.api === 'DeleteRecords' ? [nodeId] : []))).toEqual([
+      2, 2,
+    ]);
     expect(cluster.events.slice(-2).map(({ event }) => event)).toMatchObject([
       { commandId: 1, text: 'partition: orders-0\tlow_watermark: 7' },
       { commandId: 2, error: 'OffsetOutOfRangeException' },

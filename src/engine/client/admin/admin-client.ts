@@ -5,15 +5,36 @@ import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import type { ProcessStart, SystemEffect, SystemInput } from '../../kernel/system.ts';
 import { msToUs, type HostName, type InstantUs } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
-import { newNetworkClient, onNetworkInput, queueRequest, type NetworkClientState } from '../../network-client/network-client.ts';
+import {
+  newNetworkClient,
+  onNetworkInput,
+  queueRequest,
+  type NetworkClientState,
+} from '../../network-client/network-client.ts';
 import { exponentialBackoffMs } from '../../network-client/exponential-backoff.ts';
 import { isRetriable } from '../../protocol/errors.ts';
 import type { ResponseFrame, WireMessage } from '../../protocol/wire.ts';
 import { configNumber, metadataConfig, networkConfig, type Configs } from '../shared/client-configs.ts';
 import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
-import { leastLoadedNode, METADATA_TAG, newMetadata, nextUpdateUs, requestUpdate, wantTopic, type ClientMetadata } from '../shared/metadata.ts';
+import {
+  leastLoadedNode,
+  METADATA_TAG,
+  newMetadata,
+  nextUpdateUs,
+  requestUpdate,
+  wantTopic,
+  type ClientMetadata,
+} from '../shared/metadata.ts';
 import type { ClientTrace } from '../trace.ts';
-import { callName, doneText, requestOf, tagOf, verdictOf, type AdminCommand, type TopicToCreate } from './admin-calls.ts';
+import {
+  callName,
+  doneText,
+  requestOf,
+  tagOf,
+  verdictOf,
+  type AdminCommand,
+  type TopicToCreate,
+} from './admin-calls.ts';
 import { describeTopic } from './describe.ts';
 import { errorMessage } from '../shared/error-messages.ts';
 import { exceptionName } from './exceptions.ts';
@@ -51,11 +72,19 @@ type Input = SystemInput<WireMessage, AdminCommand>;
 type Effect = SystemEffect<WireMessage, ClientTrace>;
 interface Work {
   state: Mutable<AdminState>;
-  readonly scope: { readonly context: Parameters<Machine<unknown, unknown, unknown, unknown>['init']>[1]; readonly effects: Effect[] };
+  readonly scope: {
+    readonly context: Parameters<Machine<unknown, unknown, unknown, unknown>['init']>[1];
+    readonly effects: Effect[];
+  };
 }
 
 const OWNER = 'admin';
-const ADMIN_DEFAULTS = { 'default.api.timeout.ms': '60000', 'request.timeout.ms': '30000', 'retry.backoff.ms': '100', 'retry.backoff.max.ms': '1000' } as const;
+const ADMIN_DEFAULTS = {
+  'default.api.timeout.ms': '60000',
+  'request.timeout.ms': '30000',
+  'retry.backoff.ms': '100',
+  'retry.backoff.max.ms': '1000',
+} as const;
 /** Commands of the scenario's set-up have no place in the run's list. */
 export const SET_UP_COMMAND = -1;
 const POLL_MS = 500;
@@ -65,8 +94,13 @@ export const adminClient: Machine<ProcessStart<AdminConfig>, AdminState, Input, 
   init(start, context) {
     const { config } = start;
     const metadata = newMetadata(metadataConfig(config.configs, config.bootstrap), []);
-    const net = newNetworkClient(networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: 5 }));
-    const work: Work = { state: { config, net, metadata, calls: [], setUpDone: config.setUp.topics.length === 0 }, scope: { context, effects: [] } };
+    const net = newNetworkClient(
+      networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: 5 }),
+    );
+    const work: Work = {
+      state: { config, net, metadata, calls: [], setUpDone: config.setUp.topics.length === 0 },
+      scope: { context, effects: [] },
+    };
     run(work);
     return { state: work.state, effects: work.scope.effects };
   },
@@ -105,10 +139,19 @@ function onInput(work: Work, input: Input): void {
 function addCall(work: Work, command: AdminCommand): void {
   const timeoutMs = configNumber(work.state.config.configs, ADMIN_DEFAULTS, 'default.api.timeout.ms');
   const { nowUs } = work.scope.context;
-  const call: AdminCall = { command, givenUs: nowUs, deadlineUs: nowUs + msToUs(timeoutMs), attempts: 0, notBeforeUs: 0, sent: false, answers: [] };
+  const call: AdminCall = {
+    command,
+    givenUs: nowUs,
+    deadlineUs: nowUs + msToUs(timeoutMs),
+    attempts: 0,
+    notBeforeUs: 0,
+    sent: false,
+    answers: [],
+  };
   let { metadata } = work.state;
   if (command.type === 'describeTopics') for (const topic of command.topics) metadata = wantTopic(metadata, topic);
-  if (command.type === 'deleteRecords' || command.type === 'listOffsets' || command.type === 'resetOffsets') metadata = wantTopic(metadata, command.topic);
+  if (command.type === 'deleteRecords' || command.type === 'listOffsets' || command.type === 'resetOffsets')
+    metadata = wantTopic(metadata, command.topic);
   work.state = { ...work.state, metadata: requestUpdate(metadata), calls: [...work.state.calls, call] };
 }
 
@@ -120,9 +163,16 @@ function run(work: Work): void {
   const waits = work.state.calls.filter((call) => !call.sent).length > 0 || !work.state.setUpDone;
   const pollUs = waits ? work.scope.context.nowUs + msToUs(POLL_MS) : Infinity;
   const deadlineUs = work.state.calls.reduce((least, call) => Math.min(least, call.deadlineUs), Infinity);
-  const metadataUs = work.state.calls.length > 0 || !work.state.setUpDone ? nextUpdateUs(work.state.metadata) : Infinity;
+  const metadataUs =
+    work.state.calls.length > 0 || !work.state.setUpDone ? nextUpdateUs(work.state.metadata) : Infinity;
   const atUs = Math.min(pollUs, deadlineUs, metadataUs);
-  if (atUs !== Infinity) work.scope.effects.push({ type: 'setTimer', owner: OWNER, name: 'run', atUs: Math.max(atUs, work.scope.context.nowUs + 1000) });
+  if (atUs !== Infinity)
+    work.scope.effects.push({
+      type: 'setTimer',
+      owner: OWNER,
+      name: 'run',
+      atUs: Math.max(atUs, work.scope.context.nowUs + 1000),
+    });
 }
 
 function setUp(work: Work): void {
@@ -137,7 +187,10 @@ function setUp(work: Work): void {
 }
 
 function replaceCall(work: Work, before: AdminCall, after: AdminCall | null): void {
-  const calls = after === null ? work.state.calls.filter((call) => call !== before) : work.state.calls.map((call) => (call === before ? after : call));
+  const calls =
+    after === null
+      ? work.state.calls.filter((call) => call !== before)
+      : work.state.calls.map((call) => (call === before ? after : call));
   work.state = { ...work.state, calls };
 }
 
@@ -185,7 +238,11 @@ function nodeFor(work: Work, { command, answers }: AdminCall): NodeAddress | nul
     case 'resetOffsets': {
       const step = resetStep(command, answers);
       if (step === 'findCoordinator') return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
-      return byId(step === 'listEnd' ? mapGet(work.state.metadata.topics, command.topic)?.partitions[command.partition]?.leader : coordinatorOf(answers));
+      return byId(
+        step === 'listEnd'
+          ? mapGet(work.state.metadata.topics, command.topic)?.partitions[command.partition]?.leader
+          : coordinatorOf(answers),
+      );
     }
     case 'deleteRecords':
     case 'listOffsets':
@@ -199,7 +256,9 @@ function nodeFor(work: Work, { command, answers }: AdminCall): NodeAddress | nul
 function timeoutMessage(work: Work, call: AdminCall): string {
   const name = callName(call.command);
   if (!call.sent) return `Timed out waiting for a node assignment. Call: ${name}`;
-  const inFlight = mapValues(work.state.net.nodes).some((node) => node.inFlight.some((one) => one.tag === tagOf(call.command)));
+  const inFlight = mapValues(work.state.net.nodes).some((node) =>
+    node.inFlight.some((one) => one.tag === tagOf(call.command)),
+  );
   if (!inFlight) return `Timed out waiting to send the call. Call: ${name}`;
   const { nowMs, nowUs } = work.scope.context;
   const deadlineMs = nowMs - Math.floor((nowUs - call.deadlineUs) / 1000);
@@ -209,7 +268,8 @@ function timeoutMessage(work: Work, call: AdminCall): string {
 }
 
 function retryBackoffMs(work: Work, call: AdminCall): number {
-  const value = (name: 'retry.backoff.ms' | 'retry.backoff.max.ms'): number => configNumber(work.state.config.configs, ADMIN_DEFAULTS, name);
+  const value = (name: 'retry.backoff.ms' | 'retry.backoff.max.ms'): number =>
+    configNumber(work.state.config.configs, ADMIN_DEFAULTS, name);
   const bounds = { initialMs: value('retry.backoff.ms'), maxMs: value('retry.backoff.max.ms') };
   return exponentialBackoffMs(bounds, call.attempts, work.scope.context.draw('retry-backoff'));
 }
@@ -218,11 +278,19 @@ function retryBackoffMs(work: Work, call: AdminCall): number {
 function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[]): boolean {
   const { metadata } = work.state;
   if (call.answers.length > 0) return true;
-  if (metadata.inFlight || metadata.lastAttemptUs < call.givenUs || (metadata.lastSuccessUs ?? -1) < metadata.lastAttemptUs) return false;
+  if (
+    metadata.inFlight ||
+    metadata.lastAttemptUs < call.givenUs ||
+    (metadata.lastSuccessUs ?? -1) < metadata.lastAttemptUs
+  )
+    return false;
   const missing = topics.find((topic) => (mapGet(metadata.topics, topic)?.partitions.length ?? 0) === 0);
   if (missing === undefined) return true;
   replaceCall(work, call, null);
-  finish(work, call.command, { error: 'IllegalArgumentException', message: `Topic 'Optional[${missing}]' does not exist as expected` });
+  finish(work, call.command, {
+    error: 'IllegalArgumentException',
+    message: `Topic 'Optional[${missing}]' does not exist as expected`,
+  });
   return false;
 }
 
@@ -257,7 +325,12 @@ function onLost(work: Work, event: Extract<RequestEvent, { type: 'failed' }>): v
 
 function tryAgain(work: Work, call: AdminCall, attempts = 1, before = call): void {
   const backoffMs = retryBackoffMs(work, call);
-  replaceCall(work, before, { ...call, sent: false, attempts: call.attempts + attempts, notBeforeUs: work.scope.context.nowUs + msToUs(backoffMs) });
+  replaceCall(work, before, {
+    ...call,
+    sent: false,
+    attempts: call.attempts + attempts,
+    notBeforeUs: work.scope.context.nowUs + msToUs(backoffMs),
+  });
   work.state = { ...work.state, metadata: requestUpdate(work.state.metadata) };
 }
 
@@ -274,7 +347,8 @@ function onAnswer(work: Work, tag: string, frame: ResponseFrame): void {
   )
     return tryAgain(work, call);
   // A coordinator that moved, or is still reading its log, is looked for again.
-  if (call.command.type === 'resetOffsets' && isRetriable(verdict.error)) return tryAgain(work, { ...call, answers: [] }, 1, call);
+  if (call.command.type === 'resetOffsets' && isRetriable(verdict.error))
+    return tryAgain(work, { ...call, answers: [] }, 1, call);
   if (call.command.type === 'resetOffsets' && verdict.error === 'NONE') {
     const outcome = resetOutcome(call.command, call.answers, frame);
     replaceCall(work, call, outcome === null ? { ...call, sent: false, answers: [...call.answers, frame] } : null);
@@ -284,17 +358,29 @@ function onAnswer(work: Work, tag: string, frame: ResponseFrame): void {
   if (text === null) return replaceCall(work, call, { ...call, sent: false, answers: [...call.answers, frame] });
   replaceCall(work, call, null);
   if (verdict.error === 'NONE') finish(work, call.command, { text });
-  else finish(work, call.command, { error: exceptionName(verdict.error), message: verdict.message ?? errorMessage(verdict.error) });
+  else
+    finish(work, call.command, {
+      error: exceptionName(verdict.error),
+      message: verdict.message ?? errorMessage(verdict.error),
+    });
 }
 
-function finish(work: Work, command: AdminCommand, outcome: { readonly text: string } | { readonly error: string; readonly message: string }): void {
+function finish(
+  work: Work,
+  command: AdminCommand,
+  outcome: { readonly text: string } | { readonly error: string; readonly message: string },
+): void {
   // The set-up after a restart finds its topics there: that is as it should be.
   if (command.commandId === SET_UP_COMMAND && 'error' in outcome && outcome.error === 'TopicExistsException') return;
   const facts = { client: work.state.config.clientId, commandId: command.commandId };
   work.scope.effects.push({
     type: 'trace',
-    event: 'text' in outcome ? { type: 'CommandDone', ...facts, text: outcome.text } : { type: 'CommandRefused', ...facts, ...outcome },
+    event:
+      'text' in outcome
+        ? { type: 'CommandDone', ...facts, text: outcome.text }
+        : { type: 'CommandRefused', ...facts, ...outcome },
   });
   // Topics are made one after the other, so the last of many may need more than one call's time.
-  if (command.commandId === SET_UP_COMMAND && 'error' in outcome && outcome.error === 'TimeoutException') addCall(work, command);
+  if (command.commandId === SET_UP_COMMAND && 'error' in outcome && outcome.error === 'TimeoutException')
+    addCall(work, command);
 }

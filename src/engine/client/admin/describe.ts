@@ -29,19 +29,26 @@ export function describeTopic(facts: TopicFacts, topic: string, report: TopicRep
   const moving = (partition: number): Moving | null => movingOf(facts.reassignments, topic, partition);
   const lines: string[] = [];
   if (report === null) {
-    const set = configs.filter((config) => CONFIG_SOURCES[config.configSource] !== 'DEFAULT_CONFIG').map((config) => `${config.name}=${config.value}`);
+    const set = configs
+      .filter((config) => CONFIG_SOURCES[config.configSource] !== 'DEFAULT_CONFIG')
+      .map((config) => `${config.name}=${config.value}`);
     const id = `TopicId: ${uuidToBase64(known.topicId)}\tPartitionCount: ${known.partitions.length}`;
-    lines.push(`Topic: ${topic}\t${id}\tReplicationFactor: ${replicationFactor(first, moving(first.partition))}\tConfigs: ${set.join(',')}`);
+    lines.push(
+      `Topic: ${topic}\t${id}\tReplicationFactor: ${replicationFactor(first, moving(first.partition))}\tConfigs: ${set.join(',')}`,
+    );
   }
   for (const part of known.partitions) {
     const move = moving(part.partition);
-    if (report === null || isReported(report, part, { minIsr, replicas: replicationFactor(part, move), facts })) lines.push(partitionLine(topic, part, move));
+    if (report === null || isReported(report, part, { minIsr, replicas: replicationFactor(part, move), facts }))
+      lines.push(partitionLine(topic, part, move));
   }
   return lines.join('\n');
 }
 
 function movingOf(reassignments: ListPartitionReassignmentsResponse, topic: string, partition: number): Moving | null {
-  const found = reassignments.topics.find((one) => one.name === topic)?.partitions.find((one) => one.partitionIndex === partition);
+  const found = reassignments.topics
+    .find((one) => one.name === topic)
+    ?.partitions.find((one) => one.partitionIndex === partition);
   return found === undefined ? null : { adding: found.addingReplicas, removing: found.removingReplicas };
 }
 
@@ -56,7 +63,11 @@ interface Standing {
   readonly facts: TopicFacts;
 }
 
-function isReported(report: TopicReport, { leader, isr }: PartitionMetadata, { minIsr, replicas, facts }: Standing): boolean {
+function isReported(
+  report: TopicReport,
+  { leader, isr }: PartitionMetadata,
+  { minIsr, replicas, facts }: Standing,
+): boolean {
   switch (report) {
     case 'underReplicated':
       return replicas > isr.length;
@@ -70,7 +81,8 @@ function isReported(report: TopicReport, { leader, isr }: PartitionMetadata, { m
 }
 
 function partitionLine(topic: string, part: PartitionMetadata, move: Moving | null): string {
-  const moving = move === null ? '' : `\tAdding Replicas: ${move.adding.join(',')}\tRemoving Replicas: ${move.removing.join(',')}`;
+  const moving =
+    move === null ? '' : `\tAdding Replicas: ${move.adding.join(',')}\tRemoving Replicas: ${move.removing.join(',')}`;
   const replicas = `Replicas: ${part.replicas.join(',')}\tIsr: ${part.isr.join(',')}${moving}`;
   return `\tTopic: ${topic}\tPartition: ${part.partition}\tLeader: ${part.leader < 0 ? 'none' : part.leader}\t${replicas}\tElr: N/A\tLastKnownElr: N/A`;
 }

@@ -21,7 +21,10 @@ describe('resetting the offsets of a group', () => {
     const answers: TraceRecord['event'][] = [];
     const player = newPlayer(
       { ...firstLook, commands: [{ atMs: 22_000, command: READER }] },
-      { onTrace: ({ event }) => (event.type === 'CommandDone' || event.type === 'CommandRefused' ? answers.push(event) : undefined) },
+      {
+        onTrace: ({ event }) =>
+          event.type === 'CommandDone' || event.type === 'CommandRefused' ? answers.push(event) : undefined,
+      },
     );
     playUntil(player, 60_000);
     expect(committed(player, 0)).toBeGreaterThan(5);

@@ -62,12 +62,22 @@ export function resetRequest(command: ResetOffsets, common: Common, answers: rea
       return { ...common, api: 'FindCoordinator', version: LATEST_VERSIONS.FindCoordinator, body };
     }
     case 'describe':
-      return { ...common, api: 'DescribeGroups', version: LATEST_VERSIONS.DescribeGroups, body: describeGroupsRequest({ groups: [group] }) };
+      return {
+        ...common,
+        api: 'DescribeGroups',
+        version: LATEST_VERSIONS.DescribeGroups,
+        body: describeGroupsRequest({ groups: [group] }),
+      };
     case 'listEnd': {
       const timestamp = endsOf(to)[answers.length - 2] ?? LATEST;
       const partitions = [listOffsetsRequestListOffsetsPartition({ partitionIndex: partition, timestamp })];
       const topics = [listOffsetsRequestListOffsetsTopic({ name: topic, partitions })];
-      return { ...common, api: 'ListOffsets', version: LATEST_VERSIONS.ListOffsets, body: listOffsetsRequest({ replicaId: -1, topics }) };
+      return {
+        ...common,
+        api: 'ListOffsets',
+        version: LATEST_VERSIONS.ListOffsets,
+        body: listOffsetsRequest({ replicaId: -1, topics }),
+      };
     }
     case 'commit': {
       const partitions = [
@@ -79,14 +89,21 @@ export function resetRequest(command: ResetOffsets, common: Common, answers: rea
         }),
       ];
       const topics = [offsetCommitRequestOffsetCommitRequestTopic({ name: topic, partitions })];
-      const body = offsetCommitRequest({ groupId: group, generationIdOrMemberEpoch: NO_GENERATION, memberId: '', topics });
+      const body = offsetCommitRequest({
+        groupId: group,
+        generationIdOrMemberEpoch: NO_GENERATION,
+        memberId: '',
+        topics,
+      });
       return { ...common, api: 'OffsetCommit', version: LATEST_VERSIONS.OffsetCommit, body };
     }
   }
 }
 
 function newOffset({ to }: ResetOffsets, answers: readonly ResponseFrame[]): number {
-  const ends = answers.flatMap((answer) => (answer.api === 'ListOffsets' ? [answer.body.topics[0]?.partitions[0]?.offset ?? 0] : []));
+  const ends = answers.flatMap((answer) =>
+    answer.api === 'ListOffsets' ? [answer.body.topics[0]?.partitions[0]?.offset ?? 0] : [],
+  );
   const [earliest = 0, latest = earliest] = ends;
   return typeof to === 'number' ? Math.min(Math.max(to, earliest), latest) : earliest;
 }
@@ -96,14 +113,23 @@ const TABLE_WIDTHS = [30, 30, 10, 15] as const;
 export type ResetOutcome = { readonly text: string } | { readonly error: string; readonly message: string };
 
 /** What the tool prints in the end, or why it does nothing; null while there is more to ask. */
-export function resetOutcome(command: ResetOffsets, answers: readonly ResponseFrame[], frame: ResponseFrame): ResetOutcome | null {
+export function resetOutcome(
+  command: ResetOffsets,
+  answers: readonly ResponseFrame[],
+  frame: ResponseFrame,
+): ResetOutcome | null {
   const { group, topic, partition } = command;
   if (frame.api === 'DescribeGroups') {
     const state = frame.body.groups[0]?.groupState ?? 'Dead';
     if (state === 'Empty' || state === 'Dead') return null;
-    return { error: 'Error', message: `Assignments can only be reset if the group '${group}' is inactive, but the current state is ${state}.` };
+    return {
+      error: 'Error',
+      message: `Assignments can only be reset if the group '${group}' is inactive, but the current state is ${state}.`,
+    };
   }
   if (frame.api !== 'OffsetCommit') return null;
   const row = (cells: readonly string[]): string => cells.map((cell, i) => cell.padEnd(TABLE_WIDTHS[i] ?? 0)).join(' ');
-  return { text: `${row(['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'])}\n${row([group, topic, String(partition), String(newOffset(command, answers))])}` };
+  return {
+    text: `${row(['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'])}\n${row([group, topic, String(partition), String(newOffset(command, answers))])}`,
+  };
 }

@@ -5,7 +5,12 @@ import { roundRobinAssignor } from './round-robin.ts';
 import { stickyAssignor } from './sticky.ts';
 
 /** By the names that members vote with. */
-export const ASSIGNORS: readonly Assignor[] = [rangeAssignor, roundRobinAssignor, stickyAssignor, cooperativeStickyAssignor];
+export const ASSIGNORS: readonly Assignor[] = [
+  rangeAssignor,
+  roundRobinAssignor,
+  stickyAssignor,
+  cooperativeStickyAssignor,
+];
 
 const CLASS_NAMES: readonly (readonly [string, Assignor])[] = [
   ['RangeAssignor', rangeAssignor],
@@ -16,6 +21,8 @@ const CLASS_NAMES: readonly (readonly [string, Assignor])[] = [
 
 /** The assignors of `partition.assignment.strategy`, a list of class names, in order of preference. */
 export function assignorsOf(strategy: string): readonly Assignor[] {
-  const names = strategy.split(',').map((name) => name.trim().replace(/^(class )?(org\.apache\.kafka\.clients\.consumer\.)?/, ''));
+  const names = strategy
+    .split(',')
+    .map((name) => name.trim().replace(/^(class )?(org\.apache\.kafka\.clients\.consumer\.)?/, ''));
   return names.flatMap((name) => CLASS_NAMES.filter(([known]) => known === name).map(([, assignor]) => assignor));
 }

@@ -6,7 +6,11 @@ import { partitionKey } from './assignor.ts';
  * CooperativeStickyAssignor: the assignment of the sticky one without what another member still has. That member gives it up and all join again;
  * the second round hands it out. Whoever keeps its partitions never stops reading them (KIP-429).
  */
-export const cooperativeStickyAssignor: Assignor = { name: 'cooperative-sticky', protocols: ['COOPERATIVE', 'EAGER'], assign };
+export const cooperativeStickyAssignor: Assignor = {
+  name: 'cooperative-sticky',
+  protocols: ['COOPERATIVE', 'EAGER'],
+  assign,
+};
 
 function assign(partitionCounts: PartitionCounts, members: readonly Subscription[]): Assignment {
   const { assignment, moving } = assignSticky(partitionCounts, members);

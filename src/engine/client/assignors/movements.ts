@@ -15,7 +15,11 @@ export function newMovements(): Movements {
 }
 
 /** The partition to move in place of this one: one of its topic that went the other way before, if there is any. */
-export function movementInstead(movements: Movements, partition: TopicPartition, { from, to }: Movement): TopicPartition {
+export function movementInstead(
+  movements: Movements,
+  partition: TopicPartition,
+  { from, to }: Movement,
+): TopicPartition {
   const origin = movements.byPartition.get(partition)?.from ?? from;
   let found = partition;
   for (const [other, moved] of movements.byPartition) {

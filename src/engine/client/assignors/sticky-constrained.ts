@@ -91,7 +91,8 @@ function dealRest(work: Work, partitions: Partitions, claims: Claims): void {
       const own = work.assignment.get(memberId) ?? [];
       own.push(partition);
       const before = work.givenUp.get(partition);
-      if ((before !== undefined && before !== memberId) || claims.contested.has(partition)) work.moving.set(partition, memberId);
+      if ((before !== undefined && before !== memberId) || claims.contested.has(partition))
+        work.moving.set(partition, memberId);
       if (!isBelow) continue;
       if (own.length < work.least) turn += 1;
       else {

@@ -9,7 +9,11 @@ import type { Partitions } from './sticky.ts';
  * AbstractStickyAssignor.GeneralAssignmentBuilder: members subscribe to different topics. Everybody keeps what is still theirs, the rest goes to whoever
  * has the least, and then partitions are moved one by one as long as that makes the group more even.
  */
-export function assignUnevenly(partitions: Partitions, owned: ReadonlyMap<string, readonly TopicPartition[]>, members: readonly Subscription[]): Assignment {
+export function assignUnevenly(
+  partitions: Partitions,
+  owned: ReadonlyMap<string, readonly TopicPartition[]>,
+  members: readonly Subscription[],
+): Assignment {
   const work = newWork(partitions, members);
   const free = keepOwned(work, owned);
   for (const member of members) addMember(work.loads, member.memberId);
@@ -34,9 +38,14 @@ interface Work {
 }
 
 function newWork(partitions: Partitions, members: readonly Subscription[]): Work {
-  const topicsOf = new Map(members.map(({ memberId, topics }) => [memberId, new Set(topics.filter((topic) => partitions.byTopic.has(topic)))]));
+  const topicsOf = new Map(
+    members.map(({ memberId, topics }) => [memberId, new Set(topics.filter((topic) => partitions.byTopic.has(topic)))]),
+  );
   const subscribersOf = new Map(
-    partitions.topics.map((topic) => [topic, members.filter(({ memberId }) => topicsOf.get(memberId)?.has(topic)).map(({ memberId }) => memberId)]),
+    partitions.topics.map((topic) => [
+      topic,
+      members.filter(({ memberId }) => topicsOf.get(memberId)?.has(topic)).map(({ memberId }) => memberId),
+    ]),
   );
   const choice = (topic: string): number => subscribersOf.get(topic)?.length ?? 0;
   const topics = [...partitions.topics].sort((a, b) => choice(a) - choice(b) || compareTexts(a, b));
@@ -60,7 +69,8 @@ function formerOwners(partitions: Partitions, members: readonly Subscription[]):
     if (member.generation >= latest) continue;
     for (const { topic, partition } of member.owned) {
       const claimed = partitions.byTopic.get(topic)?.[partition];
-      if (claimed !== undefined && (claims.get(claimed)?.generation ?? -2) < member.generation) claims.set(claimed, member);
+      if (claimed !== undefined && (claims.get(claimed)?.generation ?? -2) < member.generation)
+        claims.set(claimed, member);
     }
   }
   return new Map([...claims].map(([partition, { memberId }]) => [partition, memberId]));
@@ -99,7 +109,9 @@ function balance(work: Work, start: { readonly free: readonly TopicPartition[]; 
   const hasChoice = ({ topic }: TopicPartition): boolean => (work.subscribersOf.get(topic)?.length ?? 0) >= 2;
   const fixed = [...work.loads.order].filter((memberId) => !canTakePart(work, memberId, hasChoice));
   for (const memberId of fixed) removeMember(work.loads, memberId);
-  const before = new Map(work.loads.order.map((memberId) => [memberId, [...(work.loads.assignment.get(memberId) ?? [])]]));
+  const before = new Map(
+    work.loads.order.map((memberId) => [memberId, [...(work.loads.assignment.get(memberId) ?? [])]]),
+  );
   const scoreBefore = balanceScore(work.loads);
   if (!work.revoked) movePartitions(work, start.free.filter(hasChoice));
   const moved = movePartitions(work, work.sorted.filter(hasChoice));
@@ -188,7 +200,8 @@ function isBalanced(work: Work): boolean {
     // All that follow have as much or more.
     if (load >= most - 1) return true;
     for (const topic of work.topicsOf.get(memberId) ?? [])
-      for (const partition of partitions.byTopic.get(topic) ?? []) if (load + 1 < loadOf(loads, ownerOf(work, partition))) return false;
+      for (const partition of partitions.byTopic.get(topic) ?? [])
+        if (load + 1 < loadOf(loads, ownerOf(work, partition))) return false;
   }
   return true;
 }

@@ -1,5 +1,13 @@
 import { compareTexts } from '../../kernel/order.ts';
-import { compareMemberIds, partitionKey, type Assignment, type Assignor, type PartitionCounts, type Subscription, type TopicPartition } from './assignor.ts';
+import {
+  compareMemberIds,
+  partitionKey,
+  type Assignment,
+  type Assignor,
+  type PartitionCounts,
+  type Subscription,
+  type TopicPartition,
+} from './assignor.ts';
 import { assignEvenly } from './sticky-constrained.ts';
 import { assignUnevenly } from './sticky-general.ts';
 
@@ -59,7 +67,11 @@ function subscribeToTheSame(members: readonly Subscription[]): boolean {
   const first = members.findIndex((member) => member.topics.length > 0);
   if (first < 0) return true;
   const topics = new Set(members[first]?.topics);
-  return members.slice(first).every((member) => new Set(member.topics).size === topics.size && member.topics.every((topic) => topics.has(topic)));
+  return members
+    .slice(first)
+    .every(
+      (member) => new Set(member.topics).size === topics.size && member.topics.every((topic) => topics.has(topic)),
+    );
 }
 
 /** The later generation is believed; two claims of one generation are both void. */

@@ -12,7 +12,10 @@ import { newTestCoordinator, type TestCoordinator } from './group/test-coordinat
 
 type Cluster = TestCluster<ConsumerState, ConsumerCommand>;
 
-function start(brokers: TestBrokers, setup: Partial<ConsumerConfig> & { readonly coordinator?: TestCoordinator } = {}): Cluster {
+function start(
+  brokers: TestBrokers,
+  setup: Partial<ConsumerConfig> & { readonly coordinator?: TestCoordinator } = {},
+): Cluster {
   const { coordinator, ...config } = setup;
   const configs = { 'auto.offset.reset': 'earliest', ...config.configs };
   const cluster = newTestCluster<ConsumerConfig, ConsumerState, ConsumerCommand>(
@@ -52,7 +55,10 @@ function positionOf(cluster: Cluster): number | null | undefined {
 
 describe('the application', () => {
   test('[R8] takes max.poll.records at once and polls again when it has processed them', () => {
-    const cluster = start(brokersWith('a', 'b', 'c', 'd', 'e'), { configs: { 'max.poll.records': '2' }, processingMs: 1000 });
+    const cluster = start(brokersWith('a', 'b', 'c', 'd', 'e'), {
+      configs: { 'max.poll.records': '2' },
+      processingMs: 1000,
+    });
     expect(polls(cluster)).toEqual([['a', 'b']]);
     expect(positionOf(cluster)).toBe(2);
     cluster.runUntilMs(6000);
@@ -106,10 +112,19 @@ describe('the application', () => {
     const coordinator = newTestCoordinator(brokers);
     coordinator.errors.OffsetCommit = Array.from({ length: 6 }, () => 'COORDINATOR_LOAD_IN_PROGRESS' as const);
     const configs = { 'metadata.max.age.ms': '300', 'retry.backoff.ms': '500' };
-    const cluster = start(brokers, { group: 'billing', commit: 'beforeProcessing', processingMs: 100, coordinator, configs });
+    const cluster = start(brokers, {
+      group: 'billing',
+      commit: 'beforeProcessing',
+      processingMs: 100,
+      coordinator,
+      configs,
+    });
     only(brokers).leaderEpoch = 5;
     cluster.runUntilMs(9000);
-    expect(happened(cluster, 'PositionsCommitted', 'RecordProcessed')).toEqual(['PositionsCommitted', 'RecordProcessed']);
+    expect(happened(cluster, 'PositionsCommitted', 'RecordProcessed')).toEqual([
+      'PositionsCommitted',
+      'RecordProcessed',
+    ]);
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(1);
   });
 
@@ -184,7 +199,10 @@ describe('isolation', () => {
   });
 
   test('[R8] [R10] one record at a time, the same are left out', () => {
-    const cluster = start(transactions(), { configs: { 'isolation.level': 'read_committed', 'max.poll.records': '1' }, processingMs: 1 });
+    const cluster = start(transactions(), {
+      configs: { 'isolation.level': 'read_committed', 'max.poll.records': '1' },
+      processingMs: 1,
+    });
     expect(polls(cluster).flat()).toEqual(['committed', 'again']);
   });
 });
@@ -194,7 +212,11 @@ describe('a position that moves', () => {
 
   test('[R4] records that are given back while a new leader is heard of are read again, and none is skipped', () => {
     const brokers = newTestBrokers([1, 2], 1);
-    const cluster = start(brokers, { configs: { ...often, 'auto.offset.reset': 'latest' }, processingMs: 3000, failEvery: 1 });
+    const cluster = start(brokers, {
+      configs: { ...often, 'auto.offset.reset': 'latest' },
+      processingMs: 3000,
+      failEvery: 1,
+    });
     appendValues(only(brokers), ['a', 'b']);
     cluster.runUntilMs(2500);
     // What a leader says of the epoch -1.
@@ -215,7 +237,13 @@ describe('a position that moves', () => {
     for (const value of ['a', 'b', 'lost2', 'lost3']) appendValues(only(brokers), [value]);
     const cluster = start(brokers, { configs: { ...often, 'max.poll.records': '3' }, processingMs: 1000 });
     cluster.command({ type: 'pauseConsumer', commandId: 1 });
-    Object.assign(only(brokers), { leader: 2, leaderEpoch: 1, highWatermark: 2, batches: only(brokers).batches.slice(0, 2), epochEnd });
+    Object.assign(only(brokers), {
+      leader: 2,
+      leaderEpoch: 1,
+      highWatermark: 2,
+      batches: only(brokers).batches.slice(0, 2),
+      epochEnd,
+    });
     appendValues(only(brokers), ['new2', 'new3', 'new4']);
     cluster.runUntilMs(5000);
     cluster.command({ type: 'resumeConsumer', commandId: 2 });
@@ -225,7 +253,8 @@ describe('a position that moves', () => {
 
   test('[R11] of two seeks at once the later one counts', () => {
     const cluster = start(brokersWith('a', 'b'));
-    for (const to of ['latest', 'earliest'] as const) cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to });
+    for (const to of ['latest', 'earliest'] as const)
+      cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to });
     cluster.runUntilMs(4000);
     expect(polls(cluster).flat()).toEqual(['a', 'b', 'a', 'b']);
   });

@@ -26,13 +26,22 @@ export function beginWork(work: Work, records: readonly PolledRecord[]): void {
 }
 
 function beginProcessing(work: Work): void {
-  changeApplication(work, { status: 'processing', doneUs: work.scope.context.nowUs + msToUs(work.state.config.processingMs ?? 0) });
+  changeApplication(work, {
+    status: 'processing',
+    doneUs: work.scope.context.nowUs + msToUs(work.state.config.processingMs ?? 0),
+  });
 }
 
 function beginCommit(work: Work): void {
   const { nowUs } = work.scope.context;
   const offsets = isMember(work) ? allConsumed(work) : [];
-  changeApplication(work, { status: 'committing', commit: 'toSend', offsets, doneUs: nowUs, untilUs: nowUs + msToUs(work.state.settings.apiTimeoutMs) });
+  changeApplication(work, {
+    status: 'committing',
+    commit: 'toSend',
+    offsets,
+    doneUs: nowUs,
+    untilUs: nowUs + msToUs(work.state.settings.apiTimeoutMs),
+  });
 }
 
 /** Goes on until the application polls again, or has to wait. */
@@ -55,14 +64,22 @@ function finishRecord(work: Work): void {
   const { failEvery, processingMs, commit } = work.state.config;
   const record = records[next];
   if (record !== undefined) {
-    const fails = failEvery !== undefined && failEvery > 0 && below(work.scope.context.draw('processing'), failEvery) === 0;
+    const fails =
+      failEvery !== undefined && failEvery > 0 && below(work.scope.context.draw('processing'), failEvery) === 0;
     const facts = { client: work.state.config.clientId, ...record };
-    const event: ClientTrace = fails ? { type: 'ProcessingFailed', ...facts } : { type: 'RecordProcessed', commit: commit ?? 'auto', ...facts };
+    const event: ClientTrace = fails
+      ? { type: 'ProcessingFailed', ...facts }
+      : { type: 'RecordProcessed', commit: commit ?? 'auto', ...facts };
     work.scope.effects.push({ type: 'trace', event });
     if (fails) {
       giveBack(work, records.slice(next));
       changeApplication(work, { failedCount: failedCount + 1, records: [] });
-    } else changeApplication(work, { processedCount: processedCount + 1, next: next + 1, doneUs: doneUs + msToUs(processingMs ?? 0) });
+    } else
+      changeApplication(work, {
+        processedCount: processedCount + 1,
+        next: next + 1,
+        doneUs: doneUs + msToUs(processingMs ?? 0),
+      });
   }
   const { application } = work.state;
   if (application.next < application.records.length) return;

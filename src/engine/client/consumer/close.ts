@@ -21,7 +21,9 @@ export function beginClose(work: Work): void {
   if (application.status === 'closing') return;
   giveBack(work, application.records.slice(application.next));
   const commits =
-    isMember(work) && config.commit !== 'beforeProcessing' && (config.commit !== undefined || work.state.group.settings.autoCommitIntervalMs !== null);
+    isMember(work) &&
+    config.commit !== 'beforeProcessing' &&
+    (config.commit !== undefined || work.state.group.settings.autoCommitIntervalMs !== null);
   changeApplication(work, {
     status: 'closing',
     commit: commits ? 'toSend' : 'committed',

@@ -8,7 +8,11 @@ import { putPartition, seekTo } from './put-partition.ts';
 /** What a person may ask of a consumer's application. */
 export type ConsumerCommand =
   /** KafkaConsumer.pause: without partitions all, also those that it is given later. It stays in its group. */
-  | { readonly type: 'pauseConsumer' | 'resumeConsumer'; readonly commandId: number; readonly partitions?: readonly PausedPartition[] }
+  | {
+      readonly type: 'pauseConsumer' | 'resumeConsumer';
+      readonly commandId: number;
+      readonly partitions?: readonly PausedPartition[];
+    }
   | {
       readonly type: 'seek';
       readonly commandId: number;
@@ -27,9 +31,15 @@ export function obey(work: Work, command: ConsumerCommand): void {
   const paused = command.type === 'pauseConsumer';
   const keys = command.partitions?.map(({ topic, partition }) => `${topic}-${partition}`) ?? null;
   if (keys === null) changeApplication(work, { isPaused: paused });
-  const parts = mapValues(work.state.partitions).filter((part) => part.paused !== paused && keys?.includes(`${part.topic}-${part.partition}`) !== false);
+  const parts = mapValues(work.state.partitions).filter(
+    (part) => part.paused !== paused && keys?.includes(`${part.topic}-${part.partition}`) !== false,
+  );
   for (const part of parts) putPartition(work, changed(copyConsumed(part), { paused }));
-  trace(work, command.commandId, `${paused ? 'paused' : 'resumed'}: ${parts.map((part) => `${part.topic}-${part.partition}`).join(', ') || 'no partition'}`);
+  trace(
+    work,
+    command.commandId,
+    `${paused ? 'paused' : 'resumed'}: ${parts.map((part) => `${part.topic}-${part.partition}`).join(', ') || 'no partition'}`,
+  );
 }
 
 /** KafkaConsumer.seek: what was fetched is dropped; what poll() has returned already is processed all the same. */
@@ -38,7 +48,10 @@ function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerC
   const part = mapGet(work.state.partitions, `${topic}-${partition}`);
   if (part === undefined) {
     const message = `No current assignment for partition ${topic}-${partition}`;
-    work.scope.effects.push({ type: 'trace', event: { type: 'CommandRefused', client: clientId, commandId, error: 'IllegalStateException', message } });
+    work.scope.effects.push({
+      type: 'trace',
+      event: { type: 'CommandRefused', client: clientId, commandId, error: 'IllegalStateException', message },
+    });
     return;
   }
   if (to === 'earliest' || to === 'latest') {
@@ -46,10 +59,16 @@ function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerC
     return trace(work, commandId, `seek ${topic}-${partition} to the ${to} offset`);
   }
   seekTo(work, part, to);
-  work.scope.effects.push({ type: 'trace', event: { type: 'PositionReset', client: clientId, topic, partition, offset: to, reason: 'seek' } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'PositionReset', client: clientId, topic, partition, offset: to, reason: 'seek' },
+  });
   trace(work, commandId, `seek ${topic}-${partition} to ${to}`);
 }
 
 function trace(work: Work, commandId: number, text: string): void {
-  work.scope.effects.push({ type: 'trace', event: { type: 'CommandDone', client: work.state.config.clientId, commandId, text } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'CommandDone', client: work.state.config.clientId, commandId, text },
+  });
 }

@@ -6,7 +6,10 @@ import {
   offsetFetchRequestOffsetFetchRequestGroup,
   type OffsetFetchRequestOffsetFetchRequestTopics,
 } from '../../protocol/generated/offset-fetch-request.ts';
-import type { OffsetFetchResponse, OffsetFetchResponseOffsetFetchResponsePartitions } from '../../protocol/generated/offset-fetch-response.ts';
+import type {
+  OffsetFetchResponse,
+  OffsetFetchResponseOffsetFetchResponsePartitions,
+} from '../../protocol/generated/offset-fetch-response.ts';
 import { copyConsumed, type ConsumedPartition } from './consumer-state.ts';
 import { askCoordinator, failConsumer, retryUs } from './group/ask-coordinator.ts';
 import type { MemberWork } from './group/group-member.ts';
@@ -30,7 +33,10 @@ export function askCommittedOffsets(work: MemberWork): void {
     putPartition(work, changed(copyConsumed(part), { status: 'askingCommitted' }));
   }
   // Offsets of a transaction that is not decided yet are waited for.
-  const body = offsetFetchRequest({ groups: [offsetFetchRequestOffsetFetchRequestGroup({ groupId: settings.groupId, topics })], requireStable: true });
+  const body = offsetFetchRequest({
+    groups: [offsetFetchRequestOffsetFetchRequestGroup({ groupId: settings.groupId, topics })],
+    requireStable: true,
+  });
   askCoordinator(work, { api: 'OffsetFetch', body, tag: 'committed' });
 }
 
@@ -49,10 +55,15 @@ export function onCommittedOffsets(work: MemberWork, response: OffsetFetchRespon
 
 function askAgain(work: MemberWork): void {
   for (const part of mapValues(work.state.partitions))
-    if (part.status === 'askingCommitted') putPartition(work, changed(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
+    if (part.status === 'askingCommitted')
+      putPartition(work, changed(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
 }
 
-function onCommittedOffset(work: MemberWork, part: ConsumedPartition, answer: OffsetFetchResponseOffsetFetchResponsePartitions): void {
+function onCommittedOffset(
+  work: MemberWork,
+  part: ConsumedPartition,
+  answer: OffsetFetchResponseOffsetFetchResponsePartitions,
+): void {
   const error: ErrorName = errorName(answer.errorCode);
   if (error !== 'NONE') return isRetriable(error) ? askAgain(work) : failConsumer(work, error);
   // The group has never committed here: the policy says where to begin.
@@ -74,5 +85,8 @@ function onCommittedOffset(work: MemberWork, part: ConsumedPartition, answer: Of
     }),
   );
   const { clientId } = work.state.config;
-  work.scope.effects.push({ type: 'trace', event: { type: 'PositionReset', client: clientId, topic, partition, offset, reason: 'committed offset' } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'PositionReset', client: clientId, topic, partition, offset, reason: 'committed offset' },
+  });
 }

@@ -7,9 +7,18 @@ import { consumerClient, type ConsumerConfig, type ConsumerState } from './consu
 
 type Cluster = TestCluster<ConsumerState, never>;
 
-function start(brokers: TestBrokers, setup: { readonly configs?: Readonly<Record<string, string>>; readonly partitions?: readonly number[] } = {}): Cluster {
+function start(
+  brokers: TestBrokers,
+  setup: { readonly configs?: Readonly<Record<string, string>>; readonly partitions?: readonly number[] } = {},
+): Cluster {
   const bootstrap = brokers.brokerIds.map((id) => ({ host: `b${id}`, port: 9092 }));
-  const config: ConsumerConfig = { clientId: 'consumer-1', bootstrap, topic: TOPIC, ...setup, configs: { 'auto.offset.reset': 'earliest', ...setup.configs } };
+  const config: ConsumerConfig = {
+    clientId: 'consumer-1',
+    bootstrap,
+    topic: TOPIC,
+    ...setup,
+    configs: { 'auto.offset.reset': 'earliest', ...setup.configs },
+  };
   const cluster = newTestCluster<ConsumerConfig, ConsumerState, never>(consumerClient, config, brokers.handler);
   cluster.runUntilMs(1500);
   return cluster;
@@ -19,7 +28,10 @@ function partitionOf(brokers: TestBrokers, index = 0): TestPartition {
   return brokers.partitions[index] as TestPartition;
 }
 
-function traced<Type extends ClientTrace['type']>(cluster: Cluster, type: Type): Extract<ClientTrace, { type: Type }>[] {
+function traced<Type extends ClientTrace['type']>(
+  cluster: Cluster,
+  type: Type,
+): Extract<ClientTrace, { type: Type }>[] {
   const isWanted = (event: ClientTrace): event is Extract<ClientTrace, { type: Type }> => event.type === type;
   return cluster.events.flatMap(({ event }) => (isWanted(event) ? [event] : []));
 }
@@ -83,7 +95,9 @@ describe('closing', () => {
     cluster.terminate();
     appendValues(partitionOf(brokers), ['late']);
     cluster.runUntilMs(3000);
-    const last = cluster.requests.slice(-2).map(({ frame, nodeId }) => [nodeId, frame.api === 'Fetch' ? frame.body.sessionEpoch : frame.api]);
+    const last = cluster.requests
+      .slice(-2)
+      .map(({ frame, nodeId }) => [nodeId, frame.api === 'Fetch' ? frame.body.sessionEpoch : frame.api]);
     expect(last.toSorted((a, b) => Number(a[0]) - Number(b[0]))).toEqual([
       [1, -1],
       [2, -1],
@@ -107,7 +121,9 @@ describe('fetching', () => {
     const brokers = newTestBrokers([1, 2], 4);
     const cluster = start(brokers, { configs: { 'fetch.max.wait.ms': '5000' } });
     const fetches = cluster.requests.flatMap(({ frame, nodeId }) =>
-      frame.api === 'Fetch' ? [[nodeId, frame.body.topics.flatMap((topic) => topic.partitions.map((each) => each.partition))]] : [],
+      frame.api === 'Fetch'
+        ? [[nodeId, frame.body.topics.flatMap((topic) => topic.partitions.map((each) => each.partition))]]
+        : [],
     );
     expect(fetches.sort((a, b) => Number(a[0]) - Number(b[0]))).toEqual([
       [1, [0, 2]],
@@ -120,7 +136,9 @@ describe('fetching', () => {
     appendValues(partitionOf(brokers), ['a', 'b', 'c']);
     partitionOf(brokers).logStartOffset = 2;
     const cluster = start(brokers);
-    expect(traced(cluster, 'RecordsConsumed')).toMatchObject([{ baseOffset: 2, nextOffset: 3, highWatermark: 3, values: ['c'] }]);
+    expect(traced(cluster, 'RecordsConsumed')).toMatchObject([
+      { baseOffset: 2, nextOffset: 3, highWatermark: 3, values: ['c'] },
+    ]);
   });
 
   test('[R3] each record once, in order, however many fetches it takes', () => {
@@ -263,5 +281,8 @@ describe('errors', () => {
 
 test('[R2] a Fetch tells the broker fetch.min.bytes and fetch.max.wait.ms', () => {
   const cluster = start(newTestBrokers([1], 1), { configs: { 'fetch.min.bytes': '700', 'fetch.max.wait.ms': '250' } });
-  expect(cluster.requests.find(({ frame }) => frame.api === 'Fetch')?.frame.body).toMatchObject({ minBytes: 700, maxWaitMs: 250 });
+  expect(cluster.requests.find(({ frame }) => frame.api === 'Fetch')?.frame.body).toMatchObject({
+    minBytes: 700,
+    maxWaitMs: 250,
+  });
 });

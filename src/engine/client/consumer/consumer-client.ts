@@ -11,7 +11,15 @@ import { metadataConfig, networkConfig } from '../shared/client-configs.ts';
 import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
 import { newMetadata, nextUpdateUs, topicOf } from '../shared/metadata.ts';
 import type { ClientTrace } from '../trace.ts';
-import { copyConsumed, copyConsumer, newPartition, type ConsumedPartition, type ConsumerConfig, type ConsumerState, type Work } from './consumer-state.ts';
+import {
+  copyConsumed,
+  copyConsumer,
+  newPartition,
+  type ConsumedPartition,
+  type ConsumerConfig,
+  type ConsumerState,
+  type Work,
+} from './consumer-state.ts';
 import { onFetchFailed, onFetchResponse, onFetchWhileClosing, sendFetches } from './fetcher.ts';
 import { goOnWorking, beginWork, hasWork, nextApplicationWorkUs } from './application.ts';
 import { NEW_APPLICATION } from './application-state.ts';
@@ -55,7 +63,10 @@ function initialState(config: ConsumerConfig): ConsumerState {
     config,
     settings: consumerSettings(config),
     net: newNetworkClient(networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: 100 })),
-    metadata: newMetadata({ ...metadataConfig(config.configs, config.bootstrap), allowAutoTopicCreation }, subscribedTopics(config)),
+    metadata: newMetadata(
+      { ...metadataConfig(config.configs, config.bootstrap), allowAutoTopicCreation },
+      subscribedTopics(config),
+    ),
     partitions: emptyMap(),
     fetching: [],
     sessions: emptyMap(),
@@ -126,7 +137,13 @@ function poll(work: Work): boolean {
 
 function setTimer(work: Work, atUs: InstantUs): void {
   if (atUs === Infinity) work.scope.effects.push({ type: 'cancelTimer', owner: OWNER, name: 'poll' });
-  else work.scope.effects.push({ type: 'setTimer', owner: OWNER, name: 'poll', atUs: Math.max(atUs, work.scope.context.nowUs + 1) });
+  else
+    work.scope.effects.push({
+      type: 'setTimer',
+      owner: OWNER,
+      name: 'poll',
+      atUs: Math.max(atUs, work.scope.context.nowUs + 1),
+    });
 }
 
 function nextRetryUs(work: Work): InstantUs {
@@ -141,7 +158,8 @@ function onRequest(work: Work, event: RequestEvent): void {
 
 function onResponse(work: Work, event: Extract<RequestEvent, { type: 'response' }>): void {
   const { frame, tag, nodeId } = event;
-  if (frame.api === 'Fetch') return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchResponse(work, nodeId, frame.body);
+  if (frame.api === 'Fetch')
+    return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchResponse(work, nodeId, frame.body);
   if (isMember(work) && onGroupResponse(work, tag, frame)) return;
   const asked = mapGet(work.state.asked, tag) ?? [];
   work.state.asked = mapDelete(work.state.asked, tag);
@@ -158,7 +176,8 @@ function onResponse(work: Work, event: Extract<RequestEvent, { type: 'response' 
 }
 
 function onFailed(work: Work, event: Extract<RequestEvent, { type: 'failed' }>): void {
-  if (event.api === 'Fetch') return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchFailed(work, event.nodeId);
+  if (event.api === 'Fetch')
+    return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchFailed(work, event.nodeId);
   if (isMember(work) && onGroupRequestFailed(work, event)) return;
   const asked = mapGet(work.state.asked, event.tag) ?? [];
   work.state.asked = mapDelete(work.state.asked, event.tag);
@@ -167,7 +186,10 @@ function onFailed(work: Work, event: Extract<RequestEvent, { type: 'failed' }>):
     if (part !== undefined)
       putPartition(
         work,
-        changed(copyConsumed(part), { status: statusAfterFailure(part), notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs) }),
+        changed(copyConsumed(part), {
+          status: statusAfterFailure(part),
+          notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs),
+        }),
       );
   }
 }
@@ -185,7 +207,10 @@ function onNewMetadata(work: Work): void {
       const known = mapGet(work.state.partitions, `${name}-${partition}`);
       if (known !== undefined) doubtPosition(work, known);
       else if (!isMember(work) && config.partitions?.includes(partition) !== false)
-        putPartition(work, changed(newPartition({ topic: name, partition }, 'needsOffset'), { paused: work.state.application.isPaused }));
+        putPartition(
+          work,
+          changed(newPartition({ topic: name, partition }, 'needsOffset'), { paused: work.state.application.isPaused }),
+        );
     }
   }
   if (isMember(work)) checkPartitionCounts(work);

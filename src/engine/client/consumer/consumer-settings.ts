@@ -67,7 +67,8 @@ export function groupSettings({ configs, commit }: ConsumerConfig, groupId: stri
   return {
     groupId,
     instanceId: configs['group.instance.id'] ?? null,
-    groupProtocol: configText(configs, CONSUMER_DEFAULTS, 'group.protocol').toLowerCase() === 'consumer' ? 'consumer' : 'classic',
+    groupProtocol:
+      configText(configs, CONSUMER_DEFAULTS, 'group.protocol').toLowerCase() === 'consumer' ? 'consumer' : 'classic',
     remoteAssignor: configs['group.remote.assignor'] ?? null,
     assignors: assignors.map(({ name }) => name),
     // What all of them can do, the better one first.

@@ -39,7 +39,15 @@ export interface ConsumedPartition {
   readonly topic: string;
   readonly partition: number;
   /** Why it is not fetched, or that it may be. */
-  readonly status: 'needsCommitted' | 'askingCommitted' | 'needsOffset' | 'listing' | 'fetching' | 'needsValidation' | 'validating' | 'stopped';
+  readonly status:
+    | 'needsCommitted'
+    | 'askingCommitted'
+    | 'needsOffset'
+    | 'listing'
+    | 'fetching'
+    | 'needsValidation'
+    | 'validating'
+    | 'stopped';
   /** Whether a reset goes by the policy, or where a person sent it. */
   readonly resetTo: 'earliest' | 'latest' | null;
   /** Offset of the next record to hand to the application; null before the first look-up. */
@@ -110,12 +118,49 @@ export type ConsumerScope = Scope<SystemEffect<WireMessage, ClientTrace>>;
 
 /** A step's own copy of the state, changed in place until the step ends. */
 export function copyConsumer(state: ConsumerState): Mutable<ConsumerState> {
-  const { config, settings, net, metadata, partitions, fetching, sessions, nextTag, asked, group, application, consumedBefore } = state;
-  return { config, settings, net, metadata, partitions, fetching, sessions, nextTag, asked, group, application, consumedBefore };
+  const {
+    config,
+    settings,
+    net,
+    metadata,
+    partitions,
+    fetching,
+    sessions,
+    nextTag,
+    asked,
+    group,
+    application,
+    consumedBefore,
+  } = state;
+  return {
+    config,
+    settings,
+    net,
+    metadata,
+    partitions,
+    fetching,
+    sessions,
+    nextTag,
+    asked,
+    group,
+    application,
+    consumedBefore,
+  };
 }
 
 export function copyConsumed(part: ConsumedPartition): Mutable<ConsumedPartition> {
-  const { topic, partition, status, resetTo, position, positionEpoch, validatedEpoch, highWatermark, lastStableOffset, logStartOffset } = part;
+  const {
+    topic,
+    partition,
+    status,
+    resetTo,
+    position,
+    positionEpoch,
+    validatedEpoch,
+    highWatermark,
+    lastStableOffset,
+    logStartOffset,
+  } = part;
   const { consumed, paused, committed, fetched, notBeforeUs, preferredReadReplica, preferredUntilUs } = part;
   return {
     topic,
@@ -141,7 +186,10 @@ export function copyConsumed(part: ConsumedPartition): Mutable<ConsumedPartition
 /** No fetch has been answered yet. */
 export const NOT_TOLD = -1;
 
-export function newPartition({ topic, partition }: TopicPartition, status: ConsumedPartition['status']): Mutable<ConsumedPartition> {
+export function newPartition(
+  { topic, partition }: TopicPartition,
+  status: ConsumedPartition['status'],
+): Mutable<ConsumedPartition> {
   return {
     topic,
     partition,

@@ -20,7 +20,11 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { fetchRequest, fetchRequestFetchPartition, type FetchRequest } from '../../protocol/generated/fetch-request.ts';
-import type { FetchResponse, FetchResponseAbortedTransaction, FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
+import type {
+  FetchResponse,
+  FetchResponseAbortedTransaction,
+  FetchResponsePartitionData,
+} from '../../protocol/generated/fetch-response.ts';
 import { takeLeaders } from '../shared/client-network.ts';
 import { partitionOf, requestUpdate, topicOf, type LeaderNews } from '../shared/metadata.ts';
 import { hasWork } from './application.ts';
@@ -38,7 +42,14 @@ export function sendFetches(work: Work): NetworkResult {
   let net = work.state.net;
   const ready = new Map<number, { node: NodeAddress; parts: ConsumedPartition[] }>();
   for (const part of mapValues(work.state.partitions)) {
-    if (part.status !== 'fetching' || part.position === null || part.paused || part.fetched !== null || part.notBeforeUs > work.scope.context.nowUs) continue;
+    if (
+      part.status !== 'fetching' ||
+      part.position === null ||
+      part.paused ||
+      part.fetched !== null ||
+      part.notBeforeUs > work.scope.context.nowUs
+    )
+      continue;
     const node = selectReadReplica(work, part);
     if (node === null) work.state.metadata = requestUpdate(work.state.metadata);
     else if (!work.state.fetching.includes(node.nodeId)) {
@@ -50,7 +61,11 @@ export function sendFetches(work: Work): NetworkResult {
   for (const { node, parts } of ready.values()) {
     const body = fetchBody(work, node.nodeId, parts);
     work.state.fetching = [...work.state.fetching, node.nodeId];
-    net = queueRequest(net, { node, api: 'Fetch', version: LATEST_VERSIONS.Fetch, body, tag: '', expectsResponse: true }, work.scope).client;
+    net = queueRequest(
+      net,
+      { node, api: 'Fetch', version: LATEST_VERSIONS.Fetch, body, tag: '', expectsResponse: true },
+      work.scope,
+    ).client;
   }
   return { client: net, events: [] };
 }
@@ -67,7 +82,10 @@ function fetchBody(work: Work, nodeId: number, parts: readonly ConsumedPartition
   return requestOf(work, fetch.fields);
 }
 
-function requestOf({ state }: Work, { sessionId, sessionEpoch, topics, forgottenTopicsData }: SessionFields): FetchRequest {
+function requestOf(
+  { state }: Work,
+  { sessionId, sessionEpoch, topics, forgottenTopicsData }: SessionFields,
+): FetchRequest {
   const { settings } = state;
   return fetchRequest({
     replicaId: CONSUMER_REPLICA,
@@ -97,7 +115,11 @@ export function closeFetchSessions(work: Work): NetworkResult {
       continue;
     }
     const body = requestOf(work, closingFetch(session));
-    net = queueRequest(net, { node, api: 'Fetch', version: LATEST_VERSIONS.Fetch, body, tag: CLOSES_SESSION, expectsResponse: true }, work.scope).client;
+    net = queueRequest(
+      net,
+      { node, api: 'Fetch', version: LATEST_VERSIONS.Fetch, body, tag: CLOSES_SESSION, expectsResponse: true },
+      work.scope,
+    ).client;
   }
   return { client: net, events: [] };
 }
@@ -107,7 +129,10 @@ function endSession(work: Work, nodeId: number): void {
 }
 
 /** While it closes nothing that comes is given out any more; what counts is that a session has ended. */
-export function onFetchWhileClosing(work: Work, { nodeId, tag }: { readonly nodeId: number; readonly tag: string }): void {
+export function onFetchWhileClosing(
+  work: Work,
+  { nodeId, tag }: { readonly nodeId: number; readonly tag: string },
+): void {
   if (tag === CLOSES_SESSION) endSession(work, nodeId);
 }
 
@@ -130,7 +155,11 @@ function sessionPartition(work: Work, part: ConsumedPartition, last: SessionPart
     partitionMaxBytes: work.state.settings.maxPartitionBytes,
   });
   const topicId = known?.topicId ?? ZERO_UUID;
-  const isSame = last !== undefined && last.topicId === topicId && last.fetch.partition === partition && isSameFetch(last.fetch, fetch);
+  const isSame =
+    last !== undefined &&
+    last.topicId === topicId &&
+    last.fetch.partition === partition &&
+    isSameFetch(last.fetch, fetch);
   return isSame ? last : { key: `${topic}-${partition}`, topic, topicId, fetch };
 }
 
@@ -154,13 +183,16 @@ export function onFetchResponse(work: Work, nodeId: number, response: FetchRespo
   const { handler, usable } = onSessionAnswer(sessionWith(work, nodeId), response);
   putSession(work, nodeId, handler);
   if (!usable) {
-    if (errorName(response.errorCode) === 'FETCH_SESSION_TOPIC_ID_ERROR') work.state.metadata = requestUpdate(work.state.metadata);
+    if (errorName(response.errorCode) === 'FETCH_SESSION_TOPIC_ID_ERROR')
+      work.state.metadata = requestUpdate(work.state.metadata);
     return;
   }
   const news: LeaderNews[] = [];
   for (const topic of response.responses) {
     for (const data of topic.partitions) {
-      const asked = handler.partitions.find((each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId);
+      const asked = handler.partitions.find(
+        (each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId,
+      );
       const part = asked === undefined ? undefined : mapGet(work.state.partitions, asked.key);
       // The position was moved meanwhile (reset, validation): this answer is about another place.
       if (part === undefined || part.status !== 'fetching' || part.position !== asked?.fetch.fetchOffset) continue;
@@ -180,7 +212,10 @@ function onNewLeaders(work: Work, news: readonly LeaderNews[], response: FetchRe
   if (work.state.metadata === before) return;
   for (const { topic, partition } of news) {
     const part = mapGet(work.state.partitions, `${topic}-${partition}`);
-    if (part !== undefined && partitionOf(work.state.metadata, topic, partition) !== partitionOf(before, topic, partition))
+    if (
+      part !== undefined &&
+      partitionOf(work.state.metadata, topic, partition) !== partitionOf(before, topic, partition)
+    )
       doubtPosition(work, changed(copyConsumed(part), { notBeforeUs: 0 }));
   }
 }
@@ -188,7 +223,12 @@ function onNewLeaders(work: Work, news: readonly LeaderNews[], response: FetchRe
 function backOff(work: Work, key: string): void {
   const part = mapGet(work.state.partitions, key);
   if (part !== undefined)
-    putPartition(work, changed(copyConsumed(part), { notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs) }));
+    putPartition(
+      work,
+      changed(copyConsumed(part), {
+        notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs),
+      }),
+    );
 }
 
 function onPartitionData(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
@@ -197,14 +237,22 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
   if (data.preferredReadReplica >= 0) return goToReadReplica(work, part, data);
   const { highWatermark, lastStableOffset, logStartOffset } = data;
   const batches = data.records ?? [];
-  const isSame = highWatermark === part.highWatermark && lastStableOffset === part.lastStableOffset && logStartOffset === part.logStartOffset;
+  const isSame =
+    highWatermark === part.highWatermark &&
+    lastStableOffset === part.lastStableOffset &&
+    logStartOffset === part.logStartOffset;
   if (batches.length === 0 && isSame) return;
   const told = copyConsumed(part);
   told.highWatermark = highWatermark;
   told.lastStableOffset = lastStableOffset;
   told.logStartOffset = logStartOffset;
   if (batches.length === 0) return putPartition(work, told);
-  const fetched = { order: work.state.nextTag, nextOffset: part.position ?? 0, batches, aborted: data.abortedTransactions ?? NONE_ABORTED };
+  const fetched = {
+    order: work.state.nextTag,
+    nextOffset: part.position ?? 0,
+    batches,
+    aborted: data.abortedTransactions ?? NONE_ABORTED,
+  };
   if (!part.paused && !hasWork(work) && !isPendingRevocation(work.state)) {
     takeRecords(work, told, fetched, Infinity);
     return;
@@ -218,7 +266,8 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
 function onPartitionError(work: Work, part: ConsumedPartition, error: ErrorName): void {
   const key = `${part.topic}-${part.partition}`;
   // A follower may not be as far as this consumer yet, or start later: the leader knows better.
-  if (error === 'OFFSET_OUT_OF_RANGE' && part.preferredReadReplica !== LEADER_ITSELF) return returnToLeader(work, key, error);
+  if (error === 'OFFSET_OUT_OF_RANGE' && part.preferredReadReplica !== LEADER_ITSELF)
+    return returnToLeader(work, key, error);
   // poll() throws: "Encountered corrupt message when fetching offset".
   if (error === 'CORRUPT_MESSAGE') return stop(work, part, error);
   traceFailure(work, part, error);
@@ -237,6 +286,12 @@ function onOutOfRange(work: Work, part: ConsumedPartition): void {
 function traceFailure(work: Work, part: ConsumedPartition, error: ErrorName): void {
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'FetchFailed', client: work.state.config.clientId, topic: part.topic, partition: part.partition, error },
+    event: {
+      type: 'FetchFailed',
+      client: work.state.config.clientId,
+      topic: part.topic,
+      partition: part.partition,
+      error,
+    },
   });
 }

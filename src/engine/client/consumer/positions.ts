@@ -40,7 +40,11 @@ interface ToAsk {
 export function sendOffsetRequests(work: Work): NetworkResult {
   let net = work.state.net;
   if (work.state.settings.reset === 'none') stopWithoutOffset(work);
-  if (mapLeast(work.state.partitions, (part) => (part.status === 'needsOffset' || part.status === 'needsValidation' ? 0 : Infinity)) > 0)
+  if (
+    mapLeast(work.state.partitions, (part) =>
+      part.status === 'needsOffset' || part.status === 'needsValidation' ? 0 : Infinity,
+    ) > 0
+  )
     return { client: net, events: NO_EVENTS };
   for (const status of ['needsOffset', 'needsValidation'] as const) {
     for (const { node, parts } of byLeader(work, status)) {
@@ -50,10 +54,18 @@ export function sendOffsetRequests(work: Work): NetworkResult {
         offset: part.position ?? -1,
         reset: resetOf(work, part),
       }));
-      for (const part of parts) putPartition(work, changed(copyConsumed(part), { status: status === 'needsOffset' ? 'listing' : 'validating' }));
+      for (const part of parts)
+        putPartition(
+          work,
+          changed(copyConsumed(part), { status: status === 'needsOffset' ? 'listing' : 'validating' }),
+        );
       work.state.nextTag = work.state.nextTag + 1;
       work.state.asked = mapSet(work.state.asked, tag, asked);
-      net = queueRequest(net, status === 'needsOffset' ? listRequest(work, node, parts, tag) : validationRequest(work, node, parts, tag), work.scope).client;
+      net = queueRequest(
+        net,
+        status === 'needsOffset' ? listRequest(work, node, parts, tag) : validationRequest(work, node, parts, tag),
+        work.scope,
+      ).client;
     }
   }
   return { client: net, events: [] };
@@ -124,7 +136,12 @@ function listRequest(work: Work, node: NodeAddress, parts: readonly ConsumedPart
   };
 }
 
-function validationRequest(work: Work, node: NodeAddress, parts: readonly ConsumedPartition[], tag: string): QueuedRequest {
+function validationRequest(
+  work: Work,
+  node: NodeAddress,
+  parts: readonly ConsumedPartition[],
+  tag: string,
+): QueuedRequest {
   const topics = [...byTopic(parts)].map(([topic, ofTopic]) =>
     offsetForLeaderEpochRequestOffsetForLeaderTopic({
       topic,
@@ -160,24 +177,48 @@ export function onListedOffsets(work: Work, asked: readonly AskedPartition[], re
         tryAgain(work, part, 'needsOffset');
         continue;
       }
-      const fields = { status: 'fetching', resetTo: null, position: answer.offset, positionEpoch: -1, validatedEpoch: epochOf(work, part) } as const;
+      const fields = {
+        status: 'fetching',
+        resetTo: null,
+        position: answer.offset,
+        positionEpoch: -1,
+        validatedEpoch: epochOf(work, part),
+      } as const;
       putPartition(work, changed(copyConsumed(part), fields));
-      const reason = part.resetTo === null ? `auto.offset.reset=${work.state.settings.reset}` : `seek to the ${part.resetTo} offset`;
+      const reason =
+        part.resetTo === null ? `auto.offset.reset=${work.state.settings.reset}` : `seek to the ${part.resetTo} offset`;
       work.scope.effects.push({
         type: 'trace',
-        event: { type: 'PositionReset', client: work.state.config.clientId, topic: part.topic, partition: part.partition, offset: answer.offset, reason },
+        event: {
+          type: 'PositionReset',
+          client: work.state.config.clientId,
+          topic: part.topic,
+          partition: part.partition,
+          offset: answer.offset,
+          reason,
+        },
       });
     }
   }
 }
 
 function tryAgain(work: Work, part: ConsumedPartition, status: ConsumedPartition['status']): void {
-  putPartition(work, changed(copyConsumed(part), { status, notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs) }));
+  putPartition(
+    work,
+    changed(copyConsumed(part), {
+      status,
+      notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs),
+    }),
+  );
   work.state.metadata = requestUpdate(work.state.metadata);
 }
 
 /** The leader's end of our epoch lies before our position: what we read was cut off there, so we go on from there. */
-export function onEpochEndOffsets(work: Work, asked: readonly AskedPartition[], response: OffsetForLeaderEpochResponse): void {
+export function onEpochEndOffsets(
+  work: Work,
+  asked: readonly AskedPartition[],
+  response: OffsetForLeaderEpochResponse,
+): void {
   for (const topic of response.topics) {
     for (const answer of topic.partitions) {
       const key = `${topic.topic}-${answer.partition}`;
@@ -192,7 +233,10 @@ export function onEpochEndOffsets(work: Work, asked: readonly AskedPartition[], 
         putPartition(work, changed(copyConsumed(part), { status: 'needsValidation' }));
         continue;
       }
-      const validated: ConsumedPartition = changed(copyConsumed(part), { status: 'fetching', validatedEpoch: epochOf(work, part) });
+      const validated: ConsumedPartition = changed(copyConsumed(part), {
+        status: 'fetching',
+        validatedEpoch: epochOf(work, part),
+      });
       const unknown = answer.endOffset < 0 || answer.leaderEpoch < 0;
       const truncated = unknown || answer.endOffset < part.position;
       if (truncated && work.state.settings.reset === 'none') stop(work, part, 'LogTruncationException');

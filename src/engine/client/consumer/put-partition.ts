@@ -14,7 +14,15 @@ export function seekTo(work: Work, part: ConsumedPartition, position: Offset): v
   const validatedEpoch = partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
   putPartition(
     work,
-    changed(copyConsumed(part), { status: 'fetching', resetTo: null, position, positionEpoch: -1, validatedEpoch, fetched: null, notBeforeUs: 0 }),
+    changed(copyConsumed(part), {
+      status: 'fetching',
+      resetTo: null,
+      position,
+      positionEpoch: -1,
+      validatedEpoch,
+      fetched: null,
+      notBeforeUs: 0,
+    }),
   );
 }
 
@@ -23,7 +31,13 @@ export function stop(work: Work, part: ConsumedPartition, error: string): void {
   putPartition(work, changed(copyConsumed(part), { status: 'stopped' }));
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'FetchFailed', client: work.state.config.clientId, topic: part.topic, partition: part.partition, error },
+    event: {
+      type: 'FetchFailed',
+      client: work.state.config.clientId,
+      topic: part.topic,
+      partition: part.partition,
+      error,
+    },
   });
 }
 
@@ -33,6 +47,7 @@ export function doubtPosition(work: Work, part: ConsumedPartition): void {
   if (part.status !== 'fetching' || leaderEpoch <= part.validatedEpoch) return;
   // Nothing was read yet in any epoch: there is nothing to compare.
   const preferredReadReplica = LEADER_ITSELF;
-  if (part.positionEpoch < 0) putPartition(work, changed(copyConsumed(part), { validatedEpoch: leaderEpoch, preferredReadReplica }));
+  if (part.positionEpoch < 0)
+    putPartition(work, changed(copyConsumed(part), { validatedEpoch: leaderEpoch, preferredReadReplica }));
   else putPartition(work, changed(copyConsumed(part), { status: 'needsValidation', preferredReadReplica }));
 }

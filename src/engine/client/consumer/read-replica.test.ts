@@ -34,12 +34,16 @@ function partitionOf(brokers: TestBrokers) {
 
 /** Who was asked for records since then, without repetitions. */
 function askedNodes(cluster: Cluster, sinceMs = 0): readonly number[] {
-  const nodes = cluster.requests.filter(({ frame, atUs }) => frame.api === 'Fetch' && atUs >= sinceMs * 1000).map(({ nodeId }) => nodeId);
+  const nodes = cluster.requests
+    .filter(({ frame, atUs }) => frame.api === 'Fetch' && atUs >= sinceMs * 1000)
+    .map(({ nodeId }) => nodeId);
   return nodes.filter((node, i) => node !== nodes[i - 1]);
 }
 
 function changes(cluster: Cluster): readonly unknown[] {
-  return cluster.events.flatMap(({ event }) => (event.type === 'ReadReplicaChanged' ? [[event.replica, event.reason]] : []));
+  return cluster.events.flatMap(({ event }) =>
+    event.type === 'ReadReplicaChanged' ? [[event.replica, event.reason]] : [],
+  );
 }
 
 function consumed(cluster: Cluster): readonly string[] {

@@ -30,7 +30,10 @@ export function goToReadReplica(work: Work, part: ConsumedPartition, data: Fetch
   const { preferredReadReplica } = data;
   const preferredUntilUs = work.scope.context.nowUs + msToUs(work.state.metadata.config.maxAgeMs);
   const lease = preferredReadReplica === part.preferredReadReplica ? {} : { preferredReadReplica, preferredUntilUs };
-  putPartition(work, changed(copyConsumed(part), { highWatermark: data.highWatermark, logStartOffset: data.logStartOffset, ...lease }));
+  putPartition(
+    work,
+    changed(copyConsumed(part), { highWatermark: data.highWatermark, logStartOffset: data.logStartOffset, ...lease }),
+  );
   trace(work, part, preferredReadReplica, 'closest');
 }
 
@@ -48,5 +51,8 @@ function leaveReadReplica(work: Work, part: ConsumedPartition, reason: Reason): 
 
 function trace(work: Work, part: ConsumedPartition, replica: number, reason: Reason): void {
   const { topic, partition } = part;
-  work.scope.effects.push({ type: 'trace', event: { type: 'ReadReplicaChanged', client: work.state.config.clientId, topic, partition, replica, reason } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'ReadReplicaChanged', client: work.state.config.clientId, topic, partition, replica, reason },
+  });
 }

@@ -24,8 +24,11 @@ export function pollRecords(work: Work, limit: number): PolledRecord[] {
     const part = firstFetched(work);
     if (part?.fetched === undefined || part.fetched === null) break;
     // The position became doubtful, or moved: what is there is fetched again from the right place.
-    if (part.status !== 'fetching' || part.fetched.nextOffset !== part.position) putPartition(work, changed(copyConsumed(part), { fetched: null }));
-    else for (const record of takeRecords(work, copyConsumed(part), part.fetched, limit - records.length)) records.push(record);
+    if (part.status !== 'fetching' || part.fetched.nextOffset !== part.position)
+      putPartition(work, changed(copyConsumed(part), { fetched: null }));
+    else
+      for (const record of takeRecords(work, copyConsumed(part), part.fetched, limit - records.length))
+        records.push(record);
   }
   return records;
 }
@@ -33,14 +36,24 @@ export function pollRecords(work: Work, limit: number): PolledRecord[] {
 function firstFetched(work: Work): ConsumedPartition | null {
   let first: ConsumedPartition | null = null;
   for (const part of mapValues(work.state.partitions))
-    if (part.fetched !== null && !part.paused && (first === null || part.fetched.order < (first.fetched?.order ?? 0))) first = part;
+    if (part.fetched !== null && !part.paused && (first === null || part.fetched.order < (first.fetched?.order ?? 0)))
+      first = part;
   return first;
 }
 
 /** Gives the application up to `limit` records of a partition and moves its position behind them. `part` is a copy of one's own. */
-export function takeRecords(work: Work, part: Mutable<ConsumedPartition>, fetched: Fetched, limit: number): PolledRecord[] {
+export function takeRecords(
+  work: Work,
+  part: Mutable<ConsumedPartition>,
+  fetched: Fetched,
+  limit: number,
+): PolledRecord[] {
   const { topic, partition, position: baseOffset } = part;
-  const read = readBatches(part, fetched, { codecs: work.scope.context.codecs, isolation: work.state.settings.isolation, limit });
+  const read = readBatches(part, fetched, {
+    codecs: work.scope.context.codecs,
+    isolation: work.state.settings.isolation,
+    limit,
+  });
   part.position = read.nextOffset;
   part.positionEpoch = read.epoch;
   part.consumed += read.values.length;
@@ -63,7 +76,9 @@ export function takeRecords(work: Work, part: Mutable<ConsumedPartition>, fetche
       isolation: work.state.settings.isolation,
     },
   });
-  return limit === Infinity ? [] : read.values.map((value, i) => ({ topic, partition, offset: read.offsets[i] ?? 0, value }));
+  return limit === Infinity
+    ? []
+    : read.values.map((value, i) => ({ topic, partition, offset: read.offsets[i] ?? 0, value }));
 }
 
 interface Reading {
@@ -89,7 +104,14 @@ function readBatches(part: ConsumedPartition, fetched: Fetched, { codecs, isolat
   const isAborted = isolation === 'read_committed' ? abortedFilter(fetched) : null;
   let nextOffset = part.position ?? 0;
   let epoch = part.positionEpoch;
-  const end = (corrupt: boolean, isLimited = false): ReadBatches => ({ nextOffset, epoch, values, offsets, corrupt, isLimited });
+  const end = (corrupt: boolean, isLimited = false): ReadBatches => ({
+    nextOffset,
+    epoch,
+    values,
+    offsets,
+    corrupt,
+    isLimited,
+  });
   for (const batch of fetched.batches) {
     // An answer that is not empty and brings no whole batch will not do better next time (FetchCollector: failed to make progress).
     if (batch.length < 12 || batchSizeBytes(batch) > batch.length) return end(nextOffset === part.position);
@@ -124,7 +146,11 @@ function abortedFilter({ aborted }: Fetched): (batch: Uint8Array) => boolean {
   const producers = new Set<number>();
   let next = 0;
   return (batch) => {
-    for (let begin = begins[next]; begin !== undefined && begin.firstOffset <= lastOffset(batch); begin = begins[next]) {
+    for (
+      let begin = begins[next];
+      begin !== undefined && begin.firstOffset <= lastOffset(batch);
+      begin = begins[next]
+    ) {
       producers.add(begin.producerId);
       next += 1;
     }

@@ -42,7 +42,10 @@ function failBlocked(work: Work, record: OutgoingRecord): void {
   const { maxBlockMs, bufferBytes, batchSizeBytes } = work.state.settings;
   const partitionCount = topicOf(work.state.metadata, record.topic)?.partitions.length ?? 0;
   if (partitionCount === 0)
-    return failSend(work, record, { error: 'TimeoutException', message: `Topic ${record.topic} not present in metadata after ${maxBlockMs} ms.` });
+    return failSend(work, record, {
+      error: 'TimeoutException',
+      message: `Topic ${record.topic} not present in metadata after ${maxBlockMs} ms.`,
+    });
   if (record.partition !== null && record.partition >= partitionCount) {
     const message = `Partition ${record.partition} of topic ${record.topic} with partition count ${partitionCount} is not present in metadata after ${maxBlockMs} ms.`;
     return failSend(work, record, { error: 'TimeoutException', message });
@@ -54,7 +57,8 @@ function failBlocked(work: Work, record: OutgoingRecord): void {
 
 /** KafkaProducer.close, while others wait in send(). */
 export function failAllBlocked(work: Work): void {
-  for (const { record } of work.state.blocked) failRecord(work, record, { error: 'KafkaException', message: 'Producer closed while send in progress' });
+  for (const { record } of work.state.blocked)
+    failRecord(work, record, { error: 'KafkaException', message: 'Producer closed while send in progress' });
   work.state.blocked = [];
 }
 
@@ -141,7 +145,11 @@ interface Place {
 const FAILED = { bytes: 0, batchIsFull: false };
 
 /** Into the last batch of the partition, or a new one; null without memory for that. Returns by how much the batch has grown. */
-function appendTo(work: Work, record: OutgoingRecord, place: Place): { readonly bytes: number; readonly batchIsFull: boolean } | null {
+function appendTo(
+  work: Work,
+  record: OutgoingRecord,
+  place: Place,
+): { readonly bytes: number; readonly batchIsFull: boolean } | null {
   const key = queueKey(record.topic, place.partition);
   const last = roomFor(work, record, place);
   const wantedBytes = last === null ? bufferFor(work, place.upperBound) : 0;
@@ -154,7 +162,10 @@ function appendTo(work: Work, record: OutgoingRecord, place: Place): { readonly 
   const before = last === null ? 0 : estimatedBytes(work, last);
   const queue = mapGet(work.state.queues, key) ?? [];
   const batches = queue.slice();
-  const batch = last === null ? newBatch(work, record, place, wantedBytes) : grown(last, record, exactBytes(last, record, place.upperBound));
+  const batch =
+    last === null
+      ? newBatch(work, record, place, wantedBytes)
+      : grown(last, record, exactBytes(last, record, place.upperBound));
   if (last === null) closeLast(batches);
   batches[last === null ? queue.length : queue.length - 1] = batch;
   work.state.queues = mapSet(work.state.queues, key, batches);
@@ -177,7 +188,10 @@ function roomFor(work: Work, record: OutgoingRecord, { partition, upperBound }: 
 }
 
 function exactBytes(batch: ProducerBatch, { record }: OutgoingRecord, upperBound: number): number {
-  return exactRecordSize(upperBound, { timestampDelta: record.timestamp - batch.baseTimestamp, offsetDelta: batch.records.length });
+  return exactRecordSize(upperBound, {
+    timestampDelta: record.timestamp - batch.baseTimestamp,
+    offsetDelta: batch.records.length,
+  });
 }
 
 /** A batch with another one behind it takes no more records. */
@@ -186,7 +200,12 @@ function closeLast(batches: ProducerBatch[]): void {
   if (last !== undefined && !last.closed) batches[batches.length - 1] = changed(copyBatch(last), { closed: true });
 }
 
-function newBatch(work: Work, { topic, record, value }: OutgoingRecord, { partition, upperBound }: Place, bufferBytes: number): ProducerBatch {
+function newBatch(
+  work: Work,
+  { topic, record, value }: OutgoingRecord,
+  { partition, upperBound }: Place,
+  bufferBytes: number,
+): ProducerBatch {
   const id = work.state.nextBatchId;
   work.state.nextBatchId = id + 1;
   return {
@@ -241,7 +260,10 @@ export function requeue(work: Work, batch: ProducerBatch, notBeforeUs: InstantUs
 export function putBack(work: Work, batch: ProducerBatch): void {
   const key = queueKey(batch.topic, batch.partition);
   const queue = mapGet(work.state.queues, key) ?? [];
-  const inFlight = work.state.transactionManager === null ? null : (mapGet(work.state.transactionManager.partitions, key)?.inFlight ?? []);
+  const inFlight =
+    work.state.transactionManager === null
+      ? null
+      : (mapGet(work.state.transactionManager.partitions, key)?.inFlight ?? []);
   const order = (id: number): number => inFlight?.findIndex((each) => each.batchId === id) ?? -1;
   let at = 0;
   if (inFlight !== null) {
@@ -261,9 +283,15 @@ export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerB
     const upperBound = recordSizeUpperBound(record);
     const last = pieces[pieces.length - 1];
     const sizeBytes = last === undefined ? 0 : exactBytes(last, outgoing, upperBound);
-    if (last !== undefined && estimatedBytes(work, last) + sizeBytes <= last.bufferBytes) pieces[pieces.length - 1] = grown(last, outgoing, sizeBytes);
+    if (last !== undefined && estimatedBytes(work, last) + sizeBytes <= last.bufferBytes)
+      pieces[pieces.length - 1] = grown(last, outgoing, sizeBytes);
     else {
-      const piece = newBatch(work, outgoing, { partition: batch.partition, upperBound }, Math.max(batchSizeBytes, BATCH_OVERHEAD_BYTES + upperBound));
+      const piece = newBatch(
+        work,
+        outgoing,
+        { partition: batch.partition, upperBound },
+        Math.max(batchSizeBytes, BATCH_OVERHEAD_BYTES + upperBound),
+      );
       pieces.push(changed(copyBatch(piece), { createdUs: batch.createdUs, isSplit: true }));
     }
   }

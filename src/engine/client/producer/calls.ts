@@ -32,7 +32,10 @@ export function mayResumeCalls({ state }: Work): boolean {
   return !isCompleting(manager) && !awaitsEpoch;
 }
 
-const CLOSED: ProducerException = { error: 'IllegalStateException', message: 'Cannot perform operation after producer has been closed' };
+const CLOSED: ProducerException = {
+  error: 'IllegalStateException',
+  message: 'Cannot perform operation after producer has been closed',
+};
 
 /** KafkaProducer.throwIfProducerClosed: above all no commit follows the records that the close has failed. */
 export function refuseDeferredCalls(work: Work): void {
@@ -62,7 +65,10 @@ function makeCall(work: Work, command: ProducerCall): void {
 
 function answer(work: Work, { commandId }: ProducerCall, exception: ProducerException | null): void {
   if (exception === null) return;
-  work.scope.effects.push({ type: 'trace', event: { type: 'CommandRefused', client: work.state.config.clientId, commandId, ...exception } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'CommandRefused', client: work.state.config.clientId, commandId, ...exception },
+  });
 }
 
 function recordOf(work: Work, command: ProduceCommand): OutgoingRecord {

@@ -23,7 +23,13 @@ export const NOTHING_COMPRESSED: CompressionTally = { batchCount: 0, recordBytes
  * Nanoseconds a KiB on one core, by the orders of magnitude of the codecs' own benchmarks (zlib 6 about 40 MB/s, snappy 400, lz4 600, zstd 3
  * about 300). `Simplified:` the same for every content and level; told to the reader, and no virtual time passes.
  */
-const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = { none: 0, gzip: 25_000, snappy: 2_500, lz4: 1_700, zstd: 3_400 };
+const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = {
+  none: 0,
+  gzip: 25_000,
+  snappy: 2_500,
+  lz4: 1_700,
+  zstd: 3_400,
+};
 
 /** The ratio that a new batch of a topic is expected to reach. */
 export function estimatedRatio(work: Work, topic: string): number {
@@ -31,18 +37,26 @@ export function estimatedRatio(work: Work, topic: string): number {
 }
 
 /** How large a batch will be, as far as one can say before it is compressed (MemoryRecordsBuilder.estimatedBytesWritten). */
-export function estimatedBytes(work: { readonly state: Pick<ProducerState, 'settings'> }, batch: ProducerBatch): number {
+export function estimatedBytes(
+  work: { readonly state: Pick<ProducerState, 'settings'> },
+  batch: ProducerBatch,
+): number {
   if (work.state.settings.compression.codec === 'none') return batch.sizeBytes;
   return BATCH_OVERHEAD_BYTES + Math.floor((batch.sizeBytes - BATCH_OVERHEAD_BYTES) * batch.estimatedRatio * MARGIN);
 }
 
 /** A batch was compressed: the estimate of its topic moves, and the tally grows. */
-export function noteCompressed(work: Work, topic: string, bytes: { readonly records: number; readonly compressed: number }): void {
+export function noteCompressed(
+  work: Work,
+  topic: string,
+  bytes: { readonly records: number; readonly compressed: number },
+): void {
   const { codec } = work.state.settings.compression;
   if (codec === 'none' || bytes.records === 0) return;
   const before = mapGet(work.state.compressionRatios, topic) ?? 1;
   const observed = bytes.compressed / bytes.records;
-  const after = observed > before ? Math.max(before + DETERIORATING_STEP, observed) : Math.max(before - IMPROVING_STEP, observed);
+  const after =
+    observed > before ? Math.max(before + DETERIORATING_STEP, observed) : Math.max(before - IMPROVING_STEP, observed);
   work.state.compressionRatios = mapSet(work.state.compressionRatios, topic, after);
   const { batchCount, recordBytes, compressedBytes, cpuUs } = work.state.compressed;
   work.state.compressed = {
@@ -55,5 +69,6 @@ export function noteCompressed(work: Work, topic: string, bytes: { readonly reco
 
 /** A batch was too large for the broker: from now on nothing is hoped of compression, until it shows again (splitAndReenqueue). */
 export function noteTooLarge(work: Work, batch: ProducerBatch): void {
-  if (work.state.settings.compression.codec !== 'none') work.state.compressionRatios = mapSet(work.state.compressionRatios, batch.topic, 1);
+  if (work.state.settings.compression.codec !== 'none')
+    work.state.compressionRatios = mapSet(work.state.compressionRatios, batch.topic, 1);
 }

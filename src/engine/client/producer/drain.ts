@@ -21,13 +21,17 @@ const NOTHING: readonly Drained[] = [];
  * For each node that leads a ready partition and may be sent to: the first batch of every partition that it leads, ready or not, as a request goes out anyway. Only
  * those that wait for a retry stay.
  */
-export function drain(work: Work, maySendTo: (nodeId: number) => boolean): { readonly drained: readonly Drained[]; readonly nextUs: InstantUs } {
+export function drain(
+  work: Work,
+  maySendTo: (nodeId: number) => boolean,
+): { readonly drained: readonly Drained[]; readonly nextUs: InstantUs } {
   const { nowUs } = work.scope.context;
   const earliestUs = nextReadyUs(work, -Infinity);
   if (earliestUs > nowUs) return { drained: NOTHING, nextUs: earliestUs };
   const nodes = readyNodes(work, maySendTo);
   // A producer that is ahead of its brokers comes here with every record: nothing can leave, and nobody's turn changes.
-  if (nodes.length === 0 && work.state.drainFrom === null) return { drained: NOTHING, nextUs: nextReadyUs(work, nowUs) };
+  if (nodes.length === 0 && work.state.drainFrom === null)
+    return { drained: NOTHING, nextUs: nextReadyUs(work, nowUs) };
   const drained: { readonly nodeId: number; readonly batches: ProducerBatch[]; bytes: number }[] = [];
   let nextUs = Infinity;
   let drainFrom: string | null = null;
@@ -37,7 +41,12 @@ export function drain(work: Work, maySendTo: (nodeId: number) => boolean): { rea
     const leader = leaderOf(work.state.metadata, first.topic, first.partition);
     const atUs = readyAtUs(work, queue);
     const mayWait = atUs > nowUs;
-    if (leader === null || !nodes.includes(leader.nodeId) || (mayWait && first.attempts > 0) || !mayLeave(work, first)) {
+    if (
+      leader === null ||
+      !nodes.includes(leader.nodeId) ||
+      (mayWait && first.attempts > 0) ||
+      !mayLeave(work, first)
+    ) {
       if (mayWait) nextUs = Math.min(nextUs, atUs);
       continue;
     }
@@ -116,7 +125,8 @@ function readyAtUs(work: Work, queue: readonly ProducerBatch[]): InstantUs {
   const { settings, transactionManager, successor } = work.state;
   if (first.attempts > 0) return leaderEpochOf(work, first) > first.sentLeaderEpoch ? 0 : first.notBeforeUs;
   const full = queue.length > 1 || first.closed || estimatedBytes(work, first) >= first.bufferBytes;
-  const isWanted = isMemoryExhausted(work) || successor !== null || (transactionManager !== null && isCompleting(transactionManager));
+  const isWanted =
+    isMemoryExhausted(work) || successor !== null || (transactionManager !== null && isCompleting(transactionManager));
   return full || isWanted ? 0 : first.createdUs + msToUs(settings.lingerMs);
 }
 
@@ -126,5 +136,6 @@ export function noteReadiness(work: Work, nodeId: number, isReady: boolean): voi
   const key = String(nodeId);
   const sinceUs = mapGet(work.state.unreadySinceUs, key);
   if (isReady && sinceUs !== undefined) work.state.unreadySinceUs = mapDelete(work.state.unreadySinceUs, key);
-  if (!isReady && sinceUs === undefined) work.state.unreadySinceUs = mapSet(work.state.unreadySinceUs, key, work.scope.context.nowUs);
+  if (!isReady && sinceUs === undefined)
+    work.state.unreadySinceUs = mapSet(work.state.unreadySinceUs, key, work.scope.context.nowUs);
 }

@@ -46,7 +46,12 @@ export function takeExpiredInFlight(work: Work): Expired {
     for (const batch of gone) expired.push(batch);
     const noted = [...request.expired, ...gone.map((batch) => ({ batch, sequence: sequenceOf(work, batch) }))];
     const crcs = request.batches.flatMap((batch, i) => (left.includes(batch) ? (request.crcs[i] ?? []) : []));
-    work.state.requests = mapSet(work.state.requests, tag, { nodeId: request.nodeId, batches: left, crcs, expired: noted });
+    work.state.requests = mapSet(work.state.requests, tag, {
+      nodeId: request.nodeId,
+      batches: left,
+      crcs,
+      expired: noted,
+    });
   }
   return { expired, nextUs };
 }

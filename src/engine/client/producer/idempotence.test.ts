@@ -7,7 +7,13 @@ import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import { produceResponse, produceResponsePartitionProduceResponse } from '../../protocol/generated/produce-response.ts';
 import { baseSequence, producerEpoch, producerId } from '../../protocol/record-batch.ts';
 import { batchValues, newTestBrokers, TOPIC, type TestBrokers } from '../shared/test-brokers.ts';
-import { newTestCluster, type Answer, type Handler, type ReceivedRequest, type TestCluster } from '../shared/test-cluster.ts';
+import {
+  newTestCluster,
+  type Answer,
+  type Handler,
+  type ReceivedRequest,
+  type TestCluster,
+} from '../shared/test-cluster.ts';
 import type { ClientTrace } from '../trace.ts';
 import { producerClient, type ProducerCommand, type ProducerConfig, type ProducerState } from './producer-client.ts';
 import { produces } from './test-producer.ts';
@@ -29,7 +35,12 @@ function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
   const kept: Uint8Array[] = [];
   let count = 0;
   const answer = (error: ErrorName, baseOffset = -1): Answer => {
-    const part = produceResponsePartitionProduceResponse({ index: 0, errorCode: errorCode(error), baseOffset, logStartOffset: broker.log.logStartOffset });
+    const part = produceResponsePartitionProduceResponse({
+      index: 0,
+      errorCode: errorCode(error),
+      baseOffset,
+      logStartOffset: broker.log.logStartOffset,
+    });
     return { kind: 'body', body: produceResponse({ responses: [{ name: TOPIC, partitionResponses: [part] }] }) };
   };
   const broker = {
@@ -48,7 +59,9 @@ function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
       if (result.error !== null) return answer(result.error as ErrorName);
       if (!result.info.duplicate) kept.push(...result.info.batches);
       if (fate === 'answerLost') return { kind: 'close' };
-      return fate === 'refusedAfter' ? answer('NOT_ENOUGH_REPLICAS_AFTER_APPEND') : answer('NONE', result.info.firstOffset);
+      return fate === 'refusedAfter'
+        ? answer('NOT_ENOUGH_REPLICAS_AFTER_APPEND')
+        : answer('NONE', result.info.firstOffset);
     },
   };
   return broker;
@@ -63,18 +76,35 @@ function start(handler: Handler, configs: Readonly<Record<string, string>> = {})
 }
 
 function put(cluster: Cluster, value: string): void {
-  cluster.command({ type: 'produce', client: 'producer-1', topic: TOPIC, partition: 0, key: null, value, commandId: 1 });
+  cluster.command({
+    type: 'produce',
+    client: 'producer-1',
+    topic: TOPIC,
+    partition: 0,
+    key: null,
+    value,
+    commandId: 1,
+  });
 }
 
-function traced<Type extends ClientTrace['type']>(cluster: Cluster, type: Type): Extract<ClientTrace, { type: Type }>[] {
-  return cluster.events.flatMap(({ event }) => (event.type === type ? [event as Extract<ClientTrace, { type: Type }>] : []));
+function traced<Type extends ClientTrace['type']>(
+  cluster: Cluster,
+  type: Type,
+): Extract<ClientTrace, { type: Type }>[] {
+  return cluster.events.flatMap(({ event }) =>
+    event.type === type ? [event as Extract<ClientTrace, { type: Type }>] : [],
+  );
 }
 
 function headers(cluster: Cluster): readonly (readonly [id: number, epoch: number, sequence: number])[] {
   return cluster.requests.flatMap(({ frame }) =>
     frame.api === 'Produce'
       ? frame.body.topicData.flatMap((topic) =>
-          topic.partitionData.flatMap((data) => (data.records ?? []).map((batch) => [producerId(batch), producerEpoch(batch), baseSequence(batch)] as const)),
+          topic.partitionData.flatMap((data) =>
+            (data.records ?? []).map(
+              (batch) => [producerId(batch), producerEpoch(batch), baseSequence(batch)] as const,
+            ),
+          ),
         )
       : [],
   );
@@ -96,7 +126,9 @@ describe('producer id and sequences', () => {
 
   test('[R10] records wait for the producer id', () => {
     const { handler } = newBroker(() => 'served');
-    const cluster = start((request) => (request.frame.api === 'InitProducerId' ? { kind: 'silent' } : handler(request)));
+    const cluster = start((request) =>
+      request.frame.api === 'InitProducerId' ? { kind: 'silent' } : handler(request),
+    );
     put(cluster, 'a');
     cluster.runUntilMs(5000);
     expect(headers(cluster)).toEqual([]);
@@ -180,7 +212,9 @@ describe('producer id and sequences', () => {
     put(cluster, 'next');
     cluster.runUntilMs(5000);
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ values: ['lost'] }]);
-    expect(traced(cluster, 'ProducerEpochBumped')).toMatchObject([{ producerId: 1000, producerEpoch: 1, partitions: [`${TOPIC}-0`] }]);
+    expect(traced(cluster, 'ProducerEpochBumped')).toMatchObject([
+      { producerId: 1000, producerEpoch: 1, partitions: [`${TOPIC}-0`] },
+    ]);
     expect(headers(cluster).at(-1)).toEqual([1000, 1, 0]);
     expect(broker.values()).toEqual(['next']);
   });
@@ -204,11 +238,21 @@ describe('producer id and sequences', () => {
 });
 
 describe('chance', () => {
-  const FATES: readonly Fate[] = ['served', 'served', 'served', 'requestLost', 'answerLost', 'refusedBefore', 'refusedAfter'];
+  const FATES: readonly Fate[] = [
+    'served',
+    'served',
+    'served',
+    'requestLost',
+    'answerLost',
+    'refusedBefore',
+    'refusedAfter',
+  ];
 
   test('[R11] whatever is lost or refused, every record is there once and in order', () => {
     for (let seed = 1; seed <= 25; seed++) {
-      const broker = newBroker((n) => (n > 0 && n < 60 ? (FATES[below(drawAt(seed, n), FATES.length)] ?? 'served') : 'served'));
+      const broker = newBroker((n) =>
+        n > 0 && n < 60 ? (FATES[below(drawAt(seed, n), FATES.length)] ?? 'served') : 'served',
+      );
       const cluster = start(broker.handler, { 'batch.size': '90', 'reconnect.backoff.ms': '10' });
       const sent = ['first'];
       put(cluster, 'first');
@@ -241,7 +285,10 @@ test('[R10] DUPLICATE_SEQUENCE_NUMBER is a success without an offset: the batch 
 
 test('[R5] the back-off doubles, each time off by up to a fifth, and alike in each run of one seed', () => {
   const factors = (): number[] => {
-    const cluster = start(newBroker((n) => (n < 4 ? 'refusedBefore' : 'served')).handler, { 'retry.backoff.ms': '1000', 'retry.backoff.max.ms': '60000' });
+    const cluster = start(newBroker((n) => (n < 4 ? 'refusedBefore' : 'served')).handler, {
+      'retry.backoff.ms': '1000',
+      'retry.backoff.max.ms': '60000',
+    });
     put(cluster, 'a');
     cluster.runUntilMs(30_000);
     const sentMs = produces(cluster).map(({ atMs }) => atMs);

@@ -89,7 +89,10 @@ export function assignSequence(work: Work, batch: ProducerBatch): void {
 }
 
 /** TxnPartitionEntry.startSequencesAtBeginning: all that is not settled is numbered anew, under the present id and epoch. */
-function startAtBeginning(sequences: PartitionSequences, manager: Pick<TransactionManager, 'producerId' | 'producerEpoch'>): PartitionSequences {
+function startAtBeginning(
+  sequences: PartitionSequences,
+  manager: Pick<TransactionManager, 'producerId' | 'producerEpoch'>,
+): PartitionSequences {
   const { producerId, producerEpoch } = manager;
   let next = FIRST_SEQUENCE;
   const inFlight = sequences.inFlight.map((batch): SequencedBatch => {
@@ -97,7 +100,14 @@ function startAtBeginning(sequences: PartitionSequences, manager: Pick<Transacti
     next += batch.recordCount;
     return { ...batch, producerId, producerEpoch, baseSequence, isReset: true };
   });
-  return { producerId, producerEpoch, nextSequence: next, lastAckedSequence: NO_SEQUENCE, lastAckedOffset: sequences.lastAckedOffset, inFlight };
+  return {
+    producerId,
+    producerEpoch,
+    nextSequence: next,
+    lastAckedSequence: NO_SEQUENCE,
+    lastAckedOffset: sequences.lastAckedOffset,
+    inFlight,
+  };
 }
 
 /** What the header of a batch says of its producer; nothing without idempotence. */
@@ -107,7 +117,10 @@ export function producerFields(
 ): Partial<Record<'producerId' | 'producerEpoch' | 'baseSequence', number>> & { readonly isTransactional?: boolean } {
   const manager = work.state.transactionManager;
   if (manager === null) return {};
-  const { producerId, producerEpoch, baseSequence } = required(sequencedOf(manager, batch), 'a batch with a sequence to send');
+  const { producerId, producerEpoch, baseSequence } = required(
+    sequencedOf(manager, batch),
+    'a batch with a sequence to send',
+  );
   return { producerId, producerEpoch, baseSequence, isTransactional: manager.transactionalId !== null };
 }
 
@@ -120,7 +133,11 @@ function lastSequenceOf(batch: SequencedBatch): number {
 }
 
 /** Acknowledged (TransactionManager.handleCompletedBatch); one that has expired meanwhile comes with the sequence that it had. */
-export function onBatchCompleted(work: Work, batch: ProducerBatch, answer: { readonly baseOffset: number; readonly expired?: SequencedBatch | null }): void {
+export function onBatchCompleted(
+  work: Work,
+  batch: ProducerBatch,
+  answer: { readonly baseOffset: number; readonly expired?: SequencedBatch | null },
+): void {
   const before = work.state.transactionManager;
   if (before === null) return;
   const key = keyOf(batch);
@@ -128,14 +145,20 @@ export function onBatchCompleted(work: Work, batch: ProducerBatch, answer: { rea
   const sequenced = sequences.inFlight.find((each) => each.batchId === batch.id) ?? answer.expired ?? null;
   if (sequenced === null) return;
   const { baseOffset } = answer;
-  const isCurrent = sequenced.producerEpoch === sequences.producerEpoch && sequenced.producerId === sequences.producerId;
+  const isCurrent =
+    sequenced.producerEpoch === sequences.producerEpoch && sequenced.producerId === sequences.producerId;
   const manager = copyManager(before);
   putSequences(manager, key, {
     producerId: sequences.producerId,
     producerEpoch: sequences.producerEpoch,
     nextSequence: sequences.nextSequence,
-    lastAckedSequence: isCurrent ? Math.max(sequences.lastAckedSequence, lastSequenceOf(sequenced)) : sequences.lastAckedSequence,
-    lastAckedOffset: baseOffset < 0 ? sequences.lastAckedOffset : Math.max(sequences.lastAckedOffset, baseOffset + batch.records.length - 1),
+    lastAckedSequence: isCurrent
+      ? Math.max(sequences.lastAckedSequence, lastSequenceOf(sequenced))
+      : sequences.lastAckedSequence,
+    lastAckedOffset:
+      baseOffset < 0
+        ? sequences.lastAckedOffset
+        : Math.max(sequences.lastAckedOffset, baseOffset + batch.records.length - 1),
     inFlight: withoutBatch(sequences.inFlight, batch.id),
   });
   work.state.transactionManager = manager;
@@ -161,7 +184,10 @@ export function onBatchSplit(work: Work, batch: ProducerBatch, pieces: readonly 
     return part;
   });
   const manager = copyManager(before);
-  putSequences(manager, key, { ...sequences, inFlight: sequences.inFlight.flatMap((each) => (each === whole ? parts : [each])) });
+  putSequences(manager, key, {
+    ...sequences,
+    inFlight: sequences.inFlight.flatMap((each) => (each === whole ? parts : [each])),
+  });
   work.state.transactionManager = manager;
 }
 
@@ -176,7 +202,11 @@ export function onBatchFailed(work: Work, batch: ProducerBatch, failure: BatchFa
   if (work.state.transactionManager === null) return;
   const { exception } = failure;
   if (exception.error === 'PRODUCER_FENCED') fatalError(work, exception);
-  else if (work.state.transactionManager.transactionalId !== null && work.state.transactionManager.state !== 'FATAL_ERROR') failTransaction(work, exception);
+  else if (
+    work.state.transactionManager.transactionalId !== null &&
+    work.state.transactionManager.state !== 'FATAL_ERROR'
+  )
+    failTransaction(work, exception);
   const manager = copyManager(work.state.transactionManager);
   const key = keyOf(batch);
   const sequences = sequencesOf(manager, key);
@@ -235,7 +265,11 @@ export function markUnresolved(work: Work, batch: ProducerBatch, sequenced: Sequ
   if (before === null || sequenced === null) return;
   const manager = copyManager(before);
   const next = lastSequenceOf(sequenced) + 1;
-  manager.unresolved = mapSet(manager.unresolved, keyOf(batch), Math.max(next, mapGet(manager.unresolved, keyOf(batch)) ?? 0));
+  manager.unresolved = mapSet(
+    manager.unresolved,
+    keyOf(batch),
+    Math.max(next, mapGet(manager.unresolved, keyOf(batch)) ?? 0),
+  );
   work.state.transactionManager = manager;
 }
 
@@ -272,7 +306,8 @@ export function bumpEpochAndResetId(work: Work): void {
   if (before === null || before.transactionalId !== null) return;
   if (before.epochBumpRequired) bumpEpoch(work, before);
   const manager = work.state.transactionManager ?? before;
-  if (manager.state === 'INITIALIZING' || manager.state === 'FATAL_ERROR' || manager.producerId !== NO_PRODUCER_ID) return;
+  if (manager.state === 'INITIALIZING' || manager.state === 'FATAL_ERROR' || manager.producerId !== NO_PRODUCER_ID)
+    return;
   transitionTo(work, 'INITIALIZING');
   enqueue(work, { kind: 'InitProducerId', isEpochBump: false });
 }
@@ -313,7 +348,8 @@ export interface ProduceRefusal {
 export function canRetryProduce(work: Work, batch: ProducerBatch, refusal: ProduceRefusal): boolean {
   const { error } = refusal;
   const before = work.state.transactionManager;
-  if (before === null || (error !== 'UNKNOWN_PRODUCER_ID' && error !== 'OUT_OF_ORDER_SEQUENCE_NUMBER')) return isRetriable(error);
+  if (before === null || (error !== 'UNKNOWN_PRODUCER_ID' && error !== 'OUT_OF_ORDER_SEQUENCE_NUMBER'))
+    return isRetriable(error);
   const key = keyOf(batch);
   const sequences = sequencesOf(before, key);
   const sequenced = sequences.inFlight.find((each) => each.batchId === batch.id);

@@ -13,12 +13,17 @@ import { newTransactionManager } from './transaction-manager.ts';
 export const OWNER = 'producer';
 
 /** A KafkaProducer that has done nothing yet. */
-export function newProducer({ config, incarnation }: Pick<ProcessStart<ProducerConfig>, 'config' | 'incarnation'>, nowUs: InstantUs): ProducerState {
+export function newProducer(
+  { config, incarnation }: Pick<ProcessStart<ProducerConfig>, 'config' | 'incarnation'>,
+  nowUs: InstantUs,
+): ProducerState {
   const settings = settingsOf(config.configs);
   return {
     config,
     settings,
-    net: newNetworkClient(networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: settings.maxInFlight })),
+    net: newNetworkClient(
+      networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: settings.maxInFlight }),
+    ),
     // A producer has the topics created that it asks for; only the brokers can forbid it.
     metadata: newMetadata(
       { ...metadataConfig(config.configs, config.bootstrap), allowAutoTopicCreation: true },

@@ -9,7 +9,9 @@ export function partitionNamed(key: string): { readonly topic: string; readonly 
 }
 
 /** Partitions grouped by topic, in order of their first coming. */
-export function byTopic(keys: readonly string[]): readonly { readonly topic: string; readonly partitions: readonly number[] }[] {
+export function byTopic(
+  keys: readonly string[],
+): readonly { readonly topic: string; readonly partitions: readonly number[] }[] {
   const topics = new Map<string, number[]>();
   for (const { topic, partition } of keys.map(partitionNamed)) {
     const partitions = topics.get(topic);

@@ -34,7 +34,11 @@ export function ownPartition(work: Work, record: OutgoingRecord, partitionCount:
  */
 export function stickyPartition(work: Work, topic: Topic): number {
   const known = mapGet(work.state.sticky, topic.name);
-  if (known !== undefined && (known.producedBytes < work.state.settings.batchSizeBytes || !areAllFull(work, topic, known.partition))) return known.partition;
+  if (
+    known !== undefined &&
+    (known.producedBytes < work.state.settings.batchSizeBytes || !areAllFull(work, topic, known.partition))
+  )
+    return known.partition;
   const partition = nextPartition(work, topic);
   work.state.sticky = mapSet(work.state.sticky, topic.name, { partition, producedBytes: 0 });
   return partition;
@@ -50,7 +54,11 @@ function areAllFull(work: Work, topic: Topic, partition: number): boolean {
  * RoundRobinPartitioner, which counts its calls: Kafka 3.9 calls it a second time where the first partition has no batch with room, and takes what
  * it says then (`abortOnNewBatch`), so that half of the partitions may never get a record (KAFKA-9965).
  */
-export function partitionInTurn(work: Work, topic: Topic, hasRoom: (partition: number) => boolean): { readonly partition: number; readonly callCount: number } {
+export function partitionInTurn(
+  work: Work,
+  topic: Topic,
+  hasRoom: (partition: number) => boolean,
+): { readonly partition: number; readonly callCount: number } {
   const { callCount } = mapGet(work.state.turns, topic.name) ?? { callCount: 0 };
   const from = availablePartitions(work, topic);
   const first = from[callCount % from.length] ?? 0;
@@ -62,13 +70,19 @@ export function partitionInTurn(work: Work, topic: Topic, hasRoom: (partition: n
  * After a batch's worth the next partition is chosen, as soon as the batch in hand is full, and at the latest after two (updatePartitionInfo):
  * leaving a batch half full would make small ones.
  */
-export function noteProduced(work: Work, topic: Topic, produced: { readonly bytes: number; readonly batchIsFull: boolean }): void {
+export function noteProduced(
+  work: Work,
+  topic: Topic,
+  produced: { readonly bytes: number; readonly batchIsFull: boolean },
+): void {
   const known = mapGet(work.state.sticky, topic.name);
   if (known === undefined) return;
   const { batchSizeBytes } = work.state.settings;
   const producedBytes = known.producedBytes + produced.bytes;
   const moves = (producedBytes >= batchSizeBytes && produced.batchIsFull) || producedBytes >= batchSizeBytes * 2;
-  const next = moves ? { partition: nextPartition(work, topic), producedBytes: 0 } : { partition: known.partition, producedBytes };
+  const next = moves
+    ? { partition: nextPartition(work, topic), producedBytes: 0 }
+    : { partition: known.partition, producedBytes };
   work.state.sticky = mapSet(work.state.sticky, topic.name, next);
 }
 
@@ -88,7 +102,8 @@ function nextPartition(work: Work, topic: Topic): number {
 /** Those with a leader, or all if there is none. */
 function availablePartitions(work: Work, topic: Topic): readonly number[] {
   const led: number[] = [];
-  for (let i = 0; i < topic.partitionCount; i++) if ((partitionOf(work.state.metadata, topic.name, i)?.leader ?? -1) >= 0) led.push(i);
+  for (let i = 0; i < topic.partitionCount; i++)
+    if ((partitionOf(work.state.metadata, topic.name, i)?.leader ?? -1) >= 0) led.push(i);
   return led.length > 0 ? led : Array.from({ length: topic.partitionCount }, (_, i) => i);
 }
 

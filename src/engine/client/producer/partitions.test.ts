@@ -11,7 +11,9 @@ describe('partitions', () => {
     readonly key: string;
     readonly partitionFor3_6_12: readonly [number, number, number];
   }
-  const vectors = JSON.parse(readFileSync(new URL('../../../testing/goldens/vectors/partitioner.json', import.meta.url), 'utf8')) as Vector[];
+  const vectors = JSON.parse(
+    readFileSync(new URL('../../../testing/goldens/vectors/partitioner.json', import.meta.url), 'utf8'),
+  ) as Vector[];
 
   test.each([
     [3, 0],
@@ -24,7 +26,11 @@ describe('partitions', () => {
     some.forEach((vector, i) => put(cluster, `value-${i}`, { partition: null, key: vector.key }));
     cluster.runUntilMs(1000);
     expect(some.length).toBe(12);
-    some.forEach((vector, i) => expect(valuesOf(brokers.partitions[vector.partitionFor3_6_12[column]] as never), vector.key).toContain(`value-${i}`));
+    some.forEach((vector, i) =>
+      expect(valuesOf(brokers.partitions[vector.partitionFor3_6_12[column]] as never), vector.key).toContain(
+        `value-${i}`,
+      ),
+    );
   });
 
   test('[R1] without a key records stay together until a batch is full, then move', () => {
@@ -35,7 +41,9 @@ describe('partitions', () => {
     const counts = brokers.partitions.map((partition) => valuesOf(partition).length);
     expect(counts.reduce((sum, count) => sum + count, 0)).toBe(60);
     expect(counts.filter((count) => count > 0).length).toBeGreaterThan(1);
-    expect(Math.max(...produces(cluster).flatMap((request) => request.batches.map((batch) => batch.length)))).toBeGreaterThan(3);
+    expect(
+      Math.max(...produces(cluster).flatMap((request) => request.batches.map((batch) => batch.length))),
+    ).toBeGreaterThan(3);
   });
 });
 
@@ -57,16 +65,22 @@ describe('the partitioner', () => {
 
   test('[R1] records without a key avoid the partition whose broker lags behind', () => {
     const brokers = newTestBrokers([1, 2, 3], 3);
-    const stuck: Handler = (request) => (request.frame.api === 'Produce' && request.nodeId === 3 ? { kind: 'silent' } : brokers.handler(request));
+    const stuck: Handler = (request) =>
+      request.frame.api === 'Produce' && request.nodeId === 3 ? { kind: 'silent' } : brokers.handler(request);
     const counts = (adaptive: string): number[] => {
-      const configs = { 'batch.size': '200', 'partitioner.adaptive.partitioning.enable': adaptive, 'max.in.flight.requests.per.connection': '1' };
+      const configs = {
+        'batch.size': '200',
+        'partitioner.adaptive.partitioning.enable': adaptive,
+        'max.in.flight.requests.per.connection': '1',
+      };
       const cluster = start(brokers, { handler: stuck, configs });
       const sent = [0, 0, 0];
       for (let i = 0; i < 600; i++) {
         put(cluster, 'x'.repeat(100), { partition: null });
         cluster.runUntilMs(cluster.nowUs() / 1000 + 5);
       }
-      for (const event of traced(cluster, 'RecordsAcknowledged')) sent[event.partition] = (sent[event.partition] ?? 0) + event.recordCount;
+      for (const event of traced(cluster, 'RecordsAcknowledged'))
+        sent[event.partition] = (sent[event.partition] ?? 0) + event.recordCount;
       return sent;
     };
     const acknowledged = (sent: readonly number[]): number => (sent[0] ?? 0) + (sent[1] ?? 0);
@@ -76,7 +90,9 @@ describe('the partitioner', () => {
 
   test('[R1] the RoundRobinPartitioner of 3.9 skips every other partition when each record begins a batch', () => {
     const brokers = newTestBrokers([1], 4);
-    const cluster = start(brokers, { configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' } });
+    const cluster = start(brokers, {
+      configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' },
+    });
     for (let i = 0; i < 12; i++) {
       put(cluster, `${i}`, { partition: null });
       cluster.runUntilMs(cluster.nowUs() / 1000 + 20);
@@ -86,7 +102,9 @@ describe('the partitioner', () => {
 
   test('[R1] the RoundRobinPartitioner does not look at keys', () => {
     const brokers = newTestBrokers([1], 3);
-    const cluster = start(brokers, { configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' } });
+    const cluster = start(brokers, {
+      configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' },
+    });
     for (let i = 0; i < 6; i++) {
       put(cluster, `${i}`, { partition: null, key: 'same' });
       cluster.runUntilMs(cluster.nowUs() / 1000 + 20);
@@ -95,9 +113,13 @@ describe('the partitioner', () => {
   });
 
   test('[R1] a leader that has taken nothing for partitioner.availability.timeout.ms gets no more records, until it takes some again', () => {
-    const lateRecordsOfDeadLeader = (timeoutMs: string): { readonly whileDead: number; readonly afterwards: number } => {
+    const lateRecordsOfDeadLeader = (
+      timeoutMs: string,
+    ): { readonly whileDead: number; readonly afterwards: number } => {
       const brokers = newTestBrokers([1, 2], 2);
-      const cluster = start(brokers, { configs: { 'batch.size': '100', 'partitioner.availability.timeout.ms': timeoutMs } });
+      const cluster = start(brokers, {
+        configs: { 'batch.size': '100', 'partitioner.availability.timeout.ms': timeoutMs },
+      });
       const send = (name: string): void => {
         for (let i = 0; i < 40; i++) {
           put(cluster, name.padEnd(100, '.'), { partition: null });
@@ -111,7 +133,8 @@ describe('the partitioner', () => {
       cluster.start(2);
       cluster.runUntilMs(5000);
       send('back');
-      const count = (name: string): number => valuesOf(brokers.partitions[1] as never).filter((value) => value.startsWith(name)).length;
+      const count = (name: string): number =>
+        valuesOf(brokers.partitions[1] as never).filter((value) => value.startsWith(name)).length;
       return { whileDead: count('late'), afterwards: count('back') };
     };
     expect(lateRecordsOfDeadLeader('0').whileDead).toBeGreaterThan(0);
@@ -136,7 +159,9 @@ describe('too large for the broker', () => {
     (request) => {
       if (request.frame.api !== 'Produce') return brokers.handler(request);
       const partition = brokers.partitions[0] as { produceError: string | null };
-      const batches = request.frame.body.topicData.flatMap((topic) => topic.partitionData.flatMap((data) => data.records ?? []));
+      const batches = request.frame.body.topicData.flatMap((topic) =>
+        topic.partitionData.flatMap((data) => data.records ?? []),
+      );
       partition.produceError = batches.some((batch) => recordCount(batch) > most) ? 'MESSAGE_TOO_LARGE' : null;
       return brokers.handler(request);
     };

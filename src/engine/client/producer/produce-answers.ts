@@ -2,13 +2,23 @@ import { mapDelete, mapGet } from '../../kernel/persistent-map.ts';
 import { msToUs } from '../../kernel/units.ts';
 import { exponentialBackoffMs } from '../../network-client/exponential-backoff.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
-import type { ProduceResponse, ProduceResponsePartitionProduceResponse } from '../../protocol/generated/produce-response.ts';
+import type {
+  ProduceResponse,
+  ProduceResponsePartitionProduceResponse,
+} from '../../protocol/generated/produce-response.ts';
 import { takeLeaders } from '../shared/client-network.ts';
 import { errorMessage } from '../shared/error-messages.ts';
 import { requestUpdate, type LeaderNews } from '../shared/metadata.ts';
 import { putBack, release, requeue, splitBatch, valuesOf } from './accumulator.ts';
 import { noteTooLarge } from './compression.ts';
-import { canRetryProduce, markUnresolved, onBatchCompleted, onBatchFailed, onBatchSplit, sequenceOf } from './idempotence.ts';
+import {
+  canRetryProduce,
+  markUnresolved,
+  onBatchCompleted,
+  onBatchFailed,
+  onBatchSplit,
+  sequenceOf,
+} from './idempotence.ts';
 import { queueKey } from './partition-names.ts';
 import type { ProducerBatch, ProducerRequest, Work } from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
@@ -56,12 +66,15 @@ export function onRequestLost(work: Work, tag: string, error: 'REQUEST_TIMED_OUT
   const request = takeRequest(work, tag);
   if (request === undefined) return;
   const message = `Disconnected from node ${request.nodeId}${error === 'REQUEST_TIMED_OUT' ? ' due to timeout' : ''}`;
-  request.batches.forEach((batch, i) => onRefused(work, batch, { error, message, logStartOffset: -1, ...sentAt(request, i) }));
+  request.batches.forEach((batch, i) =>
+    onRefused(work, batch, { error, message, logStartOffset: -1, ...sentAt(request, i) }),
+  );
 }
 
 export function onProduced(work: Work, tag: string, response: ProduceResponse): void {
   const answers = new Map<string, ProduceResponsePartitionProduceResponse>();
-  for (const topic of response.responses) for (const part of topic.partitionResponses) answers.set(queueKey(topic.name, part.index), part);
+  for (const topic of response.responses)
+    for (const part of topic.partitionResponses) answers.set(queueKey(topic.name, part.index), part);
   const news: LeaderNews[] = [];
   const request = takeRequest(work, tag);
   if (request === undefined) return takeLeaders(work, news, response.nodeEndpoints);
@@ -73,9 +86,16 @@ export function onProduced(work: Work, tag: string, response: ProduceResponse): 
     const answer = answers.get(queueKey(batch.topic, batch.partition));
     const error = answer === undefined ? 'UNKNOWN_SERVER_ERROR' : errorName(answer.errorCode);
     if (error === 'NONE') complete(work, batch, sentAt(request, i), answer?.baseOffset ?? -1);
-    else onRefused(work, batch, { error, message: answer?.errorMessage ?? null, logStartOffset: answer?.logStartOffset ?? -1, ...sentAt(request, i) });
+    else
+      onRefused(work, batch, {
+        error,
+        message: answer?.errorMessage ?? null,
+        logStartOffset: answer?.logStartOffset ?? -1,
+        ...sentAt(request, i),
+      });
     const tellsLeader = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH';
-    if (tellsLeader && answer !== undefined) news.push({ topic: batch.topic, partition: batch.partition, ...answer.currentLeader });
+    if (tellsLeader && answer !== undefined)
+      news.push({ topic: batch.topic, partition: batch.partition, ...answer.currentLeader });
   }
   takeLeaders(work, news, response.nodeEndpoints);
 }
@@ -129,10 +149,22 @@ function onRefused(work: Work, batch: ProducerBatch, refusal: Refusal): void {
     const { topic, partition, attempts, records } = batch;
     work.scope.effects.push({
       type: 'trace',
-      event: { type: 'ProduceRetried', client: config.clientId, topic, partition, error, attempt: attempts + 1, recordCount: records.length },
+      event: {
+        type: 'ProduceRetried',
+        client: config.clientId,
+        topic,
+        partition,
+        error,
+        attempt: attempts + 1,
+        recordCount: records.length,
+      },
     });
     const bounds = { initialMs: settings.retryBackoffMs, maxMs: settings.retryBackoffMaxMs };
-    return requeue(work, batch, nowUs + msToUs(exponentialBackoffMs(bounds, batch.attempts, work.scope.context.draw('retry-backoff'))));
+    return requeue(
+      work,
+      batch,
+      nowUs + msToUs(exponentialBackoffMs(bounds, batch.attempts, work.scope.context.draw('retry-backoff'))),
+    );
   }
   // The broker has written it and has forgotten where.
   if (error === 'DUPLICATE_SEQUENCE_NUMBER') return complete(work, batch, refusal, -1);
@@ -150,7 +182,14 @@ function sendInPieces(work: Work, batch: ProducerBatch): void {
   const { topic, partition } = batch;
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'BatchSplit', client: work.state.config.clientId, topic, partition, recordCount: batch.records.length, pieceCount: pieces.length },
+    event: {
+      type: 'BatchSplit',
+      client: work.state.config.clientId,
+      topic,
+      partition,
+      recordCount: batch.records.length,
+      pieceCount: pieces.length,
+    },
   });
 }
 
@@ -165,7 +204,12 @@ export function failExpired(work: Work, batch: ProducerBatch): void {
   if (sequence !== null && !isLeftOpen) markUnresolved(work, batch, sequence);
 }
 
-function fail(work: Work, batch: ProducerBatch, exception: ProducerException, how: { readonly adjustSequences: boolean }): void {
+function fail(
+  work: Work,
+  batch: ProducerBatch,
+  exception: ProducerException,
+  how: { readonly adjustSequences: boolean },
+): void {
   onBatchFailed(work, batch, { exception, adjustSequences: how.adjustSequences });
   abort(work, batch, exception);
 }

@@ -15,7 +15,12 @@ describe('batches', () => {
     put(cluster, 'b');
     cluster.runUntilMs(400);
     expect(produces(cluster).at(-1)).toEqual({ atMs: 251, nodeId: 1, batches: [['a', 'b']] });
-    expect(traced(cluster, 'RecordsAcknowledged').at(-1)).toMatchObject({ acks: -1, baseOffset: 1, recordCount: 2, values: ['a', 'b'] });
+    expect(traced(cluster, 'RecordsAcknowledged').at(-1)).toMatchObject({
+      acks: -1,
+      baseOffset: 1,
+      recordCount: 2,
+      values: ['a', 'b'],
+    });
   });
 
   test('[R2] a full batch does not linger, the rest does', () => {
@@ -61,7 +66,10 @@ describe('batches', () => {
 
   test.each([1, 3])('[R3] no more than %d requests at a time are unanswered', (limit) => {
     const brokers = newTestBrokers([1], 1);
-    const cluster = start(brokers, { handler: mute(brokers), configs: { 'max.in.flight.requests.per.connection': String(limit), 'batch.size': '100' } });
+    const cluster = start(brokers, {
+      handler: mute(brokers),
+      configs: { 'max.in.flight.requests.per.connection': String(limit), 'batch.size': '100' },
+    });
     for (const letter of 'abcdef') put(cluster, letter.repeat(80));
     cluster.runUntilMs(1000);
     expect(produces(cluster).length).toBe(limit);
@@ -88,7 +96,9 @@ describe('SIGTERM', () => {
     const cluster = start(brokers);
     put(cluster, 'a');
     cluster.terminate();
-    expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'KafkaException', message: 'Producer closed while send in progress' }]);
+    expect(traced(cluster, 'RecordsFailed')).toMatchObject([
+      { error: 'KafkaException', message: 'Producer closed while send in progress' },
+    ]);
     expect(cluster.exits).toHaveLength(1);
   });
 });
@@ -96,7 +106,8 @@ describe('SIGTERM', () => {
 describe('errors', () => {
   test('[R5] a refusal that names the new leader is heeded at once: no back-off, and no metadata is waited for', () => {
     const brokers = newTestBrokers([1, 2], 2);
-    const noMetadata: Handler = (request) => (request.frame.api === 'Metadata' && request.atUs > 500_000 ? { kind: 'silent' } : brokers.handler(request));
+    const noMetadata: Handler = (request) =>
+      request.frame.api === 'Metadata' && request.atUs > 500_000 ? { kind: 'silent' } : brokers.handler(request);
     const cluster = start(brokers, { configs: { 'retry.backoff.ms': '5000' }, handler: noMetadata });
     put(cluster, 'before');
     put(cluster, 'elsewhere', { partition: 1 });
@@ -106,7 +117,9 @@ describe('errors', () => {
     put(cluster, 'after');
     cluster.runUntilMs(1010);
     expect(traced(cluster, 'ProduceRetried')).toMatchObject([{ error: 'NOT_LEADER_OR_FOLLOWER', attempt: 1 }]);
-    expect(traced(cluster, 'MetadataUpdated').at(-1)?.partitions).toEqual([{ topic: TOPIC, partition: 0, leader: 2, leaderEpoch: 1 }]);
+    expect(traced(cluster, 'MetadataUpdated').at(-1)?.partitions).toEqual([
+      { topic: TOPIC, partition: 0, leader: 2, leaderEpoch: 1 },
+    ]);
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['before', 'after']);
   });
 
@@ -119,7 +132,9 @@ describe('errors', () => {
     put(cluster, 'after');
     cluster.runUntilMs(2000);
     expect(traced(cluster, 'ProduceRetried')).toMatchObject([{ error: 'NOT_LEADER_OR_FOLLOWER', attempt: 1 }]);
-    expect(traced(cluster, 'MetadataUpdated').at(-1)?.partitions).toEqual([{ topic: TOPIC, partition: 0, leader: 2, leaderEpoch: 1 }]);
+    expect(traced(cluster, 'MetadataUpdated').at(-1)?.partitions).toEqual([
+      { topic: TOPIC, partition: 0, leader: 2, leaderEpoch: 1 },
+    ]);
     expect(produces(cluster).map((request) => request.nodeId)).toEqual([1, 1, 2]);
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['before', 'after']);
   });
@@ -194,7 +209,9 @@ describe('errors', () => {
     put(cluster, 'refused');
     cluster.runUntilMs(30_000);
     const message = `Expiring 1 record(s) for ${TOPIC}-0:20000 ms has passed since batch creation`;
-    expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ atMs: 20_100, error: 'TimeoutException', message, values: ['refused'] }]);
+    expect(traced(cluster, 'RecordsFailed')).toMatchObject([
+      { atMs: 20_100, error: 'TimeoutException', message, values: ['refused'] },
+    ]);
   });
 
   test('[R6] a batch under way expires as punctually, and its late answer changes nothing', () => {
@@ -203,7 +220,11 @@ describe('errors', () => {
       const answer = brokers.handler(request);
       return request.frame.api === 'Produce' && answer.kind === 'body' ? { ...answer, afterUs: 4_000_000 } : answer;
     };
-    const configs = { 'delivery.timeout.ms': '5000', 'request.timeout.ms': '5000', 'max.in.flight.requests.per.connection': '1' };
+    const configs = {
+      'delivery.timeout.ms': '5000',
+      'request.timeout.ms': '5000',
+      'max.in.flight.requests.per.connection': '1',
+    };
     const cluster = start(brokers, { handler: late, configs });
     put(cluster, 'first');
     cluster.runUntilMs(200);
@@ -236,7 +257,12 @@ describe('order', () => {
 
   test('[R4] what expires in the queue does not unmute the partition of a batch under way', () => {
     const brokers = newTestBrokers([1], 1);
-    const configs = { 'max.in.flight.requests.per.connection': '1', 'delivery.timeout.ms': '5000', 'request.timeout.ms': '2000', 'batch.size': '100' };
+    const configs = {
+      'max.in.flight.requests.per.connection': '1',
+      'delivery.timeout.ms': '5000',
+      'request.timeout.ms': '2000',
+      'batch.size': '100',
+    };
     const cluster = start(brokers, { handler: mute(brokers), configs });
     put(cluster, 'a'.repeat(80));
     cluster.runUntilMs(600);
@@ -293,7 +319,9 @@ describe('send() blocks', () => {
     const cluster = start(newTestBrokers([1], 2), { configs: { 'max.block.ms': '3000' } });
     put(cluster, 'x', { partition: 7 });
     cluster.runUntilMs(5000);
-    expect(traced(cluster, 'RecordsFailed')[0]?.message).toBe(`Partition 7 of topic ${TOPIC} with partition count 2 is not present in metadata after 3000 ms.`);
+    expect(traced(cluster, 'RecordsFailed')[0]?.message).toBe(
+      `Partition 7 of topic ${TOPIC} with partition count 2 is not present in metadata after 3000 ms.`,
+    );
   });
 
   test.each([
@@ -324,12 +352,19 @@ describe('send() blocks', () => {
 
   test('[R8] and fails as the buffer pool does', () => {
     const brokers = newTestBrokers([1], 1);
-    const cluster = start(brokers, { handler: mute(brokers), configs: { 'buffer.memory': '300', 'batch.size': '200', 'max.block.ms': '1000' } });
+    const cluster = start(brokers, {
+      handler: mute(brokers),
+      configs: { 'buffer.memory': '300', 'batch.size': '200', 'max.block.ms': '1000' },
+    });
     for (const letter of 'ab') put(cluster, letter.repeat(100));
     cluster.runUntilMs(2000);
     const message =
       'Failed to allocate 200 bytes within the configured max blocking time 1000 ms. Total memory: 300 bytes. Available memory: 100 bytes. Poolable size: 200 bytes';
-    expect(traced(cluster, 'RecordsFailed')[0]).toMatchObject({ error: 'BufferExhaustedException', message, values: ['b'.repeat(100)] });
+    expect(traced(cluster, 'RecordsFailed')[0]).toMatchObject({
+      error: 'BufferExhaustedException',
+      message,
+      values: ['b'.repeat(100)],
+    });
   });
 
   test('[R8] a record beyond max.request.size is refused at once', () => {
@@ -354,7 +389,8 @@ describe('workload', () => {
       .slice(1);
     const [first, last] = [sentMs[0] as number, sentMs.at(-1) as number];
     expect(Math.abs(last - first - ((sentMs.length - 1) * 1000) / 3)).toBeLessThan(0.002);
-    for (let i = 1; i < sentMs.length; i++) expect((sentMs[i] as number) - (sentMs[i - 1] as number)).toBeCloseTo(1000 / 3, 2);
+    for (let i = 1; i < sentMs.length; i++)
+      expect((sentMs[i] as number) - (sentMs[i - 1] as number)).toBeCloseTo(1000 / 3, 2);
   });
 
   test('[R9] it stops after recordCount', () => {
@@ -390,7 +426,9 @@ describe('workload', () => {
       init: (begin: Parameters<typeof producerClient.init>[0], context: Parameters<typeof producerClient.init>[1]) =>
         producerClient.init({ ...begin, incarnation: 2 }, context),
     };
-    newTestCluster<ProducerConfig, ProducerState, ProducerCommand>(producerClient, config, brokers.handler).runUntilMs(1000);
+    newTestCluster<ProducerConfig, ProducerState, ProducerCommand>(producerClient, config, brokers.handler).runUntilMs(
+      1000,
+    );
     newTestCluster<ProducerConfig, ProducerState, ProducerCommand>(again, config, brokers.handler).runUntilMs(1000);
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['v-0', 'v-1', 'v2-0', 'v2-1']);
   });

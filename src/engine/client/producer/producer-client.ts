@@ -7,7 +7,13 @@ import { takeNetwork } from '../shared/client-network.ts';
 import type { ClientTrace } from '../trace.ts';
 import { call, mayResumeCalls } from './calls.ts';
 import { newProducer } from './new-producer.ts';
-import { copyProducer, type ProducerCommand, type ProducerConfig, type ProducerState, type Work } from './producer-state.ts';
+import {
+  copyProducer,
+  type ProducerCommand,
+  type ProducerConfig,
+  type ProducerState,
+  type Work,
+} from './producer-state.ts';
 import { onRequest, runSender } from './sender.ts';
 import { abortOpenTransaction, alter, hasSentAll, succeed, terminate } from './succession.ts';
 import { initTransactions } from './transactions.ts';

@@ -78,7 +78,11 @@ function compressionOf(configs: Configs): Compression {
 }
 
 /** What an idempotent producer needs, with Kafka's words where it was asked for in vain. */
-const NEEDED_FOR_IDEMPOTENCE: readonly { readonly name: string; readonly holds: (configs: Configs) => boolean; readonly reason: string }[] = [
+const NEEDED_FOR_IDEMPOTENCE: readonly {
+  readonly name: string;
+  readonly holds: (configs: Configs) => boolean;
+  readonly reason: string;
+}[] = [
   {
     name: 'retries',
     holds: (configs) => configNumber(configs, PRODUCER_DEFAULTS, 'retries') !== 0,
@@ -106,16 +110,29 @@ export function isIdempotent(configs: Configs): boolean {
  * Why a producer does not start with these configs, each of which is sound by itself; null when it does. Only `given` counts as set by somebody;
  * `base` is in force below.
  */
-export function producerConflict(given: Configs, base: Configs): { readonly name: string; readonly reason: string } | null {
+export function producerConflict(
+  given: Configs,
+  base: Configs,
+): { readonly name: string; readonly reason: string } | null {
   const configs = { ...base, ...given };
   const broken = NEEDED_FOR_IDEMPOTENCE.find((need) => !need.holds(configs));
-  if (broken !== undefined && given['enable.idempotence']?.trim().toLowerCase() === 'true') return { name: broken.name, reason: broken.reason };
+  if (broken !== undefined && given['enable.idempotence']?.trim().toLowerCase() === 'true')
+    return { name: broken.name, reason: broken.reason };
   if (given['transactional.id'] !== undefined && !isIdempotent(configs))
     return { name: 'transactional.id', reason: 'Cannot set a transactional.id without also enabling idempotence.' };
   const value = (name: string): number => configNumber(configs, PRODUCER_DEFAULTS, name);
-  if (given['delivery.timeout.ms'] !== undefined && value('delivery.timeout.ms') < value('linger.ms') + value('request.timeout.ms'))
-    return { name: 'delivery.timeout.ms', reason: 'delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms' };
+  if (
+    given['delivery.timeout.ms'] !== undefined &&
+    value('delivery.timeout.ms') < value('linger.ms') + value('request.timeout.ms')
+  )
+    return {
+      name: 'delivery.timeout.ms',
+      reason: 'delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms',
+    };
   const partitioner = given['partitioner.class']?.trim() ?? '';
   if (partitioner === '' || partitioner === ROUND_ROBIN_PARTITIONER) return null;
-  return { name: 'partitioner.class', reason: `Invalid value ${partitioner} for configuration partitioner.class: Class ${partitioner} could not be found.` };
+  return {
+    name: 'partitioner.class',
+    reason: `Invalid value ${partitioner} for configuration partitioner.class: Class ${partitioner} could not be found.`,
+  };
 }

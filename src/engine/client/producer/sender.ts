@@ -3,7 +3,11 @@ import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
 import { isReady, queueRequest } from '../../network-client/network-client.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
-import { produceRequest, produceRequestPartitionProduceData, produceRequestTopicProduceData } from '../../protocol/generated/produce-request.ts';
+import {
+  produceRequest,
+  produceRequestPartitionProduceData,
+  produceRequestTopicProduceData,
+} from '../../protocol/generated/produce-request.ts';
 import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
 import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
 import { METADATA_TAG, nextUpdateUs } from '../shared/metadata.ts';
@@ -39,10 +43,23 @@ export function runSender(work: Work): void {
   const awaitedUs = giveUpWaiting(work);
   const { nextUs, unready } = transactional.waits ? { nextUs: Infinity, unready: NO_NODES } : sendReady(work);
   const reconnectUs = connectTo(work, unready);
-  const blockedUs = work.state.blocked[0] === undefined ? Infinity : work.state.blocked[0].sinceUs + msToUs(work.state.settings.maxBlockMs);
+  const blockedUs =
+    work.state.blocked[0] === undefined
+      ? Infinity
+      : work.state.blocked[0].sinceUs + msToUs(work.state.settings.maxBlockMs);
   setSenderTimer(
     work,
-    Math.min(generateUs, waiting.nextUs, underWay.nextUs, transactional.nextUs, awaitedUs, nextUs, blockedUs, reconnectUs, nextUpdateUs(work.state.metadata)),
+    Math.min(
+      generateUs,
+      waiting.nextUs,
+      underWay.nextUs,
+      transactional.nextUs,
+      awaitedUs,
+      nextUs,
+      blockedUs,
+      reconnectUs,
+      nextUpdateUs(work.state.metadata),
+    ),
   );
 }
 
@@ -59,7 +76,10 @@ function runTransactionManager(work: Work): { readonly waits: boolean; readonly 
   return { waits, nextUs };
 }
 
-const ABORTED = { error: 'TransactionAbortedException', message: 'Failing batch since transaction was aborted' } as const;
+const ABORTED = {
+  error: 'TransactionAbortedException',
+  message: 'Failing batch since transaction was aborted',
+} as const;
 
 /** What a transaction leaves behind when it is aborted, or when this producer can do nothing more. */
 function abortBatches(work: Work): void {
@@ -104,7 +124,13 @@ function connectTo(work: Work, nodeIds: readonly number[]): InstantUs {
 
 function setSenderTimer(work: Work, atUs: InstantUs): void {
   if (atUs === Infinity) work.scope.effects.push({ type: 'cancelTimer', owner: OWNER, name: 'sender' });
-  else work.scope.effects.push({ type: 'setTimer', owner: OWNER, name: 'sender', atUs: Math.max(atUs, work.scope.context.nowUs + 1) });
+  else
+    work.scope.effects.push({
+      type: 'setTimer',
+      owner: OWNER,
+      name: 'sender',
+      atUs: Math.max(atUs, work.scope.context.nowUs + 1),
+    });
 }
 
 function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch[]): void {
@@ -117,7 +143,10 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
   for (const batch of batches) {
     const bytes = encodeBatch(work, batch);
     crcs.push(storedCrc(bytes));
-    topics.set(batch.topic, [...(topics.get(batch.topic) ?? []), produceRequestPartitionProduceData({ index: batch.partition, records: [bytes] })]);
+    topics.set(batch.topic, [
+      ...(topics.get(batch.topic) ?? []),
+      produceRequestPartitionProduceData({ index: batch.partition, records: [bytes] }),
+    ]);
   }
   const body = produceRequest({
     acks: state.settings.acks,
@@ -128,7 +157,11 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
   work.state.requests = mapSet(state.requests, tag, { nodeId, batches, crcs, expired: [] });
   takeNetwork(
     work,
-    queueRequest(work.state.net, { node, api: 'Produce', version: LATEST_VERSIONS.Produce, body, tag, expectsResponse: state.settings.acks !== 0 }, scope),
+    queueRequest(
+      work.state.net,
+      { node, api: 'Produce', version: LATEST_VERSIONS.Produce, body, tag, expectsResponse: state.settings.acks !== 0 },
+      scope,
+    ),
     onRequest,
   );
 }
@@ -141,7 +174,10 @@ function encodeBatch(work: Work, batch: ProducerBatch): Uint8Array {
   const fields = producerFields(work, batch);
   if (compression.codec === 'none') return buildBatch(records, fields, (size) => context.allocate(size));
   const encoded = buildCompressedBatch(records, fields, compression, context);
-  noteCompressed(work, batch.topic, { records: batch.sizeBytes - BATCH_OVERHEAD_BYTES, compressed: encoded.length - BATCH_OVERHEAD_BYTES });
+  noteCompressed(work, batch.topic, {
+    records: batch.sizeBytes - BATCH_OVERHEAD_BYTES,
+    compressed: encoded.length - BATCH_OVERHEAD_BYTES,
+  });
   return encoded;
 }
 
@@ -152,6 +188,7 @@ export function onRequest(work: Work, event: RequestEvent): void {
     else if (event.type === 'failed') onTransactionalRequestLost(work);
   } else if (event.tag === METADATA_TAG) return;
   else if (event.type === 'sent') onSentWithoutAck(work, event.tag);
-  else if (event.type === 'failed') onRequestLost(work, event.tag, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');
+  else if (event.type === 'failed')
+    onRequestLost(work, event.tag, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');
   else if (event.frame.api === 'Produce') onProduced(work, event.tag, event.frame.body);
 }

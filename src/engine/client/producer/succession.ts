@@ -40,7 +40,9 @@ function sameConfigs(a: ProducerConfig['configs'], b: ProducerConfig['configs'])
 export function hasSentAll(work: Work): boolean {
   const state = work.state.transactionManager?.state;
   const isCalling = work.state.blocked.length > 0 || work.state.deferredCalls.length > 0;
-  return state !== 'COMMITTING_TRANSACTION' && state !== 'ABORTING_TRANSACTION' && !isCalling && !hasIncompleteBatches(work);
+  return (
+    state !== 'COMMITTING_TRANSACTION' && state !== 'ABORTING_TRANSACTION' && !isCalling && !hasIncompleteBatches(work)
+  );
 }
 
 /** A transaction that is still open when its producer has sent all is aborted (Sender.run); false when there is none. */
@@ -54,7 +56,8 @@ export function abortOpenTransaction(work: Work): boolean {
 /** The new producer in the same process: it connects anew and gets another producer id; the application counts on. */
 export function succeed(work: Work, config: ProducerConfig): void {
   const { state, scope } = work;
-  for (const node of mapValues(state.net.nodes)) if (node.connection !== null) scope.effects.push({ type: 'close', connection: node.connection });
+  for (const node of mapValues(state.net.nodes))
+    if (node.connection !== null) scope.effects.push({ type: 'close', connection: node.connection });
   scope.effects.push({ type: 'cancelTimer', owner: OWNER, name: 'network' });
   const next = newProducer({ config, incarnation: state.incarnation }, scope.context.nowUs);
   const { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction } = state;

@@ -7,7 +7,14 @@ import type { ErrorName } from '../../protocol/errors.ts';
 
 /** TransactionManager.State. A producer that is idempotent and no more uses the first three and FATAL_ERROR. */
 export type TransactionManagerState =
-  'UNINITIALIZED' | 'INITIALIZING' | 'READY' | 'IN_TRANSACTION' | 'COMMITTING_TRANSACTION' | 'ABORTING_TRANSACTION' | 'ABORTABLE_ERROR' | 'FATAL_ERROR';
+  | 'UNINITIALIZED'
+  | 'INITIALIZING'
+  | 'READY'
+  | 'IN_TRANSACTION'
+  | 'COMMITTING_TRANSACTION'
+  | 'ABORTING_TRANSACTION'
+  | 'ABORTABLE_ERROR'
+  | 'FATAL_ERROR';
 
 /** TransactionManager.State.isTransitionValid, the other way round; every state may become FATAL_ERROR. */
 export const TRANSACTION_MANAGER_CHART: Chart<TransactionManagerState> = {
@@ -160,7 +167,10 @@ export const NEW_PARTITION: PartitionSequences = {
   inFlight: NO_SEQUENCED,
 };
 
-export function newTransactionManager(settings: { readonly transactionalId: string | null; readonly transactionTimeoutMs: number }): TransactionManager {
+export function newTransactionManager(settings: {
+  readonly transactionalId: string | null;
+  readonly transactionTimeoutMs: number;
+}): TransactionManager {
   return {
     transactionalId: settings.transactionalId,
     transactionTimeoutMs: settings.transactionTimeoutMs,

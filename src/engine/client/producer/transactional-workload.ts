@@ -12,7 +12,8 @@ export function mayMakeRecords(work: Work): boolean {
   const manager = work.state.transactionManager;
   if (manager === null || manager.transactionalId === null) return true;
   const { transaction } = work.state.config.workload;
-  if (manager.state === 'IN_TRANSACTION') return transaction === undefined || work.state.inTransaction.recordCount < transaction.recordCount;
+  if (manager.state === 'IN_TRANSACTION')
+    return transaction === undefined || work.state.inTransaction.recordCount < transaction.recordCount;
   if (manager.state !== 'READY' || transaction === undefined) return false;
   beginTransaction(work);
   work.state.inTransaction = { count: work.state.inTransaction.count + 1, recordCount: 0 };

@@ -5,7 +5,10 @@ import { breachesOf } from '../../invariants/checker.ts';
 import type { Packet, TraceRecord } from '../../machine/contract.ts';
 import { addPartitionsToTxnResponse } from '../../protocol/generated/add-partitions-to-txn-response.ts';
 import { endTxnResponse } from '../../protocol/generated/end-txn-response.ts';
-import { findCoordinatorResponse, findCoordinatorResponseCoordinator } from '../../protocol/generated/find-coordinator-response.ts';
+import {
+  findCoordinatorResponse,
+  findCoordinatorResponseCoordinator,
+} from '../../protocol/generated/find-coordinator-response.ts';
 import { produceResponse } from '../../protocol/generated/produce-response.ts';
 import type { Command } from '../../world/command.ts';
 import { newTestBrokers, TOPIC } from '../shared/test-brokers.ts';
@@ -32,8 +35,20 @@ function start(
     consumers: [],
     brokerConfigs,
   });
-  const scenario = { format: 1, name: 'copier', title: { en: '', ko: '' }, seed: 3, cluster, commands: [], claims: [], untilMs: 60_000 } as const;
-  const player = newPlayer(scenario, { onTrace: ({ event }) => void events.push(event), sink: { packets: (sent) => void packets.push(...sent) } });
+  const scenario = {
+    format: 1,
+    name: 'copier',
+    title: { en: '', ko: '' },
+    seed: 3,
+    cluster,
+    commands: [],
+    claims: [],
+    untilMs: 60_000,
+  } as const;
+  const player = newPlayer(scenario, {
+    onTrace: ({ event }) => void events.push(event),
+    sink: { packets: (sent) => void packets.push(...sent) },
+  });
   let atMs = 15_000;
   playUntil(player, atMs);
   const does = (command: Command, thenMs = 3000): void => {
@@ -48,12 +63,19 @@ test('[R19] offsets that are sent within a transaction are committed with it, or
   const copy = (value: string, offset: number, end: 'commitTransaction' | 'abortTransaction'): void => {
     does({ type: 'beginTransaction', client: 'copier' });
     does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value });
-    does({ type: 'sendOffsetsToTransaction', client: 'copier', group: 'copiers', offsets: [{ topic: 'in', partition: 0, offset }] });
+    does({
+      type: 'sendOffsetsToTransaction',
+      client: 'copier',
+      group: 'copiers',
+      offsets: [{ topic: 'in', partition: 0, offset }],
+    });
     expect(events.filter((event) => event.type === 'OffsetsCommitted').length).toBe(offset - 1);
     does({ type: end, client: 'copier' });
   };
   copy('a', 1, 'commitTransaction');
-  expect(events.flatMap((event) => (event.type === 'OffsetsCommitted' ? event.offsets : []))).toEqual([{ topic: 'in', partition: 0, offset: 1 }]);
+  expect(events.flatMap((event) => (event.type === 'OffsetsCommitted' ? event.offsets : []))).toEqual([
+    { topic: 'in', partition: 0, offset: 1 },
+  ]);
   copy('b', 2, 'abortTransaction');
   expect(events.filter((event) => event.type === 'OffsetsCommitted').length).toBe(1);
   expect(events.filter((event) => event.type === 'TransactionAborted').length).toBe(1);
@@ -72,12 +94,17 @@ test('[R19] they go in the name of the consumer that has read so far: once it is
     consumer: 'reader',
     offsets: [{ topic: 'in', partition: 0, offset: 5 }],
   };
-  expect(give(player, { ...send, consumer: 'nobody' })?.reason).toBe('There is no consumer named nobody that runs in group copiers.');
+  expect(give(player, { ...send, consumer: 'nobody' })?.reason).toBe(
+    'There is no consumer named nobody that runs in group copiers.',
+  );
   does({ type: 'beginTransaction', client: 'copier' });
   does(send);
   does({ type: 'commitTransaction', client: 'copier' });
-  expect(events.filter((event) => event.type === 'TransactionOffsetsSent')).toMatchObject([{ group: 'copiers', offsets: [{ partition: 0, offset: 5 }] }]);
-  const committed = (): readonly object[] => events.filter((event) => event.type === 'OffsetsCommitted' && event.memberId === '');
+  expect(events.filter((event) => event.type === 'TransactionOffsetsSent')).toMatchObject([
+    { group: 'copiers', offsets: [{ partition: 0, offset: 5 }] },
+  ]);
+  const committed = (): readonly object[] =>
+    events.filter((event) => event.type === 'OffsetsCommitted' && event.memberId === '');
   expect(committed()).toMatchObject([{ offsets: [{ partition: 0, offset: 5 }] }]);
   // It stands still, and its group goes on without it: it still believes in its old generation.
   does({ type: 'pauseProcess', machine: 'reader' }, 60_000);
@@ -105,8 +132,12 @@ test('[R15] records leave for a partition only when the coordinator has heard th
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
   const copier = player.world.surroundings.hosts.indexOf('copier');
-  const added = packets.find(({ to, message }) => to === copier && message?.kind === 'response' && message.api === 'AddPartitionsToTxn');
-  const produced = packets.find(({ from, message }) => from === copier && message?.kind === 'request' && message.api === 'Produce');
+  const added = packets.find(
+    ({ to, message }) => to === copier && message?.kind === 'response' && message.api === 'AddPartitionsToTxn',
+  );
+  const produced = packets.find(
+    ({ from, message }) => from === copier && message?.kind === 'request' && message.api === 'Produce',
+  );
   expect(added?.arrivesUs).toBeGreaterThan(0);
   expect(produced?.sentUs).toBeGreaterThanOrEqual(added?.arrivesUs ?? Infinity);
 });
@@ -119,7 +150,9 @@ test('[R20] a commit that the coordinator does not answer throws after max.block
   for (const machine of brokers) does({ type: 'pauseProcess', machine }, 0);
   does({ type: 'commitTransaction', client: 'copier' }, 5100);
   const message = 'Timeout expired after 5000ms while awaiting EndTxn(true)';
-  expect(events.filter((event) => event.type === 'ProducerFailed')).toMatchObject([{ severity: 'retriable', error: 'TimeoutException', message }]);
+  expect(events.filter((event) => event.type === 'ProducerFailed')).toMatchObject([
+    { severity: 'retriable', error: 'TimeoutException', message },
+  ]);
   for (const machine of brokers) does({ type: 'resumeProcess', machine }, machine === 'b3' ? 20_000 : 0);
   expect(events.filter((event) => event.type === 'TransactionCommitted')).toHaveLength(1);
 });
@@ -136,32 +169,47 @@ test('[R16] a commit whose records expired is over: the abort that follows it at
   // The coordinator is asked to add a partition and does not answer, so the commit waits behind that.
   does({ type: 'produce', client: 'copier', topic: 'in', partition: 0, key: null, value: 'b' }, 100);
   does({ type: 'commitTransaction', client: 'copier' }, 4400);
-  expect(events.find((event) => event.type === 'ProducerFailed')).toMatchObject({ severity: 'abortable', error: 'TimeoutException' });
+  expect(events.find((event) => event.type === 'ProducerFailed')).toMatchObject({
+    severity: 'abortable',
+    error: 'TimeoutException',
+  });
   does({ type: 'abortTransaction', client: 'copier' }, 10);
   for (const machine of brokers) does({ type: 'resumeProcess', machine }, machine === 'b3' ? 15_000 : 0);
-  const ends = events.flatMap((event) => (event.type === 'TransactionStateChanged' && event.state.startsWith('Complete') ? [event.state] : []));
+  const ends = events.flatMap((event) =>
+    event.type === 'TransactionStateChanged' && event.state.startsWith('Complete') ? [event.state] : [],
+  );
   expect(ends).toEqual(['CompleteCommit', 'CompleteAbort']);
 });
 
 test.each([
   ['MESSAGE_TOO_LARGE', { 'max.request.size': '1000' }, { partition: 0, value: 'x'.repeat(2000) }],
   ['TimeoutException', { 'max.block.ms': '2000' }, { partition: 7, value: 'a' }],
-])('[R16] a transaction whose send() failed (%s) cannot be committed, and after its abort comes a new epoch', (error, configs, record) => {
-  const { events, does } = start({ 'linger.ms': '20000', ...configs });
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'small' });
-  does({ type: 'produce', client: 'copier', topic: 'out', key: null, ...record });
-  expect(events.findLast((event) => event.type === 'ProducerFailed')).toMatchObject({ severity: 'abortable', error });
-  does({ type: 'commitTransaction', client: 'copier' });
-  expect(events.findLast((event) => event.type === 'CommandRefused')).toMatchObject({ error: 'KafkaException' });
-  does({ type: 'abortTransaction', client: 'copier' });
-  expect(events.filter((event) => event.type === 'TransactionCommitted')).toEqual([]);
-  expect(events.findLast((event) => event.type === 'ProducerIdAssigned')).toMatchObject({ producerEpoch: 1 });
-});
+])(
+  '[R16] a transaction whose send() failed (%s) cannot be committed, and after its abort comes a new epoch',
+  (error, configs, record) => {
+    const { events, does } = start({ 'linger.ms': '20000', ...configs });
+    does({ type: 'beginTransaction', client: 'copier' });
+    does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'small' });
+    does({ type: 'produce', client: 'copier', topic: 'out', key: null, ...record });
+    expect(events.findLast((event) => event.type === 'ProducerFailed')).toMatchObject({ severity: 'abortable', error });
+    does({ type: 'commitTransaction', client: 'copier' });
+    expect(events.findLast((event) => event.type === 'CommandRefused')).toMatchObject({ error: 'KafkaException' });
+    does({ type: 'abortTransaction', client: 'copier' });
+    expect(events.filter((event) => event.type === 'TransactionCommitted')).toEqual([]);
+    expect(events.findLast((event) => event.type === 'ProducerIdAssigned')).toMatchObject({ producerEpoch: 1 });
+  },
+);
 
 test('[R16] an abort that only drops what was never sent goes on with the same epoch', () => {
   const { events, does } = start({ 'linger.ms': '20000' });
-  does({ type: 'addConsumer', name: 'reader', config: { configs: { 'session.timeout.ms': '6000' }, topic: 'in', group: 'copiers' } }, 5000);
+  does(
+    {
+      type: 'addConsumer',
+      name: 'reader',
+      config: { configs: { 'session.timeout.ms': '6000' }, topic: 'in', group: 'copiers' },
+    },
+    5000,
+  );
   does({ type: 'pauseProcess', machine: 'reader' }, 10_000);
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
@@ -180,7 +228,11 @@ test('[R17] a producer that is closed sends what it has before it aborts its ope
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
   does({ type: 'stopProcess', machine: 'copier' });
   const ends = ['RecordsAcknowledged', 'RecordsFailed', 'TransactionAborted', 'ProcessExited'];
-  expect(events.flatMap(({ type }) => (ends.includes(type) ? [type] : []))).toEqual(['RecordsAcknowledged', 'TransactionAborted', 'ProcessExited']);
+  expect(events.flatMap(({ type }) => (ends.includes(type) ? [type] : []))).toEqual([
+    'RecordsAcknowledged',
+    'TransactionAborted',
+    'ProcessExited',
+  ]);
 });
 
 test('[R17] a producer that is closed aborts its open transaction also when what it has expires', () => {
@@ -192,8 +244,12 @@ test('[R17] a producer that is closed aborts its open transaction also when what
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'b' }, 100);
   does({ type: 'stopProcess', machine: 'copier' }, 5000);
   for (const machine of brokers) does({ type: 'resumeProcess', machine }, machine === 'b3' ? 20_000 : 0);
-  expect(events.filter((event) => event.type === 'RecordsFailed')).toMatchObject([{ values: ['b'], error: 'TimeoutException' }]);
-  expect(events.filter((event) => event.type === 'TransactionAborted' || event.type === 'ProcessExited')).toHaveLength(2);
+  expect(events.filter((event) => event.type === 'RecordsFailed')).toMatchObject([
+    { values: ['b'], error: 'TimeoutException' },
+  ]);
+  expect(events.filter((event) => event.type === 'TransactionAborted' || event.type === 'ProcessExited')).toHaveLength(
+    2,
+  );
 });
 
 const BEGIN: Command = { type: 'beginTransaction', client: 'copier' };
@@ -237,7 +293,12 @@ test.each([
 });
 
 test.each([
-  ['between two transactions', [BEGIN, ABORT], [BEGIN, produce('out', 'lost'), ABORT], ['TransactionAborted', 'lost failed']],
+  [
+    'between two transactions',
+    [BEGIN, ABORT],
+    [BEGIN, produce('out', 'lost'), ABORT],
+    ['TransactionAborted', 'lost failed'],
+  ],
   ['after a transaction timed out, which is then committed', [BEGIN, produce('out', 'old')], [COMMIT, ABORT], ['old']],
   ['after a transaction timed out, which is then aborted', [BEGIN, produce('out', 'old')], [ABORT], ['old']],
 ])('[R22] a transactional id that expired %s: after the abort the producer goes on', (_, before, after, first) => {
@@ -281,9 +342,16 @@ function newScriptedCoordinator(others: Handler, addingMs: number): Handler {
     if (api === 'Produce') return { kind: 'body', body: produceResponse(), afterUs: 60_000_000 };
     if (api === 'EndTxn') return { kind: 'body', body: endTxnResponse() };
     if (api === 'FindCoordinator')
-      return { kind: 'body', body: findCoordinatorResponse({ coordinators: [findCoordinatorResponseCoordinator({ nodeId: 1, host: 'b1', port: 9092 })] }) };
+      return {
+        kind: 'body',
+        body: findCoordinatorResponse({
+          coordinators: [findCoordinatorResponseCoordinator({ nodeId: 1, host: 'b1', port: 9092 })],
+        }),
+      };
     if (api !== 'AddPartitionsToTxn') return others(request);
-    const resultsByTopicV3AndBelow = [{ name: TOPIC, resultsByPartition: [{ partitionIndex: 0, partitionErrorCode: 0 }] }];
+    const resultsByTopicV3AndBelow = [
+      { name: TOPIC, resultsByPartition: [{ partitionIndex: 0, partitionErrorCode: 0 }] },
+    ];
     return { kind: 'body', body: addPartitionsToTxnResponse({ resultsByTopicV3AndBelow }), afterUs: addingMs * 1000 };
   };
 }

@@ -1,13 +1,30 @@
 import type { Work } from './producer-state.ts';
-import { addPartitions, awaitResult, enqueue, hasError, managerOf, traceTransaction, transitionTo } from './txn-state.ts';
-import { copyManager, type GroupMetadata, type OffsetToCommit, type ProducerException, type TransactionManager } from './transaction-manager.ts';
+import {
+  addPartitions,
+  awaitResult,
+  enqueue,
+  hasError,
+  managerOf,
+  traceTransaction,
+  transitionTo,
+} from './txn-state.ts';
+import {
+  copyManager,
+  type GroupMetadata,
+  type OffsetToCommit,
+  type ProducerException,
+  type TransactionManager,
+} from './transaction-manager.ts';
 
 /**
  * What an application calls on a transactional producer: initTransactions, beginTransaction, send, sendOffsetsToTransaction, commitTransaction and
  * abortTransaction. Each returns the exception that Kafka's would throw, or null.
  */
 
-const NOT_TRANSACTIONAL: ProducerException = { error: 'IllegalStateException', message: 'Transactional method invoked on a non-transactional producer.' };
+const NOT_TRANSACTIONAL: ProducerException = {
+  error: 'IllegalStateException',
+  message: 'Transactional method invoked on a non-transactional producer.',
+};
 
 export function initTransactions(work: Work): ProducerException | null {
   const manager = work.state.transactionManager;
@@ -27,12 +44,19 @@ export function beginTransaction(work: Work): ProducerException | null {
   return null;
 }
 
-export function sendOffsetsToTransaction(work: Work, group: GroupMetadata, offsets: readonly OffsetToCommit[]): ProducerException | null {
+export function sendOffsetsToTransaction(
+  work: Work,
+  group: GroupMetadata,
+  offsets: readonly OffsetToCommit[],
+): ProducerException | null {
   const manager = work.state.transactionManager;
   if (manager === null || manager.transactionalId === null) return NOT_TRANSACTIONAL;
   if (hasError(manager)) return errorState(manager);
   if (manager.state !== 'IN_TRANSACTION')
-    return { error: 'IllegalStateException', message: `Cannot send offsets if a transaction is not in progress (currentState= ${manager.state})` };
+    return {
+      error: 'IllegalStateException',
+      message: `Cannot send offsets if a transaction is not in progress (currentState= ${manager.state})`,
+    };
   enqueue(work, { kind: 'AddOffsetsToTxn', group, offsets });
   return null;
 }
@@ -54,7 +78,8 @@ export function abortTransaction(work: Work): ProducerException | null {
   const manager = copyManager(managerOf(work));
   manager.newPartitions = [];
   // The Sender has failed what waited when the error came, above all the commit that the application gave up.
-  if (before?.state === 'ABORTABLE_ERROR') manager.pending = manager.pending.filter((request) => request.kind === 'FindCoordinator');
+  if (before?.state === 'ABORTABLE_ERROR')
+    manager.pending = manager.pending.filter((request) => request.kind === 'FindCoordinator');
   work.state.transactionManager = manager;
   endTransaction(work, false);
   return null;
@@ -69,7 +94,11 @@ function endTransaction(work: Work, committed: boolean): void {
   if (epochBumpRequired) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
 }
 
-function whyNot(work: Work, from: TransactionManager['state'], to: TransactionManager['state']): ProducerException | null {
+function whyNot(
+  work: Work,
+  from: TransactionManager['state'],
+  to: TransactionManager['state'],
+): ProducerException | null {
   const manager = work.state.transactionManager;
   if (manager === null || manager.transactionalId === null) return NOT_TRANSACTIONAL;
   if (hasError(manager)) return errorState(manager);
@@ -85,7 +114,10 @@ function wrongState(manager: TransactionManager, to: TransactionManager['state']
 function errorState(manager: TransactionManager): ProducerException {
   const who = `Producer with transactionalId '${manager.transactionalId}' and ProducerIdAndEpoch(producerId=${manager.producerId}, epoch=${manager.producerEpoch})`;
   if (manager.lastError?.error === 'PRODUCER_FENCED')
-    return { error: 'PRODUCER_FENCED', message: `${who} has been fenced by another producer with the same transactionalId` };
+    return {
+      error: 'PRODUCER_FENCED',
+      message: `${who} has been fenced by another producer with the same transactionalId`,
+    };
   if (manager.lastError?.error === 'INVALID_PRODUCER_EPOCH')
     return { error: 'INVALID_PRODUCER_EPOCH', message: `${who} attempted to produce with an old epoch` };
   return { error: 'KafkaException', message: 'Cannot execute transactional method because we are in an error state' };
@@ -98,8 +130,16 @@ export function maybeAddPartition(work: Work, key: string): ProducerException | 
   if (hasError(before)) return errorState(before);
   if (before.transactionalId === null) return null;
   if (before.state !== 'IN_TRANSACTION')
-    return { error: 'IllegalStateException', message: `Cannot add partition ${key} to transaction while in state  ${before.state}` };
-  if (before.addedPartitions.includes(key) || before.newPartitions.includes(key) || before.pendingPartitions.includes(key)) return null;
+    return {
+      error: 'IllegalStateException',
+      message: `Cannot add partition ${key} to transaction while in state  ${before.state}`,
+    };
+  if (
+    before.addedPartitions.includes(key) ||
+    before.newPartitions.includes(key) ||
+    before.pendingPartitions.includes(key)
+  )
+    return null;
   const manager = copyManager(before);
   manager.newPartitions = [...manager.newPartitions, key];
   work.state.transactionManager = manager;

@@ -6,7 +6,15 @@ import { errorMessage } from '../shared/error-messages.ts';
 import type { Work } from './producer-state.ts';
 import { queueKey } from './partition-names.ts';
 import { lookUpCoordinator } from './txn-requests.ts';
-import { abortableError, completeTransaction, enqueue, fatalError, managerOf, reenqueue, transitionTo } from './txn-state.ts';
+import {
+  abortableError,
+  completeTransaction,
+  enqueue,
+  fatalError,
+  managerOf,
+  reenqueue,
+  transitionTo,
+} from './txn-state.ts';
 import { copyManager, type OffsetToCommit, type ProducerException, type TxnRequest } from './transaction-manager.ts';
 import { emptyMap } from '../../kernel/persistent-map.ts';
 
@@ -25,7 +33,10 @@ export function onTransactionalAnswer(work: Work, frame: ResponseFrame): void {
       return onInitProducerId(work, request, frame.body);
     case 'AddPartitionsToTxn': {
       const results = frame.body.resultsByTopicV3AndBelow.flatMap((topic) =>
-        topic.resultsByPartition.map((part) => ({ key: queueKey(topic.name, part.partitionIndex), error: errorName(part.partitionErrorCode) })),
+        topic.resultsByPartition.map((part) => ({
+          key: queueKey(topic.name, part.partitionIndex),
+          error: errorName(part.partitionErrorCode),
+        })),
       );
       return onAddedPartitions(work, request, results);
     }
@@ -33,7 +44,11 @@ export function onTransactionalAnswer(work: Work, frame: ResponseFrame): void {
       return onAddedOffsets(work, request, errorName(frame.body.errorCode));
     case 'TxnOffsetCommit': {
       const errors = frame.body.topics.flatMap((topic) =>
-        topic.partitions.map((part) => ({ topic: topic.name, partition: part.partitionIndex, error: errorName(part.errorCode) })),
+        topic.partitions.map((part) => ({
+          topic: topic.name,
+          partition: part.partitionIndex,
+          error: errorName(part.errorCode),
+        })),
       );
       return onCommittedOffsets(work, request, errors);
     }
@@ -49,7 +64,8 @@ export function onTransactionalRequestLost(work: Work): void {
   const request = takeUnderWay(work);
   if (request === null) return;
   if (request.kind === 'TxnOffsetCommit') lookUpCoordinator(work, 'group', request);
-  else if (request.kind !== 'FindCoordinator' && managerOf(work).transactionalId !== null) lookUpCoordinator(work, 'transaction', request);
+  else if (request.kind !== 'FindCoordinator' && managerOf(work).transactionalId !== null)
+    lookUpCoordinator(work, 'transaction', request);
   reenqueue(work, request);
 }
 
@@ -96,14 +112,28 @@ function onInitProducerId(work: Work, request: TxnRequest, response: InitProduce
   const { transactionalId } = manager;
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'ProducerIdAssigned', client: work.state.config.clientId, transactionalId, producerId, producerEpoch },
+    event: {
+      type: 'ProducerIdAssigned',
+      client: work.state.config.clientId,
+      transactionalId,
+      producerId,
+      producerEpoch,
+    },
   });
 }
 
-function onAddedPartitions(work: Work, request: TxnRequest, results: readonly { readonly key: string; readonly error: ErrorName }[]): void {
+function onAddedPartitions(
+  work: Work,
+  request: TxnRequest,
+  results: readonly { readonly key: string; readonly error: ErrorName }[],
+): void {
   const refused = results.find((each) => each.error !== 'NONE' && each.error !== 'OPERATION_NOT_ATTEMPTED');
   if (refused?.error === 'CONCURRENT_TRANSACTIONS')
-    return reenqueue(work, request, managerOf(work).addedPartitions.length === 0 ? ADD_PARTITIONS_RETRY_BACKOFF_MS : null);
+    return reenqueue(
+      work,
+      request,
+      managerOf(work).addedPartitions.length === 0 ? ADD_PARTITIONS_RETRY_BACKOFF_MS : null,
+    );
   if (refused !== undefined && isAnsweredByAll(refused.error))
     return onRefused(work, request, refused.error, 'Unexpected error in AddPartitionsToTxnResponse: ');
   const manager = copyManager(managerOf(work));
@@ -112,9 +142,15 @@ function onAddedPartitions(work: Work, request: TxnRequest, results: readonly { 
   work.state.transactionManager = manager;
   if (results.some((each) => each.error !== 'NONE')) {
     const errors = results.map((each) => `${each.key}=${each.error}`).join(', ');
-    return abortableError(work, { error: 'KafkaException', message: `Could not add partitions to transaction due to errors: {${errors}}` });
+    return abortableError(work, {
+      error: 'KafkaException',
+      message: `Could not add partitions to transaction due to errors: {${errors}}`,
+    });
   }
-  manager.addedPartitions = [...manager.addedPartitions, ...keys.filter((key) => !manager.addedPartitions.includes(key))];
+  manager.addedPartitions = [
+    ...manager.addedPartitions,
+    ...keys.filter((key) => !manager.addedPartitions.includes(key)),
+  ];
   manager.transactionStarted = true;
 }
 
@@ -158,28 +194,36 @@ function onCommittedOffsets(
     request.offsets.filter((offset) => !left(offset)),
   );
   if (offsets.length === 0) return;
-  const first = errors.find((each) => each.error !== 'NONE' && !isRetriable(each.error)) ?? errors.find((each) => each.error !== 'NONE');
+  const first =
+    errors.find((each) => each.error !== 'NONE' && !isRetriable(each.error)) ??
+    errors.find((each) => each.error !== 'NONE');
   const error = first?.error ?? 'UNKNOWN_SERVER_ERROR';
   if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') {
     const message = `Transaction offset Commit failed due to consumer group metadata mismatch: ${errorMessage(error)}`;
     return abortableError(work, { error: 'CommitFailedException', message });
   }
   const rest = { ...request, offsets };
-  if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT') lookUpCoordinator(work, 'group', rest);
+  if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT')
+    lookUpCoordinator(work, 'group', rest);
   if (isRetriable(error)) return reenqueue(work, rest);
-  if (error === 'FENCED_INSTANCE_ID' || error === 'TRANSACTION_ABORTABLE') return abortableError(work, exceptionOf(error));
+  if (error === 'FENCED_INSTANCE_ID' || error === 'TRANSACTION_ABORTABLE')
+    return abortableError(work, exceptionOf(error));
   onRefused(work, rest, error, 'Unexpected error in TxnOffsetCommitResponse: ');
 }
 
 function traceOffsets(work: Work, group: string, offsets: readonly OffsetToCommit[]): void {
   const { transactionalId } = managerOf(work);
   if (offsets.length === 0 || transactionalId === null) return;
-  work.scope.effects.push({ type: 'trace', event: { type: 'TransactionOffsetsSent', client: work.state.config.clientId, transactionalId, group, offsets } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'TransactionOffsetsSent', client: work.state.config.clientId, transactionalId, group, offsets },
+  });
 }
 
 function onEnded(work: Work, request: TxnRequest, error: ErrorName): void {
   if (error === 'NONE') return completeTransaction(work);
-  if (error === 'INVALID_PRODUCER_ID_MAPPING' && managerOf(work).state === 'ABORTING_TRANSACTION') return onForgottenWhileAborting(work);
+  if (error === 'INVALID_PRODUCER_ID_MAPPING' && managerOf(work).state === 'ABORTING_TRANSACTION')
+    return onForgottenWhileAborting(work);
   onRefused(work, request, error, 'Unhandled error in EndTxnResponse: ');
 }
 
@@ -188,7 +232,8 @@ function onForgottenWhileAborting(work: Work): void {
   const manager = copyManager(managerOf(work));
   manager.epochBumpRequired = true;
   work.state.transactionManager = manager;
-  if (!manager.pending.some(({ kind }) => kind === 'InitProducerId')) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
+  if (!manager.pending.some(({ kind }) => kind === 'InitProducerId'))
+    enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
   completeTransaction(work);
 }
 

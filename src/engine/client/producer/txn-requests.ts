@@ -111,8 +111,14 @@ export function lookUpCoordinator(work: Work, keyType: 'group' | 'transaction', 
   else manager.coordinator = null;
   manager.pending = manager.pending.map((other) => (other === request ? { ...other, isRetry: true } : other));
   work.state.transactionManager = manager;
-  const key = keyType === 'transaction' ? (manager.transactionalId ?? '') : request.kind === 'TxnOffsetCommit' ? request.group.groupId : '';
-  if (!manager.pending.some((other) => other.kind === 'FindCoordinator' && other.keyType === keyType)) enqueue(work, { kind: 'FindCoordinator', keyType, key });
+  const key =
+    keyType === 'transaction'
+      ? (manager.transactionalId ?? '')
+      : request.kind === 'TxnOffsetCommit'
+        ? request.group.groupId
+        : '';
+  if (!manager.pending.some((other) => other.kind === 'FindCoordinator' && other.keyType === keyType))
+    enqueue(work, { kind: 'FindCoordinator', keyType, key });
 }
 
 function lostTarget(work: Work, request: TxnRequest, node: NodeAddress): TransactionalTurn {
@@ -124,7 +130,9 @@ function lostTarget(work: Work, request: TxnRequest, node: NodeAddress): Transac
 
 /** The Sender's thread sleeps before a request is tried again; no record leaves meanwhile. */
 function sleepFirst(work: Work, request: TxnRequest): TransactionalTurn {
-  const notBeforeUs = work.scope.context.nowUs + msToUs(Math.min(request.backoffMs ?? work.state.settings.retryBackoffMs, work.state.settings.retryBackoffMs));
+  const notBeforeUs =
+    work.scope.context.nowUs +
+    msToUs(Math.min(request.backoffMs ?? work.state.settings.retryBackoffMs, work.state.settings.retryBackoffMs));
   const manager = copyManager(managerOf(work));
   manager.pending = manager.pending.map((other) => (other === request ? { ...other, notBeforeUs } : other));
   work.state.transactionManager = manager;
@@ -143,7 +151,11 @@ function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeA
     case 'InitProducerId': {
       const known = request.isEpochBump ? { producerId, producerEpoch } : {};
       const timeoutMs = manager.transactionalId === null ? MAX_INT : transactionTimeoutMs;
-      const body = initProducerIdRequest({ transactionalId: manager.transactionalId, transactionTimeoutMs: timeoutMs, ...known });
+      const body = initProducerIdRequest({
+        transactionalId: manager.transactionalId,
+        transactionTimeoutMs: timeoutMs,
+        ...known,
+      });
       return { ...common, api: 'InitProducerId', version: LATEST_VERSIONS.InitProducerId, body };
     }
     case 'AddPartitionsToTxn': {
@@ -156,7 +168,12 @@ function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeA
       return { ...common, api: 'AddPartitionsToTxn', version: ADD_PARTITIONS_VERSION, body };
     }
     case 'AddOffsetsToTxn': {
-      const body = addOffsetsToTxnRequest({ transactionalId, producerId, producerEpoch, groupId: request.group.groupId });
+      const body = addOffsetsToTxnRequest({
+        transactionalId,
+        producerId,
+        producerEpoch,
+        groupId: request.group.groupId,
+      });
       return { ...common, api: 'AddOffsetsToTxn', version: LATEST_VERSIONS.AddOffsetsToTxn, body };
     }
     case 'TxnOffsetCommit': {
@@ -164,7 +181,12 @@ function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeA
         name,
         partitions: request.offsets
           .filter((each) => each.topic === name)
-          .map(({ partition, offset }) => ({ partitionIndex: partition, committedOffset: offset, committedLeaderEpoch: -1, committedMetadata: '' })),
+          .map(({ partition, offset }) => ({
+            partitionIndex: partition,
+            committedOffset: offset,
+            committedLeaderEpoch: -1,
+            committedMetadata: '',
+          })),
       }));
       const body = txnOffsetCommitRequest({ transactionalId, ...request.group, producerId, producerEpoch, topics });
       return { ...common, api: 'TxnOffsetCommit', version: LATEST_VERSIONS.TxnOffsetCommit, body };

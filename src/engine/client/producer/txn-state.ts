@@ -18,7 +18,11 @@ export function managerOf(work: Work): TransactionManager {
 }
 
 /** TransactionManager.transitionTo. A step that the chart does not have is our own bug: commands are checked before. */
-export function transitionTo(work: Work, target: TransactionManagerState, error: ProducerException | null = null): void {
+export function transitionTo(
+  work: Work,
+  target: TransactionManagerState,
+  error: ProducerException | null = null,
+): void {
   const manager = copyManager(managerOf(work));
   manager.state = stepChart(TRANSACTION_MANAGER_CHART, manager.state, target);
   manager.lastError = error;
@@ -137,10 +141,20 @@ export function completeTransaction(work: Work): void {
   work.state.transactionManager = manager;
 }
 
-export function traceTransaction(work: Work, type: 'TransactionBegun' | 'TransactionCommitted' | 'TransactionAborted'): void {
+export function traceTransaction(
+  work: Work,
+  type: 'TransactionBegun' | 'TransactionCommitted' | 'TransactionAborted',
+): void {
   const { transactionalId, producerId, producerEpoch, addedPartitions } = managerOf(work);
   work.scope.effects.push({
     type: 'trace',
-    event: { type, client: work.state.config.clientId, transactionalId: transactionalId ?? '', producerId, producerEpoch, partitions: addedPartitions },
+    event: {
+      type,
+      client: work.state.config.clientId,
+      transactionalId: transactionalId ?? '',
+      producerId,
+      producerEpoch,
+      partitions: addedPartitions,
+    },
   });
 }

@@ -14,7 +14,11 @@ function play(
   const cluster = start(brokers, { workload: { recordsPerSecond: 10, ...workload } });
   cluster.runUntilMs(untilMs);
   const events = traced(cluster, 'RecordsAcknowledged');
-  return { cluster, atMs: events.flatMap((event) => event.values.map(() => event.atMs)), values: valuesOf(brokers.partitions[0] as never) };
+  return {
+    cluster,
+    atMs: events.flatMap((event) => event.values.map(() => event.atMs)),
+    values: valuesOf(brokers.partitions[0] as never),
+  };
 }
 
 function between(atMs: readonly number[], fromMs: number, toMs: number): number {
@@ -79,12 +83,19 @@ describe('which records', () => {
 });
 
 describe('a producer that is altered', () => {
-  function alter(cluster: Cluster, change: { readonly workload?: Partial<ProducerConfig['workload']>; readonly configs?: ProducerConfig['configs'] }): void {
+  function alter(
+    cluster: Cluster,
+    change: { readonly workload?: Partial<ProducerConfig['workload']>; readonly configs?: ProducerConfig['configs'] },
+  ): void {
     const { config } = cluster.state();
     cluster.command({
       type: 'alterProducer',
       ...(change.workload?.lines === undefined ? {} : { fromFirstLine: true }),
-      config: { ...config, configs: change.configs ?? config.configs, workload: { ...config.workload, ...change.workload } },
+      config: {
+        ...config,
+        configs: change.configs ?? config.configs,
+        workload: { ...config.workload, ...change.workload },
+      },
       commandId: 1,
     });
   }

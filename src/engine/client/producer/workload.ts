@@ -20,7 +20,10 @@ export function generateRecords(work: Work): InstantUs {
     if (work.state.grid !== null) work.state.grid = null;
     return Infinity;
   }
-  let grid = work.state.grid ?? { sinceUs: work.state.generated === 0 ? nowUs : nowUs + intervalsUs(1, workload.recordsPerSecond), count: 0 };
+  let grid = work.state.grid ?? {
+    sinceUs: work.state.generated === 0 ? nowUs : nowUs + intervalsUs(1, workload.recordsPerSecond),
+    count: 0,
+  };
   while (hasMore(work) && work.state.blocked.length === 0) {
     const dueUs = grid.sinceUs + intervalsUs(placeOf(grid.count, workload.arrivals), workload.recordsPerSecond);
     if (dueUs > nowUs) {
@@ -55,7 +58,10 @@ function gapAfter(work: Work, dueUs: InstantUs): number | null {
   const { recordsPerSecond, arrivals } = work.state.config.workload;
   switch (arrivals?.type) {
     case 'poisson':
-      return Math.max(1, Math.floor((exponentialWait(work.scope.context.draw('workload-arrivals')) * SECOND_US) / recordsPerSecond));
+      return Math.max(
+        1,
+        Math.floor((exponentialWait(work.scope.context.draw('workload-arrivals')) * SECOND_US) / recordsPerSecond),
+      );
     case 'ramp': {
       const sinceUs = dueUs - work.state.workloadSinceUs;
       const share = Math.min(1, Math.max(0, sinceUs) / msToUs(arrivals.overMs));
@@ -91,7 +97,9 @@ function makeRecord(work: Work): void {
 
 function keyOf(work: Work, { keyCount, keySkew }: Workload): number {
   const draw = work.scope.context.draw('workload-key');
-  return keySkew === undefined || keySkew === 0 ? below(draw, keyCount) : zipf(draw, { count: keyCount, skew: keySkew });
+  return keySkew === undefined || keySkew === 0
+    ? below(draw, keyCount)
+    : zipf(draw, { count: keyCount, skew: keySkew });
 }
 
 function sizeOf(work: Work, { valueBytes, maxValueBytes }: Workload): number {

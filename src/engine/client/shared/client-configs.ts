@@ -13,7 +13,9 @@ export const CONSUMER_DEFAULTS = defaultsOf('consumer');
 const CLIENT_DEFAULTS = PRODUCER_DEFAULTS;
 
 function defaultsOf(client: 'producer' | 'consumer'): Configs {
-  return Object.fromEntries(CONFIG_TABLES[client].flatMap(({ name, defaultText }) => (defaultText === null ? [] : [[name, defaultText]])));
+  return Object.fromEntries(
+    CONFIG_TABLES[client].flatMap(({ name, defaultText }) => (defaultText === null ? [] : [[name, defaultText]])),
+  );
 }
 
 /** The value in force: what is set, else Kafka's default. */
@@ -44,7 +46,10 @@ export function networkConfig(
 }
 
 /** The metadata settings of a client that has no topics created; producers and consumers say otherwise. */
-export function metadataConfig(configs: Configs, bootstrap: readonly { readonly host: HostName; readonly port: number }[]): MetadataConfig {
+export function metadataConfig(
+  configs: Configs,
+  bootstrap: readonly { readonly host: HostName; readonly port: number }[],
+): MetadataConfig {
   const value = (name: string): number => configNumber(configs, CLIENT_DEFAULTS, name);
   return {
     bootstrap,

@@ -31,7 +31,11 @@ export type RequestEvent = Extract<NetworkEvent, { type: 'response' | 'failed' |
  * Takes over what the network client did, and sees to all that concerns metadata (NetworkClient.poll with its MetadataUpdater).
  * `onRequest` is the client's own part; it hears of events in their order.
  */
-export function takeNetwork<Work extends ClientWork>(work: Work, result: NetworkResult, onRequest: (work: Work, event: RequestEvent) => void): void {
+export function takeNetwork<Work extends ClientWork>(
+  work: Work,
+  result: NetworkResult,
+  onRequest: (work: Work, event: RequestEvent) => void,
+): void {
   const { state } = work;
   state.net = result.client;
   for (const event of result.events) {
@@ -39,7 +43,8 @@ export function takeNetwork<Work extends ClientWork>(work: Work, result: Network
     else if (event.type === 'nodeReady') state.metadata = onNodeChange(state.metadata);
     else if (event.type === 'failed' && event.tag === METADATA_TAG) state.metadata = onUpdateFailed(state.metadata);
     else {
-      if (event.type === 'response' && event.frame.api === 'Metadata') believe(work, applyMetadata(state.metadata, event.frame.body, work.scope.context.nowUs));
+      if (event.type === 'response' && event.frame.api === 'Metadata')
+        believe(work, applyMetadata(state.metadata, event.frame.body, work.scope.context.nowUs));
       onRequest(work, event);
     }
   }

@@ -5,7 +5,8 @@ import type { ErrorName } from '../../protocol/errors.ts';
 const MESSAGES: { readonly [Name in ErrorName]?: string } = {
   UNKNOWN_SERVER_ERROR: 'The server experienced an unexpected error when processing the request.',
   OFFSET_OUT_OF_RANGE: 'The requested offset is not within the range of offsets maintained by the server.',
-  CORRUPT_MESSAGE: 'This message has failed its CRC checksum, exceeds the valid size, has a null key for a compacted topic, or is otherwise corrupt.',
+  CORRUPT_MESSAGE:
+    'This message has failed its CRC checksum, exceeds the valid size, has a null key for a compacted topic, or is otherwise corrupt.',
   UNKNOWN_TOPIC_OR_PARTITION: 'This server does not host this topic-partition.',
   LEADER_NOT_AVAILABLE: 'There is no leader for this topic-partition as we are in the middle of a leadership election.',
   NOT_LEADER_OR_FOLLOWER:

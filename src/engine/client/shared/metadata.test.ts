@@ -4,7 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { errorCode } from '../../protocol/errors.ts';
 import { metadataResponse, type MetadataResponse } from '../../protocol/generated/metadata-response.ts';
-import { newNetworkClient, onNetworkInput, queueRequest, type NetworkScope } from '../../network-client/network-client.ts';
+import {
+  newNetworkClient,
+  onNetworkInput,
+  queueRequest,
+  type NetworkScope,
+} from '../../network-client/network-client.ts';
 import { networkConfig } from './client-configs.ts';
 import {
   applyMetadata,
@@ -24,7 +29,13 @@ import {
 } from './metadata.ts';
 import { apiVersionsRequest } from '../../protocol/generated/api-versions-request.ts';
 
-const CONFIG = { bootstrap: [{ host: 'b1', port: 9092 }], maxAgeMs: 300_000, retryBackoffMs: 100, retryBackoffMaxMs: 1000, allowAutoTopicCreation: false };
+const CONFIG = {
+  bootstrap: [{ host: 'b1', port: 9092 }],
+  maxAgeMs: 300_000,
+  retryBackoffMs: 100,
+  retryBackoffMaxMs: 1000,
+  allowAutoTopicCreation: false,
+};
 
 function answer(leader: number, leaderEpoch: number, topicId = 'a'.repeat(32)): MetadataResponse {
   return metadataResponse({
@@ -36,7 +47,17 @@ function answer(leader: number, leaderEpoch: number, topicId = 'a'.repeat(32)): 
         errorCode: 0,
         isInternal: false,
         topicAuthorizedOperations: -1,
-        partitions: [{ partitionIndex: 0, leaderId: leader, leaderEpoch, errorCode: 0, replicaNodes: [1, 2], isrNodes: [1, 2], offlineReplicas: [] }],
+        partitions: [
+          {
+            partitionIndex: 0,
+            leaderId: leader,
+            leaderEpoch,
+            errorCode: 0,
+            replicaNodes: [1, 2],
+            isrNodes: [1, 2],
+            offlineReplicas: [],
+          },
+        ],
       },
     ],
   });
@@ -62,7 +83,12 @@ describe('belief', () => {
 
 describe('a topic that the broker does not know', () => {
   const { brokers, topics } = answer(1, 0);
-  const unknown = topics.map((topic) => ({ ...topic, topicId: ZERO_UUID, errorCode: errorCode('UNKNOWN_TOPIC_OR_PARTITION'), partitions: [] }));
+  const unknown = topics.map((topic) => ({
+    ...topic,
+    topicId: ZERO_UUID,
+    errorCode: errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
+    partitions: [],
+  }));
 
   test('[R7] is forgotten at once, with its leaders, and asked for again', () => {
     const after = applyMetadata(learned(answer(2, 5)), metadataResponse({ brokers, topics: unknown }), 1000);
@@ -81,7 +107,10 @@ describe('a topic that the broker does not know', () => {
 describe('an answer without one of the partitions', () => {
   test('[R5] the partition counts all the same, has no leader, and is asked for again', () => {
     const whole = answer(1, 0);
-    const second = whole.topics.map((topic) => ({ ...topic, partitions: topic.partitions.map((part) => ({ ...part, partitionIndex: 1 })) }));
+    const second = whole.topics.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((part) => ({ ...part, partitionIndex: 1 })),
+    }));
     const after = learned({ ...whole, topics: second });
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ partition: 0, leader: -1, error: 'LEADER_NOT_AVAILABLE' });
     expect(partitionOf(after, 'orders', 1)).toMatchObject({ partition: 1, leader: 1 });
@@ -148,7 +177,10 @@ describe('whom to ask', () => {
   const clientConfig = { ...networkConfig({}, { owner: 'test', clientId: 'test' }), discoverApiVersions: false };
 
   function connectedTo(nodeId: number, over: NetworkScope): MetadataAndNetwork {
-    const state: MetadataAndNetwork = { metadata: requestUpdate(learned(answer(1, 0))), net: newNetworkClient(clientConfig) };
+    const state: MetadataAndNetwork = {
+      metadata: requestUpdate(learned(answer(1, 0))),
+      net: newNetworkClient(clientConfig),
+    };
     const request = {
       node: { nodeId, host: `b${nodeId}`, port: 9092 },
       api: 'ApiVersions',
@@ -170,12 +202,17 @@ describe('whom to ask', () => {
 
   test('[R4] with none connected one connection is begun, and the request waits until it stands', () => {
     const over = scope();
-    const begun = maybeUpdate({ metadata: requestUpdate(learned(answer(1, 0))), net: newNetworkClient(clientConfig) }, over);
+    const begun = maybeUpdate(
+      { metadata: requestUpdate(learned(answer(1, 0))), net: newNetworkClient(clientConfig) },
+      over,
+    );
     expect(begun.metadata).toMatchObject({ inFlight: false, needsUpdate: true });
     const again = maybeUpdate({ ...begun, metadata: onNodeChange(begun.metadata) }, over);
     expect(over.effects.filter((effect) => (effect as { type: string }).type === 'connect')).toHaveLength(1);
     const ready = onNetworkInput(again.net, { type: 'connected', owner: 'test', connection: 1 }, over);
     expect(ready.events.map((event) => event.type)).toEqual(['nodeReady']);
-    expect(maybeUpdate({ net: ready.client, metadata: onNodeChange(again.metadata) }, over).metadata.inFlight).toBe(true);
+    expect(maybeUpdate({ net: ready.client, metadata: onNodeChange(again.metadata) }, over).metadata.inFlight).toBe(
+      true,
+    );
   });
 });

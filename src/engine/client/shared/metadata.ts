@@ -2,7 +2,14 @@ import { changed, type Mutable } from '../../kernel/mutable.ts';
 import { emptyMap, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import { msToUs, type HostName, type InstantUs, type LeaderEpoch, type PartitionId } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
-import { canConnect, inFlightCount, nodeOf, queueRequest, type NetworkClientState, type NetworkScope } from '../../network-client/network-client.ts';
+import {
+  canConnect,
+  inFlightCount,
+  nodeOf,
+  queueRequest,
+  type NetworkClientState,
+  type NetworkScope,
+} from '../../network-client/network-client.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { metadataRequest, metadataRequestMetadataRequestTopic } from '../../protocol/generated/metadata-request.ts';
@@ -72,12 +79,38 @@ export function newMetadata(config: MetadataConfig, wanted: readonly string[]): 
 }
 
 function copyMetadata(metadata: ClientMetadata): Mutable<ClientMetadata> {
-  const { config, brokers, controllerId, topics, wanted, needsUpdate, inFlight, lastAttemptUs, lastSuccessUs, failures, noNodeUntilUs } = metadata;
-  return { config, brokers, controllerId, topics, wanted, needsUpdate, inFlight, lastAttemptUs, lastSuccessUs, failures, noNodeUntilUs };
+  const {
+    config,
+    brokers,
+    controllerId,
+    topics,
+    wanted,
+    needsUpdate,
+    inFlight,
+    lastAttemptUs,
+    lastSuccessUs,
+    failures,
+    noNodeUntilUs,
+  } = metadata;
+  return {
+    config,
+    brokers,
+    controllerId,
+    topics,
+    wanted,
+    needsUpdate,
+    inFlight,
+    lastAttemptUs,
+    lastSuccessUs,
+    failures,
+    noNodeUntilUs,
+  };
 }
 
 export function wantTopic(metadata: ClientMetadata, topic: string): ClientMetadata {
-  return metadata.wanted.includes(topic) ? metadata : changed(copyMetadata(metadata), { wanted: [...metadata.wanted, topic], needsUpdate: true });
+  return metadata.wanted.includes(topic)
+    ? metadata
+    : changed(copyMetadata(metadata), { wanted: [...metadata.wanted, topic], needsUpdate: true });
 }
 
 export function requestUpdate(metadata: ClientMetadata): ClientMetadata {
@@ -95,11 +128,17 @@ export function partitionOf(metadata: ClientMetadata, topic: string, partition: 
 /** The address of the leader that this client believes in, or null. */
 export function leaderOf(metadata: ClientMetadata, topic: string, partition: number): NodeAddress | null {
   const known = partitionOf(metadata, topic, partition);
-  return known === undefined || known.leader < 0 ? null : (metadata.brokers.find((broker) => broker.nodeId === known.leader) ?? null);
+  return known === undefined || known.leader < 0
+    ? null
+    : (metadata.brokers.find((broker) => broker.nodeId === known.leader) ?? null);
 }
 
 /** The address of this replica, unless it is offline or no replica of the partition (Cluster.nodeIfOnline). */
-export function replicaIfOnline(metadata: ClientMetadata, part: { readonly topic: string; readonly partition: number }, nodeId: number): NodeAddress | null {
+export function replicaIfOnline(
+  metadata: ClientMetadata,
+  part: { readonly topic: string; readonly partition: number },
+  nodeId: number,
+): NodeAddress | null {
   const known = partitionOf(metadata, part.topic, part.partition);
   if (known === undefined || !known.replicas.includes(nodeId) || known.offlineReplicas.includes(nodeId)) return null;
   return metadata.brokers.find((broker) => broker.nodeId === nodeId) ?? null;
@@ -110,7 +149,9 @@ export function nextUpdateUs(metadata: ClientMetadata): InstantUs {
   if (metadata.inFlight) return Infinity;
   const backoffUs = Math.max(metadata.lastAttemptUs + msToUs(backOffMs(metadata)), metadata.noNodeUntilUs);
   if (metadata.needsUpdate) return Math.max(0, backoffUs);
-  return metadata.lastSuccessUs === null ? 0 : Math.max(backoffUs, metadata.lastSuccessUs + msToUs(metadata.config.maxAgeMs));
+  return metadata.lastSuccessUs === null
+    ? 0
+    : Math.max(backoffUs, metadata.lastSuccessUs + msToUs(metadata.config.maxAgeMs));
 }
 
 function backOffMs(metadata: ClientMetadata): number {
@@ -134,14 +175,29 @@ const NO_NODE_WAIT_MS = 50;
 export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): MetadataAndNetwork {
   const { metadata, net } = state;
   if (nextUpdateUs(metadata) > scope.context.nowUs) return state;
-  const waiting: ClientMetadata = changed(copyMetadata(metadata), { needsUpdate: true, noNodeUntilUs: scope.context.nowUs + msToUs(NO_NODE_WAIT_MS) });
+  const waiting: ClientMetadata = changed(copyMetadata(metadata), {
+    needsUpdate: true,
+    noNodeUntilUs: scope.context.nowUs + msToUs(NO_NODE_WAIT_MS),
+  });
   const node = leastLoadedNode(state, scope);
   if (node === null) return { net, metadata: waiting };
-  if (!canSend(net, node.nodeId)) return { net: isPreparing(net, node.nodeId) ? net : connectNode(net, node, scope), metadata: waiting };
+  if (!canSend(net, node.nodeId))
+    return { net: isPreparing(net, node.nodeId) ? net : connectNode(net, node, scope), metadata: waiting };
   const topics = metadata.wanted.map((name) => metadataRequestMetadataRequestTopic({ name }));
   const body = metadataRequest({ topics, allowAutoTopicCreation: metadata.config.allowAutoTopicCreation });
-  const sent = queueRequest(net, { node, api: 'Metadata', version: LATEST_VERSIONS.Metadata, body, tag: METADATA_TAG, expectsResponse: true }, scope);
-  return { net: sent.client, metadata: changed(copyMetadata(metadata), { inFlight: true, needsUpdate: false, lastAttemptUs: scope.context.nowUs }) };
+  const sent = queueRequest(
+    net,
+    { node, api: 'Metadata', version: LATEST_VERSIONS.Metadata, body, tag: METADATA_TAG, expectsResponse: true },
+    scope,
+  );
+  return {
+    net: sent.client,
+    metadata: changed(copyMetadata(metadata), {
+      inFlight: true,
+      needsUpdate: false,
+      lastAttemptUs: scope.context.nowUs,
+    }),
+  };
 }
 
 /** A connection was made or lost: whoever waits for one looks at once. */
@@ -161,7 +217,8 @@ function isPreparing(net: NetworkClientState, nodeId: number): boolean {
 export function leastLoadedNode(state: MetadataAndNetwork, scope: NetworkScope): NodeAddress | null {
   const { brokers, config } = state.metadata;
   const { net } = state;
-  const nodes = brokers.length > 0 ? brokers : config.bootstrap.map((address, i): NodeAddress => ({ nodeId: -1 - i, ...address }));
+  const nodes =
+    brokers.length > 0 ? brokers : config.bootstrap.map((address, i): NodeAddress => ({ nodeId: -1 - i, ...address }));
   const start = scope.context.draw('metadata-node') % Math.max(1, nodes.length);
   let ready: NodeAddress | null = null;
   let connecting: NodeAddress | null = null;
@@ -172,7 +229,8 @@ export function leastLoadedNode(state: MetadataAndNetwork, scope: NetworkScope):
       if (ready === null || inFlightCount(net, node.nodeId) < inFlightCount(net, ready.nodeId)) ready = node;
     } else if (isPreparing(net, node.nodeId)) connecting = node;
     else if (nodeOf(net, node.nodeId)?.status !== 'ready' && canConnect(net, node.nodeId, scope.context.nowUs)) {
-      if (connectable === null || backoffEndUs(net, node.nodeId) < backoffEndUs(net, connectable.nodeId)) connectable = node;
+      if (connectable === null || backoffEndUs(net, node.nodeId) < backoffEndUs(net, connectable.nodeId))
+        connectable = node;
     }
   }
   return ready ?? connecting ?? connectable;
@@ -184,7 +242,11 @@ export function onUpdateFailed(metadata: ClientMetadata): ClientMetadata {
 
 /** Takes an answer over; a partition never goes back to an older leader epoch. */
 export function applyMetadata(metadata: ClientMetadata, response: MetadataResponse, nowUs: InstantUs): ClientMetadata {
-  const brokers = response.brokers.map((broker): NodeAddress => ({ nodeId: broker.nodeId, host: broker.host, port: broker.port }));
+  const brokers = response.brokers.map((broker): NodeAddress => ({
+    nodeId: broker.nodeId,
+    host: broker.host,
+    port: broker.port,
+  }));
   let topics = metadata.topics;
   let incomplete = false;
   for (const topic of response.topics) {
@@ -193,7 +255,8 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
     if (error !== 'NONE') incomplete = true;
     if (error !== 'NONE' && topic.partitions.length === 0) {
       // A broker that has just started knows no brokers either: that it does not know a topic is no news.
-      if (brokers.length > 0 || mapGet(topics, name) === undefined) topics = mapSet(topics, name, { name, topicId: topic.topicId, error, partitions: [] });
+      if (brokers.length > 0 || mapGet(topics, name) === undefined)
+        topics = mapSet(topics, name, { name, topicId: topic.topicId, error, partitions: [] });
       continue;
     }
     const before = mapGet(topics, name);
@@ -233,7 +296,15 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
 
 /** One that never had a leader is left out of answers, though others of its topic are there: its replicas were down when the topic was made. */
 function withoutLeader(partition: PartitionId): PartitionMetadata {
-  return { partition, leader: -1, leaderEpoch: -1, replicas: [], isr: [], offlineReplicas: [], error: 'LEADER_NOT_AVAILABLE' };
+  return {
+    partition,
+    leader: -1,
+    leaderEpoch: -1,
+    replicas: [],
+    isr: [],
+    offlineReplicas: [],
+    error: 'LEADER_NOT_AVAILABLE',
+  };
 }
 
 /**
@@ -244,8 +315,13 @@ export function updateLastSeenEpoch(metadata: ClientMetadata, seen: Omit<LeaderN
   const topic = topicOf(metadata, seen.topic);
   const known = topic?.partitions[seen.partition];
   if (topic === undefined || known === undefined || seen.leaderEpoch <= known.leaderEpoch) return metadata;
-  const partitions = topic.partitions.map((other) => (other === known ? { ...known, leader: -1, leaderEpoch: seen.leaderEpoch } : other));
-  return changed(copyMetadata(metadata), { topics: mapSet(metadata.topics, seen.topic, { ...topic, partitions }), needsUpdate: true });
+  const partitions = topic.partitions.map((other) =>
+    other === known ? { ...known, leader: -1, leaderEpoch: seen.leaderEpoch } : other,
+  );
+  return changed(copyMetadata(metadata), {
+    topics: mapSet(metadata.topics, seen.topic, { ...topic, partitions }),
+    needsUpdate: true,
+  });
 }
 
 export interface LeaderNews {
@@ -259,17 +335,31 @@ export interface LeaderNews {
  * Takes over the leaders that an error answer names, with their addresses (Metadata.updatePartitionLeadership, KIP-951): only of partitions that
  * are known, only newer ones, and only where the node is known. The rest of what is believed stays.
  */
-export function updateLeadership(metadata: ClientMetadata, news: readonly LeaderNews[], nodes: readonly NodeAddress[]): ClientMetadata {
+export function updateLeadership(
+  metadata: ClientMetadata,
+  news: readonly LeaderNews[],
+  nodes: readonly NodeAddress[],
+): ClientMetadata {
   const told = nodes.map(({ nodeId, host, port }): NodeAddress => ({ nodeId, host, port }));
   const brokers = [...told, ...metadata.brokers.filter((known) => !nodes.some((node) => node.nodeId === known.nodeId))];
   let { topics } = metadata;
   for (const { topic: name, partition, leaderId, leaderEpoch } of news) {
     const topic = mapGet(topics, name);
     const known = topic?.partitions[partition];
-    if (topic === undefined || known === undefined || leaderId < 0 || leaderEpoch <= known.leaderEpoch || !brokers.some((node) => node.nodeId === leaderId))
+    if (
+      topic === undefined ||
+      known === undefined ||
+      leaderId < 0 ||
+      leaderEpoch <= known.leaderEpoch ||
+      !brokers.some((node) => node.nodeId === leaderId)
+    )
       continue;
-    const partitions = topic.partitions.map((other) => (other === known ? { ...known, leader: leaderId, leaderEpoch } : other));
+    const partitions = topic.partitions.map((other) =>
+      other === known ? { ...known, leader: leaderId, leaderEpoch } : other,
+    );
     topics = mapSet(topics, name, { ...topic, partitions });
   }
-  return topics === metadata.topics ? metadata : changed(copyMetadata(metadata), { topics, brokers: brokers.sort((a, b) => a.nodeId - b.nodeId) });
+  return topics === metadata.topics
+    ? metadata
+    : changed(copyMetadata(metadata), { topics, brokers: brokers.sort((a, b) => a.nodeId - b.nodeId) });
 }

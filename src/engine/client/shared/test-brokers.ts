@@ -3,15 +3,28 @@ import { apiVersionsResponse } from '../../protocol/generated/api-versions-respo
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import { fetchResponse, fetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
 import { initProducerIdResponse } from '../../protocol/generated/init-producer-id-response.ts';
-import { listOffsetsResponse, listOffsetsResponseListOffsetsPartitionResponse } from '../../protocol/generated/list-offsets-response.ts';
+import {
+  listOffsetsResponse,
+  listOffsetsResponseListOffsetsPartitionResponse,
+} from '../../protocol/generated/list-offsets-response.ts';
 import {
   metadataResponse,
   metadataResponseMetadataResponsePartition,
   metadataResponseMetadataResponseTopic,
 } from '../../protocol/generated/metadata-response.ts';
-import { offsetForLeaderEpochResponse, offsetForLeaderEpochResponseEpochEndOffset } from '../../protocol/generated/offset-for-leader-epoch-response.ts';
+import {
+  offsetForLeaderEpochResponse,
+  offsetForLeaderEpochResponseEpochEndOffset,
+} from '../../protocol/generated/offset-for-leader-epoch-response.ts';
 import { produceResponse, produceResponsePartitionProduceResponse } from '../../protocol/generated/produce-response.ts';
-import { batchSizeBytes, buildBatch, lastOffset, readRecords, recordCount, stampBatch } from '../../protocol/record-batch.ts';
+import {
+  batchSizeBytes,
+  buildBatch,
+  lastOffset,
+  readRecords,
+  recordCount,
+  stampBatch,
+} from '../../protocol/record-batch.ts';
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import type { RequestBodies } from '../../protocol/generated/apis.ts';
 import type { Answer, Handler, ReceivedRequest } from './test-cluster.ts';
@@ -79,7 +92,12 @@ export function newTestBrokers(brokerIds: readonly number[], partitionCount: num
 
 /** Appends records as a leader of the present epoch would, committed at once; one batch. */
 export function appendValues(partition: TestPartition, values: readonly string[]): void {
-  const records = values.map((value) => ({ timestamp: 1_700_000_000_000, key: null, value: utf8Encode(value), headers: [] }));
+  const records = values.map((value) => ({
+    timestamp: 1_700_000_000_000,
+    key: null,
+    value: utf8Encode(value),
+    headers: [],
+  }));
   append(
     partition,
     buildBatch(records, {}, (sizeBytes) => new Uint8Array(sizeBytes)),
@@ -88,7 +106,13 @@ export function appendValues(partition: TestPartition, values: readonly string[]
 
 function append(partition: TestPartition, batch: Uint8Array): number {
   const base = partition.highWatermark;
-  partition.batches.push(stampBatch(batch, { baseOffset: base, leaderEpoch: partition.leaderEpoch }, (sizeBytes) => new Uint8Array(sizeBytes)));
+  partition.batches.push(
+    stampBatch(
+      batch,
+      { baseOffset: base, leaderEpoch: partition.leaderEpoch },
+      (sizeBytes) => new Uint8Array(sizeBytes),
+    ),
+  );
   partition.highWatermark = base + recordCount(batch);
   return base;
 }
@@ -156,40 +180,65 @@ function produce(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Pro
     name: topic.name,
     partitionResponses: topic.partitionData.map(({ index, records }) => {
       const partition = brokers.partitions[index];
-      if (partition === undefined) return produceResponsePartitionProduceResponse({ index, errorCode: errorCode('UNKNOWN_TOPIC_OR_PARTITION') });
+      if (partition === undefined)
+        return produceResponsePartitionProduceResponse({ index, errorCode: errorCode('UNKNOWN_TOPIC_OR_PARTITION') });
       const error = partition.produceError ?? (partition.leader === nodeId ? null : 'NOT_LEADER_OR_FOLLOWER');
       if (error !== null)
-        return produceResponsePartitionProduceResponse({ index, errorCode: errorCode(error), baseOffset: -1, ...leaderToTell(brokers, partition) });
+        return produceResponsePartitionProduceResponse({
+          index,
+          errorCode: errorCode(error),
+          baseOffset: -1,
+          ...leaderToTell(brokers, partition),
+        });
       let base = NO_SUCH_OFFSET;
       for (const batch of records ?? []) base = append(partition, batch);
       return produceResponsePartitionProduceResponse({ index, baseOffset: base });
     }),
   }));
-  return asked.acks === 0 ? { kind: 'silent' } : body(produceResponse({ responses, nodeEndpoints: endpoints(brokers) }));
+  return asked.acks === 0
+    ? { kind: 'silent' }
+    : body(produceResponse({ responses, nodeEndpoints: endpoints(brokers) }));
 }
 
-function leaderToTell(brokers: TestBrokers, partition: TestPartition): { currentLeader?: { leaderId: number; leaderEpoch: number } } {
-  return brokers.namesLeader ? { currentLeader: { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch } } : {};
+function leaderToTell(
+  brokers: TestBrokers,
+  partition: TestPartition,
+): { currentLeader?: { leaderId: number; leaderEpoch: number } } {
+  return brokers.namesLeader
+    ? { currentLeader: { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch } }
+    : {};
 }
 
 function endpoints(brokers: TestBrokers): readonly { nodeId: number; host: string; port: number; rack: null }[] {
-  return brokers.namesLeader ? brokers.brokerIds.map((nodeId) => ({ nodeId, host: `b${nodeId}`, port: 9092, rack: null })) : [];
+  return brokers.namesLeader
+    ? brokers.brokerIds.map((nodeId) => ({ nodeId, host: `b${nodeId}`, port: 9092, rack: null }))
+    : [];
 }
 
-function listOffsets(brokers: TestBrokers, asked: RequestBodies['ListOffsets']): ReturnType<typeof listOffsetsResponse> {
+function listOffsets(
+  brokers: TestBrokers,
+  asked: RequestBodies['ListOffsets'],
+): ReturnType<typeof listOffsetsResponse> {
   return listOffsetsResponse({
     topics: asked.topics.map((topic) => ({
       name: topic.name,
       partitions: topic.partitions.map(({ partitionIndex, timestamp }) => {
         const partition = brokers.partitions[partitionIndex];
         const offset = timestamp === -2 ? partition?.logStartOffset : partition?.highWatermark;
-        return listOffsetsResponseListOffsetsPartitionResponse({ partitionIndex, offset: offset ?? NO_SUCH_OFFSET, leaderEpoch: partition?.leaderEpoch ?? -1 });
+        return listOffsetsResponseListOffsetsPartitionResponse({
+          partitionIndex,
+          offset: offset ?? NO_SUCH_OFFSET,
+          leaderEpoch: partition?.leaderEpoch ?? -1,
+        });
       }),
     })),
   });
 }
 
-function epochEnds(brokers: TestBrokers, asked: RequestBodies['OffsetForLeaderEpoch']): ReturnType<typeof offsetForLeaderEpochResponse> {
+function epochEnds(
+  brokers: TestBrokers,
+  asked: RequestBodies['OffsetForLeaderEpoch'],
+): ReturnType<typeof offsetForLeaderEpochResponse> {
   return offsetForLeaderEpochResponse({
     topics: asked.topics.map((topic) => ({
       topic: topic.topic,
@@ -210,13 +259,28 @@ function fetch(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Fetch
     topicId: topic.topicId,
     partitions: topic.partitions.map(({ partition: partitionIndex, fetchOffset, currentLeaderEpoch }) => {
       const partition = brokers.partitions[partitionIndex];
-      const error = partition === undefined ? 'UNKNOWN_TOPIC_OR_PARTITION' : fetchError(partition, nodeId, { fetchOffset, currentLeaderEpoch });
-      if (partition !== undefined && error === null && partition.closest !== null && partition.leader === nodeId && asked.rackId !== '') {
+      const error =
+        partition === undefined
+          ? 'UNKNOWN_TOPIC_OR_PARTITION'
+          : fetchError(partition, nodeId, { fetchOffset, currentLeaderEpoch });
+      if (
+        partition !== undefined &&
+        error === null &&
+        partition.closest !== null &&
+        partition.leader === nodeId &&
+        asked.rackId !== ''
+      ) {
         readable = true;
-        return fetchResponsePartitionData({ partitionIndex, highWatermark: partition.highWatermark, preferredReadReplica: partition.closest.brokerId });
+        return fetchResponsePartitionData({
+          partitionIndex,
+          highWatermark: partition.highWatermark,
+          preferredReadReplica: partition.closest.brokerId,
+        });
       }
       const batches =
-        partition === undefined || error !== null ? [] : partition.batches.filter((batch) => lastOffset(batch) >= fetchOffset && batchSizeBytes(batch) > 0);
+        partition === undefined || error !== null
+          ? []
+          : partition.batches.filter((batch) => lastOffset(batch) >= fetchOffset && batchSizeBytes(batch) > 0);
       readable ||= error !== null || batches.length > 0;
       return fetchResponsePartitionData({
         partitionIndex,
@@ -233,10 +297,17 @@ function fetch(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Fetch
   return body(fetchResponse({ responses, nodeEndpoints: endpoints(brokers) }), readable ? 0 : asked.maxWaitMs * 1000);
 }
 
-function fetchError(partition: TestPartition, nodeId: number, asked: { readonly fetchOffset: number; readonly currentLeaderEpoch: number }): ErrorName | null {
+function fetchError(
+  partition: TestPartition,
+  nodeId: number,
+  asked: { readonly fetchOffset: number; readonly currentLeaderEpoch: number },
+): ErrorName | null {
   if (partition.fetchError !== null) return partition.fetchError;
-  if (partition.closest?.brokerId === nodeId) return asked.fetchOffset > partition.closest.endOffset ? 'OFFSET_OUT_OF_RANGE' : null;
+  if (partition.closest?.brokerId === nodeId)
+    return asked.fetchOffset > partition.closest.endOffset ? 'OFFSET_OUT_OF_RANGE' : null;
   if (partition.leader !== nodeId) return 'NOT_LEADER_OR_FOLLOWER';
   if (asked.currentLeaderEpoch >= 0 && asked.currentLeaderEpoch < partition.leaderEpoch) return 'FENCED_LEADER_EPOCH';
-  return asked.fetchOffset < partition.logStartOffset || asked.fetchOffset > partition.highWatermark ? 'OFFSET_OUT_OF_RANGE' : null;
+  return asked.fetchOffset < partition.logStartOffset || asked.fetchOffset > partition.highWatermark
+    ? 'OFFSET_OUT_OF_RANGE'
+    : null;
 }

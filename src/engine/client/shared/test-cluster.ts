@@ -15,7 +15,9 @@ export const EPOCH_MS = 1_700_000_000_000;
 
 /** What a broker does with a request: answer now or later, keep silent, or drop the connection. */
 export type Answer =
-  { readonly kind: 'body'; readonly body: ResponseBodies[ApiName]; readonly afterUs?: number } | { readonly kind: 'silent' } | { readonly kind: 'close' };
+  | { readonly kind: 'body'; readonly body: ResponseBodies[ApiName]; readonly afterUs?: number }
+  | { readonly kind: 'silent' }
+  | { readonly kind: 'close' };
 
 export type Handler = (request: ReceivedRequest) => Answer;
 
@@ -98,7 +100,8 @@ export function newTestCluster<Config, State, Command>(
   const context = (): StepContext => ({
     nowUs,
     nowMs: EPOCH_MS + Math.floor(nowUs / 1000),
-    draw: (purpose) => drawAt(streamKey({ seed: 7, owner: 'client', purpose }), (draws[purpose] = (draws[purpose] ?? 0) + 1)),
+    draw: (purpose) =>
+      drawAt(streamKey({ seed: 7, owner: 'client', purpose }), (draws[purpose] = (draws[purpose] ?? 0) + 1)),
     allocate: (sizeBytes) => new Uint8Array(sizeBytes),
     codecs,
     nextConnection: () => ++connectionCount,
@@ -112,10 +115,18 @@ export function newTestCluster<Config, State, Command>(
   };
   const shut = (connection: Connection, reason: 'closed' | 'refused'): void => {
     connection.open = false;
-    at(nowUs + LATENCY_US, () => deliver({ type: 'closed', owner: connection.owner, connection: connection.id, reason }));
+    at(nowUs + LATENCY_US, () =>
+      deliver({ type: 'closed', owner: connection.owner, connection: connection.id, reason }),
+    );
   };
   const connect = (effect: Extract<Effect, { type: 'connect' }>): void => {
-    const connection: Connection = { id: effect.connection, nodeId: nodeIdOf(effect.host), owner: effect.owner, open: false, answeredUs: 0 };
+    const connection: Connection = {
+      id: effect.connection,
+      nodeId: nodeIdOf(effect.host),
+      owner: effect.owner,
+      open: false,
+      answeredUs: 0,
+    };
     connections.push(connection);
     at(nowUs + LATENCY_US, () => {
       if (brokers[connection.nodeId] === 'dead') return shut(connection, 'refused');
@@ -133,7 +144,10 @@ export function newTestCluster<Config, State, Command>(
     const answer = handler(request);
     if (answer.kind === 'close') return shut(connection, 'closed');
     if (answer.kind === 'silent') return;
-    const message = makeResponse({ api: frame.api, version: frame.version, correlationId: frame.correlationId }, answer.body as never) as WireMessage;
+    const message = makeResponse(
+      { api: frame.api, version: frame.version, correlationId: frame.correlationId },
+      answer.body as never,
+    ) as WireMessage;
     connection.answeredUs = Math.max(connection.answeredUs, nowUs + (answer.afterUs ?? 0));
     at(connection.answeredUs + LATENCY_US, () => {
       if (connection.open && (brokers[connection.nodeId] ?? 'up') === 'up')
@@ -189,7 +203,13 @@ export function newTestCluster<Config, State, Command>(
     let stepCount = 0;
     for (;;) {
       let first: Scheduled | undefined;
-      for (const each of queue) if (first === undefined || each.atUs < first.atUs || (each.atUs === first.atUs && each.sequence < first.sequence)) first = each;
+      for (const each of queue)
+        if (
+          first === undefined ||
+          each.atUs < first.atUs ||
+          (each.atUs === first.atUs && each.sequence < first.sequence)
+        )
+          first = each;
       if (first === undefined || first.atUs > untilUs) break;
       assert(++stepCount < 200_000, 'a client that does not spin');
       queue.splice(queue.indexOf(first), 1);
@@ -210,7 +230,8 @@ export function newTestCluster<Config, State, Command>(
     terminate: () => deliver({ type: 'signal', signal: 'SIGTERM' }),
     kill: (nodeId) => {
       brokers[nodeId] = 'dead';
-      for (const connection of connections) if (connection.nodeId === nodeId && connection.open) shut(connection, 'closed');
+      for (const connection of connections)
+        if (connection.nodeId === nodeId && connection.open) shut(connection, 'closed');
     },
     silence: (nodeId) => void (brokers[nodeId] = 'silent'),
     start: (nodeId) => void (brokers[nodeId] = 'up'),

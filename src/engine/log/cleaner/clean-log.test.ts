@@ -3,7 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import { listPaths } from '../../kernel/files.ts';
 import { buildEndTxnMarker } from '../../protocol/control-batch.ts';
-import { buildBatch, compressBatch, hasDeleteHorizon, isControlBatch, readRecords, recordCount, type BatchFields } from '../../protocol/record-batch.ts';
+import {
+  buildBatch,
+  compressBatch,
+  hasDeleteHorizon,
+  isControlBatch,
+  readRecords,
+  recordCount,
+  type BatchFields,
+} from '../../protocol/record-batch.ts';
 import { codecs } from '../../../host/codecs/loaded-codecs.ts';
 import { appendAsFollower } from '../append.ts';
 import { lastStableOffset, segmentList, updateHighWatermark, type LogState } from '../log-state.ts';
@@ -38,15 +46,27 @@ function append(log: LogState, batch: Uint8Array, disk: TestDisk): LogState {
 }
 
 /** Each list is a batch; `'roll'` begins a new segment. */
-function logOf(disk: TestDisk, batches: readonly (readonly Put[] | 'roll')[], configs: Readonly<Record<string, string>> = COMPACT): LogState {
+function logOf(
+  disk: TestDisk,
+  batches: readonly (readonly Put[] | 'roll')[],
+  configs: Readonly<Record<string, string>> = COMPACT,
+): LogState {
   let log = newTestLog(disk, configs);
   for (const batch of batches)
-    log = batch === 'roll' ? rollSegment(log, 0, disk.scope) : append(log, batchOf(batch, { baseOffset: log.logEndOffset, partitionLeaderEpoch: 0 }), disk);
+    log =
+      batch === 'roll'
+        ? rollSegment(log, 0, disk.scope)
+        : append(log, batchOf(batch, { baseOffset: log.logEndOffset, partitionLeaderEpoch: 0 }), disk);
   perform(disk);
   return log;
 }
 
-function clean(log: LogState, disk: TestDisk, from: number | null = null, config: CleanerConfig = CLEANER_DEFAULTS): ReturnType<typeof cleanLog> {
+function clean(
+  log: LogState,
+  disk: TestDisk,
+  from: number | null = null,
+  config: CleanerConfig = CLEANER_DEFAULTS,
+): ReturnType<typeof cleanLog> {
   const cleaned = cleanLog(log, cleanableOf(log, from, disk.scope.context.nowMs), config, disk.scope);
   perform(disk);
   return cleaned;
@@ -58,7 +78,10 @@ function content(log: LogState): readonly string[] {
     if (isControlBatch(batch)) return [];
     const read = readRecords(batch, codecs);
     if (!read.ok) throw new Error(read.detail);
-    return read.records.map(({ offset, key, value }) => `${offset}:${key === null ? '' : utf8Decode(key)}=${value === null ? '' : utf8Decode(value)}`);
+    return read.records.map(
+      ({ offset, key, value }) =>
+        `${offset}:${key === null ? '' : utf8Decode(key)}=${value === null ? '' : utf8Decode(value)}`,
+    );
   });
 }
 
@@ -102,7 +125,14 @@ describe('what stays', () => {
     expect(cleanableOf(log, null, TEST_NOW_MS + 600).firstUncleanableOffset).toBe(4);
     let open = append(
       log,
-      batchOf([['t', '1']], { baseOffset: 5, partitionLeaderEpoch: 0, producerId: 9, producerEpoch: 0, baseSequence: 0, isTransactional: true }),
+      batchOf([['t', '1']], {
+        baseOffset: 5,
+        partitionLeaderEpoch: 0,
+        producerId: 9,
+        producerEpoch: 0,
+        baseSequence: 0,
+        isTransactional: true,
+      }),
       disk,
     );
     open = rollSegment(open, 0, disk.scope);
@@ -113,7 +143,16 @@ describe('what stays', () => {
 
   test('[R2] a record above the high watermark takes nothing with it: it may yet be cut, and the older one of its key is committed', () => {
     const disk = newTestDisk();
-    const log = logOf(disk, [[['a', 'x0']], [['a', 'x1']], [['k', 'committed']], 'roll', [['b', '1']], [['k', 'not committed']], 'roll', [['z', '1']]]);
+    const log = logOf(disk, [
+      [['a', 'x0']],
+      [['a', 'x1']],
+      [['k', 'committed']],
+      'roll',
+      [['b', '1']],
+      [['k', 'not committed']],
+      'roll',
+      [['z', '1']],
+    ]);
     const cleaned = clean({ ...log, highWatermark: 4 }, disk);
     expect(cleaned.endOffset).toBe(3);
     expect(content(cleaned.log).slice(0, 2)).toEqual(['1:a=x1', '2:k=committed']);
@@ -121,10 +160,25 @@ describe('what stays', () => {
   });
 
   const inTransaction = (key: string, value: string, offset: number, baseSequence: number): Uint8Array =>
-    batchOf([[key, value]], { baseOffset: offset, partitionLeaderEpoch: 0, producerId: 7, producerEpoch: 0, baseSequence, isTransactional: true });
+    batchOf([[key, value]], {
+      baseOffset: offset,
+      partitionLeaderEpoch: 0,
+      producerId: 7,
+      producerEpoch: 0,
+      baseSequence,
+      isTransactional: true,
+    });
   const abort = (offset: number): Uint8Array =>
     buildEndTxnMarker(
-      { producerId: 7, producerEpoch: 0, coordinatorEpoch: 0, timestampMs: TEST_NOW_MS, partitionLeaderEpoch: 0, result: 'ABORT', baseOffset: offset },
+      {
+        producerId: 7,
+        producerEpoch: 0,
+        coordinatorEpoch: 0,
+        timestampMs: TEST_NOW_MS,
+        partitionLeaderEpoch: 0,
+        result: 'ABORT',
+        baseOffset: offset,
+      },
       allocate,
     );
 
@@ -142,8 +196,16 @@ describe('what stays', () => {
     const disk = newTestDisk();
     const sizeBytes = batchOf([['a', '0']], { baseOffset: 0, partitionLeaderEpoch: 0 }).length;
     let log = newTestLog(disk, { ...COMPACT, 'segment.bytes': String(2 * sizeBytes + 10) });
-    log = rollSegment(append(append(log, inTransaction('a', '0', 0, 0), disk), inTransaction('b', '0', 1, 1), disk), 0, disk.scope);
-    log = rollSegment(append(append(log, abort(2), disk), batchOf([['c', '1']], { baseOffset: 3, partitionLeaderEpoch: 0 }), disk), 0, disk.scope);
+    log = rollSegment(
+      append(append(log, inTransaction('a', '0', 0, 0), disk), inTransaction('b', '0', 1, 1), disk),
+      0,
+      disk.scope,
+    );
+    log = rollSegment(
+      append(append(log, abort(2), disk), batchOf([['c', '1']], { baseOffset: 3, partitionLeaderEpoch: 0 }), disk),
+      0,
+      disk.scope,
+    );
     log = append(log, batchOf([['z', '1']], { baseOffset: 4, partitionLeaderEpoch: 0 }), disk);
     perform(disk);
     const cleaned = clean(log, disk);
@@ -178,7 +240,13 @@ describe('what stays', () => {
     const txn = { producerId: 7, producerEpoch: 0, isTransactional: true, partitionLeaderEpoch: 0 };
     let log = logOf(disk, [[['a', '1']]]);
     log = append(log, batchOf([['a', 'aborted']], { ...txn, baseOffset: 1, baseSequence: 0 }), disk);
-    const marker = { producerId: 7, producerEpoch: 0, coordinatorEpoch: 0, timestampMs: TEST_NOW_MS, partitionLeaderEpoch: 0 };
+    const marker = {
+      producerId: 7,
+      producerEpoch: 0,
+      coordinatorEpoch: 0,
+      timestampMs: TEST_NOW_MS,
+      partitionLeaderEpoch: 0,
+    };
     log = append(log, buildEndTxnMarker({ ...marker, result: 'ABORT', baseOffset: 2 }, allocate), disk);
     log = rollSegment(log, 0, disk.scope);
     log = append(log, batchOf([['z', '1']], { baseOffset: 3, partitionLeaderEpoch: 0 }), disk);
@@ -191,7 +259,9 @@ describe('what stays', () => {
     // Once its producer is forgotten, the empty batch goes, and with the next cleaning the marker gets its horizon.
     const forgotten: LogState = { ...first, producers: { ...first.producers, producers: [] } };
     const second = clean(clean(forgotten, disk).log, disk).log;
-    expect(batchesBetween(second, 1, 3).map((batch) => [isControlBatch(batch), hasDeleteHorizon(batch)])).toEqual([[true, true]]);
+    expect(batchesBetween(second, 1, 3).map((batch) => [isControlBatch(batch), hasDeleteHorizon(batch)])).toEqual([
+      [true, true],
+    ]);
     disk.scope.context.nowMs += 1001;
     expect(batchesBetween(clean(second, disk).log, 1, 3)).toEqual([]);
   });
@@ -227,9 +297,16 @@ describe('what stays', () => {
 describe('how much', () => {
   test('[R5] due by the dirty share, or by what is overdue', () => {
     const disk = newTestDisk();
-    const log = logOf(disk, [[['a', '1']], 'roll', [['b', '1']], 'roll', [['c', '1']]], { ...COMPACT, 'max.compaction.lag.ms': '60000' });
+    const log = logOf(disk, [[['a', '1']], 'roll', [['b', '1']], 'roll', [['c', '1']]], {
+      ...COMPACT,
+      'max.compaction.lag.ms': '60000',
+    });
     const atHalf = cleanableOf(log, 1, TEST_NOW_MS);
-    expect([atHalf.dirtyRatio, isDue(log, atHalf), isDue(log, cleanableOf(log, 0, TEST_NOW_MS))]).toEqual([0.5, false, true]);
+    expect([atHalf.dirtyRatio, isDue(log, atHalf), isDue(log, cleanableOf(log, 0, TEST_NOW_MS))]).toEqual([
+      0.5,
+      false,
+      true,
+    ]);
     expect(isDue(log, cleanableOf(log, 1, TEST_NOW_MS + 60_001))).toBe(true);
     expect(isDue(log, cleanableOf(log, 2, TEST_NOW_MS + 60_001))).toBe(false);
     // A checkpoint beyond the log, or below its start, says nothing.
@@ -259,8 +336,14 @@ describe('how much', () => {
 });
 
 describe('at any moment', () => {
-  const puts = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.option(fc.constantFrom('1', '2', '3'))), { minLength: 1, maxLength: 4 });
-  const plan = fc.array(fc.oneof({ weight: 4, arbitrary: puts }, { weight: 1, arbitrary: fc.constant('roll' as const) }), { minLength: 1, maxLength: 20 });
+  const puts = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.option(fc.constantFrom('1', '2', '3'))), {
+    minLength: 1,
+    maxLength: 4,
+  });
+  const plan = fc.array(
+    fc.oneof({ weight: 4, arbitrary: puts }, { weight: 1, arbitrary: fc.constant('roll' as const) }),
+    { minLength: 1, maxLength: 20 },
+  );
   /** What a reader from the start ends up knowing. */
   const known = (log: LogState): Readonly<Record<string, string>> => {
     const values = new Map<string, string>();

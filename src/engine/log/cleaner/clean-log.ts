@@ -10,7 +10,16 @@ import { CLEANED_SUFFIX, SWAP_SUFFIX } from '../file-names.ts';
 import type { LogScope } from '../log-scope.ts';
 import { copyLog, segmentList, type LogState } from '../log-state.ts';
 import { retireSegments, retireSegmentSnapshots } from '../retire.ts';
-import { appendToSegment, copySegment, emptySegment, filesOfSegment, preallocateIndexes, sealIndexes, type BatchSet, type Segment } from '../segment.ts';
+import {
+  appendToSegment,
+  copySegment,
+  emptySegment,
+  filesOfSegment,
+  preallocateIndexes,
+  sealIndexes,
+  type BatchSet,
+  type Segment,
+} from '../segment.ts';
 import { NO_TIMESTAMP, OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES } from '../segment-index.ts';
 import { abortedBetween } from '../read.ts';
 import { encodeTxnIndex } from '../txn-index.ts';
@@ -43,7 +52,14 @@ export interface CleaningStats extends Readonly<CleanerStats> {
   readonly bytesAfter: number;
 }
 
-export const NO_CLEANING_STATS: CleaningStats = { records: 0, kept: 0, tombstones: 0, unreadable: 0, bytesBefore: 0, bytesAfter: 0 };
+export const NO_CLEANING_STATS: CleaningStats = {
+  records: 0,
+  kept: 0,
+  tombstones: 0,
+  unreadable: 0,
+  bytesBefore: 0,
+  bytesAfter: 0,
+};
 
 /** The segment that takes the place of a group, as `.cleaned` files. */
 export interface CleanedGroup {
@@ -58,7 +74,12 @@ export interface CleanedGroup {
  * First half of a cleaning (Cleaner.doClean): the newest offset of each key in the dirty part is mapped, and everything below the end of
  * that is divided into groups. Offsets never change; the active segment is never touched.
  */
-export function planCleaning(log: LogState, cleanable: Cleanable, config: CleanerConfig, scope: LogScope): CleaningPlan {
+export function planCleaning(
+  log: LogState,
+  cleanable: Cleanable,
+  config: CleanerConfig,
+  scope: LogScope,
+): CleaningPlan {
   const map = mapOffsets(log, cleanable, config, scope);
   const endOffset = map.latestOffset + 1;
   const groups = groupSegments(segmentsBetween(log, 0, endOffset), log, cleanable.firstUncleanableOffset);
@@ -85,7 +106,12 @@ export function cleanLog(
 }
 
 /** Pass one (Cleaner.buildOffsetMap): ends where the map is full. */
-function mapOffsets(log: LogState, { firstDirtyOffset, firstUncleanableOffset }: Cleanable, config: CleanerConfig, scope: LogScope): OffsetMap {
+function mapOffsets(
+  log: LogState,
+  { firstDirtyOffset, firstUncleanableOffset }: Cleanable,
+  config: CleanerConfig,
+  scope: LogScope,
+): OffsetMap {
   const map = newOffsetMap(config.dedupeBufferBytes, config.loadFactor);
   const dirty = segmentsBetween(log, firstDirtyOffset, firstUncleanableOffset);
   const transactions = newCleanedTransactions(NO_TRANSACTIONS_UNDER_WAY);
@@ -112,7 +138,8 @@ function mapBatch(map: OffsetMap, batch: Uint8Array, from: Offset, scope: LogSco
     map.unreadable = true;
     return false;
   }
-  for (const record of read.records) if (record.key !== null && record.offset >= from && !putOffset(map, record.key, record.offset)) return false;
+  for (const record of read.records)
+    if (record.key !== null && record.offset >= from && !putOffset(map, record.key, record.offset)) return false;
   return true;
 }
 
@@ -127,7 +154,8 @@ export function groupSegments(
     const group = groups[groups.length - 1];
     const first = group?.[0];
     const lastOffset = (segments[i + 1]?.baseOffset ?? firstUncleanableOffset) - 1;
-    const total = (size: (one: Segment) => number): number => (group ?? []).reduce((sum, one) => sum + size(one), size(segment));
+    const total = (size: (one: Segment) => number): number =>
+      (group ?? []).reduce((sum, one) => sum + size(one), size(segment));
     const fits =
       first !== undefined &&
       total((one) => one.sizeBytes) <= config.segmentBytes &&
@@ -157,7 +185,12 @@ export function cleanGroup(log: LogState, bases: readonly Offset[], pass: Cleani
   const segment = writeCleaned(log, group, { ...pass, stats, transactions }, scope);
   const bytesBefore = pass.stats.bytesBefore + group.reduce((sum, one) => sum + one.sizeBytes, 0);
   const bytesAfter = pass.stats.bytesAfter + segment.sizeBytes;
-  return { segment, bases, stats: { ...stats, bytesBefore, bytesAfter }, transactions: transactionsUnderWay(transactions) };
+  return {
+    segment,
+    bases,
+    stats: { ...stats, bytesBefore, bytesAfter },
+    transactions: transactionsUnderWay(transactions),
+  };
 }
 
 /** The segments of a group; they are all there, as nothing but the cleaner takes rolled segments of a compacted log away without aborting it. */
@@ -174,7 +207,12 @@ interface WritePass {
   readonly transactions: CleanedTransactions;
 }
 
-function writeCleaned(log: LogState, group: readonly Segment[], { plan, stats, config, transactions }: WritePass, scope: LogScope): Segment {
+function writeCleaned(
+  log: LogState,
+  group: readonly Segment[],
+  { plan, stats, config, transactions }: WritePass,
+  scope: LogScope,
+): Segment {
   const { map } = plan;
   const first = group[0]?.baseOffset ?? 0;
   const filter: RecordFilter = {
@@ -190,7 +228,8 @@ function writeCleaned(log: LogState, group: readonly Segment[], { plan, stats, c
   const all = segmentList(log);
   for (const segment of group) {
     stats.unreadable += segment.damaged.length;
-    const below = all[all.findIndex((one) => one.baseOffset === segment.baseOffset) + 1]?.baseOffset ?? log.logEndOffset;
+    const below =
+      all[all.findIndex((one) => one.baseOffset === segment.baseOffset) + 1]?.baseOffset ?? log.logEndOffset;
     addAborted(transactions, abortedBetween(log, segment.baseOffset, below));
     let set: BatchEntry[] = [];
     let readBytes = 0;
@@ -223,14 +262,24 @@ function writeCleaned(log: LogState, group: readonly Segment[], { plan, stats, c
 
 function cleanedPaths(segment: Segment): Segment['paths'] {
   const { log, index, timeIndex, txnIndex } = segment.paths;
-  return { log: log + CLEANED_SUFFIX, index: index + CLEANED_SUFFIX, timeIndex: timeIndex + CLEANED_SUFFIX, txnIndex: txnIndex + CLEANED_SUFFIX };
+  return {
+    log: log + CLEANED_SUFFIX,
+    index: index + CLEANED_SUFFIX,
+    timeIndex: timeIndex + CLEANED_SUFFIX,
+    txnIndex: txnIndex + CLEANED_SUFFIX,
+  };
 }
 
 function appendSet(segment: Segment, entries: readonly BatchEntry[], log: LogState, scope: LogScope): Segment {
   const last = entries[entries.length - 1];
   if (last === undefined) return segment;
   const maxTimestampMs = entries.reduce((greatest, entry) => Math.max(greatest, entry.maxTimestampMs), NO_TIMESTAMP);
-  const set: BatchSet = { batches: entries, sizeBytes: last.position + last.sizeBytes, lastOffset: last.lastOffset, maxTimestampMs };
+  const set: BatchSet = {
+    batches: entries,
+    sizeBytes: last.position + last.sizeBytes,
+    lastOffset: last.lastOffset,
+    maxTimestampMs,
+  };
   return appendToSegment(segment, set, log.config, scope);
 }
 
@@ -253,7 +302,9 @@ export function replaceSegments(log: LogState, cleaned: CleanedGroup, scope: Log
   for (const path of files) scope.effects.push({ type: 'rename', from: stemOf(path) + SWAP_SUFFIX, to: stemOf(path) });
   const { paths } = emptySegment(log.dir, segment.baseOffset, log.config, scope.context);
   const settled = changed(copySegment(segment), { paths });
-  const rolled = arrayToList(retired.rolled).flatMap((one) => (one === group[0] ? [settled] : group.includes(one) ? [] : [one]));
+  const rolled = arrayToList(retired.rolled).flatMap((one) =>
+    one === group[0] ? [settled] : group.includes(one) ? [] : [one],
+  );
   const replaced = changed(copyLog(retired), { rolled: arrayFrom(rolled) });
   const gone = bases.slice(1);
   return gone.length === 0 ? replaced : retireSegmentSnapshots(replaced, gone, scope);

@@ -1,5 +1,12 @@
 import type { EpochMs, Offset } from '../../kernel/units.ts';
-import { floorSegmentIndex, lastStableOffset, segmentAt, segmentCount, segmentList, type LogState } from '../log-state.ts';
+import {
+  floorSegmentIndex,
+  lastStableOffset,
+  segmentAt,
+  segmentCount,
+  segmentList,
+  type LogState,
+} from '../log-state.ts';
 import { retentionTimestampMs, type Segment } from '../segment.ts';
 
 /** What there is to clean in a log (LogToClean). */
@@ -38,15 +45,20 @@ export function cleanableOf(log: LogState, checkpointed: Offset | null, nowMs: E
   const known = checkpointed ?? log.logStartOffset;
   // A checkpoint outside the log means that the log was cut or deleted behind its back.
   const firstDirtyOffset = known < log.logStartOffset || known > log.logEndOffset ? log.logStartOffset : known;
-  const dirty = log.active.baseOffset < firstDirtyOffset ? [] : segmentsBetween(log, firstDirtyOffset, log.active.baseOffset);
-  const young = config.minCompactionLagMs > 0 ? dirty.find((segment) => retentionTimestampMs(segment) > nowMs - config.minCompactionLagMs) : undefined;
+  const dirty =
+    log.active.baseOffset < firstDirtyOffset ? [] : segmentsBetween(log, firstDirtyOffset, log.active.baseOffset);
+  const young =
+    config.minCompactionLagMs > 0
+      ? dirty.find((segment) => retentionTimestampMs(segment) > nowMs - config.minCompactionLagMs)
+      : undefined;
   const uncleanable = Math.min(lastStableOffset(log), log.active.baseOffset, young?.baseOffset ?? Infinity);
   const end = firstSegmentFrom(log, Math.max(firstDirtyOffset, uncleanable)).baseOffset;
   const cleanableBytes = sizeOf(segmentsBetween(log, Math.min(firstDirtyOffset, end), end));
   const cleanBytes = sizeOf(segmentList(log).filter((segment) => segment.baseOffset < firstDirtyOffset));
   const total = cleanBytes + cleanableBytes;
   const oldest = dirty.reduce(
-    (least, segment) => ((segment.rollingTimestampMs ?? 0) > 0 ? Math.min(least, segment.rollingTimestampMs ?? least) : least),
+    (least, segment) =>
+      (segment.rollingTimestampMs ?? 0) > 0 ? Math.min(least, segment.rollingTimestampMs ?? least) : least,
     Infinity,
   );
   return {
@@ -69,5 +81,7 @@ function firstSegmentFrom(log: LogState, offset: Offset): Segment {
 /** Whether a cleaning is due: dirty enough, or something overdue (LogCleanerManager.grabFilthiestCompactedLog). */
 export function isDue(log: LogState, cleanable: Cleanable): boolean {
   if (!log.config.compact || cleanable.cleanBytes + cleanable.cleanableBytes === 0) return false;
-  return (cleanable.isOverdue && cleanable.cleanableBytes > 0) || cleanable.dirtyRatio > log.config.minCleanableDirtyRatio;
+  return (
+    (cleanable.isOverdue && cleanable.cleanableBytes > 0) || cleanable.dirtyRatio > log.config.minCleanableDirtyRatio
+  );
 }

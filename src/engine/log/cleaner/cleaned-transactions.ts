@@ -58,8 +58,13 @@ export function isDiscardable(transactions: CleanedTransactions, batch: Uint8Arr
 }
 
 function beginUpTo(transactions: CleanedTransactions, offset: number): void {
-  for (let first = transactions.waiting[0]; first !== undefined && first.firstOffset <= offset; first = transactions.waiting[0]) {
-    if (!transactions.aborted.has(first.producerId)) transactions.aborted.set(first.producerId, { txn: first, observed: false });
+  for (
+    let first = transactions.waiting[0];
+    first !== undefined && first.firstOffset <= offset;
+    first = transactions.waiting[0]
+  ) {
+    if (!transactions.aborted.has(first.producerId))
+      transactions.aborted.set(first.producerId, { txn: first, observed: false });
     transactions.waiting = transactions.waiting.slice(1);
   }
 }

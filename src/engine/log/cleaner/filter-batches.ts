@@ -65,7 +65,11 @@ export function filterBatch(
   if (kept.length === 0) return keepsEmpty ? emptiedBatch(batch, (sizeBytes) => context.allocate(sizeBytes)) : null;
   const setsHorizon = (tombstones > 0 || (canDiscard && isControl)) && horizonMs === null;
   if (kept.length === read.records.length && !setsHorizon) return batch;
-  return rebuildBatch(batch, { records: kept, deleteHorizonMs: setsHorizon ? filter.nowMs + filter.deleteRetentionMs : horizonMs, level: null }, context);
+  return rebuildBatch(
+    batch,
+    { records: kept, deleteHorizonMs: setsHorizon ? filter.nowMs + filter.deleteRetentionMs : horizonMs, level: null },
+    context,
+  );
 }
 
 function countRecords(batch: Uint8Array, context: Pick<StepContext, 'codecs'>): number {
@@ -79,7 +83,9 @@ function isLastOfProducer(producers: Producers, batch: Uint8Array): boolean {
   const entry = producers.find((one) => one.producerId === producerId(batch));
   if (entry === undefined) return false;
   const lastData: Offset | undefined = entry.batches[entry.batches.length - 1]?.lastOffset;
-  return lastData === undefined ? isControlBatch(batch) && producerEpoch(batch) === entry.producerEpoch : lastOffset(batch) === lastData;
+  return lastData === undefined
+    ? isControlBatch(batch) && producerEpoch(batch) === entry.producerEpoch
+    : lastOffset(batch) === lastData;
 }
 
 /** The newest of its key, and not a tombstone whose time is over; records without a key never stay (Cleaner.shouldRetainRecord). */

@@ -1,7 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { listPaths, readFile } from '../../kernel/files.ts';
 import { baseTimestamp, hasDeleteHorizon } from '../../protocol/record-batch.ts';
-import { GOLDEN_DIR, goldenBatches, goldenConfig, goldenFile, goldenNames, goldenTree } from '../../../testing/golden-segments.ts';
+import {
+  GOLDEN_DIR,
+  goldenBatches,
+  goldenConfig,
+  goldenFile,
+  goldenNames,
+  goldenTree,
+} from '../../../testing/golden-segments.ts';
 import { loadLog } from '../load.ts';
 import { updateHighWatermark } from '../log-state.ts';
 import { newTestDisk, perform, type TestDisk } from '../test-support.ts';
@@ -31,7 +38,15 @@ describe('a log that a real cleaner cleaned', () => {
       goldenTree('g-compact-0-before', () => true),
       recordedCleaningMs(config.deleteRetentionMs),
     );
-    const options = { topic: 'orders', partition: 0, logId: 1, config, cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0 };
+    const options = {
+      topic: 'orders',
+      partition: 0,
+      logId: 1,
+      config,
+      cleanShutdown: true,
+      recoveryPoint: 0,
+      logStartOffset: 0,
+    };
     const loaded = loadLog(disk.files, options, disk.scope);
     if (!loaded.ok) throw new Error(loaded.message);
     perform(disk);
@@ -41,7 +56,10 @@ describe('a log that a real cleaner cleaned', () => {
     perform(disk);
     expect(cleaning.endOffset).toBe(148);
     for (const name of goldenNames('g-compact-0-after'))
-      expect([name, hex(readFile(disk.files, `${GOLDEN_DIR}/${name}`))]).toEqual([name, hex(goldenFile('g-compact-0-after', name))]);
+      expect([name, hex(readFile(disk.files, `${GOLDEN_DIR}/${name}`))]).toEqual([
+        name,
+        hex(goldenFile('g-compact-0-after', name)),
+      ]);
     expect(names(disk).filter((name) => !name.endsWith('.deleted'))).toEqual(atStart);
   });
 });

@@ -18,7 +18,12 @@ export interface OffsetMap {
 
 /** A map of `log.cleaner.dedupe.buffer.size` bytes, filled up to `log.cleaner.io.buffer.load.factor`. */
 export function newOffsetMap(bufferBytes: number, loadFactor: number): OffsetMap {
-  return { offsets: new Map(), mostKeys: Math.floor(Math.floor(bufferBytes / SLOT_BYTES) * loadFactor), latestOffset: -1, unreadable: false };
+  return {
+    offsets: new Map(),
+    mostKeys: Math.floor(Math.floor(bufferBytes / SLOT_BYTES) * loadFactor),
+    latestOffset: -1,
+    unreadable: false,
+  };
 }
 
 /** False when the map is full: mapping ends there. */

@@ -5,4 +5,8 @@ import { CLIENT_PROGRAMS } from './clients.ts';
 import { ZOOKEEPER_PROGRAMS } from './zookeeper.ts';
 
 /** For whoever runs a whole world in one thread. */
-export const PROGRAMS: Readonly<Record<MachineKind, Programs>> = { zookeeper: ZOOKEEPER_PROGRAMS, broker: BROKER_PROGRAMS, client: CLIENT_PROGRAMS };
+export const PROGRAMS: Readonly<Record<MachineKind, Programs>> = {
+  zookeeper: ZOOKEEPER_PROGRAMS,
+  broker: BROKER_PROGRAMS,
+  client: CLIENT_PROGRAMS,
+};

@@ -13,14 +13,18 @@ type Input = SystemInput<WireMessage, ProcessCommandInput>;
 /** What the machine of a client may run. */
 export const CLIENT_PROGRAMS: Programs = {
   initProcess: (spec, start, context) => {
-    if (spec.kind === 'producer') return lift('producer', producerClient.init({ ...start, config: spec.config }, context));
-    if (spec.kind === 'consumer') return lift('consumer', consumerClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'producer')
+      return lift('producer', producerClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'consumer')
+      return lift('consumer', consumerClient.init({ ...start, config: spec.config }, context));
     assert(spec.kind === 'admin', 'a client on this machine');
     return lift('admin', adminClient.init({ ...start, config: spec.config }, context));
   },
   stepProcess: (process, input, context) => {
-    if (process.kind === 'producer') return lift('producer', producerClient.step(process.state, producerInput(input), context));
-    if (process.kind === 'consumer') return lift('consumer', consumerClient.step(process.state, consumerInput(input), context));
+    if (process.kind === 'producer')
+      return lift('producer', producerClient.step(process.state, producerInput(input), context));
+    if (process.kind === 'consumer')
+      return lift('consumer', consumerClient.step(process.state, consumerInput(input), context));
     assert(process.kind === 'admin', 'a client on this machine');
     return lift('admin', adminClient.step(process.state, adminInput(input), context));
   },
@@ -46,7 +50,10 @@ function consumerInput(input: Input): SystemInput<WireMessage, ConsumerCommand> 
 function adminInput(input: Input): SystemInput<WireMessage, AdminCommand> {
   if (input.type !== 'command') return input;
   const { command } = input;
-  assert(!isProducerCommand(command) && !isConsumerCommand(command), `a command for the admin client, got ${command.type}`);
+  assert(
+    !isProducerCommand(command) && !isConsumerCommand(command),
+    `a command for the admin client, got ${command.type}`,
+  );
   return { type: 'command', command };
 }
 

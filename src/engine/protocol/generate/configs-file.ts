@@ -28,10 +28,17 @@ export function configsFile(recorded: string): string {
 }
 
 function row({ name, type, default: defaultText, valid, update, internal, broker }: Definition): string {
-  const fields = [`name: ${JSON.stringify(name)}`, `type: '${type}'`, `defaultText: ${JSON.stringify(defaultText)}`, `valid: ${JSON.stringify(valid)}`];
+  const fields = [
+    `name: ${JSON.stringify(name)}`,
+    `type: '${type}'`,
+    `defaultText: ${JSON.stringify(defaultText)}`,
+    `valid: ${JSON.stringify(valid)}`,
+  ];
   if (update !== undefined) fields.push(`update: '${update}'`);
   if (internal === true) fields.push('internal: true');
   if (broker !== undefined)
-    fields.push(`synonyms: [${broker.map(([synonym, factor]) => `{ name: ${JSON.stringify(synonym)}, factor: ${factor} }`).join(', ')}]`);
+    fields.push(
+      `synonyms: [${broker.map(([synonym, factor]) => `{ name: ${JSON.stringify(synonym)}, factor: ${factor} }`).join(', ')}]`,
+    );
   return `{ ${fields.join(', ')} }`;
 }

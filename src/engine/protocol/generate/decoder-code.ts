@@ -21,18 +21,24 @@ import type { FieldSchema } from './schema.ts';
 export function readCode(context: Context, name: string, fields: readonly FieldSchema[]): string[] {
   const flexible = flexibleExpression(context);
   const lines = [`function read${name}(reader: Reader, version: number): ${name} {`];
-  for (const field of fields) lines.push(`  let ${property(field)}Value: ${tsType(context, field)} = ${defaultOf(context, field)};`);
+  for (const field of fields)
+    lines.push(`  let ${property(field)}Value: ${tsType(context, field)} = ${defaultOf(context, field)};`);
   for (const field of fields)
     lines.push(
       ...guarded(untagged(context, field), [
         '{',
-        ...fieldRead(context, field, { reader: 'reader', flexible: fieldFlexible(context, field, flexible) }).map((line) => `  ${line}`),
+        ...fieldRead(context, field, { reader: 'reader', flexible: fieldFlexible(context, field, flexible) }).map(
+          (line) => `  ${line}`,
+        ),
         '}',
       ]),
     );
   if (flexible !== 'false') {
     const tagged = taggedFields(context, fields);
-    const inner = tagged.length === 0 ? ['readTags(reader, () => undefined);'] : ['readTags(reader, (tag, part) => {', '  switch (tag) {'];
+    const inner =
+      tagged.length === 0
+        ? ['readTags(reader, () => undefined);']
+        : ['readTags(reader, (tag, part) => {', '  switch (tag) {'];
     for (const field of tagged)
       inner.push(
         `    case ${field.tag}: {`,
@@ -55,7 +61,9 @@ function fieldRead(context: Context, field: FieldSchema, source: { reader: strin
   const nullable = isNullable(context, field);
   if (!isArray(field)) {
     if (PRIMITIVES[type] === undefined && nullable)
-      return [`${variable} = readInt8(${source.reader}) < 0 ? null : ${valueRead(context, type, { ...source, nullable: false })};`];
+      return [
+        `${variable} = readInt8(${source.reader}) < 0 ? null : ${valueRead(context, type, { ...source, nullable: false })};`,
+      ];
     return [`${variable} = ${valueRead(context, type, { ...source, nullable })};`];
   }
   const element = tsElement(context, type);
@@ -65,7 +73,13 @@ function fieldRead(context: Context, field: FieldSchema, source: { reader: strin
     `for (let i = 0; i < ${property(field)}Count; i++) items.push(${valueRead(context, type, { ...source, nullable: false })});`,
     `${variable} = items;`,
   ];
-  if (nullable) lines.push(`if (${property(field)}Count < 0) ${variable} = null;`, 'else {', ...loop.map((line) => `  ${line}`), '}');
+  if (nullable)
+    lines.push(
+      `if (${property(field)}Count < 0) ${variable} = null;`,
+      'else {',
+      ...loop.map((line) => `  ${line}`),
+      '}',
+    );
   else
     lines.push(
       `if (${property(field)}Count < 0) throw new DecodeError('${context.message}.${property(field)} may not be null');`,
@@ -76,7 +90,11 @@ function fieldRead(context: Context, field: FieldSchema, source: { reader: strin
   return lines;
 }
 
-function valueRead(context: Context, type: string, source: { reader: string; flexible: string; nullable: boolean }): string {
+function valueRead(
+  context: Context,
+  type: string,
+  source: { reader: string; flexible: string; nullable: boolean },
+): string {
   const primitive = PRIMITIVES[type];
   if (primitive === undefined) return `read${context.message}${type}(${source.reader}, version)`;
   if (primitive.size !== null) return `read${primitive.suffix}(${source.reader})`;

@@ -19,7 +19,10 @@ import { parseVersions, type FieldSchema } from './schema.ts';
 export function sizeCode(context: Context, name: string, fields: readonly FieldSchema[]): string[] {
   const flexible = flexibleExpression(context);
   const lines = [`function size${name}(value: ${name}, version: number): number {`, '  let size = 0;'];
-  for (const field of fields) lines.push(...guarded(untagged(context, field), fieldSize(context, field, fieldFlexible(context, field, flexible))));
+  for (const field of fields)
+    lines.push(
+      ...guarded(untagged(context, field), fieldSize(context, field, fieldFlexible(context, field, flexible))),
+    );
   if (flexible !== 'false') {
     const tagged = taggedFields(context, fields);
     const inner: string[] = [];
@@ -42,7 +45,11 @@ export function sizeCode(context: Context, name: string, fields: readonly FieldS
   lines.push('  void value;', '  void version;', '  return size;', '}');
   if (flexible !== 'false') {
     for (const field of taggedFields(context, fields)) {
-      lines.push('', `function ${tagSizeName(name, field)}(value: ${name}, version: number): number {`, '  let size = 0;');
+      lines.push(
+        '',
+        `function ${tagSizeName(name, field)}(value: ${name}, version: number): number {`,
+        '  let size = 0;',
+      );
       lines.push(...fieldSize(context, field, 'true').map((line) => `  ${line}`));
       lines.push('  void value;', '  void version;', '  return size;', '}');
     }
@@ -62,7 +69,10 @@ function fieldSize(context: Context, field: FieldSchema, flexible: string): stri
   const fixed = PRIMITIVES[type]?.size ?? null;
   const nullSafe = isNullable(context, field) ? `${value} === null ? -1 : ${value}.length` : `${value}.length`;
   if (fixed !== null) return [`size += sizeOfArrayLength(${nullSafe}, ${flexible}) + ${items}.length * ${fixed};`];
-  return [`size += sizeOfArrayLength(${nullSafe}, ${flexible});`, `for (const item of ${items}) size += ${valueSize(context, type, 'item', flexible)};`];
+  return [
+    `size += sizeOfArrayLength(${nullSafe}, ${flexible});`,
+    `for (const item of ${items}) size += ${valueSize(context, type, 'item', flexible)};`,
+  ];
 }
 
 function valueSize(context: Context, type: string, value: string, flexible: string): string {
@@ -75,13 +85,18 @@ function valueSize(context: Context, type: string, value: string, flexible: stri
 export function writeCode(context: Context, name: string, fields: readonly FieldSchema[]): string[] {
   const flexible = flexibleExpression(context);
   const lines = [`function write${name}(writer: Writer, value: ${name}, version: number): void {`];
-  for (const field of fields) lines.push(...guarded(untagged(context, field), fieldWrite(context, field, fieldFlexible(context, field, flexible))));
+  for (const field of fields)
+    lines.push(
+      ...guarded(untagged(context, field), fieldWrite(context, field, fieldFlexible(context, field, flexible))),
+    );
   if (flexible !== 'false') {
     const tagged = taggedFields(context, fields);
     const inner: string[] = [];
     if (tagged.length === 0) inner.push('writeUnsignedVarint(writer, 0);');
     else {
-      inner.push(`writeUnsignedVarint(writer, ${tagged.map((field) => `(${taggedPresent(context, field)} ? 1 : 0)`).join(' + ')});`);
+      inner.push(
+        `writeUnsignedVarint(writer, ${tagged.map((field) => `(${taggedPresent(context, field)} ? 1 : 0)`).join(' + ')});`,
+      );
       for (const field of tagged) {
         inner.push(
           `if (${taggedPresent(context, field)}) {`,
@@ -103,18 +118,29 @@ function fieldWrite(context: Context, field: FieldSchema, flexible: string): str
   const type = elementType(field);
   if (!isArray(field)) {
     if (PRIMITIVES[type] === undefined && isNullable(context, field))
-      return [`if (${value} === null) writeInt8(writer, -1);`, 'else {', '  writeInt8(writer, 1);', `  ${valueWrite(context, type, value, flexible)}`, '}'];
+      return [
+        `if (${value} === null) writeInt8(writer, -1);`,
+        'else {',
+        '  writeInt8(writer, 1);',
+        `  ${valueWrite(context, type, value, flexible)}`,
+        '}',
+      ];
     return [valueWrite(context, type, value, flexible)];
   }
   const nullSafe = isNullable(context, field) ? `${value} === null ? -1 : ${value}.length` : `${value}.length`;
   const items = isNullable(context, field) ? `${value} ?? []` : value;
-  return [`writeArrayLength(writer, ${nullSafe}, ${flexible});`, `for (const item of ${items}) ${valueWrite(context, type, 'item', flexible)}`];
+  return [
+    `writeArrayLength(writer, ${nullSafe}, ${flexible});`,
+    `for (const item of ${items}) ${valueWrite(context, type, 'item', flexible)}`,
+  ];
 }
 
 function valueWrite(context: Context, type: string, value: string, flexible: string): string {
   const primitive = PRIMITIVES[type];
   if (primitive === undefined) return `write${context.message}${type}(writer, ${value}, version);`;
-  return primitive.size === null ? `write${primitive.suffix}(writer, ${value}, ${flexible});` : `write${primitive.suffix}(writer, ${value});`;
+  return primitive.size === null
+    ? `write${primitive.suffix}(writer, ${value}, ${flexible});`
+    : `write${primitive.suffix}(writer, ${value});`;
 }
 
 /** True when a tagged field must be written: it is in this version and not its default. */
@@ -124,7 +150,8 @@ function taggedPresent(context: Context, field: FieldSchema): string {
   const type = elementType(field);
   let differs: string;
   if (field.default === 'null') differs = `${value} !== null`;
-  else if (isArray(field)) differs = isNullable(context, field) ? `(${value} === null || ${value}.length > 0)` : `${value}.length > 0`;
+  else if (isArray(field))
+    differs = isNullable(context, field) ? `(${value} === null || ${value}.length > 0)` : `${value}.length > 0`;
   else if (type === 'bytes') differs = `${value}.length > 0`;
   else if (PRIMITIVES[type] === undefined)
     differs = isNullable(context, field)

@@ -104,6 +104,10 @@ export function guarded(when: string | null, lines: readonly string[]): string[]
 
 export function taggedFields(context: Context, fields: readonly FieldSchema[]): FieldSchema[] {
   return fields
-    .filter((field) => field.tag !== undefined && condition(context, parseVersions(field.taggedVersions ?? field.versions)) !== 'false')
+    .filter(
+      (field) =>
+        field.tag !== undefined &&
+        condition(context, parseVersions(field.taggedVersions ?? field.versions)) !== 'false',
+    )
     .sort((a, b) => (a.tag ?? 0) - (b.tag ?? 0));
 }

@@ -3,7 +3,11 @@ import { isEmpty, parseVersions, type FieldSchema, type MessageSchema } from './
 
 /** The fields of messages in the order in which they stand in their bytes, as data: for who explains bytes instead of reading them. */
 export function formatsFile(messages: readonly MessageSchema[], names: readonly string[]): string {
-  const lines = ["import type { MessageFormat } from '../message-format.ts';", '', '/** By name: `FetchRequest`, `RequestHeader`. */'];
+  const lines = [
+    "import type { MessageFormat } from '../message-format.ts';",
+    '',
+    '/** By name: `FetchRequest`, `RequestHeader`. */',
+  ];
   lines.push('export const MESSAGE_FORMATS: Readonly<Record<string, MessageFormat>> = {');
   for (const name of names) {
     const message = messages.find((one) => one.name === name);
@@ -16,7 +20,10 @@ export function formatsFile(messages: readonly MessageSchema[], names: readonly 
 function formatOf(message: MessageSchema): object {
   const flexible = parseVersions(message.flexibleVersions);
   const common = new Map((message.commonStructs ?? []).map((struct) => [struct.name, struct.fields]));
-  return { flexibleFrom: isEmpty(flexible) ? null : flexible.low, fields: message.fields.map((field) => fieldOf(field, common)) };
+  return {
+    flexibleFrom: isEmpty(flexible) ? null : flexible.low,
+    fields: message.fields.map((field) => fieldOf(field, common)),
+  };
 }
 
 function fieldOf(field: FieldSchema, common: ReadonlyMap<string, readonly FieldSchema[]>): object {
@@ -28,7 +35,9 @@ function fieldOf(field: FieldSchema, common: ReadonlyMap<string, readonly FieldS
     type: elementType(field),
     ...(isArray(field) ? { isArray: true } : {}),
     // Before a struct that may be null stands a byte that says whether it is.
-    ...(fields !== undefined && !isArray(field) && !isEmpty(parseVersions(field.nullableVersions)) ? { isOptional: true } : {}),
+    ...(fields !== undefined && !isArray(field) && !isEmpty(parseVersions(field.nullableVersions))
+      ? { isOptional: true }
+      : {}),
     from: low,
     to: high,
     ...(tagged === null ? {} : { tag: field.tag, taggedFrom: tagged.low }),

@@ -73,10 +73,15 @@ function main(): void {
   const messages = JSON.parse(readFileSync(table, 'utf8')) as MessageSchema[];
   const files = new Map(messages.map((message) => [`${fileName(message.name)}.ts`, messageFile(message)]));
   files.set('apis.ts', apisFile(messages)).set('all-messages.ts', allMessagesFile(messages));
-  const spoken = ['RequestHeader', 'ResponseHeader', ...ENGINE_APIS.flatMap((api) => [`${api}Request`, `${api}Response`])];
+  const spoken = [
+    'RequestHeader',
+    'ResponseHeader',
+    ...ENGINE_APIS.flatMap((api) => [`${api}Request`, `${api}Response`]),
+  ];
   files.set('message-formats.ts', formatsFile(messages, spoken));
   mkdirSync(target, { recursive: true });
-  for (const stale of readdirSync(target).filter((name) => !files.has(name))) rmSync(join(target, stale), { recursive: true });
+  for (const stale of readdirSync(target).filter((name) => !files.has(name)))
+    rmSync(join(target, stale), { recursive: true });
   for (const [name, text] of files) writeIfChanged(join(target, name), text);
   mkdirSync(configsTarget, { recursive: true });
   writeIfChanged(join(configsTarget, 'kafka-configs.ts'), configsFile(readFileSync(configsTable, 'utf8')));
@@ -97,11 +102,17 @@ function apisFile(messages: readonly MessageSchema[]): string {
     }
   }
   const keyOf = (api: string): number => messages.find((message) => message.name === `${api}Request`)?.apiKey ?? -1;
-  const latest = (api: string): number => parseVersions(messages.find((message) => message.name === `${api}Request`)?.validVersions).high;
+  const latest = (api: string): number =>
+    parseVersions(messages.find((message) => message.name === `${api}Request`)?.validVersions).high;
   lines.push('', `export type ApiName = ${ENGINE_APIS.map((api) => `'${api}'`).join(' | ')};`, '');
   lines.push('export interface RequestBodies {', ...ENGINE_APIS.map((api) => `  ${api}: ${api}Request;`), '}', '');
   lines.push('export interface ResponseBodies {', ...ENGINE_APIS.map((api) => `  ${api}: ${api}Response;`), '}', '');
-  lines.push('export const API_KEYS: Readonly<Record<ApiName, number>> = {', ...ENGINE_APIS.map((api) => `  ${api}: ${keyOf(api)},`), '};', '');
+  lines.push(
+    'export const API_KEYS: Readonly<Record<ApiName, number>> = {',
+    ...ENGINE_APIS.map((api) => `  ${api}: ${keyOf(api)},`),
+    '};',
+    '',
+  );
   lines.push(
     '/** The newest version of each API in Kafka 3.9. */',
     'export const LATEST_VERSIONS: Readonly<Record<ApiName, number>> = {',
@@ -126,11 +137,27 @@ function apisFile(messages: readonly MessageSchema[]): string {
 
 function allMessagesFile(messages: readonly MessageSchema[]): string {
   const lines = ["import type { MessageCodec } from '../codec.ts';"];
-  for (const message of messages) lines.push(`import { ${codecName(message.name)}, ${lowerFirst(message.name)} } from './${fileName(message.name)}.ts';`);
-  lines.push('', 'interface Entry<T> {', '  readonly codec: MessageCodec<T>;', '  readonly create: (fields?: Partial<T>) => T;', '}', '');
-  lines.push('function entry<T>(codec: MessageCodec<T>, create: (fields?: Partial<T>) => T): Entry<T> {', '  return { codec, create };', '}', '');
+  for (const message of messages)
+    lines.push(
+      `import { ${codecName(message.name)}, ${lowerFirst(message.name)} } from './${fileName(message.name)}.ts';`,
+    );
+  lines.push(
+    '',
+    'interface Entry<T> {',
+    '  readonly codec: MessageCodec<T>;',
+    '  readonly create: (fields?: Partial<T>) => T;',
+    '}',
+    '',
+  );
+  lines.push(
+    'function entry<T>(codec: MessageCodec<T>, create: (fields?: Partial<T>) => T): Entry<T> {',
+    '  return { codec, create };',
+    '}',
+    '',
+  );
   lines.push('/** Every message of the table, by name. */', 'export const ALL_MESSAGES = {');
-  for (const message of messages) lines.push(`  ${message.name}: entry(${codecName(message.name)}, ${lowerFirst(message.name)}),`);
+  for (const message of messages)
+    lines.push(`  ${message.name}: entry(${codecName(message.name)}, ${lowerFirst(message.name)}),`);
   lines.push('};', '');
   return lines.join('\n');
 }

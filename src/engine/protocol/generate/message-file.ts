@@ -1,6 +1,16 @@
 import { readCode } from './decoder-code.ts';
 import { sizeCode, writeCode } from './encoder-code.ts';
-import { defaultOf, elementType, isArray, isNullable, lowerFirst, PRIMITIVES, property, tsType, type Context } from './fields.ts';
+import {
+  defaultOf,
+  elementType,
+  isArray,
+  isNullable,
+  lowerFirst,
+  PRIMITIVES,
+  property,
+  tsType,
+  type Context,
+} from './fields.ts';
 import { isEmpty, parseVersions, type FieldSchema, type MessageSchema } from './schema.ts';
 
 /** The TypeScript of one message: interfaces, constructors with defaults, size, write, read, codec. */
@@ -15,7 +25,8 @@ export function messageFile(message: MessageSchema): string {
   for (const common of message.commonStructs ?? []) context.structs.set(common.name, common.fields);
   collectStructs(context, message.fields);
   for (const common of message.commonStructs ?? []) collectStructs(context, common.fields);
-  for (const field of [...message.fields, ...[...context.structs.values()].flat()]) noteTagged(context, field, field.tag !== undefined);
+  for (const field of [...message.fields, ...[...context.structs.values()].flat()])
+    noteTagged(context, field, field.tag !== undefined);
   const body: string[] = [];
   for (const [name, fields] of context.structs) body.push(structCode(context, `${message.name}${name}`, fields));
   body.push(structCode(context, message.name, message.fields));
@@ -46,7 +57,9 @@ function imports(text: string): string {
     ...Object.values(PRIMITIVES).flatMap((primitive) => [`read${primitive.suffix}`, `write${primitive.suffix}`]),
   ];
   for (const name of known) if (new RegExp(`\\b${name}\\b`).test(text)) names.push(name);
-  const types = ['MessageCodec', 'Reader', 'Writer', 'RecordBatches'].filter((name) => new RegExp(`\\b${name}\\b`).test(text));
+  const types = ['MessageCodec', 'Reader', 'Writer', 'RecordBatches'].filter((name) =>
+    new RegExp(`\\b${name}\\b`).test(text),
+  );
   return `import { ${[...names, ...types.map((name) => `type ${name}`)].join(', ')} } from '../codec.ts';\n`;
 }
 
@@ -71,11 +84,23 @@ function structCode(context: Context, name: string, fields: readonly FieldSchema
   const lines = [`export interface ${name} {`];
   for (const field of fields) lines.push(`  readonly ${property(field)}: ${tsType(context, field)};`);
   lines.push('}', '');
-  lines.push(`export function ${create}(${fields.length === 0 ? '_fields' : 'fields'}: Partial<${name}> = {}): ${name} {`, '  return {');
+  lines.push(
+    `export function ${create}(${fields.length === 0 ? '_fields' : 'fields'}: Partial<${name}> = {}): ${name} {`,
+    '  return {',
+  );
   for (const field of fields)
-    lines.push(`    ${property(field)}: fields.${property(field)} === undefined ? ${defaultOf(context, field)} : fields.${property(field)},`);
+    lines.push(
+      `    ${property(field)}: fields.${property(field)} === undefined ? ${defaultOf(context, field)} : fields.${property(field)},`,
+    );
   lines.push('  };', '}', '');
-  lines.push(...sizeCode(context, name, fields), '', ...writeCode(context, name, fields), '', ...readCode(context, name, fields), '');
+  lines.push(
+    ...sizeCode(context, name, fields),
+    '',
+    ...writeCode(context, name, fields),
+    '',
+    ...readCode(context, name, fields),
+    '',
+  );
   if (context.tagged.has(name)) lines.push(...equalsDefaultCode(context, name, fields), '');
   return lines.join('\n');
 }
@@ -84,11 +109,17 @@ function equalsDefaultCode(context: Context, name: string, fields: readonly Fiel
   const tests = fields.map((field) => {
     const value = `value.${property(field)}`;
     if (field.default === 'null') return `${value} === null`;
-    if (isArray(field)) return isNullable(context, field) ? `${value} !== null && ${value}.length === 0` : `${value}.length === 0`;
-    if (PRIMITIVES[elementType(field)] === undefined) return `isDefault${context.message}${elementType(field)}(${value})`;
+    if (isArray(field))
+      return isNullable(context, field) ? `${value} !== null && ${value}.length === 0` : `${value}.length === 0`;
+    if (PRIMITIVES[elementType(field)] === undefined)
+      return `isDefault${context.message}${elementType(field)}(${value})`;
     return `${value} === ${defaultOf(context, field)}`;
   });
-  return [`export function isDefault${name}(value: ${name}): boolean {`, `  return ${tests.join(' && ') || 'true'};`, '}'];
+  return [
+    `export function isDefault${name}(value: ${name}): boolean {`,
+    `  return ${tests.join(' && ') || 'true'};`,
+    '}',
+  ];
 }
 
 function codecCode(context: Context): string {

@@ -28,7 +28,11 @@ function played(lesson: Lesson, solution: readonly Move[], lateS = 0) {
   const values = player.read(expressionsOf(lesson));
   const texts = textsOf(lesson).filter(({ saidAt }) => saidAt === 'end');
   return {
-    end: { isSolved, answers: trueAnswers(lesson, player), unsaid: texts.filter((text) => said(text, 'en', values) === null).map(({ place }) => place) },
+    end: {
+      isSolved,
+      answers: trueAnswers(lesson, player),
+      unsaid: texts.filter((text) => said(text, 'en', values) === null).map(({ place }) => place),
+    },
     told: texts.map((text) => said(text, 'en', values)).join('\n'),
     read: (expression: string) => Number(player.read([expression])[expression]),
     clock: () => onOneClock(lesson, player.view().events, 'en'),
@@ -36,12 +40,17 @@ function played(lesson: Lesson, solution: readonly Move[], lateS = 0) {
 }
 
 const solvedWith = (answer: number) => ({ isSolved: true, answers: [answer], unsaid: [] });
-const move = (type: 'start' | 'stopProcess' | 'killProcess' | 'powerOff', machine: string, afterMs = 0): Move => ({ afterMs, command: { type, machine } });
+const move = (type: 'start' | 'stopProcess' | 'killProcess' | 'powerOff', machine: string, afterMs = 0): Move => ({
+  afterMs,
+  command: { type, machine },
+});
 
 test('[R10] acks: what the old leader acknowledged does not count for the new one', () => {
   const { end, read } = played(acks, acks.solution, 10);
   expect(end).toEqual(solvedWith(1));
-  expect(read('since("RecordsAcknowledged client=producer-all")')).toBeLessThan(read('since("LeaderElected topic=payments")'));
+  expect(read('since("RecordsAcknowledged client=producer-all")')).toBeLessThan(
+    read('since("LeaderElected topic=payments")'),
+  );
 });
 
 test.each([
@@ -54,7 +63,10 @@ test.each([
 });
 
 test('[R10] rebalance-storm is not won by reading nothing', () => {
-  const { end } = played(rebalanceStorm, [move('stopProcess', 'consumer-2'), { command: { type: 'pauseConsumer', client: 'consumer-1' } }]);
+  const { end } = played(rebalanceStorm, [
+    move('stopProcess', 'consumer-2'),
+    { command: { type: 'pauseConsumer', client: 'consumer-1' } },
+  ]);
   expect(end.isSolved).toBe(false);
 });
 
@@ -62,7 +74,9 @@ test.each([
   ['max.poll.records', '5', '5 seconds, and 8 are allowed'],
   ['max.poll.interval.ms', '15000', '10 seconds, and 15 are allowed'],
 ])('[R10] rebalance-storm is won by %s', (name, value, outcome) => {
-  const moves = [1, 2].map((i): Move => ({ command: { type: 'alterConsumer', client: `consumer-${i}`, configs: { [name]: value } } }));
+  const moves = [1, 2].map((i): Move => ({
+    command: { type: 'alterConsumer', client: `consumer-${i}`, configs: { [name]: value } },
+  }));
   const { end, told } = played(rebalanceStorm, moves);
   expect(end).toEqual(solvedWith(2));
   expect(told).toContain(outcome);
@@ -75,17 +89,28 @@ test('[R10] one-replica: what a power cut took is told', () => {
 });
 
 test('[R10] lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside the recorded one', () => {
-  const { end, told, clock } = played(lostWithAcks1, [...lostWithAcks1.solution.slice(0, 1), move('stopProcess', 'b2', 6000)]);
+  const { end, told, clock } = played(lostWithAcks1, [
+    ...lostWithAcks1.solution.slice(0, 1),
+    move('stopProcess', 'b2', 6000),
+  ]);
   expect(end).toEqual(solvedWith(1));
   expect(told).not.toContain('took some along');
   expect(new Set(clock().map(({ isReal }) => isReal))).toEqual(new Set([true]));
 });
 
-test.each([1, 3])('[R10] controller-failover: a small topic with %i replicas does not stand in the way of the first goal', (replicationFactor) => {
-  const { task } = controllerFailover;
-  const moves: Move[] = [{ command: { type: 'createTopic', topic: 'mine', partitionCount: 3, replicationFactor } }, move('killProcess', 'b1', 2000)];
-  expect(played({ ...controllerFailover, task: { ...task, goals: task.goals.slice(0, 1) } }, moves).end.isSolved).toBe(true);
-});
+test.each([1, 3])(
+  '[R10] controller-failover: a small topic with %i replicas does not stand in the way of the first goal',
+  (replicationFactor) => {
+    const { task } = controllerFailover;
+    const moves: Move[] = [
+      { command: { type: 'createTopic', topic: 'mine', partitionCount: 3, replicationFactor } },
+      move('killProcess', 'b1', 2000),
+    ];
+    expect(
+      played({ ...controllerFailover, task: { ...task, goals: task.goals.slice(0, 1) } }, moves).end.isSolved,
+    ).toBe(true);
+  },
+);
 
 test('[R10] controller-failover: the big topic may come first', () => {
   // The order is what is tested, and 2,000 partitions take long.
@@ -105,11 +130,18 @@ test.each([
   ['killProcess', 0],
   ['stopProcess', 2000],
 ] as const)('[R10] pull-not-push: a consumer falls behind by %s, too', (type, afterMs) => {
-  expect(played(pullNotPush, [move(type, 'consumer-2', afterMs), move('start', 'consumer-2', 6000)]).end).toEqual(solvedWith(2));
+  expect(played(pullNotPush, [move(type, 'consumer-2', afterMs), move('start', 'consumer-2', 6000)]).end).toEqual(
+    solvedWith(2),
+  );
 });
 
 test('[R10] three-replicas: both may go at once, and come back one by one', () => {
-  const moves = [move('powerOff', 'b2'), move('powerOff', 'b3'), move('start', 'b3', 20_000), move('start', 'b2', 10_000)];
+  const moves = [
+    move('powerOff', 'b2'),
+    move('powerOff', 'b3'),
+    move('start', 'b3', 20_000),
+    move('start', 'b2', 10_000),
+  ];
   expect(played(threeReplicas, moves).end).toEqual(solvedWith(1));
 });
 

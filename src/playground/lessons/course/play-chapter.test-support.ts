@@ -7,7 +7,9 @@ import { parseLesson } from '../parse-lesson.ts';
 export function playChapter({ id, lessons }: Chapter): void {
   describe(`chapter ${id}`, () => {
     test('[R6] every lesson is one by the format that lessons from outside must have', () => {
-      expect(lessons.flatMap((lesson) => [parseLesson(JSON.parse(JSON.stringify(lesson)))])).toEqual(lessons.map((lesson) => ({ ok: true, lesson })));
+      expect(lessons.flatMap((lesson) => [parseLesson(JSON.parse(JSON.stringify(lesson)))])).toEqual(
+        lessons.map((lesson) => ({ ok: true, lesson })),
+      );
     });
     for (const lesson of lessons) {
       test.each(seedsOf(lesson, 5))(

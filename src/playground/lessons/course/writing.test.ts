@@ -7,7 +7,8 @@ import { textsOf } from '../texts.ts';
 import { ALL_LESSONS } from './course.ts';
 
 const MOST_WORDS = 30;
-const sentencesOf = (text: string): readonly string[] => fillIn(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
+const sentencesOf = (text: string): readonly string[] =>
+  fillIn(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
 
 test('[R11] every recorded timeline is shown by a lesson', () => {
   const shown = ALL_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
@@ -19,7 +20,11 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     const replies = lesson.prediction.answers.map(({ reply }) => reply);
     expect(replies.length).toBeGreaterThanOrEqual(3);
     expect(new Set(replies.flatMap(({ en, ko }) => [en, ko])).size).toBe(2 * replies.length);
-    expect(replies.filter(({ en, ko, at }) => at === undefined || sentencesOf(en).length !== 2 || sentencesOf(ko).length !== 2)).toEqual([]);
+    expect(
+      replies.filter(
+        ({ en, ko, at }) => at === undefined || sentencesOf(en).length !== 2 || sentencesOf(ko).length !== 2,
+      ),
+    ).toEqual([]);
   });
 
   test('[R13] sentences are short and have no exclamation mark', () => {
@@ -29,7 +34,11 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
 
   test('[R13] a button that a phone has in its ⋯ menu is said to be there', () => {
     const texts = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko]);
-    expect(texts.filter((text) => /\+ (topic|broker|producer|consumer|토픽|브로커|프로듀서|컨슈머)/.test(text) && !text.includes('⋯'))).toEqual([]);
+    expect(
+      texts.filter(
+        (text) => /\+ (topic|broker|producer|consumer|토픽|브로커|프로듀서|컨슈머)/.test(text) && !text.includes('⋯'),
+      ),
+    ).toEqual([]);
   });
 
   test('[R13] it says what is simplified, names documentation without an address, and has hints in three grades', () => {
@@ -41,9 +50,15 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
   });
 
   test('[R1] a statement says what must hold for it, or that it is true of every run and takes nothing from this one', () => {
-    const statements = [...lesson.situation, ...lesson.prediction.answers.map(({ reply }) => reply), ...lesson.explanation];
+    const statements = [
+      ...lesson.situation,
+      ...lesson.prediction.answers.map(({ reply }) => reply),
+      ...lesson.explanation,
+    ];
     expect(statements.filter(({ holds, general = false }) => general === (holds !== undefined))).toEqual([]);
-    expect(statements.filter(({ general, en, ko }) => general === true && expressionsIn(en + ko).length > 0)).toEqual([]);
+    expect(statements.filter(({ general, en, ko }) => general === true && expressionsIn(en + ko).length > 0)).toEqual(
+      [],
+    );
   });
 
   test('[R11] a recording comes with its anchor', () => {

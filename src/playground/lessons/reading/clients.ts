@@ -25,14 +25,16 @@ export const CLIENT_FUNCTIONS = {
   position: {
     least: 2,
     most: 2,
-    read: ({ view }, [name, key]) => view.consumers.find((one) => one.name === name)?.positions.find((one) => one.key === key)?.position ?? null,
+    read: ({ view }, [name, key]) =>
+      view.consumers.find((one) => one.name === name)?.positions.find((one) => one.key === key)?.position ?? null,
   },
   setting: {
     least: 2,
     most: 2,
     read: ({ view }, [name, config]) => {
       if (!view.configs.clients.some((one) => one.name === name)) return null;
-      const value = configRows(view, { kind: 'client', name: String(name) }).find((one) => one.name === config)?.value ?? null;
+      const value =
+        configRows(view, { kind: 'client', name: String(name) }).find((one) => one.name === config)?.value ?? null;
       return value === null || value === '' || Number.isNaN(Number(value)) ? value : Number(value);
     },
   },
@@ -48,11 +50,16 @@ export const CLIENT_FUNCTIONS = {
       return (key === undefined ? found?.lag : found?.offsets.find((one) => one.key === key)?.lag) ?? null;
     },
   },
-  peakLag: { least: 1, most: 1, read: (evidence, given) => ofGroup((group) => peakLagOf(evidence, group)).read(evidence, given) },
+  peakLag: {
+    least: 1,
+    most: 1,
+    read: (evidence, given) => ofGroup((group) => peakLagOf(evidence, group)).read(evidence, given),
+  },
   committed: {
     least: 2,
     most: 2,
-    read: ({ view }, [group, key]) => view.groups.find((one) => one.groupId === group)?.offsets.find((one) => one.key === key)?.committedOffset ?? null,
+    read: ({ view }, [group, key]) =>
+      view.groups.find((one) => one.groupId === group)?.offsets.find((one) => one.key === key)?.committedOffset ?? null,
   },
   metric: {
     least: 2,
@@ -69,7 +76,10 @@ export const CLIENT_FUNCTIONS = {
 /** Over the samples since the lesson opened, and this moment. A partition without a commit has no lag, as in `lag`. */
 function peakLagOf({ metrics: recorded, openedUs, view }: Evidence, { groupId, offsets, lag }: GroupView): number {
   const metrics = recorded();
-  const [from, to] = [countBelow(metrics.timesUs, Number, openedUs), countBelow(metrics.timesUs, Number, view.nowUs + 1)];
+  const [from, to] = [
+    countBelow(metrics.timesUs, Number, openedUs),
+    countBelow(metrics.timesUs, Number, view.nowUs + 1),
+  ];
   const lags: number[] = [];
   for (const { key } of offsets) {
     const committed = valuesOf(metrics, committedSeries(key, groupId), { from, to });
@@ -95,7 +105,9 @@ function ofProducer(read: (producer: ProducerView) => Value): ReadingFunction {
 
 /** Null as long as it has compressed nothing. */
 function ofCompression(read: (compression: CompressionView) => number): ReadingFunction {
-  return ofProducer(({ compression }) => (compression === null || compression.recordBytes === 0 ? null : read(compression)));
+  return ofProducer(({ compression }) =>
+    compression === null || compression.recordBytes === 0 ? null : read(compression),
+  );
 }
 
 function ofConsumer(read: (consumer: ConsumerView) => Value): ReadingFunction {

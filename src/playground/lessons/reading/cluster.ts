@@ -13,17 +13,24 @@ export const CLUSTER_FUNCTIONS = {
   isCut: {
     least: 2,
     most: 2,
-    read: ({ view }, [a, b]) => view.links.some((link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a))),
+    read: ({ view }, [a, b]) =>
+      view.links.some(
+        (link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a)),
+      ),
   },
   partitions: {
     least: 0,
     most: 1,
-    read: ({ view }, [topic]) => (topic === undefined ? view.partitions.length : (view.topics.find((one) => one.topic === topic)?.partitionCount ?? null)),
+    read: ({ view }, [topic]) =>
+      topic === undefined
+        ? view.partitions.length
+        : (view.topics.find((one) => one.topic === topic)?.partitionCount ?? null),
   },
   unavailable: {
     least: 0,
     most: 0,
-    read: ({ view }) => view.partitions.filter(({ leader }) => leader === null || !view.truth.liveBrokers.includes(leader)).length,
+    read: ({ view }) =>
+      view.partitions.filter(({ leader }) => leader === null || !view.truth.liveBrokers.includes(leader)).length,
   },
   config: {
     least: 2,
@@ -33,8 +40,16 @@ export const CLUSTER_FUNCTIONS = {
       return typeof name === 'string' && Object.hasOwn(configs, name) ? (configs[name] ?? null) : null;
     },
   },
-  dirtyBytes: { least: 1, most: 1, read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.dirtyBytes ?? null },
-  flushedBytes: { least: 1, most: 1, read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.flushedBytes ?? null },
+  dirtyBytes: {
+    least: 1,
+    most: 1,
+    read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.dirtyBytes ?? null,
+  },
+  flushedBytes: {
+    least: 1,
+    most: 1,
+    read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.flushedBytes ?? null,
+  },
   isDiskFull: { least: 1, most: 1, read: ({ view }, [host]) => isFull(view.brokers.find((one) => one.host === host)) },
   truncation: { least: 0, most: 0, read: ({ view }) => view.run.features.truncation ?? FEATURES.truncation },
   lost: { least: 0, most: 0, read: ({ lostCount }) => lostCount },

@@ -26,7 +26,9 @@ export function evaluate(expression: Expression, evidence: Evidence): Value {
       return typeof value === 'number' ? -value : null;
     }
     case 'binary':
-      return binary(expression.operator, evaluate(expression.left, evidence), () => evaluate(expression.right, evidence));
+      return binary(expression.operator, evaluate(expression.left, evidence), () =>
+        evaluate(expression.right, evidence),
+      );
     default:
       return unreachable(expression);
   }
@@ -48,7 +50,11 @@ function binary(operator: Operator, left: Value, rightOf: () => Value): Value {
   return calculated(operator, left, right);
 }
 
-function calculated(operator: Exclude<Operator, '&&' | '||' | '==' | '!='>, left: number, right: number): number | boolean | null {
+function calculated(
+  operator: Exclude<Operator, '&&' | '||' | '==' | '!='>,
+  left: number,
+  right: number,
+): number | boolean | null {
   switch (operator) {
     case '<':
       return left < right;

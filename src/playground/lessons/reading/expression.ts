@@ -15,17 +15,22 @@ export type Expression =
 const OPERATORS = ['||', '&&', '==', '!=', '<', '<=', '>', '>=', '+', '-', '*', '/'] as const;
 export type Operator = (typeof OPERATORS)[number];
 
-export type ParsedExpression = { readonly ok: true; readonly expression: Expression } | { readonly ok: false; readonly reason: string };
+export type ParsedExpression =
+  { readonly ok: true; readonly expression: Expression } | { readonly ok: false; readonly reason: string };
 
 const MOST_CHARS = 500;
 
 /** Parses an expression from anywhere. What it says of the run is checked as far as it can be without one: functions, how many things they are given, events and their fields. */
 export function parseExpression(source: string): ParsedExpression {
-  if (source.length > MOST_CHARS) return { ok: false, reason: `is ${source.length} characters long, at most ${MOST_CHARS} are allowed` };
+  if (source.length > MOST_CHARS)
+    return { ok: false, reason: `is ${source.length} characters long, at most ${MOST_CHARS} are allowed` };
   try {
     return { ok: true, expression: checked(jsep(source) as jsep.CoreExpression) };
   } catch (error) {
-    return { ok: false, reason: `${JSON.stringify(source)}: ${error instanceof Error ? error.message : String(error)}` };
+    return {
+      ok: false,
+      reason: `${JSON.stringify(source)}: ${error instanceof Error ? error.message : String(error)}`,
+    };
   }
 }
 
@@ -54,7 +59,8 @@ function checked(node: jsep.CoreExpression): Expression {
       return { kind: 'unary', operator: node.operator, of: checkedPart(node.argument) };
     case 'BinaryExpression': {
       const operator = OPERATORS.find((one) => one === node.operator);
-      if (operator === undefined) throw new NoExpression(`${node.operator} means nothing here; known are ${OPERATORS.join(' ')}`);
+      if (operator === undefined)
+        throw new NoExpression(`${node.operator} means nothing here; known are ${OPERATORS.join(' ')}`);
       return { kind: 'binary', operator, left: checkedPart(node.left), right: checkedPart(node.right) };
     }
     case 'CallExpression':
@@ -87,12 +93,16 @@ function call(node: jsep.CallExpression): Expression {
     if (of === undefined || given.length !== 1) throw new NoExpression('opening(x) is given one thing');
     return { kind: 'opening', of };
   }
-  if (!isFunctionName(name)) throw new NoExpression(`there is no function ${name}; known are ${Object.keys(FUNCTIONS).join(', ')}, opening`);
+  if (!isFunctionName(name))
+    throw new NoExpression(`there is no function ${name}; known are ${Object.keys(FUNCTIONS).join(', ')}, opening`);
   const { least, most, pattern } = functionOf(name);
   if (given.length < least || given.length > most)
-    throw new NoExpression(`${name}() is given ${given.length} things; it takes ${least === most ? least : `${least} to ${most}`}`);
+    throw new NoExpression(
+      `${name}() is given ${given.length} things; it takes ${least === most ? least : `${least} to ${most}`}`,
+    );
   for (const one of given.slice(0, pattern ?? 0)) {
-    if (one.kind !== 'value' || typeof one.value !== 'string') throw new NoExpression(`${name}() is given an event as text in quotes`);
+    if (one.kind !== 'value' || typeof one.value !== 'string')
+      throw new NoExpression(`${name}() is given an event as text in quotes`);
     const problem = patternIn(one.value);
     if (typeof problem === 'string') throw new NoExpression(problem);
   }

@@ -30,19 +30,27 @@ function ofFailover(field: keyof Failover): ReadingFunction {
       evidence
         .happened('ControllerElected')
         .flatMap((elected) => failoverFrom(evidence, elected) ?? [])
-        .find(({ partitionCount }) => partitionCount >= Number(least) && partitionCount < Number(below))?.[field] ?? null,
+        .find(({ partitionCount }) => partitionCount >= Number(least) && partitionCount < Number(below))?.[field] ??
+      null,
   };
 }
 
 /** Null while it lasts, and where no leader had to be chosen. */
 function failoverFrom(evidence: Evidence, elected: TraceRecord): Failover | null {
-  const byIt = (type: string): readonly TraceRecord[] => evidence.happened(type).filter((record) => epochOf(record) === epochOf(elected));
+  const byIt = (type: string): readonly TraceRecord[] =>
+    evidence.happened(type).filter((record) => epochOf(record) === epochOf(elected));
   // Brokers that go or come later cause elections of their own.
   const untilUs = Math.min(...['BrokerFailureHandled', 'BrokerStartupHandled'].flatMap(byIt).map(({ id }) => id.atUs));
-  const chosen = byIt('LeaderElected').filter(({ id, event }) => id.atUs <= untilUs && event.type === 'LeaderElected' && event.strategy === 'offline');
+  const chosen = byIt('LeaderElected').filter(
+    ({ id, event }) => id.atUs <= untilUs && event.type === 'LeaderElected' && event.strategy === 'offline',
+  );
   const doneUs = chosen.at(-1)?.id.atUs;
   if (doneUs === undefined || evidence.view.nowUs < doneUs + SETTLED_US) return null;
-  return { tookMs: Math.round((doneUs - elected.id.atUs) / 1000), leaderCount: chosen.length, partitionCount: partitionCountAt(evidence, elected.id.atUs) };
+  return {
+    tookMs: Math.round((doneUs - elected.id.atUs) / 1000),
+    leaderCount: chosen.length,
+    partitionCount: partitionCountAt(evidence, elected.id.atUs),
+  };
 }
 
 function epochOf({ event }: TraceRecord): number | null {
@@ -50,11 +58,16 @@ function epochOf({ event }: TraceRecord): number | null {
 }
 
 function partitionCountAt(evidence: Evidence, atUs: InstantUs): number {
-  const counts = new Map<string, number>(evidence.opening().view.topics.map(({ topic, partitionCount }) => [topic, partitionCount]));
-  const changes = ['TopicCreated', 'PartitionsAdded', 'TopicDeleted'].flatMap(evidence.happened).filter(({ id }) => id.atUs <= atUs);
+  const counts = new Map<string, number>(
+    evidence.opening().view.topics.map(({ topic, partitionCount }) => [topic, partitionCount]),
+  );
+  const changes = ['TopicCreated', 'PartitionsAdded', 'TopicDeleted']
+    .flatMap(evidence.happened)
+    .filter(({ id }) => id.atUs <= atUs);
   for (const { event } of changes.toSorted((a, b) => a.id.atUs - b.id.atUs)) {
     if (event.type === 'TopicDeleted') counts.delete(event.topic);
-    if (event.type === 'TopicCreated' || event.type === 'PartitionsAdded') counts.set(event.topic, (counts.get(event.topic) ?? 0) + event.partitionCount);
+    if (event.type === 'TopicCreated' || event.type === 'PartitionsAdded')
+      counts.set(event.topic, (counts.get(event.topic) ?? 0) + event.partitionCount);
   }
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
 }

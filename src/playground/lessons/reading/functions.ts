@@ -18,10 +18,20 @@ export interface ReadingFunction {
 
 const VALUE_FUNCTIONS = {
   size: { least: 1, most: 1, read: (_, [list]) => (list !== undefined && isList(list) ? list.length : null) },
-  has: { least: 2, most: 2, read: (_, [list, item]) => (list !== undefined && isList(list) && !isList(item ?? null) ? list.includes(item as Scalar) : null) },
+  has: {
+    least: 2,
+    most: 2,
+    read: (_, [list, item]) =>
+      list !== undefined && isList(list) && !isList(item ?? null) ? list.includes(item as Scalar) : null,
+  },
   min: { least: 2, most: 2, read: (_, [a, b]) => numbers(a, b, Math.min) },
   max: { least: 2, most: 2, read: (_, [a, b]) => numbers(a, b, Math.max) },
-  round: { least: 1, most: 2, read: (_, [x, digits = 0]) => numbers(x, digits, (value, places) => Math.round(value * 10 ** places) / 10 ** places) },
+  round: {
+    least: 1,
+    most: 2,
+    read: (_, [x, digits = 0]) =>
+      numbers(x, digits, (value, places) => Math.round(value * 10 ** places) / 10 ** places),
+  },
 } satisfies Readonly<Record<string, ReadingFunction>>;
 
 function numbers(a: Value | undefined, b: Value | undefined, of: (a: number, b: number) => number): Value {

@@ -9,13 +9,24 @@ import { isList, type Scalar, type Value } from './value.ts';
 export const HAPPENED_FUNCTIONS = {
   now: { least: 0, most: 0, read: ({ view, openedUs }) => secondsBetween(openedUs, view.nowUs) },
   count: { least: 1, most: 1, pattern: 1, read: (evidence, [event]) => eventsOf(evidence, event).length },
-  first: { least: 2, most: 2, pattern: 1, read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(0), field) },
-  latest: { least: 2, most: 2, pattern: 1, read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(-1), field) },
+  first: {
+    least: 2,
+    most: 2,
+    pattern: 1,
+    read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(0), field),
+  },
+  latest: {
+    least: 2,
+    most: 2,
+    pattern: 1,
+    read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(-1), field),
+  },
   sum: {
     least: 2,
     most: 2,
     pattern: 1,
-    read: (evidence, [event, field]) => eventsOf(evidence, event).reduce((sum, record) => sum + Number(fieldOf(record, field) ?? 0), 0),
+    read: (evidence, [event, field]) =>
+      eventsOf(evidence, event).reduce((sum, record) => sum + Number(fieldOf(record, field) ?? 0), 0),
   },
   since: {
     least: 1,
@@ -30,7 +41,8 @@ export const HAPPENED_FUNCTIONS = {
     least: 1,
     most: 1,
     pattern: 1,
-    read: (evidence, [event]) => secondsBetween(eventsOf(evidence, event).at(-1)?.id.atUs ?? evidence.openedUs, evidence.view.nowUs),
+    read: (evidence, [event]) =>
+      secondsBetween(eventsOf(evidence, event).at(-1)?.id.atUs ?? evidence.openedUs, evidence.view.nowUs),
   },
   seconds: {
     least: 2,
@@ -38,7 +50,8 @@ export const HAPPENED_FUNCTIONS = {
     pattern: 2,
     read: (evidence, [event, next]) => {
       const from = eventsOf(evidence, event).at(0)?.id.atUs;
-      const to = from === undefined ? undefined : eventsOf(evidence, next).find((record) => record.id.atUs >= from)?.id.atUs;
+      const to =
+        from === undefined ? undefined : eventsOf(evidence, next).find((record) => record.id.atUs >= from)?.id.atUs;
       return from === undefined || to === undefined ? null : secondsBetween(from, to);
     },
   },

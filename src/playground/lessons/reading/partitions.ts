@@ -18,13 +18,28 @@ export const PARTITION_FUNCTIONS = {
   logStartOffset: ofReplica((one) => one.logStartOffset),
   lastStableOffset: ofReplica((one) => one.lastStableOffset),
   flushedOffset: ofReplica((one) => one.flushedOffset),
-  believedLeader: { least: 2, most: 2, read: (evidence, [key, broker]) => replicaOf(evidence, key, broker)?.leader ?? null },
-  value: { least: 2, most: 3, read: (evidence, [key, offset, broker]) => recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.value ?? null },
-  key: { least: 2, most: 3, read: (evidence, [key, offset, broker]) => recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.key ?? null },
+  believedLeader: {
+    least: 2,
+    most: 2,
+    read: (evidence, [key, broker]) => replicaOf(evidence, key, broker)?.leader ?? null,
+  },
+  value: {
+    least: 2,
+    most: 3,
+    read: (evidence, [key, offset, broker]) =>
+      recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.value ?? null,
+  },
+  key: {
+    least: 2,
+    most: 3,
+    read: (evidence, [key, offset, broker]) =>
+      recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.key ?? null,
+  },
   offsetOf: {
     least: 2,
     most: 3,
-    read: (evidence, [key, value, broker]) => recordsOf(evidence, key, broker).find((one) => one.value === value)?.offset ?? null,
+    read: (evidence, [key, value, broker]) =>
+      recordsOf(evidence, key, broker).find((one) => one.value === value)?.offset ?? null,
   },
   segments: { least: 2, most: 2, read: (evidence, [key, broker]) => segmentsOf(evidence, key, broker)?.length ?? null },
   checkpoint: {
@@ -34,13 +49,17 @@ export const PARTITION_FUNCTIONS = {
       const host = view.brokers.find((one) => one.brokerId === broker)?.host;
       const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
       const read = cache === undefined ? null : readOffsetCheckpoint(cache, String(file));
-      return (read?.ok === true ? read.entries.find((one) => `${one.topic}-${one.partition}` === key)?.offset : undefined) ?? null;
+      return (
+        (read?.ok === true ? read.entries.find((one) => `${one.topic}-${one.partition}` === key)?.offset : undefined) ??
+        null
+      );
     },
   },
   bytes: {
     least: 2,
     most: 2,
-    read: (evidence, [key, broker]) => segmentsOf(evidence, key, broker)?.reduce((sum, file) => sum + file.sizeBytes, 0) ?? null,
+    read: (evidence, [key, broker]) =>
+      segmentsOf(evidence, key, broker)?.reduce((sum, file) => sum + file.sizeBytes, 0) ?? null,
   },
 } satisfies Readonly<Record<string, ReadingFunction>>;
 
@@ -90,7 +109,8 @@ export function missingOf(evidence: Evidence, client: Given): number | null {
   }
   return told.reduce((sum, { topic, partition, baseOffset, values }) => {
     const log = logs.get(`${topic}-${partition}`) ?? new Map<number, string | null>();
-    const isKept = (value: string, i: number): boolean => (baseOffset < 0 ? [...log.values()].includes(value) : log.get(baseOffset + i) === value);
+    const isKept = (value: string, i: number): boolean =>
+      baseOffset < 0 ? [...log.values()].includes(value) : log.get(baseOffset + i) === value;
     return sum + values.filter((value, i) => !isKept(value, i)).length;
   }, 0);
 }
@@ -105,7 +125,8 @@ function segmentsOf({ view, world }: Evidence, key: Given, broker: Given): reado
   const host = view.brokers.find((one) => one.brokerId === broker)?.host;
   const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
   if (cache === undefined || typeof key !== 'string') return null;
-  const ofThisPartition = (path: string): boolean => path.endsWith('.log') && (path.startsWith(`${key}/`) || path.includes(`/${key}/`));
+  const ofThisPartition = (path: string): boolean =>
+    path.endsWith('.log') && (path.startsWith(`${key}/`) || path.includes(`/${key}/`));
   const files = listPaths(cache).filter(ofThisPartition);
   return files.length === 0 ? null : files.flatMap((path) => mapGet(cache, path) ?? []);
 }

@@ -82,5 +82,7 @@ describe('[R6] an expression from outside is refused with its reason', () => {
 test('[R7] texts say lists and Korean particles as each language does', () => {
   const value = (source: string): number | readonly number[] => (source === 'isr' ? [1, 2, 3] : 3);
   expect(fillIn('{isr} are in sync', 'en', value)).toBe('1, 2 and 3 are in sync');
-  expect(fillIn('브로커 {leader}(이)가 이끌고 {isr}(은)는 동기화되었습니다', 'ko', value)).toBe('브로커 3이 이끌고 1, 2, 3은 동기화되었습니다');
+  expect(fillIn('브로커 {leader}(이)가 이끌고 {isr}(은)는 동기화되었습니다', 'ko', value)).toBe(
+    '브로커 3이 이끌고 1, 2, 3은 동기화되었습니다',
+  );
 });

@@ -7,12 +7,16 @@ import { isRecorded, recordedEvents, type RecordedEvent } from './recorded.ts';
 /** The lesson with its second timeline in place of the first; null: it has none. */
 export function withSecondRecording(lesson: Lesson): Lesson | null {
   const { alsoRecorded } = lesson;
-  return alsoRecorded === undefined ? null : { ...lesson, recorded: alsoRecorded.recorded, anchor: alsoRecorded.anchor };
+  return alsoRecorded === undefined
+    ? null
+    : { ...lesson, recorded: alsoRecorded.recorded, anchor: alsoRecorded.anchor };
 }
 
 /** The deed at which the clock of a lesson's recording stands at zero. */
 export function realAnchorOf({ recorded = '', anchor }: Lesson): RecordedEvent | undefined {
-  return isRecorded(recorded) ? recordedEvents(recorded).find(({ deed }) => anchor === undefined || deed === anchor.real) : undefined;
+  return isRecorded(recorded)
+    ? recordedEvents(recorded).find(({ deed }) => anchor === undefined || deed === anchor.real)
+    : undefined;
 }
 
 /** The same deed in a run of the lesson. */

@@ -17,7 +17,9 @@ const MOST_ROWS = 40;
 
 /** What a real cluster did and what this one did, with zero at the same deed (R11). A run without that deed has no place on this clock. */
 export function onOneClock(lesson: Lesson, events: readonly EventView[], language: Language): readonly ClockRow[] {
-  return [...realRows(lesson, language), ...ourRows(lesson, events, language)].toSorted((a, b) => a.seconds - b.seconds);
+  return [...realRows(lesson, language), ...ourRows(lesson, events, language)].toSorted(
+    (a, b) => a.seconds - b.seconds,
+  );
 }
 
 /** What came before the anchor stays, as it tells how the real cluster got there. */
@@ -37,7 +39,9 @@ function ourRows(lesson: Lesson, events: readonly EventView[], language: Languag
   const told = eventsShown(lesson, events).filter(({ event }) => importanceOf(event) !== 'quiet');
   const zero = lesson.anchor === undefined ? told[0] : anchorIn(lesson, events);
   if (zero === undefined) return [];
-  const before = told.filter(({ id, event }) => id < zero.id && importanceOf(event) === 'headline').slice(-MOST_ROWS / 2);
+  const before = told
+    .filter(({ id, event }) => id < zero.id && importanceOf(event) === 'headline')
+    .slice(-MOST_ROWS / 2);
   return [...before, ...told.filter(({ id }) => id >= zero.id).slice(0, MOST_ROWS)].map((one) => ({
     seconds: (one.atUs - zero.atUs) / 1_000_000,
     text: plainText(narrate(language, one)),

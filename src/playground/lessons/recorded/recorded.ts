@@ -39,7 +39,9 @@ const DEEDS = new Set(['signal', 'start', 'createPartitions', 'alterPartitionRea
 
 function deedOf(line: Line): string | null {
   if (!DEEDS.has(line.event)) return null;
-  return [line['signal'] ?? line.event, line['target'] ?? line['type']].filter((word) => typeof word === 'string').join(' ');
+  return [line['signal'] ?? line.event, line['target'] ?? line['type']]
+    .filter((word) => typeof word === 'string')
+    .join(' ');
 }
 
 const SIGNALS: Readonly<Record<string, (host: string) => Words>> = {
@@ -58,7 +60,10 @@ function wordsOf(line: Line): Words | null {
     case 'start':
       return { en: `${text('target')} is started`, ko: `${text('target')} 시작` };
     case 'createPartitions':
-      return { en: `${text('topic')} is to have ${text('to')} partitions`, ko: `${text('topic')}의 파티션을 ${text('to')}개로` };
+      return {
+        en: `${text('topic')} is to have ${text('to')} partitions`,
+        ko: `${text('topic')}의 파티션을 ${text('to')}개로`,
+      };
     case 'alterPartitionReassignments':
       return {
         en: `${text('topic')}-0 is to move to brokers ${listed(line['replicas'])}`,
@@ -67,11 +72,17 @@ function wordsOf(line: Line): Words | null {
     case 'electLeaders':
       return { en: `${text('type')} election: ${text('result')}`, ko: `${text('type')} 선출: ${text('result')}` };
     case 'acked':
-      return { en: `“${text('value')}” acknowledged at offset ${text('offset')}`, ko: `“${text('value')}” 승인됨, 오프셋 ${text('offset')}` };
+      return {
+        en: `“${text('value')}” acknowledged at offset ${text('offset')}`,
+        ko: `“${text('value')}” 승인됨, 오프셋 ${text('offset')}`,
+      };
     case 'refused':
       return { en: `${refusedOf(line)} refused: ${text('error')}`, ko: `${refusedOf(line)} 거절됨: ${text('error')}` };
     case 'read':
-      return { en: `A consumer reads ${readValues(line['records'])}`, ko: `컨슈머가 읽은 것: ${readValues(line['records'])}` };
+      return {
+        en: `A consumer reads ${readValues(line['records'])}`,
+        ko: `컨슈머가 읽은 것: ${readValues(line['records'])}`,
+      };
     case 'znode-gone':
       return { en: `${text('path')} is gone`, ko: `${text('path')} 사라짐` };
     case 'znode':
@@ -103,7 +114,10 @@ function znodeWords(path: string, data: unknown): Words | null {
   const key = `${partition[1]}-${partition[2]}`;
   const epoch = String(data.leader_epoch);
   if (data.leader === -1)
-    return { en: `${key}: no leader, epoch ${epoch}, ISR ${listed(data.isr)}`, ko: `${key}: 리더 없음, 에포크 ${epoch}, ISR ${listed(data.isr)}` };
+    return {
+      en: `${key}: no leader, epoch ${epoch}, ISR ${listed(data.isr)}`,
+      ko: `${key}: 리더 없음, 에포크 ${epoch}, ISR ${listed(data.isr)}`,
+    };
   return {
     en: `${key}: leader ${String(data.leader)}, epoch ${epoch}, ISR ${listed(data.isr)}`,
     ko: `${key}: 리더 ${String(data.leader)}, 에포크 ${epoch}, ISR ${listed(data.isr)}`,

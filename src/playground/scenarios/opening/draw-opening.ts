@@ -17,6 +17,14 @@ export async function drawOpening(): Promise<ViewDelta> {
     page.onMessage((message) => (message.type === 'delta' ? resolve(message.delta) : undefined));
     conductor.onMessage((message) => (message.type === 'failed' ? reject(new Error(message.message)) : undefined));
     page.post({ type: 'want' });
-    conductor.post({ type: 'open', request: 1, scenario: firstLook, seed: firstLook.seed, line: 0, commands: [], atUs: OPENING_MOMENT_US });
+    conductor.post({
+      type: 'open',
+      request: 1,
+      scenario: firstLook,
+      seed: firstLook.seed,
+      line: 0,
+      commands: [],
+      atUs: OPENING_MOMENT_US,
+    });
   });
 }

@@ -14,7 +14,11 @@ function messagesOfEachKind(): ReadonlyMap<string, WireMessage> {
   const kinds = new Map<string, WireMessage>();
   for (const { message } of recording.sent) {
     const isKafka = message.kind === 'request' || message.kind === 'response';
-    const kind = isKafka ? `${message.api} ${message.kind}` : message.kind === 'zkRequest' ? `zkRequest ${message.operation.op}` : message.kind;
+    const kind = isKafka
+      ? `${message.api} ${message.kind}`
+      : message.kind === 'zkRequest'
+        ? `zkRequest ${message.operation.op}`
+        : message.kind;
     const known = kinds.get(kind);
     if (known === undefined || message.sizeBytes > known.sizeBytes) kinds.set(kind, message);
   }
@@ -23,11 +27,15 @@ function messagesOfEachKind(): ReadonlyMap<string, WireMessage> {
 
 /** The innermost spans in order. */
 function leavesOf(spans: readonly FileSpan[]): readonly FileSpan[] {
-  return spans.flatMap((span) => (span.children.length === 0 || span.decompressed === true ? [span] : leavesOf(span.children)));
+  return spans.flatMap((span) =>
+    span.children.length === 0 || span.decompressed === true ? [span] : leavesOf(span.children),
+  );
 }
 
 function valueOf(spans: readonly FileSpan[], name: string): string | undefined {
-  return leavesOf(spans).flatMap((span) => (span.field === 'messageField' && span.value.name === name ? [span.value.text] : []))[0];
+  return leavesOf(spans).flatMap((span) =>
+    span.field === 'messageField' && span.value.name === name ? [span.value.text] : [],
+  )[0];
 }
 
 describe('the bytes of a message', () => {

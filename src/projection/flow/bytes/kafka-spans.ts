@@ -27,14 +27,25 @@ import type { FileSpan } from '../../files/span.ts';
 import { group, leaf } from './message-span.ts';
 
 /** The meaning of each byte of an encoded request or response, by Kafka's own table of fields. */
-export function kafkaSpans(bytes: Uint8Array, frame: RequestFrame | ResponseFrame, codecs: Codecs): readonly FileSpan[] {
+export function kafkaSpans(
+  bytes: Uint8Array,
+  frame: RequestFrame | ResponseFrame,
+  codecs: Codecs,
+): readonly FileSpan[] {
   const { api, version, kind } = frame;
   const reader = newReader(bytes);
   const length = readInt32(reader);
   const [headerName, headerVersion] =
-    kind === 'request' ? (['RequestHeader', requestHeaderVersion(api, version)] as const) : (['ResponseHeader', responseHeaderVersion(api, version)] as const);
+    kind === 'request'
+      ? (['RequestHeader', requestHeaderVersion(api, version)] as const)
+      : (['ResponseHeader', responseHeaderVersion(api, version)] as const);
   const header = new StructReader(reader, formatOf(headerName), headerVersion, codecs).fields();
-  const body = new StructReader(reader, formatOf(`${api}${kind === 'request' ? 'Request' : 'Response'}`), version, codecs).fields();
+  const body = new StructReader(
+    reader,
+    formatOf(`${api}${kind === 'request' ? 'Request' : 'Response'}`),
+    version,
+    codecs,
+  ).fields();
   return [leaf({ from: 0, to: 4 }, 'Length', String(length)), ...header, ...body];
 }
 
@@ -67,7 +78,12 @@ class StructReader {
   private struct(fields: readonly FieldFormat[]): readonly FileSpan[] {
     const { version } = this;
     const spans = fields
-      .filter((field) => version >= field.from && version <= field.to && !(field.taggedFrom !== undefined && version >= field.taggedFrom))
+      .filter(
+        (field) =>
+          version >= field.from &&
+          version <= field.to &&
+          !(field.taggedFrom !== undefined && version >= field.taggedFrom),
+      )
       .map((field) => this.field(field));
     return this.isFlexible ? [...spans, this.tagged(fields)] : spans;
   }
@@ -133,7 +149,10 @@ class StructReader {
     if (content === null) return leaf({ from, to: reader.at }, field.name, 'null');
     const at = reader.at - content.length;
     const { spans } = logSpans(content, at, this.codecs);
-    return group({ from, to: reader.at }, field.name, [leaf({ from, to: at }, 'length', String(content.length)), ...spans]);
+    return group({ from, to: reader.at }, field.name, [
+      leaf({ from, to: at }, 'length', String(content.length)),
+      ...spans,
+    ]);
   }
 
   private primitive({ name, type }: FieldFormat): string {

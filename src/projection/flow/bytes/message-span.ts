@@ -15,10 +15,18 @@ const KINDS: readonly (readonly [RegExp, SpanKind])[] = [
 
 /** One field of a message, by the name that Kafka or ZooKeeper gives it. */
 export function leaf(place: Place, name: string, text: string): FileSpan {
-  return { ...span(place, 'messageField', { name, text }), kind: KINDS.find(([pattern]) => pattern.test(name))?.[1] ?? 'value' };
+  return {
+    ...span(place, 'messageField', { name, text }),
+    kind: KINDS.find(([pattern]) => pattern.test(name))?.[1] ?? 'value',
+  };
 }
 
 /** A field with parts; `count` items of a list. */
-export function group(place: Place, name: string, children: readonly FileSpan[], count: number | null = null): FileSpan {
+export function group(
+  place: Place,
+  name: string,
+  children: readonly FileSpan[],
+  count: number | null = null,
+): FileSpan {
   return span(place, 'messagePart', { name, count }, children);
 }

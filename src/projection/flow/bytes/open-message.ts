@@ -33,9 +33,22 @@ export function spellMessage(message: WireMessage, codecs: Codecs): SpelledMessa
   return { bytes, spans: kafkaSpans(bytes, message, codecs) };
 }
 
-export function openMessage(world: World, sent: SentMessage, because: readonly WhyStep[], nowUs: InstantUs): OpenedMessage {
+export function openMessage(
+  world: World,
+  sent: SentMessage,
+  because: readonly WhyStep[],
+  nowUs: InstantUs,
+): OpenedMessage {
   const { message, request, answer } = sent;
-  const packet = { ...sent, kind: 'data', sequence: 0, sizeBytes: message.sizeBytes, fromSocket: 0, toSocket: 0, port: 0 } as const;
+  const packet = {
+    ...sent,
+    kind: 'data',
+    sequence: 0,
+    sizeBytes: message.sizeBytes,
+    fromSocket: 0,
+    toSocket: 0,
+    port: 0,
+  } as const;
   const fate = fateOf(sent, nowUs);
   const isKafka = message.kind === 'request' || message.kind === 'response';
   return {

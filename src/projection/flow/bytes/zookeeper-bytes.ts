@@ -20,7 +20,12 @@ export interface SpelledMessage {
   readonly spans: readonly FileSpan[];
 }
 
-const WATCH_EVENTS: { readonly [Type in WatchEventType]: number } = { created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 };
+const WATCH_EVENTS: { readonly [Type in WatchEventType]: number } = {
+  created: 1,
+  deleted: 2,
+  dataChanged: 3,
+  childrenChanged: 4,
+};
 const STATES: { readonly [State in ZabState]: number } = { looking: 0, following: 1, leading: 2 };
 /** Leader's packet types (QuorumPacket). */
 const PACKET_TYPES: Readonly<Record<string, number>> = {
@@ -106,7 +111,10 @@ class Speller {
 
   framed(): SpelledMessage {
     const length = encodeWhole(4, (writer) => INT.write(writer, this.at - 4));
-    return { bytes: concatBytes([length, ...this.parts]), spans: [leaf({ from: 0, to: 4 }, 'len', String(this.at - 4)), ...this.spans] };
+    return {
+      bytes: concatBytes([length, ...this.parts]),
+      spans: [leaf({ from: 0, to: 4 }, 'len', String(this.at - 4)), ...this.spans],
+    };
   }
 }
 
@@ -153,7 +161,10 @@ function spell(to: Speller, message: ZooKeeperMessage): void {
   }
 }
 
-function session(to: Speller, { timeoutMs, sessionId }: { readonly timeoutMs: number; readonly sessionId: string }): void {
+function session(
+  to: Speller,
+  { timeoutMs, sessionId }: { readonly timeoutMs: number; readonly sessionId: string },
+): void {
   to.put('timeOut', INT, timeoutMs);
   to.put('sessionId', SESSION, sessionId, `0x${sessionId}`);
   to.put('passwd length', INT, PASSWORD.length);

@@ -25,7 +25,9 @@ export function Accumulator({ inside }: { readonly inside: ProducerInsideView })
       </div>
       <Stack as="ul" className="accumulator" tabIndex={stop}>
         {inside.partitions.map((partition) => {
-          const underWay = inside.requests.flatMap((request) => request.batches.filter((batch) => batch.key === partition.key));
+          const underWay = inside.requests.flatMap((request) =>
+            request.batches.filter((batch) => batch.key === partition.key),
+          );
           return <Queue key={partition.key} partition={partition} underWay={underWay} lingerMs={inside.lingerMs} />;
         })}
       </Stack>
@@ -56,14 +58,18 @@ function Queue({ partition, underWay, lingerMs }: QueueProps) {
         {waiting.map((batch, place) => (
           <Batch key={batch.id} batch={batch} place={place} lingerMs={batch === batches.at(-1) ? lingerMs : 0} />
         ))}
-        {batches.length > waiting.length ? <small style={placed(GREATEST_SHOWN)}>+{batches.length - waiting.length}</small> : null}
+        {batches.length > waiting.length ? (
+          <small style={placed(GREATEST_SHOWN)}>+{batches.length - waiting.length}</small>
+        ) : null}
       </span>
       <span className="door" aria-hidden />
       <span className="batches under-way" aria-hidden>
         {underWay.slice(0, GREATEST_SHOWN).map((batch, place) => (
           <Batch key={batch.id} batch={batch} place={place} lingerMs={0} />
         ))}
-        {underWay.length > GREATEST_SHOWN ? <small style={placed(GREATEST_SHOWN)}>+{underWay.length - GREATEST_SHOWN}</small> : null}
+        {underWay.length > GREATEST_SHOWN ? (
+          <small style={placed(GREATEST_SHOWN)}>+{underWay.length - GREATEST_SHOWN}</small>
+        ) : null}
       </span>
       <span className="queue-leader" title={words.clients.leaderOf(key)}>
         <Icon name="crown" size={12} />
@@ -79,7 +85,15 @@ function placed(place: number): CSSProperties {
 }
 
 /** The number is how many records it has; the line below it runs out with `linger.ms`. */
-function Batch({ batch, place, lingerMs }: { readonly batch: BatchView; readonly place: number; readonly lingerMs: number }) {
+function Batch({
+  batch,
+  place,
+  lingerMs,
+}: {
+  readonly batch: BatchView;
+  readonly place: number;
+  readonly lingerMs: number;
+}) {
   const words = usePanelWords();
   const linger = useRef<HTMLElement>(null);
   const { recordCount, sizeBytes, bufferBytes, createdUs, attempts } = batch;
@@ -92,7 +106,12 @@ function Batch({ batch, place, lingerMs }: { readonly batch: BatchView; readonly
     <span
       className={attempts > 0 ? 'batch again' : 'batch'}
       style={placed(place)}
-      title={words.clients.batch({ records: recordCount, size: byteSize(sizeBytes), of: byteSize(bufferBytes), attempts })}
+      title={words.clients.batch({
+        records: recordCount,
+        size: byteSize(sizeBytes),
+        of: byteSize(bufferBytes),
+        attempts,
+      })}
     >
       <i style={{ width: `${Math.max(6, Math.min(100, (sizeBytes / bufferBytes) * 100))}%` }} />
       <b key={recordCount}>{recordCount}</b>

@@ -13,7 +13,10 @@ export function AssignorTable({ group }: { readonly group: GroupView }) {
   const alter = useAlterGroup(group.groupId);
   const topics = usePlayground((state) => state.view.topics);
   const { members, offsets } = group;
-  const rows = useMemo(() => (members.length === 0 || offsets.length === 0 ? [] : compareAssignors(group, topics)), [group, topics, members, offsets]);
+  const rows = useMemo(
+    () => (members.length === 0 || offsets.length === 0 ? [] : compareAssignors(group, topics)),
+    [group, topics, members, offsets],
+  );
   const { clients } = words;
   if (rows.length === 0) return null;
   return (

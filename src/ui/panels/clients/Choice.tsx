@@ -13,7 +13,13 @@ export function Choice<Option extends string>({ label, value, options, textOf, o
       <span>{label}</span>
       <div className="seg" role="radiogroup" aria-label={label}>
         {options.map((option) => (
-          <button key={option} type="button" role="radio" aria-checked={option === value} onClick={() => (option === value ? undefined : onPick(option))}>
+          <button
+            key={option}
+            type="button"
+            role="radio"
+            aria-checked={option === value}
+            onClick={() => (option === value ? undefined : onPick(option))}
+          >
             {textOf === undefined ? option : textOf(option)}
           </button>
         ))}

@@ -38,8 +38,18 @@ function Clients() {
       <div className="client-picks">
         <div role="radiogroup" aria-label={words.clients.pick} data-control={words.clients.pick}>
           {picks.map(({ name, client, text }) => (
-            <button key={name} type="button" role="radio" aria-checked={name === shownName} className={`pill ${client.kind}`} onClick={() => pick(client)}>
-              <Icon name={client.kind === 'producer' ? 'antenna' : client.kind === 'group' ? 'people' : 'drop'} size={12} />
+            <button
+              key={name}
+              type="button"
+              role="radio"
+              aria-checked={name === shownName}
+              className={`pill ${client.kind}`}
+              onClick={() => pick(client)}
+            >
+              <Icon
+                name={client.kind === 'producer' ? 'antenna' : client.kind === 'group' ? 'people' : 'drop'}
+                size={12}
+              />
               {text}
             </button>
           ))}
@@ -78,6 +88,11 @@ function picksOf(names: string): readonly Pick[] {
   return (names === '' ? [] : names.split('\n')).map((name) => {
     const at = name.indexOf(' ');
     const [kind, text] = [name.slice(0, at), name.slice(at + 1)];
-    return { name, text, client: kind === 'group' ? { kind, group: text } : { kind: kind === 'producer' ? 'producer' : 'consumer', host: text } };
+    return {
+      name,
+      text,
+      client:
+        kind === 'group' ? { kind, group: text } : { kind: kind === 'producer' ? 'producer' : 'consumer', host: text },
+    };
   });
 }

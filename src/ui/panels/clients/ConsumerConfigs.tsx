@@ -52,5 +52,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
 /** The names of the sliders on which members of a group differ. */
 const mixedIn = remember((clients: View['configs']['clients'], consumers: View['consumers'], groupId: string) => {
   const own = clients.filter(({ name }) => consumers.some(({ host, group }) => host === name && group === groupId));
-  return SLIDERS.flatMap(({ name }) => (new Set(own.map(({ configs }) => inForce('consumer', configs, name))).size > 1 ? name : []));
+  return SLIDERS.flatMap(({ name }) =>
+    new Set(own.map(({ configs }) => inForce('consumer', configs, name))).size > 1 ? name : [],
+  );
 });

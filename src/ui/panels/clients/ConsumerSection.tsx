@@ -49,9 +49,16 @@ export function ConsumerSection({ host }: { readonly host: string }) {
                 </th>
                 <td className="num">{row.position ?? '–'}</td>
                 <td className="num">
-                  {row.position === null ? '–' : Math.max(row.highWatermark ?? 0, leadingReplicaOf({ brokers, partitions }, row.key)?.highWatermark ?? 0)}
+                  {row.position === null
+                    ? '–'
+                    : Math.max(
+                        row.highWatermark ?? 0,
+                        leadingReplicaOf({ brokers, partitions }, row.key)?.highWatermark ?? 0,
+                      )}
                 </td>
-                <td className="num">{row.position === null ? '–' : unreadOf({ brokers, partitions }, { ...consumer, positions: [row] })}</td>
+                <td className="num">
+                  {row.position === null ? '–' : unreadOf({ brokers, partitions }, { ...consumer, positions: [row] })}
+                </td>
               </tr>
             ))}
           </tbody>

@@ -14,14 +14,22 @@ export function FollowOffset() {
   if (focus === null) return null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    changeLook(playground.store, { clients: { shown, record: { kind: 'offset', key: focus, offset: Number(offset) } } });
+    changeLook(playground.store, {
+      clients: { shown, record: { kind: 'offset', key: focus, offset: Number(offset) } },
+    });
   };
   return (
     <section className="sec">
       <form className="follow-offset" data-control={words.clients.follow} onSubmit={submit}>
         <label>
           <span>{words.clients.followOffset(focus)}</span>
-          <input type="number" min={0} required value={offset} onChange={(event) => setOffset(event.currentTarget.value)} />
+          <input
+            type="number"
+            min={0}
+            required
+            value={offset}
+            onChange={(event) => setOffset(event.currentTarget.value)}
+          />
         </label>
         <button type="submit" className="btn">
           {words.clients.follow}

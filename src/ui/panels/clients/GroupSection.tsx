@@ -1,4 +1,10 @@
-import { CONSUMER_GROUP_CHART, GROUP_CHART, type ConsumerGroupState, type GroupState, type GroupView } from '../../../projection/groups/groups-view.ts';
+import {
+  CONSUMER_GROUP_CHART,
+  GROUP_CHART,
+  type ConsumerGroupState,
+  type GroupState,
+  type GroupView,
+} from '../../../projection/groups/groups-view.ts';
 import { changeLook } from '../../../playground/store/playground-store.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
@@ -34,14 +40,21 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
             <Icon name="plus" size={12} />
             {clients.addMember}
           </button>
-          <button type="button" className="btn" disabled={group === null} onClick={() => changeLook(playground.store, { dialog: 'resetOffsets' })}>
+          <button
+            type="button"
+            className="btn"
+            disabled={group === null}
+            onClick={() => changeLook(playground.store, { dialog: 'resetOffsets' })}
+          >
             <Icon name="previous" size={12} />
             {clients.resetOffsets}
           </button>
         </div>
       </Stack>
       <MemberControls groupId={groupId} />
-      {group === null ? null : <LagSection reader={{ kind: 'group', groupId, partitions: group.offsets.map((offset) => offset.key) }} />}
+      {group === null ? null : (
+        <LagSection reader={{ kind: 'group', groupId, partitions: group.offsets.map((offset) => offset.key) }} />
+      )}
       {rebalance === null ? null : <RebalanceSection rebalance={rebalance} />}
       {group?.protocol === 'classic' ? <AssignorTable group={group} /> : null}
       <ConsumerConfigs groupId={groupId} />
@@ -79,8 +92,19 @@ function GroupFacts({ group }: { readonly group: GroupView }) {
   );
 }
 
-const NO_STATES: Readonly<Record<GroupState, number>> = { Empty: 0, PreparingRebalance: 0, CompletingRebalance: 0, Stable: 0, Dead: 0 };
-const NO_MODERN_STATES: Readonly<Record<ConsumerGroupState, number>> = { Empty: 0, Assigning: 0, Reconciling: 0, Stable: 0 };
+const NO_STATES: Readonly<Record<GroupState, number>> = {
+  Empty: 0,
+  PreparingRebalance: 0,
+  CompletingRebalance: 0,
+  Stable: 0,
+  Dead: 0,
+};
+const NO_MODERN_STATES: Readonly<Record<ConsumerGroupState, number>> = {
+  Empty: 0,
+  Assigning: 0,
+  Reconciling: 0,
+  Stable: 0,
+};
 
 function GroupChart({ group: { protocol, state } }: { readonly group: GroupView }) {
   const words = usePanelWords();

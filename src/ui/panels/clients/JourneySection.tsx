@@ -86,7 +86,9 @@ function Steps({ journey, words }: { readonly journey: JourneyView; readonly wor
         ))}
       </ol>
       {transaction === null ? null : <p className="dim">{clients.inTransaction[transaction]}</p>}
-      {steps.some((step) => step.type === 'read' || step.type === 'passedOver' || step.type === 'failed') || isForgotten || transaction !== null ? null : (
+      {steps.some((step) => step.type === 'read' || step.type === 'passedOver' || step.type === 'failed') ||
+      isForgotten ||
+      transaction !== null ? null : (
         <p className="dim">{clients.next[steps.at(-1)?.type ?? 'handedOver']}</p>
       )}
     </>
@@ -108,9 +110,13 @@ function stepText({ clients, stage }: PanelDictionary, step: JourneyStep): strin
     case 'batched':
       return clients.steps.batched(step.recordCount);
     case 'sent':
-      return step.attempt === 0 ? clients.steps.sent(broker(step.broker), step.recordCount) : clients.steps.sentAgain(broker(step.broker));
+      return step.attempt === 0
+        ? clients.steps.sent(broker(step.broker), step.recordCount)
+        : clients.steps.sentAgain(broker(step.broker));
     case 'appended':
-      return step.role === 'leader' ? clients.steps.appended(broker(step.broker)) : clients.steps.copied(broker(step.broker));
+      return step.role === 'leader'
+        ? clients.steps.appended(broker(step.broker))
+        : clients.steps.copied(broker(step.broker));
     case 'committed':
       return clients.steps.committed(step.highWatermark);
     case 'acknowledged':

@@ -29,7 +29,9 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
   const host = reader.kind === 'consumer' ? reader.host : '';
   const { timesUs, series } = useSeries(
     shown.flatMap((partition) =>
-      group === null ? [lagSeries(partition, host)] : [offsetSeries(partition, 'highWatermark'), committedSeries(partition, group)],
+      group === null
+        ? [lagSeries(partition, host)]
+        : [offsetSeries(partition, 'highWatermark'), committedSeries(partition, group)],
     ),
   );
   const lines = useMemo(
@@ -39,8 +41,14 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
         const ends = group === null ? [] : (series[offsetSeries(partition, 'highWatermark')] ?? []);
         return {
           id: partition,
-          name: partition.length > 9 ? fitNameAmong(partition, all, { size: 11 }, { width: NAME_WIDTH, measure }) : partition,
-          values: group === null ? (series[lagSeries(partition, host)] ?? []) : ends.map((end, at) => Math.max(0, end - (committed[at] ?? Number.NaN))),
+          name:
+            partition.length > 9
+              ? fitNameAmong(partition, all, { size: 11 }, { width: NAME_WIDTH, measure })
+              : partition,
+          values:
+            group === null
+              ? (series[lagSeries(partition, host)] ?? [])
+              : ends.map((end, at) => Math.max(0, end - (committed[at] ?? Number.NaN))),
           look: lookOf('var(--fetch)', i),
           isStepped: true,
         };
@@ -60,7 +68,9 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
         <LineChart label={title} timesUs={timesUs} lines={lines} height={96} right={80} />
       )}
       {reader.kind === 'group' ? <p className="note">{clients.lagNote}</p> : null}
-      {reader.partitions.length > GREATEST_LINES ? <p className="note">{words.stage.more(reader.partitions.length - GREATEST_LINES)}</p> : null}
+      {reader.partitions.length > GREATEST_LINES ? (
+        <p className="note">{words.stage.more(reader.partitions.length - GREATEST_LINES)}</p>
+      ) : null}
     </Stack>
   );
 }

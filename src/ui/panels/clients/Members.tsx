@@ -30,7 +30,11 @@ function isHandingOver({ offsets }: GroupView): boolean {
 }
 
 /** Why a member has no partition. */
-function whyNothing({ waits, handedOver, idle }: PanelDictionary['clients'], { waitsFor }: GroupMemberView, group: GroupView | null): string {
+function whyNothing(
+  { waits, handedOver, idle }: PanelDictionary['clients'],
+  { waitsFor }: GroupMemberView,
+  group: GroupView | null,
+): string {
   if (waitsFor !== null) return waits[waitsFor];
   if (group?.state !== 'Stable') return waits.assignment;
   return isHandingOver(group) ? handedOver : idle;
@@ -90,7 +94,9 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
           </span>
         ))}
         {assignment.length > 0 ? null : (
-          <span className="idle">{member === null ? (runs ? clients.joins : clients.notJoined) : whyNothing(clients, member, group)}</span>
+          <span className="idle">
+            {member === null ? (runs ? clients.joins : clients.notJoined) : whyNothing(clients, member, group)}
+          </span>
         )}
         {member?.isLeader === true ? <span className="chip">{clients.assigns}</span> : null}
       </div>

@@ -35,7 +35,8 @@ export function ProducerControls({ host }: { readonly host: string }) {
 function WorkloadControls({ host, workload }: { readonly host: string; readonly workload: Workload }) {
   const { clients } = usePanelWords();
   const { playground } = usePage();
-  const make = (change: Partial<Workload>): Sent => sendWatched(playground, [{ type: 'alterProducer', client: host, workload: change }]);
+  const make = (change: Partial<Workload>): Sent =>
+    sendWatched(playground, [{ type: 'alterProducer', client: host, workload: change }]);
   return (
     <section className="sec controls">
       <h3>{clients.workload}</h3>
@@ -83,7 +84,8 @@ function ConfigControls({ host }: { readonly host: string }) {
   const texts = usePlayground((state) => state.view.configs.clients.find((row) => row.name === host)?.configs);
   const value = (name: string): string => inForce('producer', texts ?? {}, name);
   const number = (name: string): number => Number(value(name));
-  const configure = (configs: Readonly<Record<string, string | null>>): Sent => sendWatched(playground, [{ type: 'alterProducer', client: host, configs }]);
+  const configure = (configs: Readonly<Record<string, string | null>>): Sent =>
+    sendWatched(playground, [{ type: 'alterProducer', client: host, configs }]);
   const inFlight = number('max.in.flight.requests.per.connection');
   return (
     <section className="sec controls">
@@ -107,10 +109,18 @@ function ConfigControls({ host }: { readonly host: string }) {
         value={inFlight}
         steps={IN_FLIGHT}
         onChange={(count) =>
-          configure({ 'max.in.flight.requests.per.connection': String(count), ...(count > IDEMPOTENT_IN_FLIGHT ? { 'enable.idempotence': 'false' } : {}) })
+          configure({
+            'max.in.flight.requests.per.connection': String(count),
+            ...(count > IDEMPOTENT_IN_FLIGHT ? { 'enable.idempotence': 'false' } : {}),
+          })
         }
       />
-      <Choice label="compression.type" value={value('compression.type')} options={CODECS} onPick={(codec) => configure({ 'compression.type': codec })} />
+      <Choice
+        label="compression.type"
+        value={value('compression.type')}
+        options={CODECS}
+        onPick={(codec) => configure({ 'compression.type': codec })}
+      />
       <Choice
         label="acks"
         value={value('acks') === '-1' ? 'all' : value('acks')}

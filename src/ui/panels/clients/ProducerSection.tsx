@@ -39,14 +39,18 @@ export function ProducerSection({ host }: { readonly host: string }) {
         </h3>
         {inside === null ? <p className="dim">{words.clients.notRunning}</p> : <Accumulator inside={inside} />}
       </section>
-      {inside?.transaction === undefined || inside.transaction === null ? null : <TransactionSection host={host} transaction={inside.transaction} />}
+      {inside?.transaction === undefined || inside.transaction === null ? null : (
+        <TransactionSection host={host} transaction={inside.transaction} />
+      )}
       <ProducerControls host={host} />
       <section className="sec">
         <h3>{words.clients.effects}</h3>
         {CHARTS.map((metric) => (
           <MetricChart key={metric.id} metric={metric} hosts={[host]} words={words} timesUs={timesUs} series={series} />
         ))}
-        {inside === null ? null : <p className="note">{words.clients.memory(byteSize(inside.usedBytes), byteSize(inside.memoryBytes))}</p>}
+        {inside === null ? null : (
+          <p className="note">{words.clients.memory(byteSize(inside.usedBytes), byteSize(inside.memoryBytes))}</p>
+        )}
       </section>
       <SendRecord host={host} />
     </>
@@ -55,5 +59,7 @@ export function ProducerSection({ host }: { readonly host: string }) {
 
 function identityOf(words: ReturnType<typeof usePanelWords>['clients'], { producerId }: ProducerInsideView): string {
   if (producerId === null) return words.notIdempotent;
-  return producerId.producerId < 0 ? words.noProducerId : words.producerId(producerId.producerId, producerId.producerEpoch);
+  return producerId.producerId < 0
+    ? words.noProducerId
+    : words.producerId(producerId.producerId, producerId.producerEpoch);
 }

@@ -8,7 +8,9 @@ import { Icon } from '../../components/Icon.tsx';
 export function ProtocolSection({ protocol }: Pick<GroupView, 'protocol'>) {
   const { playground } = usePage();
   const { clients } = usePanelWords();
-  const isOurs = usePlayground((state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true);
+  const isOurs = usePlayground(
+    (state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true,
+  );
   const playOther = (): void => playground.openScenario(otherProtocolChoice(playground.store.getState(), protocol));
   return (
     <section className="sec">

@@ -23,7 +23,10 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
   const nowUs = usePlayground((state) => (rebalance.assignedUs === null ? state.view.nowUs : 0));
   const { clients } = words;
   const { startedUs, generationUs, assignedUs, members } = rebalance;
-  const lastUs = members.reduce((latest, member) => Math.max(latest, member.assignedUs ?? 0), Math.max(assignedUs ?? nowUs, startedUs + 1));
+  const lastUs = members.reduce(
+    (latest, member) => Math.max(latest, member.assignedUs ?? 0),
+    Math.max(assignedUs ?? nowUs, startedUs + 1),
+  );
   const firstUs = members.reduce((earliest, member) => Math.min(earliest, member.joiningUs ?? startedUs), startedUs);
   const width = size?.width ?? 0;
   const xOf = scaleLinear([firstUs, lastUs], [NAME_WIDTH, width - 8]);
@@ -39,7 +42,9 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
       <div ref={frame}>
         {width < 120 ? null : (
           <svg width={width} height={height} role="img" aria-label={clients.rebalanceAria(members.length, tookMs)}>
-            {generationUs === null ? null : <Line x={xOf(generationUs)} y={10} height={height} text={clients.allJoined} />}
+            {generationUs === null ? null : (
+              <Line x={xOf(generationUs)} y={10} height={height} text={clients.allJoined} />
+            )}
             {assignedUs === null ? null : <Line x={xOf(assignedUs)} y={22} height={height} text={clients.assigned} />}
             {members.map((member, i) => (
               <MemberRow key={member.client} member={member} y={HEAD + i * ROW} xOf={xOf} endUs={lastUs} />
@@ -64,12 +69,29 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
   );
 }
 
-function Line({ x, y, height, text }: { readonly x: number; readonly y: number; readonly height: number; readonly text: string }) {
+function Line({
+  x,
+  y,
+  height,
+  text,
+}: {
+  readonly x: number;
+  readonly y: number;
+  readonly height: number;
+  readonly text: string;
+}) {
   return (
     <g>
       <path d={`M${x} ${y - 8}V${height - 12}`} stroke="var(--line-2)" strokeDasharray="2 3" />
       <g className="over-lines">
-        <SvgText x={Math.max(NAME_WIDTH, x - 4)} y={y} text={text} size={10} color="var(--ink-3)" anchor={x > NAME_WIDTH + 60 ? 'end' : 'start'} />
+        <SvgText
+          x={Math.max(NAME_WIDTH, x - 4)}
+          y={y}
+          text={text}
+          size={10}
+          color="var(--ink-3)"
+          anchor={x > NAME_WIDTH + 60 ? 'end' : 'start'}
+        />
       </g>
     </g>
   );
@@ -85,26 +107,50 @@ interface MemberRowProps {
 function MemberRow({ member, y, xOf, endUs }: MemberRowProps) {
   const { client, joiningUs, joinedUs, assignedUs, isGone } = member;
   const bar = (fromUs: number | null, toUs: number, className: string) =>
-    fromUs === null ? null : <rect className={className} x={xOf(fromUs)} y={y + 6} width={Math.max(2, xOf(toUs) - xOf(fromUs))} height={11} rx={3} />;
+    fromUs === null ? null : (
+      <rect
+        className={className}
+        x={xOf(fromUs)}
+        y={y + 6}
+        width={Math.max(2, xOf(toUs) - xOf(fromUs))}
+        height={11}
+        rx={3}
+      />
+    );
   return (
     <g className={isGone ? 'gone' : undefined}>
-      <SvgText x={0} y={y + 16} text={client} isName size={11} room={NAME_WIDTH - 6} color={isGone ? 'var(--dead)' : 'var(--ink-2)'} />
+      <SvgText
+        x={0}
+        y={y + 16}
+        text={client}
+        isName
+        size={11}
+        room={NAME_WIDTH - 6}
+        color={isGone ? 'var(--dead)' : 'var(--ink-2)'}
+      />
       {bar(joiningUs, joinedUs ?? endUs, 'join')}
       {bar(joinedUs, assignedUs ?? endUs, 'sync')}
       {bar(assignedUs, endUs, 'stable')}
-      {isGone ? <path d={`M${NAME_WIDTH} ${y + 11.5}H${xOf(endUs)}`} stroke="var(--dead)" strokeDasharray="4 4" /> : null}
+      {isGone ? (
+        <path d={`M${NAME_WIDTH} ${y + 11.5}H${xOf(endUs)}`} stroke="var(--dead)" strokeDasharray="4 4" />
+      ) : null}
     </g>
   );
 }
 
-function movedText(clients: ReturnType<typeof usePanelWords>['clients'], { before, after, isGone }: RebalanceMember): string {
+function movedText(
+  clients: ReturnType<typeof usePanelWords>['clients'],
+  { before, after, isGone }: RebalanceMember,
+): string {
   if (isGone) return clients.gone(before.join(' '));
   if (after === null) return clients.waitsForAssignment;
   const came = after.filter((key) => !before.includes(key));
   const went = before.filter((key) => !after.includes(key));
   const stayed = after.filter((key) => before.includes(key));
-  const parts = [stayed.length > 0 ? `${clients.keeps} ${stayed.join(' ')}` : '', ...came.map((key) => `+${key}`), ...went.map((key) => `−${key}`)].filter(
-    (part) => part !== '',
-  );
+  const parts = [
+    stayed.length > 0 ? `${clients.keeps} ${stayed.join(' ')}` : '',
+    ...came.map((key) => `+${key}`),
+    ...went.map((key) => `−${key}`),
+  ].filter((part) => part !== '');
   return parts.length === 0 ? clients.gotNothing : parts.join('  ');
 }

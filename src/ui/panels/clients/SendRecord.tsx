@@ -11,7 +11,9 @@ export function SendRecord({ host }: { readonly host: string }) {
   const words = usePanelWords();
   const { clients, dialog } = words;
   const topic = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.topic ?? '');
-  const partitions = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0);
+  const partitions = usePlayground(
+    (state) => state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0,
+  );
   const [key, setKey] = useState('');
   const [value, setValue] = useState('hello');
   const [headers, setHeaders] = useState('');
@@ -33,7 +35,9 @@ export function SendRecord({ host }: { readonly host: string }) {
       .then((outcome) => {
         if (!outcome.ok) return showNotice({ kind: 'refused', text: outcome.reason });
         const { shown } = playground.store.getState().look.clients;
-        changeLook(playground.store, { clients: { shown: shown ?? { kind: 'producer', host }, record: { kind: 'sent', client: host, value, atUs } } });
+        changeLook(playground.store, {
+          clients: { shown: shown ?? { kind: 'producer', host }, record: { kind: 'sent', client: host, value, atUs } },
+        });
       });
   };
   return (
@@ -42,11 +46,22 @@ export function SendRecord({ host }: { readonly host: string }) {
       <form className="by-hand" data-control={clients.byHand} onSubmit={submit}>
         <label className="field">
           <span>{dialog.key}</span>
-          <input value={key} placeholder={dialog.optional} spellCheck={false} autoComplete="off" onChange={(event) => setKey(event.currentTarget.value)} />
+          <input
+            value={key}
+            placeholder={dialog.optional}
+            spellCheck={false}
+            autoComplete="off"
+            onChange={(event) => setKey(event.currentTarget.value)}
+          />
         </label>
         <label className="field">
           <span>{dialog.value}</span>
-          <input value={value} spellCheck={false} autoComplete="off" onChange={(event) => setValue(event.currentTarget.value)} />
+          <input
+            value={value}
+            spellCheck={false}
+            autoComplete="off"
+            onChange={(event) => setValue(event.currentTarget.value)}
+          />
         </label>
         <label className="field">
           <span>{clients.headers}</span>

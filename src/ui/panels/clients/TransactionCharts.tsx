@@ -5,7 +5,11 @@ import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { StateCard } from '../states/StateCard.tsx';
 
 /** A transaction is two state machines that keep in step: the producer's own, and that of its coordinator. */
-export function TransactionCharts({ transaction: { transactionalId, state } }: { readonly transaction: TransactionView }) {
+export function TransactionCharts({
+  transaction: { transactionalId, state },
+}: {
+  readonly transaction: TransactionView;
+}) {
   const words = useWords();
   const now = usePlayground(({ view }) => stateEvent(view.events, transactionalId, Infinity));
   const before = usePlayground(({ view }) => (now === null ? null : stateEvent(view.events, transactionalId, now.id)));
@@ -15,7 +19,12 @@ export function TransactionCharts({ transaction: { transactionalId, state } }: {
     <>
       <StateCard title={words.charts.manager} chart={TRANSACTION_MANAGER_CHART} state={state} />
       {now === null || told === null ? null : (
-        <StateCard title={words.charts.coordinator} chart={TRANSACTION_CHART} state={told} last={{ from, to: told, atUs: now.atUs }} />
+        <StateCard
+          title={words.charts.coordinator}
+          chart={TRANSACTION_CHART}
+          state={told}
+          last={{ from, to: told, atUs: now.atUs }}
+        />
       )}
     </>
   );
@@ -24,6 +33,11 @@ export function TransactionCharts({ transaction: { transactionalId, state } }: {
 /** The latest of the transaction's changes before an event. */
 function stateEvent(events: readonly EventView[], transactionalId: string, beforeId: number): EventView | null {
   return (
-    events.findLast((told) => told.id < beforeId && told.event.type === 'TransactionStateChanged' && told.event.transactionalId === transactionalId) ?? null
+    events.findLast(
+      (told) =>
+        told.id < beforeId &&
+        told.event.type === 'TransactionStateChanged' &&
+        told.event.transactionalId === transactionalId,
+    ) ?? null
   );
 }

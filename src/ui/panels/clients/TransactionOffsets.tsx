@@ -12,9 +12,13 @@ function offsetsOf(consumers: readonly ConsumerView[], client: string, group: st
   return consumers.flatMap(({ host, group: own, positions }) => {
     const offsets = positions.flatMap(({ key, position }) => {
       const at = key.lastIndexOf('-');
-      return position === null ? [] : [{ topic: key.slice(0, at), partition: Number(key.slice(at + 1)), offset: position }];
+      return position === null
+        ? []
+        : [{ topic: key.slice(0, at), partition: Number(key.slice(at + 1)), offset: position }];
     });
-    return own !== group || offsets.length === 0 ? [] : [{ type: 'sendOffsetsToTransaction', client, group, consumer: host, offsets }];
+    return own !== group || offsets.length === 0
+      ? []
+      : [{ type: 'sendOffsetsToTransaction', client, group, consumer: host, offsets }];
   });
 }
 
@@ -46,7 +50,13 @@ export function TransactionOffsets({ host, isOpen }: { readonly host: string; re
       {committing.length === 0 ? null : (
         <p className="note">
           {clients.stillCommits(group)}{' '}
-          <button type="button" className="link" onClick={() => send(committing.map((row) => ({ type: 'alterConsumer', client: row.host, commit: 'never' })))}>
+          <button
+            type="button"
+            className="link"
+            onClick={() =>
+              send(committing.map((row) => ({ type: 'alterConsumer', client: row.host, commit: 'never' })))
+            }
+          >
             {clients.stopCommits}
           </button>
         </p>

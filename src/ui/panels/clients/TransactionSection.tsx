@@ -8,7 +8,13 @@ import { TransactionCharts } from './TransactionCharts.tsx';
 import { TransactionOffsets } from './TransactionOffsets.tsx';
 
 /** The transaction of a producer that has a transactional id: its state, what belongs to it, and how it ends. */
-export function TransactionSection({ host, transaction }: { readonly host: string; readonly transaction: TransactionView }) {
+export function TransactionSection({
+  host,
+  transaction,
+}: {
+  readonly host: string;
+  readonly transaction: TransactionView;
+}) {
   const words = usePanelWords();
   const send = useSend();
   const { clients, stage } = words;
@@ -16,7 +22,11 @@ export function TransactionSection({ host, transaction }: { readonly host: strin
   const rows: Pair[] = [
     [clients.transactionState, state, 'mono'],
     [clients.coordinator, coordinator === null ? clients.coordinatorUnknown : stage.broker(coordinator)],
-    [clients.txnPartitions, [...partitions.toSorted(), ...pendingPartitions.map((key) => `(${key})`)].join(' ') || '–', 'mono'],
+    [
+      clients.txnPartitions,
+      [...partitions.toSorted(), ...pendingPartitions.map((key) => `(${key})`)].join(' ') || '–',
+      'mono',
+    ],
     [clients.txnRequest, request ?? '–', 'mono'],
   ];
   if (lastError !== null) rows.push([words.details.lastError, lastError, 'mono']);

@@ -2,7 +2,10 @@ import type { PlaygroundState, ShownClient } from '../../../playground/store/pla
 
 /** `producer producer-1`, `group payments`, `consumer consumer-3` (one without a group), a line each. */
 export function clientNames({ view }: PlaygroundState): string {
-  const groups = new Set([...view.groups.map((row) => row.groupId), ...view.consumers.flatMap((row) => (row.group === null ? [] : [row.group]))]);
+  const groups = new Set([
+    ...view.groups.map((row) => row.groupId),
+    ...view.consumers.flatMap((row) => (row.group === null ? [] : [row.group])),
+  ]);
   return [
     ...view.producers.map((row) => `producer ${row.host}`),
     ...[...groups].toSorted().map((id) => `group ${id}`),
@@ -22,5 +25,9 @@ export function shownClient(state: PlaygroundState): string {
   const { selected } = state.look;
   const host = selected?.kind === 'machine' ? selected.host : null;
   const group = state.view.consumers.find((row) => row.host === host)?.group ?? null;
-  return names.find((name) => name === `producer ${host}` || name === `consumer ${host}` || name === `group ${group}`) ?? names[0] ?? '';
+  return (
+    names.find((name) => name === `producer ${host}` || name === `consumer ${host}` || name === `group ${group}`) ??
+    names[0] ??
+    ''
+  );
 }

@@ -1,5 +1,11 @@
 import { useState, type FormEvent } from 'react';
-import { alterationOf, choicesOf, isSetHere, type ConfigRow, type ConfigSubject } from '../../../playground/configs/config-rows.ts';
+import {
+  alterationOf,
+  choicesOf,
+  isSetHere,
+  type ConfigRow,
+  type ConfigSubject,
+} from '../../../playground/configs/config-rows.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Progress } from '../../dialogs/Progress.tsx';
 import { useCommand } from '../../dialogs/use-command.ts';
@@ -25,7 +31,11 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
     give(alterationOf(subject, row.name, value));
   };
   return (
-    <form className="config-form" onSubmit={apply} onKeyDown={(event) => (event.key === 'Escape' ? onClose() : undefined)}>
+    <form
+      className="config-form"
+      onSubmit={apply}
+      onKeyDown={(event) => (event.key === 'Escape' ? onClose() : undefined)}
+    >
       {choices === null ? (
         <input
           autoFocus
@@ -37,7 +47,12 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
           onChange={(event) => setValue(event.currentTarget.value)}
         />
       ) : (
-        <select autoFocus aria-label={words.configs.newValue(row.name)} value={value} onChange={(event) => setValue(event.currentTarget.value)}>
+        <select
+          autoFocus
+          aria-label={words.configs.newValue(row.name)}
+          value={value}
+          onChange={(event) => setValue(event.currentTarget.value)}
+        >
           {choices.map((choice) => (
             <option key={choice} value={choice}>
               {choice}
@@ -50,7 +65,12 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
           {words.configs.apply}
         </button>
         {isSetHere(row, subject) ? (
-          <button type="button" className="btn low" disabled={isWaiting} onClick={() => give(alterationOf(subject, row.name, null))}>
+          <button
+            type="button"
+            className="btn low"
+            disabled={isWaiting}
+            onClick={() => give(alterationOf(subject, row.name, null))}
+          >
             {words.configs.takeBack}
           </button>
         ) : null}

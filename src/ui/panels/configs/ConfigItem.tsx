@@ -29,7 +29,9 @@ export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly
           {value === null && from !== null ? words.counts(from) : words.sources[source]}
           {value === null || from === null ? null : ` ${words.givenBy(from)}`}
         </span>
-        {source === 'kafka' ? null : <span>{words.kafkaDefault(kafkaDefault === null || kafkaDefault === '' ? words.noValue : kafkaDefault)}</span>}
+        {source === 'kafka' ? null : (
+          <span>{words.kafkaDefault(kafkaDefault === null || kafkaDefault === '' ? words.noValue : kafkaDefault)}</span>
+        )}
         {row.changeable || !row.obeyed ? null : <span>{words.onlyAtStart}</span>}
       </p>
       {canChange && !isOpen ? (

@@ -10,7 +10,19 @@ const OWNERS: readonly ConfigOwner[] = ['topic', 'broker', 'producer', 'consumer
 
 function row(owner: ConfigOwner, name: string, obeyed = true, type = 'INT'): ConfigRow {
   const topicConfig = owner === 'broker' ? topicConfigOf(name) : null;
-  return { name, owner, value: null, kafkaDefault: null, source: 'kafka', from: null, valid: null, type, changeable: true, obeyed, topicConfig };
+  return {
+    name,
+    owner,
+    value: null,
+    kafkaDefault: null,
+    source: 'kafka',
+    from: null,
+    valid: null,
+    type,
+    changeable: true,
+    obeyed,
+    topicConfig,
+  };
 }
 
 describe.each(['en', 'ko'] as const)('meanings in %s', (language) => {
@@ -40,7 +52,8 @@ describe.each(['en', 'ko'] as const)('meanings in %s', (language) => {
       ['consumer', 'fetch.max.bytes', firstBatch],
       ['consumer', 'max.partition.fetch.bytes', firstBatch],
     ] as const;
-    for (const [owner, name, caveat] of caveats) expect(meaningOf(row(owner, name), words, language)).toContain(caveat[language]);
+    for (const [owner, name, caveat] of caveats)
+      expect(meaningOf(row(owner, name), words, language)).toContain(caveat[language]);
   });
 
   test('[R13] what does nothing here says so, and who stands in for whom is told', () => {

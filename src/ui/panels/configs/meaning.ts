@@ -14,7 +14,9 @@ export function meaningOf(row: ConfigRow, words: Words, language: Language): str
   const { owner, name, topicConfig } = row;
   if (!row.obeyed) return row.type === 'UNKNOWN' ? words.unknown : words.idle;
   const meanings = MEANINGS[language];
-  const own = sentence(meanings[owner], name) ?? (owner === 'producer' || owner === 'consumer' ? sentence(meanings.client, name) : undefined);
+  const own =
+    sentence(meanings[owner], name) ??
+    (owner === 'producer' || owner === 'consumer' ? sentence(meanings.client, name) : undefined);
   if (own !== undefined) return own;
   const topics = topicConfig === null ? undefined : sentence(meanings.topic, topicConfig);
   return topicConfig === null || topics === undefined ? words.idle : `${words.standsIn(topicConfig)} ${topics}`;

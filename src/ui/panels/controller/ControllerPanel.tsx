@@ -1,5 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
-import { PARTITION_CHART, REPLICA_CHART, type ChannelView, type ControllerView } from '../../../projection/controller/controller-view.ts';
+import {
+  PARTITION_CHART,
+  REPLICA_CHART,
+  type ChannelView,
+  type ControllerView,
+} from '../../../projection/controller/controller-view.ts';
 import { focusKey } from '../../../playground/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
@@ -18,15 +23,27 @@ export function ControllerPanel() {
   const [picked, setPicked] = useState<string | null>(null);
   useEffect(() => playground.watchControllers({ focus }), [playground, focus]);
   if (controllers === null) return <p className="empty">{words.controller.reading}</p>;
-  const shown = controllers.find((one) => one.host === picked) ?? controllers.find((one) => one.isElected) ?? controllers[0];
+  const shown =
+    controllers.find((one) => one.host === picked) ?? controllers.find((one) => one.isElected) ?? controllers[0];
   if (shown === undefined) return <p className="empty">{words.controller.none}</p>;
   return (
     <Stack className="controller">
       {controllers.length < 2 ? null : (
         <section className="sec">
-          <div className="seg" role="radiogroup" aria-label={words.controller.pick} data-control={words.controller.pick}>
+          <div
+            className="seg"
+            role="radiogroup"
+            aria-label={words.controller.pick}
+            data-control={words.controller.pick}
+          >
             {controllers.map((one) => (
-              <button key={one.host} type="button" role="radio" aria-checked={one === shown} onClick={() => setPicked(one.host)}>
+              <button
+                key={one.host}
+                type="button"
+                role="radio"
+                aria-checked={one === shown}
+                onClick={() => setPicked(one.host)}
+              >
                 {words.stage.broker(one.brokerId)}
               </button>
             ))}
@@ -40,7 +57,9 @@ export function ControllerPanel() {
           <small>{`${words.controller.epoch} ${shown.epoch}`}</small>
           <WhyButton question={{ kind: 'controller' }} about={words.why.controller} />
         </h3>
-        <p className={shown.isElected ? 'dim' : 'controller-zombie'}>{shown.isElected ? words.controller.elected : words.controller.zombie}</p>
+        <p className={shown.isElected ? 'dim' : 'controller-zombie'}>
+          {shown.isElected ? words.controller.elected : words.controller.zombie}
+        </p>
       </section>
       <Now controller={shown} />
       <Queue controller={shown} />
@@ -50,7 +69,11 @@ export function ControllerPanel() {
           {words.controller.partitionStates}
           {shown.focus === null ? null : <small>{words.controller.focusHas(shown.focus.key)}</small>}
         </h3>
-        <StateChart chart={PARTITION_CHART} counts={shown.partitionCounts} ringed={shown.focus === null ? {} : { [shown.focus.partition]: '' }} />
+        <StateChart
+          chart={PARTITION_CHART}
+          counts={shown.partitionCounts}
+          ringed={shown.focus === null ? {} : { [shown.focus.partition]: '' }}
+        />
       </section>
       <section className="sec">
         <h3>{words.controller.replicaStates}</h3>
@@ -63,7 +86,8 @@ export function ControllerPanel() {
 /** Brokers whose replica of the partition in focus is in each state. */
 function ringedReplicas({ focus }: ControllerView): Readonly<Record<string, string>> {
   const ringed: Record<string, string> = {};
-  for (const { brokerId, state } of focus?.replicas ?? []) ringed[state] = ringed[state] === undefined ? String(brokerId) : `${ringed[state]} ${brokerId}`;
+  for (const { brokerId, state } of focus?.replicas ?? [])
+    ringed[state] = ringed[state] === undefined ? String(brokerId) : `${ringed[state]} ${brokerId}`;
   return ringed;
 }
 
@@ -78,7 +102,15 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
         <p className="dim">{words.controller.idle}</p>
       ) : (
         // Another step is another text, not the same words elsewhere.
-        <div key={[current.type, current.about, current.stepCount, current.awaits?.operation, current.awaits?.isConnected].join()}>
+        <div
+          key={[
+            current.type,
+            current.about,
+            current.stepCount,
+            current.awaits?.operation,
+            current.awaits?.isConnected,
+          ].join()}
+        >
           <p>
             <b className="mono">{current.type}</b> {current.about}
           </p>
@@ -102,7 +134,9 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
               {current.steps.map((step, i) => (
                 <li key={i}>{step}</li>
               ))}
-              {current.stepCount > current.steps.length ? <li>{words.controller.moreSteps(current.stepCount - current.steps.length)}</li> : null}
+              {current.stepCount > current.steps.length ? (
+                <li>{words.controller.moreSteps(current.stepCount - current.steps.length)}</li>
+              ) : null}
             </ol>
           )}
         </div>
@@ -131,7 +165,9 @@ function Queue({ controller: { queue, queuedCount } }: { readonly controller: Co
               <b className="mono">{event.type}</b> {event.about}
             </li>
           ))}
-          {queuedCount > queue.length ? <li className="dim">{words.controller.moreSteps(queuedCount - queue.length)}</li> : null}
+          {queuedCount > queue.length ? (
+            <li className="dim">{words.controller.moreSteps(queuedCount - queue.length)}</li>
+          ) : null}
         </ol>
       )}
     </section>
@@ -148,7 +184,8 @@ function Channels({ channels }: { readonly channels: readonly ChannelView[] }) {
         {channels.map(({ brokerId, sending, waiting, waitingCount }) => {
           const head = sending ?? waiting[0] ?? null;
           const behind = sending === null ? Math.max(0, waitingCount - 1) : waitingCount;
-          const text = head === null ? words.controller.nothingSent : words.controller.request(head.api, head.partitionCount);
+          const text =
+            head === null ? words.controller.nothingSent : words.controller.request(head.api, head.partitionCount);
           return (
             <div key={brokerId}>
               <dt>{words.stage.broker(brokerId)}</dt>

@@ -19,7 +19,13 @@ interface StateChartProps<State extends string> {
 const WIDTH = 292;
 
 /** A chart of the engine as it is, lit where something stands in it now. */
-export function StateChart<State extends string>({ chart, counts, ringed, isOfOne = false, last = null }: StateChartProps<State>) {
+export function StateChart<State extends string>({
+  chart,
+  counts,
+  ringed,
+  isOfOne = false,
+  last = null,
+}: StateChartProps<State>) {
   const stop = useSidewaysStop();
   const words = usePanelWords();
   const layout = useMemo(() => layoutChart(chart, WIDTH), [chart]);
@@ -28,9 +34,24 @@ export function StateChart<State extends string>({ chart, counts, ringed, isOfOn
   const edges = layout.edges.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)));
   const label = layout.states.map(({ name }) => words.controller.stateAria(name, counts[name as State])).join(', ');
   return (
-    <svg className="state-chart" tabIndex={stop} viewBox={`-2 -2 ${layout.width + 4} ${layout.height + 4}`} role="img" aria-label={label}>
+    <svg
+      className="state-chart"
+      tabIndex={stop}
+      viewBox={`-2 -2 ${layout.width + 4} ${layout.height + 4}`}
+      role="img"
+      aria-label={label}
+    >
       <defs>
-        <marker id="chart-arrow" viewBox="0 0 8 8" refX={7} refY={4} markerWidth={9} markerHeight={9} markerUnits="userSpaceOnUse" orient="auto">
+        <marker
+          id="chart-arrow"
+          viewBox="0 0 8 8"
+          refX={7}
+          refY={4}
+          markerWidth={9}
+          markerHeight={9}
+          markerUnits="userSpaceOnUse"
+          orient="auto"
+        >
           <path d="M0 .8 7 4 0 7.2z" fill="var(--line-2)" />
         </marker>
       </defs>
@@ -45,7 +66,13 @@ export function StateChart<State extends string>({ chart, counts, ringed, isOfOn
         />
       ))}
       {layout.states.map((state) => (
-        <State key={state.name} state={state} count={counts[state.name as State]} isOfOne={isOfOne} brokers={ringed[state.name] ?? null} />
+        <State
+          key={state.name}
+          state={state}
+          count={counts[state.name as State]}
+          isOfOne={isOfOne}
+          brokers={ringed[state.name] ?? null}
+        />
       ))}
     </svg>
   );
@@ -88,7 +115,14 @@ function State({ state, count, isOfOne, brokers }: StateProps) {
         room={state.width - (isOfOne ? 8 : isLit ? 34 : 14)}
       />
       {brokers === null || brokers === '' ? null : (
-        <SvgText x={state.x + 9} y={state.y + 29} text={words.controller.brokersInState(brokers)} size={11} color="var(--ink-2)" room={state.width - 34} />
+        <SvgText
+          x={state.x + 9}
+          y={state.y + 29}
+          text={words.controller.brokersInState(brokers)}
+          size={11}
+          color="var(--ink-2)"
+          room={state.width - 34}
+        />
       )}
       <SvgText
         x={state.x + state.width - 8}

@@ -80,7 +80,9 @@ function Details({ event }: { readonly event: ToldEvent }) {
         </ul>
       );
     case 'BrokerStarting':
-      return event.logCount === 0 ? null : <p className="dim">{event.cleanShutdownFound ? files.cleanStart : files.uncleanStart}</p>;
+      return event.logCount === 0 ? null : (
+        <p className="dim">{event.cleanShutdownFound ? files.cleanStart : files.uncleanStart}</p>
+      );
     case 'LogRecovered':
       return event.segments.length === 0 ? null : <p className="dim">{files.rebuilt(event.segments.length)}</p>;
     default:

@@ -29,7 +29,10 @@ export function FileHead(props: {
   const risk =
     unwritten <= 0
       ? words.files.allOnDevice
-      : words.files.atRisk(byteSize(unwritten), dirtySinceUs === null ? null : (Math.max(0, nowUs - dirtySinceUs) / 1_000_000).toFixed(1));
+      : words.files.atRisk(
+          byteSize(unwritten),
+          dirtySinceUs === null ? null : (Math.max(0, nowUs - dirtySinceUs) / 1_000_000).toFixed(1),
+        );
   return (
     <header className="file-head">
       <div className="file-title">
@@ -41,7 +44,9 @@ export function FileHead(props: {
             type="button"
             className="btn slim"
             title={words.files.rotHint}
-            onClick={() => send([{ type: 'corruptPage', machine: look.host, path: status.path, page, byte: picked % PAGE_BYTES }])}
+            onClick={() =>
+              send([{ type: 'corruptPage', machine: look.host, path: status.path, page, byte: picked % PAGE_BYTES }])
+            }
           >
             <Icon name="warning" size={12} />
             {words.files.rot(picked)}
@@ -60,7 +65,11 @@ export function FileHead(props: {
           <PageStrip file={status} />
           <p key={`${Math.ceil(status.dataEnd / PAGE_BYTES)} ${risk.replaceAll(/\d/g, '0')}`}>
             {risk}
-            {status.flushing ? <b> {words.files.flushing}</b> : unwritten > 0 ? ` ${words.files.writeBack(expireMs / 1000)}` : null}
+            {status.flushing ? (
+              <b> {words.files.flushing}</b>
+            ) : unwritten > 0 ? (
+              ` ${words.files.writeBack(expireMs / 1000)}`
+            ) : null}
           </p>
         </div>
       )}

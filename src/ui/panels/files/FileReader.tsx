@@ -40,11 +40,17 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const words = usePanelWords();
   const codecs = useCodecs();
   const { dropped } = look;
-  const shown: ReadPart | null = useMemo(() => (dropped === null ? part : cutPart(dropped.name, dropped.bytes, look.from)), [dropped, part, look.from]);
+  const shown: ReadPart | null = useMemo(
+    () => (dropped === null ? part : cutPart(dropped.name, dropped.bytes, look.from)),
+    [dropped, part, look.from],
+  );
   const name = dropped?.name ?? look.path ?? '';
   const bytes = shown?.bytes ?? null;
   const origin = shown?.from ?? 0;
-  const decoded = useMemo(() => (bytes === null ? null : decodeFile(name, bytes, codecs, origin)), [name, bytes, codecs, origin]);
+  const decoded = useMemo(
+    () => (bytes === null ? null : decodeFile(name, bytes, codecs, origin)),
+    [name, bytes, codecs, origin],
+  );
   const reading = useLitSpans(decoded?.spans ?? []);
   usePort('meaningRows', reading.foldAll);
   // A link may name any byte, while a part begins with a whole batch.
@@ -56,7 +62,8 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   }
   // In one column the tree stands above the file, and would hide that byte.
   useEffect(() => {
-    if (isPhone && followed !== null) reader.current?.querySelector('.file-sheets')?.scrollIntoView({ block: 'nearest' });
+    if (isPhone && followed !== null)
+      reader.current?.querySelector('.file-sheets')?.scrollIntoView({ block: 'nearest' });
   }, [isPhone, followed]);
   const [side, setSide] = useState<'bytes' | 'meaning'>('meaning');
   const totalBytes = dropped?.bytes.length ?? status?.dataEnd ?? 0;
@@ -72,7 +79,12 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
         <>
           <PartBar look={look} part={shown} totalBytes={totalBytes} />
           {isPhone ? (
-            <div className="seg file-sides" role="radiogroup" aria-label={words.files.sides} data-control={words.files.sides}>
+            <div
+              className="seg file-sides"
+              role="radiogroup"
+              aria-label={words.files.sides}
+              data-control={words.files.sides}
+            >
               {(['meaning', 'bytes'] as const).map((one) => (
                 <button key={one} type="button" role="radio" aria-checked={side === one} onClick={() => setSide(one)}>
                   {words.files[one]}
@@ -110,7 +122,9 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
         </>
       )}
       {status !== null && status.sizeBytes > status.dataEnd ? (
-        <p className="file-fold">{words.files.preallocated(byteSize(status.sizeBytes - status.dataEnd), byteSize(status.sizeBytes))}</p>
+        <p className="file-fold">
+          {words.files.preallocated(byteSize(status.sizeBytes - status.dataEnd), byteSize(status.sizeBytes))}
+        </p>
       ) : null}
     </div>
   );
@@ -158,7 +172,8 @@ function ReadingLine({ lit }: { readonly lit: FileSpan | null }) {
       ) : (
         <>
           <p className="byte-value">
-            <b className={`k-${lit.kind}`}>{nameOf(words.fields, lit)}</b> <span className="mono">{valueOf(words.fields, lit)}</span>{' '}
+            <b className={`k-${lit.kind}`}>{nameOf(words.fields, lit)}</b>{' '}
+            <span className="mono">{valueOf(words.fields, lit)}</span>{' '}
             <small>{words.files.placeOf(lit.from, lit.to - 1)}</small>
           </p>
           <p>{words.fields.about[lit.field]}</p>
@@ -169,21 +184,39 @@ function ReadingLine({ lit }: { readonly lit: FileSpan | null }) {
 }
 
 /** Which part of a long file is shown, and the way to the others. */
-function PartBar({ look, part, totalBytes }: { readonly look: FilesLook; readonly part: ReadPart; readonly totalBytes: number }) {
+function PartBar({
+  look,
+  part,
+  totalBytes,
+}: {
+  readonly look: FilesLook;
+  readonly part: ReadPart;
+  readonly totalBytes: number;
+}) {
   const { playground } = usePage();
   const words = usePanelWords();
   if (part.previous === null && part.next === null) return null;
   const go = (from: number): void => changeLook(playground.store, { files: { ...look, from } });
   return (
     <div className="part-bar">
-      <button type="button" className="btn slim" disabled={part.previous === null} onClick={() => go(part.previous ?? 0)}>
+      <button
+        type="button"
+        className="btn slim"
+        disabled={part.previous === null}
+        onClick={() => go(part.previous ?? 0)}
+      >
         {words.files.earlier}
       </button>
       <span className="mono">{words.files.partOf(part.from, part.from + part.bytes.length, totalBytes)}</span>
       <button type="button" className="btn slim" disabled={part.next === null} onClick={() => go(part.next ?? 0)}>
         {words.files.later}
       </button>
-      <button type="button" className="btn slim" disabled={part.next === null} onClick={() => go(Number.MAX_SAFE_INTEGER)}>
+      <button
+        type="button"
+        className="btn slim"
+        disabled={part.next === null}
+        onClick={() => go(Number.MAX_SAFE_INTEGER)}
+      >
         {words.files.newest}
       </button>
     </div>

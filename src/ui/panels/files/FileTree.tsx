@@ -20,13 +20,18 @@ interface FileTreeProps {
 /** The directory as an operator knows it. A bar tells how much of a file the device has. */
 export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps) {
   const words = useWords();
-  const fails = (row: TreeRow): boolean => failedDirs.some((dir) => dir === '' || row.path === dir || row.path.startsWith(`${dir}/`));
+  const fails = (row: TreeRow): boolean =>
+    failedDirs.some((dir) => dir === '' || row.path === dir || row.path.startsWith(`${dir}/`));
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
   const [focused, setFocused] = useState<string | null>(null);
   const rows = treeRows(files, closed);
-  const current = rows.find((row) => row.path === focused)?.path ?? rows.find((row) => row.path === chosen)?.path ?? rows[0]?.path;
-  const toggle = (path: string): void => setClosed((before) => new Set(before.has(path) ? [...before].filter((one) => one !== path) : [...before, path]));
-  usePort('fileRows', (way) => setClosed(new Set(way === 'fold' ? rows.filter(({ kind }) => kind === 'folder').map(({ path }) => path) : [])));
+  const current =
+    rows.find((row) => row.path === focused)?.path ?? rows.find((row) => row.path === chosen)?.path ?? rows[0]?.path;
+  const toggle = (path: string): void =>
+    setClosed((before) => new Set(before.has(path) ? [...before].filter((one) => one !== path) : [...before, path]));
+  usePort('fileRows', (way) =>
+    setClosed(new Set(way === 'fold' ? rows.filter(({ kind }) => kind === 'folder').map(({ path }) => path) : [])),
+  );
   const press = (row: TreeRow): void => {
     setFocused(row.path);
     if (row.kind === 'folder') toggle(row.path);
@@ -35,7 +40,12 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const at = rows.findIndex((row) => row.path === current);
     const row = rows[at];
-    const moves: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 };
+    const moves: Readonly<Record<string, number>> = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1,
+      Home: 0,
+      End: rows.length - 1,
+    };
     const next = moves[event.key];
     const moveTo = (to: TreeRow | undefined): void => {
       if (to === undefined) return;
@@ -43,8 +53,13 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
       document.getElementById(idOf(to.path))?.focus();
     };
     if (next !== undefined) moveTo(rows[Math.max(0, Math.min(rows.length - 1, next))]);
-    else if (row?.kind === 'folder' && ((event.key === 'ArrowRight' && !row.isOpen) || (event.key === 'ArrowLeft' && row.isOpen))) toggle(row.path);
-    else if (event.key === 'ArrowLeft' && row?.level === 2) moveTo(rows.slice(0, at).findLast((one) => one.kind === 'folder'));
+    else if (
+      row?.kind === 'folder' &&
+      ((event.key === 'ArrowRight' && !row.isOpen) || (event.key === 'ArrowLeft' && row.isOpen))
+    )
+      toggle(row.path);
+    else if (event.key === 'ArrowLeft' && row?.level === 2)
+      moveTo(rows.slice(0, at).findLast((one) => one.kind === 'folder'));
     else if (event.key === 'Enter' || event.key === ' ') {
       if (row !== undefined) press(row);
     } else return;
@@ -70,7 +85,11 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
             {row.kind === 'folder' ? (row.isOpen ? '▾' : '▸') : ''}
           </span>
           <FileName name={row.name} />{' '}
-          {fails(row) ? <span className="eio">EIO</span> : <CacheBar bytes={row.dataBytes} unwrittenBytes={row.unwrittenBytes} isFlushing={row.flushing} />}{' '}
+          {fails(row) ? (
+            <span className="eio">EIO</span>
+          ) : (
+            <CacheBar bytes={row.dataBytes} unwrittenBytes={row.unwrittenBytes} isFlushing={row.flushing} />
+          )}{' '}
           <span key={byteSize(row.dataBytes)} className="file-size">
             {byteSize(row.dataBytes)}
           </span>

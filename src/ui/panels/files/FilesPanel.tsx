@@ -27,7 +27,9 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
   const panel = useRef<HTMLElement>(null);
   const files = usePlayground((state) => state.files);
   const focus = usePlayground(focusKey);
-  const faults = usePlayground((state) => state.view.brokers.find((row) => row.host === look.host)?.disk.faults ?? null);
+  const faults = usePlayground(
+    (state) => state.view.brokers.find((row) => row.host === look.host)?.disk.faults ?? null,
+  );
   // Below the stage the tree is as long as it has files, and what follows it gives way.
   const Side = usePlayground((state) => dockOf(state.look, 'files') === 'below') && !isPhone ? Stack : 'div';
   const isThere = files?.host === look.host;
@@ -95,7 +97,15 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
   );
 }
 
-function PanelHead({ look, files, onClose }: { readonly look: FilesLook; readonly files: readonly FileStatus[]; readonly onClose: (() => void) | null }) {
+function PanelHead({
+  look,
+  files,
+  onClose,
+}: {
+  readonly look: FilesLook;
+  readonly files: readonly FileStatus[];
+  readonly onClose: (() => void) | null;
+}) {
   const { playground } = usePage();
   const words = useWords();
   const brokers = usePlayground((state) => state.view.brokers);
@@ -109,12 +119,18 @@ function PanelHead({ look, files, onClose }: { readonly look: FilesLook; readonl
   return (
     <div className="files-top">
       <header className="files-head">
-        {onClose === null && look.dropped === null ? null : <h2>{look.dropped === null ? words.files.title : words.files.droppedTitle}</h2>}
+        {onClose === null && look.dropped === null ? null : (
+          <h2>{look.dropped === null ? words.files.title : words.files.droppedTitle}</h2>
+        )}
         {look.dropped === null || hosts.length > 0 ? (
           <select
             aria-label={words.files.machine}
             value={look.dropped === null ? look.host : ''}
-            onChange={(event) => changeLook(playground.store, { files: { host: event.currentTarget.value, path: null, from: 0, dropped: null } })}
+            onChange={(event) =>
+              changeLook(playground.store, {
+                files: { host: event.currentTarget.value, path: null, from: 0, dropped: null },
+              })
+            }
           >
             {look.dropped === null ? null : <option value="">{look.dropped.name}</option>}
             {hosts.map((host) => {
@@ -129,15 +145,24 @@ function PanelHead({ look, files, onClose }: { readonly look: FilesLook; readonl
         ) : null}
         <p key={`${hosts.length} ${sum}`} className="files-sum">
           {sum}
-          {look.dropped === null && atRisk > 0 ? <b className="at-risk">{words.files.onlyInCache(byteSize(atRisk))}</b> : null}
+          {look.dropped === null && atRisk > 0 ? (
+            <b className="at-risk">{words.files.onlyInCache(byteSize(atRisk))}</b>
+          ) : null}
         </p>
         <span className="spacer" />
-        {onClose === null ? null : <IconButton icon="cross" className="ghost" label={words.files.close} onPress={onClose} />}
+        {onClose === null ? null : (
+          <IconButton icon="cross" className="ghost" label={words.files.close} onPress={onClose} />
+        )}
       </header>
       <div className="files-tools">
         {/* Not before a file is chosen, which gives the button its width. */}
         {look.dropped === null && look.path !== null ? (
-          <button type="button" className="btn" disabled={files.length === 0} onClick={() => download.folder(look.host, folder)}>
+          <button
+            type="button"
+            className="btn"
+            disabled={files.length === 0}
+            onClick={() => download.folder(look.host, folder)}
+          >
             <Icon name="disk" size={13} />
             {folder === '' ? words.files.downloadAll : words.files.downloadFolder(folder)}
           </button>

@@ -33,7 +33,18 @@ interface HexViewProps {
 }
 
 /** Bytes as hexadecimal numbers and as text, coloured by what they mean. Only the lines in sight are there. */
-export function HexView({ bytes, origin, spans, file, lit, cursor, columns, placeDigits = 8, onHover, onPick }: HexViewProps) {
+export function HexView({
+  bytes,
+  origin,
+  spans,
+  file,
+  lit,
+  cursor,
+  columns,
+  placeDigits = 8,
+  onHover,
+  onPick,
+}: HexViewProps) {
   const words = useWords();
   const box = useRef<HTMLDivElement>(null);
   const first = Math.floor(origin / columns);
@@ -59,7 +70,14 @@ export function HexView({ bytes, origin, spans, file, lit, cursor, columns, plac
     };
     const by = moves[event.key];
     const from = shown ?? origin;
-    const to = event.key === 'Home' ? origin : event.key === 'End' ? origin + bytes.length - 1 : by === undefined ? null : from + by;
+    const to =
+      event.key === 'Home'
+        ? origin
+        : event.key === 'End'
+          ? origin + bytes.length - 1
+          : by === undefined
+            ? null
+            : from + by;
     if (to === null || bytes.length === 0) return;
     event.preventDefault();
     onPick(Math.min(origin + bytes.length - 1, Math.max(origin, to)));
@@ -94,7 +112,10 @@ export function HexView({ bytes, origin, spans, file, lit, cursor, columns, plac
       aria-valuemin={origin}
       aria-valuemax={Math.max(origin, origin + bytes.length - 1)}
       aria-valuenow={shown ?? origin}
-      aria-valuetext={words.files.byteAt(shown ?? origin, hexText(bytes, (shown ?? origin) - origin, (shown ?? origin) - origin + 1))}
+      aria-valuetext={words.files.byteAt(
+        shown ?? origin,
+        hexText(bytes, (shown ?? origin) - origin, (shown ?? origin) - origin + 1),
+      )}
       aria-describedby="byte-read"
       tabIndex={0}
       onPointerMove={onPointer}
@@ -149,7 +170,19 @@ interface HexLineProps {
   readonly cursor: number | null;
 }
 
-const HexLine = memo(function HexLine({ top, from, indent, placeDigits, text, kinds, state, unwrittenFrom, litFrom, litTo, cursor }: HexLineProps) {
+const HexLine = memo(function HexLine({
+  top,
+  from,
+  indent,
+  placeDigits,
+  text,
+  kinds,
+  state,
+  unwrittenFrom,
+  litFrom,
+  litTo,
+  cursor,
+}: HexLineProps) {
   const kind = kinds.split(' ');
   const cells = [];
   const letters = [];

@@ -22,7 +22,16 @@ interface MeaningViewProps {
 }
 
 /** What the bytes mean, as a tree: batch, fields, records, their parts. Only the rows in sight are there. */
-export function MeaningView({ rows, lit, litKey, current, withSizes = false, onHover, onPick, onToggle }: MeaningViewProps) {
+export function MeaningView({
+  rows,
+  lit,
+  litKey,
+  current,
+  withSizes = false,
+  onHover,
+  onPick,
+  onToggle,
+}: MeaningViewProps) {
   const words = usePanelWords();
   const box = useRef<HTMLDivElement>(null);
   const view = useVirtual(box, rows.length, ROW_PX);
@@ -32,19 +41,28 @@ export function MeaningView({ rows, lit, litKey, current, withSizes = false, onH
   }, [at, current]);
   const onKeyDown = (event: KeyboardEvent): void => {
     const row = rows[at];
-    const moves: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1, PageDown: at + 12, PageUp: at - 12 };
+    const moves: Readonly<Record<string, number>> = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1,
+      Home: 0,
+      End: rows.length - 1,
+      PageDown: at + 12,
+      PageUp: at - 12,
+    };
     const next = moves[event.key];
     if (next !== undefined) {
       const to = rows[Math.max(0, Math.min(rows.length - 1, next))];
       if (to !== undefined) onPick(to);
-    } else if (row !== undefined && event.key === 'ArrowRight' && !row.isOpen && row.span.children.length > 0) onToggle(row.key);
+    } else if (row !== undefined && event.key === 'ArrowRight' && !row.isOpen && row.span.children.length > 0)
+      onToggle(row.key);
     else if (row !== undefined && event.key === 'ArrowLeft') {
       if (row.isOpen) onToggle(row.key);
       else {
         const parent = rows.slice(0, at).findLast((one) => one.level < row.level);
         if (parent !== undefined) onPick(parent);
       }
-    } else if (row !== undefined && (event.key === 'Enter' || event.key === ' ') && row.span.children.length > 0) onToggle(row.key);
+    } else if (row !== undefined && (event.key === 'Enter' || event.key === ' ') && row.span.children.length > 0)
+      onToggle(row.key);
     else return;
     event.preventDefault();
   };
@@ -79,7 +97,8 @@ export function MeaningView({ rows, lit, litKey, current, withSizes = false, onH
             <span className="twist" aria-hidden="true">
               {row.span.children.length === 0 ? '' : row.isOpen ? '▾' : '▸'}
             </span>
-            <b className={`k-${row.span.kind}`}>{nameOf(words.fields, row.span)}</b> <MeaningValue text={valueOf(words.fields, row.span)} />
+            <b className={`k-${row.span.kind}`}>{nameOf(words.fields, row.span)}</b>{' '}
+            <MeaningValue text={valueOf(words.fields, row.span)} />
             {withSizes ? <small>{row.span.to - row.span.from}</small> : null}
           </div>
         ))}

@@ -5,5 +5,11 @@ import { openGivenFile } from './open-given-file.ts';
 export function OpenFileButton() {
   const { playground } = usePage();
   const words = useWords();
-  return <FileButton icon="search" text={words.files.openFile} onFile={(file) => void openGivenFile(file, playground, words)} />;
+  return (
+    <FileButton
+      icon="search"
+      text={words.files.openFile}
+      onFile={(file) => void openGivenFile(file, playground, words)}
+    />
+  );
 }

@@ -11,7 +11,11 @@ export function PageStrip({ file }: { readonly file: FileStatus }) {
   if (tiles.length === 0) return null;
   const dirty = tiles.filter((tile) => tile.state === 'dirty').length;
   return (
-    <span className={file.flushing ? 'page-strip flushing' : 'page-strip'} role="img" aria-label={words.files.pagesAria(tiles.length + hidden, dirty)}>
+    <span
+      className={file.flushing ? 'page-strip flushing' : 'page-strip'}
+      role="img"
+      aria-label={words.files.pagesAria(tiles.length + hidden, dirty)}
+    >
       {hidden > 0 ? <small>+{hidden}</small> : null}
       {tiles.map(({ page, state }) => (
         <i key={page} className={`page-${state}`} title={words.files.pageStates[state](page)} />

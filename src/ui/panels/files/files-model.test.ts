@@ -8,7 +8,18 @@ import { pageTiles } from './pages.ts';
 import { pathToByte, spanRows } from './span-rows.ts';
 
 function status(path: string, dataEnd: number, onDeviceUpTo = dataEnd, fields: Partial<FileStatus> = {}): FileStatus {
-  return { path, sizeBytes: dataEnd, dataEnd, onDeviceUpTo, journalOnly: false, dirtySinceUs: null, flushing: false, coldPages: [], version: '1', ...fields };
+  return {
+    path,
+    sizeBytes: dataEnd,
+    dataEnd,
+    onDeviceUpTo,
+    journalOnly: false,
+    dirtySinceUs: null,
+    flushing: false,
+    coldPages: [],
+    version: '1',
+    ...fields,
+  };
 }
 
 const DISK = [
@@ -34,7 +45,11 @@ describe('the tree', () => {
   });
 
   test('[R9] opens at the newest segment of the partition in focus', () => {
-    expect([firstFile(DISK, 'orders-0'), firstFile(DISK, 'gone-0'), firstFile([], null)]).toEqual(['orders-0/9.log', 'orders-0/0.log', null]);
+    expect([firstFile(DISK, 'orders-0'), firstFile(DISK, 'gone-0'), firstFile([], null)]).toEqual([
+      'orders-0/9.log',
+      'orders-0/0.log',
+      null,
+    ]);
   });
 });
 
@@ -42,13 +57,18 @@ describe('pages', () => {
   test('[R9] are on the device, only in the page cache, or cold; the one on the border is in the cache only', () => {
     const file = status('a.log', 4096 * 4 + 1, 4096 + 7, { coldPages: [{ from: 0, to: 1 }] });
     expect(pageTiles(file, 10).tiles.map((tile) => tile.state)).toEqual(['cold', 'dirty', 'dirty', 'dirty', 'dirty']);
-    expect(pageTiles(status('a.log', 4096 * 30), 10)).toMatchObject({ hidden: 20, tiles: [{ page: 20 }, {}, {}, {}, {}, {}, {}, {}, {}, { page: 29 }] });
+    expect(pageTiles(status('a.log', 4096 * 30), 10)).toMatchObject({
+      hidden: 20,
+      tiles: [{ page: 20 }, {}, {}, {}, {}, {}, {}, {}, {}, { page: 29 }],
+    });
     expect(pageTiles(status('a.log', 0), 10).tiles).toEqual([]);
   });
 });
 
 describe('bytes and meaning', () => {
-  const bytes = new Uint8Array(readFileSync(new URL('../../../testing/goldens/segments/g-none-0/00000000000000000000.log', import.meta.url)));
+  const bytes = new Uint8Array(
+    readFileSync(new URL('../../../testing/goldens/segments/g-none-0/00000000000000000000.log', import.meta.url)),
+  );
   const { spans } = decodeFile('00000000000000000000.log', bytes, codecs);
 
   test('[R9] each byte leads to its field, and the rows that are opened on the way show it', () => {
@@ -69,7 +89,9 @@ describe('bytes and meaning', () => {
   });
 
   test('[R9] compressed records are lit as one stretch', () => {
-    const compressed = new Uint8Array(readFileSync(new URL('../../../testing/goldens/segments/g-lz4-0/00000000000000000000.log', import.meta.url)));
+    const compressed = new Uint8Array(
+      readFileSync(new URL('../../../testing/goldens/segments/g-lz4-0/00000000000000000000.log', import.meta.url)),
+    );
     const decoded = decodeFile('00000000000000000000.log', compressed, codecs);
     const path = pathToByte(decoded.spans, 80);
     expect(path.at(-1)?.span).toMatchObject({ field: 'records', kind: 'compressed', from: 61 });

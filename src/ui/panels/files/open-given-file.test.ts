@@ -7,21 +7,41 @@ import { en } from '../../i18n/en.ts';
 import { openGivenFile } from './open-given-file.ts';
 
 test('[R9] a lesson and a scenario are opened where they are read, whatever is wrong with them', async () => {
-  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
+  const playground = startPlayground(
+    fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
+    { language: 'en', theme: 'dark' },
+  );
   const given = (name: string, text: string): Promise<void> => {
     const bytes = new TextEncoder().encode(text);
-    return openGivenFile({ name, size: bytes.length, arrayBuffer: () => Promise.resolve(bytes.buffer) }, playground, en);
+    return openGivenFile(
+      { name, size: bytes.length, arrayBuffer: () => Promise.resolve(bytes.buffer) },
+      playground,
+      en,
+    );
   };
   await given('my-lesson.json', '{ "prediction": {}, "task": {} }');
-  expect(playground.store.getState().look).toMatchObject({ dialog: 'writeLesson', given: '{ "prediction": {}, "task": {} }' });
+  expect(playground.store.getState().look).toMatchObject({
+    dialog: 'writeLesson',
+    given: '{ "prediction": {}, "task": {} }',
+  });
   await given('my-scenario.json', '{ "cluster": {} }');
   expect(playground.store.getState().look.dialog).toBe('open');
 });
 
 test('[R9] a file from outside is in sight once it is open, on a phone and beside the stage too', async () => {
-  const playground = startPlayground(fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }), { language: 'en', theme: 'dark' });
-  changeLook(playground.store, { panelOpen: false, docking: { places: { files: 'right' }, width: null, height: null } });
+  const playground = startPlayground(
+    fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
+    { language: 'en', theme: 'dark' },
+  );
+  changeLook(playground.store, {
+    panelOpen: false,
+    docking: { places: { files: 'right' }, width: null, height: null },
+  });
   const log = { name: '00000000000000000000.log', size: 0, arrayBuffer: () => Promise.resolve(new ArrayBuffer(0)) };
   await openGivenFile(log, playground, en);
-  expect(playground.store.getState().look).toMatchObject({ files: { dropped: { name: log.name } }, phonePart: 'files', panelOpen: true });
+  expect(playground.store.getState().look).toMatchObject({
+    files: { dropped: { name: log.name } },
+    phonePart: 'files',
+    panelOpen: true,
+  });
 });

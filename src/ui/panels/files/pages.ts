@@ -11,7 +11,10 @@ export interface PageTile {
 export type PageState = 'clean' | 'dirty' | 'cold';
 
 /** The last pages of a file, at most so many, and how many come before. */
-export function pageTiles(file: FileStatus, most: number): { readonly tiles: readonly PageTile[]; readonly hidden: number } {
+export function pageTiles(
+  file: FileStatus,
+  most: number,
+): { readonly tiles: readonly PageTile[]; readonly hidden: number } {
   const count = Math.ceil(file.dataEnd / PAGE_BYTES);
   const hidden = Math.max(0, count - most);
   const tiles: PageTile[] = [];

@@ -28,7 +28,10 @@ export function spanRows(spans: readonly FileSpan[], open: Pick<ReadonlySet<stri
 }
 
 /** From the outermost span that holds a byte to the innermost one, with their keys. Inside decompressed bytes there are no places any more. */
-export function pathToByte(spans: readonly FileSpan[], at: number): readonly { readonly key: string; readonly span: FileSpan }[] {
+export function pathToByte(
+  spans: readonly FileSpan[],
+  at: number,
+): readonly { readonly key: string; readonly span: FileSpan }[] {
   const path: { key: string; span: FileSpan }[] = [];
   let list = spans;
   let parent = '';

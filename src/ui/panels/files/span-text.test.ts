@@ -46,7 +46,9 @@ describe('the meaning of bytes in words', () => {
 
   test('[R5] a tombstone is called one, and a batch that holds it says from when on it may go', () => {
     const spans = [...everySpan(spansOf('g-compact-0-after/00000000000000000076.log'))];
-    const tombstone = spans.find((span) => span.field === 'record' && 'value' in span.value.text && span.value.text.value.is === 'null');
+    const tombstone = spans.find(
+      (span) => span.field === 'record' && 'value' in span.value.text && span.value.text.value.is === 'null',
+    );
     if (tombstone === undefined) throw new Error('a tombstone expected');
     expect([valueOf(en.fields, tombstone), valueOf(ko.fields, tombstone)]).toEqual([
       expect.stringMatching(/^.+: null, a tombstone$/),
@@ -64,7 +66,8 @@ describe('the meaning of bytes in words', () => {
         count += 1;
         for (const words of [en.fields, ko.fields]) {
           const text = `${nameOf(words, span)}|${valueOf(words, span)}`;
-          if (!/^[^|]+\|[^|]/.test(text) || /undefined|\[object/.test(text)) expect.unreachable(`${path} ${span.field}: ${text}`);
+          if (!/^[^|]+\|[^|]/.test(text) || /undefined|\[object/.test(text))
+            expect.unreachable(`${path} ${span.field}: ${text}`);
         }
       }
     }

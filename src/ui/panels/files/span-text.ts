@@ -1,5 +1,12 @@
 import { timeText, type Content } from '../../../projection/files/content.ts';
-import { FIELDS, type FieldId, type FieldValues, type NamelessField, type Reason, type ReasonId } from '../../../projection/files/fields.ts';
+import {
+  FIELDS,
+  type FieldId,
+  type FieldValues,
+  type NamelessField,
+  type Reason,
+  type ReasonId,
+} from '../../../projection/files/fields.ts';
 import type { Told } from '../../../projection/files/span.ts';
 import type { FieldWords, Plain } from '../../i18n/field-words.ts';
 

@@ -34,7 +34,10 @@ export function useLitSpans(spans: readonly FileSpan[], first: ReadonlySet<strin
   };
   const currentRow = rows.find((row) => row.key === current) ?? null;
   const litRow = hovered === null ? currentRow : 'row' in hovered ? hovered.row : rowOfByte(hovered.byte);
-  const innermost = hovered !== null && 'byte' in hovered ? (pathToByte(spans, hovered.byte).at(-1)?.span ?? null) : (litRow?.span ?? null);
+  const innermost =
+    hovered !== null && 'byte' in hovered
+      ? (pathToByte(spans, hovered.byte).at(-1)?.span ?? null)
+      : (litRow?.span ?? null);
   return {
     rows,
     lit: innermost,
@@ -54,6 +57,13 @@ export function useLitSpans(spans: readonly FileSpan[], first: ReadonlySet<strin
       setCursor(row.span.to > row.span.from ? row.span.from : null);
     },
     toggle: (key) => setOpened(new Set(open.has(key) ? [...open].filter((one) => one !== key) : [...open, key])),
-    foldAll: (way) => setOpened(new Set(way === 'fold' ? [] : spanRows(spans, { has: () => true }).flatMap(({ key, isOpen }) => (isOpen ? [key] : [])))),
+    foldAll: (way) =>
+      setOpened(
+        new Set(
+          way === 'fold'
+            ? []
+            : spanRows(spans, { has: () => true }).flatMap(({ key, isOpen }) => (isOpen ? [key] : [])),
+        ),
+      ),
   };
 }

@@ -11,7 +11,9 @@ const ICONS = { right: 'panel', below: 'panelBelow', full: 'panelFull' } as cons
 export function DockMenu({ panel }: { readonly panel: PanelName }) {
   const { playground } = usePage();
   const words = useWords();
-  const dock = usePlayground((state) => (panel === 'flow' && state.look.view === 'flow' ? 'full' : dockOf(state.look, panel)));
+  const dock = usePlayground((state) =>
+    panel === 'flow' && state.look.view === 'flow' ? 'full' : dockOf(state.look, panel),
+  );
   return (
     <MenuButton
       className="btn icon ghost small"

@@ -16,13 +16,23 @@ export function LowerPanel() {
   if (panel === null) return null;
   const name = panelText(words, panel);
   return (
-    <section className={isFull ? 'lower full' : 'lower'} aria-label={name} style={isFull || height === null ? undefined : { height }}>
+    <section
+      className={isFull ? 'lower full' : 'lower'}
+      aria-label={name}
+      style={isFull || height === null ? undefined : { height }}
+    >
       {isFull ? null : <PanelEdge of="height" />}
       <header className="lower-head">
         <h2>{name}</h2>
         <span className="spacer" />
         <DockMenu panel={panel} />
-        <IconButton icon="cross" size="small" className="ghost" label={words.panels.close(name)} onPress={() => closeLower(playground.store)} />
+        <IconButton
+          icon="cross"
+          size="small"
+          className="ghost"
+          label={words.panels.close(name)}
+          onPress={() => closeLower(playground.store)}
+        />
       </header>
       <div key={panel} className={panel === 'flow' || panel === 'files' ? 'lower-body' : 'lower-body scrolls'}>
         <PanelContent panel={panel} />

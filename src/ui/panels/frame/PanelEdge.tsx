@@ -17,15 +17,20 @@ export function PanelEdge({ of }: { readonly of: 'width' | 'height' }) {
   const chosen = usePlayground((state) => state.look.docking[of]);
   /** What it is where nobody chose a size. */
   const [usual, setUsual] = useState<number>(LIMITS[of].least);
-  const most = Math.max(LIMITS[of].least, Math.floor((of === 'width' ? window.innerWidth : window.innerHeight) / enlargement()) - LIMITS[of].left);
+  const most = Math.max(
+    LIMITS[of].least,
+    Math.floor((of === 'width' ? window.innerWidth : window.innerHeight) / enlargement()) - LIMITS[of].left,
+  );
   const resize = (pixels: number | null): void => {
     const { docking } = playground.store.getState().look;
     const size = pixels === null ? null : Math.round(clamp(pixels, LIMITS[of].least, most));
     changeLook(playground.store, { docking: { ...docking, [of]: size } });
   };
-  const sizeNow = (): number => edge.current?.parentElement?.[of === 'width' ? 'offsetWidth' : 'offsetHeight'] ?? LIMITS[of].least;
+  const sizeNow = (): number =>
+    edge.current?.parentElement?.[of === 'width' ? 'offsetWidth' : 'offsetHeight'] ?? LIMITS[of].least;
   useEffect(() => {
-    if (chosen === null) setUsual(edge.current?.parentElement?.[of === 'width' ? 'offsetWidth' : 'offsetHeight'] ?? LIMITS[of].least);
+    if (chosen === null)
+      setUsual(edge.current?.parentElement?.[of === 'width' ? 'offsetWidth' : 'offsetHeight'] ?? LIMITS[of].least);
   }, [chosen, of]);
   const onPointerMove = (event: PointerEvent<HTMLDivElement>): void => {
     const panel = event.currentTarget.parentElement?.getBoundingClientRect();

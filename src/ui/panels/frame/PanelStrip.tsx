@@ -38,7 +38,12 @@ export function PanelStrip({ id, isCovered }: { readonly id: string; readonly is
   const hidden = all.filter((name) => !shown.includes(name));
   const onKeyDown = (event: KeyboardEvent): void => {
     const at = tabs.findIndex((name) => document.getElementById(`${id}-${name}`) === document.activeElement);
-    const places: Readonly<Record<string, number>> = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 };
+    const places: Readonly<Record<string, number>> = {
+      ArrowRight: at + 1,
+      ArrowLeft: at - 1,
+      Home: 0,
+      End: tabs.length - 1,
+    };
     const place = places[event.key];
     const next = place === undefined ? undefined : tabs[(place + tabs.length) % tabs.length];
     if (next === undefined) return;
@@ -68,7 +73,13 @@ export function PanelStrip({ id, isCovered }: { readonly id: string; readonly is
         {shown
           .filter((name) => !tabs.includes(name))
           .map((name) => (
-            <button key={name} type="button" aria-pressed={name === lower} title={words.panels.opensBelow} onClick={() => openPanel(name)}>
+            <button
+              key={name}
+              type="button"
+              aria-pressed={name === lower}
+              title={words.panels.opensBelow}
+              onClick={() => openPanel(name)}
+            >
               {panelText(words, name)}
             </button>
           ))}

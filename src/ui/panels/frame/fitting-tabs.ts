@@ -2,7 +2,10 @@
  * How many tabs stand in a row of that width, the rest going under More. The open one is always among them: where it came later, it takes the place of the
  * last. Answers with indices, in their order.
  */
-export function fittingTabs(widths: readonly number[], room: { readonly width: number; readonly more: number; readonly open: number }): readonly number[] {
+export function fittingTabs(
+  widths: readonly number[],
+  room: { readonly width: number; readonly more: number; readonly open: number },
+): readonly number[] {
   const all = widths.map((_, i) => i);
   if (sum(widths, all) <= room.width) return all;
   const { open } = room;

@@ -64,7 +64,8 @@ function CatchingUp({ partition }: { readonly partition: PartitionView }) {
   const words = useWords();
   const brokers = usePlayground((state) => state.view.brokers);
   const endOn = (id: number | null): number =>
-    brokers.find((broker) => broker.brokerId === id)?.replicas.find((replica) => replica.key === partition.key)?.logEndOffset ?? 0;
+    brokers.find((broker) => broker.brokerId === id)?.replicas.find((replica) => replica.key === partition.key)
+      ?.logEndOffset ?? 0;
   return (
     <>
       {partition.adding.map((id) => (

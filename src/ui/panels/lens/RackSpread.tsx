@@ -54,7 +54,9 @@ export function RackSpread({ topic }: { readonly topic: string }) {
           <Unbroken text={words.operator.spreadPoor(poor.slice(0, SHOWN).join(', '))} />
         </p>
       ) : null}
-      {poor.length === 0 && spread.leastRacks > 1 ? <p className="note">{words.operator.spreadGood(spread.leastRacks)}</p> : null}
+      {poor.length === 0 && spread.leastRacks > 1 ? (
+        <p className="note">{words.operator.spreadGood(spread.leastRacks)}</p>
+      ) : null}
     </section>
   );
 }

@@ -32,7 +32,10 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
   const lineCount = Math.ceil(opened.bytes.length / columns);
   const { message: text } = words.flow;
   return (
-    <div className="message" style={{ gridTemplateRows: `auto ${heightOf(reading.rows.length, FIELDS)} auto ${heightOf(lineCount, LINES)}` }}>
+    <div
+      className="message"
+      style={{ gridTemplateRows: `auto ${heightOf(reading.rows.length, FIELDS)} auto ${heightOf(lineCount, LINES)}` }}
+    >
       <MessageHead opened={opened} />
       <MeaningView
         rows={reading.rows}
@@ -68,7 +71,10 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
 const FIELDS = { rowPixels: 24, mostRows: 17 } as const;
 const LINES = { rowPixels: HEX_ROW_PX, mostRows: 16 } as const;
 
-function heightOf(rows: number, { rowPixels, mostRows }: { readonly rowPixels: number; readonly mostRows: number }): string {
+function heightOf(
+  rows: number,
+  { rowPixels, mostRows }: { readonly rowPixels: number; readonly mostRows: number },
+): string {
   return `${Math.min(rows, mostRows) * rowPixels + 10}px`;
 }
 
@@ -83,7 +89,9 @@ function partsOf(spans: readonly FileSpan[]): ReadonlySet<string> {
   while (level.length > 0 && count < MOST_OPEN_ROWS) {
     const parts = level.filter(({ span }) => span.field === 'messagePart');
     parts.forEach(({ key }) => open.add(key));
-    level = parts.flatMap(({ span, key }) => span.children.map((child, i) => ({ span: child, key: spanKey(child, key, i) })));
+    level = parts.flatMap(({ span, key }) =>
+      span.children.map((child, i) => ({ span: child, key: spanKey(child, key, i) })),
+    );
     count += level.length;
   }
   return open;
@@ -107,7 +115,9 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
       <dl>
         <Row name={text.route}>{words.flow.route(hostName(words, message.from), hostName(words, message.to))}</Row>
         <Row name={text.time}>{timeText(words, opened)}</Row>
-        {opened.number === null ? null : <Row name={opened.version === null ? 'xid' : text.number}>{opened.number}</Row>}
+        {opened.number === null ? null : (
+          <Row name={opened.version === null ? 'xid' : text.number}>{opened.number}</Row>
+        )}
         {opened.because.length === 0 ? null : (
           <Row name={text.because}>
             {opened.because.map((step, i) => (

@@ -12,7 +12,11 @@ import { consumerName, lookOf, shortName } from './line-looks.ts';
 import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
 
 const OWNERS: readonly MetricOwner[] = ['broker', 'producer', 'consumer'];
-const COLORS: Readonly<Record<MetricOwner, string>> = { broker: 'var(--ink)', producer: 'var(--produce)', consumer: 'var(--fetch)' };
+const COLORS: Readonly<Record<MetricOwner, string>> = {
+  broker: 'var(--ink)',
+  producer: 'var(--produce)',
+  consumer: 'var(--fetch)',
+};
 /** Lines that one small chart can show and tell apart. */
 const GREATEST_HOSTS = 5;
 
@@ -45,13 +49,21 @@ function Metrics() {
   const [closed, setClosed] = useState<readonly string[]>([]);
   const hosts = useHosts(owner);
   const readers = useReaders(focus);
-  const groups = useMemo(() => grouped([...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])]), [owner, focus]);
+  const groups = useMemo(
+    () => grouped([...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])]),
+    [owner, focus],
+  );
   const first = groups[0]?.name;
   const isOpen = (name: string): boolean => (name === first) !== closed.includes(name);
-  usePort('metricRows', (way) => setClosed(groups.map(({ name }) => name).filter((name) => (name === first) === (way === 'fold'))));
+  usePort('metricRows', (way) =>
+    setClosed(groups.map(({ name }) => name).filter((name) => (name === first) === (way === 'fold'))),
+  );
   const open = groups.flatMap(({ name, metrics }) => (isOpen(name) ? metrics : []));
   const shown = hosts.slice(0, GREATEST_HOSTS);
-  const { timesUs, series } = useSeries([...offsetSeriesNames(focus, readers), ...open.flatMap((metric) => shown.map((host) => seriesOf(host, metric.id)))]);
+  const { timesUs, series } = useSeries([
+    ...offsetSeriesNames(focus, readers),
+    ...open.flatMap((metric) => shown.map((host) => seriesOf(host, metric.id))),
+  ]);
   const offsets = useMemo(() => offsetLines(words, series, { key: focus, readers }), [words, series, focus, readers]);
   return (
     <div className="metrics">
@@ -61,7 +73,14 @@ function Metrics() {
             {words.metrics.offsetsOf(focus)}
             <small>{words.metrics.offsets}</small>
           </h3>
-          <LineChart label={words.metrics.offsetsOf(focus)} timesUs={timesUs} lines={offsets} height={132} fromZero={false} right={74} />
+          <LineChart
+            label={words.metrics.offsetsOf(focus)}
+            timesUs={timesUs}
+            lines={offsets}
+            height={132}
+            fromZero={false}
+            right={74}
+          />
         </section>
       )}
       <section className="sec">
@@ -74,7 +93,9 @@ function Metrics() {
         </div>
         <p className="note">{words.metrics.windows[owner === 'broker' ? 'broker' : 'client']}</p>
         {hosts.length === 0 ? <p className="note">{words.metrics.nobody[owner]}</p> : null}
-        {hosts.length > GREATEST_HOSTS ? <p className="note">{words.metrics.firstOf(GREATEST_HOSTS, hosts.length)}</p> : null}
+        {hosts.length > GREATEST_HOSTS ? (
+          <p className="note">{words.metrics.firstOf(GREATEST_HOSTS, hosts.length)}</p>
+        ) : null}
       </section>
       {hosts.length === 0
         ? null
@@ -84,13 +105,24 @@ function Metrics() {
                 type="button"
                 className="metric-head mono"
                 aria-expanded={isOpen(name)}
-                onClick={() => setClosed(closed.includes(name) ? closed.filter((other) => other !== name) : [...closed, name])}
+                onClick={() =>
+                  setClosed(closed.includes(name) ? closed.filter((other) => other !== name) : [...closed, name])
+                }
               >
                 <Icon name={isOpen(name) ? 'minus' : 'plus'} size={11} />
                 <span>{name}</span>
               </button>
               {isOpen(name)
-                ? metrics.map((metric) => <MetricChart key={metric.id} metric={metric} hosts={shown} words={words} timesUs={timesUs} series={series} />)
+                ? metrics.map((metric) => (
+                    <MetricChart
+                      key={metric.id}
+                      metric={metric}
+                      hosts={shown}
+                      words={words}
+                      timesUs={timesUs}
+                      series={series}
+                    />
+                  ))
                 : null}
             </section>
           ))}
@@ -101,7 +133,9 @@ function Metrics() {
 /** Names of machines with such metrics; the list is the same object as long as it says the same. */
 function useHosts(owner: MetricOwner): readonly string[] {
   const names = usePlayground(({ view }) =>
-    (owner === 'broker' ? view.brokers : owner === 'producer' ? view.producers : view.consumers).map((row) => row.host).join(' '),
+    (owner === 'broker' ? view.brokers : owner === 'producer' ? view.producers : view.consumers)
+      .map((row) => row.host)
+      .join(' '),
   );
   return useMemo(() => (names === '' ? [] : names.split(' ')), [names]);
 }
@@ -132,7 +166,9 @@ export function MetricChart({ metric, hosts, words, timesUs, series }: MetricCha
       <p title={`${metric.mbean}, ${metric.attribute}`}>
         <b className="mono">{name}</b> <span className="dim">{words.metrics.units[metric.unit]}</span>
       </p>
-      <p className="metric-meaning">{words.metrics.meanings[metric.id] ?? words.metrics.meanings[metric.attribute] ?? ''}</p>
+      <p className="metric-meaning">
+        {words.metrics.meanings[metric.id] ?? words.metrics.meanings[metric.attribute] ?? ''}
+      </p>
       <LineChart label={name} timesUs={timesUs} lines={lines} height={hosts.length > 3 ? 66 : 50} right={66} />
     </div>
   );

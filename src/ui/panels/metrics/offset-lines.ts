@@ -13,7 +13,9 @@ export interface Readers {
 
 export function useReaders(key: string | null): Readers {
   const consumers = usePlayground(({ view }) =>
-    view.consumers.flatMap((row, i) => (row.positions.some((one) => one.key === key) ? [`${consumerName(i)} ${row.host}`] : [])).join('\n'),
+    view.consumers
+      .flatMap((row, i) => (row.positions.some((one) => one.key === key) ? [`${consumerName(i)} ${row.host}`] : []))
+      .join('\n'),
   );
   const groups = usePlayground(({ view }) =>
     view.groups
@@ -23,7 +25,10 @@ export function useReaders(key: string | null): Readers {
   );
   return useMemo(() => {
     const lines = (text: string): readonly string[] => (text === '' ? [] : text.split('\n'));
-    const named = lines(consumers).map((line) => ({ name: line.slice(0, line.indexOf(' ')), host: line.slice(line.indexOf(' ') + 1) }));
+    const named = lines(consumers).map((line) => ({
+      name: line.slice(0, line.indexOf(' ')),
+      host: line.slice(line.indexOf(' ') + 1),
+    }));
     return { consumers: named, groups: lines(groups) };
   }, [consumers, groups]);
 }
@@ -49,9 +54,31 @@ export function offsetLines(
   const lastStable = of(offsetSeries(key, 'lastStable'));
   const holdsBack = lastStable.some((value, i) => value < (highWatermark[i] ?? 0));
   return [
-    { id: 'logEnd', name: 'LEO', values: of(offsetSeries(key, 'logEnd')), look: { color: 'var(--dry)', dash: '3 2' }, isStepped: true },
-    { id: 'highWatermark', name: 'HW', values: highWatermark, look: { color: 'var(--surf)', width: 2.4 }, isStepped: true },
-    ...(holdsBack ? [{ id: 'lastStable', name: 'LSO', values: lastStable, look: { color: 'var(--ink)', dash: '7 3' }, isStepped: true }] : []),
+    {
+      id: 'logEnd',
+      name: 'LEO',
+      values: of(offsetSeries(key, 'logEnd')),
+      look: { color: 'var(--dry)', dash: '3 2' },
+      isStepped: true,
+    },
+    {
+      id: 'highWatermark',
+      name: 'HW',
+      values: highWatermark,
+      look: { color: 'var(--surf)', width: 2.4 },
+      isStepped: true,
+    },
+    ...(holdsBack
+      ? [
+          {
+            id: 'lastStable',
+            name: 'LSO',
+            values: lastStable,
+            look: { color: 'var(--ink)', dash: '7 3' },
+            isStepped: true,
+          },
+        ]
+      : []),
     ...readers.consumers.map(({ host, name }, i): NamedLine => ({
       id: host,
       name,

@@ -24,7 +24,10 @@ export function StateCard<State extends string>({ title, chart, state, last }: S
   const words = useWords();
   const seen = useLastChange(state);
   const change = last ?? seen;
-  const counts = Object.fromEntries(Object.keys(chart.states).map((name) => [name, name === state ? 1 : 0])) as Record<State, number>;
+  const counts = Object.fromEntries(Object.keys(chart.states).map((name) => [name, name === state ? 1 : 0])) as Record<
+    State,
+    number
+  >;
   return (
     <section className="sec">
       <h3>
@@ -37,7 +40,12 @@ export function StateCard<State extends string>({ title, chart, state, last }: S
       {change === null ? (
         <p className="note state-change">{words.charts.noChange}</p>
       ) : (
-        <button type="button" className="link state-change" title={words.narrator.toMoment} onClick={() => playground.session.seekTo(change.atUs)}>
+        <button
+          type="button"
+          className="link state-change"
+          title={words.narrator.toMoment}
+          onClick={() => playground.session.seekTo(change.atUs)}
+        >
           <span className="mono">{clockText(change.atUs, 'millis')}</span> {`${change.from} → ${change.to}`}
         </button>
       )}
@@ -48,7 +56,10 @@ export function StateCard<State extends string>({ title, chart, state, last }: S
 /** The last change that was seen; null: none, or it lies ahead of the moment that is shown. */
 function useLastChange(state: string): StateChange | null {
   const nowUs = usePlayground((page) => page.view.nowUs);
-  const [seen, setSeen] = useState<{ readonly state: string; readonly change: StateChange | null }>({ state, change: null });
+  const [seen, setSeen] = useState<{ readonly state: string; readonly change: StateChange | null }>({
+    state,
+    change: null,
+  });
   if (seen.state !== state) setSeen({ state, change: { from: seen.state, to: state, atUs: nowUs } });
   return seen.change !== null && seen.change.atUs <= nowUs ? seen.change : null;
 }

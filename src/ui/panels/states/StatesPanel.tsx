@@ -30,7 +30,10 @@ export function StatesPanel() {
 function MachineStates({ host }: { readonly host: string }) {
   const words = useWords();
   const broker = usePlayground((state) => state.view.brokers.find((row) => row.host === host) ?? null);
-  const client = usePlayground(({ view }) => view.producers.find((row) => row.host === host) ?? view.consumers.find((row) => row.host === host) ?? null);
+  const client = usePlayground(
+    ({ view }) =>
+      view.producers.find((row) => row.host === host) ?? view.consumers.find((row) => row.host === host) ?? null,
+  );
   const member = usePlayground((state) => state.view.consumers.find((row) => row.host === host)?.member ?? null);
   const group = usePlayground(({ view }) => {
     const id = view.consumers.find((row) => row.host === host)?.group;
@@ -40,9 +43,15 @@ function MachineStates({ host }: { readonly host: string }) {
   const name = broker === null ? host : words.stage.broker(broker.brokerId);
   return (
     <>
-      {process === undefined ? null : <StateCard title={words.charts.process(name)} chart={PROCESS_CHART} state={process} />}
-      {broker === null ? null : <StateCard title={words.charts.session(name)} chart={SESSION_CHART} state={broker.session} />}
-      {member === null ? null : <StateCard title={words.charts.member(name)} chart={MEMBER_CHART} state={member.state} />}
+      {process === undefined ? null : (
+        <StateCard title={words.charts.process(name)} chart={PROCESS_CHART} state={process} />
+      )}
+      {broker === null ? null : (
+        <StateCard title={words.charts.session(name)} chart={SESSION_CHART} state={broker.session} />
+      )}
+      {member === null ? null : (
+        <StateCard title={words.charts.member(name)} chart={MEMBER_CHART} state={member.state} />
+      )}
       {group === null ? null : <GroupStates group={group} />}
     </>
   );
@@ -53,7 +62,9 @@ function GroupStates({ group: { groupId, protocol, state } }: { readonly group: 
   const title = words.charts.group(groupId);
   if (protocol === 'classic' && state in GROUP_CHART.states)
     return <StateCard title={title} chart={GROUP_CHART} state={state as keyof typeof GROUP_CHART.states} />;
-  return <StateCard title={title} chart={CONSUMER_GROUP_CHART} state={state as keyof typeof CONSUMER_GROUP_CHART.states} />;
+  return (
+    <StateCard title={title} chart={CONSUMER_GROUP_CHART} state={state as keyof typeof CONSUMER_GROUP_CHART.states} />
+  );
 }
 
 /** As the controller has them: it alone moves partitions and replicas from state to state. */
@@ -61,14 +72,26 @@ function PartitionStates() {
   const { playground } = usePage();
   const words = useWords();
   const focus = usePlayground(focusKey);
-  const states = usePlayground(({ controllers }) => (controllers?.find((one) => one.isElected) ?? controllers?.[0])?.focus ?? null);
+  const states = usePlayground(
+    ({ controllers }) => (controllers?.find((one) => one.isElected) ?? controllers?.[0])?.focus ?? null,
+  );
   useEffect(() => playground.watchControllers({ focus }), [playground, focus]);
   if (states === null) return <p className="empty">{words.charts.noController}</p>;
   return (
     <>
-      <StateCard key={states.key} title={words.charts.partition(states.key)} chart={PARTITION_CHART} state={states.partition} />
+      <StateCard
+        key={states.key}
+        title={words.charts.partition(states.key)}
+        chart={PARTITION_CHART}
+        state={states.partition}
+      />
       {states.replicas.map(({ brokerId, state }) => (
-        <StateCard key={`${states.key} ${brokerId}`} title={words.charts.replica(states.key, brokerId)} chart={REPLICA_CHART} state={state} />
+        <StateCard
+          key={`${states.key} ${brokerId}`}
+          title={words.charts.replica(states.key, brokerId)}
+          chart={REPLICA_CHART}
+          state={state}
+        />
       ))}
     </>
   );

@@ -16,14 +16,23 @@ import { useHeld } from './use-held.ts';
 import { WhyButton } from './WhyButton.tsx';
 
 /** In the lens: what holds the water of a partition now, told no faster than one can read. What it came from is told to whoever asks. */
-export function WaterSection({ partition, rows }: { readonly partition: PartitionView; readonly rows: readonly ReplicaRow[] }) {
+export function WaterSection({
+  partition,
+  rows,
+}: {
+  readonly partition: PartitionView;
+  readonly rows: readonly ReplicaRow[];
+}) {
   const brokers = useMemo(() => rows.map(({ broker, replica }) => ({ ...broker, replicas: [replica] })), [rows]);
   const topics = usePlayground((state) => state.view.topics);
   const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
   const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
   const now = useMemo(
-    () => ({ facts: waterFacts({ brokers, topics, configs, run, truth: { liveBrokers } }, partition), offset: waterOf(rows, partition) }),
+    () => ({
+      facts: waterFacts({ brokers, topics, configs, run, truth: { liveBrokers } }, partition),
+      offset: waterOf(rows, partition),
+    }),
     [brokers, topics, configs, run, liveBrokers, partition, rows],
   );
   const clock = useReaderClock();
@@ -43,7 +52,9 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
   const { store } = usePage().playground;
   // What is held is soon behind the numbers above it, and would contradict them: its title has its time, and no offset.
   const { facts, offset, atUs } = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
-  const title = isPlaying ? words.why.stood(clockText(atUs, 'seconds')) : plainText(WATER_WORDS[language].waterStands({ type: 'waterStands', key, offset }));
+  const title = isPlaying
+    ? words.why.stood(clockText(atUs, 'seconds'))
+    : plainText(WATER_WORDS[language].waterStands({ type: 'waterStands', key, offset }));
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (

@@ -3,13 +3,27 @@ import { usePage, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 /** Asks Why? about a thing; `about` names it for whoever does not see where the button stands. */
-export function WhyButton({ question, about, text }: { readonly question: WhyQuestion; readonly about: string; readonly text?: string }) {
+export function WhyButton({
+  question,
+  about,
+  text,
+}: {
+  readonly question: WhyQuestion;
+  readonly about: string;
+  readonly text?: string;
+}) {
   const { playground } = usePage();
   const words = useWords();
   const asked = text ?? words.why.ask;
   const label = `${asked} ${about}`;
   return (
-    <button type="button" className="why-ask" aria-label={label} title={label} onClick={() => playground.askWhy(question)}>
+    <button
+      type="button"
+      className="why-ask"
+      aria-label={label}
+      title={label}
+      onClick={() => playground.askWhy(question)}
+    >
       <Icon name="search" size={11} />
       {asked}
     </button>

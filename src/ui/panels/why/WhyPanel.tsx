@@ -40,7 +40,11 @@ export function WhyPanel() {
         </button>
       </header>
       {answer === null ? null : <Losses answer={answer} />}
-      {answer === null ? <p className="empty">{why.isAnswered ? words.why.gone : words.why.looking}</p> : <Answer answer={answer} />}
+      {answer === null ? (
+        <p className="empty">{why.isAnswered ? words.why.gone : words.why.looking}</p>
+      ) : (
+        <Answer answer={answer} />
+      )}
       {why.isAnswered ? (
         <p className="why-moment">
           {answer === null ? null : <span>{words.why.at(clockText(answer.atUs, 'millis'))}</span>}
@@ -96,7 +100,12 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
   const { event, message } = step;
   return (
     <li className={isLast ? 'now' : undefined}>
-      <button type="button" className="why-step" title={words.why.showEvent} onClick={() => showEvent(playground, step)}>
+      <button
+        type="button"
+        className="why-step"
+        title={words.why.showEvent}
+        onClick={() => showEvent(playground, step)}
+      >
         <span>
           <Told sentence={sentence} />
         </span>

@@ -10,7 +10,10 @@ interface Shown extends Pick<WhyStep, 'host' | 'key'> {
 
 /** Shows the moment just after an event, with the machine that had it selected and its partition in focus. */
 export function showEvent({ store, session }: Playground, { event, host, key }: Shown): void {
-  changeLook(store, { ...(host === null ? {} : { selected: { kind: 'machine', host } }), ...(key === null ? {} : { chosenPartition: key }) });
+  changeLook(store, {
+    ...(host === null ? {} : { selected: { kind: 'machine', host } }),
+    ...(key === null ? {} : { chosenPartition: key }),
+  });
   if (event !== null) session.seekTo(event.atUs + 1);
 }
 

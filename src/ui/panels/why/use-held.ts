@@ -8,7 +8,8 @@ const HOLD_SECONDS = 4;
 export function useHeld<T extends object>(latest: T, { second, speed }: ReaderClock): T {
   const [held, setHeld] = useState({ value: latest, second, speed });
   // At another speed the same moment is another second.
-  const isRead = second === null || (held.second !== null && Math.abs(second - (held.second * held.speed) / speed) >= HOLD_SECONDS);
+  const isRead =
+    second === null || (held.second !== null && Math.abs(second - (held.second * held.speed) / speed) >= HOLD_SECONDS);
   if (isRead && JSON.stringify(latest) !== JSON.stringify(held.value)) setHeld({ value: latest, second, speed });
   else if ((second === null) !== (held.second === null)) setHeld({ value: held.value, second, speed });
   return held.value;

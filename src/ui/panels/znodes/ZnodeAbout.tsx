@@ -1,6 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import { formattedText } from '../../../projection/znodes/znode-text.ts';
-import type { SessionRow, TransactionRow, TransactionStep, ZnodeRow, ZnodesHead } from '../../../projection/znodes/znodes-view.ts';
+import type {
+  SessionRow,
+  TransactionRow,
+  TransactionStep,
+  ZnodeRow,
+  ZnodesHead,
+} from '../../../projection/znodes/znodes-view.ts';
 import { playsOn } from '../../../playground/store/selectors.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePort } from '../../app/ports.ts';
@@ -66,7 +72,9 @@ function Content({ row }: { readonly row: ZnodeRow }) {
         {presence === 'here' ? (
           words.znodes.data
         ) : (
-          <span className={presence === 'gone' ? 'znode-mark out' : 'znode-mark stale'}>{words.znodes.presence[presence]}</span>
+          <span className={presence === 'gone' ? 'znode-mark out' : 'znode-mark stale'}>
+            {words.znodes.presence[presence]}
+          </span>
         )}
         {isFormatted ? (
           <button type="button" className="link" aria-pressed={isRaw} onClick={turn}>
@@ -121,7 +129,14 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
     [fields.mzxid, zxidText(stat.mzxid)],
     [fields.pzxid, zxidText(stat.pzxid)],
     [fields.changed, clockText(row.changedAtUs ?? 0, 'millis')],
-    ...(stat.ephemeralOwner === null ? [] : [[fields.owner, words.znodes.sessionOf(clientName(words, session?.client ?? null), stat.ephemeralOwner)] as const]),
+    ...(stat.ephemeralOwner === null
+      ? []
+      : [
+          [
+            fields.owner,
+            words.znodes.sessionOf(clientName(words, session?.client ?? null), stat.ephemeralOwner),
+          ] as const,
+        ]),
   ];
   return (
     <>
@@ -135,8 +150,16 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
 function SessionEnd({ session }: { readonly session: SessionRow }) {
   const words = usePanelWords();
   const { expiresUs } = session;
-  const seconds = usePlayground((state) => (expiresUs === null ? null : Math.max(0, Math.ceil((expiresUs - state.view.nowUs) / 1_000_000))));
-  return <p className="note">{seconds === null ? words.znodes.sessionStays : words.znodes.sessionEnds(clientName(words, session.client), seconds)}</p>;
+  const seconds = usePlayground((state) =>
+    expiresUs === null ? null : Math.max(0, Math.ceil((expiresUs - state.view.nowUs) / 1_000_000)),
+  );
+  return (
+    <p className="note">
+      {seconds === null
+        ? words.znodes.sessionStays
+        : words.znodes.sessionEnds(clientName(words, session.client), seconds)}
+    </p>
+  );
 }
 
 function Watchers({ row }: { readonly row: ZnodeRow | null }) {
@@ -164,7 +187,13 @@ function Watchers({ row }: { readonly row: ZnodeRow | null }) {
   );
 }
 
-function Transaction({ transaction, onChoose }: { readonly transaction: TransactionRow; readonly onChoose: (path: string) => void }) {
+function Transaction({
+  transaction,
+  onChoose,
+}: {
+  readonly transaction: TransactionRow;
+  readonly onChoose: (path: string) => void;
+}) {
   const words = usePanelWords();
   // That the controller's epoch is still its own is checked by each of its writes.
   const steps = transaction.steps.filter((step) => step.type !== 'check');

@@ -1,6 +1,12 @@
 import { memo, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { briefsOf, briefText } from '../../../projection/znodes/znode-text.ts';
-import { parentPath, rowAt, treeLines, type TreeLine, type ZnodesView } from '../../../projection/znodes/znodes-state.ts';
+import {
+  parentPath,
+  rowAt,
+  treeLines,
+  type TreeLine,
+  type ZnodesView,
+} from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow } from '../../../projection/znodes/znodes-view.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePort } from '../../app/ports.ts';
@@ -39,14 +45,25 @@ export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
   }, [at, rowHeight]);
 
   usePort('znodeRows', (way) =>
-    setOpen(new Set(way === 'fold' ? [] : treeLines(children, () => true).flatMap(({ path, childCount }) => (childCount > 0 ? [path] : [])))),
+    setOpen(
+      new Set(
+        way === 'fold'
+          ? []
+          : treeLines(children, () => true).flatMap(({ path, childCount }) => (childCount > 0 ? [path] : [])),
+      ),
+    ),
   );
 
   const setLine = (path: string, isOpen: boolean): void =>
     setOpen((before) => (isOpen ? new Set([...before, path]) : new Set([...before].filter((one) => one !== path))));
   const onKeyDown = (event: KeyboardEvent): void => {
     const line = lines[at];
-    const moves: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: lines.length - 1 };
+    const moves: Readonly<Record<string, number>> = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1,
+      Home: 0,
+      End: lines.length - 1,
+    };
     const next = moves[event.key];
     if (next !== undefined) onChoose(lines[Math.max(0, Math.min(lines.length - 1, next))]?.path ?? chosen);
     else if (line === undefined) return;
@@ -144,7 +161,10 @@ const Line = memo(
         <span className="znode-name">{line.name}</span>
         <span className="sr-only">{marks.join(', ')}</span>
         {isEphemeral ? <Icon name="clock" size={11} /> : null}
-        <Brief key={String(isEphemeral)} text={line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)} />
+        <Brief
+          key={String(isEphemeral)}
+          text={line.childCount > 0 && !line.isOpen && row.data === '' ? `(${line.childCount})` : briefText(row.data)}
+        />
         {isStale ? (
           <span className="znode-differs" aria-hidden="true">
             ≠

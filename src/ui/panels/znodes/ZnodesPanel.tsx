@@ -24,7 +24,9 @@ export function ZnodesPanel() {
     return () => playground.watchZnodes(null);
   }, [playground, host]);
   // The partition in focus is what the reader cares for, until another path is chosen.
-  const path = chosen ?? (partition === null ? '/controller' : `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`);
+  const path =
+    chosen ??
+    (partition === null ? '/controller' : `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`);
   const choose = (to: string): void => changeLook(playground.store, { znodes: { host, path: to } });
   return (
     <div className="znodes">
@@ -62,10 +64,14 @@ function ServerPicks({ host }: { readonly host: string | null }) {
           role="radio"
           aria-checked={server.host === host}
           className={server.role === 'leading' ? 'leads' : undefined}
-          onClick={() => changeLook(playground.store, { znodes: { ...playground.store.getState().look.znodes, host: server.host } })}
+          onClick={() =>
+            changeLook(playground.store, { znodes: { ...playground.store.getState().look.znodes, host: server.host } })
+          }
         >
           {server.host}
-          <small>{server.process === 'running' ? words.stage.roles[server.role] : words.stage.processes[server.process]}</small>
+          <small>
+            {server.process === 'running' ? words.stage.roles[server.role] : words.stage.processes[server.process]}
+          </small>
         </button>
       ))}
     </div>
@@ -86,9 +92,14 @@ function Level({ head }: { readonly head: ZnodesHead }) {
   );
 }
 
-function levelOf({ znodes }: PanelDictionary, { host, leader, isServing, lastZxid }: ZnodesHead): { readonly text: string; readonly isStale: boolean } {
+function levelOf(
+  { znodes }: PanelDictionary,
+  { host, leader, isServing, lastZxid }: ZnodesHead,
+): { readonly text: string; readonly isStale: boolean } {
   if (!isServing) return { text: znodes.notServing, isStale: true };
   if (leader === null) return { text: znodes.noLeader, isStale: true };
   if (leader.host === host) return { text: znodes.leads, isStale: false };
-  return lastZxid < leader.lastZxid ? { text: znodes.behind(leader.host), isStale: true } : { text: znodes.level(leader.host), isStale: false };
+  return lastZxid < leader.lastZxid
+    ? { text: znodes.behind(leader.host), isStale: true }
+    : { text: znodes.level(leader.host), isStale: false };
 }

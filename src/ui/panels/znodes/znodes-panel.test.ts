@@ -26,14 +26,19 @@ describe('a znode', () => {
     expect(paths.filter((path) => purposeOf(path) === 'other')).toEqual([]);
     expect(purposeOf('/brokers/topics/a.b/partitions/12/state')).toBe('state');
     expect(purposeOf('/somebody/elses')).toBe('other');
-    for (const words of [en, ko]) for (const path of paths) expect(words.znodes.purposes[purposeOf(path)], path).toMatch(/\.$/);
+    for (const words of [en, ko])
+      for (const path of paths) expect(words.znodes.purposes[purposeOf(path)], path).toMatch(/\.$/);
   });
 
   test('[R10] is laid out when it is JSON, and shown as it stands when it is not', () => {
-    expect(formattedText('{"version":1,"isr":[1,2],"config":{}}')).toBe('{\n  "version": 1,\n  "isr": [1, 2],\n  "config": {}\n}');
+    expect(formattedText('{"version":1,"isr":[1,2],"config":{}}')).toBe(
+      '{\n  "version": 1,\n  "isr": [1, 2],\n  "config": {}\n}',
+    );
     expect(formattedText('12')).toBe('12');
     expect(formattedText('{"torn":')).toBe('{"torn":');
-    expect(briefText('{"controller_epoch":3,"isr":[1,2],"version":1,"leader":2}')).toBe('leader 2, isr [1,2], controller_epoch 3');
+    expect(briefText('{"controller_epoch":3,"isr":[1,2],"version":1,"leader":2}')).toBe(
+      'leader 2, isr [1,2], controller_epoch 3',
+    );
     expect(briefsOf('leader 2, isr [1,2]')).toEqual(['leader 2, isr [1,2]', 'leader 2, …', 'leader …', '…']);
   });
 
@@ -49,8 +54,8 @@ test('[R11] every state and transition of the engine’s charts has a place, and
     expect(layout.states.map((state) => state.name)).toEqual(Object.keys(chart.states));
     expect(new Set(layout.states.map((state) => `${state.x} ${state.y}`)).size).toBe(layout.states.length);
     for (const state of layout.states) expect(state.x + state.width).toBeLessThanOrEqual(layout.width);
-    const arrows = Object.entries<{ readonly on: Readonly<Partial<Record<string, string>>> }>(chart.states).flatMap(([from, { on }]) =>
-      Object.values(on).flatMap((to) => (to === from ? [] : [`${from} ${to}`])),
+    const arrows = Object.entries<{ readonly on: Readonly<Partial<Record<string, string>>> }>(chart.states).flatMap(
+      ([from, { on }]) => Object.values(on).flatMap((to) => (to === from ? [] : [`${from} ${to}`])),
     );
     expect(layout.edges.map((edge) => `${edge.from} ${edge.to}`).toSorted()).toEqual([...new Set(arrows)].toSorted());
   }

@@ -23,11 +23,22 @@ export function onConsumerGroupDescribe(
 ): BrokerState {
   const groups = body.groupIds.map((groupId) => {
     const group = findConsumerGroup(state, groupId);
-    const error: ErrorName | null = state.features.consumerGroupProtocol ? groupError(state, groupId) : 'UNSUPPORTED_VERSION';
-    if (error !== null || group === null) return consumerGroupDescribeResponseDescribedGroup({ groupId, errorCode: errorCode(error ?? 'GROUP_ID_NOT_FOUND') });
+    const error: ErrorName | null = state.features.consumerGroupProtocol
+      ? groupError(state, groupId)
+      : 'UNSUPPORTED_VERSION';
+    if (error !== null || group === null)
+      return consumerGroupDescribeResponseDescribedGroup({
+        groupId,
+        errorCode: errorCode(error ?? 'GROUP_ID_NOT_FOUND'),
+      });
     return describe(group);
   });
-  scope.effects.push({ type: 'respond', requestId, api: 'ConsumerGroupDescribe', body: consumerGroupDescribeResponse({ groups }) });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'ConsumerGroupDescribe',
+    body: consumerGroupDescribeResponse({ groups }),
+  });
   return state;
 }
 
@@ -46,7 +57,14 @@ function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedG
     targetAssignment: { topicPartitions: withNames(group, mapGet(targetAssignment, member.memberId) ?? []) },
   }));
   const assignorName = preferredAssignor({ group });
-  return consumerGroupDescribeResponseDescribedGroup({ groupId, groupState: consumerGroupState(group), groupEpoch, assignmentEpoch, assignorName, members });
+  return consumerGroupDescribeResponseDescribedGroup({
+    groupId,
+    groupState: consumerGroupState(group),
+    groupEpoch,
+    assignmentEpoch,
+    assignorName,
+    members,
+  });
 }
 
 function withNames(group: ConsumerGroup, keys: AssignedKeys): ConsumerGroupDescribeResponseTopicPartitions[] {

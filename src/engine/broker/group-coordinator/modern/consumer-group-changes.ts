@@ -42,7 +42,10 @@ export type ConsumerGroupChange =
   | { readonly type: 'target'; readonly memberId: string; readonly target: AssignedKeys | null }
   | { readonly type: 'current'; readonly memberId: string; readonly current: CurrentAssignment | null };
 
-export type CurrentAssignment = Pick<ConsumerMember, 'memberEpoch' | 'previousMemberEpoch' | 'state' | 'assigned' | 'revoking'>;
+export type CurrentAssignment = Pick<
+  ConsumerMember,
+  'memberEpoch' | 'previousMemberEpoch' | 'state' | 'assigned' | 'revoking'
+>;
 
 const VALUE_VERSION = 0;
 /** By their numbers in records (MemberState.value). */
@@ -67,11 +70,14 @@ export function applyChange(group: Mutable<ConsumerGroup>, change: ConsumerGroup
       return;
     case 'target':
       group.targetAssignment =
-        change.target === null ? mapDelete(group.targetAssignment, change.memberId) : mapSet(group.targetAssignment, change.memberId, change.target);
+        change.target === null
+          ? mapDelete(group.targetAssignment, change.memberId)
+          : mapSet(group.targetAssignment, change.memberId, change.target);
       return;
     case 'current': {
       const member = mapGet(group.members, change.memberId);
-      if (member !== undefined) putConsumerMember(group, { ...member, ...(change.current ?? currentOf(newConsumerMember(''))) });
+      if (member !== undefined)
+        putConsumerMember(group, { ...member, ...(change.current ?? currentOf(newConsumerMember(''))) });
       return;
     }
     default:
@@ -79,20 +85,35 @@ export function applyChange(group: Mutable<ConsumerGroup>, change: ConsumerGroup
   }
 }
 
-export function currentOf({ memberEpoch, previousMemberEpoch, state, assigned, revoking }: ConsumerMember): CurrentAssignment {
+export function currentOf({
+  memberEpoch,
+  previousMemberEpoch,
+  state,
+  assigned,
+  revoking,
+}: ConsumerMember): CurrentAssignment {
   return { memberEpoch, previousMemberEpoch, state, assigned, revoking };
 }
 
 /** Key and value of a change, with the key versions 3 to 8 that tell them apart (CoordinatorRecordHelpers). */
-export function recordOf(groupId: string, change: ConsumerGroupChange): { readonly key: Uint8Array; readonly value: Uint8Array | null } {
+export function recordOf(
+  groupId: string,
+  change: ConsumerGroupChange,
+): { readonly key: Uint8Array; readonly value: Uint8Array | null } {
   switch (change.type) {
     case 'groupEpoch':
       return {
         key: encodeStored(consumerGroupMetadataKeyCodec, { groupId }, 3),
-        value: change.epoch === null ? null : encodeStored(consumerGroupMetadataValueCodec, { epoch: change.epoch }, VALUE_VERSION),
+        value:
+          change.epoch === null
+            ? null
+            : encodeStored(consumerGroupMetadataValueCodec, { epoch: change.epoch }, VALUE_VERSION),
       };
     case 'topics':
-      return { key: encodeStored(consumerGroupPartitionMetadataKeyCodec, { groupId }, 4), value: change.topics === null ? null : topicsValue(change.topics) };
+      return {
+        key: encodeStored(consumerGroupPartitionMetadataKeyCodec, { groupId }, 4),
+        value: change.topics === null ? null : topicsValue(change.topics),
+      };
     case 'member':
       return {
         key: encodeStored(consumerGroupMemberMetadataKeyCodec, { groupId, memberId: change.memberId }, 5),
@@ -101,7 +122,14 @@ export function recordOf(groupId: string, change: ConsumerGroupChange): { readon
     case 'assignmentEpoch':
       return {
         key: encodeStored(consumerGroupTargetAssignmentMetadataKeyCodec, { groupId }, 6),
-        value: change.epoch === null ? null : encodeStored(consumerGroupTargetAssignmentMetadataValueCodec, { assignmentEpoch: change.epoch }, VALUE_VERSION),
+        value:
+          change.epoch === null
+            ? null
+            : encodeStored(
+                consumerGroupTargetAssignmentMetadataValueCodec,
+                { assignmentEpoch: change.epoch },
+                VALUE_VERSION,
+              ),
       };
     case 'target':
       return {
@@ -109,7 +137,11 @@ export function recordOf(groupId: string, change: ConsumerGroupChange): { readon
         value:
           change.target === null
             ? null
-            : encodeStored(consumerGroupTargetAssignmentMemberValueCodec, { topicPartitions: byTopicId(change.target) }, VALUE_VERSION),
+            : encodeStored(
+                consumerGroupTargetAssignmentMemberValueCodec,
+                { topicPartitions: byTopicId(change.target) },
+                VALUE_VERSION,
+              ),
       };
     case 'current':
       return {
@@ -123,7 +155,12 @@ export function recordOf(groupId: string, change: ConsumerGroupChange): { readon
 
 function topicsValue(topics: readonly SubscribedTopic[]): Uint8Array {
   const value = {
-    topics: topics.map(({ topic, topicId, partitionCount }) => ({ topicId, topicName: topic, numPartitions: partitionCount, partitionMetadata: [] })),
+    topics: topics.map(({ topic, topicId, partitionCount }) => ({
+      topicId,
+      topicName: topic,
+      numPartitions: partitionCount,
+      partitionMetadata: [],
+    })),
   };
   return encodeStored(consumerGroupPartitionMetadataValueCodec, value, VALUE_VERSION);
 }
@@ -156,11 +193,20 @@ function currentValue({ memberEpoch, previousMemberEpoch, state, assigned, revok
 }
 
 /** The change that a record tells of, and whose; null for records of other kinds. */
-export function readChange(key: Uint8Array, value: Uint8Array | null): { readonly groupId: string; readonly change: ConsumerGroupChange } | null {
+export function readChange(
+  key: Uint8Array,
+  value: Uint8Array | null,
+): { readonly groupId: string; readonly change: ConsumerGroupChange } | null {
   switch (storedVersion(key)) {
     case 3: {
       const { groupId } = decodeStored(consumerGroupMetadataKeyCodec, key);
-      return { groupId, change: { type: 'groupEpoch', epoch: value === null ? null : decodeStored(consumerGroupMetadataValueCodec, value).epoch } };
+      return {
+        groupId,
+        change: {
+          type: 'groupEpoch',
+          epoch: value === null ? null : decodeStored(consumerGroupMetadataValueCodec, value).epoch,
+        },
+      };
     }
     case 4: {
       const { groupId } = decodeStored(consumerGroupPartitionMetadataKeyCodec, key);
@@ -168,20 +214,30 @@ export function readChange(key: Uint8Array, value: Uint8Array | null): { readonl
     }
     case 5: {
       const { groupId, memberId } = decodeStored(consumerGroupMemberMetadataKeyCodec, key);
-      return { groupId, change: { type: 'member', memberId, member: value === null ? null : readMember(memberId, value) } };
+      return {
+        groupId,
+        change: { type: 'member', memberId, member: value === null ? null : readMember(memberId, value) },
+      };
     }
     case 6: {
       const { groupId } = decodeStored(consumerGroupTargetAssignmentMetadataKeyCodec, key);
-      const epoch = value === null ? null : decodeStored(consumerGroupTargetAssignmentMetadataValueCodec, value).assignmentEpoch;
+      const epoch =
+        value === null ? null : decodeStored(consumerGroupTargetAssignmentMetadataValueCodec, value).assignmentEpoch;
       return { groupId, change: { type: 'assignmentEpoch', epoch } };
     }
     case 7: {
       const { groupId, memberId } = decodeStored(consumerGroupTargetAssignmentMemberKeyCodec, key);
-      const target = value === null ? null : keysOf(decodeStored(consumerGroupTargetAssignmentMemberValueCodec, value).topicPartitions);
+      const target =
+        value === null
+          ? null
+          : keysOf(decodeStored(consumerGroupTargetAssignmentMemberValueCodec, value).topicPartitions);
       return { groupId, change: { type: 'target', memberId, target } };
     }
     case 8: {
-      const { groupId, memberId }: ConsumerGroupCurrentMemberAssignmentKey = decodeStored(consumerGroupCurrentMemberAssignmentKeyCodec, key);
+      const { groupId, memberId }: ConsumerGroupCurrentMemberAssignmentKey = decodeStored(
+        consumerGroupCurrentMemberAssignmentKeyCodec,
+        key,
+      );
       return { groupId, change: { type: 'current', memberId, current: value === null ? null : readCurrent(value) } };
     }
     default:
@@ -190,18 +246,18 @@ export function readChange(key: Uint8Array, value: Uint8Array | null): { readonl
 }
 
 function readTopics(value: Uint8Array): readonly SubscribedTopic[] {
-  return decodeStored(consumerGroupPartitionMetadataValueCodec, value).topics.map(({ topicId, topicName, numPartitions }) => ({
-    topic: topicName,
-    topicId,
-    partitionCount: numPartitions,
-  }));
+  return decodeStored(consumerGroupPartitionMetadataValueCodec, value).topics.map(
+    ({ topicId, topicName, numPartitions }) => ({
+      topic: topicName,
+      topicId,
+      partitionCount: numPartitions,
+    }),
+  );
 }
 
 function readMember(memberId: string, value: Uint8Array): ConsumerMember {
-  const { instanceId, rackId, clientId, clientHost, subscribedTopicNames, rebalanceTimeoutMs, serverAssignor } = decodeStored(
-    consumerGroupMemberMetadataValueCodec,
-    value,
-  );
+  const { instanceId, rackId, clientId, clientHost, subscribedTopicNames, rebalanceTimeoutMs, serverAssignor } =
+    decodeStored(consumerGroupMemberMetadataValueCodec, value);
   return {
     ...newConsumerMember(memberId),
     instanceId,

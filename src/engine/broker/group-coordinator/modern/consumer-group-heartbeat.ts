@@ -21,7 +21,13 @@ import {
   type ConsumerMember,
 } from './consumer-group.ts';
 import { currentOf } from './consumer-group-changes.ts';
-import { change, changeConsumerGroup, findConsumerGroup, refusal, type ConsumerGroupWork } from './consumer-group-work.ts';
+import {
+  change,
+  changeConsumerGroup,
+  findConsumerGroup,
+  refusal,
+  type ConsumerGroupWork,
+} from './consumer-group-work.ts';
 import { leaveConsumerGroup, removeMemberRecords } from './leave-consumer-group.ts';
 import { reconcileMember, sameKeys } from './reconcile-member.ts';
 import { isServerAssignor, SERVER_ASSIGNORS } from './server-assignors.ts';
@@ -39,40 +45,71 @@ interface Heartbeat {
  */
 export function onConsumerGroupHeartbeat(
   state: BrokerState,
-  { requestId, frame, clientHost }: { readonly requestId: number; readonly frame: RequestFrameOf<'ConsumerGroupHeartbeat'>; readonly clientHost: string },
+  {
+    requestId,
+    frame,
+    clientHost,
+  }: {
+    readonly requestId: number;
+    readonly frame: RequestFrameOf<'ConsumerGroupHeartbeat'>;
+    readonly clientHost: string;
+  },
   scope: BrokerScope,
 ): BrokerState {
   const { body, clientId } = frame;
-  const problem = state.features.consumerGroupProtocol ? requestProblem(body) : { error: 'UNSUPPORTED_VERSION' as const, message: null };
+  const problem = state.features.consumerGroupProtocol
+    ? requestProblem(body)
+    : { error: 'UNSUPPORTED_VERSION' as const, message: null };
   const error = problem?.error ?? groupError(state, body.groupId) ?? groupProblem(state, body);
   if (error !== null) {
-    scope.effects.push({ type: 'respond', requestId, api: 'ConsumerGroupHeartbeat', body: refusal(error, problem?.message) });
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'ConsumerGroupHeartbeat',
+      body: refusal(error, problem?.message),
+    });
     return state;
   }
   const known = findConsumerGroup(state, body.groupId);
   const group = known ?? newConsumerGroup(body.groupId, partitionFor(body.groupId, GROUP_METADATA_TOPIC, state));
-  if (known === null) scope.effects.push({ type: 'trace', event: { type: 'ConsumerGroupCreated', brokerId: state.identity.brokerId, groupId: body.groupId } });
+  if (known === null)
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'ConsumerGroupCreated', brokerId: state.identity.brokerId, groupId: body.groupId },
+    });
   const operate = (work: ConsumerGroupWork): ConsumerGroupHeartbeatResponse =>
-    body.memberEpoch < 0 ? leaveConsumerGroup(work, body) : heartbeat(work, { body, clientId, clientHost: `/${clientHost}` });
+    body.memberEpoch < 0
+      ? leaveConsumerGroup(work, body)
+      : heartbeat(work, { body, clientId, clientHost: `/${clientHost}` });
   return changeConsumerGroup(state, { group, requestId }, scope, operate);
 }
 
 /** GroupMetadataManager.throwIfConsumerGroupHeartbeatRequestIsInvalid. */
-function requestProblem(body: ConsumerGroupHeartbeatRequest): { readonly error: ErrorName; readonly message: string } | null {
+function requestProblem(
+  body: ConsumerGroupHeartbeatRequest,
+): { readonly error: ErrorName; readonly message: string } | null {
   const { memberEpoch, memberId, instanceId, serverAssignor } = body;
-  const invalid = (message: string): { readonly error: ErrorName; readonly message: string } => ({ error: 'INVALID_REQUEST', message });
+  const invalid = (message: string): { readonly error: ErrorName; readonly message: string } => ({
+    error: 'INVALID_REQUEST',
+    message,
+  });
   if (body.groupId === '') return invalid("GroupId can't be empty.");
   if (instanceId === '') return invalid("InstanceId can't be empty.");
   if (memberEpoch !== 0 && memberId === '') return invalid("MemberId can't be empty.");
   if (memberEpoch === 0) {
     if (body.rebalanceTimeoutMs === -1) return invalid('RebalanceTimeoutMs must be provided in first request.');
-    if (body.topicPartitions === null || body.topicPartitions.length > 0) return invalid('TopicPartitions must be empty when (re-)joining.');
-    if (body.subscribedTopicNames === null || body.subscribedTopicNames.length === 0) return invalid('SubscribedTopicNames must be set in first request.');
+    if (body.topicPartitions === null || body.topicPartitions.length > 0)
+      return invalid('TopicPartitions must be empty when (re-)joining.');
+    if (body.subscribedTopicNames === null || body.subscribedTopicNames.length === 0)
+      return invalid('SubscribedTopicNames must be set in first request.');
   }
   if (memberEpoch < AWAY_EPOCH) return invalid('MemberEpoch is invalid.');
   if (memberEpoch === AWAY_EPOCH && instanceId === null) return invalid("InstanceId can't be null.");
   if (serverAssignor === null || isServerAssignor(serverAssignor)) return null;
-  return { error: 'UNSUPPORTED_ASSIGNOR', message: `ServerAssignor ${serverAssignor} is not supported. Supported assignors: ${SERVER_ASSIGNORS.join(', ')}.` };
+  return {
+    error: 'UNSUPPORTED_ASSIGNOR',
+    message: `ServerAssignor ${serverAssignor} is not supported. Supported assignors: ${SERVER_ASSIGNORS.join(', ')}.`,
+  };
 }
 
 /** What speaks against the member as its group knows it. */
@@ -92,7 +129,11 @@ function groupProblem(state: BrokerState, body: ConsumerGroupHeartbeatRequest): 
   return memberEpoch < 0 ? null : epochProblem(member, body);
 }
 
-function joiningProblem(group: ConsumerGroup | null, body: ConsumerGroupHeartbeatRequest, maxSize: number): ErrorName | null {
+function joiningProblem(
+  group: ConsumerGroup | null,
+  body: ConsumerGroupHeartbeatRequest,
+  maxSize: number,
+): ErrorName | null {
   if (group === null) return null;
   const { memberId, instanceId } = body;
   const known = mapGet(group.members, memberId);
@@ -108,10 +149,15 @@ function holderOf({ staticMembers, members }: ConsumerGroup, instanceId: string 
 }
 
 /** An answer with a new epoch may have got lost: who has nothing but its own may come with the epoch before. */
-function epochProblem(member: ConsumerMember, { memberEpoch, topicPartitions }: ConsumerGroupHeartbeatRequest): ErrorName | null {
+function epochProblem(
+  member: ConsumerMember,
+  { memberEpoch, topicPartitions }: ConsumerGroupHeartbeatRequest,
+): ErrorName | null {
   if (memberEpoch === member.memberEpoch) return null;
   const isLate =
-    memberEpoch === member.previousMemberEpoch && topicPartitions !== null && keysOf(topicPartitions).every((key) => member.assigned.includes(key));
+    memberEpoch === member.previousMemberEpoch &&
+    topicPartitions !== null &&
+    keysOf(topicPartitions).every((key) => member.assigned.includes(key));
   return isLate ? null : 'FENCED_MEMBER_EPOCH';
 }
 
@@ -121,9 +167,13 @@ function epochProblem(member: ConsumerMember, { memberEpoch, topicPartitions }: 
  */
 function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Heartbeat): ConsumerGroupHeartbeatResponse {
   const { group, scope, state } = work;
-  const memberId = body.memberId === '' ? uuidToBase64(randomUuid(() => scope.context.draw('member-id'))) : body.memberId;
+  const memberId =
+    body.memberId === '' ? uuidToBase64(randomUuid(() => scope.context.draw('member-id'))) : body.memberId;
   const before = memberBefore(work, memberId, body.instanceId);
-  const subscribedTopics = body.subscribedTopicNames === null ? before.subscribedTopics : [...body.subscribedTopicNames].sort((a, b) => (a < b ? -1 : 1));
+  const subscribedTopics =
+    body.subscribedTopicNames === null
+      ? before.subscribedTopics
+      : [...body.subscribedTopicNames].sort((a, b) => (a < b ? -1 : 1));
   const member: ConsumerMember = {
     ...before,
     instanceId: body.instanceId ?? before.instanceId,
@@ -136,7 +186,11 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
   };
   const isNew = !mapHas(group.members, memberId);
   const { brokerId } = state.identity;
-  if (isNew) scope.effects.push({ type: 'trace', event: { type: 'GroupMemberAdded', brokerId, groupId: group.groupId, memberId, clientId } });
+  if (isNew)
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'GroupMemberAdded', brokerId, groupId: group.groupId, memberId, clientId },
+    });
   if (isNew || !isSameMember(member, before)) change(work, { type: 'member', memberId, member });
   const hasNewTopics = refreshTopics(work);
   if (!sameKeys(subscribedTopics, before.subscribedTopics) || hasNewTopics) bumpGroupEpoch(work);
@@ -144,7 +198,9 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
   const reconciled = reconcile(work, memberId, body.topicPartitions === null ? null : keysOf(body.topicPartitions));
   const { groups } = state.config;
   setGroupTimer(scope, { timer: 'consumerSession', groupId: group.groupId, memberId }, groups.consumerSessionTimeoutMs);
-  const isFull = body.memberEpoch === 0 || (body.rebalanceTimeoutMs !== -1 && body.subscribedTopicNames !== null && body.topicPartitions !== null);
+  const isFull =
+    body.memberEpoch === 0 ||
+    (body.rebalanceTimeoutMs !== -1 && body.subscribedTopicNames !== null && body.topicPartitions !== null);
   const tellsAssignment = isFull || !sameKeys(reconciled.assigned, before.assigned);
   return {
     throttleTimeMs: 0,
@@ -189,13 +245,19 @@ function reconcile(work: ConsumerGroupWork, memberId: string, owned: AssignedKey
   const { group, scope, state } = work;
   const { groupId, assignmentEpoch, owners } = group;
   const member = mapGet(group.members, memberId) ?? newConsumerMember(memberId);
-  const next = reconcileMember(member, { assignmentEpoch, target: mapGet(group.targetAssignment, memberId) ?? [], owners, owned });
+  const next = reconcileMember(member, {
+    assignmentEpoch,
+    target: mapGet(group.targetAssignment, memberId) ?? [],
+    owners,
+    owned,
+  });
   if (next === member) return member;
   change(work, { type: 'current', memberId, current: currentOf(next) });
   const timer = { timer: 'consumerRebalance', groupId, memberId } as const;
   if (next.state === 'UNREVOKED_PARTITIONS') setGroupTimer(scope, timer, next.rebalanceTimeoutMs);
   else cancelGroupTimer(scope, timer);
-  const isNews = next.state !== member.state || next.memberEpoch !== member.memberEpoch || !sameKeys(next.assigned, member.assigned);
+  const isNews =
+    next.state !== member.state || next.memberEpoch !== member.memberEpoch || !sameKeys(next.assigned, member.assigned);
   if (isNews) traceReconciled(work, next, state.identity.brokerId);
   return next;
 }
@@ -203,6 +265,16 @@ function reconcile(work: ConsumerGroupWork, memberId: string, owned: AssignedKey
 function traceReconciled({ group, scope }: ConsumerGroupWork, member: ConsumerMember, brokerId: number): void {
   const { memberId, clientId, memberEpoch, state } = member;
   const [partitions, revoking] = [namesOf(group, member.assigned), namesOf(group, member.revoking)];
-  const event = { type: 'GroupMemberReconciled', brokerId, groupId: group.groupId, memberId, clientId, memberEpoch, state, partitions, revoking } as const;
+  const event = {
+    type: 'GroupMemberReconciled',
+    brokerId,
+    groupId: group.groupId,
+    memberId,
+    clientId,
+    memberEpoch,
+    state,
+    partitions,
+    revoking,
+  } as const;
   scope.effects.push({ type: 'trace', event });
 }

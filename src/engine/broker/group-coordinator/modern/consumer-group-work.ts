@@ -51,17 +51,30 @@ export function changeConsumerGroup(
   const body = operate(work);
   const answer = requestId === null || body === null ? null : { requestId, body };
   if (work.changes.length === 0) {
-    if (answer !== null) scope.effects.push({ type: 'respond', requestId: answer.requestId, api: 'ConsumerGroupHeartbeat', body: answer.body });
+    if (answer !== null)
+      scope.effects.push({
+        type: 'respond',
+        requestId: answer.requestId,
+        api: 'ConsumerGroupHeartbeat',
+        body: answer.body,
+      });
     return state;
   }
   const { groupId, partition } = group;
   const { nowMs: timestamp } = scope.context;
   const records = work.changes.map((made) => ({ timestamp, ...recordOf(groupId, made), headers: [] }));
   const batch = buildBatch(records, {}, (sizeBytes) => scope.context.allocate(sizeBytes));
-  const write = { type: 'consumerGroup', write: { groupId, answer, before: findConsumerGroup(state, groupId) } } as const;
+  const write = {
+    type: 'consumerGroup',
+    write: { groupId, answer, before: findConsumerGroup(state, groupId) },
+  } as const;
   const entries = [{ topic: GROUP_METADATA_TOPIC, partition, batch }];
   const timeoutMs = state.config.groups.offsetsCommitTimeoutMs;
-  return appendAsCoordinator(putConsumerGroup(state, work.group), { entries, timeoutMs, write: { coordinator: 'group', write } }, scope);
+  return appendAsCoordinator(
+    putConsumerGroup(state, work.group),
+    { entries, timeoutMs, write: { coordinator: 'group', write } },
+    scope,
+  );
 }
 
 function putConsumerGroup(state: BrokerState, group: ConsumerGroup): BrokerState {
@@ -72,7 +85,10 @@ export function forgetConsumerGroup(state: BrokerState, groupId: string): Broker
   return withConsumerGroups(state, mapDelete(state.groupCoordinator.consumerGroups, groupId));
 }
 
-export function withConsumerGroups(state: BrokerState, consumerGroups: BrokerState['groupCoordinator']['consumerGroups']): BrokerState {
+export function withConsumerGroups(
+  state: BrokerState,
+  consumerGroups: BrokerState['groupCoordinator']['consumerGroups'],
+): BrokerState {
   const next = copyBroker(state);
   next.groupCoordinator = { ...state.groupCoordinator, consumerGroups };
   return next;
@@ -99,5 +115,13 @@ function writeError(error: ErrorName): ErrorName {
 }
 
 export function refusal(error: ErrorName, errorMessage: string | null = null): ConsumerGroupHeartbeatResponse {
-  return { throttleTimeMs: 0, errorCode: errorCode(error), errorMessage, memberId: null, memberEpoch: 0, heartbeatIntervalMs: 0, assignment: null };
+  return {
+    throttleTimeMs: 0,
+    errorCode: errorCode(error),
+    errorMessage,
+    memberId: null,
+    memberEpoch: 0,
+    heartbeatIntervalMs: 0,
+    assignment: null,
+  };
 }

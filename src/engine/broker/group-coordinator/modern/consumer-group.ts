@@ -28,9 +28,27 @@ export type ConsumerMemberState = 'STABLE' | 'UNREVOKED_PARTITIONS' | 'UNRELEASE
 export const CONSUMER_MEMBER_CHART: Chart<ConsumerMemberState> = {
   initial: 'STABLE',
   states: {
-    STABLE: { on: { STABLE: 'STABLE', UNREVOKED_PARTITIONS: 'UNREVOKED_PARTITIONS', UNRELEASED_PARTITIONS: 'UNRELEASED_PARTITIONS' } },
-    UNREVOKED_PARTITIONS: { on: { STABLE: 'STABLE', UNREVOKED_PARTITIONS: 'UNREVOKED_PARTITIONS', UNRELEASED_PARTITIONS: 'UNRELEASED_PARTITIONS' } },
-    UNRELEASED_PARTITIONS: { on: { STABLE: 'STABLE', UNREVOKED_PARTITIONS: 'UNREVOKED_PARTITIONS', UNRELEASED_PARTITIONS: 'UNRELEASED_PARTITIONS' } },
+    STABLE: {
+      on: {
+        STABLE: 'STABLE',
+        UNREVOKED_PARTITIONS: 'UNREVOKED_PARTITIONS',
+        UNRELEASED_PARTITIONS: 'UNRELEASED_PARTITIONS',
+      },
+    },
+    UNREVOKED_PARTITIONS: {
+      on: {
+        STABLE: 'STABLE',
+        UNREVOKED_PARTITIONS: 'UNREVOKED_PARTITIONS',
+        UNRELEASED_PARTITIONS: 'UNRELEASED_PARTITIONS',
+      },
+    },
+    UNRELEASED_PARTITIONS: {
+      on: {
+        STABLE: 'STABLE',
+        UNREVOKED_PARTITIONS: 'UNREVOKED_PARTITIONS',
+        UNRELEASED_PARTITIONS: 'UNRELEASED_PARTITIONS',
+      },
+    },
   },
 };
 
@@ -131,12 +149,14 @@ export function removeConsumerMember(group: Mutable<ConsumerGroup>, memberId: st
   group.members = mapDelete(group.members, memberId);
   group.targetAssignment = mapDelete(group.targetAssignment, memberId);
   const { instanceId = null } = member ?? {};
-  if (instanceId !== null && mapGet(group.staticMembers, instanceId) === memberId) group.staticMembers = mapDelete(group.staticMembers, instanceId);
+  if (instanceId !== null && mapGet(group.staticMembers, instanceId) === memberId)
+    group.staticMembers = mapDelete(group.staticMembers, instanceId);
 }
 
 function release(group: Mutable<ConsumerGroup>, member: ConsumerMember | undefined): void {
   if (member === undefined) return;
-  for (const key of [...member.assigned, ...member.revoking]) if (mapGet(group.owners, key) === member.memberId) group.owners = mapDelete(group.owners, key);
+  for (const key of [...member.assigned, ...member.revoking])
+    if (mapGet(group.owners, key) === member.memberId) group.owners = mapDelete(group.owners, key);
 }
 
 export function isReconciled({ state, memberEpoch }: ConsumerMember, assignmentEpoch: number): boolean {
@@ -147,7 +167,9 @@ export function isReconciled({ state, memberEpoch }: ConsumerMember, assignmentE
 export function consumerGroupState(group: ConsumerGroup): ConsumerGroupState {
   if (group.members.size === 0) return 'Empty';
   if (group.groupEpoch > group.assignmentEpoch) return 'Assigning';
-  return mapValues(group.members).every((member) => isReconciled(member, group.assignmentEpoch)) ? 'Stable' : 'Reconciling';
+  return mapValues(group.members).every((member) => isReconciled(member, group.assignmentEpoch))
+    ? 'Stable'
+    : 'Reconciling';
 }
 
 export function assignedKey(topicId: Uuid, partition: PartitionId): string {
@@ -160,7 +182,9 @@ export function readAssignedKey(key: string): { readonly topicId: Uuid; readonly
 }
 
 /** As requests, answers and records have them: topic by topic. */
-export function byTopicId(keys: AssignedKeys): { readonly topicId: Uuid; readonly partitions: readonly PartitionId[] }[] {
+export function byTopicId(
+  keys: AssignedKeys,
+): { readonly topicId: Uuid; readonly partitions: readonly PartitionId[] }[] {
   const topics = new Map<Uuid, PartitionId[]>();
   for (const key of keys) {
     const { topicId, partition } = readAssignedKey(key);
@@ -171,7 +195,9 @@ export function byTopicId(keys: AssignedKeys): { readonly topicId: Uuid; readonl
   return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }));
 }
 
-export function keysOf(topics: readonly { readonly topicId: Uuid; readonly partitions: readonly PartitionId[] }[]): AssignedKeys {
+export function keysOf(
+  topics: readonly { readonly topicId: Uuid; readonly partitions: readonly PartitionId[] }[],
+): AssignedKeys {
   return topics.flatMap(({ topicId, partitions }) => partitions.map((partition) => assignedKey(topicId, partition)));
 }
 

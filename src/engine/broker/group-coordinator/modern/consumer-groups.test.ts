@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { errorName } from '../../../protocol/errors.ts';
 import { consumerGroupDescribeRequest } from '../../../protocol/generated/consumer-group-describe-request.ts';
-import { consumerGroupHeartbeatRequest, type ConsumerGroupHeartbeatRequest } from '../../../protocol/generated/consumer-group-heartbeat-request.ts';
+import {
+  consumerGroupHeartbeatRequest,
+  type ConsumerGroupHeartbeatRequest,
+} from '../../../protocol/generated/consumer-group-heartbeat-request.ts';
 import type { ConsumerGroupHeartbeatResponse } from '../../../protocol/generated/consumer-group-heartbeat-response.ts';
 import {
   updateMetadataRequest,
@@ -25,20 +28,38 @@ class Members {
       updateMetadataRequestUpdateMetadataPartitionState({ leader: 1, partitionIndex, isr: [1], replicas: [1] }),
     );
     const liveBrokers = [
-      updateMetadataRequestUpdateMetadataBroker({ id: 1, endpoints: [{ port: 9092, host: 'b1', listener: 'PLAINTEXT', securityProtocol: 0 }] }),
+      updateMetadataRequestUpdateMetadataBroker({
+        id: 1,
+        endpoints: [{ port: 9092, host: 'b1', listener: 'PLAINTEXT', securityProtocol: 0 }],
+      }),
     ];
     const topicStates = [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates }];
-    request(this.calls.broker, 'UpdateMetadata', updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates, liveBrokers }));
+    request(
+      this.calls.broker,
+      'UpdateMetadata',
+      updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates, liveBrokers }),
+    );
   }
 
   beat(fields: Partial<ConsumerGroupHeartbeatRequest>): ConsumerGroupHeartbeatResponse {
-    const { answer } = this.calls.send('ConsumerGroupHeartbeat', consumerGroupHeartbeatRequest({ groupId: BILLING, ...fields }), fields.memberId ?? 'c');
+    const { answer } = this.calls.send(
+      'ConsumerGroupHeartbeat',
+      consumerGroupHeartbeatRequest({ groupId: BILLING, ...fields }),
+      fields.memberId ?? 'c',
+    );
     if (answer === null) throw new Error('an answer expected');
     return answer;
   }
 
   join(memberId: string, fields: Partial<ConsumerGroupHeartbeatRequest> = {}): ConsumerGroupHeartbeatResponse {
-    return this.beat({ memberId, memberEpoch: 0, rebalanceTimeoutMs: 60_000, subscribedTopicNames: ['orders'], topicPartitions: [], ...fields });
+    return this.beat({
+      memberId,
+      memberEpoch: 0,
+      rebalanceTimeoutMs: 60_000,
+      subscribedTopicNames: ['orders'],
+      topicPartitions: [],
+      ...fields,
+    });
   }
 
   get state(): string {
@@ -125,7 +146,9 @@ describe('groups of the next generation protocol', () => {
     expect(errorName(members.join('a2', { instanceId: 'i' }).errorCode)).toBe('UNRELEASED_INSTANCE_ID');
     expect(members.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'i' }).errorCode).toBe(0);
     expect(partitionsOf(members.join('a2', { instanceId: 'i' }))).toEqual([0, 1, 2, 3]);
-    expect(errorName(members.beat({ memberId: 'a', memberEpoch: 1, instanceId: 'i' }).errorCode)).toBe('FENCED_INSTANCE_ID');
+    expect(errorName(members.beat({ memberId: 'a', memberEpoch: 1, instanceId: 'i' }).errorCode)).toBe(
+      'FENCED_INSTANCE_ID',
+    );
   });
 
   it('[R24] also when it is the same process, which has kept its member id', () => {
@@ -161,10 +184,14 @@ describe('groups of the next generation protocol', () => {
     expect(partitionsOf(second)).toEqual([]);
     for (let i = 0; i < 8; i++) {
       members.calls.advance(5000);
-      expect(partitionsOf(members.beat({ memberId: second.memberId ?? '', memberEpoch: second.memberEpoch }))).toBeNull();
+      expect(
+        partitionsOf(members.beat({ memberId: second.memberId ?? '', memberEpoch: second.memberEpoch })),
+      ).toBeNull();
     }
     members.calls.advance(5000);
-    expect(partitionsOf(members.beat({ memberId: second.memberId ?? '', memberEpoch: second.memberEpoch }))).toEqual([0, 1, 2, 3]);
+    expect(partitionsOf(members.beat({ memberId: second.memberId ?? '', memberEpoch: second.memberEpoch }))).toEqual([
+      0, 1, 2, 3,
+    ]);
   });
 
   it('[R26] a new coordinator has the same group from its records', () => {
@@ -184,7 +211,10 @@ describe('groups of the next generation protocol', () => {
     const members = new Members(2);
     const a = members.join('a');
     members.join('b');
-    const described = members.calls.send('ConsumerGroupDescribe', consumerGroupDescribeRequest({ groupIds: [BILLING, 'nobody'] })).answer?.groups;
+    const described = members.calls.send(
+      'ConsumerGroupDescribe',
+      consumerGroupDescribeRequest({ groupIds: [BILLING, 'nobody'] }),
+    ).answer?.groups;
     expect(described).toMatchObject([
       {
         groupState: 'Reconciling',
@@ -192,7 +222,11 @@ describe('groups of the next generation protocol', () => {
         assignmentEpoch: 2,
         assignorName: 'uniform',
         members: [
-          { memberId: 'a', memberEpoch: a.memberEpoch, assignment: { topicPartitions: [{ topicName: 'orders', partitions: [0, 1] }] } },
+          {
+            memberId: 'a',
+            memberEpoch: a.memberEpoch,
+            assignment: { topicPartitions: [{ topicName: 'orders', partitions: [0, 1] }] },
+          },
           { memberId: 'b', targetAssignment: { topicPartitions: [{ partitions: [1] }] } },
         ],
       },
@@ -204,7 +238,11 @@ describe('groups of the next generation protocol', () => {
 describe('assignors of the coordinator', () => {
   const orders = { topic: 'orders', topicId: 'o', partitionCount: 5 };
   const payments = { topic: 'payments', topicId: 'p', partitionCount: 2 };
-  const member = (memberId: string, subscribedTopics: readonly string[], assigned: readonly string[] = []): MemberToAssign => ({
+  const member = (
+    memberId: string,
+    subscribedTopics: readonly string[],
+    assigned: readonly string[] = [],
+  ): MemberToAssign => ({
     memberId,
     instanceId: null,
     subscribedTopics,
@@ -212,7 +250,10 @@ describe('assignors of the coordinator', () => {
   });
 
   it('[R28] range gives each subscriber a range of each topic', () => {
-    const assignment = assignOnServer('range', { members: [member('a', ['orders', 'payments']), member('b', ['orders'])], topics: [orders, payments] });
+    const assignment = assignOnServer('range', {
+      members: [member('a', ['orders', 'payments']), member('b', ['orders'])],
+      topics: [orders, payments],
+    });
     expect([...assignment]).toEqual([
       ['a', ['o:0', 'o:1', 'o:2', 'p:0', 'p:1']],
       ['b', ['o:3', 'o:4']],
@@ -221,12 +262,18 @@ describe('assignors of the coordinator', () => {
 
   it('[R28] uniform keeps what it can and evens out', () => {
     const all = ['o:0', 'o:1', 'o:2', 'o:3', 'o:4'];
-    const alike = assignOnServer('uniform', { members: [member('a', ['orders'], all), member('b', ['orders'])], topics: [orders] });
+    const alike = assignOnServer('uniform', {
+      members: [member('a', ['orders'], all), member('b', ['orders'])],
+      topics: [orders],
+    });
     expect([...alike.values()]).toEqual([
       ['o:0', 'o:1', 'o:2'],
       ['o:3', 'o:4'],
     ]);
-    const unlike = assignOnServer('uniform', { members: [member('a', ['orders', 'payments'], all), member('b', ['orders'])], topics: [orders, payments] });
+    const unlike = assignOnServer('uniform', {
+      members: [member('a', ['orders', 'payments'], all), member('b', ['orders'])],
+      topics: [orders, payments],
+    });
     expect([...unlike.values()].map((keys) => keys.length)).toEqual([4, 3]);
     expect(unlike.get('a')).toEqual(expect.arrayContaining(['p:0', 'p:1']));
   });

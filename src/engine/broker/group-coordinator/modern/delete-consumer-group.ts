@@ -21,5 +21,9 @@ export function deleteConsumerGroup(state: BrokerState, group: ConsumerGroup, sc
   const records = changes.map((change) => ({ timestamp, ...recordOf(groupId, change), headers: [] }));
   const batch = buildBatch(records, {}, (sizeBytes) => scope.context.allocate(sizeBytes));
   scope.effects.push({ type: 'trace', event: { type: 'GroupDeleted', brokerId: state.identity.brokerId, groupId } });
-  return appendWithoutAcks(forgetConsumerGroup(state, groupId), { topic: GROUP_METADATA_TOPIC, partition, batch }, scope);
+  return appendWithoutAcks(
+    forgetConsumerGroup(state, groupId),
+    { topic: GROUP_METADATA_TOPIC, partition, batch },
+    scope,
+  );
 }

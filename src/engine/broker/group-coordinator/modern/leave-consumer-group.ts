@@ -11,11 +11,27 @@ import { change, changeConsumerGroup, findConsumerGroup, type ConsumerGroupWork 
 import { bumpGroupEpoch, refreshTopics } from './target-assignment.ts';
 
 /** A heartbeat with epoch -1 leaves; a static member with -2 is back soon, and keeps its place until its session is over. */
-export function leaveConsumerGroup(work: ConsumerGroupWork, { memberId, memberEpoch }: ConsumerGroupHeartbeatRequest): ConsumerGroupHeartbeatResponse {
+export function leaveConsumerGroup(
+  work: ConsumerGroupWork,
+  { memberId, memberEpoch }: ConsumerGroupHeartbeatRequest,
+): ConsumerGroupHeartbeatResponse {
   const member = mapGet(work.group.members, memberId);
   if (memberEpoch !== AWAY_EPOCH) fenceMember(work, memberId, 'left');
-  else if (member !== undefined) change(work, { type: 'current', memberId, current: { ...currentOf(member), memberEpoch: AWAY_EPOCH, revoking: [] } });
-  return { throttleTimeMs: 0, errorCode: 0, errorMessage: null, memberId, memberEpoch, heartbeatIntervalMs: 0, assignment: null };
+  else if (member !== undefined)
+    change(work, {
+      type: 'current',
+      memberId,
+      current: { ...currentOf(member), memberEpoch: AWAY_EPOCH, revoking: [] },
+    });
+  return {
+    throttleTimeMs: 0,
+    errorCode: 0,
+    errorMessage: null,
+    memberId,
+    memberEpoch,
+    heartbeatIntervalMs: 0,
+    assignment: null,
+  };
 }
 
 /** The three records of a member, in Kafka's order. */
@@ -26,7 +42,11 @@ export function removeMemberRecords(work: ConsumerGroupWork, memberId: string): 
 }
 
 /** GroupMetadataManager.consumerGroupFenceMember: its partitions are free, and the next heartbeat of any member makes a new assignment. */
-function fenceMember(work: ConsumerGroupWork, memberId: string, reason: Extract<GroupTrace, { type: 'GroupMemberRemoved' }>['reason']): void {
+function fenceMember(
+  work: ConsumerGroupWork,
+  memberId: string,
+  reason: Extract<GroupTrace, { type: 'GroupMemberRemoved' }>['reason'],
+): void {
   const { group, scope, state } = work;
   const { groupId } = group;
   const member = mapGet(group.members, memberId);
@@ -34,16 +54,28 @@ function fenceMember(work: ConsumerGroupWork, memberId: string, reason: Extract<
   removeMemberRecords(work, memberId);
   refreshTopics(work);
   bumpGroupEpoch(work);
-  for (const timer of ['consumerSession', 'consumerRebalance'] as const) cancelGroupTimer(scope, { timer, groupId, memberId });
+  for (const timer of ['consumerSession', 'consumerRebalance'] as const)
+    cancelGroupTimer(scope, { timer, groupId, memberId });
   const { brokerId } = state.identity;
-  scope.effects.push({ type: 'trace', event: { type: 'GroupMemberRemoved', brokerId, groupId, memberId, clientId: member.clientId, reason } });
-  if (group.members.size === 0) scope.effects.push({ type: 'trace', event: { type: 'GroupEmptied', brokerId, groupId, generationId: group.groupEpoch } });
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'GroupMemberRemoved', brokerId, groupId, memberId, clientId: member.clientId, reason },
+  });
+  if (group.members.size === 0)
+    scope.effects.push({
+      type: 'trace',
+      event: { type: 'GroupEmptied', brokerId, groupId, generationId: group.groupEpoch },
+    });
 }
 
 /** A member was silent for the session timeout, or did not give up in time what it had to. */
 export function onConsumerTimer(
   state: BrokerState,
-  { timer, groupId, memberId }: { readonly timer: 'consumerSession' | 'consumerRebalance'; readonly groupId: string; readonly memberId: string },
+  {
+    timer,
+    groupId,
+    memberId,
+  }: { readonly timer: 'consumerSession' | 'consumerRebalance'; readonly groupId: string; readonly memberId: string },
   scope: BrokerScope,
 ): BrokerState {
   const group = findConsumerGroup(state, groupId);

@@ -10,7 +10,10 @@ import { applyChange, readChange } from './consumer-group-changes.ts';
 import { withConsumerGroups } from './consumer-group-work.ts';
 
 /** Groups of the next generation protocol that a partition of `__consumer_offsets` keeps: their changes again, in order. */
-export function readConsumerGroups(batches: readonly Uint8Array[], at: { readonly partition: PartitionId; readonly codecs: Codecs }): readonly ConsumerGroup[] {
+export function readConsumerGroups(
+  batches: readonly Uint8Array[],
+  at: { readonly partition: PartitionId; readonly codecs: Codecs },
+): readonly ConsumerGroup[] {
   const groups = new Map<string, ConsumerGroup>();
   for (const batch of batches) {
     if (isControlBatch(batch)) continue;
@@ -28,14 +31,23 @@ export function readConsumerGroups(batches: readonly Uint8Array[], at: { readonl
   return [...groups.values()].filter((group) => group.groupEpoch > 0);
 }
 
-export function loadConsumerGroups(state: BrokerState, groups: readonly ConsumerGroup[], scope: BrokerScope): BrokerState {
+export function loadConsumerGroups(
+  state: BrokerState,
+  groups: readonly ConsumerGroup[],
+  scope: BrokerScope,
+): BrokerState {
   if (groups.length === 0) return state;
   let { consumerGroups } = state.groupCoordinator;
   for (const group of groups) {
     consumerGroups = mapSet(consumerGroups, group.groupId, group);
     for (const { memberId, state: memberState, rebalanceTimeoutMs } of mapValues(group.members)) {
-      setGroupTimer(scope, { timer: 'consumerSession', groupId: group.groupId, memberId }, state.config.groups.consumerSessionTimeoutMs);
-      if (memberState === 'UNREVOKED_PARTITIONS') setGroupTimer(scope, { timer: 'consumerRebalance', groupId: group.groupId, memberId }, rebalanceTimeoutMs);
+      setGroupTimer(
+        scope,
+        { timer: 'consumerSession', groupId: group.groupId, memberId },
+        state.config.groups.consumerSessionTimeoutMs,
+      );
+      if (memberState === 'UNREVOKED_PARTITIONS')
+        setGroupTimer(scope, { timer: 'consumerRebalance', groupId: group.groupId, memberId }, rebalanceTimeoutMs);
     }
   }
   return withConsumerGroups(state, consumerGroups);
@@ -47,7 +59,8 @@ export function unloadConsumerGroups(state: BrokerState, partition: PartitionId,
     if (own !== partition) continue;
     consumerGroups = mapDelete(consumerGroups, groupId);
     for (const memberId of mapKeys(members))
-      for (const timer of ['consumerSession', 'consumerRebalance'] as const) cancelGroupTimer(scope, { timer, groupId, memberId });
+      for (const timer of ['consumerSession', 'consumerRebalance'] as const)
+        cancelGroupTimer(scope, { timer, groupId, memberId });
   }
   return consumerGroups === state.groupCoordinator.consumerGroups ? state : withConsumerGroups(state, consumerGroups);
 }

@@ -1,6 +1,12 @@
 import { stepChart } from '../../../kernel/chart.ts';
 import { mapGet, type PersistentMap } from '../../../kernel/persistent-map.ts';
-import { CONSUMER_MEMBER_CHART, isReconciled, type AssignedKeys, type ConsumerMember, type ConsumerMemberState } from './consumer-group.ts';
+import {
+  CONSUMER_MEMBER_CHART,
+  isReconciled,
+  type AssignedKeys,
+  type ConsumerMember,
+  type ConsumerMemberState,
+} from './consumer-group.ts';
 
 export interface ReconcileTarget {
   readonly assignmentEpoch: number;
@@ -25,16 +31,25 @@ function stillHas(owned: AssignedKeys | null, revoked: AssignedKeys): boolean {
   return owned === null || owned.some((key) => revoked.includes(key));
 }
 
-function nextAssignment(member: ConsumerMember, memberEpoch: number, { assignmentEpoch, target, owners, owned }: ReconcileTarget): ConsumerMember {
+function nextAssignment(
+  member: ConsumerMember,
+  memberEpoch: number,
+  { assignmentEpoch, target, owners, owned }: ReconcileTarget,
+): ConsumerMember {
   const kept = member.assigned.filter((key) => target.includes(key));
   const revoking = member.assigned.filter((key) => !target.includes(key));
-  if (revoking.length > 0 && stillHas(owned, revoking)) return moved(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: kept, revoking });
+  if (revoking.length > 0 && stillHas(owned, revoking))
+    return moved(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: kept, revoking });
   const assigned = target.filter((key) => kept.includes(key) || mapGet(owners, key) === undefined);
   const state = assigned.length === target.length ? 'STABLE' : 'UNRELEASED_PARTITIONS';
   return moved(member, state, { memberEpoch: assignmentEpoch, assigned, revoking: [] });
 }
 
-function moved(member: ConsumerMember, state: ConsumerMemberState, to: Pick<ConsumerMember, 'memberEpoch' | 'assigned' | 'revoking'>): ConsumerMember {
+function moved(
+  member: ConsumerMember,
+  state: ConsumerMemberState,
+  to: Pick<ConsumerMember, 'memberEpoch' | 'assigned' | 'revoking'>,
+): ConsumerMember {
   const previousMemberEpoch = member.memberEpoch;
   const isSame =
     member.state === state &&
@@ -42,7 +57,9 @@ function moved(member: ConsumerMember, state: ConsumerMemberState, to: Pick<Cons
     member.previousMemberEpoch === previousMemberEpoch &&
     sameKeys(member.assigned, to.assigned) &&
     sameKeys(member.revoking, to.revoking);
-  return isSame ? member : { ...member, ...to, previousMemberEpoch, state: stepChart(CONSUMER_MEMBER_CHART, member.state, state) };
+  return isSame
+    ? member
+    : { ...member, ...to, previousMemberEpoch, state: stepChart(CONSUMER_MEMBER_CHART, member.state, state) };
 }
 
 export function sameKeys(a: AssignedKeys, b: AssignedKeys): boolean {

@@ -90,9 +90,12 @@ function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignme
  */
 function assignToUnlike({ members, topics }: AssignmentRequest): ServerAssignment {
   const assignment = new Map<string, string[]>(members.map(({ memberId }) => [memberId, []]));
-  const subscribersOf = (topic: string): readonly MemberToAssign[] => members.filter((member) => member.subscribedTopics.includes(topic));
+  const subscribersOf = (topic: string): readonly MemberToAssign[] =>
+    members.filter((member) => member.subscribedTopics.includes(topic));
   const sizeOf = ({ memberId }: MemberToAssign): number => assignment.get(memberId)?.length ?? 0;
-  const read = topics.map((topic) => ({ ...topic, subscribers: subscribersOf(topic.topic) })).filter(({ subscribers }) => subscribers.length > 0);
+  const read = topics
+    .map((topic) => ({ ...topic, subscribers: subscribersOf(topic.topic) }))
+    .filter(({ subscribers }) => subscribers.length > 0);
   const byFewest = [...read].sort((a, b) => a.subscribers.length - b.subscribers.length);
   const open: { readonly key: string; readonly subscribers: readonly MemberToAssign[] }[] = [];
   for (const { topicId, partitionCount, subscribers } of byFewest) {
@@ -103,7 +106,8 @@ function assignToUnlike({ members, topics }: AssignmentRequest): ServerAssignmen
       else assignment.get(owner.memberId)?.push(key);
     }
   }
-  const leastOf = (subscribers: readonly MemberToAssign[]): MemberToAssign | undefined => [...subscribers].sort((a, b) => sizeOf(a) - sizeOf(b))[0];
+  const leastOf = (subscribers: readonly MemberToAssign[]): MemberToAssign | undefined =>
+    [...subscribers].sort((a, b) => sizeOf(a) - sizeOf(b))[0];
   for (const { key, subscribers } of open) assignment.get(leastOf(subscribers)?.memberId ?? '')?.push(key);
   // Each move evens two members out, so there are fewer moves than partitions times members.
   for (let moved = true; moved;) {
@@ -127,10 +131,20 @@ function assignToUnlike({ members, topics }: AssignmentRequest): ServerAssignmen
 }
 
 function allKeys(topics: readonly SubscribedTopic[]): string[] {
-  return topics.flatMap(({ topicId, partitionCount }) => Array.from({ length: partitionCount }, (_, partition) => assignedKey(topicId, partition)));
+  return topics.flatMap(({ topicId, partitionCount }) =>
+    Array.from({ length: partitionCount }, (_, partition) => assignedKey(topicId, partition)),
+  );
 }
 
-function sortedAssignment(assignment: ReadonlyMap<string, readonly string[]>, order: readonly string[]): ServerAssignment {
+function sortedAssignment(
+  assignment: ReadonlyMap<string, readonly string[]>,
+  order: readonly string[],
+): ServerAssignment {
   const places = new Map(order.map((key, i) => [key, i]));
-  return new Map([...assignment].map(([memberId, keys]) => [memberId, [...keys].sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0))]));
+  return new Map(
+    [...assignment].map(([memberId, keys]) => [
+      memberId,
+      [...keys].sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0)),
+    ]),
+  );
 }

@@ -15,7 +15,8 @@ export function refreshTopics(work: ConsumerGroupWork): boolean {
       const known = findTopic(state.metadata, topic);
       return known === null ? [] : [{ topic, topicId: known.topicId, partitionCount: known.partitionCount }];
     });
-  const isSame = topics.length === group.topics.length && topics.every((topic, i) => isSameTopic(topic, group.topics[i]));
+  const isSame =
+    topics.length === group.topics.length && topics.every((topic, i) => isSameTopic(topic, group.topics[i]));
   if (!isSame) change(work, { type: 'topics', topics });
   return !isSame;
 }
@@ -41,7 +42,8 @@ export function updateTarget(work: ConsumerGroupWork): void {
   const assignment = assignOnServer(assignor, { members, topics: group.topics });
   for (const { memberId, assigned } of members) {
     const target = assignment.get(memberId) ?? [];
-    if (!sameKeys(target, assigned) || mapGet(group.targetAssignment, memberId) === undefined) change(work, { type: 'target', memberId, target });
+    if (!sameKeys(target, assigned) || mapGet(group.targetAssignment, memberId) === undefined)
+      change(work, { type: 'target', memberId, target });
   }
   change(work, { type: 'assignmentEpoch', epoch: group.groupEpoch });
   scope.effects.push({
@@ -65,7 +67,8 @@ export function updateTarget(work: ConsumerGroupWork): void {
 export function preferredAssignor({ group }: Pick<ConsumerGroupWork, 'group'>): ServerAssignor {
   const votes = new Map<ServerAssignor, number>();
   for (const { serverAssignor } of mapValues(group.members))
-    if (serverAssignor !== null && isServerAssignor(serverAssignor)) votes.set(serverAssignor, (votes.get(serverAssignor) ?? 0) + 1);
+    if (serverAssignor !== null && isServerAssignor(serverAssignor))
+      votes.set(serverAssignor, (votes.get(serverAssignor) ?? 0) + 1);
   let chosen: ServerAssignor | null = null;
   for (const [name, count] of votes) if (chosen === null || count > (votes.get(chosen) ?? 0)) chosen = name;
   return chosen ?? SERVER_ASSIGNORS[0];

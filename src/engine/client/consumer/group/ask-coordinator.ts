@@ -8,7 +8,10 @@ import { LATEST_VERSIONS, type ApiName, type RequestBodies } from '../../../prot
 import type { ClientTrace } from '../../trace.ts';
 import type { Generation, MemberWork } from './group-member.ts';
 
-type GroupApi = Extract<ApiName, 'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'LeaveGroup' | 'OffsetCommit' | 'OffsetFetch' | 'ConsumerGroupHeartbeat'>;
+type GroupApi = Extract<
+  ApiName,
+  'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'LeaveGroup' | 'OffsetCommit' | 'OffsetFetch' | 'ConsumerGroupHeartbeat'
+>;
 
 /** Sends a request on the coordinator's own connection; the caller has seen to it that there is one. */
 export function askCoordinator<Api extends GroupApi>(
@@ -17,7 +20,12 @@ export function askCoordinator<Api extends GroupApi>(
 ): void {
   const { node } = state.group.coordinator;
   if (node === null) return;
-  const queued: QueuedRequestOf<Api> = { node, version: LATEST_VERSIONS[request.api], expectsResponse: true, ...request };
+  const queued: QueuedRequestOf<Api> = {
+    node,
+    version: LATEST_VERSIONS[request.api],
+    expectsResponse: true,
+    ...request,
+  };
   state.net = queueRequest(state.net, queued as Parameters<typeof queueRequest>[1], scope).client;
 }
 
@@ -38,13 +46,21 @@ export function memberFacts({ state }: MemberWork): {
   readonly generation: number;
 } {
   const { settings, generation } = state.group;
-  return { client: state.config.clientId, group: settings.groupId, memberId: generation.memberId, generation: generation.id };
+  return {
+    client: state.config.clientId,
+    group: settings.groupId,
+    memberId: generation.memberId,
+    generation: generation.id,
+  };
 }
 
 /** After a failure: the usual back-off, which doubles with each attempt. */
 export function retryUs({ state, scope }: MemberWork, attempts: number): InstantUs {
   const { retryBackoffMs: initialMs, retryBackoffMaxMs: maxMs } = state.settings;
-  return scope.context.nowUs + msToUs(exponentialBackoffMs({ initialMs, maxMs }, attempts, scope.context.draw('group-backoff')));
+  return (
+    scope.context.nowUs +
+    msToUs(exponentialBackoffMs({ initialMs, maxMs }, attempts, scope.context.draw('group-backoff')))
+  );
 }
 
 /** poll() throws what the application cannot mend, and the program ends. */

@@ -11,15 +11,20 @@ export function failCommit(work: MemberWork, commit: Commit, error: ErrorName, t
 /** Tells whoever waits for it. */
 export function endCommit(work: MemberWork, { by }: Commit, error: ErrorName | null): void {
   const { step, settings, nextAutoCommitUs, next } = work.state.group;
-  const isToRetry = error !== null && (by === 'rebalance' && next !== null ? isToRetryBeforeRevocation(error) : isRetriable(error));
+  const isToRetry =
+    error !== null && (by === 'rebalance' && next !== null ? isToRetryBeforeRevocation(error) : isRetriable(error));
   switch (by) {
     case 'interval':
-      if (isToRetry && settings.autoCommitIntervalMs !== null) changeMember(work, { nextAutoCommitUs: Math.min(nextAutoCommitUs, retryUs(work, 0)) });
+      if (isToRetry && settings.autoCommitIntervalMs !== null)
+        changeMember(work, { nextAutoCommitUs: Math.min(nextAutoCommitUs, retryUs(work, 0)) });
       return;
     case 'rebalance':
       if (step.type !== 'committing') return;
       // Tried again as long as the rebalance may wait; what cannot be committed is given up all the same.
-      changeMember(work, { step: { ...step, state: isToRetry ? 'toSend' : 'done' }, notBeforeUs: isToRetry ? retryUs(work, 0) : 0 });
+      changeMember(work, {
+        step: { ...step, state: isToRetry ? 'toSend' : 'done' },
+        notBeforeUs: isToRetry ? retryUs(work, 0) : 0,
+      });
       return;
     case 'application': {
       const { application } = work.state;

@@ -20,7 +20,8 @@ import { loseCoordinator, onExpelled, requestRejoin } from './membership.ts';
 export function allConsumed(work: MemberWork): CommittedOffset[] {
   const offsets: CommittedOffset[] = [];
   for (const { topic, partition, status, position, positionEpoch } of mapValues(work.state.partitions))
-    if (status === 'fetching' && position !== null) offsets.push({ topic, partition, offset: position, leaderEpoch: positionEpoch });
+    if (status === 'fetching' && position !== null)
+      offsets.push({ topic, partition, offset: position, leaderEpoch: positionEpoch });
   return offsets;
 }
 
@@ -34,7 +35,11 @@ export function sendCommit(
   if (offsets.length === 0) return 'nothingToCommit';
   if (state !== 'STABLE') {
     // What commitSync() throws, and what an automatic commit has written to the log.
-    traceMember(work, { type: 'CommitFailed', ...memberFacts(work), error: state === 'UNJOINED' ? 'CommitFailedException' : 'RebalanceInProgressException' });
+    traceMember(work, {
+      type: 'CommitFailed',
+      ...memberFacts(work),
+      error: state === 'UNJOINED' ? 'CommitFailedException' : 'RebalanceInProgressException',
+    });
     return 'noGeneration';
   }
   if (coordinator.node === null) return 'noCoordinator';
@@ -54,9 +59,21 @@ export function sendCommit(
 
 function byTopic(offsets: readonly CommittedOffset[]): OffsetCommitRequestOffsetCommitRequestTopic[] {
   const topics = new Map<string, ReturnType<typeof offsetCommitRequestOffsetCommitRequestPartition>[]>();
-  for (const { topic, partition: partitionIndex, offset: committedOffset, leaderEpoch: committedLeaderEpoch } of offsets) {
+  for (const {
+    topic,
+    partition: partitionIndex,
+    offset: committedOffset,
+    leaderEpoch: committedLeaderEpoch,
+  } of offsets) {
     const partitions = topics.get(topic) ?? [];
-    partitions.push(offsetCommitRequestOffsetCommitRequestPartition({ partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata: '' }));
+    partitions.push(
+      offsetCommitRequestOffsetCommitRequestPartition({
+        partitionIndex,
+        committedOffset,
+        committedLeaderEpoch,
+        committedMetadata: '',
+      }),
+    );
     topics.set(topic, partitions);
   }
   return [...topics].map(([name, partitions]) => ({ name, partitions }));
@@ -94,20 +111,30 @@ export function onCommitted(work: MemberWork, tag: string, response: OffsetCommi
 function onCommitRefused(work: MemberWork, commit: Commit, error: ErrorName): void {
   const { generation, state, next } = work.state.group;
   const isPresent = isSameGeneration(commit.generation, generation);
-  if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT') loseCoordinator(work, error);
+  if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT')
+    loseCoordinator(work, error);
   // CommitRequestManager: only heartbeats say who is a member.
-  if (next !== null) return failCommit(work, commit, error, isCommitFailed(error, commit) ? 'CommitFailedException' : error);
+  if (next !== null)
+    return failCommit(work, commit, error, isCommitFailed(error, commit) ? 'CommitFailedException' : error);
   if (error === 'REBALANCE_IN_PROGRESS') requestRejoin(work, 'offset commit failed since group is already rebalancing');
   const isOut = error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION';
   // A member that joins again already has its next generation before it.
   const isExpelled = isOut && (isPresent || state !== 'PREPARING_REBALANCE');
   if (isExpelled) onExpelled(work, error, 'OFFSET_COMMIT');
   if (error === 'FENCED_INSTANCE_ID' && isPresent) return failConsumer(work, error);
-  const thrown = isExpelled ? 'CommitFailedException' : isOut || error === 'REBALANCE_IN_PROGRESS' ? 'RebalanceInProgressException' : error;
+  const thrown = isExpelled
+    ? 'CommitFailedException'
+    : isOut || error === 'REBALANCE_IN_PROGRESS'
+      ? 'RebalanceInProgressException'
+      : error;
   failCommit(work, commit, error, thrown);
 }
 
 /** CommitRequestManager.commitSyncExceptionForError: that its epoch is over only commitSync() tells so. */
 function isCommitFailed(error: ErrorName, { by }: Commit): boolean {
-  return error === 'UNKNOWN_MEMBER_ID' || error === 'FENCED_INSTANCE_ID' || (error === 'STALE_MEMBER_EPOCH' && by === 'application');
+  return (
+    error === 'UNKNOWN_MEMBER_ID' ||
+    error === 'FENCED_INSTANCE_ID' ||
+    (error === 'STALE_MEMBER_EPOCH' && by === 'application')
+  );
 }

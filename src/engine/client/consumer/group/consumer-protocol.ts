@@ -12,8 +12,14 @@ import {
   writeInt32,
   writeString,
 } from '../../../protocol/codec.ts';
-import { consumerProtocolAssignment, consumerProtocolAssignmentCodec } from '../../../protocol/generated/consumer-protocol-assignment.ts';
-import { consumerProtocolSubscription, consumerProtocolSubscriptionCodec } from '../../../protocol/generated/consumer-protocol-subscription.ts';
+import {
+  consumerProtocolAssignment,
+  consumerProtocolAssignmentCodec,
+} from '../../../protocol/generated/consumer-protocol-assignment.ts';
+import {
+  consumerProtocolSubscription,
+  consumerProtocolSubscriptionCodec,
+} from '../../../protocol/generated/consumer-protocol-subscription.ts';
 import type { AssignorName, Subscription, TopicPartition } from '../../assignors/assignor.ts';
 
 /**
@@ -32,7 +38,9 @@ interface Topic {
 /** Topics and partitions in order. */
 function groupByTopic(partitions: readonly TopicPartition[]): Topic[] {
   const topics: { topic: string; partitions: number[] }[] = [];
-  for (const { topic, partition } of [...partitions].sort((a, b) => compareTexts(a.topic, b.topic) || a.partition - b.partition)) {
+  for (const { topic, partition } of [...partitions].sort(
+    (a, b) => compareTexts(a.topic, b.topic) || a.partition - b.partition,
+  )) {
     const last = topics.at(-1);
     if (last?.topic === topic) last.partitions.push(partition);
     else topics.push({ topic, partitions: [partition] });
@@ -86,8 +94,17 @@ export interface JoinedMember {
 export function decodeSubscription(assignor: string, member: JoinedMember): Subscription {
   const { version, message } = split(member.metadata, SUBSCRIPTION_VERSION);
   const read = consumerProtocolSubscriptionCodec.decode(message, version);
-  const had = assignor === 'sticky' ? readPreviousAssignment(read.userData) : { partitions: flat(read.ownedPartitions), generation: read.generationId };
-  return { memberId: member.memberId, instanceId: member.groupInstanceId, topics: read.topics, owned: had.partitions, generation: had.generation };
+  const had =
+    assignor === 'sticky'
+      ? readPreviousAssignment(read.userData)
+      : { partitions: flat(read.ownedPartitions), generation: read.generationId };
+  return {
+    memberId: member.memberId,
+    instanceId: member.groupInstanceId,
+    topics: read.topics,
+    owned: had.partitions,
+    generation: had.generation,
+  };
 }
 
 export function encodeAssignment(partitions: readonly TopicPartition[]): Uint8Array {
@@ -108,7 +125,10 @@ function userDataOf(assignor: AssignorName, last: OwnSubscription['last']): Uint
 /** StickyAssignor's schema, version 1: it gives up everything before it joins, so it has to say what it had. */
 function writePreviousAssignment({ generation, partitions }: NonNullable<OwnSubscription['last']>): Uint8Array {
   const topics = groupByTopic(partitions);
-  const sizeBytes = topics.reduce((sum, { topic, partitions: ids }) => sum + sizeOfString(topic, false) + 4 + 4 * ids.length, 8);
+  const sizeBytes = topics.reduce(
+    (sum, { topic, partitions: ids }) => sum + sizeOfString(topic, false) + 4 + 4 * ids.length,
+    8,
+  );
   return encodeWhole(sizeBytes, (writer) => {
     writeArrayLength(writer, topics.length, false);
     for (const { topic, partitions: ids } of topics) {
@@ -120,13 +140,17 @@ function writePreviousAssignment({ generation, partitions }: NonNullable<OwnSubs
   });
 }
 
-function readPreviousAssignment(userData: Uint8Array | null): { readonly partitions: TopicPartition[]; readonly generation: number } {
+function readPreviousAssignment(userData: Uint8Array | null): {
+  readonly partitions: TopicPartition[];
+  readonly generation: number;
+} {
   if (userData === null || userData.length === 0) return { partitions: [], generation: -1 };
   const reader = newReader(userData);
   const partitions: TopicPartition[] = [];
   for (let topics = readArrayLength(reader, false); topics > 0; topics--) {
     const topic = readString(reader, false);
-    for (let ids = readArrayLength(reader, false); ids > 0; ids--) partitions.push({ topic, partition: readInt32(reader) });
+    for (let ids = readArrayLength(reader, false); ids > 0; ids--)
+      partitions.push({ topic, partition: readInt32(reader) });
   }
   return { partitions, generation: reader.at < userData.length ? readInt32(reader) : -1 };
 }

@@ -44,12 +44,17 @@ export function coordinatorId(node: NodeAddress): number {
 export function lookUpCoordinator(work: ClientWork, lookup: CoordinatorLookup): CoordinatorLookup {
   const { state, scope } = work;
   const known = lookup.node !== null && isUnavailable(work, lookup.node) ? { ...lookup, node: null } : lookup;
-  if (known.node !== null || known.asking || known.fatalError !== null || known.notBeforeUs > scope.context.nowUs) return known;
+  if (known.node !== null || known.asking || known.fatalError !== null || known.notBeforeUs > scope.context.nowUs)
+    return known;
   const node = leastLoadedNode(state, scope);
   if (node === null) return backOff(work, known);
   const body = findCoordinatorRequest({ keyType: GROUP, coordinatorKeys: [known.groupId] });
   const version = LATEST_VERSIONS.FindCoordinator;
-  state.net = queueRequest(state.net, { node, api: 'FindCoordinator', version, body, tag: COORDINATOR_TAG, expectsResponse: true }, scope).client;
+  state.net = queueRequest(
+    state.net,
+    { node, api: 'FindCoordinator', version, body, tag: COORDINATOR_TAG, expectsResponse: true },
+    scope,
+  ).client;
   return { ...known, asking: true };
 }
 
@@ -59,7 +64,11 @@ function isUnavailable({ state, scope }: ClientWork, node: NodeAddress): boolean
   return known?.status === 'disconnected' && known.deadlineUs > scope.context.nowUs;
 }
 
-export function onCoordinatorFound(work: ClientWork, lookup: CoordinatorLookup, response: FindCoordinatorResponse): CoordinatorLookup {
+export function onCoordinatorFound(
+  work: ClientWork,
+  lookup: CoordinatorLookup,
+  response: FindCoordinatorResponse,
+): CoordinatorLookup {
   const answer = response.coordinators.find(({ key }) => key === lookup.groupId);
   const error = answer === undefined ? 'UNKNOWN_SERVER_ERROR' : errorName(answer.errorCode);
   if (answer === undefined || error !== 'NONE')

@@ -63,5 +63,8 @@ export function onGroupRequestFailed(work: MemberWork, event: Extract<RequestEve
 /** When the member has something to do, if nothing else happens. */
 export function nextGroupWorkUs(work: MemberWork): InstantUs {
   const isPolling = work.state.application.status === 'polling';
-  return Math.min(nextHeartbeatWorkUs(work), isPolling ? nextCoordinatorWorkUs(work.state, work.scope.context.nowUs) : Infinity);
+  return Math.min(
+    nextHeartbeatWorkUs(work),
+    isPolling ? nextCoordinatorWorkUs(work.state, work.scope.context.nowUs) : Infinity,
+  );
 }

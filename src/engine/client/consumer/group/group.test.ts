@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { mapKeys } from '../../../kernel/persistent-map.ts';
 import type { RequestBodies } from '../../../protocol/generated/apis.ts';
-import { appendValues, newTestBrokers, TOPIC, type TestBrokers, type TestPartition } from '../../shared/test-brokers.ts';
+import {
+  appendValues,
+  newTestBrokers,
+  TOPIC,
+  type TestBrokers,
+  type TestPartition,
+} from '../../shared/test-brokers.ts';
 import { newTestCluster, type TestCluster } from '../../shared/test-cluster.ts';
 import type { ClientTrace } from '../../trace.ts';
 import type { ConsumerCommand } from '../commands.ts';
@@ -44,7 +50,10 @@ function brokersWith(values: readonly (readonly string[])[]): TestBrokers {
   return brokers;
 }
 
-function traced<Type extends ClientTrace['type']>(cluster: Cluster, type: Type): Extract<ClientTrace, { type: Type }>[] {
+function traced<Type extends ClientTrace['type']>(
+  cluster: Cluster,
+  type: Type,
+): Extract<ClientTrace, { type: Type }>[] {
   const isWanted = (event: ClientTrace): event is Extract<ClientTrace, { type: Type }> => event.type === type;
   return cluster.events.flatMap(({ event }) => (isWanted(event) ? [event] : []));
 }
@@ -64,18 +73,28 @@ function another(memberId: string, owned: readonly { topic: string; partition: n
 
 describe('joining', () => {
   test('[R1] a member joins with the id that it is given, and reads from where its group has committed', () => {
-    const { cluster } = start(brokersWith([['a', 'b', 'c'], ['x']]), { coordinator: ({ committed }) => void committed.set(`${TOPIC}-0`, 2) });
+    const { cluster } = start(brokersWith([['a', 'b', 'c'], ['x']]), {
+      coordinator: ({ committed }) => void committed.set(`${TOPIC}-0`, 2),
+    });
     expect(asked(cluster, 'JoinGroup').map(({ memberId }) => memberId)).toEqual(['', 'member-1']);
-    expect(traced(cluster, 'PartitionsAssigned')).toMatchObject([{ generation: 1, partitions: ['orders-0', 'orders-1'] }]);
+    expect(traced(cluster, 'PartitionsAssigned')).toMatchObject([
+      { generation: 1, partitions: ['orders-0', 'orders-1'] },
+    ]);
     expect(consumed(cluster).sort()).toEqual(['c', 'x']);
-    expect(cluster.state().group).toMatchObject({ state: 'STABLE', isLeader: true, generation: { id: 1, memberId: 'member-1', protocol: 'range' } });
+    expect(cluster.state().group).toMatchObject({
+      state: 'STABLE',
+      isLeader: true,
+      generation: { id: 1, memberId: 'member-1', protocol: 'range' },
+    });
   });
 
   test('[R1] a committed offset is not validated with a leader of an earlier epoch: the member waits until it hears of a later one', () => {
     const brokers = brokersWith([['a', 'b']]);
     const partition = brokers.partitions[0] as TestPartition;
     partition.epochEnd = { leaderEpoch: -1, endOffset: -1 };
-    const { cluster } = start(brokers, { coordinator: (it) => void Object.assign(it, { committedEpoch: 1 }).committed.set(`${TOPIC}-0`, 3) });
+    const { cluster } = start(brokers, {
+      coordinator: (it) => void Object.assign(it, { committedEpoch: 1 }).committed.set(`${TOPIC}-0`, 3),
+    });
     expect(asked(cluster, 'OffsetForLeaderEpoch')).toEqual([]);
     Object.assign(partition, { leader: 2, leaderEpoch: 1, epochEnd: null });
     appendValues(partition, ['c', 'd']);
@@ -85,9 +104,14 @@ describe('joining', () => {
 
   test('[R2] the leader hands out partitions to all members, and more when the topic grows', () => {
     const brokers = brokersWith([[], [], [], []]);
-    const { cluster } = start(brokers, { coordinator: (it) => void it.others.push(another('member-2')), configs: { 'metadata.max.age.ms': '2000' } });
+    const { cluster } = start(brokers, {
+      coordinator: (it) => void it.others.push(another('member-2')),
+      configs: { 'metadata.max.age.ms': '2000' },
+    });
     const given = (at: number) =>
-      asked(cluster, 'SyncGroup')[at]?.assignments.map((each) => decodeAssignment(each.assignment).map(({ partition }) => partition));
+      asked(cluster, 'SyncGroup')[at]?.assignments.map((each) =>
+        decodeAssignment(each.assignment).map(({ partition }) => partition),
+      );
     expect(given(0)).toEqual([
       [0, 1],
       [2, 3],
@@ -103,14 +127,18 @@ describe('joining', () => {
 
   test('[R1] a member that does not lead waits for what it is given', () => {
     const assignment = encodeAssignment([{ topic: TOPIC, partition: 1 }]);
-    const { cluster } = start(brokersWith([['a'], ['x']]), { coordinator: (it) => void Object.assign(it, { leader: 'member-0', assignment }) });
+    const { cluster } = start(brokersWith([['a'], ['x']]), {
+      coordinator: (it) => void Object.assign(it, { leader: 'member-0', assignment }),
+    });
     expect(asked(cluster, 'SyncGroup')).toMatchObject([{ assignments: [], protocolName: 'range' }]);
     expect(consumed(cluster)).toEqual(['x']);
   });
 });
 
 describe('rebalances', () => {
-  const cooperative = { 'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor' };
+  const cooperative = {
+    'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
+  };
 
   test('[R3] eager: all is committed and given up before the member joins again', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b'], ['x']]));
@@ -155,22 +183,25 @@ describe('rebalances', () => {
     expect(asked(cluster, 'JoinGroup').at(-1)?.reason).toBe('need to revoke partitions and re-join');
   });
 
-  test.each(['member-1', 'member-0'])('[R4] cooperative: the answer to JoinGroup waits for the next poll(), and so do heartbeats (%s leads)', (leader) => {
-    const assignment = encodeAssignment([{ topic: TOPIC, partition: 0 }]);
-    const configs = { ...cooperative, 'max.poll.records': '1', 'enable.auto.commit': 'false' };
-    const { cluster, coordinator } = start(brokersWith([['a', 'b', 'c']]), {
-      configs,
-      processingMs: 10_000,
-      coordinator: (it) => void Object.assign(it, { leader, assignment }),
-    });
-    coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
-    cluster.runUntilMs(19_000);
-    expect(consumed(cluster)).toEqual(['a', 'b']);
-    expect(cluster.requests.at(-1)?.frame.api).toBe('JoinGroup');
-    cluster.runUntilMs(21_000);
-    expect(asked(cluster, 'SyncGroup')).toHaveLength(2);
-    expect(cluster.state().group).toMatchObject({ state: 'STABLE', generation: { id: 2 } });
-  });
+  test.each(['member-1', 'member-0'])(
+    '[R4] cooperative: the answer to JoinGroup waits for the next poll(), and so do heartbeats (%s leads)',
+    (leader) => {
+      const assignment = encodeAssignment([{ topic: TOPIC, partition: 0 }]);
+      const configs = { ...cooperative, 'max.poll.records': '1', 'enable.auto.commit': 'false' };
+      const { cluster, coordinator } = start(brokersWith([['a', 'b', 'c']]), {
+        configs,
+        processingMs: 10_000,
+        coordinator: (it) => void Object.assign(it, { leader, assignment }),
+      });
+      coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
+      cluster.runUntilMs(19_000);
+      expect(consumed(cluster)).toEqual(['a', 'b']);
+      expect(cluster.requests.at(-1)?.frame.api).toBe('JoinGroup');
+      cluster.runUntilMs(21_000);
+      expect(asked(cluster, 'SyncGroup')).toHaveLength(2);
+      expect(cluster.state().group).toMatchObject({ state: 'STABLE', generation: { id: 2 } });
+    },
+  );
 });
 
 describe('staying alive', () => {
@@ -190,7 +221,12 @@ describe('staying alive', () => {
 
   test('[R5] whoever worked for too long cannot commit: commitSync() throws, and says that the member was kicked out', () => {
     const configs = { 'max.poll.interval.ms': '10000' };
-    const { cluster, coordinator } = start(brokersWith([['a', 'b']]), { configs, processingMs: 8000, commit: 'afterProcessing', untilMs: 15_000 });
+    const { cluster, coordinator } = start(brokersWith([['a', 'b']]), {
+      configs,
+      processingMs: 8000,
+      commit: 'afterProcessing',
+      untilMs: 15_000,
+    });
     expect(traced(cluster, 'CommitFailed')).toEqual([]);
     cluster.runUntilMs(18_000);
     expect(traced(cluster, 'CommitFailed')).toMatchObject([{ error: 'CommitFailedException' }]);
@@ -235,15 +271,18 @@ describe('staying alive', () => {
     expect(traced(cluster, 'GenerationLost')).toEqual([]);
   });
 
-  test.each(['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION'] as const)('[R7] %s: the partitions are lost, and the member joins anew', (error) => {
-    const { cluster, coordinator } = start(brokersWith([['a']]));
-    coordinator.errors.Heartbeat = [error];
-    cluster.runUntilMs(6000);
-    expect(traced(cluster, 'GenerationLost')).toMatchObject([{ error, generation: 1 }]);
-    expect(traced(cluster, 'PartitionsLost')).toHaveLength(1);
-    expect(cluster.state().group?.generation.id).toBe(2);
-    expect(asked(cluster, 'JoinGroup')[2]?.memberId).toBe(error === 'ILLEGAL_GENERATION' ? 'member-1' : '');
-  });
+  test.each(['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION'] as const)(
+    '[R7] %s: the partitions are lost, and the member joins anew',
+    (error) => {
+      const { cluster, coordinator } = start(brokersWith([['a']]));
+      coordinator.errors.Heartbeat = [error];
+      cluster.runUntilMs(6000);
+      expect(traced(cluster, 'GenerationLost')).toMatchObject([{ error, generation: 1 }]);
+      expect(traced(cluster, 'PartitionsLost')).toHaveLength(1);
+      expect(cluster.state().group?.generation.id).toBe(2);
+      expect(asked(cluster, 'JoinGroup')[2]?.memberId).toBe(error === 'ILLEGAL_GENERATION' ? 'member-1' : '');
+    },
+  );
 
   test('[R8] a fenced instance ends', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs: { 'group.instance.id': 'i1' } });

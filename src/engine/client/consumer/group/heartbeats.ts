@@ -18,7 +18,8 @@ export function keepHeartbeats(work: MemberWork): void {
   const { group } = work.state;
   const { nowUs } = work.scope.context;
   if (!hasJoined(group) || nextHeartbeatWorkUs(work) > nowUs) return;
-  if (group.coordinator.node === null) return changeMember(work, { coordinator: lookUpCoordinator(work, group.coordinator) });
+  if (group.coordinator.node === null)
+    return changeMember(work, { coordinator: lookUpCoordinator(work, group.coordinator) });
   if (group.heartbeats.sessionEndUs <= nowUs) return loseCoordinator(work, 'REQUEST_TIMED_OUT');
   if (pollEndUs(work) <= nowUs) return leaveGroup(work, 'consumer poll timeout has expired.');
   sendHeartbeat(work, group);
@@ -40,7 +41,12 @@ export function nextHeartbeatWorkUs(work: MemberWork): InstantUs {
 
 function sendHeartbeat(work: MemberWork, { settings, generation, heartbeats }: GroupMember): void {
   const { groupId, instanceId, heartbeatIntervalMs } = settings;
-  const body = heartbeatRequest({ groupId, generationId: generation.id, memberId: generation.memberId, groupInstanceId: instanceId });
+  const body = heartbeatRequest({
+    groupId,
+    generationId: generation.id,
+    memberId: generation.memberId,
+    groupInstanceId: instanceId,
+  });
   askCoordinator(work, { api: 'Heartbeat', body, tag: generationTag(generation) });
   changeMember(work, { heartbeats: { ...heartbeats, nextUs: work.scope.context.nowUs + msToUs(heartbeatIntervalMs) } });
 }
@@ -49,13 +55,25 @@ function sendHeartbeat(work: MemberWork, { settings, generation, heartbeats }: G
 export function beginHeartbeats(work: MemberWork): void {
   const { nowUs } = work.scope.context;
   const { heartbeatIntervalMs, sessionTimeoutMs } = work.state.group.settings;
-  changeMember(work, { heartbeats: { nextUs: nowUs + msToUs(heartbeatIntervalMs), sessionEndUs: nowUs + msToUs(sessionTimeoutMs), failures: 0 } });
+  changeMember(work, {
+    heartbeats: {
+      nextUs: nowUs + msToUs(heartbeatIntervalMs),
+      sessionEndUs: nowUs + msToUs(sessionTimeoutMs),
+      failures: 0,
+    },
+  });
 }
 
 /** A coordinator that was just found has a session's time to answer. */
 export function renewSession(work: MemberWork): void {
   const { heartbeats, settings } = work.state.group;
-  changeMember(work, { heartbeats: { ...heartbeats, sessionEndUs: work.scope.context.nowUs + msToUs(settings.sessionTimeoutMs), failures: 0 } });
+  changeMember(work, {
+    heartbeats: {
+      ...heartbeats,
+      sessionEndUs: work.scope.context.nowUs + msToUs(settings.sessionTimeoutMs),
+      failures: 0,
+    },
+  });
 }
 
 export function onHeartbeat(work: MemberWork, tag: string, response: HeartbeatResponse): void {
@@ -84,5 +102,7 @@ function isAboutGeneration(error: ErrorName): boolean {
 
 function failHeartbeat(work: MemberWork): void {
   const { heartbeats } = work.state.group;
-  changeMember(work, { heartbeats: { ...heartbeats, nextUs: retryUs(work, heartbeats.failures), failures: heartbeats.failures + 1 } });
+  changeMember(work, {
+    heartbeats: { ...heartbeats, nextUs: retryUs(work, heartbeats.failures), failures: heartbeats.failures + 1 },
+  });
 }

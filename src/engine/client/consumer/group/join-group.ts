@@ -2,7 +2,10 @@ import { mapGet } from '../../../kernel/persistent-map.ts';
 import { errorName, isRetriable, type ErrorName } from '../../../protocol/errors.ts';
 import { joinGroupRequest } from '../../../protocol/generated/join-group-request.ts';
 import type { JoinGroupResponse } from '../../../protocol/generated/join-group-response.ts';
-import { syncGroupRequest, type SyncGroupRequestSyncGroupRequestAssignment } from '../../../protocol/generated/sync-group-request.ts';
+import {
+  syncGroupRequest,
+  type SyncGroupRequestSyncGroupRequestAssignment,
+} from '../../../protocol/generated/sync-group-request.ts';
 import type { SyncGroupResponse } from '../../../protocol/generated/sync-group-response.ts';
 import type { Subscription } from '../../assignors/assignor.ts';
 import { ASSIGNORS } from '../../assignors/assignors.ts';
@@ -55,12 +58,21 @@ export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
   if (error !== 'NONE') return onJoinRefused(work, error, answer.memberId);
   enter(work, 'COMPLETING_REBALANCE');
   const isLeader = answer.leader === answer.memberId;
-  changeMember(work, { generation: { id: answer.generationId, memberId: answer.memberId, protocol: answer.protocolName } });
+  changeMember(work, {
+    generation: { id: answer.generationId, memberId: answer.memberId, protocol: answer.protocolName },
+  });
   beginHeartbeats(work);
-  traceMember(work, { type: 'GenerationJoined', ...memberFacts(work), isLeader, protocol: answer.protocolName ?? '', memberCount: answer.members.length });
+  traceMember(work, {
+    type: 'GenerationJoined',
+    ...memberFacts(work),
+    isLeader,
+    protocol: answer.protocolName ?? '',
+    memberCount: answer.members.length,
+  });
   if (!isLeader) return sendSyncGroup(work, []);
   // The leader has to know all topics of the group, also those that it does not read itself.
-  for (const { topics } of subscriptionsOf(answer)) for (const topic of topics) work.state.metadata = wantTopic(work.state.metadata, topic);
+  for (const { topics } of subscriptionsOf(answer))
+    for (const topic of topics) work.state.metadata = wantTopic(work.state.metadata, topic);
   changeMember(work, { isLeader, step: { type: 'assigning', answer } });
   assignAsLeader(work);
 }

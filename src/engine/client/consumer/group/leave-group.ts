@@ -13,7 +13,11 @@ export function leaveGroup(work: MemberWork, reason: string): void {
   const { settings, coordinator, state, generation } = work.state.group;
   if (settings.instanceId === null && coordinator.node !== null && state !== 'UNJOINED' && generation.memberId !== '') {
     const members = [leaveGroupRequestMemberIdentity({ memberId: generation.memberId, reason })];
-    askCoordinator(work, { api: 'LeaveGroup', body: leaveGroupRequest({ groupId: settings.groupId, members }), tag: generationTag(generation) });
+    askCoordinator(work, {
+      api: 'LeaveGroup',
+      body: leaveGroupRequest({ groupId: settings.groupId, members }),
+      tag: generationTag(generation),
+    });
     traceMember(work, { type: 'GroupLeft', ...memberFacts(work), reason });
   }
   resetGeneration(work, 'consumer pro-actively leaving the group', 'forgetMemberId');

@@ -45,7 +45,8 @@ export function retryRebalance(work: MemberWork, error: ErrorName, wait: 'atOnce
   changeMember(work, {
     // Whoever was put out of the group begins at the beginning.
     step: step.type === 'idle' ? step : { type: 'prepared' },
-    rejoinReason: error === 'MEMBER_ID_REQUIRED' || step.type === 'idle' ? rejoinReason : `rebalance failed due to ${error}`,
+    rejoinReason:
+      error === 'MEMBER_ID_REQUIRED' || step.type === 'idle' ? rejoinReason : `rebalance failed due to ${error}`,
     notBeforeUs: wait === 'atOnce' ? 0 : work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs),
   });
 }
@@ -59,8 +60,10 @@ export function loseCoordinator(work: MemberWork, error: ErrorName): void {
     commits: [],
     next: next === null ? null : { ...next, isAsking: false, tells: 'all' },
   });
-  if (step.type === 'joining' || step.type === 'answered' || step.type === 'syncing') retryRebalance(work, error, 'afterBackoff');
+  if (step.type === 'joining' || step.type === 'answered' || step.type === 'syncing')
+    retryRebalance(work, error, 'afterBackoff');
   for (const commit of commits) failCommit(work, commit, error);
   for (const part of mapValues(work.state.partitions))
-    if (part.status === 'askingCommitted') putPartition(work, changed(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
+    if (part.status === 'askingCommitted')
+      putPartition(work, changed(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
 }

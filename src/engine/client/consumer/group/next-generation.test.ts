@@ -3,7 +3,14 @@ import { mapGet, mapKeys } from '../../../kernel/persistent-map.ts';
 import { errorCode, type ErrorName } from '../../../protocol/errors.ts';
 import type { ConsumerGroupHeartbeatRequest } from '../../../protocol/generated/consumer-group-heartbeat-request.ts';
 import type { ConsumerGroupHeartbeatResponse } from '../../../protocol/generated/consumer-group-heartbeat-response.ts';
-import { appendValues, newTestBrokers, TOPIC, TOPIC_ID, type TestBrokers, type TestPartition } from '../../shared/test-brokers.ts';
+import {
+  appendValues,
+  newTestBrokers,
+  TOPIC,
+  TOPIC_ID,
+  type TestBrokers,
+  type TestPartition,
+} from '../../shared/test-brokers.ts';
 import { newTestCluster, type TestCluster } from '../../shared/test-cluster.ts';
 import type { ConsumerCommand } from '../commands.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from '../consumer-client.ts';
@@ -34,7 +41,14 @@ function start(setup: Partial<ConsumerConfig> = {}): Started {
   const heartbeats: ConsumerGroupHeartbeatRequest[] = [];
   const configs = { 'auto.offset.reset': 'earliest', 'group.protocol': 'consumer', ...setup.configs };
   const bootstrap = [{ host: 'b1', port: 9092 }];
-  const config: ConsumerConfig = { clientId: 'consumer-1', bootstrap, topic: TOPIC, group: 'billing', ...setup, configs };
+  const config: ConsumerConfig = {
+    clientId: 'consumer-1',
+    bootstrap,
+    topic: TOPIC,
+    group: 'billing',
+    ...setup,
+    configs,
+  };
   const cluster = newTestCluster<ConsumerConfig, ConsumerState, ConsumerCommand>(consumerClient, config, (request) => {
     if (request.frame.api !== 'ConsumerGroupHeartbeat') return coordinator.handler(request);
     heartbeats.push(request.frame.body);
@@ -73,8 +87,18 @@ describe('a member of a group whose coordinator assigns', () => {
   test('[R20] joins, hears what it has and says that it has it', () => {
     const run = start();
     expect(owned(run)).toEqual(['orders-0', 'orders-1']);
-    expect(run.heartbeats[0]).toMatchObject({ memberId: '', memberEpoch: 0, subscribedTopicNames: [TOPIC], topicPartitions: [] });
-    expect(run.heartbeats[1]).toMatchObject({ memberId: 'm1', memberEpoch: 1, subscribedTopicNames: null, topicPartitions: [{ partitions: [0, 1] }] });
+    expect(run.heartbeats[0]).toMatchObject({
+      memberId: '',
+      memberEpoch: 0,
+      subscribedTopicNames: [TOPIC],
+      topicPartitions: [],
+    });
+    expect(run.heartbeats[1]).toMatchObject({
+      memberId: 'm1',
+      memberEpoch: 1,
+      subscribedTopicNames: null,
+      topicPartitions: [{ partitions: [0, 1] }],
+    });
     expect(run.heartbeats[2]).toMatchObject({ topicPartitions: null });
   });
 
@@ -83,8 +107,15 @@ describe('a member of a group whose coordinator assigns', () => {
     Object.assign(run.script, { partitions: [1], isTold: false });
     run.cluster.runUntilMs(5000);
     expect(owned(run)).toEqual(['orders-1']);
-    expect(told(run, /^(PositionsCommitted|Partitions)/)).toEqual(['PartitionsAssigned', 'PositionsCommitted', 'PartitionsRevoked', 'PartitionsAssigned']);
-    expect(run.heartbeats.filter(({ topicPartitions }) => topicPartitions?.[0]?.partitions.join() === '1')).toHaveLength(1);
+    expect(told(run, /^(PositionsCommitted|Partitions)/)).toEqual([
+      'PartitionsAssigned',
+      'PositionsCommitted',
+      'PartitionsRevoked',
+      'PartitionsAssigned',
+    ]);
+    expect(
+      run.heartbeats.filter(({ topicPartitions }) => topicPartitions?.[0]?.partitions.join() === '1'),
+    ).toHaveLength(1);
   });
 
   test('[R21] gives up at once what it cannot commit, as the topic was deleted', () => {
@@ -118,7 +149,11 @@ describe('a member of a group whose coordinator assigns', () => {
     const run = start();
     Object.assign(run.script, { epoch: 4, errors: ['FENCED_MEMBER_EPOCH'] });
     run.cluster.runUntilMs(8000);
-    expect(told(run, /^Partitions(Lost|Assigned)/)).toEqual(['PartitionsAssigned', 'PartitionsLost', 'PartitionsAssigned']);
+    expect(told(run, /^Partitions(Lost|Assigned)/)).toEqual([
+      'PartitionsAssigned',
+      'PartitionsLost',
+      'PartitionsAssigned',
+    ]);
     expect(run.cluster.state().group?.generation.id).toBe(4);
   });
 
@@ -127,13 +162,21 @@ describe('a member of a group whose coordinator assigns', () => {
     Object.assign(run.script, { epoch: 4, errors: ['FENCED_MEMBER_EPOCH'] });
     run.cluster.runUntilMs(5000);
     expect(run.cluster.state().application.status).toBe('processing');
-    expect(told(run, /^Partitions(Lost|Assigned)/)).toEqual(['PartitionsAssigned', 'PartitionsLost', 'PartitionsAssigned']);
+    expect(told(run, /^Partitions(Lost|Assigned)/)).toEqual([
+      'PartitionsAssigned',
+      'PartitionsLost',
+      'PartitionsAssigned',
+    ]);
   });
 
   test('[R23] waits for poll() when it left for want of it', () => {
     const run = start({ configs: { 'max.poll.interval.ms': '6000' }, processingMs: 5000 });
     run.cluster.runUntilMs(9000);
-    expect(told(run, /^(GroupLeft|GroupJoining|PartitionsLost)/)).toEqual(['GroupJoining', 'GroupLeft', 'PartitionsLost']);
+    expect(told(run, /^(GroupLeft|GroupJoining|PartitionsLost)/)).toEqual([
+      'GroupJoining',
+      'GroupLeft',
+      'PartitionsLost',
+    ]);
     run.cluster.runUntilMs(12_000);
     expect(told(run, /^GroupJoining/)).toHaveLength(2);
   });
@@ -174,7 +217,10 @@ describe('a member of a group whose coordinator assigns', () => {
     run.script.errors.push('UNKNOWN_MEMBER_ID');
     run.cluster.runUntilMs(6000);
     expect(told(run, /^(CommitFailed|GenerationLost)/)).toEqual(['CommitFailed', 'GenerationLost']);
-    expect(run.heartbeats.slice(before).find(({ memberEpoch }) => memberEpoch === 0)).toMatchObject({ subscribedTopicNames: [TOPIC], topicPartitions: [] });
+    expect(run.heartbeats.slice(before).find(({ memberEpoch }) => memberEpoch === 0)).toMatchObject({
+      subscribedTopicNames: [TOPIC],
+      topicPartitions: [],
+    });
   });
 
   test('[R25] commitSync() throws when the epoch is over', () => {

@@ -48,7 +48,10 @@ export function keepMembership(work: NextWork): void {
 
 /** Who left because the application did not poll waits for its next poll(), and who closes does not come back. */
 function staysOut(work: NextWork): boolean {
-  return work.state.group.state === 'UNJOINED' && (work.state.application.status === 'closing' || pollEndUs(work) <= work.scope.context.nowUs);
+  return (
+    work.state.group.state === 'UNJOINED' &&
+    (work.state.application.status === 'closing' || pollEndUs(work) <= work.scope.context.nowUs)
+  );
 }
 
 function pollEndUs({ state }: NextWork): InstantUs {
@@ -103,7 +106,9 @@ export function onNextHeartbeat(work: NextWork, tag: string, response: ConsumerG
     enter(work, 'COMPLETING_REBALANCE');
     enter(work, 'STABLE');
   }
-  changeMember(work, { generation: { id: response.memberEpoch, memberId: response.memberId ?? generation.memberId, protocol: null } });
+  changeMember(work, {
+    generation: { id: response.memberEpoch, memberId: response.memberId ?? generation.memberId, protocol: null },
+  });
   const target = response.assignment?.topicPartitions ?? next.target;
   const nextUs = next.tells === 'owned' ? nowUs : nowUs + msToUs(response.heartbeatIntervalMs);
   changeNext(work, { isAsking: false, failures: 0, nextUs, target });
@@ -171,7 +176,8 @@ function reconcile(work: NextWork, target: readonly TopicPartition[]): void {
   if (revoked.length > 0 && settings.autoCommitIntervalMs !== null) {
     const untilUs = step.type === 'committing' ? step.untilUs : nowUs + msToUs(settings.maxPollIntervalMs);
     const isToSend = step.type !== 'committing' || step.state === 'toSend';
-    if (step.type === 'committing' && untilUs > nowUs && (isToSend ? notBeforeUs > nowUs : step.state === 'sent')) return;
+    if (step.type === 'committing' && untilUs > nowUs && (isToSend ? notBeforeUs > nowUs : step.state === 'sent'))
+      return;
     if (isToSend && untilUs > nowUs && sendCommit(work, 'rebalance') === 'sent')
       return changeMember(work, { step: { type: 'committing', state: 'sent', untilUs } });
   }
@@ -179,7 +185,8 @@ function reconcile(work: NextWork, target: readonly TopicPartition[]): void {
   giveUpPartitions(work, revoked, 'revoked');
   takePartitions(work, target);
   changeNext(work, { target: null, tells: next.tells === 'all' ? 'all' : 'owned', nextUs: nowUs });
-  if (settings.autoCommitIntervalMs !== null) changeMember(work, { nextAutoCommitUs: nowUs + msToUs(settings.autoCommitIntervalMs) });
+  if (settings.autoCommitIntervalMs !== null)
+    changeMember(work, { nextAutoCommitUs: nowUs + msToUs(settings.autoCommitIntervalMs) });
 }
 
 /** Says that it goes: for good, or as a static member for a while. */
@@ -187,7 +194,12 @@ export function leaveNextGroup(work: NextWork, reason: string): void {
   const { settings, coordinator, generation, state } = work.state.group;
   if (coordinator.node !== null && state !== 'UNJOINED' && generation.memberId !== '') {
     const memberEpoch = settings.instanceId === null ? LEAVE_EPOCH : AWAY_EPOCH;
-    const body = consumerGroupHeartbeatRequest({ groupId: settings.groupId, memberId: generation.memberId, memberEpoch, instanceId: settings.instanceId });
+    const body = consumerGroupHeartbeatRequest({
+      groupId: settings.groupId,
+      memberId: generation.memberId,
+      memberEpoch,
+      instanceId: settings.instanceId,
+    });
     askCoordinator(work, { api: 'ConsumerGroupHeartbeat', body, tag: FAREWELL_TAG });
     traceMember(work, { type: 'GroupLeft', ...memberFacts(work), reason });
   }

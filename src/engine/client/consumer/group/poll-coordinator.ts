@@ -99,7 +99,8 @@ function completeJoin(work: MemberWork, bytes: Uint8Array): void {
     requestRejoin(work, 'need to revoke partitions and re-join');
   }
   takePartitions(work, assigned);
-  if (settings.autoCommitIntervalMs !== null) changeMember(work, { nextAutoCommitUs: work.scope.context.nowUs + msToUs(settings.autoCommitIntervalMs) });
+  if (settings.autoCommitIntervalMs !== null)
+    changeMember(work, { nextAutoCommitUs: work.scope.context.nowUs + msToUs(settings.autoCommitIntervalMs) });
   checkPartitionCounts(work);
 }
 
@@ -107,7 +108,8 @@ function completeJoin(work: MemberWork, bytes: Uint8Array): void {
 export function checkPartitionCounts(work: MemberWork): void {
   const { isLeader, assignedCounts, rejoinReason } = work.state.group;
   if (!isLeader || assignedCounts === null || rejoinReason !== null) return;
-  const isAsAssigned = ([topic, count]: readonly [string, number]): boolean => (mapGet(work.state.metadata.topics, topic)?.partitions.length ?? 0) === count;
+  const isAsAssigned = ([topic, count]: readonly [string, number]): boolean =>
+    (mapGet(work.state.metadata.topics, topic)?.partitions.length ?? 0) === count;
   if (!assignedCounts.every(isAsAssigned)) requestRejoin(work, 'cached metadata has changed');
 }
 

@@ -1,11 +1,23 @@
 import type { ApiName, RequestBodies, ResponseBodies } from '../../../protocol/generated/apis.ts';
 import { errorCode, type ErrorName } from '../../../protocol/errors.ts';
-import { findCoordinatorResponse, findCoordinatorResponseCoordinator } from '../../../protocol/generated/find-coordinator-response.ts';
+import {
+  findCoordinatorResponse,
+  findCoordinatorResponseCoordinator,
+} from '../../../protocol/generated/find-coordinator-response.ts';
 import { heartbeatResponse } from '../../../protocol/generated/heartbeat-response.ts';
-import { joinGroupResponse, type JoinGroupResponseJoinGroupResponseMember } from '../../../protocol/generated/join-group-response.ts';
+import {
+  joinGroupResponse,
+  type JoinGroupResponseJoinGroupResponseMember,
+} from '../../../protocol/generated/join-group-response.ts';
 import { leaveGroupResponse } from '../../../protocol/generated/leave-group-response.ts';
-import { offsetCommitResponse, offsetCommitResponseOffsetCommitResponsePartition } from '../../../protocol/generated/offset-commit-response.ts';
-import { offsetFetchResponse, offsetFetchResponseOffsetFetchResponseGroup } from '../../../protocol/generated/offset-fetch-response.ts';
+import {
+  offsetCommitResponse,
+  offsetCommitResponseOffsetCommitResponsePartition,
+} from '../../../protocol/generated/offset-commit-response.ts';
+import {
+  offsetFetchResponse,
+  offsetFetchResponseOffsetFetchResponseGroup,
+} from '../../../protocol/generated/offset-fetch-response.ts';
 import { offsetFetchResponseOffsetFetchResponsePartitions } from '../../../protocol/generated/offset-fetch-response.ts';
 import { syncGroupResponse } from '../../../protocol/generated/sync-group-response.ts';
 import type { TestBrokers } from '../../shared/test-brokers.ts';
@@ -72,10 +84,19 @@ function answer(coordinator: TestCoordinator, { frame, nodeId }: ReceivedRequest
       return body(findCoordinatorResponse({ coordinators }));
     }
     case 'JoinGroup':
-      return body(join(coordinator, frame.body, error), error === 'NONE' && frame.body.memberId !== '' ? coordinator.joinAfterUs : 0);
+      return body(
+        join(coordinator, frame.body, error),
+        error === 'NONE' && frame.body.memberId !== '' ? coordinator.joinAfterUs : 0,
+      );
     case 'SyncGroup': {
       const own = frame.body.assignments.find(({ memberId }) => memberId === frame.body.memberId);
-      return body(syncGroupResponse({ errorCode: code, protocolName: frame.body.protocolName, assignment: own?.assignment ?? coordinator.assignment }));
+      return body(
+        syncGroupResponse({
+          errorCode: code,
+          protocolName: frame.body.protocolName,
+          assignment: own?.assignment ?? coordinator.assignment,
+        }),
+      );
     }
     case 'Heartbeat':
       return body(heartbeatResponse({ errorCode: code }));
@@ -90,14 +111,22 @@ function answer(coordinator: TestCoordinator, { frame, nodeId }: ReceivedRequest
   }
 }
 
-function join(coordinator: TestCoordinator, asked: RequestBodies['JoinGroup'], error: ErrorName): ResponseBodies['JoinGroup'] {
+function join(
+  coordinator: TestCoordinator,
+  asked: RequestBodies['JoinGroup'],
+  error: ErrorName,
+): ResponseBodies['JoinGroup'] {
   const { protocols, memberId: known, groupInstanceId } = asked;
   if (error !== 'NONE') return joinGroupResponse({ errorCode: errorCode(error), memberId: known });
   const memberId = known === '' ? 'member-1' : known;
-  if (known === '' && groupInstanceId === null) return joinGroupResponse({ errorCode: errorCode('MEMBER_ID_REQUIRED'), memberId });
+  if (known === '' && groupInstanceId === null)
+    return joinGroupResponse({ errorCode: errorCode('MEMBER_ID_REQUIRED'), memberId });
   coordinator.generation += 1;
   const [protocol] = protocols;
-  const members = [{ memberId, groupInstanceId, metadata: protocol?.metadata ?? new Uint8Array(0) }, ...coordinator.others];
+  const members = [
+    { memberId, groupInstanceId, metadata: protocol?.metadata ?? new Uint8Array(0) },
+    ...coordinator.others,
+  ];
   const leader = coordinator.leader ?? memberId;
   return joinGroupResponse({
     generationId: coordinator.generation,
@@ -109,7 +138,11 @@ function join(coordinator: TestCoordinator, asked: RequestBodies['JoinGroup'], e
   });
 }
 
-function commit(coordinator: TestCoordinator, asked: RequestBodies['OffsetCommit'], code: number): ResponseBodies['OffsetCommit'] {
+function commit(
+  coordinator: TestCoordinator,
+  asked: RequestBodies['OffsetCommit'],
+  code: number,
+): ResponseBodies['OffsetCommit'] {
   const topics = asked.topics.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map(({ partitionIndex, committedOffset }) => {
@@ -120,7 +153,11 @@ function commit(coordinator: TestCoordinator, asked: RequestBodies['OffsetCommit
   return offsetCommitResponse({ topics });
 }
 
-function committedOffsets(coordinator: TestCoordinator, asked: RequestBodies['OffsetFetch'], code: number): ResponseBodies['OffsetFetch'] {
+function committedOffsets(
+  coordinator: TestCoordinator,
+  asked: RequestBodies['OffsetFetch'],
+  code: number,
+): ResponseBodies['OffsetFetch'] {
   const groups = asked.groups.map(({ groupId, topics }) =>
     offsetFetchResponseOffsetFetchResponseGroup({
       groupId,

@@ -22,7 +22,12 @@ export const batches: Lesson = {
       zookeeperServers: 1,
       brokers: [{ brokerId: 1 }],
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [1] } }],
-      producers: [{ name: 'producer-1', config: { configs: { 'linger.ms': '0' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 24 } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { configs: { 'linger.ms': '0' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 24 },
+        },
+      ],
       consumers: [],
     }),
     commands: [],
@@ -89,7 +94,11 @@ export const batches: Lesson = {
     en: 'Make records travel together, and let twenty of them arrive.',
     ko: '레코드가 함께 가게 하고, 스무 개가 도착할 때까지 지켜보세요.',
     goals: [
-      { en: 'A request of producer-1 carries five records or more', ko: 'producer-1의 요청 하나에 레코드가 다섯 개 이상 실린다', when: `${IN_LAST} >= 5` },
+      {
+        en: 'A request of producer-1 carries five records or more',
+        ko: 'producer-1의 요청 하나에 레코드가 다섯 개 이상 실린다',
+        when: `${IN_LAST} >= 5`,
+      },
       {
         en: `${ENOUGH} records have arrived, the last ones together`,
         ko: `레코드 ${ENOUGH}개가 도착하고, 마지막 것들은 함께 온다`,

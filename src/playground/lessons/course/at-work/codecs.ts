@@ -118,8 +118,16 @@ export const codecs: Lesson = {
     en: `Give a text of your own, at least ${ENOUGH} lines, to one producer of each kind.`,
     ko: `${ENOUGH}줄 이상인 내 텍스트를 gzip과 zstd 중 하나, lz4와 snappy 중 하나에 주세요.`,
     goals: [
-      { en: `gzip or zstd has sent ${ENOUGH} lines`, ko: `gzip이나 zstd가 ${ENOUGH}줄을 보낸다`, when: FOR_SIZE.map(hasSent).join(' || ') },
-      { en: `lz4 or snappy has sent ${ENOUGH} lines`, ko: `lz4나 snappy가 ${ENOUGH}줄을 보낸다`, when: FOR_SPEED.map(hasSent).join(' || ') },
+      {
+        en: `gzip or zstd has sent ${ENOUGH} lines`,
+        ko: `gzip이나 zstd가 ${ENOUGH}줄을 보낸다`,
+        when: FOR_SIZE.map(hasSent).join(' || '),
+      },
+      {
+        en: `lz4 or snappy has sent ${ENOUGH} lines`,
+        ko: `lz4나 snappy가 ${ENOUGH}줄을 보낸다`,
+        when: FOR_SPEED.map(hasSent).join(' || '),
+      },
     ],
     hints: [
       {

@@ -2,7 +2,8 @@ import { consumerOf, steadyProducer, threeBrokers } from '../../../scenarios/bui
 import type { Lesson } from '../../lesson.ts';
 
 const TO_ORDER = 'seconds("BrokerRegistered brokerId=3", "ReassignmentStarted topic=orders")';
-const toReplica = (partition: number): string => `seconds("BrokerRegistered brokerId=3", "BecameFollower brokerId=3 topic=orders partition=${partition}")`;
+const toReplica = (partition: number): string =>
+  `seconds("BrokerRegistered brokerId=3", "BecameFollower brokerId=3 topic=orders partition=${partition}")`;
 /** Broker 3 was given a replica only after somebody had ordered a move. */
 const ONLY_BY_ORDER = `(${toReplica(0)} >= ${TO_ORDER} || ${toReplica(1)} >= ${TO_ORDER})`;
 const FIRST_OFFSET = 'first("RecordsAppended brokerId=3 topic=orders", "baseOffset")';

@@ -11,15 +11,20 @@ const HANDED_OVER = `${TO_ELECTION} <= ${TO_EXIT}`;
 const isBack = (brokerId: number): string => `count("ProcessStarted host=b${brokerId}") > 0`;
 const ALL_IN_SYNC = 'size(isr("orders-0")) == 3';
 /** ZooKeeper still lists a broker that was killed a moment ago, so each must have left and come in again. */
-const tookItsTurn = (brokerId: number): string => `count("ProcessStopping host=b${brokerId}") > 0 && count("IsrExpanded topic=orders added=${brokerId}") > 0`;
+const tookItsTurn = (brokerId: number): string =>
+  `count("ProcessStopping host=b${brokerId}") > 0 && count("IsrExpanded topic=orders added=${brokerId}") > 0`;
 /** No leader died, and no write waited for want of replicas. */
-const UNNOTICED = 'count("LeaderElected strategy=offline") == 0 && count("ProduceRetried error=NOT_ENOUGH_REPLICAS") == 0 && failed("producer-1") == 0';
+const UNNOTICED =
+  'count("LeaderElected strategy=offline") == 0 && count("ProduceRetried error=NOT_ENOUGH_REPLICAS") == 0 && failed("producer-1") == 0';
 
 /** Stop, start, and wait until the ISR is whole. */
 function turnOf(brokerId: number): readonly Move[] {
   const machine = `b${brokerId}`;
   return [
-    { when: brokerId === 1 ? ALL_IN_SYNC : `${ALL_IN_SYNC} && ${isBack(brokerId - 1)}`, command: { type: 'stopProcess', machine } },
+    {
+      when: brokerId === 1 ? ALL_IN_SYNC : `${ALL_IN_SYNC} && ${isBack(brokerId - 1)}`,
+      command: { type: 'stopProcess', machine },
+    },
     { when: `process("${machine}") == "stopped"`, command: { type: 'start', machine } },
   ];
 }
@@ -28,7 +33,10 @@ export const rollingUpgrade: Lesson = {
   format: 1,
   id: 'rolling-upgrade',
   title: { en: 'A rolling restart nobody noticed', ko: '아무도 모르게 끝난 롤링 재시작' },
-  question: { en: 'How do I upgrade brokers without an outage?', ko: '서비스를 멈추지 않고 브로커를 업그레이드하려면?' },
+  question: {
+    en: 'How do I upgrade brokers without an outage?',
+    ko: '서비스를 멈추지 않고 브로커를 업그레이드하려면?',
+  },
   run: {
     seed: 28,
     cluster: threeBrokers({

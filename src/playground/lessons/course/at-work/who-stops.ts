@@ -9,10 +9,15 @@ const GROUPS = { eager: 'RangeAssignor', coop: 'CooperativeStickyAssignor' } as 
 type Group = keyof typeof GROUPS;
 
 const strategyOf = (group: Group): string => `org.apache.kafka.clients.consumer.${GROUPS[group]}`;
-const goesBy = (group: Group): string => `setting("${group}-1", "partition.assignment.strategy") == "${strategyOf(group)}"`;
+const goesBy = (group: Group): string =>
+  `setting("${group}-1", "partition.assignment.strategy") == "${strategyOf(group)}"`;
 
 function member(group: Group, processingMs: number): ConsumerSpec {
-  const configs = { 'auto.offset.reset': 'latest', 'max.poll.records': '4', 'partition.assignment.strategy': strategyOf(group) };
+  const configs = {
+    'auto.offset.reset': 'latest',
+    'max.poll.records': '4',
+    'partition.assignment.strategy': strategyOf(group),
+  };
   return { configs, topic: 'orders', group, processingMs };
 }
 
@@ -113,7 +118,11 @@ export const whoStops: Lesson = {
         ko: 'eager-1을 재시작하지 않고 eager의 멤버 셋이 일한다',
         when: joined('eager'),
       },
-      { en: 'Three members of coop have work, and coop-1 was not restarted', ko: 'coop-1을 재시작하지 않고 coop의 멤버 셋이 일한다', when: joined('coop') },
+      {
+        en: 'Three members of coop have work, and coop-1 was not restarted',
+        ko: 'coop-1을 재시작하지 않고 coop의 멤버 셋이 일한다',
+        when: joined('coop'),
+      },
     ],
     hints: [
       { en: 'eager-3 and coop-3 are there, but do not run.', ko: 'eager-3과 coop-3은 있지만 돌고 있지 않습니다.' },
@@ -146,5 +155,9 @@ export const whoStops: Lesson = {
     en: 'The default list of assignors is Range, CooperativeSticky: eager until Range is taken out of it.',
     ko: '기본 목록은 Range, CooperativeSticky입니다. 목록에서 Range를 빼기 전까지는 eager 방식으로 돕니다.',
   },
-  documentation: ['partition.assignment.strategy', 'KIP-429: Kafka Consumer Incremental Rebalance Protocol', 'max.poll.interval.ms'],
+  documentation: [
+    'partition.assignment.strategy',
+    'KIP-429: Kafka Consumer Incremental Rebalance Protocol',
+    'max.poll.interval.ms',
+  ],
 };

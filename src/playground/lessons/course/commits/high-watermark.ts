@@ -1,4 +1,10 @@
-import { consumerOf, controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../../../scenarios/building-blocks.ts';
+import {
+  consumerOf,
+  controllerFirst,
+  ordersTopic,
+  steadyProducer,
+  threeBrokers,
+} from '../../../scenarios/building-blocks.ts';
 import type { Lesson } from '../../lesson.ts';
 
 /** Broker 3 is out, and since then the consumer has read records that came after the opening. */
@@ -101,7 +107,10 @@ export const highWatermark: Lesson = {
       },
     ],
     hints: [
-      { en: 'Broker 3 is alive; it must only stop fetching from the leader.', ko: '브로커 3은 살아 있되 리더에게서 가져오지 못하기만 하면 됩니다.' },
+      {
+        en: 'Broker 3 is alive; it must only stop fetching from the leader.',
+        ko: '브로커 3은 살아 있되 리더에게서 가져오지 못하기만 하면 됩니다.',
+      },
       {
         en: 'Click broker 3. Under Cables press b1, then let the cluster run.',
         ko: '브로커 3을 누르고 ‘선’에서 b1을 누른 다음, 클러스터를 계속 돌리세요.',
@@ -113,7 +122,8 @@ export const highWatermark: Lesson = {
     {
       en: 'The leader took new records, but the surface stands at the lowest end among the replicas in sync.',
       ko: '리더는 새 레코드를 받았지만, 수면은 동기화된 복제본 가운데 가장 뒤처진 것의 로그 끝에 머뭅니다.',
-      holds: 'logEndOffset("orders-0") > logEndOffset("orders-0", 3) && count("IsrChanged topic=orders partition=0") > 0',
+      holds:
+        'logEndOffset("orders-0") > logEndOffset("orders-0", 3) && count("IsrChanged topic=orders partition=0") > 0',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {

@@ -81,11 +81,18 @@ export const inSyncReplicas: Lesson = {
     ko: '브로커 2가 ISR에서 빠질 때까지 뒤처지게 한 다음, 돌아오게 하세요.',
     inOrder: true,
     goals: [
-      { en: 'Broker 2 is out of the ISR', ko: '브로커 2가 ISR에서 빠졌다', when: 'size(isr("orders-0")) > 0 && !has(isr("orders-0"), 2)' },
+      {
+        en: 'Broker 2 is out of the ISR',
+        ko: '브로커 2가 ISR에서 빠졌다',
+        when: 'size(isr("orders-0")) > 0 && !has(isr("orders-0"), 2)',
+      },
       { en: 'Broker 2 is in the ISR again', ko: '브로커 2가 ISR에 돌아왔다', when: 'has(isr("orders-0"), 2)' },
     ],
     hints: [
-      { en: 'A paused process is alive, but fetches nothing.', ko: '일시 정지한 프로세스는 살아 있지만 아무것도 가져가지 않습니다.' },
+      {
+        en: 'A paused process is alive, but fetches nothing.',
+        ko: '일시 정지한 프로세스는 살아 있지만 아무것도 가져가지 않습니다.',
+      },
       {
         en: 'Click broker 2 and press Pause. When it is out of the ISR, click it again and press Resume.',
         ko: '브로커 2를 누르고 ‘일시 정지’를 고르세요. ISR에서 빠지면 다시 눌러 ‘재개’를 고르세요.',

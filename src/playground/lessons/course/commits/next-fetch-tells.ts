@@ -15,7 +15,10 @@ export const nextFetchTells: Lesson = {
   format: 1,
   id: 'next-fetch-tells',
   title: { en: 'Nobody sends an ACK: the next Fetch tells', ko: 'ACK는 없다. 다음 Fetch가 알려 준다' },
-  question: { en: 'How does the leader learn that a follower has a record?', ko: '팔로워가 레코드를 받았다는 것을 리더는 어떻게 알까요?' },
+  question: {
+    en: 'How does the leader learn that a follower has a record?',
+    ko: '팔로워가 레코드를 받았다는 것을 리더는 어떻게 알까요?',
+  },
   run: {
     seed: 16,
     cluster: threeBrokers({
@@ -35,7 +38,8 @@ export const nextFetchTells: Lesson = {
     {
       en: 'Both copies of orders-0 have {logEndOffset("orders-0")} records, all under water. Nothing is being written.',
       ko: 'orders-0의 두 복제본에는 레코드가 {logEndOffset("orders-0")}개씩 있고 모두 물속에 있습니다. 지금은 아무도 쓰지 않습니다.',
-      holds: 'highWatermark("orders-0", 1) == logEndOffset("orders-0", 1) && highWatermark("orders-0", 2) == logEndOffset("orders-0", 1)',
+      holds:
+        'highWatermark("orders-0", 1) == logEndOffset("orders-0", 1) && highWatermark("orders-0", 2) == logEndOffset("orders-0", 1)',
       at: 'orders-0',
     },
     {
@@ -93,7 +97,11 @@ export const nextFetchTells: Lesson = {
     goals: [
       { en: 'The follower has the record', ko: '팔로워가 레코드를 받았다', when: `count("${FOLLOWER_HAS_IT}") > 0` },
       { en: 'It is under water at the leader', ko: '리더에서 물속에 잠겼다', when: `count("${LEADER_RISES}") > 0` },
-      { en: 'It is under water at the follower', ko: '팔로워에서도 물속에 잠겼다', when: `count("${FOLLOWER_RISES}") > 0` },
+      {
+        en: 'It is under water at the follower',
+        ko: '팔로워에서도 물속에 잠겼다',
+        when: `count("${FOLLOWER_RISES}") > 0`,
+      },
     ],
     hints: [
       { en: 'The producer sends only what you tell it to.', ko: '프로듀서는 시키는 것만 보냅니다.' },

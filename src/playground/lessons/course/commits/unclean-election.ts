@@ -96,7 +96,11 @@ export const uncleanElection: Lesson = {
         ko: '브로커 2가 리더이고 레코드를 받는다',
         when: `leader("orders-0") == 2 && logEndOffset("orders-0", 2) > ${MISSING}`,
       },
-      { en: 'Broker 1 is in the ISR again', ko: '브로커 1이 ISR에 돌아왔다', when: 'leader("orders-0") == 2 && has(isr("orders-0"), 1)' },
+      {
+        en: 'Broker 1 is in the ISR again',
+        ko: '브로커 1이 ISR에 돌아왔다',
+        when: 'leader("orders-0") == 2 && has(isr("orders-0"), 1)',
+      },
     ],
     hints: [
       {
@@ -111,7 +115,10 @@ export const uncleanElection: Lesson = {
   },
   solution: [
     { command: { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 } },
-    { when: `leader("orders-0") == 2 && logEndOffset("orders-0", 2) > ${MISSING}`, command: { type: 'start', machine: 'b1' } },
+    {
+      when: `leader("orders-0") == 2 && logEndOffset("orders-0", 2) > ${MISSING}`,
+      command: { type: 'start', machine: 'b1' },
+    },
   ],
   explanation: [
     {

@@ -14,7 +14,10 @@ export const acks: Lesson = {
   format: 1,
   id: 'acks',
   title: { en: 'acks=0, 1 and all: what each of them loses', ko: 'acks=0, 1, all은 각각 무엇을 잃을까' },
-  question: { en: 'Which acks setting loses records when a broker dies?', ko: '브로커가 죽을 때 레코드를 잃는 acks 설정은 무엇일까요?' },
+  question: {
+    en: 'Which acks setting loses records when a broker dies?',
+    ko: '브로커가 죽을 때 레코드를 잃는 acks 설정은 무엇일까요?',
+  },
   run: {
     seed: 19,
     cluster: threeBrokers({
@@ -23,7 +26,11 @@ export const acks: Lesson = {
       // As Kafka has it: time enough to act before the leader takes broker 2 out of the ISR.
       brokerConfigs: { 'replica.lag.time.max.ms': '30000' },
       topics: [topic('logs'), topic('clicks'), topic('payments')],
-      producers: [producer('producer-0', '0', 'logs'), producer('producer-1', '1', 'clicks'), producer('producer-all', 'all', 'payments')],
+      producers: [
+        producer('producer-0', '0', 'logs'),
+        producer('producer-1', '1', 'clicks'),
+        producer('producer-all', 'all', 'payments'),
+      ],
       consumers: [],
     }),
     commands: [],
@@ -34,7 +41,8 @@ export const acks: Lesson = {
     {
       en: 'Broker 1 leads three partitions, and broker 2 copies them. Each partition has a producer of its own.',
       ko: '브로커 1이 파티션 세 개의 리더이고 브로커 2가 그것을 복제합니다. 파티션마다 프로듀서가 하나씩 있습니다.',
-      holds: 'leader("logs-0") == 1 && leader("clicks-0") == 1 && leader("payments-0") == 1 && isr("clicks-0") == [1, 2]',
+      holds:
+        'leader("logs-0") == 1 && leader("clicks-0") == 1 && leader("payments-0") == 1 && isr("clicks-0") == [1, 2]',
       at: 'clicks-0@b1',
     },
     {
@@ -117,7 +125,10 @@ export const acks: Lesson = {
       },
     ],
   },
-  solution: [{ command: { type: 'cutLink', from: 'b1', to: 'b2' } }, { afterMs: 4000, command: { type: 'killProcess', machine: 'b1' } }],
+  solution: [
+    { command: { type: 'cutLink', from: 'b1', to: 'b2' } },
+    { afterMs: 4000, command: { type: 'killProcess', machine: 'b1' } },
+  ],
   explanation: [
     {
       en: 'Broker 2 was still in the ISR, so it became leader by right. Its log ended earlier then, and new records take the offsets of the lost ones.',

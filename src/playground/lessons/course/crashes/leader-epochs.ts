@@ -15,13 +15,23 @@ function runBy(features: Partial<Features>): LessonRun {
       features,
       zookeeperServers: 1,
       brokers: [{ brokerId: 1, startMs: 4000 }, { brokerId: 2 }, { brokerId: 3, startMs: 4000 }],
-      brokerConfigs: { 'replica.lag.time.max.ms': '60000', 'replica.fetch.wait.max.ms': '20000', 'replica.high.watermark.checkpoint.interval.ms': '500' },
+      brokerConfigs: {
+        'replica.lag.time.max.ms': '60000',
+        'replica.fetch.wait.max.ms': '20000',
+        'replica.high.watermark.checkpoint.interval.ms': '500',
+      },
       topics: [{ topic: 'payments', partitionCount: 1, replicationFactor: 3, assignment: { 0: [3, 1, 2] } }],
       producers: [
         {
           name: 'producer-1',
           config: {
-            configs: { acks: 'all', 'enable.idempotence': 'false', 'max.in.flight.requests.per.connection': '1', 'linger.ms': '0', 'batch.size': '0' },
+            configs: {
+              acks: 'all',
+              'enable.idempotence': 'false',
+              'max.in.flight.requests.per.connection': '1',
+              'linger.ms': '0',
+              'batch.size': '0',
+            },
             topic: 'payments',
             recordsPerSecond: 1 / 15,
             keyCount: 0,
@@ -79,7 +89,12 @@ function answersWith(replies: readonly [Statement, Statement, Statement]): reado
       holds: NOTHING_LOST,
       reply: nothing,
     },
-    { en: 'A record is lost that all three had', ko: '세 브로커 모두 갖고 있던 레코드를 잃는다', holds: LOST, reply: something },
+    {
+      en: 'A record is lost that all three had',
+      ko: '세 브로커 모두 갖고 있던 레코드를 잃는다',
+      holds: LOST,
+      reply: something,
+    },
     {
       en: 'Nobody leads: one of three replicas is no majority',
       ko: '리더가 없어진다. 복제본 셋 가운데 둘이 죽으면 과반수가 아니니까',
@@ -112,7 +127,8 @@ export const beforeLeaderEpochs: Lesson = {
     {
       en: 'Broker 3 has committed {highWatermark("payments-0", 3)} records. Broker 2 has them, but knows of {highWatermark("payments-0", 2)} only: followers hear of it late.',
       ko: '브로커 3은 레코드를 {highWatermark("payments-0", 3)}개 커밋했습니다. 브로커 2에도 모두 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다. 커밋 소식은 팔로워에 늦게 전해지기 때문입니다.',
-      holds: 'highWatermark("payments-0", 2) < highWatermark("payments-0", 3) && logEndOffset("payments-0", 2) >= highWatermark("payments-0", 3)',
+      holds:
+        'highWatermark("payments-0", 2) < highWatermark("payments-0", 3) && logEndOffset("payments-0", 2) >= highWatermark("payments-0", 3)',
       at: 'payments-0@b2',
     },
     CABLE,
@@ -179,7 +195,11 @@ export const beforeLeaderEpochs: Lesson = {
     en: 'Followers hear of commits up to 20 seconds late here, so that you have time to act; with Kafka’s defaults it is half a second.',
     ko: '여기서는 손쓸 시간이 있도록 팔로워가 커밋 소식을 최대 20초 늦게 듣습니다. 카프카의 기본값으로는 0.5초입니다.',
   },
-  documentation: ['KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation', 'KAFKA-1211', 'Design: Replication'],
+  documentation: [
+    'KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation',
+    'KAFKA-1211',
+    'Design: Replication',
+  ],
 };
 
 export const leaderEpochs: Lesson = {
@@ -258,5 +278,10 @@ export const leaderEpochs: Lesson = {
     en: 'Followers hear of commits up to 20 seconds late here, as in the lesson before.',
     ko: '앞의 레슨처럼 팔로워가 커밋 소식을 최대 20초 늦게 듣습니다.',
   },
-  documentation: ['KIP-101', 'KIP-279: Fix log divergence between leader and follower after fast leader fail over', 'KIP-320', 'leader-epoch-checkpoint'],
+  documentation: [
+    'KIP-101',
+    'KIP-279: Fix log divergence between leader and follower after fast leader fail over',
+    'KIP-320',
+    'leader-epoch-checkpoint',
+  ],
 };

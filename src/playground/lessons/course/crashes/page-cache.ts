@@ -6,7 +6,8 @@ const AFTER_KILL = 'first("BecameLeader topic=orders", "logEndOffset")';
 /** Then what is missing after the kill was missing before it. */
 const POWER_WENT_FIRST = 'seconds("PoweredOff host=b1", "ProcessKilled host=b1") > 0';
 const KILL_TOOK_NONE = `(${AFTER_KILL} >= opening(acknowledged("producer-1")) || ${POWER_WENT_FIRST})`;
-const BACK_FROM_KILL = 'since("BecameLeader topic=orders") < since("ProcessKilled host=b1") && since("ProcessKilled host=b1") <= quiet("PoweredOff host=b1")';
+const BACK_FROM_KILL =
+  'since("BecameLeader topic=orders") < since("ProcessKilled host=b1") && since("ProcessKilled host=b1") <= quiet("PoweredOff host=b1")';
 
 export const pageCache: Lesson = {
   format: 1,
@@ -21,7 +22,16 @@ export const pageCache: Lesson = {
       brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' },
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
       producers: [
-        { name: 'producer-1', config: { configs: { acks: 'all', 'linger.ms': '0' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 8000 } },
+        {
+          name: 'producer-1',
+          config: {
+            configs: { acks: 'all', 'linger.ms': '0' },
+            topic: 'orders',
+            recordsPerSecond: 2,
+            keyCount: 0,
+            valueBytes: 8000,
+          },
+        },
       ],
       consumers: [],
     }),
@@ -145,5 +155,9 @@ export const pageCache: Lesson = {
     en: 'Records stay in the page cache for about 6 seconds here; on Linux it is 30 by default.',
     ko: '여기서는 레코드가 페이지 캐시에 6초쯤 머뭅니다. 리눅스의 기본값은 30초입니다.',
   },
-  documentation: ['Design: Persistence', 'Operations: Understanding Linux OS Flush Behavior', 'log.flush.interval.messages'],
+  documentation: [
+    'Design: Persistence',
+    'Operations: Understanding Linux OS Flush Behavior',
+    'log.flush.interval.messages',
+  ],
 };

@@ -9,7 +9,10 @@ export const whatABrokerRemembers: Lesson = {
   format: 1,
   id: 'what-a-broker-remembers',
   title: { en: 'What a broker remembers', ko: '브로커가 기억하는 것' },
-  question: { en: 'What is replication-offset-checkpoint for?', ko: 'replication-offset-checkpoint는 무엇에 쓰일까요?' },
+  question: {
+    en: 'What is replication-offset-checkpoint for?',
+    ko: 'replication-offset-checkpoint는 무엇에 쓰일까요?',
+  },
   run: {
     seed: 18,
     cluster: threeBrokers({
@@ -106,7 +109,8 @@ export const whatABrokerRemembers: Lesson = {
     {
       en: 'Its neighbour recovery-point-offset-checkpoint said {opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint"))}. From there on the broker checked its log after the crash, as the device might not have had everything.',
       ko: '옆에 있는 recovery-point-offset-checkpoint에는 {opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint"))}(이)라고 적혀 있었습니다. 그 뒤로는 디스크에 모두 쓰였다고 장담할 수 없어서, 브로커는 거기서부터 로그를 검사했습니다.',
-      holds: 'opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint")) >= 0 && count("LogRecovered topic=orders brokerId=2") > 0',
+      holds:
+        'opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint")) >= 0 && count("LogRecovered topic=orders brokerId=2") > 0',
       at: 'b2',
     },
     {
@@ -124,7 +128,11 @@ export const whatABrokerRemembers: Lesson = {
     en: 'replication-offset-checkpoint is written every 10 seconds here, and every 5 by default.',
     ko: '여기서는 replication-offset-checkpoint를 10초마다 씁니다. 기본값은 5초입니다.',
   },
-  documentation: ['replica.high.watermark.checkpoint.interval.ms', 'log.flush.offset.checkpoint.interval.ms', 'KIP-101'],
+  documentation: [
+    'replica.high.watermark.checkpoint.interval.ms',
+    'log.flush.offset.checkpoint.interval.ms',
+    'KIP-101',
+  ],
   recorded: 'failover-kill9',
   anchor: { real: 'start b1', here: ['ProcessStarting host=b2'] },
 };

@@ -124,7 +124,11 @@ export const controllerFailover: Lesson = {
       afterMs: 1000,
       command: { type: 'createTopic', topic: 'clicks', partitionCount: MANY - FEW, replicationFactor: 2 },
     },
-    { when: `partitions() >= ${MANY} && unavailable() == 0`, afterMs: 2000, command: { type: 'killProcess', machine: 'b{controller()}' } },
+    {
+      when: `partitions() >= ${MANY} && unavailable() == 0`,
+      afterMs: 2000,
+      command: { type: 'killProcess', machine: 'b{controller()}' },
+    },
   ],
   explanation: [
     {
@@ -153,7 +157,11 @@ export const controllerFailover: Lesson = {
     en: 'Messages and disks take as long here as in a data centre, but computing takes no time. A real controller needs longer.',
     ko: '여기서는 메시지와 디스크에 드는 시간만 데이터센터와 같고, 계산에는 시간이 들지 않습니다. 실제 컨트롤러는 더 오래 걸립니다.',
   },
-  documentation: ['KIP-500: Replace ZooKeeper with a Self-Managed Metadata Quorum', 'KIP-866: ZooKeeper to KRaft Migration', 'Operations: KRaft'],
+  documentation: [
+    'KIP-500: Replace ZooKeeper with a Self-Managed Metadata Quorum',
+    'KIP-866: ZooKeeper to KRaft Migration',
+    'Operations: KRaft',
+  ],
   recorded: 'controller-failover',
   anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
 };

@@ -16,7 +16,12 @@ export const controller: Lesson = {
       zookeeperServers: 1,
       brokers: [{ brokerId: 1 }, { brokerId: 2, startMs: 4000 }, { brokerId: 3, startMs: 4000 }],
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [2, 3] } }],
-      producers: [{ name: 'producer-1', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 12 } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 12 },
+        },
+      ],
       consumers: [],
     }),
     commands: [],
@@ -37,7 +42,10 @@ export const controller: Lesson = {
     },
   ],
   prediction: {
-    question: { en: 'The controller is killed. What becomes of the records?', ko: '컨트롤러가 강제로 종료됩니다. 레코드는 어떻게 될까요?' },
+    question: {
+      en: 'The controller is killed. What becomes of the records?',
+      ko: '컨트롤러가 강제로 종료됩니다. 레코드는 어떻게 될까요?',
+    },
     answers: [
       {
         en: 'They stop: every write passes the controller',

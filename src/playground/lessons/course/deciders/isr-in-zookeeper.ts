@@ -5,14 +5,22 @@ export const isrInZookeeper: Lesson = {
   format: 1,
   id: 'isr-in-zookeeper',
   title: { en: 'Why the ISR is kept in ZooKeeper', ko: 'ISR을 ZooKeeper에 두는 까닭' },
-  question: { en: 'Who knows which replicas are in sync when the leader is dead?', ko: '리더가 죽으면 어느 복제본이 동기화되어 있었는지 누가 알까요?' },
+  question: {
+    en: 'Who knows which replicas are in sync when the leader is dead?',
+    ko: '리더가 죽으면 어느 복제본이 동기화되어 있었는지 누가 알까요?',
+  },
   run: {
     seed: 22,
     cluster: threeBrokers({
       zookeeperServers: 1,
       brokers: [{ brokerId: 1 }, { brokerId: 2, startMs: 4000 }, { brokerId: 3, startMs: 4000 }],
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 3, assignment: { 0: [1, 3, 2] } }],
-      producers: [{ name: 'producer-1', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 12 } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 12 },
+        },
+      ],
       consumers: [],
     }),
     commands: [{ atMs: 20_000, command: { type: 'cutLink', from: 'b1', to: 'b3' } }],
@@ -90,8 +98,14 @@ export const isrInZookeeper: Lesson = {
       },
     ],
     hints: [
-      { en: 'The next leader comes once ZooKeeper has given broker 1 up.', ko: 'ZooKeeper가 브로커 1을 포기해야 다음 리더가 나옵니다.' },
-      { en: 'Click broker 1 and press Kill. Then wait some seconds.', ko: '브로커 1을 누르고 ‘강제 종료’를 고른 다음 몇 초 기다리세요.' },
+      {
+        en: 'The next leader comes once ZooKeeper has given broker 1 up.',
+        ko: 'ZooKeeper가 브로커 1을 포기해야 다음 리더가 나옵니다.',
+      },
+      {
+        en: 'Click broker 1 and press Kill. Then wait some seconds.',
+        ko: '브로커 1을 누르고 ‘강제 종료’를 고른 다음 몇 초 기다리세요.',
+      },
     ],
   },
   solution: [{ command: { type: 'killProcess', machine: 'b1' } }],
@@ -123,7 +137,11 @@ export const isrInZookeeper: Lesson = {
     en: 'A dead broker is noticed after 6 seconds here; Kafka waits for 18.',
     ko: '여기서는 죽은 브로커를 6초 뒤에 알아챕니다. 카프카의 기본값은 18초입니다.',
   },
-  documentation: ['Design: Replicated Logs: Quorums, ISRs, and State Machines', '/brokers/topics/[topic]/partitions/[partitionId]/state', 'KIP-497'],
+  documentation: [
+    'Design: Replicated Logs: Quorums, ISRs, and State Machines',
+    '/brokers/topics/[topic]/partitions/[partitionId]/state',
+    'KIP-497',
+  ],
   recorded: 'failover-kill9',
   anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
 };

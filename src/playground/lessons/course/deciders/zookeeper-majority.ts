@@ -16,7 +16,12 @@ export const zookeeperMajority: Lesson = {
     cluster: threeBrokers({
       brokers: [{ brokerId: 1, startMs: 9000 }, { brokerId: 2, startMs: 9000 }, { brokerId: 3 }],
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
-      producers: [{ name: 'producer-1', config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 12 } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 12 },
+        },
+      ],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
@@ -38,7 +43,10 @@ export const zookeeperMajority: Lesson = {
     },
   ],
   prediction: {
-    question: { en: 'Two of the three ZooKeeper servers die. What still works?', ko: 'ZooKeeper 서버 셋 가운데 둘이 죽습니다. 그래도 되는 일은 무엇일까요?' },
+    question: {
+      en: 'Two of the three ZooKeeper servers die. What still works?',
+      ko: 'ZooKeeper 서버 셋 가운데 둘이 죽습니다. 그래도 되는 일은 무엇일까요?',
+    },
     answers: [
       {
         en: 'Everything: the last server takes over',
@@ -114,8 +122,15 @@ export const zookeeperMajority: Lesson = {
   solution: [
     { command: { type: 'killProcess', machine: 'zk1' } },
     { when: 'inQuorum() == 2', afterMs: 3000, command: { type: 'killProcess', machine: 'zk2' } },
-    { when: '!quorum() && since("ZooKeeperQuorumLost") > 4', afterMs: 1000, command: { type: 'killProcess', machine: 'b1' } },
-    { when: 'process("b1") == "killed" && quiet("RecordsAcknowledged topic=orders") > 11', command: { type: 'start', machine: 'zk1' } },
+    {
+      when: '!quorum() && since("ZooKeeperQuorumLost") > 4',
+      afterMs: 1000,
+      command: { type: 'killProcess', machine: 'b1' },
+    },
+    {
+      when: 'process("b1") == "killed" && quiet("RecordsAcknowledged topic=orders") > 11',
+      command: { type: 'start', machine: 'zk1' },
+    },
   ],
   explanation: [
     {
@@ -145,7 +160,11 @@ export const zookeeperMajority: Lesson = {
     en: 'Sessions end after 6 seconds here; Kafka asks ZooKeeper for 18.',
     ko: '여기서는 세션이 6초면 끝납니다. 카프카의 기본값은 18초입니다.',
   },
-  documentation: ['Operations: ZooKeeper', 'ZooKeeper Administrator’s Guide: Clustered Setup', 'zookeeper.session.timeout.ms'],
+  documentation: [
+    'Operations: ZooKeeper',
+    'ZooKeeper Administrator’s Guide: Clustered Setup',
+    'zookeeper.session.timeout.ms',
+  ],
   recorded: 'zookeeper-majority',
   anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
   alsoRecorded: {

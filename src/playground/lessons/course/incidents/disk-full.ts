@@ -47,7 +47,10 @@ export const diskFull: Lesson = {
     },
   ],
   prediction: {
-    question: { en: 'What does it take until broker 3 is in sync again?', ko: '브로커 3이 다시 동기화되려면 무엇이 필요할까요?' },
+    question: {
+      en: 'What does it take until broker 3 is in sync again?',
+      ko: '브로커 3이 다시 동기화되려면 무엇이 필요할까요?',
+    },
     answers: [
       {
         en: 'A start: Kafka deletes old segments when the disk is full',
@@ -93,10 +96,16 @@ export const diskFull: Lesson = {
         en: 'A broker writes while it starts. What must there be before it can?',
         ko: '브로커는 시작하면서도 디스크에 씁니다. 쓰려면 무엇이 먼저 있어야 할까요?',
       },
-      { en: 'Click broker 3, choose “Free the disk”, and then “Start”.', ko: '브로커 3을 누르고 ‘디스크 공간 확보’를 고른 다음 ‘시작’을 누르세요.' },
+      {
+        en: 'Click broker 3, choose “Free the disk”, and then “Start”.',
+        ko: '브로커 3을 누르고 ‘디스크 공간 확보’를 고른 다음 ‘시작’을 누르세요.',
+      },
     ],
   },
-  solution: [{ command: { type: 'freeDisk', machine: 'b3' } }, { afterMs: 500, command: { type: 'start', machine: 'b3' } }],
+  solution: [
+    { command: { type: 'freeDisk', machine: 'b3' } },
+    { afterMs: 500, command: { type: 'start', machine: 'b3' } },
+  ],
   explanation: [
     {
       en: 'For Kafka a full disk is a broken one. A log directory that cannot be written to goes offline, and a broker without any other halts.',

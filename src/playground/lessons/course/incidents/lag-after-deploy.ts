@@ -4,7 +4,12 @@ import type { Lesson } from '../../lesson.ts';
 
 const DEPLOY_MS = 36_000;
 const MEMBER: ConsumerSpec = {
-  configs: { 'auto.offset.reset': 'earliest', 'auto.commit.interval.ms': '1000', 'metadata.max.age.ms': '4000', 'max.poll.records': '4' },
+  configs: {
+    'auto.offset.reset': 'earliest',
+    'auto.commit.interval.ms': '1000',
+    'metadata.max.age.ms': '4000',
+    'max.poll.records': '4',
+  },
   topic: 'orders',
   group: 'billing',
   processingMs: 100,
@@ -22,10 +27,18 @@ export const lagAfterDeploy: Lesson = {
     seed: 31,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: { ...steadyProducer(4), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { ...steadyProducer(4), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+        },
+      ],
       consumers: [1, 2].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
     }),
-    commands: [1, 2].map((i) => ({ atMs: DEPLOY_MS, command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 1000 } })),
+    commands: [1, 2].map((i) => ({
+      atMs: DEPLOY_MS,
+      command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 1000 },
+    })),
     openMs: 60_000,
     speed: 2,
   },
@@ -84,7 +97,13 @@ export const lagAfterDeploy: Lesson = {
   task: {
     en: 'Find out what holds billing up, and bring its lag down.',
     ko: 'billing이 밀리는 원인을 찾아 랙을 줄이세요.',
-    goals: [{ en: 'Fewer than 10 records wait', ko: '밀린 레코드가 10개보다 적다', when: 'groupState("billing") == "Stable" && lag("billing") < 10' }],
+    goals: [
+      {
+        en: 'Fewer than 10 records wait',
+        ko: '밀린 레코드가 10개보다 적다',
+        when: 'groupState("billing") == "Stable" && lag("billing") < 10',
+      },
+    ],
     hints: [
       {
         en: 'Compare what comes each second with what the consumers manage. Look inside consumer-1.',

@@ -5,7 +5,10 @@ export const lostWithAcks1: Lesson = {
   format: 1,
   id: 'lost-with-acks-1',
   title: { en: 'Messages lost with acks=1', ko: 'acks=1인데 메시지 유실' },
-  question: { en: 'The producer logged success. Why are messages missing?', ko: '프로듀서 로그에는 성공이라고 나오는데 왜 메시지가 없을까요?' },
+  question: {
+    en: 'The producer logged success. Why are messages missing?',
+    ko: '프로듀서 로그에는 성공이라고 나오는데 왜 메시지가 없을까요?',
+  },
   run: {
     seed: 4,
     cluster: threeBrokers({
@@ -13,8 +16,21 @@ export const lostWithAcks1: Lesson = {
       brokers: [{ brokerId: 1, startMs: 4000 }, { brokerId: 2, startMs: 4000 }, { brokerId: 3 }],
       // As Kafka has it: a follower may be so far behind and still become leader.
       brokerConfigs: { 'replica.lag.time.max.ms': '30000' },
-      topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 3, configs: { 'min.insync.replicas': '2' }, assignment: { 0: [1, 2, 3] } }],
-      producers: [{ name: 'producer-1', config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 12 } }],
+      topics: [
+        {
+          topic: 'orders',
+          partitionCount: 1,
+          replicationFactor: 3,
+          configs: { 'min.insync.replicas': '2' },
+          assignment: { 0: [1, 2, 3] },
+        },
+      ],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 12 },
+        },
+      ],
       consumers: [],
     }),
     commands: [
@@ -109,7 +125,11 @@ export const lostWithAcks1: Lesson = {
   },
   solution: [
     { command: { type: 'alterProducer', client: 'producer-1', configs: { acks: 'all' } } },
-    { when: 'count("RecordsAcknowledged client=producer-1 acks=-1") > 0', afterMs: 1000, command: { type: 'cutLink', from: 'b1', to: 'b2' } },
+    {
+      when: 'count("RecordsAcknowledged client=producer-1 acks=-1") > 0',
+      afterMs: 1000,
+      command: { type: 'cutLink', from: 'b1', to: 'b2' },
+    },
     { afterMs: 4000, command: { type: 'killProcess', machine: 'b{leader("orders-0")}' } },
   ],
   explanation: [

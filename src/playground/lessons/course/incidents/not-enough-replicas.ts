@@ -19,7 +19,12 @@ export const notEnoughReplicas: Lesson = {
       brokers: controllerFirst(1, 2, 3),
       topics: [ordersTopic(1)],
       // As Kafka has it: time enough to read and think before the producer gives up.
-      producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: 'all', 'delivery.timeout.ms': '120000' } } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { ...steadyProducer(2), configs: { acks: 'all', 'delivery.timeout.ms': '120000' } },
+        },
+      ],
       consumers: [],
     }),
     commands: [
@@ -101,8 +106,14 @@ export const notEnoughReplicas: Lesson = {
       { en: 'Two replicas are in sync', ko: '복제본 두 개가 동기화되었다', when: 'size(isr("orders-0")) >= 2' },
     ],
     hints: [
-      { en: 'The producer is healthy. Look at what the topic lacks.', ko: '프로듀서에는 문제가 없습니다. 토픽에 무엇이 모자란지 보세요.' },
-      { en: 'Click broker 2 and press Start. One broker is enough.', ko: '브로커 2를 누르고 ‘시작’을 고르세요. 한 대면 충분합니다.' },
+      {
+        en: 'The producer is healthy. Look at what the topic lacks.',
+        ko: '프로듀서에는 문제가 없습니다. 토픽에 무엇이 모자란지 보세요.',
+      },
+      {
+        en: 'Click broker 2 and press Start. One broker is enough.',
+        ko: '브로커 2를 누르고 ‘시작’을 고르세요. 한 대면 충분합니다.',
+      },
     ],
   },
   solution: [{ command: { type: 'start', machine: 'b2' } }],

@@ -12,13 +12,18 @@ const POLL_S = 'setting("consumer-1", "max.poll.records") * work("consumer-1") /
 const ALLOWED_S = 'setting("consumer-1", "max.poll.interval.ms") / 1000';
 const HEARTBEAT_S = 'setting("consumer-1", "heartbeat.interval.ms") / 1000';
 const SESSION_S = 'setting("consumer-1", "session.timeout.ms") / 1000';
-const BOTH_ARE_READ = [0, 1].map((partition) => `since("RecordProcessed topic=orders partition=${partition}") < 5`).join(' && ');
+const BOTH_ARE_READ = [0, 1]
+  .map((partition) => `since("RecordProcessed topic=orders partition=${partition}") < 5`)
+  .join(' && ');
 
 export const rebalanceStorm: Lesson = {
   format: 1,
   id: 'rebalance-storm',
   title: { en: 'Rebalance storm', ko: '리밸런싱이 끝없이 반복된다' },
-  question: { en: 'Why does my consumer group rebalance all the time?', ko: '컨슈머 그룹이 왜 쉴 새 없이 리밸런싱할까요?' },
+  question: {
+    en: 'Why does my consumer group rebalance all the time?',
+    ko: '컨슈머 그룹이 왜 쉴 새 없이 리밸런싱할까요?',
+  },
   run: {
     seed: 32,
     cluster: oneBroker({

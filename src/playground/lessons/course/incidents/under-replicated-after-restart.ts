@@ -123,7 +123,8 @@ export const underReplicated: Lesson = {
     {
       en: 'Each leader counts its own partitions that lack a replica. UnderReplicatedPartitions stood at {opening(metric("b1", "UnderReplicatedPartitions"))} at broker 1 and at {opening(metric("b2", "UnderReplicatedPartitions"))} at broker 2: so look at broker 1 and its links.',
       ko: '복제본이 모자란 파티션은 그 리더가 셉니다. UnderReplicatedPartitions가 브로커 1에서는 {opening(metric("b1", "UnderReplicatedPartitions"))}, 브로커 2에서는 {opening(metric("b2", "UnderReplicatedPartitions"))}이었습니다. 그러니 브로커 1과 그 연결을 살펴보아야 합니다.',
-      holds: 'opening(metric("b1", "UnderReplicatedPartitions")) > 0 && opening(metric("b2", "UnderReplicatedPartitions")) == 0',
+      holds:
+        'opening(metric("b1", "UnderReplicatedPartitions")) > 0 && opening(metric("b2", "UnderReplicatedPartitions")) == 0',
       at: 'b1',
     },
   ],

@@ -8,12 +8,20 @@ export const growing: Lesson = {
   format: 1,
   id: 'growing-moves-keys',
   title: { en: 'Partitions grow, and keys move', ko: '파티션이 늘면 키가 옮겨 간다' },
-  question: { en: 'What happens to my keys when a topic gets more partitions?', ko: '토픽의 파티션을 늘리면 키는 어떻게 될까요?' },
+  question: {
+    en: 'What happens to my keys when a topic gets more partitions?',
+    ko: '토픽의 파티션을 늘리면 키는 어떻게 될까요?',
+  },
   run: {
     seed: 7,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: { ...steadyProducer(2), keyCount: 1, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { ...steadyProducer(2), keyCount: 1, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+        },
+      ],
       consumers: [],
     }),
     commands: [],
@@ -83,10 +91,17 @@ export const growing: Lesson = {
         ko: '이 키의 새 레코드가 다른 파티션으로 간다',
         when: `partitions("orders") > 1 && ${NOW_IN} != 0`,
       },
-      { en: 'Kafka has refused to take a partition away', ko: '카프카가 파티션 줄이기를 거절했다', when: `count("${REFUSAL}") > 0` },
+      {
+        en: 'Kafka has refused to take a partition away',
+        ko: '카프카가 파티션 줄이기를 거절했다',
+        when: `count("${REFUSAL}") > 0`,
+      },
     ],
     hints: [
-      { en: 'The number of partitions belongs to the topic. Its menu is at the tank.', ko: '파티션 수는 토픽에 속합니다. 토픽의 메뉴는 수조에 있습니다.' },
+      {
+        en: 'The number of partitions belongs to the topic. Its menu is at the tank.',
+        ko: '파티션 수는 토픽에 속합니다. 토픽의 메뉴는 수조에 있습니다.',
+      },
       {
         en: 'Click the tank of orders-0, choose More partitions…, and ask for 2 in all. Later ask for 1.',
         ko: 'orders-0의 수조를 눌러 ‘파티션 늘리기…’를 고르고 전체를 2로 하세요. 나중에 1로도 해 보세요.',

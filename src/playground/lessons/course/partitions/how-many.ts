@@ -4,7 +4,12 @@ import type { Lesson } from '../../lesson.ts';
 
 /** New partitions are heard of within seconds, and a poll takes few records, so that members do not keep each other waiting. */
 const MEMBER: ConsumerSpec = {
-  configs: { 'auto.offset.reset': 'earliest', 'metadata.max.age.ms': '4000', 'max.poll.records': '2', 'auto.commit.interval.ms': '1000' },
+  configs: {
+    'auto.offset.reset': 'earliest',
+    'metadata.max.age.ms': '4000',
+    'max.poll.records': '2',
+    'auto.commit.interval.ms': '1000',
+  },
   topic: 'orders',
   group: 'billing',
   processingMs: 520,
@@ -24,10 +29,17 @@ export const howMany: Lesson = {
     seed: 8,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: { ...steadyProducer(1), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { ...steadyProducer(1), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+        },
+      ],
       consumers: [1, 2, 3, 4].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
     }),
-    commands: [{ atMs: 32_000, command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 4 } } }],
+    commands: [
+      { atMs: 32_000, command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 4 } } },
+    ],
     openMs: 44_000,
     speed: 5,
   },
@@ -52,7 +64,10 @@ export const howMany: Lesson = {
     },
   ],
   prediction: {
-    question: { en: 'How many partitions does orders need so that billing keeps up?', ko: 'billing이 따라가려면 orders에 파티션이 몇 개 필요할까요?' },
+    question: {
+      en: 'How many partitions does orders need so that billing keeps up?',
+      ko: 'billing이 따라가려면 orders에 파티션이 몇 개 필요할까요?',
+    },
     answers: [
       {
         en: 'One: there are consumers enough',
@@ -61,7 +76,8 @@ export const howMany: Lesson = {
         reply: {
           en: 'Consumers without a partition do not help. Look at the group: more members got work only when there were more partitions.',
           ko: '파티션이 없는 컨슈머는 도움이 되지 않습니다. 그룹을 보면 파티션이 늘어난 뒤에야 일하는 멤버가 늘었습니다.',
-          holds: 'partitions("orders") > 1 && members("billing") - idle("billing") > opening(members("billing") - idle("billing"))',
+          holds:
+            'partitions("orders") > 1 && members("billing") - idle("billing") > opening(members("billing") - idle("billing"))',
           at: 'group:billing',
         },
       },
@@ -141,5 +157,10 @@ export const howMany: Lesson = {
     en: 'Clients look for new partitions every 4 seconds here, by default every 5 minutes. Plan for your peak, and remember that growing moves keys.',
     ko: '여기서는 클라이언트가 새 파티션을 4초마다 확인합니다. 기본값은 5분입니다. 실제로는 가장 바쁜 때를 기준으로 잡고, 늘리면 키가 옮겨 간다는 점도 잊지 마세요.',
   },
-  documentation: ['record-send-rate', 'records-consumed-rate', 'kafka-consumer-groups --describe', 'Operations: Modifying topics'],
+  documentation: [
+    'record-send-rate',
+    'records-consumed-rate',
+    'kafka-consumer-groups --describe',
+    'Operations: Modifying topics',
+  ],
 };

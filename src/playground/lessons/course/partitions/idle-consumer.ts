@@ -37,7 +37,10 @@ export const idleConsumer: Lesson = {
     },
   ],
   prediction: {
-    question: { en: 'You add two consumers to the group. How many of the three will read?', ko: '그룹에 컨슈머 둘을 더합니다. 셋 가운데 몇이 읽게 될까요?' },
+    question: {
+      en: 'You add two consumers to the group. How many of the three will read?',
+      ko: '그룹에 컨슈머 둘을 더합니다. 셋 가운데 몇이 읽게 될까요?',
+    },
     answers: [
       {
         en: 'All three: each gets a third of the records',
@@ -78,11 +81,22 @@ export const idleConsumer: Lesson = {
     en: 'Add consumers to the group billing until one of them has nothing to read.',
     ko: '그룹 billing에 컨슈머를 더해, 읽을 것이 없는 컨슈머가 나올 때까지 늘리세요.',
     goals: [
-      { en: 'Two members read at the same time', ko: '멤버 둘이 동시에 읽는다', when: `groupState("billing") == "Stable" && ${AT_WORK} >= 2` },
-      { en: 'One member is idle', ko: '노는 멤버가 있다', when: `${SETTLED} && idle("billing") >= 1 && ${AT_WORK} >= 1` },
+      {
+        en: 'Two members read at the same time',
+        ko: '멤버 둘이 동시에 읽는다',
+        when: `groupState("billing") == "Stable" && ${AT_WORK} >= 2`,
+      },
+      {
+        en: 'One member is idle',
+        ko: '노는 멤버가 있다',
+        when: `${SETTLED} && idle("billing") >= 1 && ${AT_WORK} >= 1`,
+      },
     ],
     hints: [
-      { en: 'A consumer belongs to the group whose name it is given.', ko: '컨슈머는 이름을 적어 준 그룹에 들어갑니다.' },
+      {
+        en: 'A consumer belongs to the group whose name it is given.',
+        ko: '컨슈머는 이름을 적어 준 그룹에 들어갑니다.',
+      },
       {
         en: 'Press + consumer after the last consumer (on a phone: in the ⋯ menu at the top), leave the group as billing, and choose Add. Do it twice.',
         ko: '마지막 컨슈머 다음에 있는 ‘+ 컨슈머’를 누르고(휴대폰에서는 위쪽 ⋯ 메뉴에 있습니다), 그룹은 billing 그대로 둔 채 ‘추가’를 고르세요. 두 번 하세요.',

@@ -10,7 +10,10 @@ export const oneRecord: Lesson = {
   format: 1,
   id: 'one-record',
   title: { en: 'The journey of one record', ko: '레코드 하나의 여정' },
-  question: { en: 'Where does a record go between producer and consumer?', ko: '레코드는 프로듀서에서 컨슈머까지 어디를 거칠까요?' },
+  question: {
+    en: 'Where does a record go between producer and consumer?',
+    ko: '레코드는 프로듀서에서 컨슈머까지 어디를 거칠까요?',
+  },
   run: {
     seed: 3,
     cluster: threeBrokers({
@@ -87,14 +90,28 @@ export const oneRecord: Lesson = {
       { en: 'The consumer has it', ko: '컨슈머가 받았다', when: 'count("RecordsConsumed topic=orders") > 0' },
     ],
     hints: [
-      { en: 'Records come from the producer. Find it on the stage.', ko: '레코드는 프로듀서가 보냅니다. 무대에서 찾아보세요.' },
+      {
+        en: 'Records come from the producer. Find it on the stage.',
+        ko: '레코드는 프로듀서가 보냅니다. 무대에서 찾아보세요.',
+      },
       {
         en: 'Click producer-1, choose Send a record…, type a value, and choose Send. The cluster must run.',
         ko: 'producer-1을 눌러 ‘레코드 보내기…’를 고르고, 값을 쓴 뒤 ‘보내기’를 누르세요. 클러스터는 돌고 있어야 합니다.',
       },
     ],
   },
-  solution: [{ command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: null, key: null, value: 'one coffee' } }],
+  solution: [
+    {
+      command: {
+        type: 'produce',
+        client: 'producer-1',
+        topic: 'orders',
+        partition: null,
+        key: null,
+        value: 'one coffee',
+      },
+    },
+  ],
   explanation: [
     {
       en: 'The record “{value("orders-0", 0)}” went to broker {leader("orders-0")}, the leader, and became offset 0 of its log.',

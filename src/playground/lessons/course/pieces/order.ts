@@ -9,7 +9,8 @@ const written: readonly TimedCommand[] = [0, 0, 1, 1, 0, 1].map((partition, i) =
 }));
 
 const FIRST_RUN = 'first("RecordsConsumed topic=orders", "nextOffset")';
-const allOf = (partition: number): string => `latest("RecordsConsumed topic=orders partition=${partition}", "nextOffset") >= 3`;
+const allOf = (partition: number): string =>
+  `latest("RecordsConsumed topic=orders partition=${partition}", "nextOffset") >= 3`;
 const listOf = (key: string): string => [0, 1, 2].map((offset) => `{value("${key}", ${offset})}`).join(', ');
 
 export const order: Lesson = {
@@ -44,7 +45,10 @@ export const order: Lesson = {
     },
   ],
   prediction: {
-    question: { en: 'consumer-1 starts and reads both partitions. In which order?', ko: 'consumer-1이 시작해 두 파티션을 읽습니다. 어떤 순서일까요?' },
+    question: {
+      en: 'consumer-1 starts and reads both partitions. In which order?',
+      ko: 'consumer-1이 시작해 두 파티션을 읽습니다. 어떤 순서일까요?',
+    },
     answers: [
       {
         en: 'A, B, C, D, E, F: as they were sent',
@@ -89,8 +93,14 @@ export const order: Lesson = {
       { en: 'All of orders-1 has been read', ko: 'orders-1을 모두 읽었다', when: allOf(1) },
     ],
     hints: [
-      { en: 'The records are there. Somebody must ask for them.', ko: '레코드는 이미 있습니다. 누군가 달라고 해야 합니다.' },
-      { en: 'Click consumer-1, choose Start, and let the cluster run.', ko: 'consumer-1을 눌러 ‘시작’을 고르고 클러스터를 돌리세요.' },
+      {
+        en: 'The records are there. Somebody must ask for them.',
+        ko: '레코드는 이미 있습니다. 누군가 달라고 해야 합니다.',
+      },
+      {
+        en: 'Click consumer-1, choose Start, and let the cluster run.',
+        ko: 'consumer-1을 눌러 ‘시작’을 고르고 클러스터를 돌리세요.',
+      },
     ],
   },
   solution: [{ command: { type: 'start', machine: 'consumer-1' } }],

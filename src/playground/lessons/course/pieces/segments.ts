@@ -24,7 +24,9 @@ export const segments: Lesson = {
   run: {
     seed: 4,
     cluster: oneBroker({
-      topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, configs: { 'segment.bytes': SEGMENT_BYTES } }],
+      topics: [
+        { topic: 'orders', partitionCount: 1, replicationFactor: 1, configs: { 'segment.bytes': SEGMENT_BYTES } },
+      ],
       producers: [{ name: 'producer-1', config: producerByHand('orders', { acks: 'all' }) }],
       consumers: [],
     }),
@@ -87,17 +89,26 @@ export const segments: Lesson = {
     en: 'Send a record, and see what becomes of the full segment.',
     ko: '레코드를 하나 보내고, 가득 찬 세그먼트가 어떻게 되는지 보세요.',
     goals: [
-      { en: 'orders-0 has one segment more', ko: 'orders-0의 세그먼트가 하나 늘었다', when: 'segments("orders-0", 1) > opening(segments("orders-0", 1))' },
+      {
+        en: 'orders-0 has one segment more',
+        ko: 'orders-0의 세그먼트가 하나 늘었다',
+        when: 'segments("orders-0", 1) > opening(segments("orders-0", 1))',
+      },
     ],
     hints: [
-      { en: 'A segment is closed when a record comes that does not fit.', ko: '세그먼트는 들어가지 않는 레코드가 올 때 닫힙니다.' },
+      {
+        en: 'A segment is closed when a record comes that does not fit.',
+        ko: '세그먼트는 들어가지 않는 레코드가 올 때 닫힙니다.',
+      },
       {
         en: 'Click producer-1, choose Send a record…, then Send, and let the cluster run. To see the disk, click broker 1 and choose Files.',
         ko: 'producer-1을 눌러 ‘레코드 보내기…’, ‘보내기’를 차례로 고르고 클러스터를 돌리세요. 디스크를 보려면 브로커 1을 눌러 ‘파일’을 고르세요.',
       },
     ],
   },
-  solution: [{ command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: 'noah', value: 'cake' } }],
+  solution: [
+    { command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: 'noah', value: 'cake' } },
+  ],
   explanation: [
     {
       en: 'The broker closed the full segment and began another one. orders-0 has {segments("orders-0", 1)} segments now. Each is a .log file with its two indexes beside it. To see them, click broker 1 and choose Files.',

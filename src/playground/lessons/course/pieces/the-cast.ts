@@ -7,7 +7,10 @@ export const theCast: Lesson = {
   format: 1,
   id: 'the-cast',
   title: { en: 'Who does what', ko: '누가 무슨 일을 하나' },
-  question: { en: 'What are ZooKeeper, brokers, producers and consumers?', ko: 'ZooKeeper, 브로커, 프로듀서, 컨슈머는 각각 무슨 일을 할까요?' },
+  question: {
+    en: 'What are ZooKeeper, brokers, producers and consumers?',
+    ko: 'ZooKeeper, 브로커, 프로듀서, 컨슈머는 각각 무슨 일을 할까요?',
+  },
   run: {
     seed: 1,
     cluster: threeBrokers({
@@ -97,7 +100,10 @@ export const theCast: Lesson = {
       },
     ],
     hints: [
-      { en: 'The producer stays as it is; only the reading must pause.', ko: '프로듀서는 그대로 두고, 읽는 쪽만 쉬게 하면 됩니다.' },
+      {
+        en: 'The producer stays as it is; only the reading must pause.',
+        ko: '프로듀서는 그대로 두고, 읽는 쪽만 쉬게 하면 됩니다.',
+      },
       {
         en: 'Click consumer-1 and choose Stop. After some seconds click it again and choose Start.',
         ko: 'consumer-1을 눌러 ‘종료’를 고르고, 몇 초 뒤 다시 눌러 ‘시작’을 고르세요.',

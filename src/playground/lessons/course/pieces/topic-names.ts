@@ -63,7 +63,8 @@ export const topicNames: Lesson = {
       {
         en: 'It refuses: the name is taken',
         ko: '거절한다. 이미 있는 이름이니까',
-        holds: 'partitions("orders") == opening(partitions("orders")) && logEndOffset("orders-0") >= opening(logEndOffset("orders-0"))',
+        holds:
+          'partitions("orders") == opening(partitions("orders")) && logEndOffset("orders-0") >= opening(logEndOffset("orders-0"))',
         reply: {
           en: 'That is what happened: “{latest("CommandRefused error=TopicExistsException", "message")}” A name stands for one topic in the whole cluster.',
           ko: '예측대로 카프카의 답은 “{latest("CommandRefused error=TopicExistsException", "message")}”입니다. 클러스터 전체에서 이름 하나는 토픽 하나만 가리킵니다.',
@@ -85,7 +86,10 @@ export const topicNames: Lesson = {
       },
     ],
     hints: [
-      { en: 'Kafka judges a name only when it is asked, so ask.', ko: '이름은 카프카가 판단합니다. 그냥 요청해 보세요.' },
+      {
+        en: 'Kafka judges a name only when it is asked, so ask.',
+        ko: '이름은 카프카가 판단합니다. 그냥 요청해 보세요.',
+      },
       {
         en: 'Press + topic at the top (on a phone: in the ⋯ menu), type the name and the number of partitions, and choose Create.',
         ko: '위쪽의 ‘+ 토픽’을 누르고(휴대폰에서는 ⋯ 메뉴에 있습니다), 이름과 파티션 수를 쓴 뒤 ‘만들기’를 고르세요.',

@@ -99,7 +99,10 @@ export const leaderServes: Lesson = {
       },
     ],
   },
-  solution: [{ command: { type: 'cutLink', from: 'b2', to: 'producer-1' } }, { command: { type: 'cutLink', from: 'b2', to: 'consumer-1' } }],
+  solution: [
+    { command: { type: 'cutLink', from: 'b2', to: 'producer-1' } },
+    { command: { type: 'cutLink', from: 'b2', to: 'consumer-1' } },
+  ],
   explanation: [
     {
       en: 'Every write and every read goes to the leader, broker {leader("orders-0")}.',

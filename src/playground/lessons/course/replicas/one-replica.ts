@@ -36,7 +36,10 @@ export const oneReplica: Lesson = {
     },
   ],
   prediction: {
-    question: { en: 'The process of broker 1 is killed. What becomes of orders-0?', ko: '브로커 1의 프로세스가 강제 종료됩니다. orders-0은 어떻게 될까요?' },
+    question: {
+      en: 'The process of broker 1 is killed. What becomes of orders-0?',
+      ko: '브로커 1의 프로세스가 강제 종료됩니다. orders-0은 어떻게 될까요?',
+    },
     answers: [
       {
         en: 'Broker 2 takes over',
@@ -86,14 +89,20 @@ export const oneReplica: Lesson = {
       },
     ],
     hints: [
-      { en: 'Only broker 1 has the records, so only broker 1 can help.', ko: '레코드는 브로커 1에만 있으니, 되살릴 수 있는 것도 브로커 1뿐입니다.' },
+      {
+        en: 'Only broker 1 has the records, so only broker 1 can help.',
+        ko: '레코드는 브로커 1에만 있으니, 되살릴 수 있는 것도 브로커 1뿐입니다.',
+      },
       {
         en: 'Click broker 1 and press Kill. When the partition shows no leader, click it again and press Start.',
         ko: '브로커 1을 누르고 ‘강제 종료’를 고르세요. 파티션에 리더가 없다고 나오면 다시 눌러 ‘시작’을 고르세요.',
       },
     ],
   },
-  solution: [{ command: { type: 'killProcess', machine: 'b1' } }, { when: 'leader("orders-0") == -1', command: { type: 'start', machine: 'b1' } }],
+  solution: [
+    { command: { type: 'killProcess', machine: 'b1' } },
+    { when: 'leader("orders-0") == -1', command: { type: 'start', machine: 'b1' } },
+  ],
   explanation: [
     {
       en: 'Without broker 1 there was no replica that could lead. New records had to wait at the producer.',

@@ -7,7 +7,10 @@ export const threeReplicas: Lesson = {
   format: 1,
   id: 'three-replicas',
   title: { en: 'Three copies, two in sync: nothing is lost', ko: '복제 계수 3, 최소 ISR 2: 잃지 않는다' },
-  question: { en: 'Why three replicas and min.insync.replicas=2?', ko: '왜 복제 계수 3에 min.insync.replicas=2일까요?' },
+  question: {
+    en: 'Why three replicas and min.insync.replicas=2?',
+    ko: '왜 복제 계수 3에 min.insync.replicas=2일까요?',
+  },
   run: {
     seed: 11,
     cluster: threeBrokers({
@@ -96,7 +99,10 @@ export const threeReplicas: Lesson = {
       },
     ],
     hints: [
-      { en: 'After each power cut, wait until the broker is out of the ISR.', ko: '전원을 끌 때마다, 그 브로커가 ISR에서 빠질 때까지 기다리세요.' },
+      {
+        en: 'After each power cut, wait until the broker is out of the ISR.',
+        ko: '전원을 끌 때마다, 그 브로커가 ISR에서 빠질 때까지 기다리세요.',
+      },
       {
         en: 'Click broker 2 and press Power off, later broker 3. When records are refused, press Start at both.',
         ko: '브로커 2를 누르고 ‘전원 끄기’를 고르세요. 나중에 브로커 3도 끄세요. 레코드가 거절되면 둘 다 ‘시작’을 누르세요.',
@@ -110,7 +116,10 @@ export const threeReplicas: Lesson = {
       afterMs: 1000,
       command: { type: 'powerOff', machine: 'b3' },
     },
-    { when: 'size(isr("orders-0")) == 1 && since("ProduceRetried error=NOT_ENOUGH_REPLICAS") < 2', command: { type: 'start', machine: 'b2' } },
+    {
+      when: 'size(isr("orders-0")) == 1 && since("ProduceRetried error=NOT_ENOUGH_REPLICAS") < 2',
+      command: { type: 'start', machine: 'b2' },
+    },
     { command: { type: 'start', machine: 'b3' } },
   ],
   explanation: [

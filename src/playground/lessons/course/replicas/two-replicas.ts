@@ -5,7 +5,10 @@ export const twoReplicas: Lesson = {
   format: 1,
   id: 'two-replicas',
   title: { en: 'Two copies: one death is survived', ko: '복제 계수 2: 한 번은 버틴다' },
-  question: { en: 'How many brokers may die with replication factor 2?', ko: '복제 계수가 2이면 브로커가 몇 대까지 죽어도 될까요?' },
+  question: {
+    en: 'How many brokers may die with replication factor 2?',
+    ko: '복제 계수가 2이면 브로커가 몇 대까지 죽어도 될까요?',
+  },
   run: {
     seed: 10,
     cluster: threeBrokers({
