@@ -60,7 +60,7 @@ async function expectWhole(page: Page): Promise<void> {
 
 for (const { name, font, window, query, larger, stage = larger } of READERS)
   test.extend({ font })(
-    `[R6] with a font of ${name} text is larger and whole, a menu opens at the pointer, and a drag cuts a cable`,
+    `with a font of ${name} text is larger and whole, a menu opens at the pointer, and a drag cuts a cable`,
     async ({ page }) => {
       await page.setViewportSize(window);
       await open(page, query);
@@ -97,7 +97,7 @@ for (const { name, font, window, query, larger, stage = larger } of READERS)
   );
 
 test.extend({ font: 32 })(
-  '[R6] the page has the form of half the window, keeps dialogs within it, and follows when the font is set back',
+  'the page has the form of half the window, keeps dialogs within it, and follows when the font is set back',
   async ({ page }) => {
     await open(page, 'lang=ko');
     await expect(page.locator('.app.phone')).toBeVisible();
@@ -122,7 +122,7 @@ test.extend({ font: 32 })(
 const PHONE = { width: 360, height: 740 };
 
 test.extend({ font: 32 })(
-  '[R6] at 200 % a phone has every panel, a dialog, a lesson and the palette whole, in one column',
+  'at 200 % a phone has every panel, a dialog, a lesson and the palette whole, in one column',
   async ({ page }) => {
     await page.setViewportSize(PHONE);
     await open(page, 'lang=ko', 'acks1-loses-data?t=64100ms&select=b1');
@@ -174,7 +174,7 @@ base.describe('under page zoom of 200 %', () => {
   base.use({ hasTouch: true });
 
   base(
-    '[R6] Play stays in sight, and on a phone two fingers zoom the stage, and one scrolls it sideways and the page down',
+    'Play stays in sight, and on a phone two fingers zoom the stage, and one scrolls it sideways and the page down',
     async ({ page, context }) => {
       await page.setViewportSize({ width: 512, height: 384 });
       await open(page, 'lang=en');
@@ -217,7 +217,7 @@ async function expectInSight(part: Locator): Promise<void> {
 base.describe('on a slim page', () => {
   base.use({ viewport: { width: 195, height: 422 } });
 
-  base('[R32] the greeting is in sight, then what a kill did; the map leads to the last broker', async ({ page }) => {
+  base('the greeting is in sight, then what a kill did; the map leads to the last broker', async ({ page }) => {
     await page.addInitScript(() => localStorage.removeItem('highwater.greeted'));
     await page.goto('/?paused&lang=en');
     await expectInSight(page.getByText('Records land in the tanks'));
@@ -233,7 +233,7 @@ base.describe('on a slim page', () => {
   });
 
   base(
-    '[R32] a lesson has one step at a time, and its run begins with the cluster and the task in sight',
+    'a lesson has one step at a time, and its run begins with the cluster and the task in sight',
     async ({ page }) => {
       await open(page, 'lang=en');
       await byPalette(page, 'Lessons');
@@ -255,7 +255,7 @@ base.describe('on a slim page', () => {
     },
   );
 
-  base('[R31] the handout is one column', async ({ page }) => {
+  base('the handout is one column', async ({ page }) => {
     await page.goto('/?handout&lang=en');
     await expectInSight(page.getByRole('button', { name: 'Print' }));
     expect(await page.locator('.handout').evaluate((paper) => paper.scrollWidth - paper.clientWidth)).toBe(0);
@@ -263,7 +263,7 @@ base.describe('on a slim page', () => {
   });
 
   base(
-    '[R33] Play is in sight when consumers are stopped in a paused run, and no notice covers it on a usual phone',
+    'Play is in sight when consumers are stopped in a paused run, and no notice covers it on a usual phone',
     async ({ page }) => {
       await open(page, 'lang=en', 'one-consumer-too-many?t=50s&client=group:billing');
       await setSpeed(page, 10);
@@ -293,18 +293,15 @@ for (const { name, font, window, larger } of [
   { name: 'a large font on a phone', font: 32, window: { width: 400, height: 850 }, larger: 2 },
   { name: 'a small font', font: 9, window: { width: 800, height: 900 }, larger: 1 },
 ])
-  test.extend({ font })(
-    `[R6] ${name} gives the page that the usual one has in as much room`,
-    async ({ page, browser }) => {
-      const usual = await browser.newPage({
-        viewport: { width: window.width / larger, height: window.height / larger },
-      });
-      await page.setViewportSize(window);
-      await Promise.all([open(page, 'lang=en'), open(usual, 'lang=en')]);
-      const wanted = await partsOf(usual, 1);
-      await usual.close();
-      expect((await partsOf(page, larger)).map((pixels, i) => Math.abs(pixels - (wanted[i] ?? 0)) < 2)).not.toContain(
-        false,
-      );
-    },
-  );
+  test.extend({ font })(`${name} gives the page that the usual one has in as much room`, async ({ page, browser }) => {
+    const usual = await browser.newPage({
+      viewport: { width: window.width / larger, height: window.height / larger },
+    });
+    await page.setViewportSize(window);
+    await Promise.all([open(page, 'lang=en'), open(usual, 'lang=en')]);
+    const wanted = await partsOf(usual, 1);
+    await usual.close();
+    expect((await partsOf(page, larger)).map((pixels, i) => Math.abs(pixels - (wanted[i] ?? 0)) < 2)).not.toContain(
+      false,
+    );
+  });

@@ -174,7 +174,7 @@ test('in the Lens and in the log a name stays whole, and a number with its word'
   }
 });
 
-test('[R6] on a Korean phone the count of events has one line, and leaves how the cluster stands whole', async ({
+test('on a Korean phone the count of events has one line, and leaves how the cluster stands whole', async ({
   page,
 }) => {
   await page.setViewportSize(SIZES.phone);

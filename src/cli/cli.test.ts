@@ -237,12 +237,12 @@ describe('the other commands', () => {
 });
 
 describe('--describe-group', () => {
-  test('[R6] a group that there is not is told as Kafka’s tool tells it', () => {
+  test('a group that there is not is told as Kafka’s tool tells it', () => {
     const { out } = run('run', 'first-look', '--until', '1s', '--describe-group', 'nobody');
     expect(out).toContain("Error: Consumer group 'nobody' does not exist.");
   });
 
-  test('[R6] a group at work: the columns of Kafka’s tool, what was committed, and the lag behind the end', () => {
+  test('a group at work: the columns of Kafka’s tool, what was committed, and the lag behind the end', () => {
     const scenario = file('group.json', {
       ...oneConsumerTooMany,
       untilMs: 45_000,
@@ -297,7 +297,7 @@ describe('--describe-group', () => {
 });
 
 describe('--disk-out', () => {
-  test('[R5] every machine’s files at their full size; what dump-log reads; nothing is overwritten', () => {
+  test('every machine’s files at their full size; what dump-log reads; nothing is overwritten', () => {
     const target = join(folder, 'disks');
     const scenario = file('disks.json', { ...firstLook, claims: [] });
     const { status, out } = run('run', scenario, '--disk-out', target);
@@ -332,7 +332,7 @@ describe('--disk-out', () => {
 });
 
 describe('--trace-out', () => {
-  test('[R7] writes each event as a line of JSON, and overwrites nothing', () => {
+  test('writes each event as a line of JSON, and overwrites nothing', () => {
     const target = join(folder, 'trace.jsonl');
     expect(run('run', 'first-look', '--until', '5s', '--trace-out', target).out).not.toEqual([]);
     const lines = readFileSync(target, 'utf8').trimEnd().split('\n');

@@ -45,7 +45,7 @@ const set =
 const WHOLE_MS = 300_000;
 
 describe('conformance', () => {
-  test('[R8] what a tool prints otherwise is found at its command', () => {
+  test('what a tool prints otherwise is found at its command', () => {
     mkdirSync(join(folder, 'cli'));
     const lines = [
       '$ kafka-topics.sh --create --topic a',
@@ -66,7 +66,7 @@ describe('conformance', () => {
     ]);
   });
 
-  test('[R8] the text about a group is ours, to the last space', () => {
+  test('the text about a group is ours, to the last space', () => {
     const path = 'cli/groups.txt';
     copy(path);
     expect(run(folder)).toMatchObject({ passed: 6, failed: 0 });
@@ -80,7 +80,7 @@ describe('conformance', () => {
     expect(run(folder).failures).toEqual([expect.stringContaining('FAIL cli/groups.txt line 9 (')]);
   });
 
-  test('[R8] an answer about configs that is not ours is found at its line', () => {
+  test('an answer about configs that is not ours is found at its line', () => {
     mkdirSync(join(folder, 'configs'));
     const call = {
       call: 'alter',
@@ -97,7 +97,7 @@ describe('conformance', () => {
     ]);
   });
 
-  test('[R4] a log that our cleaner does not turn into the one that a real cleaner left', () => {
+  test('a log that our cleaner does not turn into the one that a real cleaner left', () => {
     copy('segments/g-compact-0-before', 'segments/g-compact-0-after');
     const before = join(folder, 'segments/g-compact-0-before/00000000000000000076.log');
     const bytes = readFileSync(before);
@@ -109,7 +109,7 @@ describe('conformance', () => {
   });
 
   test(
-    '[R1] [R4] the recorded facts pass, and what is not checked is named',
+    'the recorded facts pass, and what is not checked is named',
     () => {
       const { passed, failed, lines } = run(goldens);
       expect(failed).toBe(0);
@@ -156,14 +156,14 @@ describe('conformance', () => {
       set(0, 'validVersions', '0-5'),
       'FAIL messages.json [0] AddOffsetsToTxnRequest: versions: expected 0-5, got 0-4',
     ],
-  ])('[R2] a changed fact of %s is found at its place', (path, change, expected) => {
+  ])('a changed fact of %s is found at its place', (path, change, expected) => {
     edit(path, change);
     const { failed, failures } = run(folder);
     expect(failed).toBe(1);
     expect(failures[0]).toContain(expected);
   });
 
-  test('[R2] fields of a request are held against the text Kafka printed', () => {
+  test('fields of a request are held against the text Kafka printed', () => {
     copy('messages.json');
     edit('vectors/requests.json', (rows) => {
       rows[0] = { ...rows[0], text: String(rows[0]?.['text']).replace('1.0', '1.1') };
@@ -171,7 +171,7 @@ describe('conformance', () => {
     expect(run(folder).failures).toEqual([expect.stringContaining('vectors/requests.json [0]: fields: expected')]);
   });
 
-  test('[R2] a flipped bit in a log, a cut log, a log without its dump', () => {
+  test('a flipped bit in a log, a cut log, a log without its dump', () => {
     copy(
       'segments/g-none-0',
       'segments/g-none-0.00000000000000000000.dump.txt',
@@ -209,7 +209,7 @@ describe('conformance', () => {
     '[{"brokers": [], "partitions": 1e15, "assignment": {}}]',
     '[{"value": "zero", "varlong": "0"}]',
     '[{"name": "constructor", "validVersions": "0"}]',
-  ])('[R3] %j in every file is a failure and nothing worse', (text) => {
+  ])('%j in every file is a failure and nothing worse', (text) => {
     mkdirSync(join(folder, 'vectors'));
     const paths = [
       'messages.json',
@@ -227,7 +227,7 @@ describe('conformance', () => {
       ).toBe(true);
   });
 
-  test('[R3] a damaged row stands alone: the others are still checked', () => {
+  test('a damaged row stands alone: the others are still checked', () => {
     edit('vectors/partitioner.json', (rows) => {
       rows[1] = {};
     });
@@ -238,7 +238,7 @@ describe('conformance', () => {
     });
   });
 
-  test('[R5] no folder, a file instead of one, or nothing to check: one failure that says so', () => {
+  test('no folder, a file instead of one, or nothing to check: one failure that says so', () => {
     expect(run(join(folder, 'nowhere')).failures).toEqual([expect.stringContaining('there is no such folder')]);
     writeFileSync(join(folder, 'notes.txt'), '');
     expect(run(join(folder, 'notes.txt')).failures).toEqual([expect.stringContaining('this is not a folder')]);
@@ -265,12 +265,12 @@ describe('timelines', () => {
     return found;
   };
 
-  test('[R6] another offset of a record, or another refusal, is found', () => {
+  test('another offset of a record, or another refusal, is found', () => {
     timeline('isr-shrink-expand', (lines) => (lineWith(lines, { value: 'b1' })['offset'] = 5));
     expect(run(folder).failures).toContainEqual(expect.stringContaining('offset: expected 5, got 2'));
   });
 
-  test('[R6] a state that never came, or came in another order, is found', () => {
+  test('a state that never came, or came in another order, is found', () => {
     timeline('reassign', (lines) => {
       const states = lines.filter((line) => String(line['path']).endsWith('/state'));
       const [, second] = states;
@@ -282,7 +282,7 @@ describe('timelines', () => {
     );
   });
 
-  test('[R6] a survivor more or less is found', () => {
+  test('a survivor more or less is found', () => {
     timeline(
       'acks1-divergence',
       (lines) =>
@@ -291,7 +291,7 @@ describe('timelines', () => {
     expect(run(folder).failures).toContainEqual(expect.stringContaining('records: expected'));
   });
 
-  test('[R7] another leader in the description of a topic is found', () => {
+  test('another leader in the description of a topic is found', () => {
     timeline('reassign', (lines) => {
       const line = lineWith(lines, { event: 'describe' });
       line['f9'] = String(line['f9']).replace('(id: 2 rack: r2)', '(id: 3 rack: r3)');
@@ -299,7 +299,7 @@ describe('timelines', () => {
     expect(run(folder).failures.join()).toContain('(describe): partitions');
   });
 
-  test('[R6] a change that took much longer is found, and so is one that nobody recorded', () => {
+  test('a change that took much longer is found, and so is one that nobody recorded', () => {
     timeline('reassign', (lines) => {
       for (const line of lines) if (Number(line['ms']) >= 566) line['ms'] = Number(line['ms']) + 4000;
     });
@@ -313,7 +313,7 @@ describe('timelines', () => {
     expect(run(folder).failures).toContainEqual(expect.stringContaining('which was not recorded'));
   });
 
-  test('[R7] another file in a folder, another size, another checkpoint is found', () => {
+  test('another file in a folder, another size, another checkpoint is found', () => {
     timeline('reassign', (lines) => {
       const dirs = lines
         .filter((line) => line['event'] === 'dir')
@@ -332,7 +332,7 @@ describe('timelines', () => {
     expect(failures).toContainEqual(expect.stringContaining('replication-offset-checkpoint: expected f9 0 7, got'));
   });
 
-  test('[R3] lines that make no sense are failures with their number', () => {
+  test('lines that make no sense are failures with their number', () => {
     timeline('isr-shrink-expand', (lines) => (lineWith(lines, { event: 'signal' })['signal'] = 'HUP'));
     expect(run(folder).failures).toContainEqual(
       expect.stringContaining('"signal" must be one of KILL, TERM, STOP, CONT, got HUP'),

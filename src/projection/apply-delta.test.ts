@@ -28,20 +28,20 @@ function broker(brokerId: number, flushedBytes = 0): BrokerView {
 const TWO: View = { ...EMPTY_VIEW, brokers: [broker(1), broker(2)] };
 
 describe('a delta', () => {
-  test('[R1] what it does not mention keeps its identity', () => {
+  test('what it does not mention keeps its identity', () => {
     const next = applyDelta(TWO, { nowUs: 5 });
     expect(next.nowUs).toBe(5);
     expect(next.brokers).toBe(TWO.brokers);
     expect(next.events).toBe(TWO.events);
   });
 
-  test('[R1] one changed row leaves the other rows the same objects', () => {
+  test('one changed row leaves the other rows the same objects', () => {
     const next = applyDelta(TWO, { nowUs: 5, brokers: { whole: [broker(2, 7)], patches: [] } });
     expect(next.brokers[0]).toBe(TWO.brokers[0]);
     expect(next.brokers[1]?.disk.flushedBytes).toBe(7);
   });
 
-  test('[R1] an equal copy is no news', () => {
+  test('an equal copy is no news', () => {
     const next = applyDelta(TWO, {
       nowUs: 5,
       brokers: { whole: [structuredClone(broker(2))], patches: [] },
@@ -51,7 +51,7 @@ describe('a delta', () => {
     expect(next.truth).toBe(TWO.truth);
   });
 
-  test('[R2] of a row that is known only what changed in it crosses', () => {
+  test('of a row that is known only what changed in it crosses', () => {
     const delta = diffViews(TWO, { ...TWO, brokers: [broker(1), broker(2, 7)] });
     expect(delta).toEqual({ nowUs: 0, brokers: { whole: [], patches: [['b2', { disk: { flushedBytes: 7 } }]] } });
     const [, second] = applyDelta(TWO, delta).brokers;
@@ -59,7 +59,7 @@ describe('a delta', () => {
     expect(second?.disk.counters).toBe(TWO.brokers[1]?.disk.counters);
   });
 
-  test('[R2] a patch leads from any plain data to any other, and leaves the first as it was', () => {
+  test('a patch leads from any plain data to any other, and leaves the first as it was', () => {
     const { data } = fc.letrec((tie) => ({
       data: fc.oneof(
         { maxDepth: 3 },
@@ -79,7 +79,7 @@ describe('a delta', () => {
     );
   });
 
-  test('[R2] rows come and go by the order', () => {
+  test('rows come and go by the order', () => {
     const grown = applyDelta(TWO, {
       nowUs: 1,
       brokers: { order: ['b1', 'b2', 'b3'], whole: [broker(3)], patches: [] },
@@ -92,7 +92,7 @@ describe('a delta', () => {
     ).toEqual([2]);
   });
 
-  test('[R3] events are cut and grow again', () => {
+  test('events are cut and grow again', () => {
     const event = (id: number): View['events'][number] => ({
       id,
       atUs: id,
@@ -104,7 +104,7 @@ describe('a delta', () => {
     expect(rewound.events.map((row) => row.id)).toEqual([1, 9]);
   });
 
-  test('[R3] another branch has the same events up to its fork, and its own after it', () => {
+  test('another branch has the same events up to its fork, and its own after it', () => {
     const event = (id: number, host: string): View['events'][number] => ({
       id,
       atUs: id,
@@ -119,13 +119,13 @@ describe('a delta', () => {
     expect(diffViews(here, here).events).toBeUndefined();
   });
 
-  test('[R4] the whole view as a delta gives the view', () => {
+  test('the whole view as a delta gives the view', () => {
     expect(applyDelta(EMPTY_VIEW, wholeView(TWO))).toEqual(TWO);
   });
 });
 
 describe('share', () => {
-  test('[R1] keeps equal parts, also inside changed ones', () => {
+  test('keeps equal parts, also inside changed ones', () => {
     const before = { list: [{ a: 1 }, { a: 2 }], rest: { deep: [1, 2] } };
     const after = share(before, { list: [{ a: 1 }, { a: 3 }], rest: { deep: [1, 2] } });
     expect(after.list[0]).toBe(before.list[0]);
@@ -133,7 +133,7 @@ describe('share', () => {
     expect(after.list[1]).toEqual({ a: 3 });
   });
 
-  test('[R1] a shorter list or a missing key is a change', () => {
+  test('a shorter list or a missing key is a change', () => {
     const before = { list: [1, 2], maybe: { x: 1 } as { x: number; y?: number } };
     expect(share(before, { list: [1], maybe: { x: 1 } }).list).toEqual([1]);
     expect(share({ x: 1, y: 2 }, { x: 1 })).toEqual({ x: 1 });

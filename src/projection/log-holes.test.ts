@@ -79,7 +79,7 @@ function naiveHoles(
   return { count: missing.length, newest };
 }
 
-test('[R7] the holes of any log are those of its records, wherever it starts', () => {
+test('the holes of any log are those of its records, wherever it starts', () => {
   fc.assert(
     fc.property(
       fc.array(someBatch, { maxLength: 200 }),
@@ -100,7 +100,7 @@ test('[R7] the holes of any log are those of its records, wherever it starts', (
   );
 });
 
-test('[R7] offsets in damaged bytes are not taken for cleaned ones', () => {
+test('offsets in damaged bytes are not taken for cleaned ones', () => {
   const whole = { stays: [true, true], isGone: false, isCompressed: false, endsSegment: false };
   const { segments, end } = logOf([whole, { ...whole, isGone: true }, { ...whole, isGone: true }, whole]);
   const parts = segments.map((batches) => ({ batches, damaged: [{ position: 0, end: 1, from: 3, to: 5 }] }));
@@ -113,7 +113,7 @@ test('[R7] offsets in damaged bytes are not taken for cleaned ones', () => {
   });
 });
 
-test('[R7] what a cleaner takes away is a hole in the view of its log, also once the broker is dead', () => {
+test('what a cleaner takes away is a hole in the view of its log, also once the broker is dead', () => {
   const player = newPlayer({
     ...compaction,
     commands: [...compaction.commands, { atMs: 95_000, command: { type: 'killProcess', machine: 'b1' } }],

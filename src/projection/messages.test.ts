@@ -64,16 +64,16 @@ describe('messages under way', () => {
     ['consumer-1', 'b1', 'fetch'],
     ['admin', 'b1', 'control'],
     ['b1', 'b2', 'control'],
-  ] as const)('[R5] Metadata from %s to %s is of the kind %s', (from, to, kind) => {
+  ] as const)('Metadata from %s to %s is of the kind %s', (from, to, kind) => {
     expect(messagesOf(worldWith(metadata(from, to))).messages).toMatchObject([{ from, to, kind, api: 'Metadata' }]);
   });
 
-  test('[R5] a fetch that was refused is told as that, not as a high watermark of -1', () => {
+  test('a fetch that was refused is told as that, not as a high watermark of -1', () => {
     expect(messagesOf(worldWith(fetched(0, 7))).messages).toMatchObject([{ label: 'HW 7' }]);
     expect(messagesOf(worldWith(fetched(74, -1))).messages).toMatchObject([{ label: 'refused' }]);
   });
 
-  test('[R16] among too many, those of an admin client are kept and the rest is counted', () => {
+  test('among too many, those of an admin client are kept and the rest is counted', () => {
     const others = Array.from({ length: 510 }, () => metadata('b2', 'b1'));
     const all = messagesOf(worldWith(...others, metadata('admin', 'b2'), metadata('b1', 'admin')));
     expect([all.messages.length, all.unseenMessageCount]).toEqual([502, 10]);

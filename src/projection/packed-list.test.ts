@@ -9,7 +9,7 @@ const change = fc.oneof(
   fc.record({ kind: fc.constantFrom('drop' as const, 'prefix' as const), count: fc.nat(14) }),
 );
 
-test('[R17] whatever is added, packed, dropped and taken over, it reads as an array does', () => {
+test('whatever is added, packed, dropped and taken over, it reads as an array does', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(change, place, place), { maxLength: 40, size: 'max' }), (changes) => {
       let list = new PackedList<number>(4);
@@ -40,7 +40,7 @@ test('[R17] whatever is added, packed, dropped and taken over, it reads as an ar
   );
 });
 
-test('[R17] packing leaves less than a block loose', () => {
+test('packing leaves less than a block loose', () => {
   const list = new PackedList(4, [1, 2, 3, 4, 5, 6, 7, 8, 9]);
   expect([list.pack(), list.pack(), list.pack(), list.looseCount]).toEqual([true, true, false, 1]);
 });

@@ -10,7 +10,7 @@ import { EMPTY_VIEW, type ReplicaView, type View } from './view.ts';
 
 const viewOf = ({ world, checker }: Player): View => projectView({ world, ghosts: checker.ghosts, events: [] });
 
-test('[R9] an answer is kept while everything it was made of is the same', () => {
+test('an answer is kept while everything it was made of is the same', () => {
   let asked = 0;
   const sum = remember((key: { readonly n: number }, more: number) => ({ value: key.n + more, nth: ++asked }));
   const key = { n: 1 };
@@ -19,7 +19,7 @@ test('[R9] an answer is kept while everything it was made of is the same', () =>
   expect(sum({ n: 1 }, 2)).toEqual({ value: 3, nth: 3 });
 });
 
-test('[R9] a view that was projected and told frame by frame is the one that is projected only once', () => {
+test('a view that was projected and told frame by frame is the one that is projected only once', () => {
   const watched = newPlayer(killTheLeader);
   let [told, shown] = [EMPTY_VIEW, EMPTY_VIEW];
   for (const untilMs of [20_000, 45_000]) {
@@ -35,7 +35,7 @@ test('[R9] a view that was projected and told frame by frame is the one that is 
   }
 });
 
-test('[R9] rows of machines that did nothing keep their identity', () => {
+test('rows of machines that did nothing keep their identity', () => {
   const player = newPlayer(killTheLeader);
   playUntil(player, 20_000);
   const { brokers, producers, partitions } = viewOf(player);
@@ -45,7 +45,7 @@ test('[R9] rows of machines that did nothing keep their identity', () => {
   expect(again.partitions).toBe(partitions);
 });
 
-test('[R9] where replicas part is read from their epochs alone: the first offset with another epoch, or the end behind which the longer one goes on in an epoch that was over', () => {
+test('where replicas part is read from their epochs alone: the first offset with another epoch, or the end behind which the longer one goes on in an epoch that was over', () => {
   const log = (logEndOffset: number, ...epochs: readonly (readonly [number, number])[]): ReplicaView =>
     ({
       logStartOffset: 0,

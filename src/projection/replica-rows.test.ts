@@ -7,7 +7,7 @@ import { projectView } from './project.ts';
 
 const KILLED_MS = 30_000;
 
-test('[R6] what is on the disk of a broker stays in view while it starts, before a controller tells it what it holds', () => {
+test('what is on the disk of a broker stays in view while it starts, before a controller tells it what it holds', () => {
   const player = newPlayer({
     ...firstLook,
     commands: [
@@ -35,7 +35,7 @@ test('[R6] what is on the disk of a broker stays in view while it starts, before
   expect([...seen].at(-1)).toBe('running');
 });
 
-test('[R6] replicas of a log dir that failed stay in view, as failed; those of a stopped broker are found in every log dir', () => {
+test('replicas of a log dir that failed stay in view, as failed; those of a stopped broker are found in every log dir', () => {
   const player = newPlayer(oneDiskOfTwo);
   const rolesAt = (atMs: number): unknown => {
     playUntil(player, atMs);
@@ -56,7 +56,7 @@ test('[R6] replicas of a log dir that failed stay in view, as failed; those of a
   ]);
 });
 
-test('[R12] segments begin where the files of the log say, also when the broker is dead', () => {
+test('segments begin where the files of the log say, also when the broker is dead', () => {
   const topics = firstLook.cluster.topics.map((topic) => ({ ...topic, configs: { 'segment.bytes': '500' } }));
   const player = newPlayer({
     ...firstLook,

@@ -45,7 +45,7 @@ function cluster(given: {
 }
 
 describe('how the cluster stands', () => {
-  test('[R11] copies that are in sync again do not hide that acknowledged records are gone', () => {
+  test('copies that are in sync again do not hide that acknowledged records are gone', () => {
     const player = newPlayer(beforeLeaderEpochs);
     playUntil(player, beforeLeaderEpochs.untilMs);
     const { lostRecordCount } = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
@@ -56,7 +56,7 @@ describe('how the cluster stands', () => {
     });
   });
 
-  test('[R11] a record that was acknowledged with acks=1 is lost once a leader lacks it, and is counted once', () => {
+  test('a record that was acknowledged with acks=1 is lost once a leader lacks it, and is counted once', () => {
     const player = newPlayer(acks1LosesData);
     const counts = [40_000, 47_000, acks1LosesData.untilMs].map((atMs) => {
       playUntil(player, atMs);
@@ -65,7 +65,7 @@ describe('how the cluster stands', () => {
     expect(counts).toEqual([0, 1, 1]);
   });
 
-  test('[R11] what an older rule cut is lost to a bug, and what acks=1 lost is not', () => {
+  test('what an older rule cut is lost to a bug, and what acks=1 lost is not', () => {
     const toBug = [beforeLeaderEpochs, acks1LosesData].map((scenario) => {
       const player = newPlayer(scenario);
       playUntil(player, scenario.untilMs);
@@ -75,7 +75,7 @@ describe('how the cluster stands', () => {
     expect(toBug).toEqual([true, false]);
   });
 
-  test('[R15] a lost record has its partition and its offset, until the topic is deleted', () => {
+  test('a lost record has its partition and its offset, until the topic is deleted', () => {
     const player = newPlayer(acks1LosesData);
     playUntil(player, 47_000);
     const input = { world: player.world, ghosts: player.checker.ghosts };
@@ -86,7 +86,7 @@ describe('how the cluster stands', () => {
     expect(projectView({ ...input, events: [{ id: 1, atUs: 47_000_000, host: 'b3', event }] }).losses).toEqual([]);
   });
 
-  test('[R11] whole, while every copy is in sync; a copy that is still being made is not missed', () => {
+  test('whole, while every copy is in sync; a copy that is still being made is not missed', () => {
     expect(standingOf(cluster({}), null)).toEqual({ kind: 'whole' });
     expect(standingOf(cluster({ partition: { replicas: [1, 2, 3, 4], adding: [4] } }), null)).toEqual({
       kind: 'whole',
@@ -95,7 +95,7 @@ describe('how the cluster stands', () => {
   });
 
   test.each(['killed', 'paused'] as const)(
-    '[R11] a leader that is %s leads nobody, whatever ZooKeeper says',
+    'a leader that is %s leads nobody, whatever ZooKeeper says',
     (process) => {
       expect(standingOf(cluster({ down: { 1: process } }), 'orders-1')).toEqual({
         kind: 'leaderless',
@@ -109,7 +109,7 @@ describe('how the cluster stands', () => {
     },
   );
 
-  test('[R11] the worst is told: no majority before too few in sync, and that before a missing copy', () => {
+  test('the worst is told: no majority before too few in sync, and that before a missing copy', () => {
     const alone = { partition: { isr: [1] } };
     expect(standingOf(cluster({ ...alone, servers: 1 }), null)).toEqual({ kind: 'undecidable' });
     expect(standingOf(cluster(alone), null)).toMatchObject({ kind: 'belowMinIsr', inSync: 1, wanted: 2 });
@@ -131,7 +131,7 @@ describe('how the cluster stands', () => {
       [2, 3],
     ],
     [[{ type: 'cutLink', from: 'b2', to: 'b3' }], []],
-  ])('[R11] after %j commits wait for %j of the ISR', (commands, brokerIds) => {
+  ])('after %j commits wait for %j of the ISR', (commands, brokerIds) => {
     const run = askedRun({
       ...firstLook,
       cluster: { ...firstLook.cluster, topics: [ordersTopic(1)] },
@@ -145,7 +145,7 @@ describe('how the cluster stands', () => {
     );
   });
 
-  test('[R11] commits that wait are told before a missing copy, and after too few in sync', () => {
+  test('commits that wait are told before a missing copy, and after too few in sync', () => {
     const given = { down: { 2: 'killed' }, partition: { isr: [1, 2] } } as const;
     expect(standingOf(cluster(given), 'orders-1')).toEqual({
       kind: 'waiting',
@@ -155,7 +155,7 @@ describe('how the cluster stands', () => {
     expect(standingOf(cluster({ ...given, minIsr: '3' }), null)).toMatchObject({ kind: 'belowMinIsr' });
   });
 
-  test('[R11] copies are counted for each partition, or for all where they differ', () => {
+  test('copies are counted for each partition, or for all where they differ', () => {
     const { partitions, ...rest } = cluster({ partition: { isr: [1, 2] } });
     expect(standingOf({ ...rest, partitions }, null)).toMatchObject({
       keys: ['orders-0', 'orders-1'],

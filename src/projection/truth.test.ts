@@ -6,7 +6,7 @@ import { firstLook } from '../playground/scenarios/first-look.ts';
 import { projectView } from './project.ts';
 import { committedTree, topicsOf } from './truth.ts';
 
-test('[R8] without any ZooKeeper server topics and their tanks stay in view, records are still committed, and the truth is unknown', () => {
+test('without any ZooKeeper server topics and their tanks stay in view, records are still committed, and the truth is unknown', () => {
   const alone = scenarioAsChosen(firstLook, { zookeeperServers: 1 });
   const player = newPlayer({
     ...alone,
@@ -27,7 +27,7 @@ test('[R8] without any ZooKeeper server topics and their tanks stay in view, rec
   expect(committed(after)).toBeGreaterThan(committed(before));
 });
 
-test('[R8] a smaller ensemble leaves out what the scenario does to servers that it has not', () => {
+test('a smaller ensemble leaves out what the scenario does to servers that it has not', () => {
   const hosts = (servers: number): readonly string[] =>
     scenarioAsChosen(zookeeperMajority, { zookeeperServers: servers }).commands.flatMap(({ command }) =>
       'machine' in command && command.machine.startsWith('zk') ? [command.machine] : [],
@@ -36,7 +36,7 @@ test('[R8] a smaller ensemble leaves out what the scenario does to servers that 
   expect(new Set(hosts(1))).toEqual(new Set(['zk1']));
 });
 
-test('[R1] what a znode says is read once, and anew when it changes', () => {
+test('what a znode says is read once, and anew when it changes', () => {
   const player = newPlayer({
     ...firstLook,
     commands: [{ atMs: 24_000, command: { type: 'killProcess', machine: 'b1' } }],

@@ -9,7 +9,7 @@ const PARTITIONS = SIZE.topics * SIZE.partitionsPerTopic;
 const MISSED_MS = 12_000;
 
 test(
-  `[R6] ${SIZE.brokers} brokers and ${PARTITIONS} partitions start, take records, lose a broker, and lose their controller`,
+  `${SIZE.brokers} brokers and ${PARTITIONS} partitions start, take records, lose a broker, and lose their controller`,
   { timeout: 1_200_000 },
   () => {
     const cluster = newBigCluster(SIZE);

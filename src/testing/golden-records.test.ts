@@ -66,7 +66,7 @@ function memberOf({ subscription, assignment, ...fields }: RecordedMember, proto
   };
 }
 
-describe('[R8] keys and values are written and read as Kafka’s coordinators do', () => {
+describe('keys and values are written and read as Kafka’s coordinators do', () => {
   test.each(RECORDED.filter((one) => one.kind === 'offset'))(
     'offset $committed.offset of $groupId',
     ({ groupId, committed, key, value }) => {

@@ -48,7 +48,7 @@ const STEPS: readonly (readonly [string, Command])[] = [
   ['kafka-topics.sh --describe --topic shop (after)', { type: 'describeTopics', topics: [shop] }],
 ];
 
-test('[R4] topics are created, grown, moved, described and refused in the words of the recorded tools', () => {
+test('topics are created, grown, moved, described and refused in the words of the recorded tools', () => {
   const said: string[] = [];
   const player = newPlayer(SCENARIO, {
     onTrace: ({ event }) => {

@@ -74,7 +74,7 @@ function znodesOf(world: World): readonly string[] {
 
 const sorted = (lines: readonly string[] | undefined): readonly string[] => (lines ?? []).toSorted(compareTexts);
 
-test('[R3] every znode of a first start, and after each change, is that of a real cluster: path, data, versions and kind', () => {
+test('every znode of a first start, and after each change, is that of a real cluster: path, data, versions and kind', () => {
   const world = newWorld(SCENARIO, 1, { codecs });
   for (const { step, commands } of STEPS) {
     for (const command of commands) {
@@ -86,7 +86,7 @@ test('[R3] every znode of a first start, and after each change, is that of a rea
   }
 });
 
-test('[R3] the first broker of a fresh ZooKeeper has epoch 25, as everybody’s first broker has', () => {
+test('the first broker of a fresh ZooKeeper has epoch 25, as everybody’s first broker has', () => {
   const world = newWorld(SCENARIO, 1, { codecs });
   const epochs: number[] = [];
   runUntil(world, SETTLE_US, {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { playSeed } from './play-seed.ts';
 
 test.each([1, 2, 3, 4, 6, 7])(
-  '[R7] seed %i with a group whose coordinator assigns: trouble heals, and reading goes on',
+  'seed %i with a group whose coordinator assigns: trouble heals, and reading goes on',
   (seed) => {
     let reconciled = 0;
     const report = playSeed(seed, {

@@ -14,6 +14,6 @@ const RULES: readonly (readonly [string, FeatureSwitches])[] = [
 /** By the older rules logs may part and acknowledged records be lost: that is their lesson, and the checker explains it. */
 const TAUGHT = /differ after healing|lacks the acknowledged record|hold other newest records/;
 
-test.each(RULES)('[R5] by the rules of %s trouble heals, and whatever breaks is explained', (_, features) => {
+test.each(RULES)('by the rules of %s trouble heals, and whatever breaks is explained', (_, features) => {
   expect(playSeed(8, { features }).problems.filter((problem) => !TAUGHT.test(problem))).toEqual([]);
 });

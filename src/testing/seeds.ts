@@ -8,7 +8,7 @@ import { STORIES } from './stories.ts';
 export function demandSeeds(from: number, to: number): void {
   const reports: SeedReport[] = [];
   test.each(Array.from({ length: to - from + 1 }, (_, i) => from + i))(
-    '[R1] seed %i: trouble heals, and nothing that was promised is lost without a named fault',
+    'seed %i: trouble heals, and nothing that was promised is lost without a named fault',
     (seed) => {
       const lastOfKind = new Map<string, TraceRecord>();
       const report = playSeed(seed, { onTrace: (record) => lastOfKind.set(record.event.type, record) });
@@ -20,7 +20,7 @@ export function demandSeeds(from: number, to: number): void {
     },
   );
 
-  test(`[R2] seeds ${from} to ${to} make every kind of trouble, and at most one in ten ends in what Kafka cannot heal`, () => {
+  test(`seeds ${from} to ${to} make every kind of trouble, and at most one in ten ends in what Kafka cannot heal`, () => {
     const kinds = new Set(reports.flatMap((report) => report.commands.map((command) => command.type)));
     expect([...kinds]).toEqual(
       expect.arrayContaining([
@@ -58,7 +58,7 @@ export function demandSeeds(from: number, to: number): void {
 
 /** One seed beyond those that are always played, for its story. */
 export function demandSeed(seed: number): void {
-  test(`[R1] seed ${seed}: ${STORIES[seed]}`, () => expect(complaintOf(playSeed(seed))).toBe(''));
+  test(`seed ${seed}: ${STORIES[seed]}`, () => expect(complaintOf(playSeed(seed))).toBe(''));
 }
 
 /** Nothing when all is well; else what is wrong, how to play it again, and the last lines of the trace. */

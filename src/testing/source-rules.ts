@@ -136,30 +136,3 @@ function mutableModuleState(node: ts.Node): string | null {
   if (!ts.isVariableStatement(node) || !ts.isSourceFile(node.parent)) return null;
   return (node.declarationList.flags & ts.NodeFlags.Const) === 0 ? 'a variable of the module that can change' : null;
 }
-
-/** Titles of the tests in a source, with their lines. */
-export function testTitles(source: string): { readonly line: number; readonly title: string }[] {
-  const titles: { line: number; title: string }[] = [];
-  walk(parse(source), (node) => {
-    if (!ts.isCallExpression(node) || !isTestCall(node.expression)) return null;
-    const title = node.arguments[0];
-    if (title !== undefined && (ts.isStringLiteral(title) || ts.isNoSubstitutionTemplateLiteral(title))) {
-      titles.push({
-        line: node.getSourceFile().getLineAndCharacterOfPosition(node.getStart()).line + 1,
-        title: title.text,
-      });
-    }
-    return null;
-  });
-  return titles;
-}
-
-/** `test(...)`, `it(...)` or `test.each(...)(...)`. */
-function isTestCall(callee: ts.Expression): boolean {
-  if (ts.isIdentifier(callee)) return callee.text === 'test' || callee.text === 'it';
-  return (
-    ts.isCallExpression(callee) &&
-    ts.isPropertyAccessExpression(callee.expression) &&
-    isTestCall(callee.expression.expression)
-  );
-}

@@ -43,11 +43,11 @@ describe('a value', () => {
     ],
     ['topic', 'leader.replication.throttled.replicas', '0:1,1:2', null],
     ['topic', 'min.cleanable.dirty.ratio', ' 0.25 ', null],
-  ])('[R1] %s %s=%s', (owner, name, text, message) => {
+  ])('%s %s=%s', (owner, name, text, message) => {
     expect(judged(owner, name, text)).toBe(message);
   });
 
-  test('[R1] every default is valid, and a broker starts with all of them', () => {
+  test('every default is valid, and a broker starts with all of them', () => {
     const owners: readonly ConfigOwner[] = ['broker', 'topic', 'producer', 'consumer'];
     for (const owner of owners)
       for (const def of CONFIG_TABLES[owner])
@@ -56,7 +56,7 @@ describe('a value', () => {
     expect(CONFIG_TABLES.broker.length).toBeGreaterThan(300);
   });
 
-  test('[R1] values that do not fit one another', () => {
+  test('values that do not fit one another', () => {
     expect(brokerConflict({ 'log.cleaner.threads': '0' })?.reason).toBe('/ by zero');
     expect(brokerConflict({ 'log.retention.hours': '0' })).toEqual({
       name: 'log.retention.ms',
@@ -70,7 +70,7 @@ describe('a value', () => {
 });
 
 describe('what is in force', () => {
-  test('[R2] a value given later takes the place of its synonyms', () => {
+  test('a value given later takes the place of its synonyms', () => {
     const sources = {
       staticConfigs: { 'log.retention.ms': '1', 'log.roll.hours': '2', 'log.segment.bytes': '99' },
       dynamicDefaultConfigs: { 'log.segment.bytes': '88', 'log.roll.ms': '5' },
@@ -83,7 +83,7 @@ describe('what is in force', () => {
     });
   });
 
-  test("[R2] without any, it is Kafka's default", () => {
+  test("without any, it is Kafka's default", () => {
     expect(numberConfig('broker', 'replica.lag.time.max.ms', {})).toBe(30_000);
     expect(configValue('broker', 'log.dirs', {})).toBeNull();
     expect(configValue('producer', 'acks', {})).toBe('all');
@@ -119,7 +119,7 @@ describe('the list of obeyed configs', () => {
   const BY_OTHER_NAME = ['compression.gzip.level', 'compression.lz4.level', 'compression.zstd.level'];
 
   test.each<ConfigOwner>(['broker', 'topic', 'producer', 'consumer'])(
-    '[R3] names what the engine reads for a %s, and nothing else',
+    'names what the engine reads for a %s, and nothing else',
     (owner) => {
       expect(engine.length).toBeGreaterThan(100);
       expect(obeyedConfigs(owner).length).toBeGreaterThan(10);

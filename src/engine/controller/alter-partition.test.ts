@@ -65,7 +65,7 @@ function alter(
 }
 
 describe('an ISR that a leader asks for', () => {
-  test('[R8] is written over the version it names: the leader epoch stays, the partition epoch rises, and all brokers hear of it', () => {
+  test('is written over the version it names: the leader epoch stays, the partition epoch rises, and all brokers hear of it', () => {
     const controller = newController();
     expect(alter(controller, [2, 3, 1])).toBe('NONE');
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: EPOCH, isr: [2, 3, 1] });
@@ -79,7 +79,7 @@ describe('an ISR that a leader asks for', () => {
     );
   });
 
-  test('[R8] a broker that the controller does not know, or knows with another epoch, is stale', () => {
+  test('a broker that the controller does not know, or knows with another epoch, is stale', () => {
     const controller = newController();
     expect(alter(controller, [2], { by: 9 })).toBe('STALE_BROKER_EPOCH');
     expect(alter(controller, [2], { brokerEpoch: 1 })).toBe('STALE_BROKER_EPOCH');
@@ -96,13 +96,13 @@ describe('an ISR that a leader asks for', () => {
       { leaderRecoveryState: 1, newIsrWithEpochs: [{ brokerId: 2, brokerEpoch: -1 }] },
       'INVALID_REQUEST',
     ],
-  ])('[R8] with %s it is refused and nothing is written', (_, wish, error) => {
+  ])('with %s it is refused and nothing is written', (_, wish, error) => {
     const controller = newController();
     expect(alter(controller, [2], wish)).toBe(error);
     expect(controller.written).toEqual([]);
   });
 
-  test('[R8] with an older partition epoch it is refused, unless all is so already', () => {
+  test('with an older partition epoch it is refused, unless all is so already', () => {
     const controller = newController();
     alter(controller, [2]);
     expect(alter(controller, [2, 3])).toBe('INVALID_UPDATE_VERSION');
@@ -111,7 +111,7 @@ describe('an ISR that a leader asks for', () => {
     expect(answerOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]?.partitionEpoch).toBe(1);
   });
 
-  test('[R8] a member that is not alive, or on its way down, is not eligible', () => {
+  test('a member that is not alive, or on its way down, is not eligible', () => {
     const controller = newController();
     killBrokers(controller, [1]);
     expect(alter(controller, [2, 3, 1])).toBe('INELIGIBLE_REPLICA');
@@ -120,7 +120,7 @@ describe('an ISR that a leader asks for', () => {
     expect(alter(controller, [2, 3], { leaderEpoch, partitionEpoch: 1 })).toBe('INELIGIBLE_REPLICA');
   });
 
-  test('[R5] the first one after an unclean election says that the leader has recovered', () => {
+  test('the first one after an unclean election says that the leader has recovered', () => {
     const controller = newController({ isr: [2], leader_recovery_state: 1 });
     expect(alter(controller, [2, 3], { leaderRecoveryState: 1 })).toBe('INVALID_REQUEST');
     expect(alter(controller, [2, 3])).toBe('NONE');

@@ -28,14 +28,14 @@ function lastElection(controller: TestController): object | undefined {
 }
 
 describe('the five strategies', () => {
-  test('[R5] offline: the first live member of the ISR in assignment order, and the ISR is what lives of it', () => {
+  test('offline: the first live member of the ISR in assignment order, and the ISR is what lives of it', () => {
     const controller = newController(3, [3, 2, 1]);
     killBrokers(controller, [3]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 6, isr: [2, 1] });
     expect(lastElection(controller)).toMatchObject({ strategy: 'offline' });
   });
 
-  test('[R5] unclean: with nobody of the ISR there, any live replica when it is asked for, alone, and recovering', () => {
+  test('unclean: with nobody of the ISR there, any live replica when it is asked for, alone, and recovering', () => {
     const controller = newController(2, [2]);
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
@@ -56,7 +56,7 @@ describe('the five strategies', () => {
   test.each([
     ['of the broker', { 'unclean.leader.election.enable': 'true' }, null],
     ['of the topic', {}, '{"version":1,"config":{"unclean.leader.election.enable":"true"}}'],
-  ])('[R5] unclean: at once where the configuration %s allows it', (_, configs, topicConfig) => {
+  ])('unclean: at once where the configuration %s allows it', (_, configs, topicConfig) => {
     const controller = newController(2, [2], configs);
     if (topicConfig !== null) controller.znodes['/config/topics/orders'] = { data: topicConfig, version: 0, czxid: 1 };
     killBrokers(controller, [2]);
@@ -68,7 +68,7 @@ describe('the five strategies', () => {
     });
   });
 
-  test('[R5] unclean: what a topic forbids, its brokers do not allow', () => {
+  test('unclean: what a topic forbids, its brokers do not allow', () => {
     const controller = newController(2, [2], { 'unclean.leader.election.enable': 'true' });
     controller.znodes['/config/topics/orders'] = {
       data: '{"version":1,"config":{"unclean.leader.election.enable":"false"}}',
@@ -79,7 +79,7 @@ describe('the five strategies', () => {
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
   });
 
-  test('[R5] preferred: the first replica if it is in sync, and the ISR stays as it is', () => {
+  test('preferred: the first replica if it is in sync, and the ISR stays as it is', () => {
     const controller = newController(2, [2, 1]);
     ask(controller, 7, 'ElectLeaders', {
       electionType: 0,
@@ -90,7 +90,7 @@ describe('the five strategies', () => {
     expect(lastElection(controller)).toMatchObject({ strategy: 'preferred' });
   });
 
-  test('[R5] controlled shutdown: another in-sync replica, without the broker that goes', () => {
+  test('controlled shutdown: another in-sync replica, without the broker that goes', () => {
     const controller = newController(1, [1, 2]);
     ask(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: 6, isr: [2] });
@@ -99,7 +99,7 @@ describe('the five strategies', () => {
     expect(toldTo(controller, 1)[0]).toBe('LeaderAndIsr orders-0 epoch 6');
   });
 
-  test('[R5] controlled shutdown: with nobody else in sync it goes on leading, and is told so', () => {
+  test('controlled shutdown: with nobody else in sync it goes on leading, and is told so', () => {
     const controller = newController(1, [1]);
     ask(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
     expect(controller.written).toEqual([]);
@@ -108,7 +108,7 @@ describe('the five strategies', () => {
     ]);
   });
 
-  test('[R5] reassignment: the first in-sync replica of those that are wanted, and the ISR stays until the others leave', () => {
+  test('reassignment: the first in-sync replica of those that are wanted, and the ISR stays until the others leave', () => {
     const controller = newController(1, [1, 2, 3]);
     const partitions = [{ partitionIndex: 0, replicas: [3, 2] }];
     ask(controller, 7, 'AlterPartitionReassignments', { timeoutMs: 60_000, topics: [{ name: 'orders', partitions }] });

@@ -19,7 +19,7 @@ import {
 const SECOND_US = 1_000_000;
 
 describe('the queue of events', () => {
-  test('[R1] while one waits for ZooKeeper the others wait for it, in order; the same news does not wait twice', () => {
+  test('while one waits for ZooKeeper the others wait for it, in order; the same news does not wait twice', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     controller.held = [];
     killBrokers(controller, [2]);
@@ -40,7 +40,7 @@ describe('the queue of events', () => {
 describe('giving up', () => {
   const ANOTHER = '{"version":2,"brokerid":2,"timestamp":"1","kraftControllerEpoch":-1}';
 
-  test('[R2] who reads that another is the controller resigns, and refuses what was asked of it', () => {
+  test('who reads that another is the controller resigns, and refuses what was asked of it', () => {
     const controller = newTestController([1, 2], {});
     writeZnode(controller, '/controller', ANOTHER, { path: '/controller', kind: 'dataChanged' });
     expect(controller.state).toMatchObject({ active: null, activeControllerId: 2 });
@@ -49,7 +49,7 @@ describe('giving up', () => {
     expect(answerOf(controller, 7, 'ListPartitionReassignments')?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
   });
 
-  test('[R3] who has not heard of it yet finds another epoch at its next write, which changes nothing', () => {
+  test('who has not heard of it yet finds another epoch at its next write, which changes nothing', () => {
     const controller = newTestController([1, 2, 3], { orders: [[2, 3, 1]] });
     const { version } = controller.znodes['/controller_epoch'] ?? { version: 0 };
     controller.znodes['/controller_epoch'] = { data: '2', version: version + 1, czxid: 0 };
@@ -81,7 +81,7 @@ describe('the balance of leaders', () => {
       event.type === 'LeaderElected' && event.strategy === 'preferred' ? [event.partition] : [],
     );
 
-  test('[R15] is looked at five seconds after taking over and then every leader.imbalance.check.interval.seconds', () => {
+  test('is looked at five seconds after taking over and then every leader.imbalance.check.interval.seconds', () => {
     const controller = unbalanced(0);
     expect(controller.timers['rebalance']).toBe(controller.nowUs + 5 * SECOND_US);
     fire(controller, 'rebalance');
@@ -89,7 +89,7 @@ describe('the balance of leaders', () => {
     expect(unbalanced(0, { 'auto.leader.rebalance.enable': 'false' }).timers['rebalance']).toBeUndefined();
   });
 
-  test('[R15] is restored where a broker lacks more than leader.imbalance.per.broker.percentage, and where it is in sync', () => {
+  test('is restored where a broker lacks more than leader.imbalance.per.broker.percentage, and where it is in sync', () => {
     const even = unbalanced(1);
     fire(even, 'rebalance');
     expect(moved(even)).toEqual([]);
@@ -103,7 +103,7 @@ describe('the balance of leaders', () => {
 });
 
 describe('the way to a broker', () => {
-  test('[R7] what cannot be said is said again every 100 ms, first things first; other brokers do not wait', () => {
+  test('what cannot be said is said again every 100 ms, first things first; other brokers do not wait', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     forget(controller);
     controller.unreachable.add(3);
@@ -121,7 +121,7 @@ describe('the way to a broker', () => {
     ]);
   });
 
-  test('[R7] every request names the epochs of the controller and of the broker it is for', () => {
+  test('every request names the epochs of the controller and of the broker it is for', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     const epochs = controller.sent.flatMap(({ to, frame }) =>
       'controllerEpoch' in frame.body && 'brokerEpoch' in frame.body
@@ -141,7 +141,7 @@ describe('brokers that come and go', () => {
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
   };
 
-  test('[R6] each loss is an epoch: the last in sync keeps its place, and leads again when it returns', () => {
+  test('each loss is an epoch: the last in sync keeps its place, and leads again when it returns', () => {
     const controller = newTestController(
       [1, 2, 3, 4],
       { orders: [[1, 2, 3]] },
@@ -160,7 +160,7 @@ describe('brokers that come and go', () => {
     ]);
   });
 
-  test('[R7] one that comes hears of all partitions, then what it hosts; the ISR is for it to win back', () => {
+  test('one that comes hears of all partitions, then what it hosts; the ISR is for it to win back', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]], payments: [[3, 1]] });
     killBrokers(controller, [2]);
     comeBack(controller, 2);
@@ -172,7 +172,7 @@ describe('brokers that come and go', () => {
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, isr: [1] });
   });
 
-  test('[R5] a partition with a single replica is not moved by a controlled shutdown, and is offline when its broker goes', () => {
+  test('a partition with a single replica is not moved by a controlled shutdown, and is offline when its broker goes', () => {
     const controller = newTestController([1, 2], { orders: [[2]] });
     ask(controller, 7, 'ControlledShutdown', { brokerId: 2, brokerEpoch: -1 });
     expect(answerOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
@@ -183,7 +183,7 @@ describe('brokers that come and go', () => {
 });
 
 describe('topics', () => {
-  test('[R16] a new partition without any live replica stays new until one comes', () => {
+  test('a new partition without any live replica stays new until one comes', () => {
     const controller = newTestController([1], { orders: [[2, 3]] });
     expect(stateOf(controller, 'orders-0')).toBeNull();
     putBroker(controller, 3);
@@ -194,7 +194,7 @@ describe('topics', () => {
   const grown =
     '{"version":3,"topic_id":"AAECAwQFBgcICQoLDA0ODw","partitions":{"0":[1,2],"1":[2,1]},"adding_replicas":{},"removing_replicas":{}}';
 
-  test('[R16] one that grows gets its new partitions, and the old ones hear nothing', () => {
+  test('one that grows gets its new partitions, and the old ones hear nothing', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     forget(controller);
     writeZnode(controller, '/brokers/topics/orders', grown, { path: '/brokers/topics/orders', kind: 'dataChanged' });
@@ -203,7 +203,7 @@ describe('topics', () => {
     expect(toldTo(controller, 1)[0]).toBe('LeaderAndIsr orders-1 epoch 0');
   });
 
-  test('[R13] one that is being deleted does not grow', () => {
+  test('one that is being deleted does not grow', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]] });
     killBrokers(controller, [2]);
     writeZnode(controller, '/admin/delete_topics/orders', '', {
@@ -217,7 +217,7 @@ describe('topics', () => {
     expect(stateOf(controller, 'orders-1')).toBeNull();
   });
 
-  test('[R13] a broker that cannot delete its replica halts the deletion; it is tried again when that broker comes back', () => {
+  test('a broker that cannot delete its replica halts the deletion; it is tried again when that broker comes back', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     controller.cannotDelete.add(2);
     writeZnode(controller, '/admin/delete_topics/orders', '', {

@@ -60,14 +60,14 @@ function forfeitsOf(events: readonly Event[]): number {
   return checker.ghosts.forfeits.reduce((sum, { recordCount }) => sum + recordCount, 0);
 }
 
-test('[R5] a broker that has written anew at an offset answers twice for it, and one of the two is lost', () => {
+test('a broker that has written anew at an offset answers twice for it, and one of the two is lost', () => {
   const again = [leads(1, 0), appends(1, 0), leads(2, 1), cuts(1), leads(1, 2), appends(1, 2)];
   const answered = (...epochs: readonly number[]): number =>
     forfeitsOf([...again, ...epochs.map((epoch) => acknowledges(1, epoch))]);
   expect([answered(2), answered(0), answered(2, 0), answered(0, 2)]).toEqual([0, 1, 1, 1]);
 });
 
-test('[R5] what a deposed leader acknowledges with acks=1 is forfeited, and no loss; what its successor does is kept', () => {
+test('what a deposed leader acknowledges with acks=1 is forfeited, and no loss; what its successor does is kept', () => {
   const checker = newChecker();
   const events = [leads(1, 0), leads(2, 1), appends(1, 0), acknowledges(1, 0), appends(2, 1), acknowledges(2, 1)];
   events.forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
@@ -139,7 +139,7 @@ function afterZombie(
   return { acknowledged, forfeited: checker.ghosts.forfeits.reduce((sum, { recordCount }) => sum + recordCount, 0) };
 }
 
-test('[R5] a zombie acknowledges offsets at which its successor has other records', () => {
+test('a zombie acknowledges offsets at which its successor has other records', () => {
   expect(
     afterZombie([
       [60, send('stale', 'lost 1')],
@@ -155,12 +155,12 @@ const heldBack: Timed = [
 ];
 const arrives = [80, { type: 'healLink', from: 'b1', to: 'stale', oneWay: true }] as const;
 
-test('[R5] the word of a zombie arrives when it has cut the record off and copied the other one', () => {
+test('the word of a zombie arrives when it has cut the record off and copied the other one', () => {
   const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), arrives]);
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });
 
-test('[R5] the word of a zombie arrives when its successor has deleted past the record', () => {
+test('the word of a zombie arrives when its successor has deleted past the record', () => {
   const { acknowledged, forfeited } = afterZombie([
     ...heldBack,
     ...healed(57),
@@ -170,7 +170,7 @@ test('[R5] the word of a zombie arrives when its successor has deleted past the 
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });
 
-test('[R5] the word of a zombie arrives when it leads again', () => {
+test('the word of a zombie arrives when it leads again', () => {
   const { acknowledged, forfeited } = afterZombie([
     ...heldBack,
     ...healed(57),
@@ -181,7 +181,7 @@ test('[R5] the word of a zombie arrives when it leads again', () => {
 });
 
 test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
-  '[R5] the word of a zombie arrives when it leads again and has written another record at that offset: %o',
+  'the word of a zombie arrives when it leads again and has written another record at that offset: %o',
   (set) => {
     const configured: Timed =
       Object.keys(set).length === 0 ? [] : [[21, { type: 'alterConfig', topic: 'orders', set }]];
@@ -196,7 +196,7 @@ test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
   },
 );
 
-test('[R5] nothing is lost where a topic is made anew, and another broker acknowledges the offsets that the old one had', () => {
+test('nothing is lost where a topic is made anew, and another broker acknowledges the offsets that the old one had', () => {
   const { acknowledged, forfeited } = afterZombie([
     ...healed(51),
     [62, { type: 'deleteTopic', topic: 'orders' }],
@@ -206,7 +206,7 @@ test('[R5] nothing is lost where a topic is made anew, and another broker acknow
   expect([acknowledged.at(-1), forfeited]).toEqual(['0 anew', 0]);
 });
 
-test('[R5] what is lost of a topic that was made anew counts, at an offset that the old one had too', () => {
+test('what is lost of a topic that was made anew counts, at an offset that the old one had too', () => {
   const { acknowledged, forfeited } = afterZombie([
     ...healed(51),
     [56, { type: 'deleteTopic', topic: 'orders' }],

@@ -85,7 +85,7 @@ test.each<[string, readonly Told[]]>([
   ['a kill', [corrupted()]],
   ['a power cut', [POWERED_OFF, corrupted()]],
   ['a kill, in a second log dir', [corrupted(`data-2/${SEGMENT}`)]],
-])('[R5] what recovery cuts off at a corrupt page after %s is lost to corruption', (_, faults) => {
+])('what recovery cuts off at a corrupt page after %s is lost to corruption', (_, faults) => {
   expect(verdictAfter([...faults, CUT_AT_BAD_BATCH])).toEqual({ breaches: [], losses: ['corruption on disk'] });
 });
 
@@ -96,6 +96,6 @@ test.each<[string, readonly Told[]]>([
   ['of another segment', [corrupted('orders-0/00000000000000000007.log'), CUT_AT_BAD_BATCH]],
   ['that recovery did not stop at', [corrupted(), recovered(0, 'none')]],
   ['that an earlier recovery has read', [corrupted(), recovered(1, 'none'), CUT_AT_BAD_BATCH]],
-])('[R5] a corrupt page %s excuses nothing', (_, faults) => {
+])('a corrupt page %s excuses nothing', (_, faults) => {
   expect(verdictAfter(faults)).toEqual({ breaches: ['acknowledged-records'], losses: [] });
 });

@@ -53,7 +53,7 @@ const ID: Event = { type: 'ProducerIdAssigned', client: 'p', transactionalId: nu
 describe('sequences-without-gaps', () => {
   const found = (...events: readonly Event[]): boolean => breaches(events).includes('sequences-without-gaps');
 
-  test('[R14] sequences go on where the last batch ended, and a new epoch begins at 0', () => {
+  test('sequences go on where the last batch ended, and a new epoch begins at 0', () => {
     expect(
       found(
         appended(0, { baseSequence: 0 }, 3),
@@ -66,7 +66,7 @@ describe('sequences-without-gaps', () => {
     expect(found(appended(0, { baseSequence: 0 }), appended(1, { producerEpoch: 1, baseSequence: 1 }))).toBe(true);
   });
 
-  test('[R14] offsets that are sent twice in one transaction have no sequences to keep', () => {
+  test('offsets that are sent twice in one transaction have no sequences to keep', () => {
     const sent = [0, 1].map((offset) => ({
       ...appended(offset, { isTransactional: true }),
       topic: '__consumer_offsets',
@@ -74,7 +74,7 @@ describe('sequences-without-gaps', () => {
     expect(found(...sent)).toBe(false);
   });
 
-  test('[R14] a producer that the log does not have begins anywhere', () => {
+  test('a producer that the log does not have begins anywhere', () => {
     expect(found(appended(0, null), appended(1, { baseSequence: 90 }), appended(2, { baseSequence: 91 }))).toBe(false);
   });
 });
@@ -82,13 +82,13 @@ describe('sequences-without-gaps', () => {
 describe('produced-in-order', () => {
   const found = (...events: readonly Event[]): boolean => breaches(events).includes('produced-in-order');
 
-  test('[R15] offsets keep the order of the records, also when answers do not', () => {
+  test('offsets keep the order of the records, also when answers do not', () => {
     expect(found(ID, acknowledged(0, 'v-0', 'v-1'), acknowledged(3, 'v-3'), acknowledged(2, 'v-2'))).toBe(false);
     expect(found(ID, acknowledged(0, 'v-1'), acknowledged(1, 'v-0'))).toBe(true);
     expect(found(ID, acknowledged(0, 'v-0'), acknowledged(0, 'v-1'))).toBe(true);
   });
 
-  test('[R15] nothing is promised without idempotence', () => {
+  test('nothing is promised without idempotence', () => {
     expect(found(acknowledged(0, 'v-1'), acknowledged(1, 'v-0'))).toBe(false);
   });
 });
@@ -143,20 +143,20 @@ describe('read-committed', () => {
   ];
   const found = (...events: readonly Event[]): boolean => breaches(events).includes('read-committed');
 
-  test('[R13] records of a committed transaction are given, those of an aborted one are not', () => {
+  test('records of a committed transaction are given, those of an aborted one are not', () => {
     expect(found(...transaction('COMMIT'), read(['a', 'b'], 3))).toBe(false);
     expect(found(...transaction('COMMIT'), read(['a'], 3))).toBe(true);
     expect(found(...transaction('ABORT'), read([], 3))).toBe(false);
     expect(found(...transaction('ABORT'), read(['a', 'b'], 3))).toBe(true);
   });
 
-  test('[R13] those of an open one are not given either', () => {
+  test('those of an open one are not given either', () => {
     expect(
       found(elected, leads, appended(0, { isTransactional: true }, 2), committedUpTo(2), read(['a', 'b'], 2)),
     ).toBe(true);
   });
 
-  test('[R13] a marker above the high watermark counts where a broker started with it, and only there', () => {
+  test('a marker above the high watermark counts where a broker started with it, and only there', () => {
     const ended = [
       elected,
       leads,
@@ -182,7 +182,7 @@ describe('read-committed', () => {
     told('TransactionAborted'),
   ];
 
-  test('[R13] markers say what the application was told, whichever comes first', () => {
+  test('markers say what the application was told, whichever comes first', () => {
     const sent = [begun, acknowledged(0, 'a', 'b')];
     expect(found(...sent, committed, ...transaction('COMMIT'))).toBe(false);
     expect(found(...sent, aborted, ...transaction('ABORT'))).toBe(false);
@@ -191,7 +191,7 @@ describe('read-committed', () => {
     expect(found(...sent, ...transaction('ABORT'), committed)).toBe(true);
   });
 
-  test('[R13] markers say the same in all partitions, also of a producer that is told nothing', () => {
+  test('markers say the same in all partitions, also of a producer that is told nothing', () => {
     const here = [acknowledged(0, 'a', 'b'), ...transaction('COMMIT')];
     const there = (marker: 'COMMIT' | 'ABORT'): Event[] =>
       [acknowledged(0, 'c', 'd'), ...transaction(marker)].map((event) => ({ ...event, partition: 1 }));
@@ -199,14 +199,14 @@ describe('read-committed', () => {
     expect(found(begun, ...here, ...there('ABORT'))).toBe(true);
   });
 
-  test('[R13] a commit ends the records of its transaction, and no others', () => {
+  test('a commit ends the records of its transaction, and no others', () => {
     expect(found(begun, acknowledged(0, 'a', 'b'), acknowledged(3, 'c'), committed, ...transaction('COMMIT'))).toBe(
       true,
     );
     expect(found(begun, aborted, begun, acknowledged(1, 'b'), committed, ...transaction('COMMIT'))).toBe(true);
   });
 
-  test('[R13] no transaction is committed without a record that was sent in it', () => {
+  test('no transaction is committed without a record that was sent in it', () => {
     const failed = (error: string): Event => ({
       type: 'RecordsFailed',
       client: 'p',
@@ -243,14 +243,14 @@ describe('read-committed', () => {
       partitions: [],
     };
 
-    test('[R13] count when its markers are written', () => {
+    test('count when its markers are written', () => {
       expect(found(begun, sent, committed, counted, complete)).toBe(false);
       expect(found(begun, sent, committed, complete)).toBe(true);
       expect(found(begun, sent, committed, begun, complete)).toBe(true);
       expect(found(begun, sent, aborted, begun, committed, complete)).toBe(false);
     });
 
-    test('[R13] or are loaded by a new coordinator, before it takes the next ones', () => {
+    test('or are loaded by a new coordinator, before it takes the next ones', () => {
       const moved = [begun, sent, { ...leads, topic: '__consumer_offsets' }, committed, begun, complete];
       const loaded = (offset: number): Event => ({
         type: 'GroupLoaded',

@@ -28,7 +28,7 @@ import { below, drawAt, streamKey } from './random.ts';
 import { unboxed } from './units.ts';
 
 describe('chance', () => {
-  test('[R2] draw n of a stream depends on seed, owner, purpose and n alone', () => {
+  test('draw n of a stream depends on seed, owner, purpose and n alone', () => {
     const key = streamKey({ seed: 7, owner: 'b1', purpose: 'jitter' });
     const first = [0, 1, 2, 3].map((n) => drawAt(key, n));
     expect(
@@ -43,7 +43,7 @@ describe('chance', () => {
     }
   });
 
-  test('[R2] draws are spread evenly over 16 buckets', () => {
+  test('draws are spread evenly over 16 buckets', () => {
     const key = streamKey({ seed: 1, owner: 'zk1', purpose: 'spread' });
     const buckets = Array.from({ length: 16 }, () => 0);
     for (let n = 0; n < 16_000; n++) {
@@ -56,7 +56,7 @@ describe('chance', () => {
 });
 
 describe('persistent collections', () => {
-  test('[R3] an array behaves like a list and never changes an earlier version', () => {
+  test('an array behaves like a list and never changes an earlier version', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(60), fc.integer()), { maxLength: 120 }), (operations) => {
         let array = emptyArray<number>();
@@ -85,7 +85,7 @@ describe('persistent collections', () => {
     expect(arrayToList(arrayFrom([1, 2, 3]))).toEqual([1, 2, 3]);
   });
 
-  test('[R3] an array of thousands is as good as a short one: pushed, made at once, changed and cut', () => {
+  test('an array of thousands is as good as a short one: pushed, made at once, changed and cut', () => {
     const numbers = Array.from({ length: 5000 }, (_, i) => i);
     let pushed = emptyArray<number>();
     for (const n of numbers) pushed = arrayPush(pushed, n);
@@ -101,7 +101,7 @@ describe('persistent collections', () => {
     }
   });
 
-  test('[R3] what differs between two versions of a map is found, whatever their sizes, and nothing else is', () => {
+  test('what differs between two versions of a map is found, whatever their sizes, and nothing else is', () => {
     const operation = fc.tuple(fc.nat(70), fc.option(fc.nat(3)));
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.array(operation, { maxLength: 60 }), (first, second) => {
@@ -122,7 +122,7 @@ describe('persistent collections', () => {
     );
   });
 
-  test('[R3] a map behaves like a dictionary, in order of its keys, and never changes an earlier version', () => {
+  test('a map behaves like a dictionary, in order of its keys, and never changes an earlier version', () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ maxLength: 3 }), fc.integer(), fc.boolean()), { maxLength: 150 }),
@@ -154,7 +154,7 @@ describe('persistent collections', () => {
 });
 
 describe('bytes', () => {
-  test('[R4] an arena hands out zeroed regions that never overlap, and moves to a fresh buffer when full', () => {
+  test('an arena hands out zeroed regions that never overlap, and moves to a fresh buffer when full', () => {
     const arena = newArena();
     const regions = [
       allocateFrom(arena, 100),
@@ -168,7 +168,7 @@ describe('bytes', () => {
     for (let i = 0; i < 10; i++) expect(allocateFrom(arena, 16_000).every((byte) => byte === 0)).toBe(true);
   });
 
-  test('[R8] UTF-8 agrees with the platform on any text and any bytes of valid text', () => {
+  test('UTF-8 agrees with the platform on any text and any bytes of valid text', () => {
     const encoder = new TextEncoder();
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 40 }), (text) => {
@@ -184,7 +184,7 @@ describe('bytes', () => {
 });
 
 describe('files', () => {
-  test('[R6] a folder lists what is right in it, sorted, as its tree has it', () => {
+  test('a folder lists what is right in it, sorted, as its tree has it', () => {
     const one = new Uint8Array([1]);
     const before = ['d/orders-0/b', 'd/orders-0/a', 'd/orders-01/c', 'top'].reduce(
       (tree, path) => replaceFile(tree, path, one),
@@ -198,7 +198,7 @@ describe('files', () => {
 
   const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 
-  test('[R6] appends go to the end of the data, also in a preallocated file', () => {
+  test('appends go to the end of the data, also in a preallocated file', () => {
     let tree = resizeFile(emptyTree(), 'orders-0/0.index', 100);
     tree = appendToFile(tree, 'orders-0/0.index', bytes(1, 2));
     tree = appendToFile(tree, 'orders-0/0.index', bytes(3));
@@ -208,7 +208,7 @@ describe('files', () => {
     expect(readFile(resizeFile(trimmed, 'orders-0/0.index', 2), 'orders-0/0.index')).toEqual(bytes(1, 2));
   });
 
-  test('[R6] rename, replace and delete; earlier trees stay as they were', () => {
+  test('rename, replace and delete; earlier trees stay as they were', () => {
     const before = appendToFile(emptyTree(), 'a.tmp', bytes(1));
     const after = renameFile(before, 'a.tmp', 'a');
     expect(listPaths(before)).toEqual(['a.tmp']);
@@ -218,7 +218,7 @@ describe('files', () => {
     expect(readFile(after, 'missing')).toBeNull();
   });
 
-  test('[R6] cutting a file keeps a prefix across extents', () => {
+  test('cutting a file keeps a prefix across extents', () => {
     let tree = appendToFile(emptyTree(), 'f', bytes(1, 2, 3));
     tree = appendToFile(tree, 'f', bytes(4, 5));
     const file = mapGet(tree, 'f');
@@ -227,7 +227,7 @@ describe('files', () => {
   });
 });
 
-test('[R1] a number that is unboxed is the same number, whole or not, small or not', () => {
+test('a number that is unboxed is the same number, whole or not, small or not', () => {
   const numbers = [
     0,
     -1,

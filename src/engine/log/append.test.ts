@@ -29,7 +29,7 @@ function refusalOf(log: LogState, batches: readonly Uint8Array[], disk: TestDisk
 }
 
 describe('a leader appends', () => {
-  test('[R3] a batch gets the next offsets and the leader epoch, and its CRC still holds', () => {
+  test('a batch gets the next offsets and the leader epoch, and its CRC still holds', () => {
     const disk = newTestDisk();
     const sent = testBatch({ count: 3 });
     const first = appendAsLeader(newTestLog(disk), [testBatch()], { leaderEpoch: 4 }, disk.scope);
@@ -53,7 +53,7 @@ describe('a leader appends', () => {
     expect([baseOffset(sent), partitionLeaderEpoch(sent)]).toEqual([0, -1]);
   });
 
-  test('[R3] what is wrong with a batch is refused by its name, and nothing is written', () => {
+  test('what is wrong with a batch is refused by its name, and nothing is written', () => {
     const disk = newTestDisk();
     const log = newTestLog(disk, { 'max.message.bytes': '200', 'segment.bytes': '150' });
     perform(disk);
@@ -85,7 +85,7 @@ describe('a leader appends', () => {
     expect(disk.scope.effects.filter((effect) => effect.type === 'append')).toEqual([]);
   });
 
-  test('[R3] records without a key are refused in a compacted topic, old ones where timestamps are bounded', () => {
+  test('records without a key are refused in a compacted topic, old ones where timestamps are bounded', () => {
     const disk = newTestDisk();
     const compacted = newTestLog(disk, { 'cleanup.policy': 'compact' });
     const result = appendAsLeader(compacted, [testBatch({ key: null, count: 2 })], { leaderEpoch: 0 }, disk.scope);
@@ -98,7 +98,7 @@ describe('a leader appends', () => {
     expect(refusalOf(bounded, [testBatch({ logAppendTimeMs: TEST_NOW_MS })], disk)).toMatch(/^INVALID_TIMESTAMP/);
   });
 
-  test('[R3] with LogAppendTime the batch carries the time of the append, and its CRC is made anew', () => {
+  test('with LogAppendTime the batch carries the time of the append, and its CRC is made anew', () => {
     const disk = newTestDisk();
     const { info } = appended(
       newTestLog(disk, { 'message.timestamp.type': 'LogAppendTime' }),
@@ -114,7 +114,7 @@ describe('a leader appends', () => {
     ]);
   });
 
-  test('[R3] an empty request appends nothing', () => {
+  test('an empty request appends nothing', () => {
     const disk = newTestDisk();
     const log = newTestLog(disk);
     const result = appendAsLeader(log, [], { leaderEpoch: 3 }, disk.scope);
@@ -123,7 +123,7 @@ describe('a leader appends', () => {
 });
 
 describe('index entries', () => {
-  test('[R4] a set is indexed once more than index.interval.bytes were written before it, counted since the last entry', () => {
+  test('a set is indexed once more than index.interval.bytes were written before it, counted since the last entry', () => {
     const disk = newTestDisk();
     const size = testBatch({ count: 2 }).length;
     let log = newTestLog(disk, { 'index.interval.bytes': String(size) });
@@ -140,7 +140,7 @@ describe('index entries', () => {
     ]);
   });
 
-  test('[R4] each batch counts, also of several that a follower gets at once', () => {
+  test('each batch counts, also of several that a follower gets at once', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'index.interval.bytes': '0' });
     log = copied(log, [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
@@ -157,7 +157,7 @@ describe('index entries', () => {
     expect(arrayToList(log.active.timeIndex)).toEqual([{ timestampMs: TEST_NOW_MS, offset: 0 }]);
   });
 
-  test('[R5] index files are there at full size from the start, and absent in a segment just rolled until it is written to', () => {
+  test('index files are there at full size from the start, and absent in a segment just rolled until it is written to', () => {
     const disk = newTestDisk();
     const size = testBatch().length;
     let log = newTestLog(disk, { 'segment.bytes': String(size) });
@@ -182,14 +182,14 @@ describe('index entries', () => {
 const bases = (log: LogState): number[] => segmentList(log).map((segment) => segment.baseOffset);
 
 describe('a segment rolls', () => {
-  test('[R6] when the set would not fit segment.bytes', () => {
+  test('when the set would not fit segment.bytes', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(2 * testBatch().length) });
     for (let i = 0; i < 5; i++) log = appended(log, {}, disk).log;
     expect(bases(log)).toEqual([0, 2, 4]);
   });
 
-  test('[R6] by the timestamps of messages, not by the clock', () => {
+  test('by the timestamps of messages, not by the clock', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.ms': '1000' });
     log = appended(log, { timestampMs: 5000 }, disk).log;
@@ -201,7 +201,7 @@ describe('a segment rolls', () => {
     expect(bases(appended(rolled.log, { timestampMs: 10 }, disk).log)).toEqual([0, 2]);
   });
 
-  test('[R6] by the clock where records have no timestamp', () => {
+  test('by the clock where records have no timestamp', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.ms': '1000' });
     log = appended(log, { timestampMs: -1 }, disk).log;
@@ -209,7 +209,7 @@ describe('a segment rolls', () => {
     expect(bases(appended(log, { timestampMs: -1 }, disk).log)).toEqual([0, 1]);
   });
 
-  test('[R6] when an index has no slot left; the time index keeps one for the roll', () => {
+  test('when an index has no slot left; the time index keeps one for the roll', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.index.bytes': '36', 'index.interval.bytes': '0' });
     for (let i = 0; i < 5; i++) log = appended(log, { timestampMs: TEST_NOW_MS + i }, disk).log;
@@ -217,7 +217,7 @@ describe('a segment rolls', () => {
     expect(bases(log)).toEqual([0, 3]);
   });
 
-  test('[R6] when an offset is too far from the base: the new segment starts at the first offset of the set', () => {
+  test('when an offset is too far from the base: the new segment starts at the first offset of the set', () => {
     const disk = newTestDisk();
     const log = copied(newTestLog(disk), [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
     const far = 2147483648;
@@ -230,7 +230,7 @@ describe('a segment rolls', () => {
     ]);
   });
 
-  test('[R13] the rolled segment is flushed in the background, then the recovery point is the new base', () => {
+  test('the rolled segment is flushed in the background, then the recovery point is the new base', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(testBatch().length) });
     log = appended(log, {}, disk).log;
@@ -253,7 +253,7 @@ describe('a segment rolls', () => {
     expect([recoveryPoints, log.pendingFlushes]).toEqual([[0, 0, 1], []]);
   });
 
-  test('[R13] a flush that fails leaves the recovery point where it was', () => {
+  test('a flush that fails leaves the recovery point where it was', () => {
     const disk = newTestDisk();
     let log = flushLog(appended(newTestLog(disk), {}, disk).log, disk.scope);
     const operation = flushAwaiting(log, 1) ?? -1;
@@ -262,7 +262,7 @@ describe('a segment rolls', () => {
     expect([log.recoveryPoint, flushAwaiting(log, 1)]).toEqual([0, null]);
   });
 
-  test('[R13] flush.messages flushes once as many messages are neither flushed nor on their way', () => {
+  test('flush.messages flushes once as many messages are neither flushed nor on their way', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'flush.messages': '3' });
     const flushesAfter = (count: number): number => {
@@ -274,7 +274,7 @@ describe('a segment rolls', () => {
 });
 
 describe('a follower appends', () => {
-  test('[R3] offsets and epochs stay as the leader gave them; going back is refused', () => {
+  test('offsets and epochs stay as the leader gave them; going back is refused', () => {
     const disk = newTestDisk();
     const log = copied(newTestLog(disk), [testBatch({ baseOffset: 10, count: 2, partitionLeaderEpoch: 3 })], disk);
     expect([log.logEndOffset, log.leaderEpochs]).toEqual([12, [{ epoch: 3, startOffset: 10 }]]);
@@ -288,7 +288,7 @@ describe('a follower appends', () => {
     expect(disorder).toMatchObject({ error: 'OFFSETS_OUT_OF_ORDER' });
   });
 
-  test('[R3] max.message.bytes is not asked again, the CRC is', () => {
+  test('max.message.bytes is not asked again, the CRC is', () => {
     const disk = newTestDisk();
     const log = newTestLog(disk, { 'max.message.bytes': '10' });
     const batch = testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 });
@@ -320,7 +320,7 @@ describe('an idempotent producer', () => {
     return log;
   }
 
-  test('[R12] an exact repeat of one of the last five batches answers with the old offsets', () => {
+  test('an exact repeat of one of the last five batches answers with the old offsets', () => {
     const disk = newTestDisk();
     const log = afterBatches(disk, 6);
     const repeat = produce(log, disk, { sequence: 2, count: 2 });
@@ -330,7 +330,7 @@ describe('an idempotent producer', () => {
     expect(produce(log, disk, { sequence: 2, count: 1 }).error).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
   });
 
-  test('[R12] a gap, an older epoch, and a new epoch that does not start at 0 are refused', () => {
+  test('a gap, an older epoch, and a new epoch that does not start at 0 are refused', () => {
     const disk = newTestDisk();
     const log = produce(afterBatches(disk, 1), disk, { sequence: 0, epoch: 3 }).log;
     expect(produce(log, disk, { sequence: 2, epoch: 3 }).error).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
@@ -341,7 +341,7 @@ describe('an idempotent producer', () => {
     expect(produce(log, disk, { sequence: 1, epoch: 3 }).error).toBeNull();
   });
 
-  test('[R12] an unknown producer starts anywhere, and after 2147483647 comes 0', () => {
+  test('an unknown producer starts anywhere, and after 2147483647 comes 0', () => {
     const disk = newTestDisk();
     const log = produce(newTestLog(disk), disk, { id: 9, epoch: 4, sequence: 2147483647 }).log;
     const next = produce(log, disk, { id: 9, epoch: 4, sequence: 0 });

@@ -43,7 +43,7 @@ function readAll(log: LogState): readonly Uint8Array[] {
   return read.error === null ? read.batches : [];
 }
 
-test('[R20] a leader opens a compressed batch once, to look at its records; followers, readers and restarts take it as it is', () => {
+test('a leader opens a compressed batch once, to look at its records; followers, readers and restarts take it as it is', () => {
   const sent = compressBatch(testBatch({ count: 50 }), { codec: 'lz4', level: null }, { codecs, allocate });
   const leader = countingDisk();
   const written = appendAsLeader(newTestLog(leader.disk), [sent], { leaderEpoch: 3 }, leader.disk.scope);
@@ -61,7 +61,7 @@ test('[R20] a leader opens a compressed batch once, to look at its records; foll
   expect([served[0]?.subarray(16), partitionLeaderEpoch(served[0] ?? sent)]).toEqual([sent.subarray(16), 3]);
 });
 
-test('[R20] a topic that asks for another codec has each batch compressed once, by its leader', () => {
+test('a topic that asks for another codec has each batch compressed once, by its leader', () => {
   const sent = compressBatch(testBatch({ count: 50 }), { codec: 'gzip', level: null }, { codecs, allocate });
   const { disk, calls } = countingDisk();
   const written = appendAsLeader(

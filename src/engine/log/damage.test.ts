@@ -60,7 +60,7 @@ function read(log: LogState, startOffset: number): string {
 }
 
 describe('a batch whose header is damaged, below the recovery point', () => {
-  test('[R19] by its length: the file stays, reads end before it, and go on at the next entry of the index', () => {
+  test('by its length: the file stays, reads end before it, and go on at the next entry of the index', () => {
     const [log, disk] = damagedLog({ batch: 4, byte: LENGTH_AT });
     expect([log.logEndOffset, fileSize(disk, SEGMENT_0)]).toEqual([16, 8 * SIZE]);
     expect([0, 3, 4, 5, 6, 7, 8].map((offset) => read(log, offset))).toEqual([
@@ -77,22 +77,22 @@ describe('a batch whose header is damaged, below the recovery point', () => {
   test.each([
     ['magic', MAGIC_AT],
     ['base offset', BASE_OFFSET_AT],
-  ])('[R19] by its %s: only this one is lost, as its length leads to the next', (_, byte) => {
+  ])('by its %s: only this one is lost, as its length leads to the next', (_, byte) => {
     const [log] = damagedLog({ batch: 4, byte });
     expect([3, 4, 5].map((offset) => read(log, offset))).toEqual(['3-3', 'CORRUPT_MESSAGE', '5-7']);
   });
 
-  test('[R19] the last ones of a segment: reads go on in the next segment', () => {
+  test('the last ones of a segment: reads go on in the next segment', () => {
     const [log] = damagedLog({ batch: 7, byte: LENGTH_AT });
     expect([5, 7, 8].map((offset) => read(log, offset))).toEqual(['5-6', 'CORRUPT_MESSAGE', '8-15']);
   });
 
-  test('[R19] it is the same after an unclean stop', () => {
+  test('it is the same after an unclean stop', () => {
     const [log] = damagedLog({ batch: 4, byte: LENGTH_AT }, { cleanShutdown: false, recoveryPoint: 8 });
     expect([3, 4, 6].map((offset) => read(log, offset))).toEqual(['3-3', 'CORRUPT_MESSAGE', '6-7']);
   });
 
-  test('[R19] a search by time that comes to it is answered likewise', () => {
+  test('a search by time that comes to it is answered likewise', () => {
     const [log] = damagedLog({ batch: 4, byte: LENGTH_AT });
     const searched = [3, 4, 5, 7, 9].map((ms) => offsetForTimestamp(log, TEST_NOW_MS + ms, NO_CODECS));
     expect(searched.map((found) => (typeof found === 'object' ? found?.offset : found))).toEqual([
@@ -104,7 +104,7 @@ describe('a batch whose header is damaged, below the recovery point', () => {
     ]);
   });
 
-  test('[R19] a cut at it takes it away; the cleaner leaves such a log alone', () => {
+  test('a cut at it takes it away; the cleaner leaves such a log alone', () => {
     const [log, disk] = damagedLog({ batch: 4, byte: LENGTH_AT });
     const { log: cut } = truncateTo(log, 4, disk.scope);
     perform(disk);
@@ -116,7 +116,7 @@ describe('a batch whose header is damaged, below the recovery point', () => {
   });
 });
 
-test('[R10] at the end of the log it is cut after a clean stop too: nothing could be written behind it', () => {
+test('at the end of the log it is cut after a clean stop too: nothing could be written behind it', () => {
   const disk = newTestDisk();
   let log = newTestLog(disk);
   for (let i = 0; i < 3; i++) log = appended(log, {}, disk).log;

@@ -146,7 +146,7 @@ function* damages(name: string, sizeBytes: number): Generator<Damage> {
 
 describe('recorded folders with one byte wrong, or a file cut', () => {
   test.each(GOLDEN_FOLDERS)(
-    '[R18] %s opens as a sound log or is refused in words, after a clean stop and after none',
+    '%s opens as a sound log or is refused in words, after a clean stop and after none',
     (folder) => {
       const files = goldenTree(folder, () => true);
       const config = goldenConfig(folder);

@@ -41,7 +41,7 @@ function expectSameFile(disk: TestDisk, folder: string, name: string): void {
 
 describe('segments recorded from a real broker', () => {
   test.each([...CODEC_FOLDERS, 'g-compact-0-before', 'g-txn-0'])(
-    "[R5] appending the batches of %s gives the broker's files",
+    "appending the batches of %s gives the broker's files",
     (folder) => {
       const disk = newTestDisk();
       let log = createLog({ topic: 'orders', partition: 0, logId: 1, config: goldenConfig(folder) }, disk.scope);
@@ -59,7 +59,7 @@ describe('segments recorded from a real broker', () => {
     },
   );
 
-  test.each(CODEC_FOLDERS)('[R9] recovering %s from its .log alone rebuilds the indexes', (folder) => {
+  test.each(CODEC_FOLDERS)('recovering %s from its .log alone rebuilds the indexes', (folder) => {
     const disk = newTestDisk(goldenTree(folder, (name) => name.endsWith('.log')));
     const log = loadGolden(disk, folder, false);
     expect(log.logEndOffset).toBe(220);
@@ -74,7 +74,7 @@ describe('segments recorded from a real broker', () => {
   });
 
   test.each(CODEC_FOLDERS)(
-    '[R10] loading %s after a clean stop and closing it again leaves its files as they were, with a snapshot at the end',
+    'loading %s after a clean stop and closing it again leaves its files as they were, with a snapshot at the end',
     (folder) => {
       const disk = newTestDisk(goldenTree(folder, () => true));
       const log = closeLog(loadGolden(disk, folder, true), disk.scope);

@@ -42,11 +42,11 @@ describe('topic configs', () => {
       { 'compression.gzip.level': '0' },
       'Invalid value 0 for configuration compression.gzip.level: Value must be between 1 and 9 or equal to -1',
     ],
-  ])('[R16] %j is refused', (overrides, message) => {
+  ])('%j is refused', (overrides, message) => {
     expect(validateTopicConfigs(overrides)).toMatchObject({ error: 'INVALID_CONFIG', message });
   });
 
-  test('[R16] sound values pass, blanks around them too', () => {
+  test('sound values pass, blanks around them too', () => {
     expect(
       validateTopicConfigs({
         'segment.bytes': ' 1000 ',
@@ -57,7 +57,7 @@ describe('topic configs', () => {
     ).toBeNull();
   });
 
-  test("[R16] Kafka's defaults", () => {
+  test("Kafka's defaults", () => {
     expect(resolveLogConfig({}, {})).toMatchObject({
       segmentBytes: 1073741824,
       segmentMs: 604800000,
@@ -77,7 +77,7 @@ describe('topic configs', () => {
     });
   });
 
-  test("[R16] an override wins over the broker, and of the broker's configs the finer unit wins", () => {
+  test("an override wins over the broker, and of the broker's configs the finer unit wins", () => {
     const broker = {
       'log.segment.bytes': '5000',
       'log.retention.hours': '2',
@@ -93,7 +93,7 @@ describe('topic configs', () => {
     });
   });
 
-  test('[R6] a compacted topic also rolls by max.compaction.lag.ms', () => {
+  test('a compacted topic also rolls by max.compaction.lag.ms', () => {
     const overrides = { 'segment.ms': '1000', 'max.compaction.lag.ms': '50' };
     expect(maxSegmentMs(resolveLogConfig({}, overrides))).toBe(1000);
     expect(maxSegmentMs(resolveLogConfig({}, { ...overrides, 'cleanup.policy': 'compact' }))).toBe(50);

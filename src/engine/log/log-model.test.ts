@@ -390,7 +390,7 @@ function arrayOfBatches(log: LogState, base: number): Uint8Array[] {
 
 describe('any sequence of operations', () => {
   test(
-    '[R1] [R2] [R5] [R8] [R9] [R17] the log agrees with a plain list of batches, its files with the log, and older versions stay as they were',
+    'the log agrees with a plain list of batches, its files with the log, and older versions stay as they were',
     () => {
       fc.assert(
         fc.property(fc.array(action, { minLength: 1, maxLength: 40 }), (actions) => {
@@ -414,7 +414,7 @@ describe('any sequence of operations', () => {
     FUZZ ? 3_600_000 : 60_000,
   );
 
-  test('[R2] several thousand batches keep their order through sealed chunks and cuts', () => {
+  test('several thousand batches keep their order through sealed chunks and cuts', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk);
     for (let i = 0; i < 1000; i++) log = appended(log, {}, disk).log;

@@ -28,7 +28,7 @@ function basesRead(log: LogState, request: Partial<ReadRequest>): readonly numbe
 }
 
 describe('reading', () => {
-  test('[R7] starts with the batch that holds the offset and stays within its segment', () => {
+  test('starts with the batch that holds the offset and stays within its segment', () => {
     const log = logOf(newTestDisk(), 5);
     expect(basesRead(log, { startOffset: 0 })).toEqual([0, 3]);
     expect(basesRead(log, { startOffset: 5 })).toEqual([3]);
@@ -36,7 +36,7 @@ describe('reading', () => {
     expect(basesRead(log, { startOffset: 14 })).toEqual([12]);
   });
 
-  test('[R7] stops at the bound, and at or beyond it there is nothing', () => {
+  test('stops at the bound, and at or beyond it there is nothing', () => {
     const log = logOf(newTestDisk(), 2);
     expect(basesRead(log, { upperBound: 3 })).toEqual([0]);
     expect(basesRead(log, { upperBound: 4 })).toEqual([0]);
@@ -44,7 +44,7 @@ describe('reading', () => {
     expect(basesRead(log, { startOffset: 6, upperBound: 3 })).toEqual([]);
   });
 
-  test('[R7] outside [logStartOffset, logEndOffset] is out of range', () => {
+  test('outside [logStartOffset, logEndOffset] is out of range', () => {
     const disk = newTestDisk();
     const log = incrementLogStartOffset(updateHighWatermark(logOf(disk, 3), 9), 4, disk.scope).log;
     expect(basesRead(log, { startOffset: 3 })).toBe('OFFSET_OUT_OF_RANGE');
@@ -53,7 +53,7 @@ describe('reading', () => {
     expect(basesRead(log, { startOffset: 10 })).toBe('OFFSET_OUT_OF_RANGE');
   });
 
-  test('[R7] a first batch larger than the limit comes only when one message is asked for', () => {
+  test('a first batch larger than the limit comes only when one message is asked for', () => {
     const log = logOf(newTestDisk(), 2);
     const request = { startOffset: 0, maxBytes: SIZE - 1, upperBound: 6, minOneMessage: false };
     expect(readLog(log, request)).toEqual({
@@ -72,7 +72,7 @@ describe('reading', () => {
     expect(readLog(log, { ...request, maxBytes: 2 * SIZE })).toMatchObject({ sizeBytes: 2 * SIZE });
   });
 
-  test('[R7] positions and the bytes a parked fetch waits for', () => {
+  test('positions and the bytes a parked fetch waits for', () => {
     const log = logOf(newTestDisk(), 4);
     expect(positionOf(log, 4)).toEqual({ offset: 4, segmentBaseOffset: 0, positionInSegment: SIZE });
     expect(positionOf(log, 12)).toEqual({ offset: 12, segmentBaseOffset: 6, positionInSegment: 2 * SIZE });
@@ -81,7 +81,7 @@ describe('reading', () => {
     expect(bytesBetween(log, 12, 12)).toEqual({ sizeBytes: 0, olderSegment: false });
   });
 
-  test('[R7] batchesBetween crosses segments and takes batches that straddle its ends', () => {
+  test('batchesBetween crosses segments and takes batches that straddle its ends', () => {
     const log = logOf(newTestDisk(), 4);
     expect(batchesBetween(log, 4, 7).map(baseOffset)).toEqual([3, 6]);
     expect(batchesBetween(log, 3, 6).map(baseOffset)).toEqual([3]);
@@ -90,7 +90,7 @@ describe('reading', () => {
 });
 
 describe('ListOffsets', () => {
-  test('[R7] finds the first record at or after a timestamp, across segments', () => {
+  test('finds the first record at or after a timestamp, across segments', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 5);
     expect(offsetForTimestamp(log, 1001, NO_CODECS)).toEqual({ timestampMs: 1001, offset: 3, leaderEpoch: 0 });
@@ -100,7 +100,7 @@ describe('ListOffsets', () => {
     expect(offsetForTimestamp(raised, 1, NO_CODECS)).toEqual({ timestampMs: 1001, offset: 5, leaderEpoch: 0 });
   });
 
-  test('[R7] earliest, latest and the largest timestamp', () => {
+  test('earliest, latest and the largest timestamp', () => {
     const disk = newTestDisk();
     let log = logOf(disk, 2);
     log = appended(log, { timestampMs: 900 }, disk, 2).log;

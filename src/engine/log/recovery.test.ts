@@ -39,7 +39,7 @@ function damage(disk: TestDisk, path: string, at: number): void {
 }
 
 describe('after an unclean stop', () => {
-  test('[R9] a log that lost nothing comes back whole, with a snapshot at its end', () => {
+  test('a log that lost nothing comes back whole, with a snapshot at its end', () => {
     const disk = newTestDisk();
     const before = logOf(disk, 5);
     const { log, recovered } = reload(disk, { cleanShutdown: false });
@@ -56,7 +56,7 @@ describe('after an unclean stop', () => {
   });
 
   test.each([1, 11, 12, 16, 17, 60, SIZE - 1])(
-    '[R9] a tail torn off after %i bytes of the last batch is cut',
+    'a tail torn off after %i bytes of the last batch is cut',
     (left) => {
       const disk = newTestDisk();
       logOf(disk, 3);
@@ -67,7 +67,7 @@ describe('after an unclean stop', () => {
     },
   );
 
-  test('[R9] a wrong byte inside a batch cuts there, and later segments go', () => {
+  test('a wrong byte inside a batch cuts there, and later segments go', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     damage(disk, 'orders-0/00000000000000000002.log', SIZE + 64);
@@ -82,7 +82,7 @@ describe('after an unclean stop', () => {
     expect(log.leaderEpochs).toEqual([{ epoch: 0, startOffset: 0 }]);
   });
 
-  test('[R9] only segments from the recovery point on are read through', () => {
+  test('only segments from the recovery point on are read through', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     damage(disk, SEGMENT_0, 64);
@@ -94,7 +94,7 @@ describe('after an unclean stop', () => {
     ]);
   });
 
-  test('[R9] an offset that fits no segment is cut, though the CRC, which does not cover it, is good', () => {
+  test('an offset that fits no segment is cut, though the CRC, which does not cover it, is good', () => {
     const disk = newTestDisk();
     logOf(disk, 3);
     damage(disk, SEGMENT_0, SIZE + 7);
@@ -107,7 +107,7 @@ describe('after an unclean stop', () => {
     ]);
   });
 
-  test('[R11] epochs beyond the end are dropped from the cache and from the file', () => {
+  test('epochs beyond the end are dropped from the cache and from the file', () => {
     const disk = newTestDisk();
     assignEpoch(logOf(disk, 3), 5, 3, disk.scope);
     perform(disk);
@@ -119,7 +119,7 @@ describe('after an unclean stop', () => {
     );
   });
 
-  test('[R11] epochs that the file lost are found again in the batches', () => {
+  test('epochs that the file lost are found again in the batches', () => {
     const disk = newTestDisk();
     let log = logOf(disk, 1);
     log = appended(log, {}, disk, 4).log;
@@ -131,7 +131,7 @@ describe('after an unclean stop', () => {
     ]);
   });
 
-  test('[R12] a producer is remembered by its last batch only', () => {
+  test('a producer is remembered by its last batch only', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk);
     for (let sequence = 0; sequence < 3; sequence++)
@@ -144,7 +144,7 @@ describe('after an unclean stop', () => {
     expect(fileBytes(disk, 'orders-0/00000000000000000003.snapshot')?.length).toBe(56);
   });
 
-  test('[R9] a log that ends below its start is emptied and starts there', () => {
+  test('a log that ends below its start is emptied and starts there', () => {
     const disk = newTestDisk();
     logOf(disk, 3);
     const { log } = reload(disk, { cleanShutdown: false, logStartOffset: 50 });
@@ -156,7 +156,7 @@ describe('after an unclean stop', () => {
 
 describe('a folder that has no place in a log dir', () => {
   test.each(['lost+found', 'orders', 'orders-', '-0', 'orders-x', 'orders-0-delete', 'orders-99999999999'])(
-    '[R9] %s is refused in Kafka words',
+    '%s is refused in Kafka words',
     (name) => {
       expect(logDirProblem(name)).toBe(
         `Found directory ${name}, '${name}' is not in the form of topic-partition or topic-partition.uniqueId-delete (if marked for deletion).\n` +
@@ -166,7 +166,7 @@ describe('a folder that has no place in a log dir', () => {
   );
 
   test.each(['orders-0', 'a-b-12', 'orders-0.77aa-delete', 'orders-0.77aa-future', 'orders-0.77aa-stray'])(
-    '[R9] %s is not',
+    '%s is not',
     (name) => {
       expect(logDirProblem(name)).toBeNull();
     },
@@ -174,7 +174,7 @@ describe('a folder that has no place in a log dir', () => {
 });
 
 describe('files left half way', () => {
-  test('[R9] .deleted and .cleaned files go, a .swap takes the place of what it covers, an index without a log goes', () => {
+  test('.deleted and .cleaned files go, a .swap takes the place of what it covers, an index without a log goes', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     const all = ['00000000000000000000', '00000000000000000002'].map(
@@ -196,7 +196,7 @@ describe('files left half way', () => {
     expect(listPaths(disk.files).filter((path) => /deleted|cleaned|swap|0077/.test(path))).toEqual([]);
   });
 
-  test('[R9] a segment without its offset index is recovered even after a clean stop', () => {
+  test('a segment without its offset index is recovered even after a clean stop', () => {
     const disk = newTestDisk();
     closeLog(logOf(disk, 3), disk.scope);
     perform(disk);
@@ -205,7 +205,7 @@ describe('files left half way', () => {
     expect([log.logEndOffset, recovered.segments]).toEqual([3, [0]]);
   });
 
-  test('[R9] a segment recovered for want of its index counts its loss once, and later segments stay', () => {
+  test('a segment recovered for want of its index counts its loss once, and later segments stay', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     disk.files = deleteFile(disk.files, 'orders-0/00000000000000000002.index');
@@ -220,7 +220,7 @@ describe('files left half way', () => {
     expect(recovered.indexProblems).toEqual(['Offset index file orders-0/00000000000000000002.index does not exist']);
   });
 
-  test('[R15] a malformed epoch file is reported, not guessed at', () => {
+  test('a malformed epoch file is reported, not guessed at', () => {
     const disk = newTestDisk();
     logOf(disk, 1);
     disk.files = replaceFile(disk.files, 'orders-0/leader-epoch-checkpoint', utf8Encode('0\n1\nzero 0\n'));
@@ -304,17 +304,17 @@ describe('indexes after a clean stop', () => {
       (bytes: Uint8Array) => withByte(bytes, bytes.length - 4, 255),
       `Corrupt time index found, time index file (${TIME_INDEX}) has non-zero size but the last offset is -16777205 which is less than the first offset 0`,
     ],
-  ])('[R9] %s is rebuilt when it cannot be, and the reason is Kafka its own', (path, change, problem) => {
+  ])('%s is rebuilt when it cannot be, and the reason is Kafka its own', (path, change, problem) => {
     expect(reopened(path, change)).toEqual({ problems: [problem], rebuilt: true });
   });
 
-  test('[R10] sound ones are taken as they are', () => {
+  test('sound ones are taken as they are', () => {
     expect(reopened(INDEX, (bytes) => bytes).problems).toEqual([]);
   });
 });
 
 describe('a clean stop', () => {
-  test('[R10] trims and flushes everything, and the next start takes the files as they are', () => {
+  test('trims and flushes everything, and the next start takes the files as they are', () => {
     const disk = newTestDisk();
     const before = updateHighWatermark(logOf(disk, 5), 4);
     const closed = closeLog(before, disk.scope);
@@ -334,7 +334,7 @@ describe('a clean stop', () => {
     ]);
   });
 
-  test('[R10] a raised log start survives by its checkpoint', () => {
+  test('a raised log start survives by its checkpoint', () => {
     const disk = newTestDisk();
     const raised = incrementLogStartOffset(updateHighWatermark(logOf(disk, 5), 5), 3, disk.scope).log;
     expect(logStartEntry(raised)).toEqual({ topic: 'orders', partition: 0, offset: 3 });

@@ -29,7 +29,7 @@ function logOf(disk: TestDisk, count: number, configs: Readonly<Record<string, s
 const bases = (log: LogState): number[] => segmentList(log).map((segment) => segment.baseOffset);
 
 describe('retention', () => {
-  test('[R14] by time: segments older than retention.ms go, and the start moves up', () => {
+  test('by time: segments older than retention.ms go, and the start moves up', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 4, { 'retention.ms': '5000' });
     disk.scope.context.nowMs = TEST_NOW_MS + 6001;
@@ -49,14 +49,14 @@ describe('retention', () => {
     ]);
   });
 
-  test('[R14] one record far in the future keeps its segment and all later ones', () => {
+  test('one record far in the future keeps its segment and all later ones', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(SIZE), 'retention.ms': '5000' });
     for (const timestampMs of [1, TEST_NOW_MS * 2, 2, 3]) log = appended(log, { timestampMs }, disk).log;
     expect(bases(deleteOldSegments(updateHighWatermark(log, 4), disk.scope).log)).toEqual([1, 2, 3]);
   });
 
-  test('[R14] a segment without timestamps goes by the time of its last write, also after a restart', () => {
+  test('a segment without timestamps goes by the time of its last write, also after a restart', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(SIZE) });
     for (let i = 0; i < 3; i++) {
@@ -75,20 +75,20 @@ describe('retention', () => {
     }
   });
 
-  test('[R14] by size: the log never falls below retention.bytes', () => {
+  test('by size: the log never falls below retention.bytes', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 5, { 'retention.bytes': String(3 * SIZE - 1), 'retention.ms': '-1' });
     expect(bases(deleteOldSegments(log, disk.scope).log)).toEqual([2, 3, 4]);
   });
 
-  test('[R14] nothing at or above the high watermark goes', () => {
+  test('nothing at or above the high watermark goes', () => {
     const disk = newTestDisk();
     const log = updateHighWatermark(logOf(disk, 4, { 'retention.ms': '0' }), 2);
     disk.scope.context.nowMs = TEST_NOW_MS + 100_000;
     expect(bases(deleteOldSegments(log, disk.scope).log)).toEqual([2, 3]);
   });
 
-  test('[R14] when all has expired an empty segment is rolled first, and once it stands alone it stays', () => {
+  test('when all has expired an empty segment is rolled first, and once it stands alone it stays', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 2, { 'retention.ms': '1000' });
     disk.scope.context.nowMs = TEST_NOW_MS + 100_000;
@@ -106,7 +106,7 @@ describe('retention', () => {
     expect(fileBytes(disk, 'orders-0/00000000000000000002.snapshot')?.length).toBe(10);
   });
 
-  test('[R14] a compacted topic keeps all but what lies below its start', () => {
+  test('a compacted topic keeps all but what lies below its start', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 4, { 'retention.ms': '0', 'cleanup.policy': 'compact' });
     disk.scope.context.nowMs = TEST_NOW_MS + 100_000;
@@ -117,7 +117,7 @@ describe('retention', () => {
 });
 
 describe('logStartOffset', () => {
-  test('[R1] never passes the high watermark and never goes back', () => {
+  test('never passes the high watermark and never goes back', () => {
     const disk = newTestDisk();
     const log = updateHighWatermark(logOf(disk, 4), 3);
     expect(incrementLogStartOffset(log, 4, disk.scope)).toMatchObject({ error: 'OFFSET_OUT_OF_RANGE', changed: false });

@@ -18,7 +18,7 @@ import { appended, newTestDisk, newTestLog, TEST_NOW_MS } from './test-support.t
 const MANY = 3000;
 
 describe('looking up by binary search', () => {
-  test('[R4] finds what a walk through the entries finds, in and before the warm section', () => {
+  test('finds what a walk through the entries finds, in and before the warm section', () => {
     const offsets: OffsetIndexEntry[] = Array.from({ length: MANY }, (_, i) => ({
       offset: 100 + 3 * i,
       position: 50 * (i + 1),
@@ -63,7 +63,7 @@ function logOfTimestamps(timestamps: readonly number[]): LogState {
 const timestamps = fc.array(fc.integer({ min: 0, max: 500 }), { minLength: 1, maxLength: 120 });
 
 describe('a log looked up by its indexes', () => {
-  test('[R4] [R7] an offset lies at or behind its entry, and a scan from there finds the batch that the batch list names', () => {
+  test('an offset lies at or behind its entry, and a scan from there finds the batch that the batch list names', () => {
     fc.assert(
       fc.property(timestamps, (times) => {
         const log = logOfTimestamps(times);
@@ -82,7 +82,7 @@ describe('a log looked up by its indexes', () => {
     );
   });
 
-  test('[R7] a timestamp gives the first record that is not older, as if all records were looked at', () => {
+  test('a timestamp gives the first record that is not older, as if all records were looked at', () => {
     fc.assert(
       fc.property(timestamps, fc.integer({ min: -1, max: 501 }), (times, wanted) => {
         const first = times.findIndex((ms) => ms >= wanted);

@@ -32,7 +32,7 @@ function bytesOf({ active }: LogState): Uint8Array[] {
 }
 
 describe('what a start reads', () => {
-  test.each([true, false])('[R22] takes no memory twice (clean stop: %s)', (cleanShutdown) => {
+  test.each([true, false])('takes no memory twice (clean stop: %s)', (cleanShutdown) => {
     const disk = newTestDisk();
     const before = logOf(disk, CHUNK_BATCHES + 3);
     if (cleanShutdown) closeLog(before, disk.scope);
@@ -43,7 +43,7 @@ describe('what a start reads', () => {
     expect(arrayToList(log.active.batches.sealed)[0]).toBe(arrayToList(before.active.batches.sealed)[0]);
   });
 
-  test('[R22] is the same however the file is cut into extents; a batch across two holds on to no more than itself', () => {
+  test('is the same however the file is cut into extents; a batch across two holds on to no more than itself', () => {
     const disk = newTestDisk();
     const before = logOf(disk, 5);
     const whole = fileBytes(disk, SEGMENT) ?? new Uint8Array(0);
@@ -58,7 +58,7 @@ describe('what a start reads', () => {
     expect(read[2]?.buffer.byteLength).toBe(SIZE);
   });
 
-  test('[R2] logs that begin a chunk with the same batch and go on differently each keep their own', () => {
+  test('logs that begin a chunk with the same batch and go on differently each keep their own', () => {
     const disk = newTestDisk();
     const leader = logOf(disk, CHUNK_BATCHES);
     const other = testBatch({ baseOffset: CHUNK_BATCHES - 1, count: 3 });

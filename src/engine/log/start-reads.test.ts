@@ -72,7 +72,7 @@ function readsOf(
 const sizeOf = (disk: TestDisk, file: string): number => fileBytes(disk, `orders-0/${file}`)?.length ?? -1;
 
 describe('what a start reads', () => {
-  test('[R21] after a clean stop: small files, and of the last segment what lies behind the last entry of its index; no other log', () => {
+  test('after a clean stop: small files, and of the last segment what lies behind the last entry of its index; no other log', () => {
     const disk = newTestDisk();
     closeLog(fourSegments(disk), disk.scope);
     perform(disk);
@@ -87,7 +87,7 @@ describe('what a start reads', () => {
     ]);
   });
 
-  test('[R21] after an unclean stop: the segments from the recovery point on as well, from their start to their end', () => {
+  test('after an unclean stop: the segments from the recovery point on as well, from their start to their end', () => {
     const disk = newTestDisk();
     fourSegments(disk);
     const logs = readsOf(disk, { cleanShutdown: false, recoveryPoint: 12 }).filter(([file]) => file.endsWith('.log'));
@@ -98,7 +98,7 @@ describe('what a start reads', () => {
     ]);
   });
 
-  test('[R21] producers are read from the newest snapshot on, so without one at the recovery point the segments before it are read for them', () => {
+  test('producers are read from the newest snapshot on, so without one at the recovery point the segments before it are read for them', () => {
     const disk = newTestDisk();
     fourSegments(disk);
     disk.files = deleteFile(disk.files, `orders-0/${name(10, 'snapshot')}`);

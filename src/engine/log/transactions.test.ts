@@ -101,7 +101,7 @@ function abortedFrom(log: LogState, startOffset: number): readonly (readonly [nu
 }
 
 describe('the last stable offset', () => {
-  test('[R17] is the high watermark without transactions, the start of the earliest open one else', () => {
+  test('is the high watermark without transactions, the start of the earliest open one else', () => {
     const written = newWritten();
     plain(written);
     expect(lastStableOffset(updateHighWatermark(written.log, 1))).toBe(1);
@@ -117,7 +117,7 @@ describe('the last stable offset', () => {
     expect(lastStableOffset(written.log)).toBe(5);
   });
 
-  test('[R17] a decided transaction holds it back until its marker is below the high watermark', () => {
+  test('a decided transaction holds it back until its marker is below the high watermark', () => {
     const written = newWritten();
     data(written, 7);
     commitAll(written);
@@ -128,7 +128,7 @@ describe('the last stable offset', () => {
     expect(lastStableOffset(updateHighWatermark(written.log, 2))).toBe(2);
   });
 
-  test('[R17] never lies below the log start', () => {
+  test('never lies below the log start', () => {
     const written = newWritten();
     data(written, 7, 3);
     commitAll(written);
@@ -136,7 +136,7 @@ describe('the last stable offset', () => {
     expect([raised.logStartOffset, lastStableOffset(raised)]).toEqual([2, 2]);
   });
 
-  test('[R17] a marker without data before it decides nothing', () => {
+  test('a marker without data before it decides nothing', () => {
     const written = newWritten();
     end(written, 7, 'ABORT');
     commitAll(written);
@@ -149,7 +149,7 @@ describe('the last stable offset', () => {
 });
 
 describe('the transaction index', () => {
-  test('[R17] names aborted transactions only, with what was stable then', () => {
+  test('names aborted transactions only, with what was stable then', () => {
     const written = newWritten();
     data(written, 7);
     data(written, 8);
@@ -166,7 +166,7 @@ describe('the transaction index', () => {
     ]);
   });
 
-  test('[R17] of a follower that gets data and markers in one set counts all transactions of the set as begun', () => {
+  test('of a follower that gets data and markers in one set counts all transactions of the set as begun', () => {
     const disk = newTestDisk();
     const txn = { producerEpoch: 0, baseSequence: 0, isTransactional: true };
     const set = [
@@ -181,7 +181,7 @@ describe('the transaction index', () => {
     expect(lastStableOffset(updateHighWatermark(together, 4))).toBe(3);
   });
 
-  test('[R8] [R17] is cut with the log, and a cut marker leaves its transaction open again', () => {
+  test('is cut with the log, and a cut marker leaves its transaction open again', () => {
     const written = newWritten();
     data(written, 7);
     end(written, 7, 'ABORT');
@@ -194,7 +194,7 @@ describe('the transaction index', () => {
     expect(lastStableOffset(updateHighWatermark(log, 3))).toBeLessThanOrEqual(2);
   });
 
-  test('[R17] a read_committed reader is told of those it meets, across segments', () => {
+  test('a read_committed reader is told of those it meets, across segments', () => {
     const written = newWritten({ 'segment.bytes': '200' });
     data(written, 7);
     data(written, 8);
@@ -208,7 +208,7 @@ describe('the transaction index', () => {
     expect([0, 1, 3, 4].map((offset) => abortedFrom(written.log, offset))).toEqual([[[7, 0]], [[7, 0]], [[7, 0]], []]);
   });
 
-  test('[R17] the cleaner is told of none that ended below the log start', () => {
+  test('the cleaner is told of none that ended below the log start', () => {
     const written = newWritten();
     for (const producerId of [7, 8]) {
       data(written, producerId);
@@ -222,7 +222,7 @@ describe('the transaction index', () => {
     ]);
   });
 
-  test('[R5] [R14] goes with its segment', () => {
+  test('goes with its segment', () => {
     const written = newWritten({ 'file.delete.delay.ms': '1000' });
     data(written, 7);
     end(written, 7, 'ABORT');
@@ -238,7 +238,7 @@ describe('what a leader refuses of transactions', () => {
     return result.error === null ? null : [result.error, result.message];
   };
 
-  test('[R17] a marker of an older coordinator, of an older producer epoch, and data outside the open transaction', () => {
+  test('a marker of an older coordinator, of an older producer epoch, and data outside the open transaction', () => {
     const written = newWritten();
     data(written, 7);
     end(written, 7, 'COMMIT');
@@ -275,7 +275,7 @@ describe('what a leader refuses of transactions', () => {
     ]);
   });
 
-  test('[R17] a follower takes what its leader took', () => {
+  test('a follower takes what its leader took', () => {
     const written = newWritten();
     data(written, 7);
     const old = appendAsFollower(
@@ -289,7 +289,7 @@ describe('what a leader refuses of transactions', () => {
 
 describe('after a restart', () => {
   test.each([true, false])(
-    '[R9] [R10] [R17] open transactions are open again and decided ones stay decided (clean stop: %s)',
+    'open transactions are open again and decided ones stay decided (clean stop: %s)',
     (cleanShutdown) => {
       const written = newWritten();
       data(written, 7);
@@ -305,7 +305,7 @@ describe('after a restart', () => {
     },
   );
 
-  test('[R9] a transaction index of another version keeps the broker from starting, one below its base is made anew', () => {
+  test('a transaction index of another version keeps the broker from starting, one below its base is made anew', () => {
     const written = newWritten();
     data(written, 7);
     end(written, 7, 'ABORT');
@@ -338,7 +338,7 @@ describe('after a restart', () => {
   });
 });
 
-test('[R17] a truncation to the high watermark leaves the last stable offset there: what was decided before it stays decided', () => {
+test('a truncation to the high watermark leaves the last stable offset there: what was decided before it stays decided', () => {
   const written = newWritten();
   data(written, 7);
   end(written, 7, 'COMMIT');
@@ -350,7 +350,7 @@ test('[R17] a truncation to the high watermark leaves the last stable offset the
   expect([cut.highWatermark, lastStableOffset(cut)]).toEqual([3, 3]);
 });
 
-test('[R17] a transaction that a cut left open holds nothing back when the cleaner had taken its records and none come behind them', () => {
+test('a transaction that a cut left open holds nothing back when the cleaner had taken its records and none come behind them', () => {
   const written = newWritten({ 'cleanup.policy': 'compact', 'segment.bytes': '400' });
   const { disk } = written;
   plain(written);

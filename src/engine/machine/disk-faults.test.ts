@@ -25,7 +25,7 @@ function withLog(sizeBytes = PAGE + 100): TestMachineDisk {
 }
 
 describe('a full disk', () => {
-  test('[R14] refuses what does not fit, in the order of the calls; what is deleted or cut makes room', () => {
+  test('refuses what does not fit, in the order of the calls; what is deleted or cut makes room', () => {
     const disk = withLog();
     command(disk, { type: 'fillDisk', freeBytes: 100 });
     const failure = (...effects: DiskEffect[]): unknown => firstFailure(disk.disk, effects);
@@ -41,7 +41,7 @@ describe('a full disk', () => {
     expect(disk.disk.faults).toBeNull();
   });
 
-  test('[R15] what a power cut loses is free again', () => {
+  test('what a power cut loses is free again', () => {
     const disk = new TestMachineDisk();
     command(disk, { type: 'fillDisk', freeBytes: 1000 });
     disk.perform(append('never-flushed', 600));
@@ -52,7 +52,7 @@ describe('a full disk', () => {
 });
 
 describe('a disk that fails', () => {
-  test('[R14] answers every call under the dir with EIO, a flush under way too, and writes nothing back until it is healed', () => {
+  test('answers every call under the dir with EIO, a flush under way too, and writes nothing back until it is healed', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 50), append('data2/log', 50));
     disk.perform(flush('data1/log', 8));
@@ -74,7 +74,7 @@ describe('a disk that fails', () => {
 });
 
 describe('bit rot', () => {
-  test('[R13] flips one bit on the device, drops the page, and makes nothing dirty', () => {
+  test('flips one bit on the device, drops the page, and makes nothing dirty', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 10));
     command(disk, { type: 'corruptPage', path: 'data1/log', page: 0, byte: 7 });
@@ -90,7 +90,7 @@ describe('bit rot', () => {
     expect(mapGet(disk.disk.device, 'data1/log')?.dataEnd).toBe(PAGE + 110);
   });
 
-  test('[R13] a flush that was under way keeps its promise', () => {
+  test('a flush that was under way keeps its promise', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 3 * PAGE), flush('data1/log', 9));
     command(disk, { type: 'corruptPage', path: 'data1/log', page: 0, byte: 0 });
@@ -100,7 +100,7 @@ describe('bit rot', () => {
     expect(mapGet(disk.disk.device, 'data1/log')?.dataEnd).toBe(4 * PAGE + 100);
   });
 
-  test('[R13] a dirty page cannot rot; rot goes with its file and is gone with its bytes', () => {
+  test('a dirty page cannot rot; rot goes with its file and is gone with its bytes', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 10));
     command(disk, { type: 'corruptPage', path: 'data1/log', page: 1, byte: 0 });
@@ -114,7 +114,7 @@ describe('bit rot', () => {
 });
 
 describe('a slow disk', () => {
-  test('[R15] takes so many times as long', () => {
+  test('takes so many times as long', () => {
     const disk = new TestMachineDisk();
     command(disk, { type: 'slowDisk', factor: 10 });
     disk.perform(append('log', 1000), flush('log', 3));

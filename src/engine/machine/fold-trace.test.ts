@@ -94,7 +94,7 @@ describe('trace hash', () => {
   ];
 
   test.each(EVENTS.map((event) => [event.type, event] as const))(
-    '[R8] every field of %s counts, in order',
+    'every field of %s counts, in order',
     (_type, event) => {
       expect(folded(event)).toEqual(foldedByRule(event));
     },

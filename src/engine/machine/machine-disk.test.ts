@@ -12,7 +12,7 @@ describe('disk', () => {
       (path) => `${path}:${[...(readFile((net.runners[0] as Runner).state.disk.cache, path) ?? ['none'])].join('')}`,
     );
 
-  test('[R4] SIGKILL keeps the page cache; [R5] a power cut keeps what was flushed and at most a prefix of the rest', () => {
+  test('SIGKILL keeps the page cache; [R5] a power cut keeps what was flushed and at most a prefix of the rest', () => {
     programs.set('a', (input) =>
       input.type === 'init'
         ? [
@@ -45,7 +45,7 @@ describe('disk', () => {
     expect(files(exact)[0]).toBe('log:12');
   });
 
-  test('[R6] a checkpoint written by tmp, flush and rename is whole or old after a power cut at any moment', () => {
+  test('a checkpoint written by tmp, flush and rename is whole or old after a power cut at any moment', () => {
     const replaceCheckpoint = (value: number): Effect[] => [
       { type: 'replace', path: 'checkpoint.tmp', bytes: bytes(value, value, value) },
       { type: 'flush', owner: 'me', operation: value, path: 'checkpoint.tmp' },
@@ -72,7 +72,7 @@ describe('disk', () => {
     expect(seen.size).toBeGreaterThan(4);
   });
 
-  test('[R6] a cut is durable with the next fsync of any file: a log never grows back beyond its flushed checkpoint', () => {
+  test('a cut is durable with the next fsync of any file: a log never grows back beyond its flushed checkpoint', () => {
     for (let cutUs = 50_500; cutUs < 53_000; cutUs += 211) {
       programs.set('a', (input) =>
         input.type === 'init'
@@ -99,7 +99,7 @@ describe('disk', () => {
     }
   });
 
-  test('[R5] write-back makes dirty files durable after their time, and rests when nothing is dirty', () => {
+  test('write-back makes dirty files durable after their time, and rests when nothing is dirty', () => {
     programs.set('a', (input) => (input.type === 'init' ? [{ type: 'append', path: 'log', bytes: bytes(5, 6) }] : []));
     const net = newNet();
     run(net, 2_900_000);

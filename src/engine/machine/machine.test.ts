@@ -23,7 +23,7 @@ import { acceptEvent, checkpointRunner, restoreRunner, type Runner } from './run
 beforeEach(forgetPrograms);
 
 describe('connections', () => {
-  test('[R2] a handshake, a message and an answer take a latency each, in order', () => {
+  test('a handshake, a message and an answer take a latency each, in order', () => {
     helloPrograms();
     const net = newNet();
     run(net, 1_000_000);
@@ -35,7 +35,7 @@ describe('connections', () => {
     expect((welcome?.atUs ?? 0) - (connected?.atUs ?? 0)).toBeGreaterThanOrEqual(2000);
   });
 
-  test('[R4] nobody listens: refused; SIGKILL: the peer learns it; unknown host: refused', () => {
+  test('nobody listens: refused; SIGKILL: the peer learns it; unknown host: refused', () => {
     programs.set('a', (input) =>
       input.type === 'init'
         ? [{ type: 'setTimer', owner: 'me', name: 'go', atUs: 5000 }]
@@ -54,7 +54,7 @@ describe('connections', () => {
     expect(second.runners[1]?.state.process.status).toBe('killed');
   });
 
-  test('[R3] a cut holds what is sent and healing delivers it in order; a cut for too long resets', () => {
+  test('a cut holds what is sent and healing delivers it in order; a cut for too long resets', () => {
     helloPrograms();
     const sendTen: Program = (input) =>
       input.type === 'connected'
@@ -81,7 +81,7 @@ describe('connections', () => {
     expect(second.traces.map((record) => record.event.type)).toContain('ConnectionClosed');
   });
 
-  test('[R5] a power cut says nothing; what is sent into it meets a reset after power comes back', () => {
+  test('a power cut says nothing; what is sent into it meets a reset after power comes back', () => {
     helloPrograms();
     const net = newNet();
     command(net, 1, { type: 'powerOff', exactDevice: null, torn: false }, 50_000);
@@ -104,7 +104,7 @@ describe('connections', () => {
     expect(told(net, 0).at(-1)).toBe('closed reset');
   });
 
-  test('[R4] SIGSTOP keeps sockets open: what arrives waits and is handled at SIGCONT', () => {
+  test('SIGSTOP keeps sockets open: what arrives waits and is handled at SIGCONT', () => {
     helloPrograms();
     const net = newNet();
     command(net, 1, { type: 'pause' }, 4000);
@@ -119,7 +119,7 @@ describe('connections', () => {
 });
 
 describe('timers and order', () => {
-  test('[R7] timers that ended while the process was stopped: one that an earlier one cancels or sets anew is not heard at SIGCONT', () => {
+  test('timers that ended while the process was stopped: one that an earlier one cancels or sets anew is not heard at SIGCONT', () => {
     programs.set('a', (input) => {
       if (input.type === 'init')
         return ['first', 'second', 'third'].map((name, i) => ({
@@ -145,7 +145,7 @@ describe('timers and order', () => {
     ]);
   });
 
-  test('[R7] setting a timer again replaces it, cancelling removes it, a dead process gets none', () => {
+  test('setting a timer again replaces it, cancelling removes it, a dead process gets none', () => {
     programs.set('a', (input) =>
       input.type === 'init'
         ? [
@@ -169,7 +169,7 @@ describe('timers and order', () => {
     expect(told(net, 0)).toEqual(['init', 'timer once', 'timer once', 'timer late'].filter((_, i) => i !== 2));
   });
 
-  test('[R7] a timer moved time and again keeps one event in the heap, and fires at its last time, in its last place', () => {
+  test('a timer moved time and again keeps one event in the heap, and fires at its last time, in its last place', () => {
     programs.set('a', (input, context) => {
       if (input.type === 'init') return [{ type: 'setTimer', owner: 'me', name: 'tick', atUs: 2000 }];
       if (input.type !== 'timer') return [];
@@ -199,7 +199,7 @@ describe('timers and order', () => {
     expect(net.runners[0]?.state.process.timers).toEqual([]);
   });
 
-  test('[R8] the same run gives the same hash; loss and jitter come from the seed; one more byte changes it', () => {
+  test('the same run gives the same hash; loss and jitter come from the seed; one more byte changes it', () => {
     const lossy: LinkSettings = { ...LINK, lossPerMillion: 200_000 };
     const hashes = [1, 2, 3].map((variant) => {
       helloPrograms();
@@ -225,7 +225,7 @@ describe('timers and order', () => {
     expect(hashes[0]).not.toEqual(hashes[2]);
   });
 
-  test('[R8] a checkpoint goes on to the very same state, and the original is not disturbed', () => {
+  test('a checkpoint goes on to the very same state, and the original is not disturbed', () => {
     helloPrograms();
     const net = newNet();
     run(net, 6500);

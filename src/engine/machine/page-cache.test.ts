@@ -23,7 +23,7 @@ const read = (path: string, position: number, sizeBytes: number, by: 'sendfile' 
 const onDevice = (disk: TestMachineDisk, path: string): number => mapGet(disk.disk.device, path)?.dataEnd ?? -1;
 
 describe('write-back', () => {
-  test('[R10] by age: what was dirty for dirty_expire_centisecs goes out at the next wake-up, not before', () => {
+  test('by age: what was dirty for dirty_expire_centisecs goes out at the next wake-up, not before', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('log', 1000));
     disk.wait(1_500_000);
@@ -38,7 +38,7 @@ describe('write-back', () => {
     expect(disk.disk.counters.writtenBackBytes).toBe(2000);
   });
 
-  test('[R10] by amount: above dirty_background_bytes the oldest files go out at once, until no more than that is dirty', () => {
+  test('by amount: above dirty_background_bytes the oldest files go out at once, until no more than that is dirty', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('a', 12_000));
     disk.wait(10);
@@ -51,14 +51,14 @@ describe('write-back', () => {
     expect([onDevice(disk, 'a'), onDevice(disk, 'b'), disk.disk.dirtyBytes]).toEqual([12_000, 0, 9000]);
   });
 
-  test('[R10] above dirty_bytes the writer waits until the device has written the excess', () => {
+  test('above dirty_bytes the writer waits until the device has written the excess', () => {
     const disk = new TestMachineDisk();
     expect(disk.perform(append('a', 30_000))).toBe(0);
     expect(disk.perform(append('a', 15_000))).toBe(5000);
     expect(disk.disk.counters.throttledUs).toBe(5000);
   });
 
-  test('[R10] what is written while write-back is under way stays dirty; a file renamed meanwhile is left for the next time', () => {
+  test('what is written while write-back is under way stays dirty; a file renamed meanwhile is left for the next time', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('a', 9000), append('b', 10_000));
     disk.wait(3_000_000);
@@ -71,7 +71,7 @@ describe('write-back', () => {
     expect([onDevice(disk, 'a'), onDevice(disk, 'c')]).toEqual([9500, 10_000]);
   });
 
-  test('[R10] a flush behind write-back waits for the device', () => {
+  test('a flush behind write-back waits for the device', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('a', 25_000), append('b', 1000));
     disk.perform(flush('b', 7));
@@ -93,7 +93,7 @@ describe('reads', () => {
     return disk;
   };
 
-  test('[R11] what was written since power came on is read from the page cache and costs no time; sendfile is counted as such', () => {
+  test('what was written since power came on is read from the page cache and costs no time; sendfile is counted as such', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('log', 9000));
     expect(disk.perform(read('log', 0, 5000), read('log', 5000, 4000, 'read'))).toBe(0);
@@ -105,7 +105,7 @@ describe('reads', () => {
     });
   });
 
-  test('[R11] after a power cut a first read seeks; the next one goes on behind the read-ahead without a seek', () => {
+  test('after a power cut a first read seeks; the next one goes on behind the read-ahead without a seek', () => {
     const disk = coldDisk(40 * PAGE);
     expect(disk.perform(read('log', 0, PAGE))).toBe(10_000 + Math.ceil((5 * PAGE * 1_000_000) / 1_000_000));
     disk.wait(2_000_000);
@@ -124,7 +124,7 @@ describe('reads', () => {
     expect(disk.disk.counters).toMatchObject({ randomReadCount: 2, sequentialReadCount: 1 });
   });
 
-  test('[R11] a file read to its end is warm again, also under another name; what is appended was never cold', () => {
+  test('a file read to its end is warm again, also under another name; what is appended was never cold', () => {
     const disk = coldDisk(3 * PAGE);
     disk.perform(append('log', 2 * PAGE), { type: 'rename', from: 'log', to: 'old' });
     expect(disk.perform(read('old', 3 * PAGE, 2 * PAGE))).toBe(0);
@@ -148,7 +148,7 @@ describe('a write in place', () => {
     return disk;
   };
 
-  test('[R17] changes those bytes alone; the device lacks what comes from there on, not the whole file', () => {
+  test('changes those bytes alone; the device lacks what comes from there on, not the whole file', () => {
     const disk = flushed(10_000);
     disk.perform(write('index', 9000, [7, 8, 9]));
     const bytes = readFile(disk.disk.cache, 'index') ?? new Uint8Array(0);
@@ -164,7 +164,7 @@ describe('a write in place', () => {
     expect(textOf(disk.disk.device, 'index')).toBe(textOf(disk.disk.cache, 'index'));
   });
 
-  test('[R5] [R17] is on the device after a power cut, or is not; the file is there either way', () => {
+  test('is on the device after a power cut, or is not; the file is there either way', () => {
     const left = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
       const disk = flushed(10, seed);
@@ -175,7 +175,7 @@ describe('a write in place', () => {
     expect([...left].sort()).toEqual(['1111111111', '1111221111']);
   });
 
-  test('[R11] [R17] fetches its page when that is cold, and leaves the others where they are', () => {
+  test('fetches its page when that is cold, and leaves the others where they are', () => {
     const disk = flushed(40 * PAGE);
     disk.cutPower();
     expect(disk.perform(write('index', 20 * PAGE, [1]))).toBeGreaterThan(10_000);
@@ -187,7 +187,7 @@ describe('a write in place', () => {
 });
 
 describe('a power cut', () => {
-  test('[R5] asked for a torn page, it leaves one of each dirty file whose name is on the device', () => {
+  test('asked for a torn page, it leaves one of each dirty file whose name is on the device', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('log', 2 * PAGE), flush('log'));
     disk.wait(1_000_000);
@@ -200,7 +200,7 @@ describe('a power cut', () => {
   });
 });
 
-test('[R5] a folder that was renamed has one name after a power cut, the old or the new, with everything in it', () => {
+test('a folder that was renamed has one name after a power cut, the old or the new, with everything in it', () => {
   const names = ['0.index', '0.log', '0.timeindex', 'leader-epoch-checkpoint'];
   const left = new Set<string>();
   for (let seed = 0; seed < 40; seed++) {
@@ -216,7 +216,7 @@ test('[R5] a folder that was renamed has one name after a power cut, the old or 
   );
 });
 
-test('[R16] a file has the time of its last write or cut, under any name, also after a power cut', () => {
+test('a file has the time of its last write or cut, under any name, also after a power cut', () => {
   const disk = new TestMachineDisk();
   const modified = (path: string): number => mapGet(disk.disk.cache, path)?.modifiedMs ?? -1;
   disk.wait(5_000_000);
@@ -361,7 +361,7 @@ function textOf(files: FileTree, path: string): string {
 }
 
 describe('any operations', () => {
-  test('[R12] dirty bytes are what the device lacks, and rest at none', () => {
+  test('dirty bytes are what the device lacks, and rest at none', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), (operations, seed) => {
         const watcher = new Watcher(seed);
@@ -379,7 +379,7 @@ describe('any operations', () => {
     );
   });
 
-  test('[R5] [R6] a power cut at any moment loses nothing that was flushed, keeps names of one moment and prefixes of what files held', () => {
+  test('a power cut at any moment loses nothing that was flushed, keeps names of one moment and prefixes of what files held', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), fc.boolean(), (operations, seed, torn) => {
         const watcher = new Watcher(seed);

@@ -67,7 +67,7 @@ function established(partitions: readonly SessionPartition[]): FetchSessionHandl
 }
 
 describe('requests', () => {
-  test('[R8] the first one is full, the next names nothing as long as nothing changes', () => {
+  test('the first one is full, the next names nothing as long as nothing changes', () => {
     const wanted = [ask('orders', 0), ask('orders', 1), ask('payments', 0)];
     const full = named(buildFetch(NEW_FETCH_SESSION, wanted));
     expect([full.names, full.epoch]).toEqual([['orders-0@0', 'orders-1@0', 'payments-0@0'], 0]);
@@ -75,7 +75,7 @@ describe('requests', () => {
     expect([next.names, next.epoch, next.handler.sessionId]).toEqual([[], 1, 77]);
   });
 
-  test('[R8] new partitions come first, altered ones in the order of the session, and what is not wanted is forgotten', () => {
+  test('new partitions come first, altered ones in the order of the session, and what is not wanted is forgotten', () => {
     const session = established([ask('orders', 0), ask('orders', 1), ask('payments', 0), ask('payments', 1)]);
     const next = named(
       buildFetch(session, [ask('payments', 1, 9), ask('orders', 2), ask('payments', 0), ask('orders', 0, 5)]),
@@ -89,19 +89,19 @@ describe('requests', () => {
     ]);
   });
 
-  test('[R8] another order alone is no news', () => {
+  test('another order alone is no news', () => {
     const session = established([ask('orders', 0), ask('orders', 1)]);
     expect(named(buildFetch(session, [ask('orders', 1), ask('orders', 0)])).names).toEqual([]);
   });
 
-  test('[R8] a topic that was deleted and made again is forgotten under its old id', () => {
+  test('a topic that was deleted and made again is forgotten under its old id', () => {
     const session = established([ask('orders', 0, 7)]);
     const next = buildFetch(session, [ask('orders', 0, 0, 'c'.repeat(32))]);
     expect(next?.fields.topics[0]?.topicId).toBe('c'.repeat(32));
     expect(next?.fields.forgottenTopicsData).toEqual([{ topic: 'orders', topicId: ID.orders, partitions: [0] }]);
   });
 
-  test('[R8] with nothing left the last partitions are forgotten, and then there is nothing to ask', () => {
+  test('with nothing left the last partitions are forgotten, and then there is nothing to ask', () => {
     const last = named(buildFetch(established([ask('orders', 0)]), []));
     expect(last.names).toEqual(['-orders-0']);
     expect(buildFetch(answerTo(last.handler, 0).handler, [])).toBeNull();
@@ -112,19 +112,19 @@ describe('requests', () => {
 describe('answers', () => {
   const session = established([ask('orders', 0)]);
 
-  test('[R8] each answer takes the session one epoch on, around the greatest int to 1', () => {
+  test('each answer takes the session one epoch on, around the greatest int to 1', () => {
     expect(answerTo(session, 77)).toMatchObject({ usable: true, handler: { sessionId: 77, epoch: 2 } });
     expect(answerTo({ ...session, epoch: 2_147_483_647 }, 77)).toMatchObject({ handler: { epoch: 1 } });
   });
 
-  test('[R8] a node that keeps no session is asked for everything each time', () => {
+  test('a node that keeps no session is asked for everything each time', () => {
     expect(answerTo(named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler, 0)).toMatchObject({
       usable: true,
       handler: { sessionId: 0, epoch: 0 },
     });
   });
 
-  test('[R8] a lost session begins anew; any other error closes it first', () => {
+  test('a lost session begins anew; any other error closes it first', () => {
     expect(answerTo(session, 0, 'FETCH_SESSION_ID_NOT_FOUND')).toMatchObject({
       usable: false,
       handler: { sessionId: 0, epoch: 0 },
@@ -136,7 +136,7 @@ describe('answers', () => {
     expect(renewSession(session)).toMatchObject({ sessionId: 77, epoch: 0 });
   });
 
-  test('[R8] a full answer without its partitions, as a throttling node gives it, is not used', () => {
+  test('a full answer without its partitions, as a throttling node gives it, is not used', () => {
     const full = named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler;
     expect(onSessionAnswer(full, fetchResponse({ sessionId: 0, throttleTimeMs: 100 }))).toMatchObject({
       usable: false,

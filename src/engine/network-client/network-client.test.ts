@@ -95,7 +95,7 @@ function newHarness(config: Partial<NetworkClientConfig> = {}) {
 }
 
 describe('requests', () => {
-  test('[R1] what is queued while connecting goes out in order once connected', () => {
+  test('what is queued while connecting goes out in order once connected', () => {
     const net = newHarness();
     net.queue('a');
     net.queue('b');
@@ -105,7 +105,7 @@ describe('requests', () => {
     expect(isReady(net.client(), 1)).toBe(true);
   });
 
-  test('[R1] with discovery nothing goes out before ApiVersions is answered', () => {
+  test('with discovery nothing goes out before ApiVersions is answered', () => {
     const net = newHarness({ discoverApiVersions: true });
     net.queue('a');
     net.connected();
@@ -116,7 +116,7 @@ describe('requests', () => {
     expect(net.events.map((event) => event.type)).toEqual(['nodeReady']);
   });
 
-  test('[R2] the third of three requests waits until the first is answered', () => {
+  test('the third of three requests waits until the first is answered', () => {
     const net = newHarness();
     net.connect();
     net.connected();
@@ -129,7 +129,7 @@ describe('requests', () => {
     expect(net.tags('response')).toEqual(['a']);
   });
 
-  test('[R3] an answer to another request than the oldest is refused', () => {
+  test('an answer to another request than the oldest is refused', () => {
     const net = newHarness();
     net.connect();
     net.connected();
@@ -138,7 +138,7 @@ describe('requests', () => {
     expect(() => net.answer(net.sent()[1] as RequestFrame)).toThrow('an answer to request 0, got 1');
   });
 
-  test('[R7] a request without an answer is told of when sent, and takes no room', () => {
+  test('a request without an answer is told of when sent, and takes no room', () => {
     const net = newHarness({ maxInFlightPerConnection: 1 });
     net.connect();
     net.connected();
@@ -150,7 +150,7 @@ describe('requests', () => {
 });
 
 describe('failures', () => {
-  test('[R4] a time-out closes the connection and fails what was in flight and what waited', () => {
+  test('a time-out closes the connection and fails what was in flight and what waited', () => {
     const net = newHarness({ requestTimeoutMs: 5000 });
     net.connect();
     net.connected();
@@ -169,7 +169,7 @@ describe('failures', () => {
     ]);
   });
 
-  test('[R4] the timer is set for the request that is sent first, not anew for each', () => {
+  test('the timer is set for the request that is sent first, not anew for each', () => {
     const net = newHarness({ requestTimeoutMs: 5000 });
     net.connect();
     net.connected();
@@ -182,7 +182,7 @@ describe('failures', () => {
     ]);
   });
 
-  test('[R5] refused again and again, the wait doubles to its bound and not beyond', () => {
+  test('refused again and again, the wait doubles to its bound and not beyond', () => {
     const net = newHarness();
     const waitsMs: number[] = [];
     let nowMs = 0;
@@ -196,7 +196,7 @@ describe('failures', () => {
     expect(waitsMs).toEqual([59, 119, 239, 479, 959, 1000, 1000, 1000]);
   });
 
-  test('[R5] during the back-off nothing connects; a queued request does so at its end', () => {
+  test('during the back-off nothing connects; a queued request does so at its end', () => {
     const net = newHarness();
     net.connect();
     net.closed('refused');
@@ -208,7 +208,7 @@ describe('failures', () => {
     expect(net.effects.filter((effect) => effect.type === 'connect').length).toBe(2);
   });
 
-  test('[R5] once ready, the next loss begins with the shortest wait', () => {
+  test('once ready, the next loss begins with the shortest wait', () => {
     const net = newHarness();
     net.connect();
     net.closed('refused');
@@ -219,12 +219,12 @@ describe('failures', () => {
     expect(backoffEndUs(net.client(), 1)).toBe(1_059_000);
   });
 
-  test('[R5] a back-off that cannot grow has no jitter', () => {
+  test('a back-off that cannot grow has no jitter', () => {
     expect(exponentialBackoffMs({ initialMs: 50, maxMs: 50 }, 3, GREATEST_DRAW)).toBe(50);
     expect(exponentialBackoffMs({ initialMs: 100, maxMs: 1000 }, 0, 0)).toBe(80);
   });
 
-  test('[R6] a connection that is not there after the set-up time-out is given up', () => {
+  test('a connection that is not there after the set-up time-out is given up', () => {
     const net = newHarness({ connectionSetupTimeoutMs: 700 });
     net.queue('a');
     net.atMs(700);

@@ -58,7 +58,7 @@ const retentionOf = (kafka: TestKafka, broker: number): number | undefined =>
   mapGet(brokerPart(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
 
 describe('configs of brokers', () => {
-  test("[R10] set for the whole cluster at one broker, all obey at once; a broker's own value is stronger, a topic's is strongest", () => {
+  test("set for the whole cluster at one broker, all obey at once; a broker's own value is stronger, a topic's is strongest", () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 2, '', { 'log.retention.ms': '60000' })).toBeNull();
     expect(znode(kafka, '/config/brokers/<default>')).toBe('{"version":1,"config":{"log.retention.ms":"60000"}}');
@@ -82,7 +82,7 @@ describe('configs of brokers', () => {
     expect(retentionOf(kafka, 1)).toBe(60_000);
   });
 
-  test('[R10] with more fetcher threads every partition goes on with its own', () => {
+  test('with more fetcher threads every partition goes on with its own', () => {
     const kafka = kafkaWithOrders([2, 1]);
     for (const topic of ['a', 'b', 'c', 'd']) createTopic(kafka, topic, { '0': [2, 1] });
     run(kafka, 3);
@@ -99,7 +99,7 @@ describe('configs of brokers', () => {
     expect(copied()).toHaveLength(1);
   });
 
-  test('[R10] what a file alone may say is refused, and nothing is written', () => {
+  test('what a file alone may say is refused, and nothing is written', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 1, '1', { 'log.retention.ms': '1000', 'num.partitions': '3' })).toBe(
       'Cannot update these configs dynamically: Set(num.partitions)',
@@ -111,7 +111,7 @@ describe('configs of brokers', () => {
     expect(retentionOf(kafka, 1)).toBe(604_800_000);
   });
 
-  test('[R10] a broker that starts goes by what was set before, also while it was down', () => {
+  test('a broker that starts goes by what was set before, also while it was down', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 2, '2', { 'log.cleaner.backoff.ms': '100' })).toBeNull();
     command(kafka, 'b2', { type: 'kill' });
@@ -130,7 +130,7 @@ describe('configs of brokers', () => {
   test.each([
     ['the whole cluster', (kafka: TestKafka) => alter(kafka, 1, '', { 'unclean.leader.election.enable': 'true' })],
     ['the topic', alterTopic],
-  ])('[R10] a partition without a leader gets one when unclean elections are allowed for %s', (_, allow) => {
+  ])('a partition without a leader gets one when unclean elections are allowed for %s', (_, allow) => {
     const kafka = kafkaWithOrders([2, 1], { 'replica.lag.time.max.ms': '1000' });
     const state = () =>
       JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null') as {
@@ -154,7 +154,7 @@ describe('configs of brokers', () => {
     expect(state()).toMatchObject({ leader: 1, isr: [1] });
   });
 
-  test('[R10] AlterConfigs replaces all that was set', () => {
+  test('AlterConfigs replaces all that was set', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 1, '', { 'log.retention.ms': '60000' })).toBeNull();
     const resources = [

@@ -66,7 +66,7 @@ function errorOf(kafka: TestKafka, tag: string): number | null {
 }
 
 describe('start', () => {
-  test('[R1] brokers make the paths, agree on a cluster id, register and know one another', () => {
+  test('brokers make the paths, agree on a cluster id, register and know one another', () => {
     const kafka = startedKafka();
     const clusterId = /"id":"([^"]{22})"/.exec(znode(kafka, '/cluster/id') ?? '')?.[1];
     expect(clusterId).toBeDefined();
@@ -88,7 +88,7 @@ describe('start', () => {
     expect(epochs).toEqual([1, 2, 3].map((id) => brokerPart(kafka, id).brokerEpoch));
   });
 
-  test('[R2] a broker with the properties of another cluster does not start', () => {
+  test('a broker with the properties of another cluster does not start', () => {
     const kafka = newTestKafka(1, [1]);
     const other = newTestKafka(1, [1, 2], {}, { seed: 2 });
     for (const [cluster, host] of [
@@ -108,7 +108,7 @@ describe('start', () => {
     expect(serverOf(other, 2)?.phase.name).toBe('running');
   });
 
-  test('[R3] started again while its old registration lives, a broker recovers, fails, closes cleanly and exits; later it comes up', () => {
+  test('started again while its old registration lives, a broker recovers, fails, closes cleanly and exits; later it comes up', () => {
     const kafka = withTopic();
     command(kafka, 'b3', { type: 'kill' });
     run(kafka, 1);
@@ -126,7 +126,7 @@ describe('start', () => {
 });
 
 describe('serving', () => {
-  test('[R4] a topic in ZooKeeper becomes replicas, and acks=all is answered once all have the record', () => {
+  test('a topic in ZooKeeper becomes replicas, and acks=all is answered once all have the record', () => {
     const kafka = withTopic();
     const tag = send(kafka, 1, 'a');
     expect(runUntil(kafka, 3, () => errorOf(kafka, tag) !== null)).toBe(true);
@@ -139,7 +139,7 @@ describe('serving', () => {
       });
   });
 
-  test('[R4] answers come in the order of requests: a parked produce holds up what follows on its connection', () => {
+  test('answers come in the order of requests: a parked produce holds up what follows on its connection', () => {
     const kafka = withTopic();
     command(kafka, 'b2', { type: 'pause' });
     command(kafka, 'b3', { type: 'pause' });
@@ -156,7 +156,7 @@ describe('serving', () => {
     expect(answerTo(kafka, behind, 'Metadata')?.topics.map((topic) => topic.name)).toEqual(['orders']);
   });
 
-  test('[R5] a leader killed with SIGKILL is replaced after its session, and comes back into the ISR', () => {
+  test('a leader killed with SIGKILL is replaced after its session, and comes back into the ISR', () => {
     const kafka = withTopic();
     const before = send(kafka, 1, 'a');
     run(kafka, 1);
@@ -183,7 +183,7 @@ describe('serving', () => {
 });
 
 describe('connections', () => {
-  test('[R4] what arrives before the start is complete waits and is then answered', () => {
+  test('what arrives before the start is complete waits and is then answered', () => {
     const kafka = newTestKafka(3, [1], CONFIGS);
     run(kafka, 3);
     command(kafka, 'b1', { type: 'start' });
@@ -199,7 +199,7 @@ describe('connections', () => {
     expect(serverOf(kafka, 1)?.phase.name).toBe('running');
   });
 
-  test('[R4] acks=0 that fails closes the connection; what waited on it is lost', () => {
+  test('acks=0 that fails closes the connection; what waited on it is lost', () => {
     const kafka = withTopic();
     ask(kafka, 2, 'Produce', {
       transactionalId: null,
@@ -213,7 +213,7 @@ describe('connections', () => {
     expect(tracesOf(kafka, 'ConnectionClosed').some((record) => record.host === 'client')).toBe(true);
   });
 
-  test('[R4] CreateTopics is served by the controller alone, and is answered when the topic has its leaders', () => {
+  test('CreateTopics is served by the controller alone, and is answered when the topic has its leaders', () => {
     const kafka = startedKafka();
     const topics = [{ name: 'made', numPartitions: 2, replicationFactor: 3, assignments: [], configs: [] }];
     const elsewhere = ask(kafka, 2, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
@@ -229,7 +229,7 @@ describe('connections', () => {
     expect(mapGet(brokerPart(kafka, 1).metadata.topics, 'made')?.partitionCount).toBe(2);
   });
 
-  test('[R4] CreateTopics during a failover is judged by the brokers of the metadata cache', () => {
+  test('CreateTopics during a failover is judged by the brokers of the metadata cache', () => {
     const kafka = startedKafka();
     for (const id of [2, 3]) ask(kafka, id, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);
@@ -243,7 +243,7 @@ describe('connections', () => {
     expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({ errorCode: 0, errorMessage: null });
   });
 
-  test('[R4] CreateTopics is refused at once, ZooKeeper or not, where the controller can tell by itself', () => {
+  test('CreateTopics is refused at once, ZooKeeper or not, where the controller can tell by itself', () => {
     const kafka = withTopic();
     for (const host of ['zk1', 'zk2', 'zk3']) cut(kafka, 'b1', host, true);
     const topic = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
@@ -265,7 +265,7 @@ describe('connections', () => {
 });
 
 describe('stop', () => {
-  test('[R6] SIGTERM moves leadership away, writes the files, closes the session and exits', () => {
+  test('SIGTERM moves leadership away, writes the files, closes the session and exits', () => {
     const kafka = withTopic();
     run(kafka, 1);
     command(kafka, 'b1', { type: 'terminate' });
@@ -280,7 +280,7 @@ describe('stop', () => {
     expect(errorOf(kafka, tag)).toBe(0);
   });
 
-  test('[R7] a broker frozen past its session learns it on waking, registers anew with a new epoch and follows', () => {
+  test('a broker frozen past its session learns it on waking, registers anew with a new epoch and follows', () => {
     const kafka = withTopic();
     const epoch = brokerPart(kafka, 1).brokerEpoch;
     command(kafka, 'b1', { type: 'pause' });
@@ -298,7 +298,7 @@ describe('stop', () => {
     });
   });
 
-  test('[R6] a leader without any other member of the ISR stops uncontrolled after its retries', () => {
+  test('a leader without any other member of the ISR stops uncontrolled after its retries', () => {
     const kafka = withTopic();
     command(kafka, 'b2', { type: 'kill' });
     command(kafka, 'b3', { type: 'kill' });
@@ -316,7 +316,7 @@ describe('stop', () => {
     });
   });
 
-  test('[R5] after a power cut of a follower its log is recovered, and what it lost is fetched again', () => {
+  test('after a power cut of a follower its log is recovered, and what it lost is fetched again', () => {
     const kafka = withTopic();
     for (const value of ['a', 'b', 'c']) send(kafka, 1, value);
     run(kafka, 1);
@@ -335,7 +335,7 @@ describe('stop', () => {
   });
 });
 
-test('[R12] a broker names the APIs that it serves, all of them and no other', () => {
+test('a broker names the APIs that it serves, all of them and no other', () => {
   const kafka = startedKafka([1]);
   const tag = ask(kafka, 1, 'ApiVersions', apiVersionsRequest());
   run(kafka, 1);

@@ -97,7 +97,7 @@ function replicasOf(kafka: TestKafka, topic: string): unknown {
 const FINE: Verdict = ['NONE', null];
 
 describe('more partitions', () => {
-  test('[R11] with a broker down are refused, and not made with fewer replicas', () => {
+  test('with a broker down are refused, and not made with fewer replicas', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders', replicas: { 0: [1, 2, 3] } })).toEqual([FINE]);
     command(kafka, 'b3', { type: 'kill' });
@@ -108,7 +108,7 @@ describe('more partitions', () => {
     expect(replicasOf(kafka, 'orders')).toEqual({ 0: [1, 2, 3] });
   });
 
-  test('[R11] are where the request says, if it says so rightly', () => {
+  test('are where the request says, if it says so rightly', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders', replicas: { 0: [1, 2] } })).toEqual([FINE]);
     const refusal = (count: number, ...replicas: readonly (readonly number[])[]): unknown =>
@@ -136,7 +136,7 @@ describe('more partitions', () => {
     expect(mapGet(brokerPart(kafka, 3).partitions, 'orders-1')?.role.kind).toBe('leader');
   });
 
-  test('[R11] of a topic whose znode cannot be read are refused as of one that is not there', () => {
+  test('of a topic whose znode cannot be read are refused as of one that is not there', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders' })).toEqual([FINE]);
     askZooKeeper(kafka, [{ op: 'setData', path: '/brokers/topics/orders', data: '{', version: -1 }]);
@@ -147,7 +147,7 @@ describe('more partitions', () => {
     expect(znode(kafka, '/brokers/topics/orders')).toBe('{');
   });
 
-  test('[R11] asked for twice in a request are refused; another topic of it grows', () => {
+  test('asked for twice in a request are refused; another topic of it grows', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'a' }, { name: 'b' })).toEqual([FINE, FINE]);
     expect(grow(kafka, { name: 'a', count: 2 }, { name: 'b', count: 2 }, { name: 'a', count: 3 })).toEqual([
@@ -160,14 +160,14 @@ describe('more partitions', () => {
 });
 
 describe('a new topic', () => {
-  test('[R11] named twice in a request is refused; another topic of it is made', () => {
+  test('named twice in a request is refused; another topic of it is made', () => {
     const kafka = startedKafka();
     const twice: Verdict = ['INVALID_REQUEST', 'Found multiple entries for this topic.'];
     expect(create(kafka, { name: 'a' }, { name: 'b' }, { name: 'a' })).toEqual([twice, FINE, twice]);
     expect(znode(kafka, '/brokers/topics/a')).toBeNull();
   });
 
-  test('[R11] may have replicas on a broker that nobody knows: they are offline', () => {
+  test('may have replicas on a broker that nobody knows: they are offline', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders', replicas: { 0: [9, 2] } })).toEqual([FINE]);
     const state = JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? '{}') as object;
@@ -175,7 +175,7 @@ describe('a new topic', () => {
     expect(create(kafka, { name: 'nowhere', replicas: { 0: [9] } })).toEqual([['REQUEST_TIMED_OUT', null]]);
   });
 
-  test('[R11] has its replicas judged in the words of Kafka', () => {
+  test('has its replicas judged in the words of Kafka', () => {
     const kafka = startedKafka();
     const refusal = (replicas: Readonly<Record<string, readonly number[]>>): unknown =>
       create(kafka, { name: 'orders', replicas })?.[0];
@@ -194,7 +194,7 @@ describe('a new topic', () => {
   });
 });
 
-test('[R11] with a rack for some brokers only, no replicas are placed, and clients are not told why; a topic whose replicas are named is made', () => {
+test('with a rack for some brokers only, no replicas are placed, and clients are not told why; a topic whose replicas are named is made', () => {
   const kafka = startedKafka({ b1: 'a', b2: 'b' });
   expect(create(kafka, { name: 'orders' })).toEqual([['UNKNOWN_SERVER_ERROR', null]]);
   expect(create(kafka, { name: 'orders', replicas: { 0: [1, 3] } })).toEqual([FINE]);
@@ -203,7 +203,7 @@ test('[R11] with a rack for some brokers only, no replicas are placed, and clien
   expect(replicasOf(kafka, 'orders')).toEqual({ 0: [1, 3] });
 });
 
-test('[R11] a topic that waits for its deletion is neither made anew nor grown', () => {
+test('a topic that waits for its deletion is neither made anew nor grown', () => {
   const kafka = startedKafka();
   expect(create(kafka, { name: 'orders', replicas: { 0: [1, 3] } })).toEqual([FINE]);
   command(kafka, 'b3', { type: 'kill' });
@@ -233,7 +233,7 @@ describe('a topic that somebody asks for', () => {
     );
   }
 
-  test('[R11] is created by whichever broker is asked, with its counts, once', () => {
+  test('is created by whichever broker is asked, with its counts, once', () => {
     const kafka = startedKafka({}, { 'num.partitions': '2', 'default.replication.factor': '3' });
     const tags = [2, 3].map((broker) => askFor(kafka, broker, 'clicks'));
     run(kafka, 1);
@@ -254,7 +254,7 @@ describe('a topic that somebody asks for', () => {
     });
   });
 
-  test('[R11] is refused in the words of Kafka', () => {
+  test('is refused in the words of Kafka', () => {
     const kafka = startedKafka({}, { 'default.replication.factor': '4' });
     const refused = askFor(kafka, 2, 'clicks');
     run(kafka, 1);
@@ -264,7 +264,7 @@ describe('a topic that somebody asks for', () => {
     expect(znode(kafka, '/brokers/topics/clicks')).toBeNull();
   });
 
-  test('[R11] without ZooKeeper the request waits until it is back', () => {
+  test('without ZooKeeper the request waits until it is back', () => {
     const kafka = startedKafka();
     cut(kafka, 'b2', 'zk1', true);
     const tag = askFor(kafka, 2, 'clicks');

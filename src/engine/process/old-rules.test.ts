@@ -111,7 +111,7 @@ describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
   const logOf = (kafka: TestKafka, id: number): readonly string[] =>
     valuesOf(requirePartition(brokerPart(kafka, id), 'orders-0').log);
 
-  test('[R30] cut to its high watermark, a log keeps m2 where its leader has m3: they differ for good', () => {
+  test('cut to its high watermark, a log keeps m2 where its leader has m3: they differ for good', () => {
     const kafka = restarted(OLDEST);
     expect([logOf(kafka, 1), logOf(kafka, 2)]).toEqual([
       ['m1/0', 'm3/2', 'm4/2'],
@@ -120,7 +120,7 @@ describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
     expect(verdictOn(kafka, OLDEST)).toEqual({ losses: ['truncation by an older rule'], breaches: [] });
   });
 
-  test('[R30] by epochs it gives m2 up: lost is what no disk in the ISR kept, and no more', () => {
+  test('by epochs it gives m2 up: lost is what no disk in the ISR kept, and no more', () => {
     const kafka = restarted({});
     expect(logOf(kafka, 2)).toEqual(['m1/0', 'm3/2', 'm4/2']);
     expect(verdictOn(kafka, {})).toEqual({ losses: [], breaches: [] });
@@ -141,7 +141,7 @@ describe('who writes the ISR (KIP-497)', () => {
     return partitions === undefined ? undefined : mapGet(partitions, 'orders-0')?.leaderAndIsr?.isr;
   };
 
-  test('[R30] a leader wrote it itself, and the controller and all others read of it seconds later', () => {
+  test('a leader wrote it itself, and the controller and all others read of it seconds later', () => {
     const kafka = shrunk({ isrWriter: 'leader' });
     expect(known(kafka)).toEqual([2, 1, 3]);
     expect(runUntil(kafka, 9, () => known(kafka)?.join() === '2,1')).toBe(true);
@@ -152,7 +152,7 @@ describe('who writes the ISR (KIP-497)', () => {
     expect(runUntil(kafka, 3, () => storedIsr(kafka).join() === '2,1,3')).toBe(true);
   });
 
-  test('[R30] since then the controller writes it, and knows it first', () => {
+  test('since then the controller writes it, and knows it first', () => {
     expect(known(shrunk({}))).toEqual([2, 1]);
   });
 });
@@ -170,7 +170,7 @@ describe('a broker that is back before the controller looks (KIP-380)', () => {
     return kafka;
   };
 
-  test('[R30] was never away to it, is told nothing, and does not know that it leads', () => {
+  test('was never away to it, is told nothing, and does not know that it leads', () => {
     const kafka = bounced({ fencesBrokerEpochs: false });
     expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
       leader: 2,
@@ -181,7 +181,7 @@ describe('a broker that is back before the controller looks (KIP-380)', () => {
     expect(errorOf(kafka, tag)).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
-  test('[R30] since then its new epoch shows that it was', () => {
+  test('since then its new epoch shows that it was', () => {
     const kafka = bounced({});
     const tag = send(kafka, 2, 1);
     run(kafka, 1);

@@ -147,7 +147,7 @@ function defaultOf(field: FieldSchema, structs: Structs): unknown {
 }
 
 describe('generated codecs', () => {
-  test('[R1] every message of the table was generated, with its versions', () => {
+  test('every message of the table was generated, with its versions', () => {
     expect(Object.keys(generated)).toEqual(schemas.map((schema) => schema.name));
     for (const schema of schemas) {
       const { low, high } = parseVersions(schema.validVersions);
@@ -155,13 +155,13 @@ describe('generated codecs', () => {
     }
   });
 
-  test('[R1] a constructor gives the defaults of the table', () => {
+  test('a constructor gives the defaults of the table', () => {
     for (const schema of schemas)
       expect(messageOf(schema.name).create(), schema.name).toStrictEqual(defaultsOf(schema.fields, structsOf(schema)));
   });
 
   test.each(schemas.map((schema) => [schema.name, schema] as const))(
-    '[R2] %s comes back from its bytes at every version, and its size is exact',
+    '%s comes back from its bytes at every version, and its size is exact',
     (name, schema) => {
       const { codec } = messageOf(name);
       const structs = structsOf(schema);
@@ -183,7 +183,7 @@ describe('generated codecs', () => {
   );
 
   test.each(schemas.map((schema) => [schema.name, schema] as const))(
-    '[R3] %s cut short or damaged is refused or read, and never hangs',
+    '%s cut short or damaged is refused or read, and never hangs',
     (name, schema) => {
       const { codec } = messageOf(name);
       const structs = structsOf(schema);

@@ -44,7 +44,7 @@ const marker = {
 } as const;
 
 describe('control batches', () => {
-  test('[R4] recorded markers say what they say and are built to the same bytes', () => {
+  test('recorded markers say what they say and are built to the same bytes', () => {
     const markers = rows.filter((row) => row.control !== undefined);
     expect(markers.map((row) => row.control)).toEqual(['COMMIT', 'ABORT']);
     for (const row of markers) {
@@ -67,7 +67,7 @@ describe('control batches', () => {
     }
   });
 
-  test('[R4] a marker is transactional, has no sequence, and takes 78 bytes', () => {
+  test('a marker is transactional, has no sequence, and takes 78 bytes', () => {
     const batch = buildEndTxnMarker(marker, allocate);
     expect([batch.length, isControlBatch(batch), isTransactional(batch), baseSequence(batch)]).toEqual([
       78,
@@ -77,7 +77,7 @@ describe('control batches', () => {
     ]);
   });
 
-  test('[R4] what is no marker is told apart: data, types of KRaft, types unknown', () => {
+  test('what is no marker is told apart: data, types of KRaft, types unknown', () => {
     const control = (key: readonly number[], value: readonly number[] | null): Uint8Array =>
       buildBatch(
         [
@@ -113,7 +113,7 @@ describe('control batches', () => {
 });
 
 describe('batches from elsewhere', () => {
-  test('[R4] the header of a compressed batch is read without opening it', () => {
+  test('the header of a compressed batch is read without opening it', () => {
     const compressed = rows.filter((row) => row.codec !== 'none');
     expect(new Set(compressed.map((row) => row.codec))).toEqual(new Set(['gzip', 'snappy', 'lz4', 'zstd']));
     for (const row of compressed) {
@@ -127,7 +127,7 @@ describe('batches from elsewhere', () => {
     }
   });
 
-  test('[R3] damaged records are refused or read, and never hang, even under a right CRC', () => {
+  test('damaged records are refused or read, and never hang, even under a right CRC', () => {
     const whole = buildBatch(
       [
         { timestamp: 5, key: Uint8Array.of(1, 2), value: Uint8Array.of(3), headers: [{ key: 'h', value: null }] },

@@ -13,11 +13,11 @@ function byDefinition(bytes: Uint8Array): number {
 }
 
 describe('CRC-32C', () => {
-  test('[R4] the check value of the catalogue', () => {
+  test('the check value of the catalogue', () => {
     expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe3069283);
   });
 
-  test('[R4] any bytes, at any place of a buffer, as the definition has them', () => {
+  test('any bytes, at any place of a buffer, as the definition has them', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 700 }), fc.nat(9), fc.nat(40), (content, offset, skipped) => {
         const buffer = new Uint8Array(offset + content.length + 5);
@@ -30,7 +30,7 @@ describe('CRC-32C', () => {
     );
   });
 
-  test('[R4] more bytes than the loop takes at once', () => {
+  test('more bytes than the loop takes at once', () => {
     const bytes = Uint8Array.from({ length: 600_011 }, (_, i) => (i * 31 + (i >> 8)) & 255);
     expect(crc32c(bytes)).toBe(byDefinition(bytes));
     expect(crc32c(bytes, 7, 500_000)).toBe(byDefinition(bytes.subarray(7, 500_000)));

@@ -39,7 +39,7 @@ function framed(row: Row): Uint8Array {
 }
 
 describe('frames', () => {
-  test.each(rows)('[R7] $api v$version as recorded: decoded, encoded to the same bytes, sized', (row) => {
+  test.each(rows)('$api v$version as recorded: decoded, encoded to the same bytes, sized', (row) => {
     const bytes = framed(row);
     const frame = decodeFrame(bytes, { kind: 'request', api: row.api, version: row.version });
     if (frame.kind !== 'request') throw new Error('a request');
@@ -60,7 +60,7 @@ describe('frames', () => {
     ).toEqual(frame);
   });
 
-  test('[R7] the size of a frame is known before it is encoded, for every version of the header', () => {
+  test('the size of a frame is known before it is encoded, for every version of the header', () => {
     for (const version of [0, 3]) {
       const request = makeRequest({
         api: 'ApiVersions',
@@ -80,7 +80,7 @@ describe('frames', () => {
     }
   });
 
-  test('[R7] an answer to ApiVersions has a plain header at any version, others one with tags', () => {
+  test('an answer to ApiVersions has a plain header at any version, others one with tags', () => {
     const answer = makeResponse({ api: 'ApiVersions', version: 3, correlationId: 7 }, apiVersionsResponse());
     const fetched = makeResponse({ api: 'Fetch', version: 12, correlationId: 7 }, fetchResponse());
     expect(hex(encodeFrame(answer)).slice(8, 22)).toBe('00000007000001');
@@ -89,7 +89,7 @@ describe('frames', () => {
     expect(decodeFrame(encodeFrame(fetched), { kind: 'response', api: 'Fetch', version: 12 })).toEqual(fetched);
   });
 
-  test('[R3] a frame whose length is not its own, or whose body is cut, is refused', () => {
+  test('a frame whose length is not its own, or whose body is cut, is refused', () => {
     const frame = makeRequest({
       api: 'Heartbeat',
       version: 4,
@@ -108,7 +108,7 @@ describe('frames', () => {
       }),
     );
   });
-  test('[R3] a request of another API or version than expected is refused', () => {
+  test('a request of another API or version than expected is refused', () => {
     const frame = makeRequest({ api: 'Heartbeat', version: 4, ...facts, body: heartbeatRequest() });
     expect(() => decodeFrame(encodeFrame(frame), { kind: 'request', api: 'Heartbeat', version: 3 })).toThrow(
       DecodeError,
@@ -118,7 +118,7 @@ describe('frames', () => {
 });
 
 describe('text of a message', () => {
-  test('[R9] one line: fields in order, batches counted', () => {
+  test('one line: fields in order, batches counted', () => {
     const partition = produceRequestPartitionProduceData({
       index: 2,
       records: [new Uint8Array(70), new Uint8Array(80)],
@@ -133,7 +133,7 @@ describe('text of a message', () => {
     );
   });
 
-  test('[R9] text from elsewhere cannot leave its quotes or its line', () => {
+  test('text from elsewhere cannot leave its quotes or its line', () => {
     const text = messageText(
       'Heartbeat',
       'request',

@@ -38,21 +38,21 @@ function topic(count: number, reassigning: number): string {
 }
 
 describe('the texts of znodes are Kafka’s, in the order of its hash maps', () => {
-  test.each([1, 2, 3, 4, 10, 11, 12, 13, 24, 25, 100, 300])('[R11] a topic of %i partitions', (count) => {
+  test.each([1, 2, 3, 4, 10, 11, 12, 13, 24, 25, 100, 300])('a topic of %i partitions', (count) => {
     expect(topic(count, 0)).toBe(RECORDED.get(`topic ${count}`));
   });
 
-  test('[R11] a topic that is being reassigned', () => {
+  test('a topic that is being reassigned', () => {
     expect(topic(14, 13)).toBe(RECORDED.get('topic 14 reassigning 13'));
   });
 
-  test.each([0, 1, 2, 5, 11, 12, 14])('[R11] %i configurations', (count) => {
+  test.each([0, 1, 2, 5, 11, 12, 14])('%i configurations', (count) => {
     expect(configZnode(Object.fromEntries(CONFIGS.slice(0, count).map((name) => [name, '1'])))).toBe(
       RECORDED.get(`config ${count}`),
     );
   });
 
-  test('[R11] the state of a partition, a broker with and without a rack', () => {
+  test('the state of a partition, a broker with and without a rack', () => {
     const state = { leader: 1, leaderEpoch: 4, controllerEpoch: 6, isr: [1, 2] };
     expect(partitionStateZnode({ ...state, recovering: false })).toBe(RECORDED.get('state RECOVERED'));
     expect(partitionStateZnode({ ...state, recovering: true })).toBe(RECORDED.get('state RECOVERING'));

@@ -21,7 +21,7 @@ const RECORDED = new Map(
 );
 const recorded = (name: string): string => RECORDED.get(name) ?? `no ${name}`;
 
-test('[R13] what the controller writes into znodes is Kafka’s, character for character', () => {
+test('what the controller writes into znodes is Kafka’s, character for character', () => {
   expect(encodeController(1, 1_700_000_000_000)).toBe(recorded('controller'));
   expect(encodeProducerIdBlock({ brokerId: 2, firstId: 1000, lastId: 1999 })).toBe(recorded('producer ids'));
   expect(encodeReassignment([{ topic: 'orders', partition: 3, replicas: [4, 5] }])).toBe(recorded('reassignment'));
@@ -30,14 +30,14 @@ test('[R13] what the controller writes into znodes is Kafka’s, character for c
   );
 });
 
-test('[R13] what Kafka writes there is understood', () => {
+test('what Kafka writes there is understood', () => {
   expect(decodeReassignment(recorded('reassignment'))).toEqual([{ topic: 'orders', partition: 3, replicas: [4, 5] }]);
   expect(decodePartitions(recorded('isr change'))).toEqual([{ topic: 'orders', partition: 3 }]);
   expect(decodePartitions(recorded('preferred election'))).toEqual([{ topic: 'orders', partition: 3 }]);
   expect(decodeLogDirEvent(recorded('log dir event'))).toBe(2);
 });
 
-test('[R13] a znode that cannot be read is no topic, no state, and no configuration', () => {
+test('a znode that cannot be read is no topic, no state, and no configuration', () => {
   for (const data of ['', '{', '[1]', 'null', '{"version":1}']) {
     expect(decodeTopic(data)).toBeNull();
     expect(decodeLeaderAndIsr(data)).toBeNull();

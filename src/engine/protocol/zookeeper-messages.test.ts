@@ -163,7 +163,7 @@ function messageOf(kind: Kind): fc.Arbitrary<ZooKeeperMessage> {
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 describe('ZooKeeper’s messages', () => {
-  test.each(KINDS)('[R10] %s comes back as it was', (kind) => {
+  test.each(KINDS)('%s comes back as it was', (kind) => {
     fc.assert(
       fc.property(messageOf(kind), (message) => {
         expect(message.sizeBytes).toBeGreaterThanOrEqual(12);
@@ -173,7 +173,7 @@ describe('ZooKeeper’s messages', () => {
     );
   });
 
-  test('[R10] sizes are those of ZooKeeper’s own packets', () => {
+  test('sizes are those of ZooKeeper’s own packets', () => {
     // Length, xid, type, path, data, one access list entry, flags.
     const create = sized({
       kind: 'zkRequest',
@@ -192,7 +192,7 @@ describe('ZooKeeper’s messages', () => {
     expect(sized({ kind: 'zabPong', touched: ['0100000000000000'] }).sizeBytes).toBe(20 + 12);
   });
 
-  test('[R3] [R10] bytes that are cut, lengthened or of no kind are refused', () => {
+  test('bytes that are cut, lengthened or of no kind are refused', () => {
     const bytes = encodeZooKeeperMessage(
       sized({
         kind: 'zkRequest',
@@ -206,7 +206,7 @@ describe('ZooKeeper’s messages', () => {
     expect(() => decodeZooKeeperMessage(Uint8Array.of(99))).toThrow(DecodeError);
   });
 
-  test('[R3] [R10] damaged bytes are read or refused, never more', () => {
+  test('damaged bytes are read or refused, never more', () => {
     fc.assert(
       fc.property(fc.constantFrom(...KINDS).chain(messageOf), fc.nat(), fc.nat(255), (message, at, byte) => {
         const bytes = encodeZooKeeperMessage(message);
@@ -223,7 +223,7 @@ describe('ZooKeeper’s messages', () => {
 });
 
 describe('transactions', () => {
-  test('[R10] a transaction’s bytes are TxnHeader, its record and the digest', () => {
+  test('a transaction’s bytes are TxnHeader, its record and the digest', () => {
     const bytes = encodeTransaction({
       zxid: 0x100000002,
       timeMs: 0x18bcfe56800,
@@ -257,7 +257,7 @@ describe('transactions', () => {
     );
   });
 
-  test('[R10] a znode without data has null, as Kafka’s folders have', () => {
+  test('a znode without data has null, as Kafka’s folders have', () => {
     const create = (data: string): Uint8Array =>
       encodeTransaction({
         zxid: 1,
@@ -272,7 +272,7 @@ describe('transactions', () => {
     expect(decodeTransaction(create('')).body).toMatchObject({ data: '' });
   });
 
-  test('[R10] a multi that failed has what was prepared, then errors', () => {
+  test('a multi that failed has what was prepared, then errors', () => {
     const bytes = encodeTransaction({
       zxid: 1,
       timeMs: 0,
@@ -297,7 +297,7 @@ describe('transactions', () => {
     );
   });
 
-  test('[R10] every transaction comes back as it was', () => {
+  test('every transaction comes back as it was', () => {
     fc.assert(
       fc.property(transaction, (one) => {
         expect(decodeTransaction(encodeTransaction(one))).toEqual(one);

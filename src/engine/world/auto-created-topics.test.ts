@@ -51,18 +51,18 @@ function partitionsWritten(played: Scenario): {
 }
 
 describe('topics that nobody created', () => {
-  test('[R10] come to be when a producer or a consumer asks for them, with the counts of the brokers', () => {
+  test('come to be when a producer or a consumer asks for them, with the counts of the brokers', () => {
     expect(partitionsWritten(scenario([]))).toEqual({
       partitions: ['clicks-0', 'clicks-1'],
       consumerMadeItsTopic: true,
     });
   });
 
-  test('[R10] not by a consumer that does not allow it', () => {
+  test('not by a consumer that does not allow it', () => {
     expect(partitionsWritten(scenario([], { 'allow.auto.create.topics': 'false' })).consumerMadeItsTopic).toBe(false);
   });
 
-  test('[R10] a scenario that lists its topics has these alone, with the partitions that it says', () => {
+  test('a scenario that lists its topics has these alone, with the partitions that it says', () => {
     const listed = scenario([{ topic: 'clicks', partitionCount: 3, replicationFactor: 3 }]);
     expect(partitionsWritten(listed)).toEqual({
       partitions: ['clicks-0', 'clicks-1', 'clicks-2'],

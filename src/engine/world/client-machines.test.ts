@@ -29,7 +29,7 @@ function clientsOf(player: Player): string[] {
 }
 
 describe('a client that is removed', () => {
-  test('[R16] closes in order, so that its group learns of it at once, and then is gone', () => {
+  test('closes in order, so that its group learns of it at once, and then is gone', () => {
     const { player, events } = started();
     expect(groupsOf(player.world)).toMatchObject([{ groupId: 'readers', members: [{ clientId: 'consumer-2' }] }]);
     expect(give(player, { type: 'removeClient', client: 'consumer-2' })).toBeNull();
@@ -58,7 +58,7 @@ describe('a client that is removed', () => {
     );
   });
 
-  test('[R16] that stands still is killed; a reload of the page does not bring it back', () => {
+  test('that stands still is killed; a reload of the page does not bring it back', () => {
     const { player } = started();
     give(player, { type: 'pauseProcess', machine: 'consumer-2' });
     give(player, { type: 'removeClient', client: 'consumer-2' });
@@ -71,7 +71,7 @@ describe('a client that is removed', () => {
     expect(runner?.state.process.incarnation).toBe(1);
   });
 
-  test('[R16] leaves its name to the next one, of any kind, which has whole cables', () => {
+  test('leaves its name to the next one, of any kind, which has whole cables', () => {
     const { player } = started();
     give(player, { type: 'cutLink', from: 'consumer-2', to: 'b1' });
     give(player, { type: 'removeClient', client: 'consumer-2' });

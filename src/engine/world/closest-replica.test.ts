@@ -32,7 +32,7 @@ const SCENARIO: Scenario = {
 };
 
 describe('a consumer with a rack, in a whole cluster (KIP-392)', () => {
-  test('[R10] reads from the replica in its rack, goes to the leader when that one dies, and misses nothing', () => {
+  test('reads from the replica in its rack, goes to the leader when that one dies, and misses nothing', () => {
     const world = newWorld(SCENARIO);
     const traces: TraceRecord[] = [];
     const run = (untilMs: number): void =>

@@ -62,17 +62,17 @@ describe('configs that a program would not start with', () => {
       '0',
       'Invalid value 0 for configuration max.poll.records: Value must be at least 1',
     ],
-  ] as const)('[R7] %s: %s=%s', (program, name, text, reason) => {
+  ] as const)('%s: %s=%s', (program, name, text, reason) => {
     expect(configProblem(program, { [name]: text })?.reason).toBe(reason);
   });
 
-  test('[R7] what tells one broker from another is no config for all', () => {
+  test('what tells one broker from another is no config for all', () => {
     expect(configProblem('broker', { 'broker.id': '9' })?.reason).toBe(
       "broker.id is told by the cluster's machines, not by a config for all brokers",
     );
   });
 
-  test('[R7] good values pass, and so do names that Kafka does not know', () => {
+  test('good values pass, and so do names that Kafka does not know', () => {
     expect(
       configProblem('broker', {
         'replica.lag.time.max.ms': '600',
@@ -92,7 +92,7 @@ describe('configs that a program would not start with', () => {
     expect(configProblem('consumer', { 'isolation.level': 'read_uncommitted' })).toBeNull();
   });
 
-  test('[R7] a broker config is judged with what is in force below it', () => {
+  test('a broker config is judged with what is in force below it', () => {
     expect(
       configProblem('broker', { 'replica.lag.time.max.ms': '1000' }, { 'replica.fetch.wait.max.ms': '1500' })?.name,
     ).toBe('replica.fetch.wait.max.ms');

@@ -78,11 +78,11 @@ describe('commands on a disk', () => {
     [{ type: 'corruptPage', machine: 'b1', path: 'orders-9/x.log', page: 0 }, /has no file/],
     [{ type: 'corruptPage', machine: 'b1', path: LOG, page: 400 }, /there is no page 400/],
     [{ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 4096 }, /there is no byte 4096/],
-  ])('[R3] %j is refused with the reason', (command, reason) => {
+  ])('%j is refused with the reason', (command, reason) => {
     expect(new Cluster().give(command)).toMatch(reason);
   });
 
-  test('[R8] a page that is dirty cannot rot', () => {
+  test('a page that is dirty cannot rot', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'slowDisk', machine: 'b1', factor: 1000 });
     cluster.run(21_000_000);
@@ -90,7 +90,7 @@ describe('commands on a disk', () => {
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page })).toMatch(/is dirty/);
   });
 
-  test('[R8] a full disk: the broker takes its only log dir offline and halts before it acknowledges; freed and started, it serves again', () => {
+  test('a full disk: the broker takes its only log dir offline and halts before it acknowledges; freed and started, it serves again', () => {
     const cluster = new Cluster();
     expect(cluster.give({ type: 'fillDisk', machine: 'b1', freeBytes: 1000 })).toBeNull();
     cluster.run(24_000_000);
@@ -108,7 +108,7 @@ describe('commands on a disk', () => {
     expect(cluster.logEnd('b1')).toBe(cluster.logEnd('b2'));
   });
 
-  test('[R8] a disk that fails: the broker halts, cannot start again, and can once the disk is healed', () => {
+  test('a disk that fails: the broker halts, cannot start again, and can once the disk is healed', () => {
     const cluster = new Cluster();
     expect(cluster.give({ type: 'failDisk', machine: 'b1' })).toBeNull();
     cluster.run(20_000_100);
@@ -125,7 +125,7 @@ describe('commands on a disk', () => {
     expect(cluster.processOf('b1')).toBe('running');
   });
 
-  test('[R8] a ZooKeeper server on a full disk ends with ExitCode.UNEXPECTED_ERROR', () => {
+  test('a ZooKeeper server on a full disk ends with ExitCode.UNEXPECTED_ERROR', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'fillDisk', machine: 'zk1' });
     cluster.give({ type: 'createTopic', topic: 'more' });
@@ -136,7 +136,7 @@ describe('commands on a disk', () => {
     });
   });
 
-  test('[R8] bit rot: who reads the records finds a batch whose CRC does not fit, and nobody crashes', () => {
+  test('bit rot: who reads the records finds a batch whose CRC does not fit, and nobody crashes', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 100 })).toBeNull();
@@ -158,7 +158,7 @@ describe('commands on a disk', () => {
     expect(listPaths(cluster.files('b1'), 'orders-0/')).toContain(LOG);
   });
 
-  test('[R8] rot in the header of a batch: its leader answers CORRUPT_MESSAGE there', () => {
+  test('rot in the header of a batch: its leader answers CORRUPT_MESSAGE there', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 8 })).toBeNull();
@@ -175,7 +175,7 @@ describe('commands on a disk', () => {
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
   });
 
-  test('[R8] a restart does not heal rot: what was wrong before is wrong when this broker leads again', () => {
+  test('a restart does not heal rot: what was wrong before is wrong when this broker leads again', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 100 });
@@ -195,7 +195,7 @@ describe('commands on a disk', () => {
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
   });
 
-  test('[R8] a slow disk makes flushes late and changes nothing else', () => {
+  test('a slow disk makes flushes late and changes nothing else', () => {
     const cluster = new Cluster();
     const before = cluster.logEnd('b1');
     cluster.give({ type: 'slowDisk', machine: 'b1', factor: 10 });
@@ -205,7 +205,7 @@ describe('commands on a disk', () => {
     expect(cluster.processOf('b1')).toBe('running');
   });
 
-  test('[R8] a power cut that is to tear pages names the files', () => {
+  test('a power cut that is to tear pages names the files', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'slowDisk', machine: 'b1', factor: 1000 });
     cluster.run(23_000_000);

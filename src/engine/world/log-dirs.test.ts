@@ -120,7 +120,7 @@ function namesIn(cluster: Cluster, host: string, folder: string): string[] {
 }
 
 describe('several log dirs', () => {
-  test('[R8] each has its files: properties, checkpoints, and its share of the partitions', () => {
+  test('each has its files: properties, checkpoints, and its share of the partitions', () => {
     const cluster = new Cluster();
     expect(folders(cluster, 'b1')).toEqual([
       'data-1',
@@ -145,7 +145,7 @@ describe('several log dirs', () => {
     expect(cluster.text('b1', 'data-2/replication-offset-checkpoint')).toMatch(/^0\n2\norders 1 \d+\norders 3 \d+\n$/);
   });
 
-  test('[R8] one fails: its replicas are offline, what they led is led by others, and the broker goes on with the rest', () => {
+  test('one fails: its replicas are offline, what they led is led by others, and the broker goes on with the rest', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(30_000_000);
@@ -166,7 +166,7 @@ describe('several log dirs', () => {
     expect(cluster.traces.filter((record) => record.event.type === 'RecordsFailed')).toEqual([]);
   });
 
-  test('[R8] new partitions come to lie in a log dir that serves; a replica that is not new may lie in the one that failed', () => {
+  test('new partitions come to lie in a log dir that serves; a replica that is not new may lie in the one that failed', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: 'data-1' });
     cluster.run(35_000_000);
@@ -185,7 +185,7 @@ describe('several log dirs', () => {
     expect(cluster.state(2, 1)?.isr).toContain(1);
   });
 
-  test('[R8] the controller dies before it hears of it: the next one finds out by itself, and throws the unread event away', () => {
+  test('the controller dies before it hears of it: the next one finds out by itself, and throws the unread event away', () => {
     const cluster = new Cluster();
     const controller = cluster.broker(2).metadata.controllerId;
     const [victim = 0, witness = 0] = [1, 2, 3].filter((id) => id !== controller);
@@ -202,7 +202,7 @@ describe('several log dirs', () => {
       expect(cluster.state(witness, Number(key.slice('orders-'.length)))?.offlineReplicas).toContain(victim);
   });
 
-  test('[R8] healed and started again, its replicas catch up and come back into their ISRs', () => {
+  test('healed and started again, its replicas catch up and come back into their ISRs', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(40_000_000);
@@ -221,7 +221,7 @@ describe('several log dirs', () => {
     expect(recovered).toEqual(['orders-1', 'orders-3']);
   });
 
-  test('[R8] one whose files cannot be read at the start is offline like one whose device fails', () => {
+  test('one whose files cannot be read at the start is offline like one whose device fails', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'stopProcess', machine: 'b1' });
     cluster.run(40_000_000);
@@ -242,7 +242,7 @@ describe('several log dirs', () => {
     expect(cluster.state(2, 0)?.isr).toContain(1);
   });
 
-  test('[R8] when the last one fails the broker halts', () => {
+  test('when the last one fails the broker halts', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(30_000_000);
@@ -254,7 +254,7 @@ describe('several log dirs', () => {
     });
   });
 
-  test('[R8] a partition whose only replica lies there has no leader, and a client is told KAFKA_STORAGE_ERROR or finds none', () => {
+  test('a partition whose only replica lies there has no leader, and a client is told KAFKA_STORAGE_ERROR or finds none', () => {
     const cluster = new Cluster({
       ...SCENARIO,
       cluster: {
@@ -269,7 +269,7 @@ describe('several log dirs', () => {
     expect(cluster.saw('RequestRefused', 'b1').map((event) => event.error)).toContain('KAFKA_STORAGE_ERROR');
   });
 
-  test('[R8] a log dir that is not there is refused by name', () => {
+  test('a log dir that is not there is refused by name', () => {
     const cluster = new Cluster();
     expect(cluster.refusalOf({ type: 'failDisk', machine: 'b1', dir: '/data-3' })).toBe(
       'b1 has no log directory /data-3; it has /data-1, /data-2.',
@@ -282,7 +282,7 @@ describe('several log dirs', () => {
     );
   });
 
-  test('[R8] a stop leaves the mark of a clean one in each, and takes the locks away', () => {
+  test('a stop leaves the mark of a clean one in each, and takes the locks away', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'stopProcess', machine: 'b1' });
     cluster.run(40_000_000);

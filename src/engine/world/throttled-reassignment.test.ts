@@ -57,7 +57,7 @@ function secondsToMove(...before: readonly Command[]): number | null {
 }
 
 describe('a partition that moves to another broker', () => {
-  test('[R10] is copied at once, or as fast as kafka-reassign-partitions --throttle allows', () => {
+  test('is copied at once, or as fast as kafka-reassign-partitions --throttle allows', () => {
     const rate = '20000';
     const set = { 'leader.replication.throttled.rate': rate, 'follower.replication.throttled.rate': rate };
     const replicas = {

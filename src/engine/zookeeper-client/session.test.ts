@@ -128,7 +128,7 @@ const reply = (lone: Lone, xid: number, result: WireResult, zxid = Math.max(5, l
 const read = (path: string): ZkOperation => ({ op: 'getData', path, watch: true });
 
 describe('connecting', () => {
-  test('[R1] each server is tried once, with a pause before each but the first and a longer one after the round', () => {
+  test('each server is tried once, with a pause before each but the first and a longer one after the round', () => {
     const lone = start();
     const tried = hosts(lone);
     const pauses: number[] = [];
@@ -146,7 +146,7 @@ describe('connecting', () => {
     expect(pauses).toEqual([250, 250, 1250, 250]);
   });
 
-  test('[R1] the order is drawn: every server comes first for somebody', () => {
+  test('the order is drawn: every server comes first for somebody', () => {
     const first = [0, 1, 2, 3, 4, 5].map((draws) => {
       const lone = start();
       lone.draws = draws;
@@ -157,7 +157,7 @@ describe('connecting', () => {
     expect(new Set(first)).toEqual(new Set(['zk1', 'zk2', 'zk3']));
   });
 
-  test('[R1] a server that does not answer is given up after its share of the time-out', () => {
+  test('a server that does not answer is given up after its share of the time-out', () => {
     const lone = start();
     ring(lone);
     expect(lone.nowMs).toBe(TIMEOUT_MS / 3);
@@ -165,7 +165,7 @@ describe('connecting', () => {
     expect(lone.session.status).toBe('waiting');
   });
 
-  test('[R7] what comes over a connection that was given up is ignored', () => {
+  test('what comes over a connection that was given up is ignored', () => {
     const lone = established();
     const before = lone.session;
     feed(lone, { type: 'closed', owner: 'zookeeper', connection: 99, reason: 'reset' });
@@ -182,7 +182,7 @@ describe('connecting', () => {
 });
 
 describe('an open session', () => {
-  test('[R2] is pinged when quiet for a third of the negotiated time-out, and its connection given up after two thirds of silence', () => {
+  test('is pinged when quiet for a third of the negotiated time-out, and its connection given up after two thirds of silence', () => {
     const lone = established(3, 12_000);
     ring(lone);
     expect([lone.nowMs, said(lone)]).toEqual([4000, ['zkPing']]);
@@ -198,7 +198,7 @@ describe('an open session', () => {
     expect(lone.told).toEqual([{ type: 'zkSession', state: 'disconnected', sessionId: SESSION }]);
   });
 
-  test('[R2] something said puts the ping off; the timer is set no more often than it rings', () => {
+  test('something said puts the ping off; the timer is set no more often than it rings', () => {
     const lone = established();
     lone.nowMs = 5000;
     call(lone, 'a', [{ op: 'sync', path: '/' }]);
@@ -211,7 +211,7 @@ describe('an open session', () => {
     expect([lone.nowMs, said(lone)]).toEqual([11_000, ['zkPing']]);
   });
 
-  test('[R3] sends operations in order and answers a call as a whole', () => {
+  test('sends operations in order and answers a call as a whole', () => {
     const lone = established();
     call(lone, 'first', [
       { op: 'create', path: '/a', data: '', ephemeral: false, sequential: false },
@@ -237,7 +237,7 @@ describe('an open session', () => {
     expect(lone.told).toEqual([{ type: 'zkAnswer', tag: 'second', results: [{ ok: true, op: 'sync' }] }]);
   });
 
-  test('[R8] never has more than ten requests in flight; what waits goes out in order, one for each answer', () => {
+  test('never has more than ten requests in flight; what waits goes out in order, one for each answer', () => {
     const lone = established();
     const many = Array.from({ length: 12 }, (): ZkOperation => ({ op: 'sync', path: '/' }));
     call(lone, 'many', many);
@@ -257,7 +257,7 @@ describe('an open session', () => {
     expect(said(lone).length).toBe(9);
   });
 
-  test('[R3] asks again what was not answered, in the same order, on the next connection', () => {
+  test('asks again what was not answered, in the same order, on the next connection', () => {
     const lone = established();
     call(lone, 'first', [
       { op: 'sync', path: '/' },
@@ -277,7 +277,7 @@ describe('an open session', () => {
     expect(lone.told).toMatchObject([{ tag: 'first', results: [{ ok: true }, { ok: false, error: 'NONODE' }] }]);
   });
 
-  test('[R4] learns of its end on reconnecting: calls fail, watches are void, a new session opens at once', () => {
+  test('learns of its end on reconnecting: calls fail, watches are void, a new session opens at once', () => {
     const lone = established();
     call(lone, 'watch', [read('/a')]);
     reply(lone, 1, { error: null, data: 'x', stat: STAT });
@@ -316,7 +316,7 @@ describe('an open session', () => {
 });
 
 describe('watches', () => {
-  test('[R5] what a read left is set again after a reconnect, what fired is not', () => {
+  test('what a read left is set again after a reconnect, what fired is not', () => {
     const lone = established();
     call(lone, 'r', [
       read('/data'),
@@ -363,7 +363,7 @@ describe('watches', () => {
 });
 
 describe('closing', () => {
-  test('[R6] tells the server, and is over when it answers', () => {
+  test('tells the server, and is over when it answers', () => {
     const lone = established();
     call(lone, 'late', [{ op: 'sync', path: '/' }]);
     lone.effects = [];
@@ -375,7 +375,7 @@ describe('closing', () => {
     expect(lone.session.status).toBe('closed');
   });
 
-  test.each(['hangs up', 'is silent'])('[R6] is over when the server %s', (how) => {
+  test.each(['hangs up', 'is silent'])('is over when the server %s', (how) => {
     const lone = established();
     lone.session = closeSession(lone.session, lone.scope);
     if (how === 'hangs up') lose(lone);
@@ -384,7 +384,7 @@ describe('closing', () => {
     expect(lone.nowMs).toBe(how === 'hangs up' ? 0 : 12_000);
   });
 
-  test('[R6] is over at once when nobody can be told', () => {
+  test('is over at once when nobody can be told', () => {
     const lone = established();
     lose(lone);
     lone.session = closeSession(lone.session, lone.scope);

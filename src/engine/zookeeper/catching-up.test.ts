@@ -61,7 +61,7 @@ function taken(ensemble: Ensemble): Record<string, number> {
 }
 
 describe('a server that missed something', () => {
-  test('[R12] gets DIFF for the last 500 commits, SNAP for more; also after all have lost their power', () => {
+  test('gets DIFF for the last 500 commits, SNAP for more; also after all have lost their power', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     write(ensemble, 'first', 10);
@@ -87,7 +87,7 @@ describe('a server that missed something', () => {
     expect([trees(ensemble).size, znode(ensemble, 'zk1', '/again299')]).toEqual([1, '']);
   });
 
-  test('[R12] gets SNAP when its disk is new', () => {
+  test('gets SNAP when its disk is new', () => {
     const ensemble = newEnsemble(3, 1);
     command(ensemble, 'zk1', { type: 'kill' });
     run(ensemble, 5);
@@ -119,7 +119,7 @@ function heal(ensemble: Ensemble): void {
 }
 
 describe('a leader that was cut off with a write', () => {
-  test('[R12] cuts it when it comes back, and the client asks anew', () => {
+  test('cuts it when it comes back, and the client asks anew', () => {
     const ensemble = newEnsemble(3, 1);
     loneWrite(ensemble);
     taken(ensemble);
@@ -132,7 +132,7 @@ describe('a leader that was cut off with a write', () => {
     expect([trees(ensemble).size, znode(ensemble, 'zk3', '/x')]).toEqual([1, 'once']);
   });
 
-  test('[R12] gets SNAP when the next epoch has transactions: no cut goes back over its beginning', () => {
+  test('gets SNAP when the next epoch has transactions: no cut goes back over its beginning', () => {
     const ensemble = newEnsemble(3, 2);
     loneWrite(ensemble);
     ask(ensemble, 'c2', 'w2', [create('/y', 'other')]);
@@ -160,7 +160,7 @@ describe('files', () => {
   const filesOf = (ensemble: Ensemble, host: string): string[] =>
     listPaths(runnerOf(ensemble, host).state.disk.cache, 'version-2/').map((path) => path.slice('version-2/'.length));
 
-  test('[R10] are those of a real ensemble: a leader begins with a snapshot, a process with a log, and nothing is ever deleted', () => {
+  test('are those of a real ensemble: a leader begins with a snapshot, a process with a log, and nothing is ever deleted', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     const epochs = ['acceptedEpoch', 'currentEpoch'];
@@ -175,7 +175,7 @@ describe('files', () => {
     expect(filesOf(ensemble, 'zk3')).toEqual([...epochs, 'log.100000001', 'log.200000001', 'snapshot.0']);
   });
 
-  test('[R10] a snapshot and a new log after half of snapCount, by chance some more; a start goes on from there', () => {
+  test('a snapshot and a new log after half of snapCount, by chance some more; a start goes on from there', () => {
     const ensemble = newEnsemble(1, 1, 1, { snapCount: 100 });
     run(ensemble, 3);
     write(ensemble, 'a', 400);
@@ -207,11 +207,11 @@ describe('the choice of DIFF, TRUNC and SNAP', () => {
     ['one that the leader never had', EPOCH + 3, { by: 'trunc', zxid: EPOCH + 2 }],
     ['one of an epoch that went on without it', EPOCH + 6, { by: 'snap' }],
     ['nothing', 0, { by: 'snap' }],
-  ])('[R12] for a follower whose last transaction is %s', (_, peerZxid, expected) => {
+  ])('for a follower whose last transaction is %s', (_, peerZxid, expected) => {
     expect(catchUpOf(log, 2 * EPOCH + 2, peerZxid)).toEqual(expected);
   });
 
-  test('[R12] looks at the latest 501 commits', () => {
+  test('looks at the latest 501 commits', () => {
     const long = logOf(Array.from({ length: COMMITTED_LOG_COUNT + 10 }, (_, i) => EPOCH + 1 + i));
     const last = EPOCH + COMMITTED_LOG_COUNT + 10;
     expect(catchUpOf(long, last, last - 500)).toEqual({ by: 'diff', zxid: last - 500 });

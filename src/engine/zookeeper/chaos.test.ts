@@ -174,7 +174,7 @@ function checkAnswers(ensemble: Ensemble, client: string, tree: ZnodeTree): void
   }
 }
 
-test('[R9] 100 seeds of trouble: one order of transactions, one leader an epoch, no acknowledged write lost, one tree in the end', () => {
+test('100 seeds of trouble: one order of transactions, one leader an epoch, no acknowledged write lost, one tree in the end', () => {
   const failures: string[] = [];
   for (let seed = 1; seed <= 100; seed++) {
     const ensemble = newEnsemble(SIZES[seed % SIZES.length] as number, CLIENTS.length, seed);

@@ -22,7 +22,7 @@ const read = (path: string, watch = false) => ({ op: 'getData', path, watch }) a
 
 describe('election and broadcast', () => {
   for (const size of [1, 3, 5]) {
-    test(`[R1] ${size} servers elect the highest id and commit writes by majority`, () => {
+    test(`${size} servers elect the highest id and commit writes by majority`, () => {
       const ensemble = newEnsemble(size, 1);
       run(ensemble, 3);
       expect(leaders(ensemble)).toEqual([`zk${size}`]);
@@ -39,7 +39,7 @@ describe('election and broadcast', () => {
     });
   }
 
-  test('[R2] the leader dies: another is elected with a higher epoch, nothing acknowledged is lost, the old one syncs', () => {
+  test('the leader dies: another is elected with a higher epoch, nothing acknowledged is lost, the old one syncs', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [create('/a', '1')]);
@@ -60,7 +60,7 @@ describe('election and broadcast', () => {
     expect(told(ensemble, 'c1').some((one) => one.type === 'zkSession' && one.state === 'expired')).toBe(false);
   });
 
-  test('[R2] a proposal that the next leader has is committed by it, though nobody was told; one that it lacks never was', () => {
+  test('a proposal that the next leader has is committed by it, though nobody was told; one that it lacks never was', () => {
     const ensemble = newEnsemble(3, 1);
     for (const host of ['zk1', 'zk2']) link(ensemble, 'c1', host, true);
     run(ensemble, 20);
@@ -90,7 +90,7 @@ describe('election and broadcast', () => {
     ]);
   });
 
-  test('[R3] no majority, no service: writes wait, sessions do not expire, and all goes on when it returns', () => {
+  test('no majority, no service: writes wait, sessions do not expire, and all goes on when it returns', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
@@ -109,7 +109,7 @@ describe('election and broadcast', () => {
     expect(eventsOf(ensemble, 'ZooKeeperSessionClosed')).toEqual([]);
   });
 
-  test('[R4] an acknowledged write is on the devices of a majority: power off all three, nothing is lost', () => {
+  test('an acknowledged write is on the devices of a majority: power off all three, nothing is lost', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [create('/safe', 'yes')]);
@@ -125,7 +125,7 @@ describe('election and broadcast', () => {
 });
 
 describe('joining', () => {
-  test('[R2] the highest id coming back does not unseat the leader that a quorum follows', () => {
+  test('the highest id coming back does not unseat the leader that a quorum follows', () => {
     const ensemble = newEnsemble(5, 0);
     command(ensemble, 'zk5', { type: 'kill' });
     run(ensemble, 5);
@@ -138,7 +138,7 @@ describe('joining', () => {
 });
 
 describe('znodes', () => {
-  test('[R5] errors, versions, sequential names, multi all or nothing', () => {
+  test('errors, versions, sequential names, multi all or nothing', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [
@@ -189,7 +189,7 @@ describe('znodes', () => {
     ]);
   });
 
-  test('[R6] watches fire once, before newer data, also for what happened while disconnected', () => {
+  test('watches fire once, before newer data, also for what happened while disconnected', () => {
     const ensemble = newEnsemble(3, 2);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'r', [
@@ -216,7 +216,7 @@ describe('znodes', () => {
 });
 
 describe('order', () => {
-  test('[R14] reads wait for the writes before them, and sync for everything proposed', () => {
+  test('reads wait for the writes before them, and sync for everything proposed', () => {
     const ensemble = newEnsemble(3, 2);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [
@@ -236,7 +236,7 @@ describe('order', () => {
 });
 
 describe('sessions', () => {
-  test('[R7] a dead client’s ephemerals go 12 to 21 s after its death; a closed session’s at once', () => {
+  test('a dead client’s ephemerals go 12 to 21 s after its death; a closed session’s at once', () => {
     for (const seed of [1, 2, 3, 4]) {
       const ensemble = newEnsemble(3, 2, seed);
       run(ensemble, 3 + seed * 0.7);
@@ -261,7 +261,7 @@ describe('sessions', () => {
     }
   });
 
-  test('[R13] a write that comes late over the connection its client has left is refused', () => {
+  test('a write that comes late over the connection its client has left is refused', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'first', [create('/n')]);
@@ -287,7 +287,7 @@ describe('sessions', () => {
     ).toEqual(['established', 'disconnected', 'connected']);
   });
 
-  test('[R7] a session lives on under a new leader, with its full time-out again', () => {
+  test('a session lives on under a new leader, with its full time-out again', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
@@ -301,7 +301,7 @@ describe('sessions', () => {
     expect(znodes(ensemble, 'zk1')).not.toContain('/e');
   });
 
-  test('[R8] a client cut off for long learns of its expiry on reconnecting and gets a new session', () => {
+  test('a client cut off for long learns of its expiry on reconnecting and gets a new session', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, true);

@@ -37,7 +37,7 @@ function cutAtAcknowledgement(ensemble: Ensemble, count: number): readonly strin
 }
 
 test.each([1, 3, 5])(
-  '[R4] %i servers lose their power in the middle of writes: whichever majority comes back has all that was acknowledged',
+  '%i servers lose their power in the middle of writes: whichever majority comes back has all that was acknowledged',
   (size) => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const key = streamKey({ seed, owner: 'power', purpose: 'zookeeper' });

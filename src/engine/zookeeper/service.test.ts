@@ -49,7 +49,7 @@ function withReaders(): Ensemble {
 }
 
 describe('reads', () => {
-  test('[R14] a follower that is cut off from the leader answers old data until syncLimit; then its client goes elsewhere and sees no older data again', () => {
+  test('a follower that is cut off from the leader answers old data until syncLimit; then its client goes elsewhere and sees no older data again', () => {
     const ensemble = withReaders();
     for (const other of ['zk2', 'zk3']) link(ensemble, 'zk1', other, true);
     ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
@@ -68,7 +68,7 @@ describe('reads', () => {
     expect(serverOf(ensemble, 'c1')).not.toBe('zk1');
   });
 
-  test('[R14] a client that has seen more than a server is refused by it', () => {
+  test('a client that has seen more than a server is refused by it', () => {
     const ensemble = withReaders();
     for (const other of ['zk2', 'zk3']) link(ensemble, 'zk1', other, true);
     ask(ensemble, 'c2', 'new', [set('/n', 'new'), read('/n')]);
@@ -85,7 +85,7 @@ describe('reads', () => {
     expect(seen(ensemble, 'c2', 'again')).toBe('new');
   });
 
-  test('[R14] sync brings a follower to what its leader has committed, a read alone does not', () => {
+  test('sync brings a follower to what its leader has committed, a read alone does not', () => {
     const ensemble = withReaders();
     // What the leader says takes 400 ms to zk1, and is in order.
     const slow = { latencyUs: 400_000, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 1_000_000_000 };
@@ -105,7 +105,7 @@ describe('majorities', () => {
     [1, 0],
     [3, 1],
     [5, 2],
-  ])('[R3] of %i servers %i may fail: writes go on, and with one more they wait', (size, spare) => {
+  ])('of %i servers %i may fail: writes go on, and with one more they wait', (size, spare) => {
     const ensemble = newEnsemble(size, 1);
     run(ensemble, 3);
     for (let i = 0; i < spare; i++) command(ensemble, `zk${size - i}`, { type: 'kill' });
@@ -123,7 +123,7 @@ describe('majorities', () => {
     expect(answer(ensemble, 'c1', 'wait')?.[0]?.ok).toBe(true);
   });
 
-  test('[R3] a leader that hears of no majority for syncLimit serves nobody any more', () => {
+  test('a leader that hears of no majority for syncLimit serves nobody any more', () => {
     const ensemble = withReaders();
     for (const other of ['zk1', 'zk2']) link(ensemble, 'zk3', other, true);
     const cutUs = ensemble.nowUs;
@@ -137,7 +137,7 @@ describe('majorities', () => {
 });
 
 describe('sessions', () => {
-  test('[R7] a client of a follower is kept alive by its pings, which the leader hears of', () => {
+  test('a client of a follower is kept alive by its pings, which the leader hears of', () => {
     const ensemble = withReaders();
     ask(ensemble, 'c1', 'e', [create('/e', '', true)]);
     run(ensemble, 90);
@@ -145,7 +145,7 @@ describe('sessions', () => {
     expect(eventsOf(ensemble, 'ZooKeeperSessionExpiring')).toEqual([]);
   });
 
-  test('[R7] a follower that cannot pass on what it hears lets its clients’ sessions run out', () => {
+  test('a follower that cannot pass on what it hears lets its clients’ sessions run out', () => {
     const ensemble = withReaders();
     ask(ensemble, 'c1', 'e', [create('/e', '', true)]);
     run(ensemble, 1);
@@ -159,7 +159,7 @@ describe('a disk that refuses writes', () => {
   const isRunning = (ensemble: Ensemble, host: string): boolean =>
     runnerOf(ensemble, host).state.process.status === 'running';
 
-  test('[R15] the leader’s: another leads, nothing is lost, and with room on the disk it follows again without a restart', () => {
+  test('the leader’s: another leads, nothing is lost, and with room on the disk it follows again without a restart', () => {
     const ensemble = withReaders();
     command(ensemble, 'zk3', { type: 'fillDisk', freeBytes: 0 });
     for (const host of SERVERS) link(ensemble, 'c2', host, false);
@@ -180,7 +180,7 @@ describe('a disk that refuses writes', () => {
     expect(eventsOf(ensemble, 'ZooKeeperLeaderEstablished').length).toBe(2);
   });
 
-  test('[R15] a follower’s: the others go on, and it is dropped when it acknowledges nothing for syncLimit', () => {
+  test('a follower’s: the others go on, and it is dropped when it acknowledges nothing for syncLimit', () => {
     const ensemble = withReaders();
     command(ensemble, 'zk1', { type: 'slowDisk', factor: 20_000 });
     ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
@@ -196,7 +196,7 @@ describe('a disk that refuses writes', () => {
     ).toEqual([2]);
   });
 
-  test('[R15] of a server that is alone: it ends', () => {
+  test('of a server that is alone: it ends', () => {
     const ensemble = newEnsemble(1, 1);
     run(ensemble, 3);
     command(ensemble, 'zk1', { type: 'failDisk', dir: '', fails: true });

@@ -84,12 +84,12 @@ function recorded(name: string): Uint8Array {
 describe('recorded files', () => {
   const snapshot = decodeSnapshot(recorded('snapshot.0'), 0);
 
-  test('[R10] the first snapshot has the very bytes', () => {
+  test('the first snapshot has the very bytes', () => {
     expect(encodeSnapshot(emptyZnodeTree())).toEqual(recorded('snapshot.0'));
     expect(encodeSnapshot(snapshot as ZnodeTree)).toEqual(recorded('snapshot.0'));
   });
 
-  test('[R10] each recorded transaction is read, leads to the digest that it names, and is written again byte for byte', () => {
+  test('each recorded transaction is read, leads to the digest that it names, and is written again byte for byte', () => {
     const { entries, isDamaged } = readLogFile(recorded('log.1'));
     expect([entries.length, isDamaged]).toEqual([123, false]);
     let tree = snapshot as ZnodeTree;
@@ -102,7 +102,7 @@ describe('recorded files', () => {
     );
   });
 
-  test('[R10] a start on a recorded disk ends with the tree of its last snapshot', () => {
+  test('a start on a recorded disk ends with the tree of its last snapshot', () => {
     const bytes = recorded('log.1');
     const files = resizeFile(
       replaceFile(replaceFile(emptyTree(), snapshotPath(0), recorded('snapshot.0')), logPath(1), bytes),
@@ -118,7 +118,7 @@ describe('recorded files', () => {
 });
 
 describe('files', () => {
-  test('[R10] the checksums are Adler-32 and CRC-32', () => {
+  test('the checksums are Adler-32 and CRC-32', () => {
     expect(adler32(utf8Encode('Wikipedia'))).toBe(0x11e60398);
     expect(adler32(new Uint8Array(0))).toBe(1);
     expect(adler32(new Uint8Array(100_000).fill(255))).toBe(0x149a302c);
@@ -126,7 +126,7 @@ describe('files', () => {
     expect(finishCrc(addText(CRC_START, 'é€😀'))).toBe(0x84d8cda6);
   });
 
-  test('[R10] a log torn anywhere is read up to its last whole entry, also where zeros follow; a changed byte is damage', () => {
+  test('a log torn anywhere is read up to its last whole entry, also where zeros follow; a changed byte is damage', () => {
     const { transactions } = history(5);
     const parts = [encodeLogHeader(), ...transactions.map(encodeLogEntry)];
     const bytes = concatBytes(parts);
@@ -147,7 +147,7 @@ describe('files', () => {
     });
   });
 
-  test('[R10] a snapshot is the tree; one with a changed byte is none', () => {
+  test('a snapshot is the tree; one with a changed byte is none', () => {
     const { tree } = history(12);
     const bytes = encodeSnapshot(tree);
     const read = decodeSnapshot(bytes, tree.lastZxid);
@@ -175,7 +175,7 @@ describe('a start', () => {
   const firstPath = logPath(EPOCH_1 + 1);
   const oldFiles = withLog(withSnapshot(emptyTree(), emptyZnodeTree()), first);
 
-  test('[R10] an empty disk is a new server', () => {
+  test('an empty disk is a new server', () => {
     expect(readStoredState(emptyTree())).toMatchObject({
       acceptedEpoch: 0,
       currentEpoch: 0,
@@ -183,7 +183,7 @@ describe('a start', () => {
     });
   });
 
-  test('[R10] the newest snapshot and what the logs have after it; the epoch is at least the log’s', () => {
+  test('the newest snapshot and what the logs have after it; the epoch is at least the log’s', () => {
     const files = withSnapshot(withLog(oldFiles, rest), trees[5] as ZnodeTree);
     const stored = readStoredState(files);
     expect(encodeSnapshot(stored?.tree as ZnodeTree)).toEqual(encodeSnapshot(tree));
@@ -202,7 +202,7 @@ describe('a start', () => {
     expect(arrayToList(stored?.log.transactions as never).length).toBe(3);
   });
 
-  test('[R10] a damaged snapshot gives way to the one before it, with both logs', () => {
+  test('a damaged snapshot gives way to the one before it, with both logs', () => {
     const files = replaceFile(
       withLog(withSnapshot(oldFiles, middle), rest),
       snapshotPath(middle.lastZxid),
@@ -219,7 +219,7 @@ describe('a start', () => {
     });
   });
 
-  test('[R10] a torn end is passed over, and a later file goes on from there', () => {
+  test('a torn end is passed over, and a later file goes on from there', () => {
     const whole = readFile(oldFiles, firstPath) ?? new Uint8Array(0);
     const torn = replaceFile(oldFiles, firstPath, whole.slice(0, whole.length - 1));
     expect(readStoredState(torn)?.log.lastZxid).toBe(EPOCH_1 + 3);
@@ -228,7 +228,7 @@ describe('a start', () => {
     expect(encodeSnapshot(gone?.tree as ZnodeTree)).toEqual(encodeSnapshot(next.tree));
   });
 
-  test('[R10] damage, or a log without a snapshot, is not taken up', () => {
+  test('damage, or a log without a snapshot, is not taken up', () => {
     expect(readStoredState(withLog(emptyTree(), first))).toBeNull();
     const rotten = (readFile(oldFiles, firstPath) ?? new Uint8Array(0)).slice();
     rotten[60] = (rotten[60] ?? 0) ^ 1;
@@ -237,7 +237,7 @@ describe('a start', () => {
 });
 
 describe('znodes', () => {
-  test('[R5] sequential names count the children ever created, cversion the deletions too', () => {
+  test('sequential names count the children ever created, cversion the deletions too', () => {
     let tree = emptyZnodeTree();
     let count = 0;
     const does = (body: TransactionBody): string => {
@@ -269,11 +269,11 @@ describe('znodes', () => {
     ['/', 'NODEEXISTS'],
     ['/x/y', 'NONODE'],
     ['/zookeeper', 'NODEEXISTS'],
-  ])('[R5] creating %j is refused: %s', (path, error) => {
+  ])('creating %j is refused: %s', (path, error) => {
     expect(create(emptyZnodeTree(), path)).toEqual({ type: 'error', error });
   });
 
-  test('[R5] ZooKeeper’s own znodes cannot be deleted', () => {
+  test('ZooKeeper’s own znodes cannot be deleted', () => {
     expect(
       prepareBody(
         emptyZnodeTree(),

@@ -54,7 +54,7 @@ test.each([
   ],
   ['a read of data leaves no watch where there is no znode', ['getData /p/c'], [create('/p/c')], []],
   ['a watch fires once', ['getData /p/a'], [set('/p/a'), set('/p/a'), remove('/p/a')], ['dataChanged /p/a']],
-])('[R6] %s', (_, watches, acts, expected) => {
+])('%s', (_, watches, acts, expected) => {
   const asked = watches.map((text) => {
     const [op, path] = text.split(' ') as ['getData' | 'exists' | 'getChildren', string];
     return watchOf(op, path);
@@ -62,7 +62,7 @@ test.each([
   expect(watched(asked, acts)).toEqual(expected);
 });
 
-test('[R6] a client that was away is told of what it missed, once for all of it; a znode that came and went meanwhile is never seen', () => {
+test('a client that was away is told of what it missed, once for all of it; a znode that came and went meanwhile is never seen', () => {
   const ensemble = newEnsemble(3, 2);
   run(ensemble, 3);
   ask(ensemble, 'c1', 'make', [create('/a'), create('/b'), create('/quiet')]);

@@ -20,14 +20,14 @@ describe('a line of commands', () => {
   }
   const atEdge = traceHash(line.world);
 
-  test('[R1] a moment of the past is as it was, in whatever order one looks, and the edge stays', () => {
+  test('a moment of the past is as it was, in whatever order one looks, and the edge stays', () => {
     for (const s of [3, 24, 23, 22, 31, 40, 39, 0, 26, 25])
       expect([s, traceHash(line.worldAt(s * SECOND_US))]).toEqual([s, hashes.get(s)]);
     expect(line.world.nowUs).toBe(40 * SECOND_US);
     expect(traceHash(line.world)).toBe(atEdge);
   });
 
-  test('[R1] a stretch played again tells its events, and none from before', () => {
+  test('a stretch played again tells its events, and none from before', () => {
     const again: TraceRecord[] = [];
     const world = line.replay(21 * SECOND_US, 33 * SECOND_US, { trace: (record) => again.push(record) });
     expect(again).toEqual(told.filter((record) => record.id.atUs >= 21 * SECOND_US && record.id.atUs < 33 * SECOND_US));
@@ -35,7 +35,7 @@ describe('a line of commands', () => {
     expect(traceHash(world)).toBe(hashes.get(33));
   });
 
-  test('[R1] [R3] the past is as it was also where its moments were let go, with commands in the gaps', () => {
+  test('the past is as it was also where its moments were let go, with commands in the gaps', () => {
     const made = newWorld(firstLook, 7, { codecs });
     const thinned = new Line(
       made,
@@ -54,7 +54,7 @@ describe('a line of commands', () => {
     }
   });
 
-  test('[R5] a past that comes out otherwise than the run was is told as a bug', () => {
+  test('a past that comes out otherwise than the run was is told as a bug', () => {
     const spoilt = new Line(newWorld(firstLook, 7, { codecs }), {
       kept: [],
       closeFromUs: 0,
@@ -72,7 +72,7 @@ describe('a line of commands', () => {
     );
   });
 
-  test('[R2] looking around keeps moments close together, so that a step back computes little', () => {
+  test('looking around keeps moments close together, so that a step back computes little', () => {
     const far = new Line(newWorld(firstLook, 7, { codecs }), {
       kept: [],
       closeFromUs: 0,

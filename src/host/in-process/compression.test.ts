@@ -54,7 +54,7 @@ describe('compressed batches', () => {
   const { world } = player;
 
   test.each(CODECS)(
-    '[R1] %s: kept as they came on every replica, smaller than their records, and read back whole',
+    '%s: kept as they came on every replica, smaller than their records, and read back whole',
     (codec) => {
       const batches = batchesOf(world, 1, `t-${codec}`);
       expect(batches.length).toBeGreaterThan(5);
@@ -77,13 +77,13 @@ describe('compressed batches', () => {
     },
   );
 
-  test("[R1] a topic's own compression.type wins over the producer's, in both directions", () => {
+  test("a topic's own compression.type wins over the producer's, in both directions", () => {
     expect(new Set(batchesOf(world, 1, 'recoded').map(codecOf))).toEqual(new Set(['zstd']));
     expect(new Set(batchesOf(world, 1, 'opened').map(codecOf))).toEqual(new Set(['none']));
     expect(recordsOfReplica(world, 2, 'recoded-0')?.length ?? 0).toBeGreaterThan(100);
   });
 
-  test('[R1] a consumer reads what was compressed', () => {
+  test('a consumer reads what was compressed', () => {
     const consumer = world.runners.find((one) => one.environment.spec.host === 'consumer-1')?.state.process.state;
     if (consumer?.kind !== 'consumer') throw new Error('a consumer expected');
     expect(mapGet(consumer.state.partitions, 't-zstd-0')?.consumed ?? 0).toBeGreaterThan(100);

@@ -63,7 +63,7 @@ class ModelDevice {
 }
 
 describe('the writes of device changes', () => {
-  test('[R12] an append writes what was appended and no more', () => {
+  test('an append writes what was appended and no more', () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', new Uint8Array(100_000)));
     device.takeChanges();
@@ -75,7 +75,7 @@ describe('the writes of device changes', () => {
     ]);
   });
 
-  test('[R12] a truncated log is cut, not written again', () => {
+  test('a truncated log is cut, not written again', () => {
     const device = new ModelDevice();
     device.write(
       'log',
@@ -89,7 +89,7 @@ describe('the writes of device changes', () => {
     ]);
   });
 
-  test('[R12] bytes written in the place of others are written with what stands behind them, not with the whole file', () => {
+  test('bytes written in the place of others are written with what stands behind them, not with the whole file', () => {
     const device = new ModelDevice();
     for (const entry of [1, 2, 3, 4])
       device.write('index', appendToFile(device.files, 'index', Uint8Array.of(entry, entry)));
@@ -103,7 +103,7 @@ describe('the writes of device changes', () => {
     ]);
   });
 
-  test('[R12] a file that goes and comes back under another name is renamed', () => {
+  test('a file that goes and comes back under another name is renamed', () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', new Uint8Array(500)));
     device.takeChanges();
@@ -111,7 +111,7 @@ describe('the writes of device changes', () => {
     expect(deviceWritesOf(device.takeChanges())).toEqual([{ op: 'rename', from: 'log', to: 'log.deleted' }]);
   });
 
-  test('[R12] any changes, in any cuts into batches, give the same device', async () => {
+  test('any changes, in any cuts into batches, give the same device', async () => {
     const path = fc.constantFrom('a', 'b', 'c');
     const step = fc.oneof(
       fc.record({ op: fc.constantFrom('append', 'write', 'replace', 'resize'), path, n: fc.nat(40) }),
@@ -155,7 +155,7 @@ function written(files: FileTree, step: { op: string; path: string; n: number },
 }
 
 describe("keeping a machine's device", () => {
-  test("[R13] a fresh database takes over the model's device, and finds it there after a reload", async () => {
+  test("a fresh database takes over the model's device, and finds it there after a reload", async () => {
     const device = new ModelDevice();
     device.write('meta.properties', replaceFile(device.files, 'meta.properties', Uint8Array.of(1, 2)));
     device.takeChanges();
@@ -180,7 +180,7 @@ describe("keeping a machine's device", () => {
     ]);
   });
 
-  test('[R13] a database that holds another device than the run is refused, and says where', async () => {
+  test('a database that holds another device than the run is refused, and says where', async () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', Uint8Array.of(1)));
     const kept = await keepDevice(
@@ -205,7 +205,7 @@ describe("keeping a machine's device", () => {
     });
   });
 
-  test('[R13] what an earlier run left is thrown away', async () => {
+  test('what an earlier run left is thrown away', async () => {
     const opened = await openIndexedDbDisk('b3');
     if (!opened.ok) throw new Error(opened.problem.message);
     await opened.store.commit({
@@ -226,7 +226,7 @@ describe("keeping a machine's device", () => {
 });
 
 describe('a disk that an earlier page left', () => {
-  test('[R19] one that is behind what the run knows was deleted by the browser; the run goes on from what it knows', async () => {
+  test('one that is behind what the run knows was deleted by the browser; the run goes on from what it knows', async () => {
     const tree = appendToFile(emptyTree(), 'log', Uint8Array.of(1, 2));
     const kept = await keepDevice(
       { kind: 'indexeddb', database: 'left', fresh: true },
@@ -240,7 +240,7 @@ describe('a disk that an earlier page left', () => {
     expect(await leftPosition('never', 0)).toEqual({ flushSequence: 0, atUs: 0, evicted: false });
   });
 
-  test('[R12] a batch that a process waits for is strict, write-back is relaxed', async () => {
+  test('a batch that a process waits for is strict, write-back is relaxed', async () => {
     const asked: string[] = [];
     const { transaction } = IDBDatabase.prototype;
     IDBDatabase.prototype.transaction = function (stores, mode, options) {
@@ -266,7 +266,7 @@ describe('a disk that an earlier page left', () => {
 });
 
 describe('the disk of a machine', () => {
-  test('[R13] [R7] any operations, power cuts and rot: what IndexedDB has is what the model has on its device', async () => {
+  test('any operations, power cuts and rot: what IndexedDB has is what the model has on its device', async () => {
     const step = fc.record({ what: fc.nat(11), path: fc.nat(3), size: fc.nat(9000) });
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.nat(), async (steps, seed) => {

@@ -19,7 +19,7 @@ export interface DiskCase {
 /** Every rule of the `DeviceStore` port, for any disk behind it; bound to no test runner, so that it runs in a browser too. */
 export const DISK_CASES: readonly DiskCase[] = [
   {
-    title: '[R1] a new device is empty, at flush 0',
+    title: 'a new device is empty, at flush 0',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       same(await disk.position(), { flushSequence: 0, atUs: 0 });
@@ -28,7 +28,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R1] what was committed is there after reopening, files sorted by path',
+    title: 'what was committed is there after reopening, files sorted by path',
     async run(harness, fresh) {
       const name = fresh();
       const disk = await harness.open(name);
@@ -54,7 +54,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R2] zeros behind the data are a size, and cutting below the data cuts them',
+    title: 'zeros behind the data are a size, and cutting below the data cuts them',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       await disk.commit(
@@ -75,7 +75,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R3] a rename replaces, and of a missing path does nothing',
+    title: 'a rename replaces, and of a missing path does nothing',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       await disk.commit(
@@ -96,7 +96,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R4] only the latest image can be had again',
+    title: 'only the latest image can be had again',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       await disk.commit(batch(5, [{ op: 'put', path: 'f', bytes: bytes(5) }]));
@@ -108,7 +108,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R5] a closed disk refuses, with a StorageError',
+    title: 'a closed disk refuses, with a StorageError',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       await disk.close();
@@ -117,7 +117,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R5] a destroyed disk is empty when it is opened again',
+    title: 'a destroyed disk is empty when it is opened again',
     async run(harness, fresh) {
       const name = fresh();
       const disk = await harness.open(name);
@@ -129,7 +129,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R6] commits that were not waited for take effect in order',
+    title: 'commits that were not waited for take effect in order',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       await Promise.all(
@@ -140,7 +140,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R6] the caller may reuse its bytes once the commit is done',
+    title: 'the caller may reuse its bytes once the commit is done',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       const reused = bytes(1, 2, 3);
@@ -151,7 +151,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R7] any sequence of batches gives what a naive model gives, across reopening',
+    title: 'any sequence of batches gives what a naive model gives, across reopening',
     async run(harness, fresh) {
       const step = fc.record({ writes: fc.array(writeArbitrary(), { maxLength: 8 }), reopen: fc.boolean() });
       await fc.assert(
@@ -161,7 +161,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     },
   },
   {
-    title: '[R8] a batch that fails half way leaves the device as it was',
+    title: 'a batch that fails half way leaves the device as it was',
     async run(harness, fresh) {
       if (harness.commitFailing === undefined) return;
       let failures = 0;

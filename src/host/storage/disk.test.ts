@@ -66,7 +66,7 @@ function failWriteNumber(at: number): () => void {
   };
 }
 
-test('[R8] after a failure every later commit fails too, so that no batch is left out in the middle', async () => {
+test('after a failure every later commit fails too, so that no batch is left out in the middle', async () => {
   const opened = await openIndexedDbDisk('after-failure');
   if (!opened.ok) throw new Error(opened.problem.message);
   const disk = opened.store;
@@ -91,7 +91,7 @@ test('[R8] after a failure every later commit fails too, so that no batch is lef
   await disk.close();
 });
 
-test('[R9] two branches in one database do not see each other', async () => {
+test('two branches in one database do not see each other', async () => {
   const [one, two] = [await openIndexedDbDisk('branches', 1), await openIndexedDbDisk('branches', 2)];
   if (!one.ok || !two.ok) throw new Error('expected both to open');
   await one.store.commit({
@@ -106,7 +106,7 @@ test('[R9] two branches in one database do not see each other', async () => {
   await two.store.close();
 });
 
-test('[R10] a page without IndexedDB is told that storage is refused', async () => {
+test('a page without IndexedDB is told that storage is refused', async () => {
   const real = globalThis.indexedDB;
   Reflect.deleteProperty(globalThis, 'indexedDB');
   const opened = await openIndexedDbDisk('nowhere');
@@ -114,7 +114,7 @@ test('[R10] a page without IndexedDB is told that storage is refused', async () 
   expect(opened).toMatchObject({ ok: false, problem: { kind: 'refused' } });
 });
 
-test('[R10] an open that another tab blocks is answered, not waited for', async () => {
+test('an open that another tab blocks is answered, not waited for', async () => {
   const { openDB } = await import('idb');
   const { openDatabase } = await import('./open-database.ts');
   const holder = await openDB('held', 1);
@@ -123,7 +123,7 @@ test('[R10] an open that another tab blocks is answered, not waited for', async 
   holder.close();
 });
 
-test('[R10] a connection that another tab takes over fails what comes later', async () => {
+test('a connection that another tab takes over fails what comes later', async () => {
   const { openDB } = await import('idb');
   const opened = await openIndexedDbDisk('taken');
   if (!opened.ok) throw new Error(opened.problem.message);
@@ -157,7 +157,7 @@ async function written(
   return seen;
 }
 
-test('[R11] appending to a file of 64 MiB writes what is appended, in one transaction, and nothing that grows with the file', async () => {
+test('appending to a file of 64 MiB writes what is appended, in one transaction, and nothing that grows with the file', async () => {
   const opened = await openIndexedDbDisk('large');
   if (!opened.ok) throw new Error(opened.problem.message);
   const disk = opened.store;
@@ -193,7 +193,7 @@ describe('what is stored and contradicts itself', () => {
     ['the state is missing', (database) => database.delete('state', [0])],
     ['the state is no state', (database) => database.put('state', 7, [0])],
   ];
-  test.each(damage)('[R18] %s: refused', async (what, act) => {
+  test.each(damage)('%s: refused', async (what, act) => {
     const opened = await openIndexedDbDisk(`damaged ${what}`);
     if (!opened.ok) throw new Error(opened.problem.message);
     for (let i = 0; i < 3; i++)

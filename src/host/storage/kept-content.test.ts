@@ -14,7 +14,7 @@ const files = resizeFile(
 const left = { ...newMachine(files).disk, flushSequence: 7 };
 
 describe('a disk whose machine has no power', () => {
-  test('[R13] its content stays in the database, and the next boot gets from there what was left', async () => {
+  test('its content stays in the database, and the next boot gets from there what was left', async () => {
     await (
       await keepDevice({ kind: 'indexeddb', database: 'dark', fresh: true }, { files, flushSequence: 7, atUs: 5 })
     ).close();
@@ -29,7 +29,7 @@ describe('a disk whose machine has no power', () => {
     expect(booted.recentDevices).toEqual([{ flushSequence: 7, step: 0, device: booted.device }]);
   });
 
-  test('[R13] anything else is refused with the place of the difference', () => {
+  test('anything else is refused with the place of the difference', () => {
     const { disk, hashes } = withoutContent(left);
     const index = { path: 'index', bytes: new Uint8Array(0), sizeBytes: 10_485_760 };
     const image = (bytes: Uint8Array, flushSequence = 7) => ({

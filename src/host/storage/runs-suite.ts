@@ -60,7 +60,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
   const freshName = (): string => `${kind}-${++number}`;
 
   describe(`${kind} as a list of runs`, () => {
-    test('[R14] a run, its commands and its latest mark are there after reopening', async () => {
+    test('a run, its commands and its latest mark are there after reopening', async () => {
       const name = freshName();
       const store = await harness.open(name);
       const { run } = await store.createRun(RUN);
@@ -88,7 +88,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await again.close();
     });
 
-    test('[R14] runs are listed newest first, and a number is never used again', async () => {
+    test('runs are listed newest first, and a number is never used again', async () => {
       const store = await harness.open(freshName());
       const first = (await store.createRun(RUN)).run;
       const second = (await store.createRun({ ...RUN, seed: 8 })).run;
@@ -100,7 +100,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('[R14] commands come in order, none twice and none left out', async () => {
+    test('commands come in order, none twice and none left out', async () => {
       const store = await harness.open(freshName());
       const { run } = await store.createRun(RUN);
       await store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(0)]);
@@ -113,7 +113,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('[R15] a branch shares the commands it grew from and goes its own way, as does its parent', async () => {
+    test('a branch shares the commands it grew from and goes its own way, as does its parent', async () => {
       const store = await harness.open(freshName());
       const { run } = await store.createRun(RUN);
       const trunk = { run: run.id, branch: 0 };
@@ -145,7 +145,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('[R15] a branch can be named, gone on with on disks of its own, and deleted once nothing grows from it', async () => {
+    test('a branch can be named, gone on with on disks of its own, and deleted once nothing grows from it', async () => {
       const store = await harness.open(freshName());
       const { run } = await store.createRun(RUN);
       const first = await store.fork({ run: run.id, branch: 0 }, 0, FIRST_BRANCH);
@@ -164,7 +164,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('[R16] past the greatest number of runs the oldest is forgotten, with all that belongs to it', async () => {
+    test('past the greatest number of runs the oldest is forgotten, with all that belongs to it', async () => {
       const store = await harness.open(freshName());
       const first = (await store.createRun(RUN)).run;
       await store.appendCommands({ run: first.id, branch: 0 }, [issuedCommand(0)]);
@@ -178,13 +178,13 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       });
     });
 
-    test('[R14] a closed store refuses, with a StorageError', async () => {
+    test('a closed store refuses, with a StorageError', async () => {
       const store = await harness.open(freshName());
       await store.close();
       await expect(store.listRuns()).rejects.toMatchObject({ name: 'StorageError', problem: { kind: 'lost' } });
     });
 
-    test('[R15] any forks and commands give what a naive model gives', async () => {
+    test('any forks and commands give what a naive model gives', async () => {
       const step = fc.record({ branch: fc.nat(5), fork: fc.boolean(), keep: fc.nat(10) });
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: 20 }), async (steps) => {

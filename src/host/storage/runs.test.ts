@@ -43,7 +43,7 @@ function sharedLocks(): Locks {
 }
 
 describe('one tab at a time', () => {
-  test('[R17] a second tab is told, and runs in memory', async () => {
+  test('a second tab is told, and runs in memory', async () => {
     const locks = sharedLocks();
     const first = await openRuns({ locks, graceMs: 5, database: 'tabs' });
     expect(first.ok).toBe(true);
@@ -57,7 +57,7 @@ describe('one tab at a time', () => {
     if (first.ok) await first.store.close();
   });
 
-  test('[R17] a tab that closes gives the list to the next, also to one that waits for it', async () => {
+  test('a tab that closes gives the list to the next, also to one that waits for it', async () => {
     const locks = sharedLocks();
     const first = await openRuns({ locks, graceMs: 5, database: 'handover' });
     if (!first.ok) throw new Error(first.problem.message);
@@ -70,11 +70,11 @@ describe('one tab at a time', () => {
     await second.store.close();
   });
 
-  test('[R17] a page that cannot lock says so, and runs in memory', async () => {
+  test('a page that cannot lock says so, and runs in memory', async () => {
     expect(await openRuns({ locks: undefined })).toMatchObject({ ok: false, problem: { kind: 'refused' } });
   });
 
-  test('[R16] the disks of a forgotten run go, those of others stay', async () => {
+  test('the disks of a forgotten run go, those of others stay', async () => {
     for (const name of [machineDatabaseName(1, 'b1'), machineDatabaseName(1, 'zk1'), machineDatabaseName(11, 'b1')]) {
       const opened = await openIndexedDbDisk(name);
       if (opened.ok) await opened.store.close();

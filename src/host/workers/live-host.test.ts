@@ -143,7 +143,7 @@ async function expectAsInOneThread(
 }
 
 describe('live host', () => {
-  test('[R1] windows over Workers give the same hashes as one thread, whatever the frames, and history agrees at every mark', async () => {
+  test('windows over Workers give the same hashes as one thread, whatever the frames, and history agrees at every mark', async () => {
     for (const seed of [3, 4]) {
       const run = await live(seed);
       let frame = 0;
@@ -169,7 +169,7 @@ describe('live host', () => {
     }
   });
 
-  test('[R2] a command that makes no sense is refused in plain words and changes nothing', async () => {
+  test('a command that makes no sense is refused in plain words and changes nothing', async () => {
     const run = await live(1);
     expect(await run.conductor.command({ type: 'killProcess', machine: 'b9' })).toEqual({
       ok: false,
@@ -179,14 +179,14 @@ describe('live host', () => {
     expect(run.journal).toEqual([]);
   });
 
-  test('[R3] a machine that differs from the history stops the run as a bug', async () => {
+  test('a machine that differs from the history stops the run as a bug', async () => {
     const run = await live(1, { corrupt: 'b2' });
     await run.conductor.advanceTo(23_000_000);
     await run.conductor.findNext(1);
     expect(run.failures.map((failure) => [failure.kind, failure.where])).toEqual([['divergence', 'b2']]);
   });
 
-  test('[R8] the run leaves for another line of commands and back, and the machines agree with the history on both', async () => {
+  test('the run leaves for another line of commands and back, and the machines agree with the history on both', async () => {
     const run = await live(6);
     await run.conductor.advanceTo(23_000_000);
     await run.conductor.command({ type: 'killProcess', machine: 'b1' });
@@ -224,7 +224,7 @@ describe('live host', () => {
     expect(run.failures).toEqual([]);
   });
 
-  test('[R5] a kill leaves the Worker; power off ends it, and a start, or a bit that flips on its disk, brings a new one that goes on as one thread would', async () => {
+  test('a kill leaves the Worker; power off ends it, and a start, or a bit that flips on its disk, brings a new one that goes on as one thread would', async () => {
     const run = await live(5);
     const machines = run.started.length;
     const story: readonly [number, Command][] = [
@@ -242,7 +242,7 @@ describe('live host', () => {
     expect(run.ended).toEqual(['b1', 'b1']);
   });
 
-  test('[R5] a client that is removed ends its Worker, and the next one of its name brings a new one', async () => {
+  test('a client that is removed ends its Worker, and the next one of its name brings a new one', async () => {
     const run = await live(7);
     const machines = run.started.length;
     const config = { configs: {}, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 10 };
@@ -254,7 +254,7 @@ describe('live host', () => {
     expect([run.ended, run.started.slice(machines)]).toEqual([['consumer-1'], ['consumer-1']]);
   });
 
-  test('[R2] no machine hears of a command, and no time passes, before the journal has it', async () => {
+  test('no machine hears of a command, and no time passes, before the journal has it', async () => {
     const held: (() => void)[] = [];
     let holds = false;
     const run = await live(6, {
@@ -279,7 +279,7 @@ describe('live host', () => {
     expect(run.failures).toEqual([]);
   });
 
-  test('[R6] after its storage failed a run goes on from the history, where it stood, with the command that met the failure', async () => {
+  test('after its storage failed a run goes on from the history, where it stood, with the command that met the failure', async () => {
     let full = false;
     const journalling = (): void => {
       if (full) throw new StorageError({ kind: 'quota', message: 'no room' });
@@ -303,7 +303,7 @@ describe('live host', () => {
 });
 
 describe('while machines are booted', () => {
-  test('[R10] the history plays by itself, and they catch up and go on as one thread would', async () => {
+  test('the history plays by itself, and they catch up and go on as one thread would', async () => {
     const run = await whileBooting(3);
     const atOpening = run.hash();
     await run.conductor.advanceTo(21_500_000);
@@ -316,7 +316,7 @@ describe('while machines are booted', () => {
     await expectAsInOneThread(run, 3, STORY);
   });
 
-  test('[R10] it does not go far without them', async () => {
+  test('it does not go far without them', async () => {
     const run = await whileBooting(3);
     const far = run.conductor.advanceTo(30_000_000);
     expect(run.conductor.nowUs).toBe(OPENING_US);
@@ -324,7 +324,7 @@ describe('while machines are booted', () => {
     expect([run.conductor.nowUs, run.failures]).toEqual([30_000_000, []]);
   });
 
-  test('[R10] a command waits for them, and time with it', async () => {
+  test('a command waits for them, and time with it', async () => {
     const run = await whileBooting(3);
     await run.conductor.advanceTo(20_500_000);
     const given = [run.conductor.command({ type: 'killProcess', machine: 'b1' }), run.conductor.advanceTo(21_000_000)];
@@ -332,7 +332,7 @@ describe('while machines are booted', () => {
     expect(run.journal).toMatchObject([{ atUs: 20_500_000 }]);
   });
 
-  test('[R10] one that then differs is found at the first mark', async () => {
+  test('one that then differs is found at the first mark', async () => {
     const run = await whileBooting(1, { corrupt: 'b2' });
     await run.conductor.advanceTo(21_500_000);
     await run.letBoot();
@@ -342,7 +342,7 @@ describe('while machines are booted', () => {
   });
 });
 
-test('[R9] an event from the past is refused by a machine that has just booted', async () => {
+test('an event from the past is refused by a machine that has just booted', async () => {
   const player = newPlayer(scenario);
   playUntil(player, 1000);
   const { runners, surroundings, nowUs: atUs } = player.world;

@@ -24,7 +24,7 @@ function judged(claims: readonly Claim[], scenario: Scenario = acks1LosesData): 
 }
 
 describe('when a claim is judged', () => {
-  test('[R1] a claim stands just before its instant: a kill at that instant has not happened, a microsecond later it has', () => {
+  test('a claim stands just before its instant: a kill at that instant has not happened, a microsecond later it has', () => {
     const killed = { type: 'process', machine: 'b1' } as const;
     const count = { type: 'traceCount', event: 'ProcessKilled', where: { host: 'b1' } } as const;
     expect(
@@ -39,7 +39,7 @@ describe('when a claim is judged', () => {
     ).toEqual([true, true, true, true, true, true]);
   });
 
-  test('[R1] claims in any order of time are judged each at its own, and change nothing of the run', () => {
+  test('claims in any order of time are judged each at its own, and change nothing of the run', () => {
     const plain = playScenario(withClaims(acks1LosesData, []));
     const many = playScenario(
       withClaims(acks1LosesData, [
@@ -111,7 +111,7 @@ describe('a false claim', () => {
   });
 
   test.each(all.map(([claim, found], i) => [claimWords(claim).en, i, found] as const))(
-    '[R2] [R3] %s',
+    '%s',
     (_, i, found) => {
       expect(run.claims[i]?.judgement?.holds).toBe(false);
       expect(run.claims[i]?.judgement?.found.en).toMatch(found);
@@ -119,7 +119,7 @@ describe('a false claim', () => {
     },
   );
 
-  test('[R5] one of them is enough for the run to fail', () => {
+  test('one of them is enough for the run to fail', () => {
     expect(passed(run)).toBe(false);
   });
 });
@@ -133,7 +133,7 @@ describe('claims of safety', () => {
   }
   const at = { atUs: 1, machine: 0, step: 1 };
 
-  test('[R2] a broken invariant and a voided promise are seen', () => {
+  test('a broken invariant and a voided promise are seen', () => {
     const broken = evidenceAtEnd({
       breaches: [{ invariant: 'one-leader-an-epoch', at, detail: 'two leaders' }],
       losses: [{ at, kind: 'unclean election', partition: 'payments-0', fromOffset: 4, recordCount: 1 }],
@@ -156,7 +156,7 @@ describe('claims of safety', () => {
     ).toBe(true);
   });
 
-  test('[R5] a breach or a claim not reached fails the run', () => {
+  test('a breach or a claim not reached fails the run', () => {
     const run = playScenario(withClaims(minIsrRefusal, [{ type: 'invariantsHold', atMs: 2000 }]), { untilMs: 3000 });
     expect(passed(run)).toBe(true);
     expect(passed({ ...run, breaches: [{ invariant: 'committed-prefix', at, detail: 'x' }] })).toBe(false);
@@ -176,7 +176,7 @@ describe('refused commands', () => {
     untilMs: 40_000,
   };
 
-  test('[R5] a refusal that no claim speaks of fails the run, in our words or in Kafka’s', () => {
+  test('a refusal that no claim speaks of fails the run, in our words or in Kafka’s', () => {
     const run = playScenario(withClaims(refusals, []));
     expect(run.unexpected.map((one) => [one.command, one.reason])).toEqual([
       ['resumeProcess', expect.stringContaining('only a paused process can be resumed')],
@@ -185,7 +185,7 @@ describe('refused commands', () => {
     expect(passed(run)).toBe(false);
   });
 
-  test('[R5] one that a claim speaks of is part of the lesson', () => {
+  test('one that a claim speaks of is part of the lesson', () => {
     const run = playScenario(
       withClaims(refusals, [
         { type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'paused' },

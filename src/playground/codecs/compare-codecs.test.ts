@@ -13,7 +13,7 @@ const clock = (): (() => number) => {
 };
 
 describe('codecs on a text', () => {
-  test('[R1] every codec shrinks what repeats itself, and larger batches shrink more', () => {
+  test('every codec shrinks what repeats itself, and larger batches shrink more', () => {
     const small = compareCodecs({ text: lines, recordsPerBatch: 10 }, codecs, clock());
     const large = compareCodecs({ text: lines, recordsPerBatch: 120 }, codecs, clock());
     expect([small.recordCount, small.results.map((one) => one.codec)]).toEqual([
@@ -26,12 +26,12 @@ describe('codecs on a text', () => {
     expect([small.results[0]?.batchCount, large.results[0]?.batchCount]).toEqual([12, 1]);
   });
 
-  test('[R1] a single short record does not shrink: the container costs more than it saves', () => {
+  test('a single short record does not shrink: the container costs more than it saves', () => {
     const { results } = compareCodecs({ text: 'x', recordsPerBatch: 1 }, codecs, clock());
     for (const one of results.slice(1)) expect(one.bytes).toBeGreaterThan(results[0]?.bytes ?? 0);
   });
 
-  test('[R2] times are medians of the clock that was given; nothing takes none', () => {
+  test('times are medians of the clock that was given; nothing takes none', () => {
     // As long as what is measured at once, so that one run is one time.
     const long = `${'words that repeat, '.repeat(20)}\n`.repeat(800);
     const { results } = compareCodecs({ text: long, recordsPerBatch: 120 }, codecs, clock());

@@ -50,7 +50,7 @@ function traced(run: SharedRun): string[] {
 }
 
 describe('a run as a scenario', () => {
-  test('[R1][R2] its file plays to the same events, one by one, as a trace has them', () => {
+  test('its file plays to the same events, one by one, as a trace has them', () => {
     const parsed = parseScenarioText(scenarioText(scenarioOfRun(RUN)));
     if (!parsed.ok) throw new Error(`${parsed.path} ${parsed.reason}`);
     expect(parsed.value).toMatchObject({ name: 'first-look-run', seed: 7, claims: [], untilMs: 37_001 });
@@ -65,7 +65,7 @@ describe('a run as a scenario', () => {
     expect(hashOf(again)).toBe(hashOf(player));
   });
 
-  test('[R1] a scenario that nobody touched stays what it is, with its claims', () => {
+  test('a scenario that nobody touched stays what it is, with its claims', () => {
     const untouched: SharedRun = {
       ...RUN,
       scenario: killTheLeader,
@@ -79,7 +79,7 @@ describe('a run as a scenario', () => {
 });
 
 describe('a cluster for docker compose', () => {
-  test('[R3] has the brokers, replicas and clients as they are now', () => {
+  test('has the brokers, replicas and clients as they are now', () => {
     const player = newPlayer(scenarioOfRun(RUN));
     playUntil(player, 27_000);
     const text = composeFile(
@@ -98,7 +98,7 @@ describe('a cluster for docker compose', () => {
     );
   });
 
-  test('[R3] sets what was set for brokers while they ran, before it makes the topics', () => {
+  test('sets what was set for brokers while they ran, before it makes the topics', () => {
     const commands: SharedRun['commands'] = [
       {
         atUs: 22_000_000,
@@ -133,7 +133,7 @@ describe('a cluster for docker compose', () => {
     expect(moved).toContain('# Left out, as the containers decide it: advertised.listeners of broker 2.');
   });
 
-  test('[R3] what comes from outside cannot leave its place in the file', () => {
+  test('what comes from outside cannot leave its place in the file', () => {
     const evil = "x'; rm -rf $HOME\n  evil:";
     const text = composeFile({
       title: `a\nb: c`,

@@ -13,7 +13,7 @@ const session = {
 } as unknown as Session;
 
 describe('downloads', () => {
-  test('[R2] a file as it is; null when it is gone', async () => {
+  test('a file as it is; null when it is gone', async () => {
     expect(await fileDownload(session, 'b1', 'orders-0/leader-epoch-checkpoint')).toEqual({
       name: 'leader-epoch-checkpoint',
       bytes: new Uint8Array([48, 10]),
@@ -21,7 +21,7 @@ describe('downloads', () => {
     expect(await fileDownload(session, 'b1', 'orders-0/leader')).toBeNull();
   });
 
-  test('[R2] a folder as a zip that opens to the same bytes', async () => {
+  test('a folder as a zip that opens to the same bytes', async () => {
     const { name, bytes } = await folderDownload(session, 'b1', 'orders-0');
     expect([name, unzipSync(bytes)]).toEqual([
       'b1-orders-0.zip',

@@ -36,7 +36,7 @@ function group(memberCount: number, partitionCount: number): GroupView {
 }
 
 describe('assignors side by side', () => {
-  test('[R1] all spread evenly; the sticky ones move the fewest partitions when somebody comes or goes', () => {
+  test('all spread evenly; the sticky ones move the fewest partitions when somebody comes or goes', () => {
     const topics = [{ topic: 'orders', partitionCount: 12, internal: false, configs: {}, deletion: null }];
     const rows = compareAssignors(group(3, 12), topics);
     expect(rows.map((row) => row.name)).toEqual(['range', 'roundrobin', 'sticky', 'cooperative-sticky']);
@@ -49,13 +49,13 @@ describe('assignors side by side', () => {
     expect(range?.movedByLeave).toBeGreaterThan(0);
   });
 
-  test('[R1] where one member has everything, nobody can take over from it', () => {
+  test('where one member has everything, nobody can take over from it', () => {
     const topics = [{ topic: 'orders', partitionCount: 3, internal: false, configs: {}, deletion: null }];
     for (const row of compareAssignors(group(1, 3), topics))
       expect(row).toMatchObject({ spread: [3], movedByJoin: 1, movedByLeave: null });
   });
 
-  test('[R1] more members than partitions leave some with none', () => {
+  test('more members than partitions leave some with none', () => {
     const topics = [{ topic: 'orders', partitionCount: 2, internal: false, configs: {}, deletion: null }];
     for (const row of compareAssignors(group(3, 2), topics)) expect(row.spread).toEqual([1, 1, 0]);
   });

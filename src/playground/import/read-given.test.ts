@@ -19,7 +19,7 @@ const RUN: SharedRun = {
 const read = (text: string): ReturnType<typeof readGiven> => readGiven(text, { withProducers: true });
 
 describe('what is given to the page', () => {
-  test('[R7] a scenario as a file has it, a whole address with a link, a link alone, and what a tool printed', () => {
+  test('a scenario as a file has it, a whole address with a link, a link alone, and what a tool printed', () => {
     const link = encodeLink(RUN);
     if (!link.ok) throw new Error(link.reason);
     expect(read(scenarioText(scenarioOfRun(RUN)))).toEqual({
@@ -46,7 +46,7 @@ describe('what is given to the page', () => {
     });
   });
 
-  test('[R2] is refused with its place: a field, a character or a line', () => {
+  test('is refused with its place: a field, a character or a line', () => {
     expect(read(scenarioText({ ...killTheLeader, seed: -1 }))).toMatchObject({
       ok: false,
       place: { kind: 'field', path: 'seed' },
@@ -59,7 +59,7 @@ describe('what is given to the page', () => {
     expect(read('\nTopic: a Partition: 0')).toMatchObject({ ok: false, place: { kind: 'line', line: 2 } });
   });
 
-  test('[R7] a file is read when it is text', async () => {
+  test('a file is read when it is text', async () => {
     const file = (bytes: Uint8Array<ArrayBuffer>, size = bytes.length) => ({
       name: 'x',
       size,

@@ -13,7 +13,7 @@ function placesOf(wrong: Partial<Lesson>): readonly string[] {
 }
 
 describe('a lesson that lies is found out', () => {
-  test('[R2] a statement that does not hold', () => {
+  test('a statement that does not hold', () => {
     expect(
       placesOf({
         situation: [{ en: 'Broker 2 leads.', ko: '리더는 브로커 2입니다.', holds: 'leader("orders-0") == 2' }],
@@ -21,12 +21,12 @@ describe('a lesson that lies is found out', () => {
     ).toEqual(['situation[0].holds']);
   });
 
-  test('[R2] a text that speaks of what is not there, and one that points at nothing', () => {
+  test('a text that speaks of what is not there, and one that points at nothing', () => {
     const explanation = [{ en: 'It leads {leader("payments-0")}.', ko: '{leader("payments-0")}', at: 'b9' }];
     expect([...new Set(placesOf({ explanation }))]).toEqual(['explanation[0]', 'explanation[0].at']);
   });
 
-  test('[R2] two answers that come true, and none', () => {
+  test('two answers that come true, and none', () => {
     const answers = (holds: string): Partial<Lesson> => ({
       prediction: {
         ...highWatermark.prediction,
@@ -37,13 +37,13 @@ describe('a lesson that lies is found out', () => {
     expect(placesOf(answers('!quorum()'))).toEqual(['prediction.answers']);
   });
 
-  test('[R2] a command that makes no sense, and a goal that the solution does not reach', () => {
+  test('a command that makes no sense, and a goal that the solution does not reach', () => {
     const places = placesOf({ solution: [{ command: { type: 'killProcess', machine: 'b9' } }] });
     expect(places).toEqual(['solution', 'task.goals[0]', 'task.goals[1]']);
   });
 });
 
-test('[R3] a goal that is reached by doing nothing', () => {
+test('a goal that is reached by doing nothing', () => {
   const goals = [
     ...highWatermark.task.goals,
     { en: 'Water rises', ko: '수면이 오른다', when: 'count("RecordsAppended role=leader") > 3' },
@@ -51,23 +51,23 @@ test('[R3] a goal that is reached by doing nothing', () => {
   expect(placesOf({ task: { ...highWatermark.task, goals, inOrder: false } })).toEqual(['task.goals[2].when']);
 });
 
-test('[R7] a Korean particle that is left unchosen', () => {
+test('a Korean particle that is left unchosen', () => {
   expect(
     placesOf({ situation: [{ en: 'Broker {controller()}.', ko: '브로커 {controller()}(가)이 컨트롤러입니다.' }] }),
   ).toEqual(['situation[0].ko']);
 });
 
-test('[R10] a statement that is true for a quick reader only', () => {
+test('a statement that is true for a quick reader only', () => {
   const explanation = [{ en: 'That was quick.', ko: '금방 끝났습니다.', holds: 'now() < 20' }];
   expect(placesOf({ explanation, run: { ...highWatermark.run, seed: SEED } })).toEqual(['explanation[0].holds']);
 });
 
-test('[R11] an anchor that the recording or the run does not have', () => {
+test('an anchor that the recording or the run does not have', () => {
   expect(placesOf({ anchor: { real: 'KILL b3', here: ['LinkCut'] } })).toEqual(['anchor.real']);
   expect(placesOf({ anchor: { real: 'STOP b3', here: ['ProcessKilled'] } })).toEqual(['anchor.here']);
 });
 
-test('[R14] goals that an outage reaches, with a wrong answer coming true', () => {
+test('goals that an outage reaches, with a wrong answer coming true', () => {
   const { task } = rollingUpgrade;
   const { problems } = checkLesson(
     { ...rollingUpgrade, task: { ...task, goals: task.goals.slice(0, 3) } },

@@ -57,7 +57,7 @@ function opened() {
   return { playground, guide, watched, finished, asked, runs, reachAll, predict, open, step, pressPlay };
 }
 
-test('[R9] a lesson is finished once its goals are reached, and remembered', () => {
+test('a lesson is finished once its goals are reached, and remembered', () => {
   const { guide, finished, reachAll, predict } = opened();
   predict();
   reachAll();
@@ -65,7 +65,7 @@ test('[R9] a lesson is finished once its goals are reached, and remembered', () 
   expect(finished).toEqual([[highWatermark.id]]);
 });
 
-test('[R9] whoever opens another run has left the lesson: it asks that run nothing, and cannot be finished there', () => {
+test('whoever opens another run has left the lesson: it asks that run nothing, and cannot be finished there', () => {
   const { playground, guide, watched, finished, reachAll } = opened();
   playground.openScenario({ name: 'first-look' });
   expect(guide.store.getState().open).toBeNull();
@@ -75,7 +75,7 @@ test('[R9] whoever opens another run has left the lesson: it asks that run nothi
   expect(playground.store.getState().look.marks).toEqual([]);
 });
 
-test('[R9] one lesson may follow another at once', () => {
+test('one lesson may follow another at once', () => {
   const { playground, guide, watched } = opened();
   guide.open({ ...highWatermark, id: 'next-one' });
   expect(guide.store.getState().open?.lesson.id).toBe('next-one');
@@ -83,7 +83,7 @@ test('[R9] one lesson may follow another at once', () => {
   expect(watched.at(-1)).not.toBeNull();
 });
 
-test('[R1] an explanation that does not hold is no step, and leaves no gap among the numbers', () => {
+test('an explanation that does not hold is no step, and leaves no gap among the numbers', () => {
   const { guide, predict, reachAll, open, step } = opened();
   predict();
   reachAll(highWatermark.explanation[0]?.holds);
@@ -95,7 +95,7 @@ test('[R1] an explanation that does not hold is no step, and leaves no gap among
 
 const OPENED_US = openedUsOf(highWatermark);
 
-test('[R15] a run that moves before the prediction reaches no goal, and is taken back to the opening', () => {
+test('a run that moves before the prediction reaches no goal, and is taken back to the opening', () => {
   const { finished, asked, reachAll, open, step } = opened();
   reachAll();
   expect(open()).toMatchObject({ reached: [null, null], end: null });
@@ -104,7 +104,7 @@ test('[R15] a run that moves before the prediction reaches no goal, and is taken
   expect(asked).toEqual(['pause', OPENED_US]);
 });
 
-test('[R15] Play leads to the prediction, and with an answer it runs the lesson', () => {
+test('Play leads to the prediction, and with an answer it runs the lesson', () => {
   const { guide, asked, step, pressPlay } = opened();
   pressPlay();
   expect([step(), asked]).toEqual(['prediction', ['pause']]);
@@ -113,7 +113,7 @@ test('[R15] Play leads to the prediction, and with an answer it runs the lesson'
   expect([step(), asked]).toEqual(['task', ['pause', 'play']]);
 });
 
-test('[R15] back from the task the cluster stands as it opened; back from the outcome it stays', () => {
+test('back from the task the cluster stands as it opened; back from the outcome it stays', () => {
   const { guide, asked, predict, reachAll, open, step } = opened();
   guide.previous();
   expect(open().at).toBe(0);
@@ -137,7 +137,7 @@ const RELOADED: SharedRun = {
   traceHash: 'abc',
 };
 
-test('[R16] a lesson that was left before its prediction is at its opening again, and stands still', () => {
+test('a lesson that was left before its prediction is at its opening again, and stands still', () => {
   const { guide, runs, open } = opened();
   guide.next();
   guide.resume(open(), RELOADED);
@@ -145,7 +145,7 @@ test('[R16] a lesson that was left before its prediction is at its opening again
   expect(open().at).toBe(1);
 });
 
-test('[R16] one that was left later has the learner’s deeds, and not the power cut of the reload', () => {
+test('one that was left later has the learner’s deeds, and not the power cut of the reload', () => {
   const { guide, runs, open, predict, reachAll } = opened();
   predict();
   guide.resume(open(), RELOADED);

@@ -8,13 +8,13 @@ import { lessonSchema, parseLesson } from './parse-lesson.ts';
 
 const fitsSchema = new Ajv().compile(lessonSchema());
 
-test('[R12] the schema that is served is the parser’s; `npm run lessons` writes it', () => {
+test('the schema that is served is the parser’s; `npm run lessons` writes it', () => {
   expect(JSON.parse(readFileSync(new URL('../../../public/lesson.schema.json', import.meta.url), 'utf8'))).toEqual(
     lessonSchema(),
   );
 });
 
-test('[R12] schema and parser take every lesson of the course, also when it names its schema', () => {
+test('schema and parser take every lesson of the course, also when it names its schema', () => {
   const files = ALL_LESSONS.map((lesson) => ({ $schema: './lesson.schema.json', ...lesson }));
   expect(files.filter((file) => !parseLesson(file).ok || !fitsSchema(file))).toEqual([]);
 });
@@ -28,12 +28,12 @@ test.each<[string, object]>([
   ['a cluster without anything', { run: { ...highWatermark.run, cluster: {} } }],
   ['an opening that no link leads to', { run: { ...highWatermark.run, openMs: 7_200_001 } }],
   ['a timeline that nobody recorded', { recorded: 'nothing' }],
-])('[R12] schema and parser both refuse %s', (_, wrong) => {
+])('schema and parser both refuse %s', (_, wrong) => {
   const file = { ...highWatermark, ...wrong };
   expect([fitsSchema(file), parseLesson(file).ok]).toEqual([false, false]);
 });
 
-test('[R6] a teacher’s own lesson travels whole in its link, with its seed; one with an error is refused by place', () => {
+test('a teacher’s own lesson travels whole in its link, with its seed; one with an error is refused by place', () => {
   const lesson = { ...highWatermark, title: { en: 'Mine', ko: '내 레슨' } };
   expect(decodeLessonLink(encodeLessonLink(lesson, 3))).toEqual({ ok: true, lesson, seed: 3 });
   expect(decodeLessonLink(encodeLessonLink({ ...lesson, situation: [] }, 3))).toMatchObject({

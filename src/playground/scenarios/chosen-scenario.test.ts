@@ -3,7 +3,7 @@ import type { ConsumerSpec } from '../../engine/world/command.ts';
 import { scenarioAsChosen } from './chosen-scenario.ts';
 import { firstLook } from './first-look.ts';
 
-test('[R9] groups of a scenario may be played by the next generation protocol, those who join later included', () => {
+test('groups of a scenario may be played by the next generation protocol, those who join later included', () => {
   const config: ConsumerSpec = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'billing' };
   const { group: _, ...alone } = config;
   const scenario = {

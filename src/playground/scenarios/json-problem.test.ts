@@ -19,11 +19,11 @@ describe('a text that should be JSON', () => {
     ['["\\x"]', 1, 2, 'a text has a wrong escape in it'],
     ['{} {}', 1, 4, 'something follows after the end'],
     ['{"a": 1, "b": [{"a": 2}], "a": 3}', 1, 27, 'the name "a" stands twice in one object'],
-  ])('[R6] %j departs from it at line %i, column %i', (text, line, column, reason) => {
+  ])('%j departs from it at line %i, column %i', (text, line, column, reason) => {
     expect(jsonProblem(text)).toEqual({ line, column, reason });
   });
 
-  test('[R6] whatever JSON.parse takes is taken, but for a name that stands twice', () => {
+  test('whatever JSON.parse takes is taken, but for a name that stands twice', () => {
     const json = fc.oneof(
       fc.json(),
       fc.jsonValue().map((value) => JSON.stringify(value, null, 2)),
@@ -36,7 +36,7 @@ describe('a text that should be JSON', () => {
     );
   });
 
-  test('[R6] whatever JSON.parse refuses is refused', () => {
+  test('whatever JSON.parse refuses is refused', () => {
     const spoilt = fc
       .tuple(fc.json(), fc.nat(), fc.constantFrom('', '"', '{', ']', ',', ':', '0', 'x', '\\', '\n'))
       .map(

@@ -36,7 +36,7 @@ describe('a command from outside', () => {
     },
     { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 },
     { type: 'produce', client: 'producer-1', topic: 'orders', partition: null, key: null, value: '한글' },
-  ])('[R1] $type comes back as it was', (command) => {
+  ])('$type comes back as it was', (command) => {
     expect(parseCommand(structuredClone(command))).toEqual({ ok: true, value: command });
   });
 
@@ -66,12 +66,12 @@ describe('a command from outside', () => {
       'configs["retention.ms"]',
       /expected text/,
     ],
-  ])('[R2] %j is refused at "%s"', (value, path, reason) => {
+  ])('%j is refused at "%s"', (value, path, reason) => {
     const parsed = parseCommand(value);
     expect(parsed).toMatchObject({ ok: false, path, reason: expect.stringMatching(reason) });
   });
 
-  test('[R3] a field named __proto__ is a field like any other, never a prototype', () => {
+  test('a field named __proto__ is a field like any other, never a prototype', () => {
     const parsed = parseCommand(JSON.parse('{"type":"createTopic","topic":"t","configs":{"__proto__":"x"}}'));
     expect(parsed.ok && parsed.value.type === 'createTopic' && Object.keys(parsed.value.configs ?? {})).toEqual([
       '__proto__',
@@ -82,7 +82,7 @@ describe('a command from outside', () => {
     });
   });
 
-  test('[R3] any JSON is refused or taken whole, never half', () => {
+  test('any JSON is refused or taken whole, never half', () => {
     const types = Object.keys(COMMAND_PARSERS);
     const near = fc
       .tuple(
@@ -106,7 +106,7 @@ describe('a command from outside', () => {
 
 describe('a scenario from outside', () => {
   test.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))(
-    '[R4] %s is a scenario that may come from outside',
+    '%s is a scenario that may come from outside',
     (name, scenario) => {
       expect(parseScenarioText(JSON.stringify(scenario))).toEqual({ ok: true, value: scenario });
       expect(builtInScenario(name)).toBe(scenario);
@@ -114,7 +114,7 @@ describe('a scenario from outside', () => {
   );
 
   test.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))(
-    '[R5] %s names machines that are there, in order of time, and claims within its length',
+    '%s names machines that are there, in order of time, and claims within its length',
     (_, scenario) => {
       const { cluster } = scenario;
       const hosts = [
@@ -137,7 +137,7 @@ describe('a scenario from outside', () => {
     },
   );
 
-  test('[R5] built-in scenarios have names of their own', () => {
+  test('built-in scenarios have names of their own', () => {
     expect(new Set(builtInScenarios.map((scenario) => scenario.name)).size).toBe(builtInScenarios.length);
   });
 
@@ -305,13 +305,13 @@ describe('a scenario from outside', () => {
       'cluster.consumers[0].name',
       /another machine/,
     ],
-  ])('[R6] %s is refused where it stands', (_, spoil, path, reason) => {
+  ])('%s is refused where it stands', (_, spoil, path, reason) => {
     const scenario: Record<string, unknown> = { ...structuredClone(firstLook) };
     spoil(scenario);
     expect(parseScenario(scenario)).toMatchObject({ ok: false, path, reason: expect.stringMatching(reason) });
   });
 
-  test('[R6] text that is no JSON, too long or as deep as the sea is refused', () => {
+  test('text that is no JSON, too long or as deep as the sea is refused', () => {
     expect(parseScenarioText('{"format": 1,')).toMatchObject({ ok: false, reason: expect.stringContaining('no JSON') });
     expect(parseScenarioText(' '.repeat(2_000_001))).toMatchObject({
       ok: false,

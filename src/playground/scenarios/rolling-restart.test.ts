@@ -33,7 +33,7 @@ test.each([
   ['kafka', 30, 2],
   ['classroom', 30, 3],
 ] as const)(
-  '[R7] no record is refused or lost while the whole cluster is restarted: %s timing, %i records a second, seed %i',
+  'no record is refused or lost while the whole cluster is restarted: %s timing, %i records a second, seed %i',
   (timing, rate, seed) => {
     const run = playScenario(rolled(timing, rate), { seed });
     expect(run.claims.map(({ claim, judgement }) => [claim.type, judgement?.holds, judgement?.found.en])).toEqual(

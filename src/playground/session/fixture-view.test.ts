@@ -10,7 +10,7 @@ const SCENES = [
   'cluster:brokers=12,replicas=200',
 ] as const;
 
-test.each(SCENES)('[R14] no consumer has read past the high watermark of its leader: %s', (scene) => {
+test.each(SCENES)('no consumer has read past the high watermark of its leader: %s', (scene) => {
   for (const elapsedUs of [0, 10_000_000]) {
     const { consumers, brokers } = fixtureView(scene, elapsedUs);
     const positions = consumers.flatMap((consumer) => consumer.positions);

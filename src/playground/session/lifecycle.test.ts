@@ -20,7 +20,7 @@ function started(): ReturnType<typeof createActor<typeof sessionLifecycle>> {
 }
 
 describe('the life of a session', () => {
-  test('[R1] it loads, then lives as the session says', () => {
+  test('it loads, then lives as the session says', () => {
     const actor = started();
     expect(actor.getSnapshot().matches('loading')).toBe(true);
     actor.send({ type: 'opened', status: { ...STATUS, playing: true } });
@@ -29,13 +29,13 @@ describe('the life of a session', () => {
     expect(actor.getSnapshot().matches({ open: { live: 'paused' } })).toBe(true);
   });
 
-  test('[R1] news of a session that has not opened changes nothing', () => {
+  test('news of a session that has not opened changes nothing', () => {
     const actor = started();
     actor.send({ type: 'status', status: { ...STATUS, playing: true } });
     expect(actor.getSnapshot().matches('loading')).toBe(true);
   });
 
-  test('[R2] a failure ends it from anywhere and is kept; it may be opened again', () => {
+  test('a failure ends it from anywhere and is kept; it may be opened again', () => {
     const actor = started();
     actor.send({ type: 'opened', status: STATUS });
     actor.send({ type: 'failed', failure: FAILURE });
@@ -46,13 +46,13 @@ describe('the life of a session', () => {
     expect(actor.getSnapshot().context.failure).toBeNull();
   });
 
-  test('[R2] it fails while loading, too', () => {
+  test('it fails while loading, too', () => {
     const actor = started();
     actor.send({ type: 'failed', failure: FAILURE });
     expect(actor.getSnapshot().matches('failed')).toBe(true);
   });
 
-  test('[R6] from the past it comes back to what the session does then', () => {
+  test('from the past it comes back to what the session does then', () => {
     const actor = started();
     actor.send({ type: 'time', standing: 'history' });
     expect(phaseOf(actor.getSnapshot())).toBe('loading');
@@ -65,7 +65,7 @@ describe('the life of a session', () => {
     expect(seen).toEqual(['history', 'replaying', 'history', 'branching', 'paused']);
   });
 
-  test('[R2] [R6] every path through it: each state can be reached, a failure ends it from there, and another run may be opened', () => {
+  test('every path through it: each state can be reached, a failure ends it from there, and another run may be opened', () => {
     const events = [
       { type: 'opened', status: STATUS },
       { type: 'status', status: { ...STATUS, playing: true } },

@@ -70,7 +70,7 @@ function openedAt(hash: string, hasRun = true) {
 }
 
 describe('a link in the address', () => {
-  test('[R5] is opened at its moment, and tells where to look and what came of it', () => {
+  test('is opened at its moment, and tells where to look and what came of it', () => {
     const page = openedAt('#/1/first-look?do=8s:killProcess(b9)&select=b1&lang=ko&t=9s&v=1&hash=00ff00ff12345678');
     expect(page.asked[0]).toMatchObject({
       type: 'open',
@@ -88,7 +88,7 @@ describe('a link in the address', () => {
     ]);
   });
 
-  test('[R5] made by another engine, which this one cannot play, says so; a later failure of the run is its own', () => {
+  test('made by another engine, which this one cannot play, says so; a later failure of the run is its own', () => {
     const failure = {
       kind: 'assertion',
       where: 'history',
@@ -107,7 +107,7 @@ describe('a link in the address', () => {
     }
   });
 
-  test('[R5] that cannot be read is refused with its place, and the run behind it is opened', () => {
+  test('that cannot be read is refused with its place, and the run behind it is opened', () => {
     const page = openedAt('#/1/first-look?panel=tarot');
     expect(page.asked[0]).toMatchObject({ type: 'open', choice: { kind: 'resume' } });
     expect(page.told).toEqual([['linkRefused', { position: 21, reason: expect.stringMatching(/panel/) }]]);
@@ -117,7 +117,7 @@ describe('a link in the address', () => {
 /** What was promised has been carried out. */
 const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0));
 
-test("[R5] a scenario of one's own is begun anew with another timing, though no list has it", async () => {
+test("a scenario of one's own is begun anew with another timing, though no list has it", async () => {
   const page = openedAt('#/1/first-look?t=9s');
   page.open();
   page.session.openScenario({ name: 'my-own', timing: 'kafka' });
@@ -143,7 +143,7 @@ test("[R5] a scenario of one's own is begun anew with another timing, though no 
   });
 });
 
-test('[R6] a look at the past before there is a run is lost, and holds nothing', () => {
+test('a look at the past before there is a run is lost, and holds nothing', () => {
   const page = openedAt('#/1/first-look?t=9s');
   page.session.seekTo(5);
   page.open();
@@ -152,7 +152,7 @@ test('[R6] a look at the past before there is a run is lost, and holds nothing',
   expect(page.asked.at(-1)).toEqual({ type: 'hold' });
 });
 
-test('[R9] a branch that is gone on with is compared with nothing any more', () => {
+test('a branch that is gone on with is compared with nothing any more', () => {
   const page = openedAt('#/1/first-look?t=9s');
   page.open();
   const [first] = AT_THE_BEGINNING.branches;
@@ -174,7 +174,7 @@ describe('another run', () => {
       message.type === 'open' && message.choice.kind === 'given' ? [message.choice.scenario.name] : [],
     );
 
-  test('[R10] is the one that was asked for last, also where an earlier one takes longer to fetch', async () => {
+  test('is the one that was asked for last, also where an earlier one takes longer to fetch', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     page.session.openScenario({ name: 'kill-the-leader' });
@@ -183,7 +183,7 @@ describe('another run', () => {
     expect(begun(page.asked)).toEqual(['first-look', 'first-look']);
   });
 
-  test('[R10] begins with an empty page: what the one before still says is not heard, nor that it died', async () => {
+  test('begins with an empty page: what the one before still says is not heard, nor that it died', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     const say = async (): Promise<void> => {
@@ -201,7 +201,7 @@ describe('another run', () => {
     expect(heard('failed')).toBe(0);
   });
 
-  test('[R10] leaves no command without an answer', async () => {
+  test('leaves no command without an answer', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     const outcome = page.session.send({ type: 'killProcess', machine: 'b1' });
@@ -210,7 +210,7 @@ describe('another run', () => {
   });
 });
 
-test('[R11] a run that is to be shared while it starts is handed out once it stands', async () => {
+test('a run that is to be shared while it starts is handed out once it stands', async () => {
   const page = openedAt('#/1/first-look?t=9s');
   void page.session.requestRun();
   await settled();
@@ -221,7 +221,7 @@ test('[R11] a run that is to be shared while it starts is handed out once it sta
 });
 
 describe('whoever waits for a run that cannot come is told why', () => {
-  test.each(['starts', 'stands'])('[R11] another one is opened while it %s', async (state) => {
+  test.each(['starts', 'stands'])('another one is opened while it %s', async (state) => {
     const page = openedAt('#/1/first-look?t=9s');
     if (state === 'stands') page.open();
     const run = page.session.requestRun();
@@ -229,7 +229,7 @@ describe('whoever waits for a run that cannot come is told why', () => {
     await expect(run).rejects.toMatchObject({ reason: 'replaced' });
   });
 
-  test('[R11] it does not start', async () => {
+  test('it does not start', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     const run = page.session.requestRun();
     page.say({
@@ -240,7 +240,7 @@ describe('whoever waits for a run that cannot come is told why', () => {
     await expect(page.session.requestRun()).rejects.toMatchObject({ reason: 'notStarted' });
   });
 
-  test('[R11] its Worker dies; another run can be begun all the same', async () => {
+  test('its Worker dies; another run can be begun all the same', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     const run = page.session.requestRun();
@@ -252,7 +252,7 @@ describe('whoever waits for a run that cannot come is told why', () => {
   });
 });
 
-test('[R12] a first visit begins with a picture; who has a run here, or comes by a link, waits for theirs', () => {
+test('a first visit begins with a picture; who has a run here, or comes by a link, waits for theirs', () => {
   const first = openedAt('', false);
   expect(first.told).toEqual([['view', openingPicture]]);
   const later = openedAt('', true);
@@ -261,7 +261,7 @@ test('[R12] a first visit begins with a picture; who has a run here, or comes by
   expect(openedAt('#/1/first-look?t=9s', false).told.map(([name]) => name)).not.toContain('view');
 });
 
-test('[R12] nothing of that picture stays when another run comes in its place', async () => {
+test('nothing of that picture stays when another run comes in its place', async () => {
   const page = openedAt('', false);
   page.views[0]?.postMessage({
     type: 'delta',
@@ -306,7 +306,7 @@ function pacedPage() {
   return { ...page, pass };
 }
 
-test('[R15] the run is moved on and shown as seldom as the page says while time moves, and at once when it stands', () => {
+test('the run is moved on and shown as seldom as the page says while time moves, and at once when it stands', () => {
   const { session, say, pass } = pacedPage();
   say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
   expect(pass(0, 10).ofHistory).toHaveLength(10);
@@ -322,7 +322,7 @@ test('[R15] the run is moved on and shown as seldom as the page says while time 
   expect(pass(1181, 1).ofHistory).toEqual([{ type: 'want' }]);
 });
 
-test('[R15] so is the past that is watched again, and it loses no time by that', () => {
+test('so is the past that is watched again, and it loses no time by that', () => {
   const { session, pass } = pacedPage();
   session.seekTo(0);
   session.watchAgain();

@@ -3,7 +3,7 @@ import { startPlayground } from '../playground.ts';
 import { fixtureSession } from './fixture-session.ts';
 import { changeLook } from '../store/playground-store.ts';
 
-test('[R15] views are paced for as long as the page’s own stage is a crowd', () => {
+test('views are paced for as long as the page’s own stage is a crowd', () => {
   const pauses: number[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const { store } = startPlayground(
@@ -14,7 +14,7 @@ test('[R15] views are paced for as long as the page’s own stage is a crowd', (
   expect(pauses).toEqual([80, 0]);
 });
 
-test('[R16] beside a crowd the messages under way are asked for only while a panel lists them', () => {
+test('beside a crowd the messages under way are asked for only while a panel lists them', () => {
   const asked: string[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const playground = startPlayground(

@@ -146,7 +146,7 @@ const edits: fc.Arbitrary<Edit[]> = fc.array(
 const SEED = 1;
 
 describe('links from anywhere', () => {
-  test('[R7] any run comes back as it was, with everything that was looked at', () => {
+  test('any run comes back as it was, with everything that was looked at', () => {
     fc.assert(
       fc.property(runArbitrary, (run) => {
         const encoded = encodeLink(run);
@@ -156,7 +156,7 @@ describe('links from anywhere', () => {
     );
   });
 
-  test('[R7] 10,000 links, each changed in some way, are read whole or refused with a place inside them; what is made of them has no markup', () => {
+  test('10,000 links, each changed in some way, are read whole or refused with a place inside them; what is made of them has no markup', () => {
     fc.assert(
       fc.property(runArbitrary, fc.array(changes, { minLength: 20, maxLength: 20 }), (run, damages) => {
         const encoded = encodeLink(run);
@@ -167,7 +167,7 @@ describe('links from anywhere', () => {
     );
   });
 
-  test('[R7] so are 800 whose JSON was changed behind a right checksum; of those that are read, 16 are played', () => {
+  test('so are 800 whose JSON was changed behind a right checksum; of those that are read, 16 are played', () => {
     const links = fc
       .sample(fc.tuple(runArbitrary, fc.boolean(), fc.array(edits, { minLength: 20, maxLength: 20 })), {
         numRuns: 40,
@@ -187,7 +187,7 @@ describe('links from anywhere', () => {
     }
   });
 
-  test('[R7] links to lessons, changed in their text or behind their checksum, are read whole or refused; of those that are read, 8 are played', () => {
+  test('links to lessons, changed in their text or behind their checksum, are read whole or refused; of those that are read, 8 are played', () => {
     const own = { ...highWatermark, id: 'mine' };
     const texts = fc.sample(fc.tuple(fc.constantFrom(...ALL_LESSONS), fc.nat(9), changes), {
       numRuns: 1000,

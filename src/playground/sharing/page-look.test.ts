@@ -11,7 +11,7 @@ import { lookOf, takeLook } from './page-look.ts';
 import { inShort, runNow } from './run-now.ts';
 import type { SharedRun } from './shared-run.ts';
 
-test('[R9] whoever opens a link looks where the sender looked, in the language of the link', () => {
+test('whoever opens a link looks where the sender looked, in the language of the link', () => {
   const sender = createPlaygroundStore({ language: 'ko', theme: 'dark' });
   changeLook(sender, {
     chosenPartition: 'orders-1',
@@ -29,7 +29,7 @@ test('[R9] whoever opens a link looks where the sender looked, in the language o
   expect(preferences).toEqual({ language: 'ko', theme: 'light' });
 });
 
-test('[R9] a phone opens the panel of a link, or the stage where the sender had gone back to that', () => {
+test('a phone opens the panel of a link, or the stage where the sender had gone back to that', () => {
   const [sender, reader] = [
     createPlaygroundStore({ language: 'en', theme: 'dark' }),
     createPlaygroundStore({ language: 'en', theme: 'dark' }),
@@ -42,7 +42,7 @@ test('[R9] a phone opens the panel of a link, or the stage where the sender had 
   expect(reader.getState().look).toMatchObject({ tab: 'events', phonePart: 'stage' });
 });
 
-test('[R9] a file from outside does not travel, and a page that looks at nothing special says only its language', () => {
+test('a file from outside does not travel, and a page that looks at nothing special says only its language', () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   changeLook(store, {
     files: { host: 'b1', path: null, from: 0, dropped: { name: 'x.log', bytes: new Uint8Array(3) } },
@@ -50,7 +50,7 @@ test('[R9] a file from outside does not travel, and a page that looks at nothing
   expect(lookOf(store.getState())).toEqual({ language: 'en' });
 });
 
-test('[R9] a question travels, and is asked anew when the run of the link stands', async () => {
+test('a question travels, and is asked anew when the run of the link stands', async () => {
   const sender = createPlaygroundStore({ language: 'en', theme: 'dark' });
   const question = { kind: 'replica', key: 'orders-0', brokerId: 3 } as const;
   sender.setState({ why: { question, isAnswered: true, answer: null } });
@@ -63,7 +63,7 @@ test('[R9] a question travels, and is asked anew when the run of the link stands
   expect(reader.getState().why).toEqual({ question, isAnswered: true, answer: null });
 });
 
-test('[R1] a run in which nobody did anything is as short as its scenario’s name, and its preview still tells what the script does', () => {
+test('a run in which nobody did anything is as short as its scenario’s name, and its preview still tells what the script does', () => {
   const script = killTheLeader.commands.map(({ atMs, command }) => ({ atUs: atMs * 1000, command }));
   const run: SharedRun = {
     scenario: killTheLeader,
@@ -87,7 +87,7 @@ test('[R1] a run in which nobody did anything is as short as its scenario’s na
   expect(inShort(changed)).toBe(changed);
 });
 
-test('[R2] a moment before the fork of the open branch is shared without the branch, so that the link can be read', async () => {
+test('a moment before the fork of the open branch is shared without the branch, so that the link can be read', async () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   const branch = { id: 1, parent: 0, forkUs: 30_000_000, edgeUs: 40_000_000, name: 'what if', firstCommand: null };
   store.setState({ time: { ...AT_THE_BEGINNING, openBranch: 1, branches: [...AT_THE_BEGINNING.branches, branch] } });

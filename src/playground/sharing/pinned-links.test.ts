@@ -28,17 +28,17 @@ const PINNED_LESSONS = JSON.parse(
 ) as PinnedLesson[];
 
 describe('links made by earlier pages', () => {
-  test('[R8] there are readable and compressed ones', () => {
+  test('there are readable and compressed ones', () => {
     expect(PINNED.filter(({ link }) => link.startsWith('#/1/~')).length).toBeGreaterThan(1);
     expect(PINNED.filter(({ link }) => !link.startsWith('#/1/~')).length).toBeGreaterThan(4);
   });
 
-  test.each(PINNED)('[R8] $link', ({ link, run }) => {
+  test.each(PINNED)('$link', ({ link, run }) => {
     const scenario = typeof run.scenario === 'string' ? builtInScenario(run.scenario) : run.scenario;
     expect(decodeLink(link)).toEqual({ ok: true, run: { ...run, scenario } });
   });
 
-  test.each(PINNED_LESSONS)('[R8] $link', ({ link, lesson: carried, seed }) => {
+  test.each(PINNED_LESSONS)('$link', ({ link, lesson: carried, seed }) => {
     const lesson = typeof carried === 'string' ? lessonOf(carried) : carried;
     expect(decodeLessonLink(link)).toEqual({ ok: true, lesson, seed: seed ?? lesson?.run.seed });
   });

@@ -25,7 +25,7 @@ function storeWith(...rows: readonly PartitionView[]): ReturnType<typeof createP
 }
 
 describe('the store', () => {
-  test('[R1] a frame without news leaves every selected thing as it was', () => {
+  test('a frame without news leaves every selected thing as it was', () => {
     const store = storeWith(partition('orders', 0));
     const before = focusPartition(store.getState());
     applyView(store, { nowUs: 2, partitions: { patches: [], whole: [partition('orders', 0)] } });
@@ -33,7 +33,7 @@ describe('the store', () => {
     expect(store.getState().view.nowUs).toBe(2);
   });
 
-  test('[R2] the focus is the chosen partition, or the first that is not internal', () => {
+  test('the focus is the chosen partition, or the first that is not internal', () => {
     const store = storeWith(partition('__consumer_offsets', 0), partition('orders', 0), partition('orders', 1));
     expect(focusKey(store.getState())).toBe('orders-0');
     changeLook(store, { chosenPartition: 'orders-1' });
@@ -42,7 +42,7 @@ describe('the store', () => {
     expect(focusKey(store.getState())).toBe('orders-0');
   });
 
-  test('[R3] another run begins with an empty view and keeps the open tab', () => {
+  test('another run begins with an empty view and keeps the open tab', () => {
     const store = storeWith(partition('orders', 0));
     changeLook(store, { tab: 'events', chosenPartition: 'orders-0' });
     forgetView(store);

@@ -22,24 +22,24 @@ describe('completion', () => {
     ],
     ['kafka-topics --partitions ', []],
     ['no-such-tool --', []],
-  ])('[R5] %s', (line, words) => {
+  ])('%s', (line, words) => {
     expect(completeLine(line, VIEW)).toEqual(words);
   });
 
-  test('[R5] an option that is there is not offered again, unless it may be', () => {
+  test('an option that is there is not offered again, unless it may be', () => {
     const left = completeLine('kafka-topics --create --topic t --', VIEW);
     expect(left).not.toContain('--create');
     expect(left).toContain('--config');
   });
 
-  test('[R5] a word takes the place of its beginning', () => {
+  test('a word takes the place of its beginning', () => {
     expect(withWord('echo a | kafka-top', 'kafka-topics')).toBe('echo a | kafka-topics ');
     expect(withWord('kafka-topics --config min', 'min.insync.replicas=')).toBe(
       'kafka-topics --config min.insync.replicas=',
     );
   });
 
-  test('[R5] names of actions are no command lines', () => {
+  test('names of actions are no command lines', () => {
     expect(['kafka-topics', 'bin/kafka-topics.sh --list', 'echo a | x', 'zookeeper-shell'].every(isCommandLine)).toBe(
       true,
     );

@@ -45,11 +45,11 @@ describe('kafka-consumer-groups on a cluster in trouble', () => {
     ],
     [DESCRIBE, 'killProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
     [DESCRIBE, 'pauseProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
-  ] as const)('[R10] %s times out after %s of every broker', (words, type, expected) => {
+  ] as const)('%s times out after %s of every broker', (words, type, expected) => {
     expect(printed(words, type, ['b1', 'b2', 'b3'])).toMatch(expected);
   });
 
-  test('[R10] a coordinator that stands still is not available; another broker that does is no hindrance', () => {
+  test('a coordinator that stands still is not available; another broker that does is no hindrance', () => {
     expect(printed(DESCRIBE, 'pauseProcess', ['b1'])).toContain('CoordinatorNotAvailableException');
     expect(printed(DESCRIBE, 'pauseProcess', ['b2'])).toContain('CURRENT-OFFSET');
   });

@@ -87,7 +87,7 @@ describe('kafka-reassign-partitions on a running cluster', () => {
   const proposed = (words: string): readonly (readonly number[])[] =>
     readMoves(shell.type(`${TOOL} --generate ${ORDERS} ${words}`)[4] ?? '', 1).map(({ replicas }) => replicas);
 
-  test('[R7] --generate prints what is, and what could be', () => {
+  test('--generate prints what is, and what could be', () => {
     expect(shell.type(`${TOOL} --generate ${ORDERS} --broker-list 2,3`)).toEqual([
       'Current partition replica assignment',
       '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2],"log_dirs":["any","any"]},{"topic":"orders","partition":1,"replicas":[2,1],"log_dirs":["any","any"]}]}',
@@ -99,7 +99,7 @@ describe('kafka-reassign-partitions on a running cluster', () => {
     ]);
   });
 
-  test('[R7] --generate spreads leaders and racks, and passes over a broker that is not there', () => {
+  test('--generate spreads leaders and racks, and passes over a broker that is not there', () => {
     for (let i = 0; i < 4; i++) {
       const replicas = proposed('--broker-list 1,2,3,9');
       expect(replicas.map((ids) => ids.includes(3) && !ids.includes(9))).toEqual([true, true]);
@@ -130,11 +130,11 @@ describe('kafka-reassign-partitions on a running cluster', () => {
     ],
     [`--broker-list 1,2 --topics-to-move-json-file '{"version":2}'`, 'Not supported version field value 2'],
     [`--broker-list 1,2 --topics-to-move-json-file '{"topics":'`, 'The input string is not a valid JSON'],
-  ])('[R2] [R7] --generate %s', (words, message) => {
+  ])('--generate %s', (words, message) => {
     expect(shell.type(`${TOOL} --generate ${words}`)[0]).toBe(`Error: ${message}`);
   });
 
-  test('[R8] --throttle slows a move, can be raised while it lasts, and --verify takes it back', () => {
+  test('--throttle slows a move, can be raised while it lasts, and --verify takes it back', () => {
     const plan = `--reassignment-json-file '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,3]},{"topic":"orders","partition":1,"replicas":[2,1]}]}'`;
     const configs = (words: string): string => shell.type(`kafka-configs --describe ${words}`).join('\n');
     const expectThrottled = (rate: number): void => {
@@ -164,7 +164,7 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
   const shell = terminal();
   const plan = `--reassignment-json-file '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,3]}]}'`;
 
-  test('[R8] fields that it does not know are passed over', () => {
+  test('fields that it does not know are passed over', () => {
     const topics = `--topics-to-move-json-file '{"note":1,"topic":"x","topics":[{"topic":"orders","why":"full","version":2}]}'`;
     expect(shell.type(`${TOOL} --generate ${topics} --broker-list 1,2`)[0]).toBe(
       'Current partition replica assignment',
@@ -173,7 +173,7 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
     expect(shell.type(`${TOOL} --verify ${noted} --preserve-throttles`)[0]).toBe('Status of partition reassignment:');
   });
 
-  test('[R8] the throttle of every topic is cleared before one that is gone makes it fail', () => {
+  test('the throttle of every topic is cleared before one that is gone makes it fail', () => {
     const own = terminal();
     own.type('kafka-configs --alter --topic orders --add-config leader.replication.throttled.replicas=0:1');
     const described = (): string => own.type('kafka-configs --describe --topic orders').join();
@@ -183,13 +183,13 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
     expect(described()).not.toContain('throttled');
   });
 
-  test('[R8] of several forbidden options the first that was typed is named', () => {
+  test('of several forbidden options the first that was typed is named', () => {
     expect(shell.type(`${TOOL} --list --throttle 1 --broker-list 1`)[0]).toBe(
       `Option "[throttle]" can't be used with action "[list]"`,
     );
   });
 
-  test('[R8] a throttle may be the greatest long', () => {
+  test('a throttle may be the greatest long', () => {
     expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775808`)[0]).toContain(
       'Cannot parse argument',
     );
@@ -198,7 +198,7 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
     );
   });
 
-  test('[R8] every broker is given the throttle before a dead one makes it fail', () => {
+  test('every broker is given the throttle before a dead one makes it fail', () => {
     const row = { topic: 'orders', partition: 0 };
     const run = throttleMoves(
       { plan: [{ ...row, replicas: [2, 3] }], current: [{ ...row, replicas: [1, 2] }], underWay: new Map() },

@@ -64,13 +64,13 @@ describe("Kafka's tools", () => {
       'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".',
     ],
     ['kafka-topics.sh --create --topic a --config no.such=1', 'Unknown topic config name: no.such'],
-  ])('[R2] %s is refused by the tool itself', (line, message) => {
+  ])('%s is refused by the tool itself', (line, message) => {
     const { asked, printed } = typed(line, {});
     expect(asked).toEqual([]);
     expect(printed[0]).toBe(`Error while executing topic command : ${message}`);
   });
 
-  test('[R2] what the cluster refuses is printed with its exception', () => {
+  test('what the cluster refuses is printed with its exception', () => {
     const { printed } = typed('kafka-configs.sh --alter --broker 1 --add-config a=b', {
       alterConfig: { ok: false, error: 'InvalidRequestException', message: 'no' },
     });
@@ -81,7 +81,7 @@ describe("Kafka's tools", () => {
     ]);
   });
 
-  test('[R1] words in quotes, lists in brackets, several topics', () => {
+  test('words in quotes, lists in brackets, several topics', () => {
     expect(
       typed(
         "kafka-configs.sh --alter --broker-defaults --add-config 'log.cleanup.policy=[compact,delete],log.retention.ms=5'",
@@ -229,11 +229,11 @@ describe("Kafka's tools", () => {
       'kafka-leader-election --election-type unclean --topic a --partition 0 --all-topic-partitions',
       'One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file',
     ],
-  ])('[R3] %s makes no sense to the tool', (line, message) => {
+  ])('%s makes no sense to the tool', (line, message) => {
     expect(typed(line, {})).toEqual({ asked: [], printed: [message] });
   });
 
-  test('[R3] the tool may stand in its folder, with its ending, and name a server; values may follow an equals sign', () => {
+  test('the tool may stand in its folder, with its ending, and name a server; values may follow an equals sign', () => {
     const created = typed(
       'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic=t --partitions 3 --replication-factor 3',
       {},
@@ -241,7 +241,7 @@ describe("Kafka's tools", () => {
     expect(created.asked).toEqual([{ type: 'createTopic', topic: 't', partitionCount: 3, replicationFactor: 3 }]);
   });
 
-  test('[R4] groups: what is described, and a reset that is only planned or done', () => {
+  test('groups: what is described, and a reset that is only planned or done', () => {
     const view = { ...fixtureView('failover', 0), groups: [{ ...READERS, coordinator: 2 }] };
     expect(typed('kafka-consumer-groups --describe --group readers', {}, view).printed.join('\n')).toMatch(
       /GROUP +TOPIC +PARTITION +CURRENT-OFFSET/,
@@ -259,7 +259,7 @@ describe("Kafka's tools", () => {
     ]);
   });
 
-  test('[R4] a reset asks the cluster for an end of a log by name, keeps what is committed as it is, and does nothing where nobody can tell', () => {
+  test('a reset asks the cluster for an end of a log by name, keeps what is committed as it is, and does nothing where nobody can tell', () => {
     const group: GroupView = { ...READERS, groupId: 'idle', state: 'Empty', members: [] };
     const view = { ...fixtureView('failover', 0), groups: [group] };
     const reset = (target: string, topic = 'orders:0', on = view): ReturnType<typeof typed> =>
@@ -282,7 +282,7 @@ describe("Kafka's tools", () => {
     });
   });
 
-  test('[R4] a plan stands in the place of its file; a record comes from echo', () => {
+  test('a plan stands in the place of its file; a record comes from echo', () => {
     const plan = `'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}'`;
     const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {
       listTopics: { ok: true, text: 'a' },
@@ -304,13 +304,13 @@ describe("Kafka's tools", () => {
     expect(sent.printed).toEqual([]);
   });
 
-  test('[R3] quotes may begin in the middle of a word, and a line may be continued', () => {
+  test('quotes may begin in the middle of a word, and a line may be continued', () => {
     expect(typed(`kafka-topics --create \\\n --topic="t" --config cleanup.policy='compact,delete'`, {}).asked).toEqual([
       { type: 'createTopic', topic: 't', configs: { 'cleanup.policy': 'compact,delete' } },
     ]);
   });
 
-  test('[R1] topics: an assignment is judged by the tool, and several reports are one', () => {
+  test('topics: an assignment is judged by the tool, and several reports are one', () => {
     const refusal = (assignment: string): string | undefined =>
       typed(`kafka-topics --create --topic t --replica-assignment ${assignment}`, {}).printed[0];
     expect(refusal('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
@@ -325,7 +325,7 @@ describe("Kafka's tools", () => {
     expect(printed).toHaveLength(2);
   });
 
-  test('[R1] offsets: topics by a pattern, some partitions, either end; a partition that cannot tell is skipped', () => {
+  test('offsets: topics by a pattern, some partitions, either end; a partition that cannot tell is skipped', () => {
     const view = fixtureView('failover', 0);
     const answers = {
       listTopics: { ok: true, text: 'orders\nb' },
@@ -350,7 +350,7 @@ describe("Kafka's tools", () => {
     );
   });
 
-  test('[R1] an election for all says nothing of those that need none, and counts those that fail', () => {
+  test('an election for all says nothing of those that need none, and counts those that fail', () => {
     const elect = (which: string, error: string): readonly string[] =>
       typed(
         `kafka-leader-election --election-type preferred ${which}`,
@@ -368,7 +368,7 @@ describe("Kafka's tools", () => {
     ['--list --state=empty', ['readers']],
     ['--list --state Empty,Stable', ['readers', 'busy']],
     ['--state --list', ['readers', 'busy']],
-  ])('[R1] kafka-consumer-groups %s lists the groups in those states', (words, ids) => {
+  ])('kafka-consumer-groups %s lists the groups in those states', (words, ids) => {
     const view: ToolSite['view'] = {
       ...EMPTY_VIEW,
       groups: [READERS, { ...READERS, groupId: 'busy', state: 'Stable' }],
@@ -389,7 +389,7 @@ describe("Kafka's tools", () => {
       ['New offset (-5) is lower than earliest offset for topic partition orders-0. Value will be set to 0'],
     ],
     ['to-offset 16', []],
-  ])('[R4] a reset --%s warns if it has to be kept within the log', (target, warnings) => {
+  ])('a reset --%s warns if it has to be kept within the log', (target, warnings) => {
     const view = { ...fixtureView('failover', 0), groups: [READERS] };
     const { printed } = typed(
       `kafka-consumer-groups --reset-offsets --${target} --topic orders:0 --group readers --dry-run`,
@@ -401,7 +401,7 @@ describe("Kafka's tools", () => {
     );
   });
 
-  test('[R1] groups are listed with their states; a reset of a topic that is not there fails', () => {
+  test('groups are listed with their states; a reset of a topic that is not there fails', () => {
     const view = { ...fixtureView('failover', 0), groups: [READERS] };
     expect(
       typed('kafka-consumer-groups --list --state', {}, view).printed.map((line) => line.trim().split(/ +/)),
@@ -421,14 +421,14 @@ describe("Kafka's tools", () => {
   test.each([
     ['--entity-name 1 --entity-default', 1],
     ['--entity-default --entity-name 1', 'default'],
-  ])('[R1] kafka-configs --describe %s describes the one that was typed first', (words, broker) => {
+  ])('kafka-configs --describe %s describes the one that was typed first', (words, broker) => {
     expect(typed(`kafka-configs --describe --entity-type brokers ${words}`, {}).asked).toEqual([
       { type: 'describeConfigs', broker },
     ]);
   });
 
   test.each([`"a, orders"`, `" 'a , orders' "`])(
-    '[R1] spaces, and quotes at either end, are no part of the topics %s',
+    'spaces, and quotes at either end, are no part of the topics %s',
     (topics) => {
       const { asked } = typed(`kafka-topics --delete --topic ${topics}`, {
         listTopics: { ok: true, text: 'a\nb\norders' },
@@ -437,7 +437,7 @@ describe("Kafka's tools", () => {
     },
   );
 
-  test('[R1] a reset of several groups has one table, below what is said of single groups; of no group, none', () => {
+  test('a reset of several groups has one table, below what is said of single groups; of no group, none', () => {
     const groups: readonly GroupView[] = [
       READERS,
       { ...READERS, groupId: 'busy', state: 'Stable' },
@@ -461,7 +461,7 @@ describe("Kafka's tools", () => {
     expect(reset('orders:0', [])).toEqual([]);
   });
 
-  test('[R1] a tool that is not known is not run', () => {
+  test('a tool that is not known is not run', () => {
     expect(runTool('kafka-acls.sh --list', SITE)).toBeNull();
   });
 });
@@ -497,7 +497,7 @@ describe('kafka-reassign-partitions', () => {
     asked.filter(({ type }) => type.startsWith('alter'));
   const ANOTHER = 'data-0: replicas: 2,1. adding: 2. removing: 1.';
 
-  test('[R6] --verify holds the replicas against the plan', () => {
+  test('--verify holds the replicas against the plan', () => {
     expect(reassign('--verify', { 0: [1, 2], 1: [2, 1] }).printed).toEqual([
       'Status of partition reassignment:',
       'Reassignment of partition a-0 is completed.',
@@ -517,14 +517,14 @@ describe('kafka-reassign-partitions', () => {
     );
   });
 
-  test('[R6] --verify leaves throttles alone while anything moves, or when it is told to', () => {
+  test('--verify leaves throttles alone while anything moves, or when it is told to', () => {
     const beside = reassign('--verify', { 0: [1, 2] }, ANOTHER);
     expect([beside.printed[1], changes(beside)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
     const told = reassign('--verify --preserve-throttles', { 0: [1, 2] });
     expect([told.printed[1], changes(told)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
   });
 
-  test('[R6] --execute during another move needs --additional', () => {
+  test('--execute during another move needs --additional', () => {
     const refused = reassign('--execute', { 0: [2] }, ANOTHER);
     expect([refused.printed, changes(refused)]).toEqual([
       [expect.stringMatching(/^Cannot execute because there is an existing partition assignment/)],
@@ -544,12 +544,12 @@ describe('kafka-reassign-partitions', () => {
       { 0: [2], 7: [2] },
       'org.apache.kafka.common.errors.UnknownTopicOrPartitionException: Unable to find partition: a-7',
     ],
-  ])('[R2][R6] --execute of %j moves nothing', (plan, message) => {
+  ])('--execute of %j moves nothing', (plan, message) => {
     const run = reassign('--execute', plan);
     expect([run.printed[0], changes(run)]).toEqual([`Error: ${message}`, []]);
   });
 
-  test('[R2][R6] what the cluster refuses is told for each partition, after the way back', () => {
+  test('what the cluster refuses is told for each partition, after the way back', () => {
     const { printed } = reassign('--execute', { 0: [2], 1: [2] }, '', {
       alterPartitionReassignments: { ok: false, error: 'X', message: 'no' },
     });
@@ -561,7 +561,7 @@ describe('kafka-reassign-partitions', () => {
     ]);
   });
 
-  test('[R6] --cancel says what it took back, and clears the throttles', () => {
+  test('--cancel says what it took back, and clears the throttles', () => {
     const rest = [`None of the specified partition moves are active.${CLEARED[0]}`, CLEARED[1]];
     expect(reassign('--cancel', { 0: [2] }, ANOTHER).printed).toEqual([
       'None of the specified partition reassignments are active.',

@@ -30,7 +30,7 @@ const ADD_4: Command = { type: 'addBroker', brokerId: 4, rack: 'b' };
 const FAR = firstLook.cluster.brokers.map((broker) => ({ ...broker, rack: 'a' }));
 
 describe('moving replicas', () => {
-  test('[R3] what is said before it comes true: who comes copies first, who goes leaves last, in three epochs', () => {
+  test('what is said before it comes true: who comes copies first, who goes leaves last, in three epochs', () => {
     const { player, view } = watched({
       ...firstLook,
       cluster: { ...firstLook.cluster, brokers: FAR },
@@ -84,7 +84,7 @@ describe('an election', () => {
     command: { type: 'killProcess', machine },
   });
 
-  test('[R4] an unclean one costs what was said before: committed records that the new leader lacks', () => {
+  test('an unclean one costs what was said before: committed records that the new leader lacks', () => {
     const { player, view } = watched({
       ...firstLook,
       cluster: {
@@ -121,7 +121,7 @@ describe('an election', () => {
   });
 });
 
-test('[R4] records that too small an ISR took are not called committed', () => {
+test('records that too small an ISR took are not called committed', () => {
   const kill = (machine: string, atMs: number): Scenario['commands'][number] => ({
     atMs,
     command: { type: 'killProcess', machine },
@@ -148,7 +148,7 @@ test('[R4] records that too small an ISR took are not called committed', () => {
 });
 
 describe('racks', () => {
-  test('[R5] a topic shows on how many racks each partition is, and which are on one alone', () => {
+  test('a topic shows on how many racks each partition is, and which are on one alone', () => {
     const { player, view } = watched({
       ...firstLook,
       cluster: {
@@ -173,13 +173,13 @@ describe('racks', () => {
     expect([leavesSomeWithoutRack(brokers, 'b'), leavesSomeWithoutRack(brokers, '')]).toEqual([false, true]);
   });
 
-  test('[R5] a cluster without racks is offered none for a new broker', () => {
+  test('a cluster without racks is offered none for a new broker', () => {
     const brokers = [{ rack: null }, { rack: null }];
     expect(rackForNewBroker(brokers)).toBe('');
     expect([leavesSomeWithoutRack(brokers, ''), leavesSomeWithoutRack(brokers, 'a')]).toEqual([false, true]);
   });
 
-  test('[R5] a partition may have a replica on a broker that nobody knows; the others lead and are shown', () => {
+  test('a partition may have a replica on a broker that nobody knows; the others lead and are shown', () => {
     const { player, view } = watched({
       ...firstLook,
       commands: [{ atMs: 20_000, command: { type: 'createTopic', topic: 'odd', assignment: { 0: [9, 2] } } }],
@@ -189,7 +189,7 @@ describe('racks', () => {
   });
 });
 
-test('[R6] a topic that is being deleted says whom it waits for', () => {
+test('a topic that is being deleted says whom it waits for', () => {
   const { player, view } = watched({
     ...firstLook,
     commands: [

@@ -3,7 +3,7 @@ import { awaitedPicture } from './awaited-picture.ts';
 
 afterEach(() => void vi.useRealTimers());
 
-test('[R9] machines wait for the picture, also for one that was drawn already, and not for ever', async () => {
+test('machines wait for the picture, also for one that was drawn already, and not for ever', async () => {
   vi.useFakeTimers();
   const [early, late, never] = [awaitedPicture(), awaitedPicture(), awaitedPicture()];
   const started: string[] = [];

@@ -27,7 +27,7 @@ function lived(): Branches {
 }
 
 describe('the futures of a run', () => {
-  test('[R1] a branch has none of the commands that came after its fork; what the scenario has yet to do comes in it, too', () => {
+  test('a branch has none of the commands that came after its fork; what the scenario has yet to do comes in it, too', () => {
     const branches = lived();
     const line = branches.forkAt(40);
     expect(line).toMatchObject({
@@ -47,7 +47,7 @@ describe('the futures of a run', () => {
     expect(branches.forkAt(20)).toMatchObject({ id: 2, parent: 0, sharedCount: 1 });
   });
 
-  test('[R2] undo asks for the last thing that the reader did, never for what the scenario did', () => {
+  test('undo asks for the last thing that the reader did, never for what the scenario did', () => {
     const branches = lived();
     expect(branches.lastOwn()).toMatchObject({ atUs: 50 });
     branches.begin(branches.forkAt(50));
@@ -63,7 +63,7 @@ describe('the futures of a run', () => {
     ]);
   });
 
-  test('[R3] a branch goes with all that grew from it; never the open one, nor what that came from', () => {
+  test('a branch goes with all that grew from it; never the open one, nor what that came from', () => {
     const branches = lived();
     for (const atUs of [40, 45]) {
       const line = branches.forkAt(atUs);

@@ -43,7 +43,7 @@ async function hashOf(run: GivenRun): Promise<string | null> {
   return answer?.type === 'opened' ? answer.hash : null;
 }
 
-test('[R11] the run of a link is replayed before its conductor asks, and not again when it does', async () => {
+test('the run of a link is replayed before its conductor asks, and not again when it does', async () => {
   const history = historyExpecting(runOf(LINK));
   expect(history.opened).toHaveBeenCalledTimes(1);
   expect(await history.open(runOf(LINK))).toMatchObject({
@@ -56,7 +56,7 @@ test('[R11] the run of a link is replayed before its conductor asks, and not aga
 });
 
 test.each([`${LINK}&seed=9`, LINK.replace('t=5s', 't=6s'), LINK.replace('b3', 'b2')])(
-  '[R11] a conductor that asks for another run gets that: %s',
+  'a conductor that asks for another run gets that: %s',
   async (link) => {
     const hash = await hashOf(runOf(link));
     expect(hash).not.toBe(await hashOf(runOf(LINK)));
@@ -64,7 +64,7 @@ test.each([`${LINK}&seed=9`, LINK.replace('t=5s', 't=6s'), LINK.replace('b3', 'b
   },
 );
 
-test('[R11] what went wrong meanwhile is told when the conductor asks', async () => {
+test('what went wrong meanwhile is told when the conductor asks', async () => {
   const history = historyExpecting(runOf(LINK), () => {
     throw new Error('expected an epoch');
   });
@@ -73,7 +73,7 @@ test('[R11] what went wrong meanwhile is told when the conductor asks', async ()
   expect(await history.open(runOf(LINK))).toMatchObject({ type: 'failed', message: 'expected an epoch' });
 });
 
-test('[R11] nothing is expected of an address that leads to no run', () => {
+test('nothing is expected of an address that leads to no run', () => {
   expect(['', '#top', '#/1/lesson/acks', '#/1/first-look?panel=tarot'].map(runOfLink)).toEqual([
     null,
     null,

@@ -98,14 +98,14 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
   };
 }
 
-test('[R18] a reload before any machine has its disk goes on from the moment at which the run was opened', async () => {
+test('a reload before any machine has its disk goes on from the moment at which the run was opened', async () => {
   await opened(linkWith());
   const again = await opened(RELOAD, () => false);
   expect(await again.seated()).toMatchObject({ status: { storage: 'indexeddb', storageReason: null } });
   expect(await again.shared()).toMatchObject({ momentUs: MOMENT_US });
 });
 
-test('[R18] a machine whose disk was not written yet at a reload keeps what it had', async () => {
+test('a machine whose disk was not written yet at a reload keeps what it had', async () => {
   const first = await opened(linkWith(), (host) => host !== 'b1');
   await vi.waitUntil(() => first.booted.includes('b1'), 20_000);
   const again = await opened(RELOAD, () => false);
@@ -121,7 +121,7 @@ test('[R18] a machine whose disk was not written yet at a reload keeps what it h
   expect(await again.shared()).toMatchObject({ momentUs: untilUs, traceHash: hashOf(player) });
 });
 
-test('[R18] a run that was paused before its machines came is reloaded where it stood', async () => {
+test('a run that was paused before its machines came is reloaded where it stood', async () => {
   const first = await opened(linkWith());
   await first.frames(11);
   first.page.post({ type: 'pause' });
@@ -130,7 +130,7 @@ test('[R18] a run that was paused before its machines came is reloaded where it 
   expect(await (await opened(RELOAD, () => false)).shared()).toMatchObject({ momentUs: MOMENT_US + 1_000_000 });
 });
 
-test('[R18] commands that wait for the machines are given in memory when storage fails as they boot', async () => {
+test('commands that wait for the machines are given in memory when storage fails as they boot', async () => {
   const scripted = killOf('b1', MOMENT_US + 150_000);
   const run = await opened(linkWith(scripted));
   await run.frames(3);
@@ -142,14 +142,14 @@ test('[R18] commands that wait for the machines are given in memory when storage
   expect(await run.shared()).toMatchObject({ commands: [scripted, own] });
 });
 
-test('[R18] a command of the script that waits for the machines is in a link that is made meanwhile', async () => {
+test('a command of the script that waits for the machines is in a link that is made meanwhile', async () => {
   const scripted = killOf('b1', MOMENT_US + 150_000);
   const run = await opened(linkWith(scripted));
   await run.frames(3);
   expect(await run.shared({ atUs: 5_000_000, hash: '' })).toMatchObject({ commands: [scripted] });
 });
 
-test('[R18] undo takes back the command that waits for the machines, not the one before it', async () => {
+test('undo takes back the command that waits for the machines, not the one before it', async () => {
   const earlier = killOf('b1', 5_000_000);
   const run = await opened(linkWith(earlier));
   await run.frames(3);
@@ -161,7 +161,7 @@ test('[R18] undo takes back the command that waits for the machines, not the one
   expect(await run.shared()).toMatchObject({ momentUs: MOMENT_US + 200_000, commands: [earlier] });
 });
 
-test('[R5] a run that waits for its machines is no slow computer', async () => {
+test('a run that waits for its machines is no slow computer', async () => {
   const run = await opened(linkWith(killOf('b1', MOMENT_US + 150_000)));
   await run.frames(20);
   expect(run.told.filter((message) => message.type === 'status' && message.status.reachedSpeed !== null)).toEqual([]);

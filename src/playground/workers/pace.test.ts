@@ -26,22 +26,22 @@ async function played(pace: {
   return run;
 }
 
-test('[R5] a run that keeps up has no other speed than the one that was asked for', async () => {
+test('a run that keeps up has no other speed than the one that was asked for', async () => {
   expect((await played({ speed: 10, mostUs: Infinity, frames: 200 })).reachedSpeed).toBeNull();
 });
 
-test('[R5] one that cannot keep up tells the speed that it reaches, until another is asked for', async () => {
+test('one that cannot keep up tells the speed that it reaches, until another is asked for', async () => {
   const run = await played({ speed: 10, mostUs: 6 * FRAME_MS * 1000, frames: 200 });
   expect(run.reachedSpeed).toBe(6);
   run.setSpeed(5);
   expect(run.reachedSpeed).toBeNull();
 });
 
-test('[R5] a tab that was hidden is no slow computer', async () => {
+test('a tab that was hidden is no slow computer', async () => {
   expect((await played({ speed: 1, mostUs: Infinity, frames: 200, hiddenMs: 60_000 })).reachedSpeed).toBeNull();
 });
 
-test('[R8] a run is sent ahead in short stretches and stands exactly there; a pause calls it off', async () => {
+test('a run is sent ahead in short stretches and stands exactly there; a pause calls it off', async () => {
   const edges = [0];
   const nowUs = (): number => edges.at(-1) ?? 0;
   const run = new Pace({
@@ -68,7 +68,7 @@ test('[R8] a run is sent ahead in short stretches and stands exactly there; a pa
   expect(nowUs()).toBe(320_000_001);
 });
 
-test('[R17] frames that the page left out count in full, one that took long does not', async () => {
+test('frames that the page left out count in full, one that took long does not', async () => {
   let nowUs = 0;
   const run = new Pace({
     nowUs: () => nowUs,

@@ -47,14 +47,14 @@ function page() {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('[R12] the Workers that were started ahead, with the link, are those of the first run', () => {
+test('the Workers that were started ahead, with the link, are those of the first run', () => {
   const { runs, histories, startAhead, take } = page();
   startAhead('#/1/first-look');
   expect(take().run).toBe(runs[0]);
   expect(histories.map((one) => [one.link, one.runCount()])).toEqual([['#/1/first-look', 1]]);
 });
 
-test('[R12] a history that answers serves the next run too', () => {
+test('a history that answers serves the next run too', () => {
   const { runs, histories, take } = page();
   take();
   take();
@@ -64,7 +64,7 @@ test('[R12] a history that answers serves the next run too', () => {
   expect(histories.map((one) => [one.runCount(), one.hasEnded])).toEqual([[2, false]]);
 });
 
-test('[R12] one that is busy is ended, also if it answers an earlier question, or too late, and only the last run that was asked for is served', () => {
+test('one that is busy is ended, also if it answers an earlier question, or too late, and only the last run that was asked for is served', () => {
   const { histories, take } = page();
   take();
   take();
@@ -78,7 +78,7 @@ test('[R12] one that is busy is ended, also if it answers an earlier question, o
   ]);
 });
 
-test('[R12] a history that dies is told of, and the next run has a new one', () => {
+test('a history that dies is told of, and the next run has a new one', () => {
   const { histories, deaths, take } = page();
   take();
   histories[0]?.die('out of memory');
@@ -88,7 +88,7 @@ test('[R12] a history that dies is told of, and the next run has a new one', () 
   expect(histories.map((one) => one.runCount())).toEqual([1, 1]);
 });
 
-test('[R12] that the history of the run before dies is nothing to the run that waits for it', () => {
+test('that the history of the run before dies is nothing to the run that waits for it', () => {
   const { histories, deaths, take } = page();
   take();
   take();
@@ -99,7 +99,7 @@ test('[R12] that the history of the run before dies is nothing to the run that w
 });
 
 test.each(['runs', 'histories'] as const)(
-  '[R12] where one of the %s died before it was taken, the run gets new Workers and the old ones end',
+  'where one of the %s died before it was taken, the run gets new Workers and the old ones end',
   (kind) => {
     const all = page();
     all.startAhead('');

@@ -50,13 +50,13 @@ function rounded({ first, timesUs, series }: MetricsHistory): unknown {
   };
 }
 
-test('[R13] a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
+test('a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
   const watched = playedFor(90, 0).recorded.atEdge().metrics.whole();
   expect(watched.timesUs).toHaveLength(180);
   expect(rounded(playedFor(90, 80).recorded.atEdge().metrics.whole())).toEqual(rounded(watched));
 });
 
-test.each([40, 85])('[R13] and so has a branch of it from %d s', (forkSeconds) => {
+test.each([40, 85])('and so has a branch of it from %d s', (forkSeconds) => {
   const [watched, opened] = [0, 80].map((openedAt) => {
     const { line, recorded } = playedFor(90, openedAt);
     const branch = recording(line.fork(forkSeconds * SECOND_US), recorded);
@@ -67,7 +67,7 @@ test.each([40, 85])('[R13] and so has a branch of it from %d s', (forkSeconds) =
   expect(opened && rounded(opened)).toEqual(watched && rounded(watched));
 });
 
-test('[R13] what clients did is whole whenever it is asked for', () => {
+test('what clients did is whole whenever it is asked for', () => {
   const { recorded, clients, runTo } = playedFor(25, 0);
   expect(recorded.atEdge().clients()).toEqual(clients);
   runTo(35);
@@ -75,7 +75,7 @@ test('[R13] what clients did is whole whenever it is asked for', () => {
   expect(recorded.atEdge().clients()).toEqual(clients);
 });
 
-test('[R19] what was packed tells the same: records, metrics, and what clients did, also in a branch', () => {
+test('what was packed tells the same: records, metrics, and what clients did, also in a branch', () => {
   const [loose, packed] = [playedFor(260, 0), playedFor(260, 0)];
   for (let i = 0; i < 50; i++) packed.recorded.pack();
   expect(
@@ -98,7 +98,7 @@ test('[R19] what was packed tells the same: records, metrics, and what clients d
 });
 
 test.each([60, 190])(
-  '[R19] where the oldest records are let go and the rest is packed, a branch from %d s checks its whole past, once',
+  'where the oldest records are let go and the rest is packed, a branch from %d s checks its whole past, once',
   (forkSeconds) => {
     const [whole, thinned] = [undefined, 1200].map((mostRecords) => {
       const run = recording(new Line(newWorld(firstLook)), null, 0, mostRecords);

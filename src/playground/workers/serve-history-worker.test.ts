@@ -43,7 +43,7 @@ function historyAt(link: string) {
   return { take, begin, answers, deaths };
 }
 
-test('[R12] the moment of the link is shown without a conductor, and then that of the next run, of which the first hears nothing', async () => {
+test('the moment of the link is shown without a conductor, and then that of the next run, of which the first hears nothing', async () => {
   const history = historyAt('#/1/first-look?t=3s');
   const first = history.begin('');
   expect(await first.moment()).toBe(3_000_000);
@@ -54,7 +54,7 @@ test('[R12] the moment of the link is shown without a conductor, and then that o
   expect(first.shown).toHaveLength(1);
 });
 
-test('[R13] charts that are open before the run is get their samples when it is', async () => {
+test('charts that are open before the run is get their samples when it is', async () => {
   const run = historyAt('').begin('');
   run.ask({ type: 'watchMetrics', series: [] });
   run.ask({ type: 'readFiles', request: 1, host: 'b1', prefix: '' });
@@ -64,7 +64,7 @@ test('[R13] charts that are open before the run is get their samples when it is'
   expect(run.shown.find((one) => one.type === 'metrics')?.delta.timesUs).toEqual([500_000, 1_000_000]);
 });
 
-test('[R13] the samples before a link’s moment come by and by to a page that rests, and the run is answered meanwhile', async () => {
+test('the samples before a link’s moment come by and by to a page that rests, and the run is answered meanwhile', async () => {
   const run = historyAt('#/1/first-look?t=120s').begin('');
   await run.moment();
   run.ask({ type: 'watchMetrics', series: [seriesOf('b1', 'LeaderCount')] });
@@ -75,13 +75,13 @@ test('[R13] the samples before a link’s moment come by and by to a page that r
   expect(types.indexOf('fileContents')).toBeLessThan(types.indexOf('metrics'));
 });
 
-test('[R12] one that cannot fetch zstd dies of it, so that the page is told and the next run has another', async () => {
+test('one that cannot fetch zstd dies of it, so that the page is told and the next run has another', async () => {
   const history = historyAt('#/1/compression-race?t=3s');
   await vi.waitUntil(() => history.deaths.length > 0);
   expect(history.deaths).toEqual([new Error('no network')]);
 });
 
-test('[R14] the picture of a long past comes before its invariants are checked, which then say what they say of a run that was watched', async () => {
+test('the picture of a long past comes before its invariants are checked, which then say what they say of a run that was watched', async () => {
   const run = historyAt('#/1/acks1-loses-data?t=90s').begin('');
   await run.moment();
   const deltas = () => run.shown.flatMap((one) => (one.type === 'delta' ? [one.delta] : []));
@@ -109,7 +109,7 @@ test('[R14] the picture of a long past comes before its invariants are checked, 
   expect(checked).toEqual(whole);
 });
 
-test('[R14] a moment of that past is checked when it is looked at, also before the first picture', async () => {
+test('a moment of that past is checked when it is looked at, also before the first picture', async () => {
   const run = historyAt('#/1/acks1-loses-data?t=90s').begin('');
   run.ask({ type: 'look', at: { kind: 'moment', atUs: 89_000_000 } });
   const { delta } = await vi.waitUntil(() => run.shown.find((one) => one.type === 'delta'), 20_000);

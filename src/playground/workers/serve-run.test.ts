@@ -52,7 +52,7 @@ async function served(early: readonly ToRunWorker[] = []) {
   return { page, told };
 }
 
-test('[R7] what is thrown on the way to a branch, and not by the machines, is told with a link; the page does not wait on', async () => {
+test('what is thrown on the way to a branch, and not by the machines, is told with a link; the page does not wait on', async () => {
   const { page, told } = await served();
   page.post({ type: 'branch', atUs: 5_000_000 });
   await vi.waitUntil(() => told.some(({ type }) => type === 'travelled'));
@@ -66,7 +66,7 @@ test('[R7] what is thrown on the way to a branch, and not by the machines, is to
   });
 });
 
-test('[R9] play that is asked for between the picture and the start of the machines is not forgotten', async () => {
+test('play that is asked for between the picture and the start of the machines is not forgotten', async () => {
   const opened = async (early: readonly ToRunWorker[]): Promise<unknown> =>
     (await served(early)).told.find(({ type }) => type === 'opened');
   expect(await opened([])).toMatchObject({ status: { playing: false } });
@@ -74,7 +74,7 @@ test('[R9] play that is asked for between the picture and the start of the machi
   expect(await opened([{ type: 'play' }, { type: 'pause' }])).toMatchObject({ status: { playing: false } });
 });
 
-test('[R7] a failure is told without a link when none can be written', async () => {
+test('a failure is told without a link when none can be written', async () => {
   vi.mocked(encodeLink).mockImplementationOnce(() => {
     throw new Error('no room');
   });

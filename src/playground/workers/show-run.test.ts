@@ -9,7 +9,7 @@ import { firstLook } from '../scenarios/first-look.ts';
 import type { FromViewPort, ToViewPort } from './messages.ts';
 import { RunShow } from './show-run.ts';
 
-test('[R10] a branch that is compared after another one has nothing of that one', () => {
+test('a branch that is compared after another one has nothing of that one', () => {
   let beside = EMPTY_VIEW;
   const post = (message: FromViewPort): void => {
     if (message.type === 'compared')
@@ -56,7 +56,7 @@ function watchedShow() {
   return { page, show, play, swell };
 }
 
-test('[R15] the swell is the same however seldom the page looked, and is that of the open branch', () => {
+test('the swell is the same however seldom the page looked, and is that of the open branch', () => {
   const [seldom, often] = [watchedShow(), watchedShow()];
   const [line, twin] = [new Line(newWorld(firstLook)), new Line(newWorld(firstLook))];
   seldom.show.opened(line, null);
@@ -75,7 +75,7 @@ test('[R15] the swell is the same however seldom the page looked, and is that of
   expect(seldom.swell()).toEqual(whole);
 });
 
-test('[R16] messages that the page did without come as soon as it wants them', () => {
+test('messages that the page did without come as soon as it wants them', () => {
   const { page, show, play } = watchedShow();
   const line = new Line(newWorld(firstLook));
   show.opened(line, null);

@@ -68,7 +68,7 @@ describe('undo', () => {
   const SCRIPT = ['26s killProcess', '46s start'];
 
   test.each([24, 26])(
-    '[R2] of what was done at %i s leaves the scenario its commands, also behind a reload',
+    'of what was done at %i s leaves the scenario its commands, also behind a reload',
     async (atSeconds) => {
       const page = await opened(`kill-the-leader?t=${atSeconds}s`);
       await page.kill('consumer-1');
@@ -80,7 +80,7 @@ describe('undo', () => {
     },
   );
 
-  test('[R2] [R6] knows the scenario’s commands where a link spells them out', async () => {
+  test('knows the scenario’s commands where a link spells them out', async () => {
     const page = await opened(
       'kill-the-leader?script=off&do=24s:killProcess(b3)&do=26s:killProcess(b1)&do=46s:start(b1)&t=30s',
     );
@@ -89,7 +89,7 @@ describe('undo', () => {
     expect([again.run.conductor.nowUs, again.toCome()]).toEqual([24 * SECOND_US, SCRIPT]);
   });
 
-  test('[R1] [R2] does not bring back what a branch was begun to do without', async () => {
+  test('does not bring back what a branch was begun to do without', async () => {
     const page = await opened('kill-the-leader?t=30s');
     await beginBranch(page.run, 23 * SECOND_US, null);
     await page.playTo(24);
@@ -112,13 +112,13 @@ describe('redo', () => {
     return page;
   }
 
-  test('[R2] deletes the branch that the undo made, though the scenario went on there', async () => {
+  test('deletes the branch that the undo made, though the scenario went on there', async () => {
     const page = await undone();
     await redo(page.run);
     expect([page.run.branches.open.id, page.ids(), (await page.reload()).ids()]).toEqual([0, [0], [0]]);
   });
 
-  test('[R2] keeps it when it has a name, or something grew from it', async () => {
+  test('keeps it when it has a name, or something grew from it', async () => {
     const named = await undone();
     await renameBranch(named.run, 1, 'quiet');
     await redo(named.run);
@@ -130,7 +130,7 @@ describe('redo', () => {
     expect(grown.ids()).toEqual([0, 1, 2]);
   });
 
-  test('[R2] deletes no other branch: not the open one, nor one that got the number of a deleted one', async () => {
+  test('deletes no other branch: not the open one, nor one that got the number of a deleted one', async () => {
     const other = await undone();
     await beginBranch(other.run, 10 * SECOND_US, null);
     await redo(other.run);
@@ -145,7 +145,7 @@ describe('redo', () => {
 });
 
 test.each(['', 'script=off&'])(
-  '[R6] what a link has for after its moment is still to come after a reload (%s)',
+  'what a link has for after its moment is still to come after a reload (%s)',
   async (script) => {
     const page = await opened(`kill-the-leader?${script}do=60s:killProcess(b2)&t=24s`);
     await page.playTo(30);

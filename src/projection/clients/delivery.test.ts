@@ -67,7 +67,7 @@ function processed(client: string, offset: number): TraceRecord['event'] {
 }
 
 describe('what a group did with its records', () => {
-  test('[R5] markers of transactions are no records: who takes over behind one has skipped nothing', () => {
+  test('markers of transactions are no records: who takes over behind one has skipped nothing', () => {
     const quick = afterHandover(
       false,
       [polled('a', 0, 2, ['x', 'y']), polled('a', 2, 3, [])],
@@ -88,7 +88,7 @@ describe('what a group did with its records', () => {
     expect(crashed).toEqual({ processed: 2, repeated: 0, skipped: 2 });
   });
 
-  test('[R5] who commits after the work repeats some after a crash; who commits before it skips some', () => {
+  test('who commits after the work repeats some after a crash; who commits before it skips some', () => {
     const after = afterACrash('afterProcessing');
     expect(after?.repeated).toBeGreaterThan(0);
     expect(after?.skipped).toBe(0);
@@ -97,7 +97,7 @@ describe('what a group did with its records', () => {
     expect(before?.skipped).toBeGreaterThan(0);
   });
 
-  test('[R5] a member that needs no time for a record has worked on it, too: who takes over after it has neither skipped nor repeated anything', () => {
+  test('a member that needs no time for a record has worked on it, too: who takes over after it has neither skipped nor repeated anything', () => {
     const memory = newClientsMemory();
     const config = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' };
     const commands = [

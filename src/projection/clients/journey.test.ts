@@ -31,7 +31,7 @@ function watched(scenario: Scenario = { ...firstLook, commands: [] }): Watched {
 const typesOf = ({ steps }: JourneyView): string[] => steps.map((step) => step.type);
 
 describe('the journey of a record', () => {
-  test('[R1] [R2] one sent by hand is followed from the accumulator through all logs to who reads it', () => {
+  test('one sent by hand is followed from the accumulator through all logs to who reads it', () => {
     const { player, journey } = watched();
     playUntil(player, 25_000);
     const atUs = player.world.nowUs;
@@ -69,7 +69,7 @@ describe('the journey of a record', () => {
     );
   });
 
-  test('[R7] a record of an aborted transaction is read by read_uncommitted alone; read_committed passes over it', () => {
+  test('a record of an aborted transaction is read by read_uncommitted alone; read_committed passes over it', () => {
     const { player, journey } = watched(transactions);
     playUntil(player, 44_000);
     expect(journey({ kind: 'offset', key: 'credits-0', offset: 0 }).transaction).toBe('open');
@@ -87,7 +87,7 @@ describe('the journey of a record', () => {
     expect(readers(0)).toEqual(['uncommitted read', 'committed read']);
   });
 
-  test('[R1] what is older than the memory is forgotten, and says so', () => {
+  test('what is older than the memory is forgotten, and says so', () => {
     const { player, journey } = watched();
     playUntil(player, 25_000);
     expect(journey({ kind: 'offset', key: 'orders-0', offset: 900 })).toEqual({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NOT_TOLD } from '../../engine/client/consumer/consumer-state.ts';
 import { lagOf } from './project-machines.ts';
 
-test('[R6] a consumer lags behind what it may read: with read_committed nothing of an open transaction counts', () => {
+test('a consumer lags behind what it may read: with read_committed nothing of an open transaction counts', () => {
   const part = { position: 3, highWatermark: 10, lastStableOffset: 5 };
   expect(lagOf({ isolation: 'read_uncommitted' }, part)).toBe(7);
   expect(lagOf({ isolation: 'read_committed' }, part)).toBe(2);

@@ -15,7 +15,7 @@ function addReader(name: string): Command {
 }
 
 describe('the latest rebalance of a group', () => {
-  test('[R4] tells who came, in which order they joined and what everybody had before and after', () => {
+  test('tells who came, in which order they joined and what everybody had before and after', () => {
     const memory = newClientsMemory();
     const commands = [
       { atMs: 23_000, command: addReader('consumer-2') },

@@ -7,11 +7,11 @@ import { differencesOf, hostsThatDiffer } from './differences.ts';
 const here = fixtureView('failover', 0);
 
 describe('two futures', () => {
-  test('[R1] that are the same have no difference', () => {
+  test('that are the same have no difference', () => {
     expect(differencesOf(here, structuredClone(here))).toEqual([]);
   });
 
-  test('[R1] [R2] tell who runs and leads, who is in sync, what is committed and what was lost', () => {
+  test('tell who runs and leads, who is in sync, what is committed and what was lost', () => {
     const part = here.partitions.find((one) => one.key === 'orders-0');
     if (part === undefined) throw new Error('a partition expected');
     const there = {
@@ -33,7 +33,7 @@ describe('two futures', () => {
     expect(hostsThatDiffer(found)).toEqual(new Set(['b2', 'b3']));
   });
 
-  test('[R1] what acks=1 has lost in one of them is a difference; a loss that both have is none', () => {
+  test('what acks=1 has lost in one of them is a difference; a loss that both have is none', () => {
     const [lossy, calm] = [askedRun(acks1LosesData), askedRun({ ...acks1LosesData, commands: [] })].map((run) => {
       run.playTo(47_000);
       return run.view();

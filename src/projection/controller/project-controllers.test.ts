@@ -5,7 +5,7 @@ import { projectControllers, type ControllersImage } from './project-controllers
 import { PARTITION_CHART, REPLICA_CHART } from './controller-view.ts';
 
 describe('what a controller does', () => {
-  test('[R2] [R3] is told as it stands: the event with what it waits for, those behind it, requests to brokers; counts kept are counts made anew', () => {
+  test('is told as it stands: the event with what it waits for, those behind it, requests to brokers; counts kept are counts made anew', () => {
     const player = newPlayer({
       ...firstLook,
       commands: [
@@ -52,7 +52,7 @@ describe('what a controller does', () => {
     expect(again.view).toBe(image?.view);
   });
 
-  test('[R1] a controller that was cut off still believes to be it, beside the one that ZooKeeper names', () => {
+  test('a controller that was cut off still believes to be it, beside the one that ZooKeeper names', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 22_000);
     const first = projectControllers(player.world, null, null).view[0]?.brokerId ?? 0;

@@ -52,7 +52,7 @@ function recordsOf(decoded: DecodedFile): SeenRecord[] {
 }
 
 describe('files of a real broker', () => {
-  test('[R1] are read whole and without a problem', () => {
+  test('are read whole and without a problem', () => {
     expect(PLAIN.length).toBeGreaterThan(30);
     for (const { path, bytes } of PLAIN) {
       const decoded = decodeFile(path, bytes, NO_CODECS);
@@ -64,7 +64,7 @@ describe('files of a real broker', () => {
     }
   });
 
-  test('[R1] say what a broker wrote: records, aborted transactions, producers, epochs', () => {
+  test('say what a broker wrote: records, aborted transactions, producers, epochs', () => {
     const read = (path: string): DecodedFile =>
       decodeFile(path, GOLDENS.find((golden) => golden.path === path)?.bytes ?? new Uint8Array(), NO_CODECS);
     const txn = read('g-txn-0/00000000000000000004.log');
@@ -92,7 +92,7 @@ describe('files of a real broker', () => {
   });
 });
 
-test('[R5] an index of a running broker: its entries, then zeros to its full size', () => {
+test('an index of a running broker: its entries, then zeros to its full size', () => {
   for (const name of ['00000000000000000000.index', '00000000000000000000.timeindex']) {
     const entries = GOLDENS.find(({ path }) => path === `g-none-0/${name}`)?.bytes ?? new Uint8Array();
     const bytes = new Uint8Array(name.endsWith('.index') ? 10_485_760 : 10_485_756);
@@ -106,7 +106,7 @@ test('[R5] an index of a running broker: its entries, then zeros to its full siz
   }
 });
 
-test('[R5] what a cut left behind the entries of a running broker is told as such, not as a corrupt index', () => {
+test('what a cut left behind the entries of a running broker is told as such, not as a corrupt index', () => {
   const bytes = new Uint8Array(80);
   const offsets = new DataView(bytes.buffer);
   for (const [i, offset] of [5, 9, 7, 11].entries()) offsets.setInt32(i * 8, offset);
@@ -119,7 +119,7 @@ test('[R5] what a cut left behind the entries of a running broker is told as suc
 });
 
 describe('bad bytes', () => {
-  test('[R2][R3] any flipped byte and any cut of a golden file is told or harmless, never a throw and never a wrong record', () => {
+  test('any flipped byte and any cut of a golden file is told or harmless, never a throw and never a wrong record', () => {
     const faults: string[] = [];
     for (const { path, bytes } of PLAIN.filter((golden) => golden.bytes.length > 0)) {
       const sound = new Set(recordsOf(decodeFile(path, bytes, NO_CODECS)).map(({ content }) => content));
@@ -139,7 +139,7 @@ describe('bad bytes', () => {
     expect(faults).toEqual([]);
   });
 
-  test('[R2] 10,000 random files of every kind', () => {
+  test('10,000 random files of every kind', () => {
     const names = [
       '1.log',
       '1.index',
@@ -160,7 +160,7 @@ describe('bad bytes', () => {
     expect(names).toHaveLength(9);
   });
 
-  test("[R2] the problem has Kafka's error and its place", () => {
+  test("the problem has Kafka's error and its place", () => {
     const golden = PLAIN.find(({ path }) => path === 'g-none-0/00000000000000000000.log');
     if (golden === undefined) throw new Error('a golden log expected');
     const flipped = golden.bytes.slice();

@@ -34,7 +34,7 @@ describe('an open message flow', () => {
   };
   const desk = new FlowDesk();
 
-  test('[R9] costs nothing while nobody looks, and then no more than what is new', () => {
+  test('costs nothing while nobody looks, and then no more than what is new', () => {
     expect(desk.show(again, 30 * SECOND_US)).toBeNull();
     expect([worlds, playedUs]).toEqual([0, 0]);
     desk.look(WATCH);
@@ -46,14 +46,14 @@ describe('an open message flow', () => {
     expect([worlds, playedUs]).toEqual([1, SECOND_US]);
   });
 
-  test('[R10] has at most some hundred messages and counts the rest, whatever is unfolded', () => {
+  test('has at most some hundred messages and counts the rest, whatever is unfolded', () => {
     desk.look({ ...WATCH, screens: 8 });
     const view = desk.show(again, 32 * SECOND_US);
     expect(view?.messages.length).toBe(MOST_MESSAGES);
     expect(view?.unseenCount).toBeGreaterThan(0);
   });
 
-  test('[R11] shows a moment of the past without playing anything again, and opens what was said since it began', () => {
+  test('shows a moment of the past without playing anything again, and opens what was said since it began', () => {
     worlds = 0;
     const past = desk.show(again, 28 * SECOND_US);
     expect(worlds).toBe(0);

@@ -63,7 +63,7 @@ describe('the flow of a leader that is killed', () => {
   const projector = new FlowProjector(recording, 'orders-0');
   const view = projector.project({ ...WATCH, screens: 4 }, 40 * SECOND_US);
 
-  test('[R1] has the messages of the story, in the order in which they were sent', () => {
+  test('has the messages of the story, in the order in which they were sent', () => {
     expectInOrder(view.messages.map(wayOf), [
       'b2 > b1: fetch',
       'producer-1 > b1: Produce (lost)',
@@ -80,7 +80,7 @@ describe('the flow of a leader that is killed', () => {
     );
   });
 
-  test('[R2] unfolds the time around each event, and says what is in the rest', () => {
+  test('unfolds the time around each event, and says what is in the rest', () => {
     expect(view.marks.map(({ event, column }) => [event.type, column])).toEqual([
       ['ProcessKilled', 'b1'],
       ['ZooKeeperSessionClosed', ENSEMBLE],
@@ -97,13 +97,13 @@ describe('the flow of a leader that is killed', () => {
     expect(isOpenAt(opened, ((fold?.fromUs ?? 0) + (fold?.toUs ?? 0)) / 2)).toBe(true);
   });
 
-  test('[R3] shows who leads: the old leader until it died, the new one since it knows', () => {
+  test('shows who leads: the old leader until it died, the new one since it knows', () => {
     const [old, next] = view.reigns;
     expect(old).toMatchObject({ host: 'b1', leaderEpoch: 0, toUs: 26 * SECOND_US, staleFromUs: null });
     expect(next).toMatchObject({ host: 'b2', leaderEpoch: 1, toUs: null });
   });
 
-  test('[R4] is at any moment as it was then: what comes later is under way or not there', () => {
+  test('is at any moment as it was then: what comes later is under way or not there', () => {
     const then = projector.project(WATCH, 26 * SECOND_US);
     expect(then.messages.every(({ sentUs }) => sentUs < 26 * SECOND_US)).toBe(true);
     expect(then.messages.filter(({ fate }) => fate === 'lost')).toEqual([]);
@@ -114,14 +114,14 @@ describe('the flow of a leader that is killed', () => {
     expect(view.messages.find(({ id }) => id === onItsWay?.id)?.fate).toBe('lost');
   });
 
-  test('[R5] a request waits until its answer, or until its broker dies', () => {
+  test('a request waits until its answer, or until its broker dies', () => {
     const waits = projector.project(WATCH, 27 * SECOND_US).waits.filter(({ host }) => host === 'b1');
     expect(waits.some(({ toUs }) => toUs === 26 * SECOND_US)).toBe(true);
     const answered = waits.find(({ toUs }) => toUs !== null && toUs < 26 * SECOND_US);
     expect(recording.find(answered?.id ?? -1)?.answer?.sentUs).toBe(answered?.toUs);
   });
 
-  test('[R6] leaves out the columns and kinds that nobody wants to see', () => {
+  test('leaves out the columns and kinds that nobody wants to see', () => {
     const less = projector.project({ ...WATCH, screens: 4, hidden: ['b3'], groups: ['produce'] }, 40 * SECOND_US);
     expect(less.messages.length).toBeGreaterThan(0);
     for (const { from, to, kind } of less.messages)
@@ -131,7 +131,7 @@ describe('the flow of a leader that is killed', () => {
   });
 });
 
-test('[R7] what a cut cable holds is shown as held, and as taken once it came through', () => {
+test('what a cut cable holds is shown as held, and as taken once it came through', () => {
   const commands: Scenario['commands'] = [
     { atMs: 24_000, command: { type: 'cutLink', from: 'b1', to: 'b2' } },
     { atMs: 26_500, command: { type: 'healLink', from: 'b1', to: 'b2' } },

@@ -66,13 +66,13 @@ function printed(group: GroupView, report: GroupReport): readonly string[] {
 }
 
 describe('a group as kafka-consumer-groups prints it', () => {
-  it('[R3] its offsets, members and state', () => {
+  it('its offsets, members and state', () => {
     expect(printed(BILLING, 'offsets')).toEqual(recorded('--describe --group billing'));
     expect(printed(BILLING, 'members')).toEqual(recorded('--members --verbose'));
     expect(printed(BILLING, 'state')).toEqual(recorded('--state'));
   });
 
-  it('[R3] without members, and a group that there is not', () => {
+  it('without members, and a group that there is not', () => {
     expect(printed(LEFT, 'offsets')).toEqual(recorded('(no member left)'));
     expect(describeGroup('nobody', null, 'offsets', '')).toEqual(recorded('--group nobody'));
   });

@@ -22,7 +22,7 @@ function readers(player: Player): GroupView {
 }
 
 describe('groups as their coordinators have them', () => {
-  test('[R1] a coordinator that is killed has a successor; in between the log tells who is in the group', () => {
+  test('a coordinator that is killed has a successor; in between the log tells who is in the group', () => {
     const player = played(45_000);
     const before = readers(player);
     expect(before).toMatchObject({ state: 'Stable', members: [{ clientId: 'consumer-2' }] });
@@ -37,7 +37,7 @@ describe('groups as their coordinators have them', () => {
     expect(second).not.toBe(before.coordinator);
   });
 
-  test('[R1] of two brokers that believe to be the coordinator the one elected later is', () => {
+  test('of two brokers that believe to be the coordinator the one elected later is', () => {
     const player = played(45_000);
     const { coordinator } = readers(player);
     expect(give(player, { type: 'pauseProcess', machine: `b${coordinator}` })).toBeNull();
@@ -47,7 +47,7 @@ describe('groups as their coordinators have them', () => {
     expect(readers(player).coordinator).not.toBeNull();
   });
 
-  test('[R2] what a group has not committed is its lag; a partition without a commit has none', () => {
+  test('what a group has not committed is its lag; a partition without a commit has none', () => {
     const player = played(45_000);
     const rate = firstLook.cluster.producers[0]?.config.recordsPerSecond ?? 0;
     const before = readers(player).lag;

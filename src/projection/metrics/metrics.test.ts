@@ -54,7 +54,7 @@ function counted(events: readonly TraceRecord['event'][], name: string): number 
 }
 
 describe('metrics', () => {
-  test('[R2] every MBean and attribute is one of a real Kafka', () => {
+  test('every MBean and attribute is one of a real Kafka', () => {
     const names = new Set(
       readFileSync(new URL('../../testing/goldens/metrics/names.txt', import.meta.url), 'utf8').split('\n'),
     );
@@ -68,7 +68,7 @@ describe('metrics', () => {
     ]);
   });
 
-  test('[R3] [R5] what a producer sends, its leader takes in, followers copy and a consumer reads; a dead broker says nothing', () => {
+  test('what a producer sends, its leader takes in, followers copy and a consumer reads; a dead broker says nothing', () => {
     const run = measured();
     run.play(45_000);
     const rate = firstLook.cluster.producers[0]?.config.recordsPerSecond ?? 0;
@@ -91,7 +91,7 @@ describe('metrics', () => {
     expect(run.at(45_000, seriesOf('b1', 'LeaderCount'))).toBeUndefined();
   });
 
-  test('[R1] frames may fall anywhere between samples; offsets never pass one another', () => {
+  test('frames may fall anywhere between samples; offsets never pass one another', () => {
     const whole = measured();
     const cut = measured();
     whole.play(40_000);
@@ -107,7 +107,7 @@ describe('metrics', () => {
     }
   });
 
-  test('[R6] a broker’s failed requests are those that it did not expect to refuse: a leader that moved is none', () => {
+  test('a broker’s failed requests are those that it did not expect to refuse: a leader that moved is none', () => {
     const failed = (api: 'Produce' | 'Fetch', ...errors: readonly string[]): number =>
       counted(
         errors.map((error) => refusal(api, error)),
@@ -139,7 +139,7 @@ describe('metrics', () => {
     expect(failed('Fetch', 'CORRUPT_MESSAGE')).toBe(1);
   });
 
-  test('[R6] a producer’s retries are counted in records, as its errors are', () => {
+  test('a producer’s retries are counted in records, as its errors are', () => {
     const retried = {
       type: 'ProduceRetried',
       client: 'p',
@@ -152,7 +152,7 @@ describe('metrics', () => {
     expect(counted([retried, { ...retried, recordCount: 2 }], 'retries')).toBe(9);
   });
 
-  test('[R4] a page that is told what is new has what is kept', () => {
+  test('a page that is told what is new has what is kept', () => {
     const history = newHistory();
     let view: MetricsView | null = null;
     let known = 0;

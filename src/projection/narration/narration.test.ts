@@ -49,32 +49,32 @@ describe('Korean particles', () => {
     ['1.2 KiB', '(이)가', '1.2 KiB가'],
     ['리더', '(과)와', '리더와'],
     ['물', '(으)로', '물로'],
-  ])('[R1] %s with %s', (word, particle, expected) => {
+  ])('%s with %s', (word, particle, expected) => {
     expect(withParticle(word, particle)).toBe(expected);
   });
 
-  test('[R1] trailing brackets and quotes are not heard', () => {
+  test('trailing brackets and quotes are not heard', () => {
     expect(finalSound('(SIGKILL)')).toBe('rieul');
     expect(finalSound('“리더”')).toBe('vowel');
   });
 
-  test('[R1] the particle follows the piece, toned or not', () => {
+  test('the particle follows the piece, toned or not', () => {
     expect(plainText(malhae`${span('leader', '브로커 2')}(을)를 ${7}(으)로`)).toBe('브로커 2를 7로');
   });
 });
 
 describe('sentences', () => {
-  test('[R2] spans keep the tone of what they name, and gold names leaders only', () => {
+  test('spans keep the tone of what they name, and gold names leaders only', () => {
     const gold = narrate('en', { event: ELECTED, host: 'b2' }).filter((part) => part.tone === 'leader');
     expect(gold.map((part) => part.text)).toEqual(['broker 2', 'epoch 4']);
     expect(narrate('en', { event: TRUNCATED, host: 'b1' }).some((part) => part.tone === 'leader')).toBe(false);
   });
 
-  test('[R2] neighbours of one tone are one span', () => {
+  test('neighbours of one tone are one span', () => {
     expect(say`a${1}b`).toEqual([{ text: 'a1b', tone: 'plain' }]);
   });
 
-  test('[R3] one event, two languages', () => {
+  test('one event, two languages', () => {
     expect(plainText(narrate('en', { event: ELECTED, host: 'b2' }))).toBe(
       'The controller chose broker 2 to lead orders-0 in epoch 4, from the ISR.',
     );
@@ -89,7 +89,7 @@ describe('sentences', () => {
     );
   });
 
-  test('[R3] with acks=0 nobody says where a record is, so no offset is told', () => {
+  test('with acks=0 nobody says where a record is, so no offset is told', () => {
     const acknowledged = {
       type: 'RecordsAcknowledged',
       client: 'p',
@@ -109,7 +109,7 @@ describe('sentences', () => {
     expect(tell('en', 1, 4)).toBe('p: 1 record for orders-0 acknowledged by the leader alone, from offset 4.');
   });
 
-  test('[R3] a machine is named by what it is', () => {
+  test('a machine is named by what it is', () => {
     const killed: TraceEvent = { type: 'ProcessKilled' };
     expect(plainText(narrate('en', { event: killed, host: 'b12' }))).toMatch(/^Broker 12 was killed/);
     expect(plainText(narrate('en', { event: killed, host: 'zk3' }))).toMatch(/^ZooKeeper server zk3 was killed/);
@@ -118,7 +118,7 @@ describe('sentences', () => {
 });
 
 describe('what is told', () => {
-  test('[R4] elections are headlines, single appends are quiet', () => {
+  test('elections are headlines, single appends are quiet', () => {
     expect(importanceOf(ELECTED)).toBe('headline');
     expect(
       importanceOf({
@@ -138,7 +138,7 @@ describe('what is told', () => {
     ).toBe('quiet');
   });
 
-  test('[R4] an aborted transaction is the news, not the records that were never sent because of it', () => {
+  test('an aborted transaction is the news, not the records that were never sent because of it', () => {
     const failed = {
       type: 'RecordsFailed',
       client: 'producer-1',
@@ -155,11 +155,11 @@ describe('what is told', () => {
     ).toBeNull();
   });
 
-  test('[R4] records that are given up before they had a partition are told by their topic', () => {
+  test('records that are given up before they had a partition are told by their topic', () => {
     expect([0, -1].map((partition) => partitionName({ topic: 'orders', partition }))).toEqual(['orders-0', 'orders']);
   });
 
-  test('[R4] a broker whose session expires is a headline with its name; a session of nobody is not', () => {
+  test('a broker whose session expires is a headline with its name; a session of nobody is not', () => {
     const session = { type: 'ZooKeeperSessionClosed', server: 1, sessionId: '01', expired: true } as const;
     const registered = { ...session, ephemerals: ['/brokers/ids/1', '/controller'] };
     expect(importanceOf(registered)).toBe('headline');
@@ -171,7 +171,7 @@ describe('what is told', () => {
     expect(markerOf('en', { host: 'zk1', event: registered })?.label).toBe('session 1 expired');
   });
 
-  test('[R4] a change of the ISR is told once, as the cluster has it, and names who went or came', () => {
+  test('a change of the ISR is told once, as the cluster has it, and names who went or came', () => {
     const changed = (isr: readonly number[], previousIsr: readonly number[]): TraceEvent => ({
       type: 'IsrChanged',
       topic: 'orders',
@@ -212,7 +212,7 @@ describe('what is told', () => {
     ).toBe('line');
   });
 
-  test('[R5] markers: a crown for a leader, a cross for a fault, none for the first leaders of a topic', () => {
+  test('markers: a crown for a leader, a cross for a fault, none for the first leaders of a topic', () => {
     expect(markerOf('en', { event: ELECTED, host: 'b2' })).toMatchObject({ shape: 'crown', label: '2 leads orders-0' });
     expect(markerOf('ko', { event: { type: 'ProcessKilled' }, host: 'b1' })).toMatchObject({
       shape: 'cross',
@@ -223,7 +223,7 @@ describe('what is told', () => {
 });
 
 describe('what several machines tell', () => {
-  test('[R6] the end of a session is told by the first server that applies it; another session is news again', () => {
+  test('the end of a session is told by the first server that applies it; another session is news again', () => {
     const closed = (server: number, sessionId: string): TraceEvent => ({
       type: 'ZooKeeperSessionClosed',
       server,
@@ -239,7 +239,7 @@ describe('what several machines tell', () => {
     ).toEqual([true, false, true, false, true, true]);
   });
 
-  test('[R3] one broker or several, none of their logs or some: the sentence agrees', () => {
+  test('one broker or several, none of their logs or some: the sentence agrees', () => {
     const tell = (event: TraceEvent): string => plainText(narrate('en', { event, host: 'b1' }));
     expect(tell({ type: 'BrokerStartupHandled', brokerIds: [2, 3], controllerEpoch: 1 })).toBe(
       'The controller sees brokers 2, 3 and tells them what they hold.',

@@ -39,7 +39,7 @@ describe('a machine that is isolated by one press', () => {
       : [],
   );
 
-  test('[R8] is told once, by its own name', () => {
+  test('is told once, by its own name', () => {
     const events = tell(ends, commands);
     expect(events).toMatchObject([
       { id: 0, host: 'b1', event: { type: 'LinksCut', peers: ['zk1', 'b2', 'producer-1'] } },
@@ -52,13 +52,13 @@ describe('a machine that is isolated by one press', () => {
     );
   });
 
-  test('[R8] a single cable is told of itself', () => {
+  test('a single cable is told of itself', () => {
     expect(tell(ends.slice(0, 1), commands.slice(0, 1)).map((told) => told.event.type)).toEqual(['LinkCut']);
   });
 });
 
 describe('a reload of the tab', () => {
-  test('[R7] is told once for all machines, with what they lost together', () => {
+  test('is told once for all machines, with what they lost together', () => {
     const events = tell([...CUTS, record(5001, 'b1', { type: 'ProcessStarting', incarnation: 3 })], [RELOAD]);
     expect(events.map((told) => told.event.type)).toEqual(['SiteReloaded', 'ProcessStarting']);
     expect(events.map((told) => told.id)).toEqual([0, 1]);
@@ -68,7 +68,7 @@ describe('a reload of the tab', () => {
     expect(plainText(narrate('ko', events[0] as EventView))).toContain('300 B는 사라졌습니다');
   });
 
-  test('[R7] a single power cut is told of its machine', () => {
+  test('a single power cut is told of its machine', () => {
     expect(tell(CUTS.slice(0, 3), []).map((told) => told.event.type)).toEqual([
       'PoweredOff',
       'PoweredOn',
@@ -78,7 +78,7 @@ describe('a reload of the tab', () => {
 });
 
 describe('an election', () => {
-  test('[R9] after the death of a leader that was the controller says where epoch 1 went', () => {
+  test('after the death of a leader that was the controller says where epoch 1 went', () => {
     const run = askedRun({
       ...firstLook,
       commands: [{ atMs: 25_000, command: { type: 'killProcess', machine: 'b1' } }],
@@ -93,7 +93,7 @@ describe('an election', () => {
     );
   });
 
-  test('[R9] says so too when the removal of a dead follower took one more epoch', () => {
+  test('says so too when the removal of a dead follower took one more epoch', () => {
     const run = askedRun({
       ...firstLook,
       commands: ['b1', 'b2'].map((machine) => ({ atMs: 25_000, command: { type: 'killProcess', machine } })),
@@ -117,7 +117,7 @@ describe('an election', () => {
     ['another leader had the epoch before', { atUs: 9_900_000, partition: 0, leader: 1 }],
     ['another partition lost its leader', { atUs: 9_900_000, partition: 1, leader: -1 }],
     ['the partition was without a leader for long', { atUs: 1_000_000, partition: 0, leader: -1 }],
-  ])('[R9] says no more when %s', (_, { atUs, ...before }) => {
+  ])('says no more when %s', (_, { atUs, ...before }) => {
     const events = tell(
       [
         record(atUs, 'b3', { ...facts, ...before, leaderEpoch: 1 }),

@@ -3,7 +3,7 @@ import { newPlayer, playUntil } from '../../host/in-process/player.ts';
 import { firstLook } from '../../playground/scenarios/first-look.ts';
 import { projectProducer, type ProducerImage } from './project-producer.ts';
 
-test('[R1] a running producer shows its batches, requests and sequences, and keeps what did not change', () => {
+test('a running producer shows its batches, requests and sequences, and keeps what did not change', () => {
   const player = newPlayer(firstLook, {});
   const images: ProducerImage[] = [];
   for (let atMs = 26_000; atMs < 30_000; atMs += 100) {
@@ -23,7 +23,7 @@ test('[R1] a running producer shows its batches, requests and sequences, and kee
   expect(partitions.some((part, i) => i > 0 && part === partitions[i - 1])).toBe(true);
 });
 
-test('[R2] a batch that only grows older is no news: times are instants, and what looks the same is the same', () => {
+test('a batch that only grows older is no news: times are instants, and what looks the same is the same', () => {
   const [producer] = firstLook.cluster.producers;
   if (producer === undefined) throw new Error('expected a producer');
   const config = {

@@ -48,7 +48,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     );
   });
 
-  test('[R11] a topic is there, is being deleted, or never was; another one that was created with it is no cause', () => {
+  test('a topic is there, is being deleted, or never was; another one that was created with it is no cause', () => {
     const refused = 'Broker 3 refused the CreateTopics request.';
     expect(why(run, 25)).toEqual([
       refused,
@@ -63,7 +63,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     expect(why(run, 27, 'ko')).toEqual(['브로커 3이 DeleteTopics 요청을 거절했습니다.', '토픽 nothing이 없었습니다.']);
   });
 
-  test('[R11] a broker that was down is blamed only where it would have been enough', () => {
+  test('a broker that was down is blamed only where it would have been enough', () => {
     expect(why(run, 49).slice(1)).toEqual([
       'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
       KILLED,
@@ -73,7 +73,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     ]);
   });
 
-  test('[R11] the preferred leader leads already, or is out', () => {
+  test('the preferred leader leads already, or is out', () => {
     expect(why(run, 26)[1]).toBe('Broker 1 led orders-0 already, so there was nothing to elect.');
     const out = why(run, 48);
     expect([out[1], out.at(-1)]).toEqual([
@@ -82,7 +82,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     ]);
   });
 
-  test('[R11] a group has members', () => {
+  test('a group has members', () => {
     expect(why(run, 32)).toEqual([
       'The command stopped at what broker 1 answered to DescribeGroups.',
       'Group g still had members, whose commits would overwrite the new offset.',
@@ -90,7 +90,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     ]);
   });
 
-  test('[R11] what is wrong in itself ends at the command, and is not told as done', () => {
+  test('what is wrong in itself ends at the command, and is not told as done', () => {
     expect(why(run, 28)).toEqual([
       'Broker 3 refused the CreatePartitions request.',
       'Somebody had given the command createPartitions at 00:28.000.',
@@ -98,7 +98,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
   });
 });
 
-test('[R11] the only replica is dead: nobody can be elected, its move does not end, and the broker cannot be asked', () => {
+test('the only replica is dead: nobody can be elected, its move does not end, and the broker cannot be asked', () => {
   const run = played(
     103,
     [
@@ -125,7 +125,7 @@ test.each<[string, Command, string]>([
     { type: 'cutLink', from: 'admin', to: 'b3' },
     '브로커 3과 admin 사이의 선이 끊겼습니다.',
   ],
-])('[R4] [R11] a topic is not created in time: %s', (_, fault, cause) => {
+])('a topic is not created in time: %s', (_, fault, cause) => {
   const answer = why(
     played(
       87,
@@ -145,7 +145,7 @@ test.each<[string, Command, string]>([
   ]);
 });
 
-test('[R11] a description waits for the controller, too', () => {
+test('a description waits for the controller, too', () => {
   const commands = [
     [25, { type: 'cutLink', from: 'admin', to: 'b3' }],
     [26, { type: 'describeTopics', topics: ['orders'] }],
@@ -156,7 +156,7 @@ test('[R11] a description waits for the controller, too', () => {
   ]);
 });
 
-test('[R11] offsets are not reset while the coordinator of their group is out of reach', () => {
+test('offsets are not reset while the coordinator of their group is out of reach', () => {
   const run = played(
     93,
     [
@@ -199,11 +199,11 @@ describe('a dead broker stands in the way of commands that do not name it', () =
     );
   });
 
-  test('[R11] offsets are not reset without the leader of their partition', () => {
+  test('offsets are not reset without the leader of their partition', () => {
     expect(why(run, 40).at(-1)).toBe(KILLED);
   });
 
-  test.each([41, 42])('[R11] replicas that the command at %i s does not count are too many all the same', (atS) => {
+  test.each([41, 42])('replicas that the command at %i s does not count are too many all the same', (atS) => {
     expect(why(run, atS).slice(1)).toEqual([
       'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
       KILLED,

@@ -7,7 +7,7 @@ import { ACKS_1, linked, played, producerWith, told } from '../../testing/played
 import { plainText } from '../narration/sentence.ts';
 import { tellSubject } from './tell-why.ts';
 
-test('[R3] [R10] behind a stale controller epoch stands what ended that controller', () => {
+test('behind a stale controller epoch stands what ended that controller', () => {
   const run = askedRun(zombieController);
   run.playTo(46_000);
   const answer = run.askEvent('ControlRequestRefused', {
@@ -30,7 +30,7 @@ test('[R3] [R10] behind a stale controller epoch stands what ended that controll
   expect(answer.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
 });
 
-test('[R3] [R10] behind a stale broker epoch stands what ended the earlier registration', () => {
+test('behind a stale broker epoch stands what ended the earlier registration', () => {
   const run = played(
     42,
     [
@@ -59,7 +59,7 @@ test('[R3] [R10] behind a stale broker epoch stands what ended the earlier regis
 });
 
 test.each([{}, { isrWriter: 'leader' }] as const)(
-  '[R10] the ISR of a deposed leader is refused for what deposed it, not for its return: %o',
+  'the ISR of a deposed leader is refused for what deposed it, not for its return: %o',
   (features) => {
     const run = played(
       60,
@@ -108,7 +108,7 @@ describe('a fenced producer', () => {
     'second was started.',
   ];
 
-  test('[R3] [R10] another one took its id: so are told its end, and each call and record after it', () => {
+  test('another one took its id: so are told its end, and each call and record after it', () => {
     const run = opened(47, [
       [30, second],
       [42, commit],
@@ -125,7 +125,7 @@ describe('a fenced producer', () => {
     expect(told(run.askEvent('RecordsFailed')).slice(1)).toEqual(TAKEN);
   });
 
-  test('[R10] a leader refuses its records for the same reason', () => {
+  test('a leader refuses its records for the same reason', () => {
     const run = opened(44, [
       [30, second],
       [42, send],
@@ -133,7 +133,7 @@ describe('a fenced producer', () => {
     expect(told(run.askEvent('RequestRefused', { error: 'INVALID_PRODUCER_EPOCH' }))).toEqual(TAKEN);
   });
 
-  test('[R10] its transaction had timed out, and who came after that is not blamed', () => {
+  test('its transaction had timed out, and who came after that is not blamed', () => {
     const run = opened(
       57,
       [
@@ -157,7 +157,7 @@ describe('the leader is killed', () => {
       producers: [],
     });
 
-  test('[R12] it was the controller too: the next one takes two epochs, and says what for', () => {
+  test('it was the controller too: the next one takes two epochs, and says what for', () => {
     const run = after(1, 2, 3);
     const answer = run.ask({ kind: 'leader', key: 'orders-0' });
     expect(told(answer).slice(0, 3)).toEqual([
@@ -176,7 +176,7 @@ describe('the leader is killed', () => {
     expect(plainText(tellSubject('ko', subject))).toContain('에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.');
   });
 
-  test('[R12] a controller that lives elects at once', () => {
+  test('a controller that lives elects at once', () => {
     const answer = told(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
     expect(answer[0]).toBe('The controller made broker 2 the leader of orders-0, in epoch 1.');
     expect(answer.join()).not.toContain('removal');

@@ -23,7 +23,7 @@ function refused(...meanwhile: readonly (readonly [number, Command])[]): {
 
 const ASKED = 'Broker 2 had caught up, and broker 1 asked to take it in.';
 
-test('[R3] [R13] the follower was shutting down when the controller answered, though it is gone by now', () => {
+test('the follower was shutting down when the controller answered, though it is gone by now', () => {
   const { run, answer } = refused([43, stop('b2')]);
   expect(run.view().truth.liveBrokers).not.toContain(2);
   expect(told(answer)).toEqual([
@@ -37,7 +37,7 @@ test('[R3] [R13] the follower was shutting down when the controller answered, th
   expect(linked(run, answer)).toEqual(['AlterPartition', 'ControlledShutdown']);
 });
 
-test('[R3] [R4] [R13] the follower fetches on without a session, and its leader has yet to hear of that', () => {
+test('the follower fetches on without a session, and its leader has yet to hear of that', () => {
   const { run, answer } = refused([37, cut('b2', 'zk1')]);
   expect(told(answer)).toEqual([
     ASKED,
@@ -52,7 +52,7 @@ test('[R3] [R4] [R13] the follower fetches on without a session, and its leader 
   expect(linked(run, answer)[0]).toBe('AlterPartition');
 });
 
-test('[R13] the follower had stopped in good order; that another broker was killed since is no cause', () => {
+test('the follower had stopped in good order; that another broker was killed since is no cause', () => {
   const { answer } = refused([41, stop('b2')], [47, kill('b3')]);
   expect(told(answer).slice(2)).toEqual([
     'The controller, broker 3, saw that broker 2 was gone.',
@@ -61,7 +61,7 @@ test('[R13] the follower had stopped in good order; that another broker was kill
   ]);
 });
 
-test('[R13] it is the leader itself that shuts down, and the follower is not blamed', () => {
+test('it is the leader itself that shuts down, and the follower is not blamed', () => {
   const run = played(
     48,
     [

@@ -21,7 +21,7 @@ import {
 const LOST = { kind: 'lost', key: 'orders-0' } as const;
 const PAIR = { topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } };
 
-test('[R3] [R8] a lost record is explained before anybody has cut it off', () => {
+test('a lost record is explained before anybody has cut it off', () => {
   const run = askedRun(acks1LosesData);
   run.playTo(47_000);
   expect(run.log.some(({ event }) => event.type === 'LogTruncated' && event.from > event.to)).toBe(false);
@@ -38,7 +38,7 @@ test('[R3] [R8] a lost record is explained before anybody has cut it off', () =>
   expect(answer.steps.every(({ event }) => event !== null && run.hasStep(event))).toBe(true);
 });
 
-test('[R8] the only copy goes with the page cache: the power cut is told, not a start that failed after it', () => {
+test('the only copy goes with the page cache: the power cut is told, not a start that failed after it', () => {
   const run = playedPowerCut(55);
   expect(told(run.ask(LOST))).toEqual([
     expect.stringContaining('had lost its copy'),
@@ -47,12 +47,12 @@ test('[R8] the only copy goes with the page cache: the power cut is told, not a 
   ]);
 });
 
-test('[R4] [R8] behind what a deposed leader acknowledged stands what deposed it', () => {
+test('behind what a deposed leader acknowledged stands what deposed it', () => {
   const run = played(40, [[25, cut('b1', 'zk1')]], { producers: producerWith(ACKS_1) });
   expect(told(run.ask(LOST)).at(-1)).toMatch(/^The cable between (broker 1 and zk1|zk1 and broker 1) was cut/);
 });
 
-test('[R8] a topic that was made anew loses records under its own name', () => {
+test('a topic that was made anew loses records under its own name', () => {
   const run = played(
     56,
     [
@@ -78,7 +78,7 @@ const send = (value: string): Command => ({
   value,
 });
 
-test('[R3] [R8] a partition that has lost records twice tells each loss by its own cause, though the offsets are the same', () => {
+test('a partition that has lost records twice tells each loss by its own cause, though the offsets are the same', () => {
   const run = played(
     80,
     [
@@ -114,7 +114,7 @@ test('[R3] [R8] a partition that has lost records twice tells each loss by its o
   expect(() => run.ask({ ...LOST, nth: 3 })).toThrow(/No answer/);
 });
 
-test('[R8] two power cuts of the only copy are two losses, each with its own', () => {
+test('two power cuts of the only copy are two losses, each with its own', () => {
   const producer = (name: string): Command[] =>
     (ONLY_COPY.producers ?? []).map(({ config }) => ({ type: 'addProducer', name, config }));
   const cutAt = (atS: number, client: string) => [
@@ -135,7 +135,7 @@ test('[R8] two power cuts of the only copy are two losses, each with its own', (
   expect(answers.map((answer) => told(answer).at(-1)?.[0])).toEqual(['p', 'q']);
 });
 
-test('[R8] all that a deposed leader goes on acknowledging is one loss, and is told whole', () => {
+test('all that a deposed leader goes on acknowledging is one loss, and is told whole', () => {
   const others = ['zk1', 'b2', 'b3'].map((host) => [25, cut('b1', host)] as const);
   const run = played(45, others, { producers: producerWith(ACKS_1) });
   const [{ fromOffset, recordCount } = { fromOffset: 0, recordCount: 0 }] = run.view().losses;
@@ -147,7 +147,7 @@ test('[R8] all that a deposed leader goes on acknowledging is one loss, and is t
   );
 });
 
-test('[R8] a word that arrives when its broker leads again is lost by the election in between', () => {
+test('a word that arrives when its broker leads again is lost by the election in between', () => {
   const others = ['zk1', 'b2', 'b3'];
   const held = { from: 'b1', to: 'p', oneWay: true };
   const run = played(
@@ -182,7 +182,7 @@ test('[R8] a word that arrives when its broker leads again is lost by the electi
   ]);
 });
 
-test('[R1] [R8] a leader that was elected uncleanly, and later loses what it wrote itself, was in the ISR', () => {
+test('a leader that was elected uncleanly, and later loses what it wrote itself, was in the ISR', () => {
   const run = played(
     100,
     [
@@ -210,7 +210,7 @@ test('[R1] [R8] a leader that was elected uncleanly, and later loses what it wro
 test.each([
   ['a power cut', powerOff('b1')],
   ['a kill', kill('b1')],
-])('[R8] what was on the disk and is corrupt after %s is lost to the flipped bit, and no check fails', (_, end) => {
+])('what was on the disk and is corrupt after %s is lost to the flipped bit, and no check fails', (_, end) => {
   const rot: Command = {
     type: 'corruptPage',
     machine: 'b1',

@@ -37,7 +37,7 @@ function why(run: AskedRun, error: string, language: Language = 'en'): readonly 
 const OUT_OF_ORDER = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
 
 describe('a batch out of order', () => {
-  test('[R9] the one before it was refused, for a reason of its own', () => {
+  test('the one before it was refused, for a reason of its own', () => {
     const run = askedRun(duplicatesAndIdempotence);
     run.playTo(79_000);
     expect(why(run, OUT_OF_ORDER)).toEqual([
@@ -52,7 +52,7 @@ describe('a batch out of order', () => {
     ]);
   });
 
-  test('[R9] the one before it went to a broker that no longer led', () => {
+  test('the one before it went to a broker that no longer led', () => {
     const run = askedRun(addABroker);
     run.playTo(65_000);
     const answer = why(run, OUT_OF_ORDER);
@@ -62,7 +62,7 @@ describe('a batch out of order', () => {
     ]);
   });
 
-  test('[R9] the one before it was lost with the page cache', () => {
+  test('the one before it was lost with the page cache', () => {
     const run = lessonRun('page-cache', [
       [36, { type: 'powerOff', machine: 'b1' }],
       [37, { type: 'start', machine: 'b1' }],
@@ -74,7 +74,7 @@ describe('a batch out of order', () => {
     ]);
   });
 
-  test('[R9] the one before it was written by a leader whom an unclean election replaced', () => {
+  test('the one before it was written by a leader whom an unclean election replaced', () => {
     const run = lessonRun(uncleanElection.id, [
       [30, { type: 'stopProcess', machine: 'b2' }],
       [40, { type: 'killProcess', machine: 'b1' }],
@@ -92,7 +92,7 @@ describe('a batch out of order', () => {
 });
 
 describe('a partition that the broker does not know', () => {
-  test('[R9] it was started again, and the controller has yet to tell it; what is sent meanwhile is out of order', () => {
+  test('it was started again, and the controller has yet to tell it; what is sent meanwhile is out of order', () => {
     const run = lessonRun('page-cache', [
       [23.5, { type: 'killProcess', machine: 'b1' }],
       [24.5, { type: 'start', machine: 'b1' }],
@@ -115,7 +115,7 @@ describe('a partition that the broker does not know', () => {
     ]);
   });
 
-  test('[R9] its topic was deleted', () => {
+  test('its topic was deleted', () => {
     const run = lessonRun('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
     run.playTo(30_000);
     const answer = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
@@ -129,7 +129,7 @@ describe('a partition that the broker does not know', () => {
 describe('a controller that stands still', () => {
   const run = askedRun(zombieController);
 
-  test('[R9] has named the leader of a new topic, and has not told it the topic’s id', () => {
+  test('has named the leader of a new topic, and has not told it the topic’s id', () => {
     run.playTo(32_000);
     const answer = why(run, 'UNKNOWN_TOPIC_ID');
     expect(answer[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
@@ -139,7 +139,7 @@ describe('a controller that stands still', () => {
     ]);
   });
 
-  test('[R9] goes on as a leader from which nobody fetches, and lets a request time out', () => {
+  test('goes on as a leader from which nobody fetches, and lets a request time out', () => {
     run.playTo(53_000);
     const answer = why(run, 'REQUEST_TIMED_OUT');
     expect([answer[1], answer.at(-1)]).toEqual([
@@ -149,7 +149,7 @@ describe('a controller that stands still', () => {
   });
 });
 
-test('[R9] a consumer asks the new leader for an offset that only the old one had', () => {
+test('a consumer asks the new leader for an offset that only the old one had', () => {
   const run = askedRun(beforeLeaderEpochs);
   run.playTo(53_000);
   const answer = why(run, 'OFFSET_OUT_OF_RANGE');
@@ -162,7 +162,7 @@ test('[R9] a consumer asks the new leader for an offset that only the old one ha
   );
 });
 
-test('[R9] a follower that is starting again is still missed, for what had ended it', () => {
+test('a follower that is starting again is still missed, for what had ended it', () => {
   const run = lessonRun('disk-full', [[30, { type: 'fillDisk', machine: 'b3' }]]);
   run.playTo(42_000);
   expect(why(run, 'REQUEST_TIMED_OUT').at(-1)).toBe('The disk of broker 3 was full.');
@@ -184,7 +184,7 @@ describe('two brokers at one instant', () => {
   };
 
   test.each([1, 3] as const)(
-    '[R5] each is out by its own end and back by its own start, with %i ZooKeeper servers',
+    'each is out by its own end and back by its own start, with %i ZooKeeper servers',
     (zookeeperServers) => {
       const run = lessonRun('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], { zookeeperServers });
       run.playTo(45_000);

@@ -44,7 +44,7 @@ function last(answer: WhyAnswer, language: 'en' | 'ko'): string {
 describe('a cut cable, a slow application, a paused one', () => {
   const run = askedRun(SCENARIO);
 
-  test('[R1] a consumer lags by its application’s own work', () => {
+  test('a consumer lags by its application’s own work', () => {
     run.playTo(27_000);
     const answer = run.ask({ kind: 'machine', host: 'slow' });
     expect(answer.subject.type).toBe('consumerLags');
@@ -54,7 +54,7 @@ describe('a cut cable, a slow application, a paused one', () => {
     expect(types(run.ask({ kind: 'machine', host: 'idle' }))).toEqual(['paused']);
   });
 
-  test('[R4] a follower that a cable parts from its leader lags until its time is over, and falls out', () => {
+  test('a follower that a cable parts from its leader lags until its time is over, and falls out', () => {
     run.playTo(31_000);
     const waits = run.ask({ kind: 'highWatermark', key: 'orders-0' });
     expect(types(waits)).toEqual(['leastEnd', 'fetchedUpTo', 'mayLag', 'LinkCut']);
@@ -67,7 +67,7 @@ describe('a cut cable, a slow application, a paused one', () => {
   });
 });
 
-test('[R1] a transactional producer that has no id yet waits for its coordinator, and has not “sent all”', () => {
+test('a transactional producer that has no id yet waits for its coordinator, and has not “sent all”', () => {
   const run = askedRun(transactions);
   run.playTo(14_000);
   const answer = run.ask({ kind: 'machine', host: 'transfer' });
@@ -80,7 +80,7 @@ test('[R1] a transactional producer that has no id yet waits for its coordinator
   );
 });
 
-test('[R1] read_committed waits for a transaction, and the answer says for which', () => {
+test('read_committed waits for a transaction, and the answer says for which', () => {
   const run = askedRun(transactions);
   run.playTo(45_000);
   const answer = run.ask({ kind: 'machine', host: 'committed' });
@@ -88,7 +88,7 @@ test('[R1] read_committed waits for a transaction, and the answer says for which
   expect(last(answer, 'en')).toBe('transfer began a transaction.');
 });
 
-test('[R1] who joins a cooperative group waits, and the others read on; in an eager one nobody does', () => {
+test('who joins a cooperative group waits, and the others read on; in an eager one nobody does', () => {
   const run = askedRun(rebalance);
   let ms = 44_000;
   const hasBegun = (groupId: string): boolean =>
@@ -109,7 +109,7 @@ test('[R1] who joins a cooperative group waits, and the others read on; in an ea
   expect(waits('eager-3', 'en')).toBe('Group eager is rebalancing, and nobody has partitions until that is done.');
 });
 
-test('[R4] a static member is found behind its session, though its member id does not name its machine', () => {
+test('a static member is found behind its session, though its member id does not name its machine', () => {
   const configs = { 'auto.offset.reset': 'earliest', 'group.instance.id': 'seat-1' };
   const seated = { configs, topic: 'orders', group: 'seats' };
   const other = { ...seated, configs: { ...configs, 'group.instance.id': 'seat-2' } };

@@ -61,7 +61,7 @@ describe('an unclean election', () => {
     [61, { type: 'start', machine: 'b1' }],
   ]);
 
-  test('[R1] a dead broker is in the ISR as its last member, and the water has not run out', () => {
+  test('a dead broker is in the ISR as its last member, and the water has not run out', () => {
     run.playTo(53_000);
     expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
       'The controller takes brokers that are gone out of the ISR, but never the last one.',
@@ -69,7 +69,7 @@ describe('an unclean election', () => {
     expect(run.ask({ kind: 'highWatermark', key: KEY }).subject).not.toMatchObject({ offset: 0 });
   });
 
-  test('[R8] the one who was elected was not in the ISR, and all that was cut is lost', () => {
+  test('the one who was elected was not in the ISR, and all that was cut is lost', () => {
     run.playTo(76_000);
     const answer = run.askEvent('LogTruncated');
     expect(answer.subject).toEqual({ type: 'recordLost', key: KEY, offset: 9, end: 9 + run.view().lostRecordCount });
@@ -82,7 +82,7 @@ describe('an unclean election', () => {
   });
 });
 
-test('[R8] the last member of the ISR comes back from a power cut without what it had acknowledged', () => {
+test('the last member of the ISR comes back from a power cut without what it had acknowledged', () => {
   const run = runOf([
     [24, { type: 'stopProcess', machine: 'b2' }],
     [25.5, { type: 'powerOff', machine: 'b1' }],
@@ -96,7 +96,7 @@ test('[R8] the last member of the ISR comes back from a power cut without what i
   );
 });
 
-test('[R8] a follower of old cuts to its high watermark, though the leader has the record', () => {
+test('a follower of old cuts to its high watermark, though the leader has the record', () => {
   const run = askedRun(beforeLeaderEpochs);
   run.playTo(43_000);
   const answer = told(run.askEvent('LogTruncated', { brokerId: 2 }));
@@ -124,14 +124,14 @@ describe('a cable between the leader and one follower', () => {
     }),
   );
 
-  test('[R7] the leader still leads, and its clients hear from it', () => {
+  test('the leader still leads, and its clients hear from it', () => {
     run.playTo(28_000);
     expect(run.ask({ kind: 'leader', key: KEY }).subject.type).toBe('leads');
     for (const host of ['producer-1', 'consumer-1'])
       expect(told(run.ask({ kind: 'machine', host }))).not.toContain('says nothing');
   });
 
-  test('[R8] what the other follower cuts was acknowledged by the old leader', () => {
+  test('what the other follower cuts was acknowledged by the old leader', () => {
     run.playTo(42_000);
     expect(told(run.askEvent('LogTruncated', { brokerId: 3 }))).toContain('so broker 1 alone said');
   });
@@ -143,7 +143,7 @@ describe('min.insync.replicas that the topic does not set', () => {
     ['server.properties', null],
     ['the leader', 1],
     ['all brokers', 'default'],
-  ] as const)('[R1] [R13] [R14] of %s', (_, broker) => {
+  ] as const)('of %s', (_, broker) => {
     const given: readonly (readonly [number, Command])[] =
       broker === null ? [] : [[22, { type: 'alterConfig', broker, set }]];
     const lifted: Command = { type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '1' } };
@@ -171,7 +171,7 @@ describe('cables between ZooKeeper servers', () => {
     { zookeeperServers: 3, producers: [] },
   );
 
-  test('[R1] one server that is out is not all of ZooKeeper', () => {
+  test('one server that is out is not all of ZooKeeper', () => {
     run.playTo(39_000);
     const { ensemble, events } = run.view();
     const out = events.filter(({ event }) => event.type === 'ZooKeeperQuorumLost');
@@ -183,13 +183,13 @@ describe('cables between ZooKeeper servers', () => {
     expect(out.map((one) => markerOf('en', one)?.label)).toEqual(['zk1 out of quorum']);
   });
 
-  test('[R7] three that run and are parted are one each, not none', () => {
+  test('three that run and are parted are one each, not none', () => {
     run.playTo(58_000);
     expect(run.ask({ kind: 'quorum' }).steps[0]?.fact).toEqual({ type: 'quorum', running: 1, servers: 3, needed: 2 });
   });
 });
 
-test('[R1] [R14] a new controller finds a member of the ISR alive, and what the old one sends is refused', () => {
+test('a new controller finds a member of the ISR alive, and what the old one sends is refused', () => {
   const run = askedRun(zombieController);
   run.playTo(43_000);
   expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
@@ -198,7 +198,7 @@ test('[R1] [R14] a new controller finds a member of the ISR alive, and what the 
   expect(labelsOf(run, 'UpdateMetadata', { fromMs: 44_000, untilMs: 45_000 })).toContain('UpdateMetadata refused');
 });
 
-test('[R1] a leader whose log directory has failed is not one that has yet to be told', () => {
+test('a leader whose log directory has failed is not one that has yet to be told', () => {
   const run = askedRun(oneDiskOfTwo);
   run.playTo(28_500);
   expect(told(run.ask({ kind: 'highWatermark', key: 'orders-1' }))).toContain(
@@ -206,7 +206,7 @@ test('[R1] a leader whose log directory has failed is not one that has yet to be
   );
 });
 
-test('[R1] a consumer that has yet to hear of a committed record has not read all', () => {
+test('a consumer that has yet to hear of a committed record has not read all', () => {
   const run = askedRun(minIsrRefusal);
   run.playTo(77_000);
   expect(told(run.ask({ kind: 'machine', host: 'consumer-1' }))).toContain(

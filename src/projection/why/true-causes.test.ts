@@ -21,7 +21,7 @@ function withMinIsr(minIsr: number): ClusterSpec['topics'] {
 }
 
 describe('a refusal blames nobody who had no part in it', () => {
-  test('[R9] a request does not time out for a replica that left the ISR long ago', () => {
+  test('a request does not time out for a replica that left the ISR long ago', () => {
     const parts = {
       brokers: controllerFirst(1, 2, 3),
       topics: withMinIsr(1),
@@ -40,7 +40,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('[R7] [R9] too few in sync hold the water; no more are asked for than there are, and a cable to a client takes nobody out', () => {
+  test('too few in sync hold the water; no more are asked for than there are, and a cable to a client takes nobody out', () => {
     const run = played(
       45,
       [
@@ -65,7 +65,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('[R9] the sender is not out of date where the new leader has not heard that it leads', () => {
+  test('the sender is not out of date where the new leader has not heard that it leads', () => {
     const run = played(30, [
       [24, cut('b3', 'b2')],
       [25, stop('b1')],
@@ -77,7 +77,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     expect(told(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).');
   });
 
-  test('[R9] no election is the cause of an offset that no log ever reached', () => {
+  test('no election is the cause of an offset that no log ever reached', () => {
     const run = played(30, [[25, { type: 'seek', client: 'c', topic: 'orders', partition: 0, to: 5000 }]], {
       consumers: [{ name: 'c', config: consumerOf('orders') }],
     });
@@ -86,14 +86,14 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('[R9] no election is the cause of an offset that the leader lost with its page cache', () => {
+  test('no election is the cause of an offset that the leader lost with its page cache', () => {
     const run = playedPowerCut(60, { consumers: [{ name: 'c', config: consumerOf('orders') }] });
     expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' })).slice(1)).toEqual([
       'Broker 1 lost power.',
     ]);
   });
 
-  test('[R9] a batch is not its own earlier batch, however long ago the missing one was lost', () => {
+  test('a batch is not its own earlier batch, however long ago the missing one was lost', () => {
     const rate = (recordsPerSecond: number): Command => ({
       type: 'alterProducer',
       client: 'p',
@@ -116,7 +116,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('[R9] of two unknown topics in one fetch each refusal names its own', () => {
+  test('of two unknown topics in one fetch each refusal names its own', () => {
     const create = (topic: string): Command => ({ type: 'createTopic', topic, assignment: { 0: [2, 1] } });
     const run = played(
       45,
@@ -149,7 +149,7 @@ describe('a refusal blames nobody who had no part in it', () => {
 });
 
 describe('two brokers that go together', () => {
-  test('[R5] each was told to stop', () => {
+  test('each was told to stop', () => {
     const run = played(
       30,
       [
@@ -164,7 +164,7 @@ describe('two brokers that go together', () => {
     ]);
   });
 
-  test('[R5] of two sessions that expire at one tick, the controller’s brings the next controller', () => {
+  test('of two sessions that expire at one tick, the controller’s brings the next controller', () => {
     const run = played(
       35,
       [

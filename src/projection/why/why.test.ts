@@ -101,7 +101,7 @@ function leaderOf(run: AskedRun, key: string) {
 
 describe('kill the leader', () => {
   const run = askedRun(killTheLeader);
-  test('[R1] [R4] before anybody noticed: water, leader, producer and ISR all lead to the kill', () => {
+  test('before anybody noticed: water, leader, producer and ISR all lead to the kill', () => {
     run.playTo(30_000);
     const water = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-1' }));
     const { log, role } = leaderOf(run, 'orders-1');
@@ -122,13 +122,13 @@ describe('kill the leader', () => {
     expect(types(sound(run, run.ask({ kind: 'machine', host: 'b1' })))).toEqual(['ProcessKilled']);
   });
 
-  test('[R4] what is written to ZooKeeper comes from the session that ran out, not from what was asked there before', () => {
+  test('what is written to ZooKeeper comes from the session that ran out, not from what was asked there before', () => {
     run.playTo(35_100);
     const write = run.view().messages.find(({ api, label }) => api === 'zkRequest' && label === 'multi');
     expect(types(sound(run, run.ask({ kind: 'message', id: write?.id ?? -1 }))).at(-1)).toBe('ProcessKilled');
   });
 
-  test('[R4] [R5] a message on its way comes from the election that it tells of, not from the request before it', () => {
+  test('a message on its way comes from the election that it tells of, not from the request before it', () => {
     for (let ms = 35_640; ms < 37_000 && !run.view().messages.some(({ api }) => api === 'LeaderAndIsr'); ms += 50)
       run.playTo(ms);
     const ask = (api: string): WhyAnswer =>
@@ -145,7 +145,7 @@ describe('kill the leader', () => {
     expect(types(ask('Metadata'))).toEqual(['saysAgain']);
   });
 
-  test('[R4] [R5] the new epoch comes from the session that ran out, not from what the controller did before', () => {
+  test('the new epoch comes from the session that ran out, not from what the controller did before', () => {
     run.playTo(45_000);
     const answer = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
     expect(answer.subject).toEqual({ type: 'leads', key: 'orders-0', leader: 2, leaderEpoch: 1 });
@@ -171,7 +171,7 @@ describe('kill the leader', () => {
     expect(types(sound(run, run.askEvent('ProcessKilled')))).toEqual(['command']);
   });
 
-  test('[R4] who came back is in the ISR because he was started, and leads because somebody asked', () => {
+  test('who came back is in the ISR because he was started, and leads because somebody asked', () => {
     run.playTo(65_000);
     const back = sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 1 }));
     expect(types(back).at(-1)).toBe('ProcessStarting');
@@ -182,7 +182,7 @@ describe('kill the leader', () => {
   });
 });
 
-test('[R1] the water has moved: who was the last to copy, and who wrote', () => {
+test('the water has moved: who was the last to copy, and who wrote', () => {
   const run = played(34, [[28, kill('p')]]);
   const answer = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
   const { highWatermark } = leaderOf(run, 'orders-0').log;
@@ -202,7 +202,7 @@ test('[R1] the water has moved: who was the last to copy, and who wrote', () => 
   expect(answer.steps[2]?.message).toMatchObject({ api: 'Fetch', from: `b${copies.at(-1)}` });
 });
 
-test('[R1] a record is lost: who had promised it alone, and who had no copy', () => {
+test('a record is lost: who had promised it alone, and who had no copy', () => {
   const run = askedRun(acks1LosesData);
   run.playTo(70_000);
   const answer = sound(run, run.askEvent('LogTruncated'));
@@ -213,7 +213,7 @@ test('[R1] a record is lost: who had promised it alone, and who had no copy', ()
   expect(types(answer)).toEqual(expect.arrayContaining(['ProcessPaused', 'ProcessKilled', 'LeaderElected']));
 });
 
-test('[R1] a record is refused, and water stands, as two of three were told to stop', () => {
+test('a record is refused, and water stands, as two of three were told to stop', () => {
   const run = askedRun(minIsrRefusal);
   run.playTo(54_000);
   const refused = sound(run, run.askEvent('RecordsFailed'));
@@ -239,7 +239,7 @@ test('[R1] a record is refused, and water stands, as two of three were told to s
   ]);
 });
 
-test('[R4] no quorum: nobody can decide, and each missing server has its own reason', () => {
+test('no quorum: nobody can decide, and each missing server has its own reason', () => {
   const run = askedRun(zookeeperMajority);
   run.playTo(50_000);
   const answer = sound(run, run.ask({ kind: 'quorum' }));
@@ -256,7 +256,7 @@ test('[R4] no quorum: nobody can decide, and each missing server has its own rea
   sound(run, run.askEvent('ZooKeeperQuorumLost'));
 });
 
-test('[R1] a consumer is idle: more members than partitions; and one lags as its owner is gone', () => {
+test('a consumer is idle: more members than partitions; and one lags as its owner is gone', () => {
   const run = askedRun(oneConsumerTooMany);
   run.playTo(50_000);
   const answer = sound(run, run.ask({ kind: 'machine', host: 'consumer-4' }));
@@ -272,7 +272,7 @@ test('[R1] a consumer is idle: more members than partitions; and one lags as its
   expect(types(sound(run, run.askEvent('GroupMemberRemoved')))).toEqual(['ProcessKilled']);
 });
 
-test('[R4] the controller changed as the one before stood still', () => {
+test('the controller changed as the one before stood still', () => {
   const run = askedRun(zombieController);
   run.playTo(40_000);
   const answer = sound(run, run.ask({ kind: 'controller' }));
@@ -280,7 +280,7 @@ test('[R4] the controller changed as the one before stood still', () => {
   sound(run, run.askEvent('ControllerElected'));
 });
 
-test('[R2] [R4] what ZooKeeper has committed and the controller has yet to hear of leads to the kill, too', () => {
+test('what ZooKeeper has committed and the controller has yet to hear of leads to the kill, too', () => {
   const run = askedRun(zookeeperMajority);
   const why = (key: string, brokerId: number) => types(sound(run, run.ask({ kind: 'replica', key, brokerId })));
   const story = ['BrokerFailureHandled', 'sessionExpired', 'ProcessKilled'];

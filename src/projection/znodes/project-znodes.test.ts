@@ -32,7 +32,7 @@ function wholeOf(player: Player, host: string): ZnodesView {
 }
 
 describe('a server’s tree', () => {
-  test('[R2] kept by deltas through a kill, an expiry, a new topic and a restart, it is the tree that is projected anew', () => {
+  test('kept by deltas through a kill, an expiry, a new topic and a restart, it is the tree that is projected anew', () => {
     const player = newPlayer({
       ...firstLook,
       commands: [
@@ -59,7 +59,7 @@ describe('a server’s tree', () => {
     expect(mapKeys(wholeOf(player, 'zk2').rows)).toContain('/brokers/topics/payments/partitions/11/state');
   });
 
-  test('[R3] without news there is no delta; one write tells its own path and no other', () => {
+  test('without news there is no delta; one write tells its own path and no other', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 24_000);
     const panel = panelOf(player, 'zk1');
@@ -78,7 +78,7 @@ describe('a server’s tree', () => {
     ]);
   });
 
-  test('[R1] a server that is cut off has the tree of then, and what the leader has otherwise is marked', () => {
+  test('a server that is cut off has the tree of then, and what the leader has otherwise is marked', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 22_000);
     const leader = wholeOf(player, 'zk1').head.leader?.host;
@@ -98,7 +98,7 @@ describe('a server’s tree', () => {
     expect(view.head.lastZxid).toBeLessThan(view.head.leader?.lastZxid ?? 0);
   });
 
-  test('[R4] [R5] an ephemeral goes with the session of its broker, and is seen to go; who watches is told, also where nothing is yet', () => {
+  test('an ephemeral goes with the session of its broker, and is seen to go; who watches is told, also where nothing is yet', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 22_000);
     const panel = panelOf(player, 'zk1');
@@ -130,7 +130,7 @@ describe('a server’s tree', () => {
   });
 });
 
-test('[R1] lines are the children of what is open, numbers by their size', () => {
+test('lines are the children of what is open, numbers by their size', () => {
   const player = newPlayer({
     ...firstLook,
     commands: [{ atMs: 21_000, command: { type: 'createPartitions', topic: 'orders', totalCount: 12 } }],

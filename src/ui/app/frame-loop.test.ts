@@ -19,7 +19,7 @@ function harness(): {
 }
 
 describe('the frame loop', () => {
-  test('[R1] paused, it draws once after a change and then rests', () => {
+  test('paused, it draws once after a change and then rests', () => {
     const { loop, state, pending, frame } = harness();
     const drawn: number[] = [];
     loop.add((nowUs) => drawn.push(nowUs));
@@ -34,7 +34,7 @@ describe('the frame loop', () => {
     expect(pending()).toBe(0);
   });
 
-  test('[R1] playing, it goes on by itself; stopped, it does not', () => {
+  test('playing, it goes on by itself; stopped, it does not', () => {
     const { loop, state, pending, frame } = harness();
     state.playing = true;
     loop.add(() => undefined);
@@ -44,7 +44,7 @@ describe('the frame loop', () => {
     expect(pending()).toBe(0);
   });
 
-  test('[R1] without work there are no frames', () => {
+  test('without work there are no frames', () => {
     const { loop, pending, frame } = harness();
     const remove = loop.add(() => undefined);
     frame();

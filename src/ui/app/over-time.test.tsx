@@ -173,7 +173,7 @@ test('the stage in words tells offsets, for a log may hold fewer records than it
   expect(water()).toBe('The log is committed to its end, offset 148.');
 });
 
-test('[R30] a name is cut anew when a rival takes the place of another name', async () => {
+test('a name is cut anew when a rival takes the place of another name', async () => {
   const name = 'payments-europe-settlement-writer';
   const { change } = await show(
     <svg>

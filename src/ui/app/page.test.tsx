@@ -116,7 +116,7 @@ test.each([
   ['en', /^\d+ more\sevents?$/],
   ['ko', /^이벤트\s\d+건 더$/],
 ] as const)(
-  '[R26] what came while a sentence was read is counted in words, and leads to the log (%s)',
+  'what came while a sentence was read is counted in words, and leads to the log (%s)',
   async (language, text) => {
     const { store } = (await show('failover', language)).playground;
     const { view } = store.getState();
@@ -184,7 +184,7 @@ function menuItem(text: string): HTMLElement {
 }
 
 describe('the page', () => {
-  test('[R2] every broker, server, client and cable can be reached and has a name', async () => {
+  test('every broker, server, client and cable can be reached and has a name', async () => {
     await show('failover');
     for (const label of [
       /^Broker 1, killed/,
@@ -199,7 +199,7 @@ describe('the page', () => {
     }
   });
 
-  test('[R2] Enter on a broker opens its menu; kill gives the command; Escape closes it', async () => {
+  test('Enter on a broker opens its menu; kill gives the command; Escape closes it', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^Broker 2, running/), 'Enter');
     await press(menuItem('Kill'));
@@ -210,7 +210,7 @@ describe('the page', () => {
     expect(document.querySelector('[role="menu"]')).toBeNull();
   });
 
-  test('[R2] the focus stays in the buttons of Details, and on the count of invariants, when they are replaced', async () => {
+  test('the focus stays in the buttons of Details, and on the count of invariants, when they are replaced', async () => {
     const { playground } = await show('failover');
     act(() => changeLook(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
     const button = (text: string) =>
@@ -237,7 +237,7 @@ describe('the page', () => {
     expect(told()).toContain('Down: 1, 3.');
   });
 
-  test('[R21] the terms that are written on a broker are explained in its menu, by the keyboard', async () => {
+  test('the terms that are written on a broker are explained in its menu, by the keyboard', async () => {
     const { playground } = await show('failover');
     const written = new Set(
       Array.from(document.querySelectorAll('[data-host=b2] [data-term]'), (word) => word.getAttribute('data-term')),
@@ -253,14 +253,14 @@ describe('the page', () => {
     );
   });
 
-  test('[R26] a kill right after the page opened is told at once, also while time runs', async () => {
+  test('a kill right after the page opened is told at once, also while time runs', async () => {
     const { playground } = await show('failover', 'ko');
     await act(async () => playground.session.play());
     await act(async () => playground.session.send({ type: 'killProcess', machine: 'b3' }));
     expect(document.querySelector('.narrator-line')?.textContent).toMatch(/브로커 3.*강제 종료/);
   });
 
-  test('[R2] a cable is cut and healed by the keyboard', async () => {
+  test('a cable is cut and healed by the keyboard', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^Cable Broker 2 – Broker 3: whole/), 'Enter');
     await press(menuItem('Cut the cable'));
@@ -269,14 +269,14 @@ describe('the page', () => {
     expect(commands.map((command) => command.type)).toEqual(['cutLink', 'healLink']);
   });
 
-  test('[R3] another partition takes the focus when it is pressed', async () => {
+  test('another partition takes the focus when it is pressed', async () => {
     const { playground } = await show('failover');
     await press(labelled(/^orders-2: leader/));
     expect(playground.store.getState().look.chosenPartition).toBe('orders-2');
     expect(document.querySelector('.side h3')?.textContent).toBe('orders-2');
   });
 
-  test('[R9] Files stands beside the tabs: those of the leader in focus, or of the machine that was chosen', async () => {
+  test('Files stands beside the tabs: those of the leader in focus, or of the machine that was chosen', async () => {
     const { playground } = await show('failover');
     const files = (): Element =>
       Array.from(document.querySelectorAll('.tabs button')).find((one) => one.textContent === 'Files') ?? document.body;
@@ -287,7 +287,7 @@ describe('the page', () => {
     expect(playground.store.getState().look.files?.host).toBe('b3');
   });
 
-  test('[R3] the partition in focus has a menu: its replicas are moved by the keyboard', async () => {
+  test('the partition in focus has a menu: its replicas are moved by the keyboard', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^orders-0: leader/), 'Enter');
     await press(menuItem('Move its replicas'));
@@ -306,7 +306,7 @@ describe('the page', () => {
     ]);
   });
 
-  test('[R3] the menu of a partition moves its leader', async () => {
+  test('the menu of a partition moves its leader', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^orders-0: leader/), 'Enter');
     await press(menuItem(en.operator.elect));
@@ -320,7 +320,7 @@ describe('the page', () => {
     expect(commands).toEqual([{ type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }]);
   });
 
-  test('[R10] [R11] nobody looks at ZooKeeper’s tree or at the controller but while their panel is open; a stale server says so', async () => {
+  test('nobody looks at ZooKeeper’s tree or at the controller but while their panel is open; a stale server says so', async () => {
     const { playground, watched } = await show('failover');
     expect(watched).toEqual([]);
     await act(async () => changeLook(playground.store, { tab: 'znodes', znodes: { host: 'zk2', path: null } }));
@@ -335,7 +335,7 @@ describe('the page', () => {
     expect(watched.at(-1)).toBeNull();
   });
 
-  test('[R4] a topic that Kafka refuses: its error and words stand in the dialog', async () => {
+  test('a topic that Kafka refuses: its error and words stand in the dialog', async () => {
     const { playground } = await show('failover');
     await act(async () => changeLook(playground.store, { dialog: 'createTopic' }));
     await act(async () => {
@@ -352,7 +352,7 @@ describe('the page', () => {
     expect(document.querySelector('dialog [role="alert"]')?.textContent).toContain('INVALID_REPLICATION_FACTOR');
   });
 
-  test('[R14] a producer is looked into only while Clients is open; a slider and a record by hand are commands, and the record is followed', async () => {
+  test('a producer is looked into only while Clients is open; a slider and a record by hand are commands, and the record is followed', async () => {
     const { playground, commands } = await show('failover');
     expect(playground.store.getState().clients).toBeNull();
     await press(labelled(/^producer producer-1/));
@@ -396,7 +396,7 @@ describe('the page', () => {
     expect(playground.store.getState().clients).toBeNull();
   });
 
-  test('[R13] a config tells its value, who set it, Kafka’s default and what it does; changed in place, a refusal stays there', async () => {
+  test('a config tells its value, who set it, Kafka’s default and what it does; changed in place, a refusal stays there', async () => {
     const { playground, commands } = await show('failover');
     await act(async () => {
       changeLook(playground.store, { tab: 'configs' });
@@ -420,7 +420,7 @@ describe('the page', () => {
     expect(document.querySelector('.config-form')).toBeNull();
   });
 
-  test('[R5] the language changes every word at once', async () => {
+  test('the language changes every word at once', async () => {
     await show('failover', 'ko');
     expect(labelled(/^브로커 2, 실행 중/)).toBeTruthy();
     expect(document.querySelector('.narrator-line')?.textContent).toContain(
@@ -429,7 +429,7 @@ describe('the page', () => {
     expect(document.documentElement.lang).toBe('ko');
   });
 
-  test('[R6] loading, failed and memory-only say so', async () => {
+  test('loading, failed and memory-only say so', async () => {
     await show('loading');
     expect(document.querySelector('.overlay')?.textContent).toContain('Starting the cluster');
     act(() => unmount?.());
@@ -443,7 +443,7 @@ describe('the page', () => {
     expect(document.querySelector('.banner')?.textContent).toContain('memory only');
   });
 
-  test('[R7] text from a run is only ever text', async () => {
+  test('text from a run is only ever text', async () => {
     const { playground } = await show('failover');
     await act(async () =>
       playground.store.setState((state) => ({
@@ -494,7 +494,7 @@ test('Share says so when the moment is later than any link leads', async () => {
   expect(document.querySelector('.shared-text')).toBeNull();
 });
 
-test('[R24] a key that follows the Escape of a dialog at once is the page’s, though the browser has yet to tell of the closing', async () => {
+test('a key that follows the Escape of a dialog at once is the page’s, though the browser has yet to tell of the closing', async () => {
   const { store } = (await show('failover')).playground;
   await act(async () => changeLook(store, { dialog: 'scenarios' }));
   const cancel = (selector: string): void =>

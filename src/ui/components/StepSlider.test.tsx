@@ -38,7 +38,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-test('[R14] of the values that a slider passes only the one counts where it rests', () => {
+test('of the values that a slider passes only the one counts where it rests', () => {
   const { told, moveTo } = slider();
   for (const step of [1, 2, 3]) moveTo(step);
   expect(told).toEqual([]);
@@ -47,7 +47,7 @@ test('[R14] of the values that a slider passes only the one counts where it rest
 });
 
 test.each(['focusout', 'pointerup'])(
-  '[R14] what is done next does not overtake a slider: its value counts at %s, and once',
+  'what is done next does not overtake a slider: its value counts at %s, and once',
   (leaving) => {
     const { told, fire, moveTo } = slider();
     moveTo(2);
@@ -59,7 +59,7 @@ test.each(['focusout', 'pointerup'])(
   },
 );
 
-test('[R14] a slider that comes to rest where it stood tells nothing, though the run has yet to show what it was told', () => {
+test('a slider that comes to rest where it stood tells nothing, though the run has yet to show what it was told', () => {
   const { told, moveTo, shown } = slider();
   const sweep = (...steps: readonly number[]): void => {
     steps.forEach((step) => moveTo(step));
@@ -74,7 +74,7 @@ test('[R14] a slider that comes to rest where it stood tells nothing, though the
   expect(told).toEqual([20, 0]);
 });
 
-test('[R14] one that stands for members that differ gives all of them the value at which it stood', () => {
+test('one that stands for members that differ gives all of them the value at which it stood', () => {
   const { told, moveTo } = slider('takes', { isMixed: true });
   moveTo(1);
   moveTo(0);
@@ -85,7 +85,7 @@ test('[R14] one that stands for members that differ gives all of them the value 
 test.each([
   ['refuses', '0', [20, 20]],
   ['takes', '20', [20]],
-] as const)('[R14] where the run %s a value the slider shows %s', async (run, text, all) => {
+] as const)('where the run %s a value the slider shows %s', async (run, text, all) => {
   const { told, moveTo, shown } = slider(run);
   moveTo(2);
   await act(() => vi.advanceTimersByTimeAsync(REST_MS));

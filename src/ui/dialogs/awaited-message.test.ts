@@ -22,7 +22,7 @@ function message(change: Partial<MessageView>): MessageView {
 }
 
 describe('what a dialog waits for', () => {
-  test('[R4] the message of the admin client that is under way, not those of others', () => {
+  test('the message of the admin client that is under way, not those of others', () => {
     const mine = message({ id: 2 });
     expect(
       awaitedMessage({
@@ -33,7 +33,7 @@ describe('what a dialog waits for', () => {
     expect(awaitedMessage({ admins: ADMINS, messages: [message({ from: 'producer-1' })] })).toBeNull();
   });
 
-  test('[R4] one that a cut cable holds up explains more than any other', () => {
+  test('one that a cut cable holds up explains more than any other', () => {
     const held = message({ id: 2, held: true });
     expect(awaitedMessage({ admins: ADMINS, messages: [held, message({ id: 3, to: 'b2' })] })).toBe(held);
   });

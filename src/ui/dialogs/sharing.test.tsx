@@ -63,7 +63,7 @@ async function show(work: () => void): Promise<string> {
   return document.body.textContent ?? '';
 }
 
-test('[R7][R17] what a link carries is said before it is copied, and is only ever text', async () => {
+test('what a link carries is said before it is copied, and is only ever text', async () => {
   const { playground } = await pageWith({
     branch: { name: EVIL, forkUs: 2_000_000 },
     commands: [{ atUs: 5, command: { type: 'killProcess', machine: EVIL } }],
@@ -76,7 +76,7 @@ test('[R7][R17] what a link carries is said before it is copied, and is only eve
   expect(link).toMatchObject({ ok: true, run: { branch: { name: EVIL }, look: { language: 'en', partition: EVIL } } });
 });
 
-test('[R7] a link that is refused, and one that came out otherwise, are told in text alone', async () => {
+test('a link that is refused, and one that came out otherwise, are told in text alone', async () => {
   const { listener } = await pageWith({});
   const command = { type: 'killProcess', machine: EVIL } as const;
   const passedOver = [{ atUs: 1, command }];
@@ -106,7 +106,7 @@ test('[R7] a link that is refused, and one that came out otherwise, are told in 
   );
 });
 
-test('[R7] a link of another engine that this one cannot play says so', async () => {
+test('a link of another engine that this one cannot play says so', async () => {
   const { listener } = await pageWith({});
   await show(() =>
     listener.failed({ kind: 'otherEngine', where: 'history', message: 'expected an epoch', atUs: 0, replayLink: null }),
@@ -116,7 +116,7 @@ test('[R7] a link of another engine that this one cannot play says so', async ()
   );
 });
 
-test('[R17] Share writes a frame of 600 by 400 that embeds the same moment', async () => {
+test('Share writes a frame of 600 by 400 that embeds the same moment', async () => {
   const { playground } = await pageWith({});
   await show(() => changeLook(playground.store, { dialog: 'share' }));
   const written = (): string => document.querySelector('textarea')?.value ?? '';
@@ -131,7 +131,7 @@ test('[R17] Share writes a frame of 600 by 400 that embeds the same moment', asy
   expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({ search: '?embed=minimal', hash: link });
 });
 
-test('[R17] a described cluster is shown with what could not be taken over, and begun when that is wanted', async () => {
+test('a described cluster is shown with what could not be taken over, and begun when that is wanted', async () => {
   const { playground, opened } = await pageWith({});
   const given = 'Topic: pay Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nhello <b>there</b>';
   const text = await show(() => changeLook(playground.store, { dialog: 'open', given }));

@@ -3,7 +3,7 @@ import { cameTrue, partAt, valuesAt } from '../../playground/lessons/open-lesson
 import { neededFor, textsOf } from '../../playground/lessons/texts.ts';
 import { LESSON_STATES } from './prepared-lesson.ts';
 
-test('[R28] the gallery has a lesson in each of its parts, rightly and wrongly predicted, and a value for all that it says', () => {
+test('the gallery has a lesson in each of its parts, rightly and wrongly predicted, and a value for all that it says', () => {
   const states = Object.values(LESSON_STATES);
   expect(states.map(partAt)).toEqual(['before', 'before', 'doing', 'doing', 'after', 'after']);
   expect(states.slice(-2).map((open) => cameTrue(open) === open.chosen)).toEqual([false, true]);

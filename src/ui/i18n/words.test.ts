@@ -64,11 +64,11 @@ const NAMES: ReadonlySet<string> = new Set(
 );
 
 describe('words of the page', () => {
-  test('[R5] both languages have the same words', () => {
+  test('both languages have the same words', () => {
     expect([...KOREAN.keys()].toSorted()).toEqual(ENGLISH.map(([path]) => path).toSorted());
   });
 
-  test('[R5] every word is translated, but for names', () => {
+  test('every word is translated, but for names', () => {
     const left = ENGLISH.filter(([path, text]) => {
       const words = visible(text);
       return words === visible(KOREAN.get(path) ?? '') && /\p{L}/u.test(words) && !NAMES.has(words);
@@ -76,7 +76,7 @@ describe('words of the page', () => {
     expect(left).toEqual([]);
   });
 
-  test('[R5] every word is used', () => {
+  test('every word is used', () => {
     const code = sources(SRC)
       .filter((file) => !/i18n\/.*-?(en|ko)\.ts$/.test(file) && !/\/(cli|testing)\//.test(file))
       .map((file) => readFileSync(file, 'utf8'))
@@ -119,7 +119,7 @@ describe('the glossary', () => {
 });
 
 describe('Korean', () => {
-  test('[R5] nothing is said word for word as in English', () => {
+  test('nothing is said word for word as in English', () => {
     expect(
       found(/파티션을 정리합니다|아래에서 로그가|로그를? 청소|ZooKeeper도 잊|쓰이지 않아 잊|확인된 레코드/),
     ).toEqual([]);
@@ -138,11 +138,11 @@ describe('Korean', () => {
     ['오프셋', /옵셋|오프세트|오프셑/],
     ['컨슈머', /컨수머|콘슈머|소비자/],
     ['프로듀서', /프로듀써|생산자/],
-  ])('[R5] %s is written as the field writes it', (_, others) => {
+  ])('%s is written as the field writes it', (_, others) => {
     expect(found(others)).toEqual([]);
   });
 
-  test('[R5] a particle after a name or number is chosen by how that is read', () => {
+  test('a particle after a name or number is chosen by how that is read', () => {
     // What is put in by `span`, and sizes (which are read as bytes), always end alike.
     expect(
       found(
@@ -151,7 +151,7 @@ describe('Korean', () => {
     ).toEqual([]);
   });
 
-  test('[R5] no particle is left open', () => {
+  test('no particle is left open', () => {
     const open = [...KOREAN].filter(
       ([, text]) => /\((?:은|이|을|과|으)\)/.test(visible(text)) && !/withParticle/.test(text),
     );

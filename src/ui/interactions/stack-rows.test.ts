@@ -24,7 +24,7 @@ test.each([
   [2, 5],
   [0.5, 17],
 ])(
-  '[R31] drawn %s times as large, the %s rows that reach into the window glide, and no others',
+  'drawn %s times as large, the %s rows that reach into the window glide, and no others',
   async (zoom, count) => {
     const moved = new Set<HTMLElement>();
     const stack = drawn(zoom, 100);
@@ -39,7 +39,7 @@ test.each([
   [2, 2, 100],
   [2, 1, 50],
 ])(
-  '[R31] in a box zoomed by %s, a stack zoomed by %s stays where it is seen when a row comes above',
+  'in a box zoomed by %s, a stack zoomed by %s stays where it is seen when a row comes above',
   async (boxZoom, stackZoom, scrolled) => {
     const moved = new Set<HTMLElement>();
     const [box, stack, rows] = [drawn(boxZoom, 0), drawn(stackZoom, -50), newRows(3, moved)];

@@ -11,7 +11,7 @@ const branch = (id: number, parent: number | null, forkUs: number, edgeUs: numbe
   firstCommand: null,
 });
 
-test('[R16] the timeline has the futures that part from the open one, at their forks', () => {
+test('the timeline has the futures that part from the open one, at their forks', () => {
   const all = [
     branch(0, null, 0, 60),
     branch(1, 0, 20, 50),

@@ -155,7 +155,7 @@ function packetsOn(layout: StageLayout, seed: number): TagWish[] {
 }
 
 describe('on 100 random clusters, at six sizes', () => {
-  test('[R1] no two boxes overlap, and none is clipped', () => {
+  test('no two boxes overlap, and none is clipped', () => {
     const fault = faultOnRandomClusters((layout) => {
       const boxes = boxesOf(layout);
       for (const box of boxes) expectWithin(box, { x: 0, y: 0, width: layout.width, height: layout.height });
@@ -164,7 +164,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('[R2] no way lies over a box, where all text stands', () => {
+  test('no way lies over a box, where all text stands', () => {
     const fault = faultOnRandomClusters((layout) => {
       if (layout.traffic === 'matrix') return;
       const solid = boxesOf(layout).filter((box) => box !== layout.legend);
@@ -192,7 +192,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('[R4] every replica has a mark of its own within its card, whatever their number', () => {
+  test('every replica has a mark of its own within its card, whatever their number', () => {
     const fault = faultOnRandomClusters((layout, input) => {
       const { card } = layout;
       const tanks = card.slots.map((slot) => ({ x: slot.x, y: slot.top, width: slot.width, height: slot.height }));
@@ -211,7 +211,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('[R10] the water and the newest record of a replica are within its tank, however far it lags', () => {
+  test('the water and the newest record of a replica are within its tank, however far it lags', () => {
     let count = 0;
     const fault = faultOnRandomClusters(({ card: { slots, rows } }, input) => {
       if (slots.length === 0) return;
@@ -232,7 +232,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(count).toBeGreaterThan(500);
   });
 
-  test('[R11] the tags of a tank stand apart, beside it and clear of the name below it, wherever the water is', () => {
+  test('the tags of a tank stand apart, beside it and clear of the name below it, wherever the water is', () => {
     const fault = faultOnRandomClusters(({ card }, input) => {
       const end = input.partitions.length;
       for (const slot of card.slots.filter(({ form }) => form === 'focus'))
@@ -250,7 +250,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('[R9] the tags of packets cover no text, no cut cable’s label and no other tag', () => {
+  test('the tags of packets cover no text, no cut cable’s label and no other tag', () => {
     let count = 0;
     const fault = faultOnRandomClusters((layout, input) => {
       if (layout.traffic === 'matrix') return;
@@ -268,7 +268,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(count).toBeGreaterThan(500);
   });
 
-  test('[R13] the labels of the timeline stand apart, within it, and each over its mark', () => {
+  test('the labels of the timeline stand apart, within it, and each over its mark', () => {
     const fault = faultOnRandomClusters(({ width }, input) => {
       const wishes = input.consumers.map((_, i) => ({
         x: scattered(i, input.partitions.length) * width,
@@ -289,7 +289,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('[R11] no two texts of a broker among many overlap, and none covers a mark', () => {
+  test('no two texts of a broker among many overlap, and none covers a mark', () => {
     const fault = faultOnRandomClusters((layout, input) => {
       const { card } = layout;
       const { field } = card;

@@ -63,7 +63,7 @@ function boxesOf(layout: StageLayout): Rect[] {
 }
 
 describe('a stage', () => {
-  test.each(WIDE)('[R1] nothing overlaps and nothing is outside: $brokers brokers at $width x $height', (change) => {
+  test.each(WIDE)('nothing overlaps and nothing is outside: $brokers brokers at $width x $height', (change) => {
     const layout = layoutStage(inputOf(change));
     const boxes = boxesOf(layout);
     boxes.forEach((box, i) => {
@@ -76,7 +76,7 @@ describe('a stage', () => {
   });
 
   test.each(WIDE)(
-    '[R2] ways run in lanes and gutters, never over a box: $brokers brokers at $width x $height',
+    'ways run in lanes and gutters, never over a box: $brokers brokers at $width x $height',
     (change) => {
       const layout = layoutStage(inputOf(change));
       const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
@@ -95,7 +95,7 @@ describe('a stage', () => {
   );
 
   test.each(WIDE)(
-    '[R2] a tag beside a packet never stands over a card or a client: $brokers brokers at $width x $height',
+    'a tag beside a packet never stands over a card or a client: $brokers brokers at $width x $height',
     (change) => {
       const layout = layoutStage(inputOf(change));
       const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
@@ -107,7 +107,7 @@ describe('a stage', () => {
     },
   );
 
-  test('[R3] everybody can reach everybody he speaks with', () => {
+  test('everybody can reach everybody he speaks with', () => {
     const layout = layoutStage(inputOf({ width: 1120, height: 712, brokers: 6, producers: 2, consumers: 2 }));
     for (const [from, to, kind] of pairsOf(layout)) {
       const route = routeOf(layout, from, to, kind);
@@ -116,7 +116,7 @@ describe('a stage', () => {
     }
   });
 
-  test('[R4] tanks stay within their card and beside one another, in the order of partitions', () => {
+  test('tanks stay within their card and beside one another, in the order of partitions', () => {
     for (const change of WIDE) {
       const { card } = layoutStage(inputOf(change));
       card.slots.forEach((slot, i) => {
@@ -128,7 +128,7 @@ describe('a stage', () => {
     }
   });
 
-  test('[R17] less room shows fewer things: tanks with numbers, bars, then cells', () => {
+  test('less room shows fewer things: tanks with numbers, bars, then cells', () => {
     const formOf = (change: Parameters<typeof inputOf>[0]): string => {
       const { card } = layoutStage(inputOf(change));
       return card.field === null ? card.density : `${card.density} ${card.field.form}`;
@@ -140,7 +140,7 @@ describe('a stage', () => {
     expect(formOf({ ...size, brokers: 12, partitions: 900 })).toBe('dense cells');
   });
 
-  test('[R5] what a broker shows ends within its card', () => {
+  test('what a broker shows ends within its card', () => {
     for (const change of WIDE) {
       const { card } = layoutStage(inputOf(change));
       expect(card.beliefTop + card.beliefHeight).toBeLessThanOrEqual(card.height);
@@ -148,7 +148,7 @@ describe('a stage', () => {
     }
   });
 
-  test('[R6] on a phone too, ways run in lanes and everybody reaches everybody he speaks with', () => {
+  test('on a phone too, ways run in lanes and everybody reaches everybody he speaks with', () => {
     const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 2 }));
     const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
     expect(layout.left.boxes).toHaveLength(2);
@@ -166,7 +166,7 @@ describe('a stage', () => {
     }
   });
 
-  test('[R6] below the brokers of a phone there is one line, and each machine has one cable to it', () => {
+  test('below the brokers of a phone there is one line, and each machine has one cable to it', () => {
     const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 1 }));
     const below = pairsOf({ ...layout, admins: [] }).filter(([, , kind]) => kind !== 'control');
     const routes = below.flatMap((pair) => routeOf(layout, ...pair) ?? []);
@@ -174,7 +174,7 @@ describe('a stage', () => {
     expect(new Set(routes.map(({ track }) => JSON.stringify(track.points[0]))).size).toBe(6);
   });
 
-  test('[R6] a phone shows one partition on up to four brokers; of more it shows all replicas and who copies from whom', () => {
+  test('a phone shows one partition on up to four brokers; of more it shows all replicas and who copies from whom', () => {
     for (const brokers of [1, 2, 3, 4, 5, 8, 12]) {
       const layout = layoutStage(inputOf({ width: 390, height: 514, brokers }));
       expect(layout.form).toBe('phone');
@@ -209,7 +209,7 @@ test.each([
   [0, 9, 5],
   [6, 6, 9],
 ])(
-  '[R6] of %i producers and %i consumers a phone only counts %i, and shows the others in order',
+  'of %i producers and %i consumers a phone only counts %i, and shows the others in order',
   (producers, consumers, hiddenCount) => {
     const { left, right } = layoutStage(inputOf({ width: 390, height: 460, brokers: 3, producers, consumers }));
     const places = [left, right].flatMap((side) => side.boxes.map((box) => box.x));
@@ -220,7 +220,7 @@ test.each([
 );
 
 test.each([282, 395, 514])(
-  '[R11] on a phone’s stage of %i a lesson’s number stands below the tags of a tank, within its card',
+  'on a phone’s stage of %i a lesson’s number stands below the tags of a tank, within its card',
   (height) => {
     const layout = layoutStage(inputOf({ width: 390, height, brokers: 2 }));
     const [mark] = placeLessonMarks(layout, [
@@ -234,7 +234,7 @@ test.each([282, 395, 514])(
   },
 );
 
-test('[R6] below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
+test('below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
   const layout = layoutStage(inputOf({ width: 390, height: 370, brokers: 3, producers: 1, consumers: 3 }));
   expect(layout.card.rows).toBeGreaterThanOrEqual(5);
   expect(routeOf(layout, 'b1', 'b3', 'fetch')).not.toBeNull();
@@ -249,7 +249,7 @@ test.each([
   [320, 229],
   [800, 200],
 ])(
-  '[R6] a phone’s stage of %i by %i fits its frame, with a tank on each broker, every way and every client',
+  'a phone’s stage of %i by %i fits its frame, with a tank on each broker, every way and every client',
   (width, height) => {
     const size = fitStage(inputOf({ width, height, brokers: 3 }));
     expect(size.width * size.scale).toBeLessThanOrEqual(width);
@@ -271,7 +271,7 @@ test.each([
   [390, 503, 3.9],
   [375, 394, 2.4],
 ])(
-  '[R17] on a phone’s stage of %i by %i, 12 brokers of up to 200 replicas have cells of %d px or more',
+  'on a phone’s stage of %i by %i, 12 brokers of up to 200 replicas have cells of %d px or more',
   (width, height, least) => {
     expect(
       layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width,
@@ -285,7 +285,7 @@ test.each([
   [960, 280, 2, 0],
   [960, 230, 1, 0],
 ])(
-  '[R20] a low stage of %i by %i shows its %i producers, and %i admin clients in the room that they leave',
+  'a low stage of %i by %i shows its %i producers, and %i admin clients in the room that they leave',
   (width, height, producers, admins) => {
     const layout = layoutStage(inputOf({ width, height, brokers: 3, producers }));
     expect(layout.left.boxes).toHaveLength(producers);
@@ -297,7 +297,7 @@ test.each([
   },
 );
 
-test('[R11] between a topic’s name and its cells there is room for the ring around one', () => {
+test('between a topic’s name and its cells there is room for the ring around one', () => {
   const { field } = layoutStage(inputOf({ width: 960, height: 280, brokers: 3 })).card;
   expect(field?.form).toBe('cells');
   expect(field?.blocks.map(({ markY, nameY }) => markY - (nameY ?? NaN))).toEqual([6]);
@@ -309,7 +309,7 @@ test.each([
   [960, 290, 6],
   [1109, 170, 12],
 ])(
-  '[R5] a wide stage of %i by %i is too low for %i cards, and is drawn smaller until each has room for its head',
+  'a wide stage of %i by %i is too low for %i cards, and is drawn smaller until each has room for its head',
   (width, height, brokers) => {
     const input = inputOf({ width, height, brokers, partitions: 6 });
     const size = fitStage(input);
@@ -322,14 +322,14 @@ test.each([
   },
 );
 
-test('[R1] the number that a lesson puts on ZooKeeper is whole on a low phone', () => {
+test('the number that a lesson puts on ZooKeeper is whole on a low phone', () => {
   const [mark] = placeLessonMarks(layoutStage(inputOf({ width: 320, height: 282, brokers: 3 })), [
     { number: 1, target: { kind: 'zookeeper' } },
   ]);
   expect(Math.min(mark?.x ?? 0, mark?.y ?? 0)).toBeGreaterThanOrEqual(MARK_RADIUS);
 });
 
-test('[R20] the lanes of a low stage make room for a legend that is asked for', () => {
+test('the lanes of a low stage make room for a legend that is asked for', () => {
   const input = inputOf({ width: 960, height: 420, brokers: 3 });
   const roomBelow = (isLegendAsked: boolean): number =>
     420 - Math.max(...(layoutStage({ ...input, isLegendAsked }).lanes[0]?.producers ?? []));

@@ -24,18 +24,18 @@ function countedMeasure(): { readonly measure: Measure; readonly asked: string[]
 }
 
 describe('a canvas that measures', () => {
-  test('[R12] gives each figure its own width, in each font', () => {
+  test('gives each figure its own width, in each font', () => {
     const { measure } = countedMeasure();
     expect([measure('HW 20', STYLE), measure('HW 11', STYLE), measure('HW 11', { size: 20 })]).toEqual([50, 40, 80]);
   });
 
-  test('[R21] is asked nothing new while a number counts up', () => {
+  test('is asked nothing new while a number counts up', () => {
     const { measure, asked } = countedMeasure();
     for (let offset = 1000; offset < 10_000; offset++) measure(`HW ${offset}`, STYLE);
     expect(asked.flat().filter((text) => text.length > 1)).toEqual(['HW 0000']);
   });
 
-  test('[R21] gives way to a new one before it holds too many texts', () => {
+  test('gives way to a new one before it holds too many texts', () => {
     const { measure, asked } = countedMeasure();
     for (let length = 1; length <= MOST_MEASURED + 2; length++)
       expect(measure('a'.repeat(length), STYLE)).toBe(10 * length);

@@ -16,7 +16,7 @@ function ids(view: View, host: string): string[] {
 const DISK = ['fillDisk', 'failDisk', 'slowDisk'];
 
 describe('what can be done to a machine', () => {
-  test('[R1] only what makes sense now', () => {
+  test('only what makes sense now', () => {
     expect(ids(withProcess('running'), 'b2')).toEqual([
       'stop',
       'kill',
@@ -32,7 +32,7 @@ describe('what can be done to a machine', () => {
     expect(ids(VIEW, 'nobody')).toEqual([]);
   });
 
-  test('[R1] a fault of a disk can be undone, one by one; servers of the ensemble have no such menu', () => {
+  test('a fault of a disk can be undone, one by one; servers of the ensemble have no such menu', () => {
     const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
     const view: View = {
       ...VIEW,
@@ -42,7 +42,7 @@ describe('what can be done to a machine', () => {
     expect(ids(VIEW, 'zk1')).not.toContain('fillDisk');
   });
 
-  test('[R1] of several log dirs each can be broken, and healed', () => {
+  test('of several log dirs each can be broken, and healed', () => {
     const faults = { freeBytes: null, failedDirs: ['data-2'], slowFactor: 1 };
     const logDirs = ['/data-1', '/data-2'];
     const view: View = {
@@ -58,7 +58,7 @@ describe('what can be done to a machine', () => {
     ]);
   });
 
-  test('[R2] isolating cuts every cable that is whole; what is cut can be healed', () => {
+  test('isolating cuts every cable that is whole; what is cut can be healed', () => {
     const view: View = { ...VIEW, links: [{ a: 'zk1', b: 'b2', cut: 'both', slow: false }] };
     const isolate = machineActions(view, 'b2').find((action) => action.id === 'isolate');
     expect(isolate?.commands).not.toContainEqual({ type: 'cutLink', from: 'b2', to: 'zk1' });
@@ -68,7 +68,7 @@ describe('what can be done to a machine', () => {
     ]);
   });
 
-  test('[R2] clients have cables to brokers only', () => {
+  test('clients have cables to brokers only', () => {
     expect(peersOf(VIEW, 'producer-1')).toEqual(['b1', 'b2', 'b3']);
     expect(peersOf(VIEW, 'zk1')).toEqual(['zk2', 'zk3', 'b1', 'b2', 'b3']);
   });

@@ -43,7 +43,7 @@ async function given(command: Command) {
 }
 
 test.each<Command>([BEGIN, { type: 'commitTransaction', client }, { type: 'abortTransaction', client }, RESET, MOVE])(
-  '[R4] that Kafka refuses $type is told with its error and words, once',
+  'that Kafka refuses $type is told with its error and words, once',
   async (command) => {
     const { tell } = await given(command);
     tell({ ...refused, commandId: ID - 1 });
@@ -54,14 +54,14 @@ test.each<Command>([BEGIN, { type: 'commitTransaction', client }, { type: 'abort
   },
 );
 
-test('[R4] that it went well is told of a move, and not of a transaction', async () => {
+test('that it went well is told of a move, and not of a transaction', async () => {
   (await given(BEGIN)).tell(done);
   expect(shown()).toEqual([]);
   (await given(MOVE)).tell(done);
   expect(shown()).toEqual(['done: It is done']);
 });
 
-test('[R4] the refusal of a command with the same number in another run is not told', async () => {
+test('the refusal of a command with the same number in another run is not told', async () => {
   const { tell, beginAnew } = await given(BEGIN);
   beginAnew();
   tell(refused);

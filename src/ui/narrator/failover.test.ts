@@ -68,7 +68,7 @@ function story(views: readonly View[], speed: number): readonly string[] {
 }
 
 describe('the story of a failover', () => {
-  test('[R26] in the first scene it is whole', () => {
+  test('in the first scene it is whole', () => {
     expect(story(FIRST_LOOK, 1)).toEqual([
       'Broker 1 was killed (SIGKILL): orders-0 has lost its leader. producer-1 cannot reach it and keeps trying.',
       'The ZooKeeper session of broker 1 expired; gone with it: /brokers/ids/1, /controller.',
@@ -80,14 +80,14 @@ describe('the story of a failover', () => {
     ]);
   });
 
-  test.each([1, 2, 4, 16])('[R26] at %s times the speed no turn of the partition in focus is passed over', (speed) => {
+  test.each([1, 2, 4, 16])('at %s times the speed no turn of the partition in focus is passed over', (speed) => {
     for (const views of [FIRST_LOOK, KILL_THE_LEADER])
       expect(story(views, speed).join('\n')).toMatch(
         /orders-0 has lost its leader.*session of broker 1 expired.*to lead orders-0.*in the ISR of orders-0/s,
       );
   });
 
-  test('[R26] who pauses is told of the partition in focus first, whichever it is', () => {
+  test('who pauses is told of the partition in focus first, whichever it is', () => {
     expect(pausedAt(37_000, 'orders-0')).toMatch(/^orders-0 has no leader/);
     expect(pausedAt(37_000, 'orders-1')).toBe(
       'Broker 1 is out of the ISR of orders-1; it is now 2, 3. It also left the ISR of orders-2.',
@@ -100,7 +100,7 @@ describe('the story of a failover', () => {
     );
   });
 
-  test('[R26] only a partition that the dead broker led has lost its leader, and only a producer that runs keeps trying', () => {
+  test('only a partition that the dead broker led has lost its leader, and only a producer that runs keeps trying', () => {
     expect(pausedAt(28_000, 'orders-0', 'ko')).toContain('orders-0이 리더를 잃었습니다. producer-1은');
     expect(pausedAt(28_000, 'orders-1')).not.toContain('leader');
     const now = hearing(FIRST_LOOK[0], 'orders-0');
@@ -111,7 +111,7 @@ describe('the story of a failover', () => {
   });
 
   test.each([{ process: 'killed' }, { offlineLogDirs: ['/tmp/kafka-logs'] }] as const)(
-    '[R26] where nobody can lead (%o), that is told while the run plays too',
+    'where nobody can lead (%o), that is told while the run plays too',
     (trouble) => {
       const now = hearing(FIRST_LOOK[(37_000 - FROM_MS) / FRAME_MS], 'orders-0');
       const brokers = now.cluster.brokers.map((row) => ({ ...row, ...trouble }));
@@ -121,7 +121,7 @@ describe('the story of a failover', () => {
     },
   );
 
-  test('[R26] the log says why writes to the other partitions time out meanwhile', () => {
+  test('the log says why writes to the other partitions time out meanwhile', () => {
     const refusals = logOf(FIRST_LOOK.at(-1)?.events ?? [], { ...EVERYTHING, text: 'refuses Produce' }, 'en');
     expect(refusals.map((told) => plainText(narrate('en', told))).at(-1)).toContain(
       'REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)',
@@ -151,20 +151,20 @@ function producersWith(
 }
 
 describe('what the narrator says is true of the run', () => {
-  test('[R26] the end of the next leader is told too, though it comes while the election is read and a start follows', () => {
+  test('the end of the next leader is told too, though it comes while the election is read and a start follows', () => {
     const start: Deed = [41, { type: 'start', machine: 'b2' }];
     expect(story(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(
       /chose broker 2.*Broker 2 was killed .*lost its leader/s,
     );
   });
 
-  test('[R26] a broker that has found another ZooKeeper server is back; the log has no line for a first session', () => {
+  test('a broker that has found another ZooKeeper server is back; the log has no line for a first session', () => {
     const views = viewsOf(sceneOf([kill('zk1')]), 30_000);
     expect(story(views, 1).at(-1)).toBe('Broker 3 is connected to ZooKeeper again, in the same session.');
     expect(views.at(-1)?.events.filter(({ event }) => event.type === 'ZooKeeperSessionBack')).toHaveLength(1);
   });
 
-  test('[R26] of a broker that wakes after its session has expired, it is not said that the session counts', () => {
+  test('of a broker that wakes after its session has expired, it is not said that the session counts', () => {
     const views = viewsOf(
       sceneOf([
         [26, { type: 'pauseProcess', machine: 'b2' }],
@@ -178,7 +178,7 @@ describe('what the narrator says is true of the run', () => {
     expect(said('ko')).toMatch(/다시 연결을 시도합니다.$/);
   });
 
-  test('[R26] only a producer that has records for the dead leader keeps trying', () => {
+  test('only a producer that has records for the dead leader keeps trying', () => {
     const idle: Deed = [22, { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0 } }];
     expect(story(viewsOf(sceneOf([idle, kill('b1')], producersWith({}, {})), 31_000), 1)).toEqual([
       expect.stringContaining('producer-2 cannot reach it'),
@@ -188,7 +188,7 @@ describe('what the narrator says is true of the run', () => {
     ]);
   });
 
-  test('[R26] a producer whose first record for the dead leader comes later is added once the sentence is read', () => {
+  test('a producer whose first record for the dead leader comes later is added once the sentence is read', () => {
     const byHand: Deed = [
       27,
       { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'a' },
@@ -197,14 +197,14 @@ describe('what the narrator says is true of the run', () => {
     expect(story(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/keeps trying\.$/)]);
   });
 
-  test('[R26] of other partitions it is said who left or joined, as their ISRs may differ', () => {
+  test('of other partitions it is said who left or joined, as their ISRs may differ', () => {
     const topics = [{ ...ordersTopic(3), replicationFactor: 2, assignment: { 0: [1, 3], 1: [2, 3], 2: [1, 2] } }];
     expect(story(viewsOf(sceneOf([kill('b3')], { topics }), 36_000), 1)).toContain(
       'Broker 3 is out of the ISR of orders-0; it is now 1. It also left the ISR of orders-1.',
     );
   });
 
-  test('[R26] a broker that dies of its disk is told with the reason; only a start by hand is news', () => {
+  test('a broker that dies of its disk is told with the reason; only a start by hand is news', () => {
     const read = story(
       viewsOf(
         sceneOf([
@@ -219,7 +219,7 @@ describe('what the narrator says is true of the run', () => {
     expect(read.indexOf('Broker 2 starts.')).toBe(read.length - 1);
   });
 
-  test('[R26] a leader that is killed and then loses power is lost once', () => {
+  test('a leader that is killed and then loses power is lost once', () => {
     const read = story(viewsOf(sceneOf([kill('b1'), [29, { type: 'powerOff', machine: 'b1' }]]), 30_000), 1);
     expect(read).toEqual([
       expect.stringContaining('lost its leader'),
@@ -227,7 +227,7 @@ describe('what the narrator says is true of the run', () => {
     ]);
   });
 
-  test('[R26] of brokers that are killed in one instant, the leader of the partition in focus is told', () => {
+  test('of brokers that are killed in one instant, the leader of the partition in focus is told', () => {
     const [view] = viewsOf(sceneOf(['b1', 'b2', 'b3'].map((host) => kill(host))), 27_000);
     for (const partition of [0, 1, 2]) {
       const reading = readOn(NOTHING_READ, hearing(view, `orders-${partition}`));

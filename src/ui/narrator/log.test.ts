@@ -4,7 +4,7 @@ import { partitionOf } from '../../projection/narration/event-subject.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { EVERYTHING, logOf } from './log.ts';
 
-test('[R26] the log is looked through by kind, machine, partition and words, in the language that is read', () => {
+test('the log is looked through by kind, machine, partition and words, in the language that is read', () => {
   const run = askedRun(killTheLeader);
   run.playTo(40_000);
   const { events } = run.view();

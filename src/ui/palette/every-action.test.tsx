@@ -72,7 +72,7 @@ const ASKED: { readonly [Type in Command['type']]?: readonly [wanted: string, lo
   ],
 };
 
-test('[R24] every command that the page can give has a way in the palette', () => {
+test('every command that the page can give has a way in the palette', () => {
   const sent: Command[] = [];
   const playground = opened(sent);
   const { view } = playground.store.getState();
@@ -86,7 +86,7 @@ test('[R24] every command that the page can give has a way in the palette', () =
   expect(types.filter((type) => !(type in ASKED) && !sent.some((command) => command.type === type))).toEqual([]);
 });
 
-test.each(Object.entries(ASKED))('[R24] the palette leads to where %s is given its values', (_, [wanted, look]) => {
+test.each(Object.entries(ASKED))('the palette leads to where %s is given its values', (_, [wanted, look]) => {
   const playground = opened();
   playground.store.setState(({ view }) => ({
     view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] },
@@ -104,7 +104,7 @@ test.each([
   ['FATAL_ERROR', []],
   [null, []],
 ] as const)(
-  '[R24] of a transaction in state %s the palette offers what the producer takes',
+  'of a transaction in state %s the palette offers what the producer takes',
   (transactionState, texts) => {
     const playground = opened();
     playground.store.setState(({ view }) => ({
@@ -118,7 +118,7 @@ test.each([
 );
 
 test.each(['producer-1', 'consumer-1'])(
-  '[R24] the palette puts the focus on each slider, choice and form that the Clients panel has for %s',
+  'the palette puts the focus on each slider, choice and form that the Clients panel has for %s',
   async (host) => {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
     await fetchWords('en');
@@ -159,7 +159,7 @@ test.each(['producer-1', 'consumer-1'])(
 await Promise.all([loadParts(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
 
 describe('what is seen', () => {
-  test('[R24] the palette closes and opens the panel beside the stage, and says which it will do', async () => {
+  test('the palette closes and opens the panel beside the stage, and says which it will do', async () => {
     const { offered, byPalette } = await wholePage();
     await byPalette('panel beside hide');
     expect(document.querySelector('.side')).toBeNull();
@@ -168,7 +168,7 @@ describe('what is seen', () => {
     expect(document.querySelector('.side')).not.toBeNull();
   });
 
-  test('[R24] the palette shows and hides the legend of a low stage', async () => {
+  test('the palette shows and hides the legend of a low stage', async () => {
     const { byPalette } = await wholePage(440);
     await byPalette('legend show');
     expect(document.querySelector('.stage-legend')).not.toBeNull();
@@ -176,7 +176,7 @@ describe('what is seen', () => {
     expect(document.querySelector('.stage-legend')).toBeNull();
   });
 
-  test('[R24] the palette leads to a legend that is always there, of the stage and of the flow', async () => {
+  test('the palette leads to a legend that is always there, of the stage and of the flow', async () => {
     const { store, settle, byPalette } = await wholePage();
     await byPalette('legend');
     expect(document.activeElement?.matches('.stage [aria-label=Legend]')).toBe(true);
@@ -185,7 +185,7 @@ describe('what is seen', () => {
     expect(document.activeElement?.matches('.flow-legend')).toBe(true);
   });
 
-  test('[R24] “zoom in”, “zoom out” and “fit” are about what is shown: the stage, or the flow', async () => {
+  test('“zoom in”, “zoom out” and “fit” are about what is shown: the stage, or the flow', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     expect((await offered('zoom in'))[0]).toContain(en.stage.zoom.in);
     expect((await offered('fit'))[0]).toContain(en.stage.zoom.whole);
@@ -201,7 +201,7 @@ describe('what is seen', () => {
     }
   });
 
-  test('[R24] the palette shows earlier events, as long as there are any', async () => {
+  test('the palette shows earlier events, as long as there are any', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const events = Array.from(
       { length: 62 },
@@ -213,7 +213,7 @@ describe('what is seen', () => {
     expect(await offered('events show earlier')).toEqual([]);
   });
 
-  test('[R24] the palette goes back in the flow, returns to now, and unfolds its time', async () => {
+  test('the palette goes back in the flow, returns to now, and unfolds its time', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const stretches = [
       { fromUs: 0, toUs: 4e6, folded: [] },
@@ -235,7 +235,7 @@ describe('what is seen', () => {
     ['metrics', 'metrics', '.metric-group'],
     ['log directory', 'files', '.file-tree'],
     ['meaning', 'files', '.meaning'],
-  ] as const)('[R24] the palette folds and unfolds all rows of the %s', async (wanted, panel, rows) => {
+  ] as const)('the palette folds and unfolds all rows of the %s', async (wanted, panel, rows) => {
     const { store, settle, offered, byPalette } = await wholePage();
     const states = () =>
       new Set(
@@ -254,7 +254,7 @@ describe('what is seen', () => {
     }
   });
 
-  test('[R24] the palette zooms the stage without pressing its keys, and only while it is shown', async () => {
+  test('the palette zooms the stage without pressing its keys, and only while it is shown', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const onKey = vi.fn<() => void>();
     document.querySelector('svg.stage')?.addEventListener('keydown', onKey);
@@ -278,7 +278,7 @@ describe('what is seen', () => {
     ['events', 'events filter', 4],
     ['flow', 'flow filter', 2],
     ['metrics', 'metrics filter', 1],
-  ] as const)('[R24] the palette puts the focus on each filter of the %s', async (panel, wanted, count) => {
+  ] as const)('the palette puts the focus on each filter of the %s', async (panel, wanted, count) => {
     const { store, settle, offered, byPalette } = await wholePage();
     const reached: (Element | null)[] = [];
     for (const label of (await offered(wanted)).map((text) => /[A-Z][^A-Z]*…/.exec(text)?.[0])) {
@@ -300,7 +300,7 @@ describe('what is seen', () => {
     ['configs invariants', 'summary'],
     ['configs that do nothing', '.configs [aria-expanded]'],
     ['clients producer, group or consumer', '[role=radio]'],
-  ])('[R24] “%s” leads to its control', async (wanted, control) => {
+  ])('“%s” leads to its control', async (wanted, control) => {
     await (await wholePage()).byPalette(wanted);
     expect(document.activeElement?.matches(control)).toBe(true);
   });
@@ -311,7 +311,7 @@ describe('what is seen', () => {
     ['draw time larger', { lower: 'flow', flow: { zoom: 2 } }],
     ['znodes zk3', { tab: 'znodes', znodes: { host: 'zk3' } }],
     ['close the files', { files: null }],
-  ])('[R24] “%s” is done at once', (wanted, look) => {
+  ])('“%s” is done at once', (wanted, look) => {
     const playground = opened();
     changeLook(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });
     showFiles(playground.store, 'b2');
@@ -345,7 +345,7 @@ function focusedControl(): string | null | undefined {
 describe('what is there only at times', () => {
   const segment = { host: 'b2', path: 'orders-0/00000000000000000000.log', from: 0, dropped: null };
 
-  test('[R24] on a phone the palette turns to the other future and back', async () => {
+  test('on a phone the palette turns to the other future and back', async () => {
     const { store, settle, offered, byPalette } = await phonePage();
     expect(await offered(en.time.seeOther)).toEqual([]);
     await settle(() => store.setState(comparing));
@@ -356,14 +356,14 @@ describe('what is there only at times', () => {
     expect(document.querySelector('.other-future:not(.seen)')).not.toBeNull();
   });
 
-  test('[R24] where both futures are seen, neither is offered', async () => {
+  test('where both futures are seen, neither is offered', async () => {
     const { store, settle, offered } = await wholePage();
     await settle(() => store.setState(comparing));
     expect(document.querySelector('.other-future')).not.toBeNull();
     expect(await offered(en.time.seeOther)).toEqual([]);
   });
 
-  test('[R24] the palette closes an answer, while there is one', async () => {
+  test('the palette closes an answer, while there is one', async () => {
     const { playground, store, settle, offered, byPalette } = await wholePage();
     await settle(() => playground.askWhy({ kind: 'controller' }));
     await byPalette(en.why.close);
@@ -371,7 +371,7 @@ describe('what is there only at times', () => {
     expect(await offered(en.why.close)).toEqual([]);
   });
 
-  test('[R24] the palette leads to the choice among controllers, while there are two', async () => {
+  test('the palette leads to the choice among controllers, while there are two', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const wanted = `${controllerEn.pick}…`;
     expect((await offered(wanted)).join()).not.toContain(wanted);
@@ -389,7 +389,7 @@ describe('what is there only at times', () => {
     expect([focusedControl(), document.activeElement?.textContent]).toEqual([controllerEn.pick, en.stage.broker(2)]);
   });
 
-  test('[R24] the palette shows a znode’s data raw and formatted, where that is not the same', async () => {
+  test('the palette shows a znode’s data raw and formatted, where that is not the same', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const data = (): string | undefined => document.querySelector('.znode-data')?.textContent;
     expect(await offered(znodesEn.rawOrFormatted)).toEqual([]);
@@ -404,7 +404,7 @@ describe('what is there only at times', () => {
     }
   });
 
-  test('[R24] while configs are searched, the way to those that do nothing ends at the search', async () => {
+  test('while configs are searched, the way to those that do nothing ends at the search', async () => {
     const { store, settle, byPalette } = await wholePage();
     await settle(() => showPanel(store, 'configs'));
     await settle(() => typeInto('.configs [type=search]', 'log'));
@@ -418,7 +418,7 @@ describe('what is there only at times', () => {
     [0, 200, { Earlier: 0, Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
     [0, null, { Earlier: 0 }],
   ])(
-    '[R24] the palette goes to the parts of a file that there are: before at %s, behind at %s',
+    'the palette goes to the parts of a file that there are: before at %s, behind at %s',
     (previous, next, expected) => {
       const playground = opened();
       const { store } = playground;
@@ -436,7 +436,7 @@ describe('what is there only at times', () => {
     },
   );
 
-  test('[R24] on a phone the palette leads to bytes or meaning, of a file that has bytes', async () => {
+  test('on a phone the palette leads to bytes or meaning, of a file that has bytes', async () => {
     const { store, settle, offered, byPalette } = await phonePage();
     await settle(() => changeLook(store, { files: segment, phonePart: 'stage' }));
     await byPalette(en.files.sides);
@@ -447,7 +447,7 @@ describe('what is there only at times', () => {
     }
   });
 
-  test('[R24] where bytes and meaning stand side by side, the choice is not offered', async () => {
+  test('where bytes and meaning stand side by side, the choice is not offered', async () => {
     const { store, settle, offered } = await wholePage();
     await settle(() => changeLook(store, { files: segment }));
     expect(document.querySelector('.file-sheets')).not.toBeNull();
@@ -457,7 +457,7 @@ describe('what is there only at times', () => {
   test.each([
     ['desk', wholePage],
     ['phone', phonePage],
-  ])('[R24] on a %s the palette leads to the button that opens a file', async (_, page) => {
+  ])('on a %s the palette leads to the button that opens a file', async (_, page) => {
     const { store, settle, byPalette } = await page();
     await settle(() => showFiles(store, 'b2'));
     await settle(() => changeLook(store, { phonePart: 'stage' }));

@@ -19,7 +19,7 @@ async function opened(): Promise<{ readonly playground: Playground; readonly com
 }
 
 describe('the palette', () => {
-  test('[R24] has every action of the menus, for each thing there is', async () => {
+  test('has every action of the menus, for each thing there is', async () => {
     const { playground } = await opened();
     const actions = paletteActions(playground, en);
     const named = (about: string, text: string): boolean =>
@@ -32,7 +32,7 @@ describe('the palette', () => {
     expect(new Set(actions.map(({ id }) => id)).size).toBe(actions.length);
   });
 
-  test('[R24] finds by any words, also by English ones on a Korean page', async () => {
+  test('finds by any words, also by English ones on a Korean page', async () => {
     const { playground } = await opened();
     const korean = paletteActions(playground, ko);
     const english = paletteActions(playground, en);
@@ -44,13 +44,13 @@ describe('the palette', () => {
     expect(findActions(english, [], 'nothing of the kind')).toEqual([]);
   });
 
-  test('[R24] does what the menu does', async () => {
+  test('does what the menu does', async () => {
     const { playground, commands } = await opened();
     findActions(paletteActions(playground, en), [], 'broker 2 kill')[0]?.press();
     expect(commands).toEqual([{ type: 'killProcess', machine: 'b2' }]);
   });
 
-  test('[R24] a command line that breaks off says why, and waits no longer', async () => {
+  test('a command line that breaks off says why, and waits no longer', async () => {
     const { playground } = await opened();
     const session = { ...playground.session, send: () => Promise.reject(new Error('no run')) };
     await enterLine({ ...playground, session }, 'kafka-topics --create --topic t');

@@ -40,20 +40,20 @@ async function press(
 }
 
 describe('shortcuts', () => {
-  test('[R24] each has a key of its own, and words', () => {
+  test('each has a key of its own, and words', () => {
     const keys = SHORTCUTS.flatMap((shortcut) => shortcut.keys);
     expect(new Set(keys).size).toBe(keys.length);
     expect(Object.keys(en.shortcuts.does).toSorted()).toEqual(SHORTCUTS.map(({ id }) => id).toSorted());
   });
 
-  test('[R24] they work on the page, and leave keys to whoever types', async () => {
+  test('they work on the page, and leave keys to whoever types', async () => {
     expect(await press('?')).toBe('shortcuts');
     expect(await press('?', { on: 'button' })).toBe('shortcuts');
     expect(await press('?', { on: 'input' })).toBeNull();
     expect(await press('?', { dialog: 'share' })).toBe('share');
   });
 
-  test('[R24] the palette opens from everywhere but a page within another one', async () => {
+  test('the palette opens from everywhere but a page within another one', async () => {
     const held = { ctrlKey: true };
     expect(await press('k', { on: 'input' }, held)).toBe('palette');
     expect(await press('K', { dialog: 'share' }, { metaKey: true })).toBe('palette');
@@ -61,7 +61,7 @@ describe('shortcuts', () => {
     expect(await press('k', { whole: false }, held)).toBeNull();
   });
 
-  test('[R24] keys are written as they are printed on the keyboard', () => {
+  test('keys are written as they are printed on the keyboard', () => {
     expect([keyText('Mod+Shift+Z', false), keyText('Mod+K', true), keyText(' ', false)]).toEqual([
       'Ctrl Shift Z',
       '⌘ K',
@@ -70,7 +70,7 @@ describe('shortcuts', () => {
   });
 });
 
-test('[R24] the sheet has the keys that the stage knows by itself', () => {
+test('the sheet has the keys that the stage knows by itself', () => {
   expect(SHORTCUTS.flatMap(({ keys }) => keys.map((key) => keyText(key, false)))).toEqual(
     expect.arrayContaining(['m', '+', '-', '0']),
   );

@@ -17,12 +17,12 @@ const FAILOVER = fixtureView('failover', 0);
 const ZOMBIE = fixtureView('zombie', 0);
 
 describe('how a broker looks', () => {
-  test('[R1] killed is dead, running is live', () => {
+  test('killed is dead, running is live', () => {
     expect(brokerLook(pick(FAILOVER, 1).broker, FAILOVER.truth)).toBe('dead');
     expect(brokerLook(pick(FAILOVER, 2).broker, FAILOVER.truth)).toBe('live');
   });
 
-  test('[R1] a zombie runs and leads in its own belief while ZooKeeper no longer has it', () => {
+  test('a zombie runs and leads in its own belief while ZooKeeper no longer has it', () => {
     const { broker } = pick(ZOMBIE, 1);
     expect(brokerLook(broker, ZOMBIE.truth)).toBe('zombie');
     expect(brokerLook(broker, { ...ZOMBIE.truth, liveBrokers: [1, 2, 3] })).toBe('live');
@@ -30,7 +30,7 @@ describe('how a broker looks', () => {
     expect(brokerLook({ ...broker, replicas: [] }, ZOMBIE.truth)).toBe('live');
   });
 
-  test('[R1] one that reaches no other broker, or no ZooKeeper server, is cut off; whoever reaches one of each is not', () => {
+  test('one that reaches no other broker, or no ZooKeeper server, is cut off; whoever reaches one of each is not', () => {
     const { broker } = pick(FAILOVER, 3);
     const cutFrom = (...peers: string[]): View => ({
       ...FAILOVER,
@@ -43,7 +43,7 @@ describe('how a broker looks', () => {
     expect(lookAmongOthers({ ...broker, process: 'starting', recovering: true }, cutFrom())).toBe('recovering');
   });
 
-  test('[R2] gold is for the leader of the present epoch; a leader in its own belief only has a dashed crown', () => {
+  test('gold is for the leader of the present epoch; a leader in its own belief only has a dashed crown', () => {
     const two = pick(FAILOVER, 2);
     expect(replicaLook(two.replica, two.partition, two.broker, false)).toBe('leader');
     expect(replicaLook({ ...two.replica, leaderEpoch: 3 }, two.partition, two.broker, false)).toBe('ghost');
@@ -51,7 +51,7 @@ describe('how a broker looks', () => {
     expect(replicaLook(one.replica, one.partition, one.broker, false)).toBe('ghost');
   });
 
-  test('[R2] a follower is in or out of the ISR as the cluster has it', () => {
+  test('a follower is in or out of the ISR as the cluster has it', () => {
     const three = pick(FAILOVER, 3);
     expect(replicaLook(three.replica, three.partition, three.broker, false)).toBe('isr');
     expect(replicaLook(three.replica, { ...three.partition, isr: [2] }, three.broker, false)).toBe('out');
@@ -71,7 +71,7 @@ describe('what a broker believes', () => {
     });
   };
 
-  test('[R3] agreement, a stale belief and what a dead disk says are told apart', () => {
+  test('agreement, a stale belief and what a dead disk says are told apart', () => {
     expect(believe(FAILOVER, 2)).toMatchObject({ kind: 'agrees', title: 'believes it leads, epoch 4' });
     expect(believe(FAILOVER, 3)).toMatchObject({
       kind: 'stale',
@@ -87,7 +87,7 @@ describe('what a broker believes', () => {
     [5, '5–7 only in page cache'],
     [7, '7 only in page cache'],
     [8, 'last record: offset 7'],
-  ])('[R8] a dead broker that has flushed below %i says: %s', (flushedOffset, detail) => {
+  ])('a dead broker that has flushed below %i says: %s', (flushedOffset, detail) => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
     expect(
@@ -95,7 +95,7 @@ describe('what a broker believes', () => {
     ).toMatchObject({ detail });
   });
 
-  test('[R3] a disk without an epoch keeps nothing, and has no epoch -1', () => {
+  test('a disk without an epoch keeps nothing, and has no epoch -1', () => {
     const { broker, replica, partition } = pick(FAILOVER, 1);
     const empty = { ...replica, role: 'none' as const, epochs: [], leaderEpoch: -1 };
     const belief = beliefOf(en, {
@@ -115,7 +115,7 @@ describe('what a broker believes', () => {
     });
   });
 
-  test('[R3] who agrees with ZooKeeper is never stale; nor is all well when the leader is silent, or it is a zombie itself', () => {
+  test('who agrees with ZooKeeper is never stale; nor is all well when the leader is silent, or it is a zombie itself', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, truth: FAILOVER.truth };
     expect(beliefOf(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({
@@ -128,7 +128,7 @@ describe('what a broker believes', () => {
     });
   });
 
-  test('[R3] in fewer words a belief is still called one, and a disk a disk', () => {
+  test('in fewer words a belief is still called one, and a disk a disk', () => {
     expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual([
       'believes it leads, epoch 4',
       'believes 1 leads, epoch 3',
@@ -136,14 +136,14 @@ describe('what a broker believes', () => {
     expect(believe(FAILOVER, 1).short).toMatch(/^on disk: /);
   });
 
-  test('[R3] without ZooKeeper nobody is called wrong', () => {
+  test('without ZooKeeper nobody is called wrong', () => {
     const blind = { ...ZOMBIE, truth: { ...ZOMBIE.truth, known: false } };
     expect(believe(blind, 1).kind).toBe('untold');
   });
 });
 
 describe('lines and drops', () => {
-  test('[R4] a session is whole, expired, or cut off', () => {
+  test('a session is whole, expired, or cut off', () => {
     expect(sessionLook(pick(FAILOVER, 2).broker, FAILOVER)).toEqual({ whole: true, word: null });
     expect(sessionLook(pick(FAILOVER, 1).broker, FAILOVER)).toEqual({ whole: false, word: 'expired' });
     expect(sessionLook(pick(ZOMBIE, 1).broker, ZOMBIE)).toEqual({ whole: false, word: 'cutExpired' });
@@ -156,7 +156,7 @@ describe('lines and drops', () => {
     ]);
   });
 
-  test('[R4] a consumer stands where it reads, on the broker it reads from', () => {
+  test('a consumer stands where it reads, on the broker it reads from', () => {
     expect(dropsOf(FAILOVER.consumers, 'orders-0', 2)).toEqual([
       { name: 'C1', at: 16 },
       { name: 'C3', at: 12 },

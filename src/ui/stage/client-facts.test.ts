@@ -9,12 +9,12 @@ function keysShown(partitions: readonly number[], focus: string): readonly strin
   ).map(({ key }) => key);
 }
 
-test('[R13] a consumer’s rows keep their places whichever partition is in focus, and that one is among them', () => {
+test('a consumer’s rows keep their places whichever partition is in focus, and that one is among them', () => {
   for (const focus of ['t-0', 't-2', 't-10']) expect(keysShown([10, 0, 2], focus)).toEqual(['t-0', 't-2', 't-10']);
   expect(keysShown([0, 1, 2, 3, 4, 5], 't-5')).toEqual(['t-0', 't-1', 't-2', 't-5']);
 });
 
-test('[R13] a producer counts as refused for a while after its Produce was, and nobody else does', () => {
+test('a producer counts as refused for a while after its Produce was, and nobody else does', () => {
   const event = {
     type: 'RequestRefused',
     brokerId: 1,
@@ -30,7 +30,7 @@ test('[R13] a producer counts as refused for a while after its Produce was, and 
   expect(refusalOf({ events, nowUs: 14_000_000 }, 'p1')).toBeNull();
 });
 
-test('[R14] a consumer’s partitions are said at length and in short; numbers stand alone only where there is one topic', () => {
+test('a consumer’s partitions are said at length and in short; numbers stand alone only where there is one topic', () => {
   const textsOf = (...keys: readonly string[]): readonly string[] => partitionTexts(keys.map((key) => ({ key })));
   expect(textsOf('a-b-10', 'a-b-0', 'a-b-2', 'a-b-1')).toEqual(['a-b-0–2,10', 'P0–2,10', '×4']);
   expect(textsOf('a-0', 'b-1')).toEqual(['a-0, b-1', '×2']);

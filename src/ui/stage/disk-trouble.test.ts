@@ -14,7 +14,7 @@ function told(broker: BrokerView | undefined, { stage }: typeof en | typeof ko =
   return trouble === null ? null : `${stage.diskTrouble.word(trouble)}: ${stage.diskTrouble.meaning(trouble)}`;
 }
 
-test('[R12] a full, broken or slow disk is told with what it means for the replicas', () => {
+test('a full, broken or slow disk is told with what it means for the replicas', () => {
   const [, running] = fixtureView('failover', 0).brokers;
   if (running === undefined) throw new Error('a second broker expected');
   const count = running.replicas.length;
@@ -35,7 +35,7 @@ test('[R12] a full, broken or slow disk is told with what it means for the repli
   expect(told(after({ ...sound, freeBytes: 0 }), ko)).toBe('디스크 가득 참: 다음 쓰기에서 브로커가 멈춤');
 });
 
-test('[R12] one disk of two: only what lay on it is down, also once it is healed, until the broker starts again', () => {
+test('one disk of two: only what lay on it is down, also once it is healed, until the broker starts again', () => {
   const player = newPlayer(oneDiskOfTwo);
   const toldAt = (atMs: number): string | null => {
     playUntil(player, atMs);

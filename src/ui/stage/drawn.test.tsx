@@ -42,7 +42,7 @@ function draw(
 const cables = (layout: StageLayout): ReactNode => <Cables layout={layout} />;
 
 test.each([DESK, PHONE])(
-  '[R5] every way that a message can take lies on a line, also to a dead broker, at $width by $height',
+  'every way that a message can take lies on a line, also to a dead broker, at $width by $height',
   (size) => {
     const { layout, all } = draw(size, cables, () => ({ links: [] }));
     const lines = all('path[stroke]').map((path) => path.getAttribute('d') ?? '');
@@ -60,7 +60,7 @@ test.each([DESK, PHONE])(
   },
 );
 
-test('[R5] a client’s cut cable lies beside the lane of its whole ones, and has a cross', () => {
+test('a client’s cut cable lies beside the lane of its whole ones, and has a cross', () => {
   const { layout, all } = draw(DESK, cables, () => ({
     links: [{ a: 'b3', b: 'producer-1', cut: 'both', slow: false }],
   }));
@@ -75,7 +75,7 @@ test('[R5] a client’s cut cable lies beside the lane of its whole ones, and ha
 test.each([
   [1, 'compact'],
   [6, 'dense'],
-])('[R15] on the narrowest wide stage each broker has its button: %i partitions, %s', (count, density) => {
+])('on the narrowest wide stage each broker has its button: %i partitions, %s', (count, density) => {
   const { layout, all } = draw(
     { width: 860, height: 489 },
     ({ cards, card }) =>
@@ -100,7 +100,7 @@ test.each([
   ]);
 });
 
-test('[R15] on a low card a topic’s only tank has the topic’s name', () => {
+test('on a low card a topic’s only tank has the topic’s name', () => {
   const partitions = ['orders', 'payments'].map((topic) => ({ key: `${topic}-0`, topic, partition: 0 }));
   const card = layoutCard({
     width: 300,
@@ -117,7 +117,7 @@ test('[R15] on a low card a topic’s only tank has the topic’s name', () => {
   expect(all('[data-partition="payments-0"]')[0]?.textContent).toContain('payments');
 });
 
-test.each([206, 300])('[R15] the names of four topics stand apart on a card of %i', (width) => {
+test.each([206, 300])('the names of four topics stand apart on a card of %i', (width) => {
   const partitions = ['by-gzip', 'by-zstd', 'by-lz4', 'by-snappy'].map((topic) => ({
     key: `${topic}-0`,
     topic,
@@ -140,7 +140,7 @@ test.each([206, 300])('[R15] the names of four topics stand apart on a card of %
   }, -Infinity);
 });
 
-test('[R14] small boxes say what a consumer is assigned, and what compression leaves', () => {
+test('small boxes say what a consumer is assigned, and what compression leaves', () => {
   const compression = { codec: 'gzip', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
   const { all } = draw(
     PHONE,
@@ -175,7 +175,7 @@ const cardsAndStrip = (layout: StageLayout): ReactNode => (
 );
 
 test.each([DESK, PHONE])(
-  '[R2] [R3] a leader whose death is not noticed has a grey crown, and who believes in it is not pink, at $width',
+  'a leader whose death is not noticed has a grey crown, and who believes in it is not pink, at $width',
   (size) => {
     const { all } = draw(size, cardsAndStrip, ({ truth, partitions }) => ({
       truth: { ...truth, liveBrokers: [1, 2, 3] },
@@ -189,12 +189,12 @@ test.each([DESK, PHONE])(
   },
 );
 
-test('[R3] a phone’s card has the epoch as a word, never as “e4”', () => {
+test('a phone’s card has the epoch as a word, never as “e4”', () => {
   const text = draw(PHONE, cardsAndStrip).all('[data-host=b2]')[0]?.textContent;
   expect(text).toMatch(/epoch 4.*it leads$/);
 });
 
-test('[R3] on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
+test('on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
   const { all } = draw(PHONE, cardsAndStrip, ({ brokers }) => ({
     brokers: brokers.map((row) => ({ ...row, isController: row.brokerId > 1 })),
   }));
@@ -204,7 +204,7 @@ test('[R3] on a phone the mark of a controller that ZooKeeper does not name is n
   expect(marks).toEqual(['--control', '--stale']);
 });
 
-test('[R7] a phone’s card among many says that its broker lags', () => {
+test('a phone’s card among many says that its broker lags', () => {
   const { all } = draw(
     DESK,
     ({ cards: [, , placed], card }) =>
@@ -214,7 +214,7 @@ test('[R7] a phone’s card among many says that its broker lags', () => {
   expect(all('svg')[0]?.textContent).toContain('lags');
 });
 
-test('[R7] the narrowest card has one count: of those out of sync, where there are any', () => {
+test('the narrowest card has one count: of those out of sync, where there are any', () => {
   const { all } = draw(
     DESK,
     ({ cards: [, , placed], card }) =>
@@ -224,7 +224,7 @@ test('[R7] the narrowest card has one count: of those out of sync, where there a
   expect(all('text[y="38"]').map((text) => text.getAttribute('style'))).toEqual([expect.stringContaining('--out')]);
 });
 
-test('[R3] on a phone a broker without a replica is not said to believe, and an ensemble without a quorum is not counted', () => {
+test('on a phone a broker without a replica is not said to believe, and an ensemble without a quorum is not counted', () => {
   const { all } = draw(PHONE, cardsAndStrip, ({ brokers, ensemble }) => ({
     brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, replicas: [] } : row)),
     ensemble: { ...ensemble, inQuorumCount: 0 },
@@ -239,7 +239,7 @@ test.each([
   [360, 1, 1],
   [390, 1, 2],
   [400, 4, 0],
-])('[R14] at %i pixels %i producers and %i consumers have their whole names', (width, producerCount, consumerCount) => {
+])('at %i pixels %i producers and %i consumers have their whole names', (width, producerCount, consumerCount) => {
   const { all } = draw({ ...PHONE, width }, clients, ({ producers, consumers }) => ({
     producers: numbered(producers, 'producer', producerCount),
     consumers: numbered(consumers, 'consumer', consumerCount),
@@ -257,7 +257,7 @@ function numbered<Row>(rows: readonly Row[], kind: string, count: number): Row[]
     );
 }
 
-test('[R14] a phone’s producer whose name leaves no room says the size below it', () => {
+test('a phone’s producer whose name leaves no room says the size below it', () => {
   const compression = { codec: 'snappy', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
   const { all } = draw(PHONE, clients, ({ producers }) => ({
     producers: producers
@@ -268,7 +268,7 @@ test('[R14] a phone’s producer whose name leaves no room says the size below i
   expect(all('[data-host=p1]')[0]?.textContent).toMatch(/23%$/);
 });
 
-test('[R14] a phone’s narrow consumers say what each reads, where they differ in that', () => {
+test('a phone’s narrow consumers say what each reads, where they differ in that', () => {
   const levels = ['read_committed', 'read_uncommitted'] as const;
   const { all } = draw(PHONE, clients, ({ producers, consumers }) => ({
     producers: producers.slice(0, 1),
@@ -284,7 +284,7 @@ test.each([
   ['PreparingRebalance', true],
   ['Reconciling', true],
   ['Stable', false],
-] as const)('[R14] a phone’s consumer says whether its group rebalances: %s', (state, says) => {
+] as const)('a phone’s consumer says whether its group rebalances: %s', (state, says) => {
   const group: GroupView = {
     groupId: 'billing',
     coordinator: null,
@@ -304,7 +304,7 @@ test.each([
   expect(all('svg')[0]?.textContent.includes('rebalanc')).toBe(says);
 });
 
-test('[R5] on a phone the cut cables of one broker have one label', () => {
+test('on a phone the cut cables of one broker have one label', () => {
   const { all } = draw(
     PHONE,
     (layout) => <CableLabels layout={layout} />,
@@ -313,14 +313,14 @@ test('[R5] on a phone the cut cables of one broker have one label', () => {
   expect(all('text').map((text) => text.textContent)).toEqual(['b3 ↔ b1, b2']);
 });
 
-test('[R16] a dead broker’s narrow tank has its partition below it, and no saved high watermark', () => {
+test('a dead broker’s narrow tank has its partition below it, and no saved high watermark', () => {
   const { all } = draw(DESK, cardsAndStrip);
   expect(['b1', 'b2'].map((host) => all(`[data-host=${host}] [data-partition="orders-1"] text`).length)).toEqual([
     1, 2,
   ]);
 });
 
-test('[R16] no cable of a dead broker has a live colour, though all still believe in it', () => {
+test('no cable of a dead broker has a live colour, though all still believe in it', () => {
   const { all } = draw(DESK, cables, ({ brokers, truth }) => ({
     links: [],
     truth: { ...truth, liveBrokers: [1, 2, 3] },
@@ -347,7 +347,7 @@ const withLosses = (): Partial<View> => ({
 });
 
 test.each([DESK, PHONE])(
-  '[R17] lost records are a crossed block with a word, at the leader’s tank alone, at $width',
+  'lost records are a crossed block with a word, at the leader’s tank alone, at $width',
   (size) => {
     const marks = draw(size, cardsAndStrip, withLosses).all('[aria-label*="orders-0"] .lost-mark');
     expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
@@ -365,7 +365,7 @@ test.each([DESK, PHONE])(
 );
 
 test.each(['en', 'ko'] as const)(
-  '[R17] a tag of lost records that is short of room keeps their count (%s)',
+  'a tag of lost records that is short of room keeps their count (%s)',
   async (language) => {
     await fetchWords(language);
     for (const width of [320, 360, 390, 430]) {
@@ -381,7 +381,7 @@ test.each(['en', 'ko'] as const)(
 );
 
 test.each([50, 84, 160])(
-  '[R17] a card among many, %i wide, counts the lost records of what its broker leads',
+  'a card among many, %i wide, counts the lost records of what its broker leads',
   (width) => {
     const { all } = draw(
       DESK,
@@ -398,7 +398,7 @@ test.each([50, 84, 160])(
   },
 );
 
-test('[R17] a narrow tank has the block too, and the legend names it only once there is one', () => {
+test('a narrow tank has the block too, and the legend names it only once there is one', () => {
   expect(
     draw(DESK, cardsAndStrip, withLosses).all(
       '[role=button][aria-label="Why were records lost? orders-1, 2 lost"] .lost-mark',
@@ -415,21 +415,21 @@ test('[R17] a narrow tank has the block too, and the legend names it only once t
 test.each([
   [{ width: 1000, height: 712 }, 'believes 1 leads'],
   [{ width: 1000, height: 489 }, '1 leads, epoch 3'],
-])('[R3] a narrow card spells the epoch out, or leaves it to the line under its tank: %o', (size, said) => {
+])('a narrow card spells the epoch out, or leaves it to the line under its tank: %o', (size, said) => {
   const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all(
     '[data-host=b3] text',
   );
   expect(texts.map((text) => text.textContent)).toContain(said);
 });
 
-test('[R14] both lines of a small client’s box stay clear of its lower edge', () => {
+test('both lines of a small client’s box stay clear of its lower edge', () => {
   const { layout, all } = draw(PHONE, (placed) => <Clients layout={placed} />);
   const [box] = layout.left.boxes;
   const lowest = Math.max(...all(`[data-host="${box?.host}"] text`).map((text) => Number(text.getAttribute('y'))));
   expect((box?.y ?? 0) + (box?.height ?? 0) - lowest).toBeGreaterThanOrEqual(9);
 });
 
-test('[R3] the path of the partition in ZooKeeper is whole where the strip has room for it', () => {
+test('the path of the partition in ZooKeeper is whole where the strip has room for it', () => {
   const { all } = draw(
     DESK,
     (layout) => <EnsembleStrip layout={layout} />,
@@ -438,7 +438,7 @@ test('[R3] the path of the partition in ZooKeeper is whole where the strip has r
   expect(all('text').map((text) => text.firstChild?.textContent)).toContain('lines-none/partitions/0/state');
 });
 
-test('[R17] the lens says how many records are lost, and where', () => {
+test('the lens says how many records are lost, and where', () => {
   const said = draw(
     DESK,
     () => (
@@ -453,12 +453,12 @@ test('[R17] the lens says how many records are lost, and where', () => {
   expect(said).toEqual(expect.arrayContaining(['2 lost', expect.stringContaining('The loss began at offset 12')]));
 });
 
-test.each([DESK, PHONE])('[R3] the members of the ISR cannot be read as one number, at $width', (size) => {
+test.each([DESK, PHONE])('the members of the ISR cannot be read as one number, at $width', (size) => {
   const texts = draw(size, (layout) => <EnsembleStrip layout={layout} />).all('text');
   expect(texts.map((text) => text.textContent)).toContain('leader 2, epoch 4, ISR 2,3');
 });
 
-test('[R13] a producer that is refused says that word whole, however narrow its box', () => {
+test('a producer that is refused says that word whole, however narrow its box', () => {
   const { all } = draw(
     { width: 320, height: 460 },
     (layout) => <Clients layout={layout} />,
@@ -505,7 +505,7 @@ test('the place of a replica that a broker does not have has no number below it,
   expect(all('rect > title').map((title) => title.textContent)).toContain('No replica of orders-0 here');
 });
 
-test('[R1] running, dead, paused, cut off, zombie and recovering differ by shape and by word, without any colour', () => {
+test('running, dead, paused, cut off, zombie and recovering differ by shape and by word, without any colour', () => {
   const cut = ['b1', 'b3'].map((a) => ({ a, b: 'b2', cut: 'both', slow: false }) as const);
   const with2 = ({ brokers }: View, change: Partial<BrokerView>) => ({
     brokers: brokers.map((one) => (one.host === 'b2' ? { ...one, ...change } : one)),

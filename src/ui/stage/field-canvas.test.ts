@@ -73,7 +73,7 @@ function painted() {
   return { canvas, layer, onLost, paintedAt, workers, lend: () => canvas.lend(STAGE, () => PICTURE) };
 }
 
-test('[R21] the page paints what changes until the Worker shows its canvas, and then leaves it to that', () => {
+test('the page paints what changes until the Worker shows its canvas, and then leaves it to that', () => {
   const { canvas, layer, paintedAt, workers, lend } = painted();
   lend();
   canvas.change(CHANGES);
@@ -92,7 +92,7 @@ test('[R21] the page paints what changes until the Worker shows its canvas, and 
   ]);
 });
 
-test('[R21] a stage that moves is painted by the page at once, and a late answer of the Worker does not take that away', () => {
+test('a stage that moves is painted by the page at once, and a late answer of the Worker does not take that away', () => {
   const { canvas, layer, paintedAt, workers, lend } = painted();
   const own = layer.firstChild;
   lend();
@@ -109,7 +109,7 @@ test('[R21] a stage that moves is painted by the page at once, and a late answer
   expect([layer.children.length, workers.length, workers[0]?.terminate.mock.calls.length]).toEqual([0, 1, 1]);
 });
 
-test('[R21] when the Worker fails the page is asked to paint again, and goes on without one', () => {
+test('when the Worker fails the page is asked to paint again, and goes on without one', () => {
   const { canvas, layer, onLost, paintedAt, workers, lend } = painted();
   lend();
   workers[0]?.onmessage({ data: 1 });
@@ -122,7 +122,7 @@ test('[R21] when the Worker fails the page is asked to paint again, and goes on 
   expect([paintedAt(), layer.children.length, workers.length]).toEqual([[20], 1, 1]);
 });
 
-test('[R7] a card is painted whole when many of its marks changed or it is new, each time with what its marks have become', () => {
+test('a card is painted whole when many of its marks changed or it is new, each time with what its marks have become', () => {
   const { canvas, paintedAt } = painted();
   canvas.change([{ brokerId: 1, marks: [{ ...bar(0), x: 1 }] }]);
   expect(paintedAt()).toEqual([1]);

@@ -19,7 +19,7 @@ function marksOf(brokerId: number): ReturnType<typeof fieldMarks> {
 }
 
 describe('a broker among many', () => {
-  test('[R7] has a mark for each replica, which says its part and how full it is', () => {
+  test('has a mark for each replica, which says its part and how full it is', () => {
     const marks = marksOf(1);
     const counts = countReplicas(1, VIEW.partitions);
     expect(marks).toHaveLength(60);
@@ -29,7 +29,7 @@ describe('a broker among many', () => {
     expect(marksOf(7).every((mark) => mark.isDead)).toBe(true);
   });
 
-  test('[R7] replicas of a partition that is being created are new, not out of the ISR', () => {
+  test('replicas of a partition that is being created are new, not out of the ISR', () => {
     const partitions = VIEW.partitions.map((row) => ({ ...row, leader: null, isr: [] }));
     const [broker] = VIEW.brokers;
     if (broker === undefined) throw new Error('expected a broker');
@@ -39,7 +39,7 @@ describe('a broker among many', () => {
     expect(new Set(marks.map((mark) => mark.look))).toEqual(new Set(['coming']));
   });
 
-  test('[R7] marks that are worked out from those before are the same as new ones, also where only another broker has got records', () => {
+  test('marks that are worked out from those before are the same as new ones, also where only another broker has got records', () => {
     const [first, second] = VIEW.brokers;
     if (first === undefined || second === undefined) throw new Error('expected two brokers');
     const withSecond = (replicas: typeof second.replicas): typeof VIEW => ({
@@ -59,7 +59,7 @@ describe('a broker among many', () => {
     expect(marksSince(before, { ...first, process: 'killed' }, VIEW)).toBeNull();
   });
 
-  test('[R7] is drawn low beside a longer replica, but not without its water, also when nobody leads', () => {
+  test('is drawn low beside a longer replica, but not without its water, also when nobody leads', () => {
     const partitions = VIEW.partitions.map((row) => ({ ...row, leader: -1 }));
     const brokers = VIEW.brokers.map((row) => ({
       ...row,
@@ -71,14 +71,14 @@ describe('a broker among many', () => {
     expect(new Set(marks.flatMap(({ full, wet }) => [full, wet]))).toEqual(new Set([1 / 16]));
   });
 
-  test('[R7] a press reaches the mark under it, or the nearest when it is a little off', () => {
+  test('a press reaches the mark under it, or the nearest when it is a little off', () => {
     const places = fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions });
     for (const place of places)
       expect(placeAt(FIELD, places, { x: place.x + place.width / 2, y: place.y + 2 })?.key).toBe(place.key);
     expect(placeAt(FIELD, places, { x: -40, y: -40 })).toBeNull();
   });
 
-  test('[R8] who copies from whom counts each follower once, and apart those that are behind', () => {
+  test('who copies from whom counts each follower once, and apart those that are behind', () => {
     const table = copyTable(VIEW.partitions);
     const copies = VIEW.partitions.reduce((sum, row) => sum + row.replicas.length - 1, 0);
     expect(table.pairs.reduce((sum, pair) => sum + pair.count, 0)).toBe(copies);

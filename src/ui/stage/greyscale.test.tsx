@@ -27,7 +27,7 @@ const REPLICAS = Object.keys({ leader: 0, ghost: 0, isr: 0, out: 0, coming: 0, g
   0
 >) as ReplicaLook[];
 
-test('[R1] without colour each state of a broker has a frame of its own, and a sign', () => {
+test('without colour each state of a broker has a frame of its own, and a sign', () => {
   expect(alike(BROKERS, (look) => <CardFrame look={look} width={200} height={300} isSelected={false} />)).toEqual([]);
   expect(alike(BROKERS, (look) => <StateGlyph look={look} />)).toEqual([]);
 });
@@ -35,7 +35,7 @@ test('[R1] without colour each state of a broker has a frame of its own, and a s
 /** Where there is little room, a replica that comes looks like one that goes, in colour too. */
 const SMALL = REPLICAS.filter((look) => look !== 'going');
 
-test('[R2] without colour each part of a replica has a cap of its own, on a tank and on a bar', () => {
+test('without colour each part of a replica has a cap of its own, on a tank and on a bar', () => {
   expect(alike(REPLICAS, (look) => <ReplicaCap look={look} x={0} y={0} width={20} />)).toEqual([]);
   expect(alike(SMALL, (look) => <BarCap look={look} x={0} y={0} width={6} />)).toEqual([]);
 });
@@ -44,7 +44,7 @@ test.each([
   ['bars', []],
   // Those two are told apart by their lightness: see the test of contrasts.
   ['cells', ['leader', 'isr']],
-] as const)('[R2] without colour replicas that are painted as %s differ in their shapes', (form, full) => {
+] as const)('without colour replicas that are painted as %s differ in their shapes', (form, full) => {
   const painted = (look: ReplicaLook | 'dead'): string => {
     const rects = new Set<string>();
     const pen = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as Pen;

@@ -43,7 +43,7 @@ test('a button that counts hidden clients has one plus', async () => {
   expect(shown('svg')).toEqual(['1 more']);
 });
 
-test('[R1] on a phone each of eight brokers that is not well says so in a word, once', async () => {
+test('on a phone each of eight brokers that is not well says so in a word, once', async () => {
   const { shown } = await mount(STATES, cards);
   const said = [2, 3, 4, 5, 6, 8].map((id) =>
     shown(`[data-host=b${id}] > .pressable:not([data-field])`).filter((text) => /[a-z]/.test(text ?? '')),
@@ -51,14 +51,14 @@ test('[R1] on a phone each of eight brokers that is not well says so in a word, 
   expect(said).toEqual([['killed'], ['paused'], ['cut off'], ['zombie'], ['recovering'], ['killed']]);
 });
 
-test('[R7] the outline of a field stays clear of the names of its topics', async () => {
+test('the outline of a field stays clear of the names of its topics', async () => {
   const { all } = await mount(STATES, cards);
   expect(
     numberOf(all('[data-field] text')[0], 'x') - numberOf(all('[data-field] .hit')[0], 'x'),
   ).toBeGreaterThanOrEqual(3);
 });
 
-test('[R19] a click gives a field the focus, so that the arrow keys go on from there', async () => {
+test('a click gives a field the focus, so that the arrow keys go on from there', async () => {
   const { all, store } = await mount(STATES, cards);
   act(() => void all('[data-field] .hit')[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
   expect(document.activeElement).toBe(all('[data-field] [role=button]')[0]);
@@ -66,19 +66,19 @@ test('[R19] a click gives a field the focus, so that the arrow keys go on from t
   expect(store.getState().look.chosenPartition).toMatch(/^clicks-/);
 });
 
-test('[R15] the ring around a broker’s head ends above the names of its topics', async () => {
+test('the ring around a broker’s head ends above the names of its topics', async () => {
   const { all } = await mount('failover', cards, { size: { width: 1120, height: 712 } });
   const [head] = all('.hit');
   const name = all('text').find((text) => text.textContent === 'orders');
   expect(numberOf(name, 'y') - 11).toBeGreaterThan(numberOf(head, 'y') + numberOf(head, 'height'));
 });
 
-test('[R7] the legend’s dead bar has gaps, as dead bars have', async () => {
+test('the legend’s dead bar has gaps, as dead bars have', async () => {
   const { all } = await mount('failover', () => <LegendList field="bars" />);
   expect(all('li:last-child [stroke-dasharray]')).toHaveLength(1);
 });
 
-test('[R14] in a phone’s full line of clients, names that fit are whole', async () => {
+test('in a phone’s full line of clients, names that fit are whole', async () => {
   const { shown } = await mount('failover', (layout) => <Clients layout={layout} />, {
     change: ({ producers, consumers }) => ({
       producers: producers.slice(0, 1).map((row) => ({ ...row, host: 'p', name: 'producer1' })),

@@ -55,7 +55,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
   return { playground, packets, place, root, show };
 }
 
-test('[R6] a packet is found where it is painted, and nowhere once none are painted any more', () => {
+test('a packet is found where it is painted, and nowhere once none are painted any more', () => {
   const { playground, root, show } = page();
   const layout = layoutStage({ ...SIZE, focus: null, ...castKeeper()(playground.store.getState()) });
   const hitTest = Object.assign(createRef<PacketHitTest>(), { current: () => null });
@@ -87,7 +87,7 @@ test('a saved picture is of the open future, also while another one stands besid
 test.each([
   [25, 'svg'],
   [26, 'canvas'],
-])('[R7] twelve brokers of %d replicas have their bars in %s', (replicas, surface) => {
+])('twelve brokers of %d replicas have their bars in %s', (replicas, surface) => {
   const { place, root, show } = page(`cluster:brokers=12,replicas=${replicas}`);
   show(<Stage />);
   const drawn = place.querySelectorAll('.sprites[aria-hidden] > *');

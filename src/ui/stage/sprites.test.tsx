@@ -57,7 +57,7 @@ function newLayer() {
   };
 }
 
-test('[R11] on a straight way a packet is only moved; around a corner, or in another theme, it is drawn again', () => {
+test('on a straight way a packet is only moved; around a corner, or in another theme, it is drawn again', () => {
   const show = newLayer();
   const first = show([packet(1, 100)]);
   expect(first.places).toEqual(['translate(52px, 52px)']);
@@ -68,7 +68,7 @@ test('[R11] on a straight way a packet is only moved; around a corner, or in ano
   expect(show([packet(1, 310)], { ...DARK, ground: 'white' }).drawn).not.toEqual(turned.drawn);
 });
 
-test('[R11] a packet that has arrived is gone, and leaves nothing of itself to the next in its drawing', () => {
+test('a packet that has arrived is gone, and leaves nothing of itself to the next in its drawing', () => {
   const show = newLayer();
   show([packet(1, 100), packet(2, 200)]);
   expect(show([packet(2, 200)]).places).toEqual(['translate(152px, 52px)']);
@@ -80,7 +80,7 @@ test('[R11] a packet that has arrived is gone, and leaves nothing of itself to t
   expect(show([held]).drawn).toEqual(newLayer()([held]).drawn);
 });
 
-test('[R11] packets of up to 300 marks are SVG, more are painted on a canvas, and fewer are SVG again', () => {
+test('packets of up to 300 marks are SVG, more are painted on a canvas, and fewer are SVG again', () => {
   const show = newLayer();
   const many = (length: number): DrawnPacket[] => Array.from({ length }, (_, i) => packet(i, i));
   const most = show(many(33));

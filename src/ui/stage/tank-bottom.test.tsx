@@ -93,7 +93,7 @@ test('a seam is drawn under the first record of each segment that is in sight', 
 });
 
 test.each([0, 3, 7])(
-  '[R8] a dead tank is striped as far as its disk reaches, with high watermark %i',
+  'a dead tank is striped as far as its disk reaches, with high watermark %i',
   (highWatermark) => {
     const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
     if (first === undefined) throw new Error('expected a replica');
@@ -124,7 +124,7 @@ test.each([
   { logEndOffset: 43, flushedOffset: 41, fill: 'url(#dead-water)', rows: 1 },
   { logEndOffset: 43, flushedOffset: 0, fill: 'var(--dead-fill)', rows: 1 },
 ])(
-  '[R16] a dead tank that has saved no high watermark is not empty: $flushedOffset of $logEndOffset records on its disk',
+  'a dead tank that has saved no high watermark is not empty: $flushedOffset of $logEndOffset records on its disk',
   ({ fill, rows, ...marks }) => {
     const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
     if (first === undefined) throw new Error('expected a replica');
@@ -149,7 +149,7 @@ test.each([
   },
 );
 
-test('[R18] in a low row no dash runs into a numeral, and no hatching lies over one', () => {
+test('in a low row no dash runs into a numeral, and no hatching lies over one', () => {
   const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
   if (first === undefined) throw new Error('expected a replica');
   const replica = { ...first, logStartOffset: 0, lastStableOffset: 0, highWatermark: 1, logEndOffset: 3 };

@@ -22,7 +22,7 @@ const view = {
   partitions: state.view.partitions.map((row) => ({ ...row, leader: 3 })),
 };
 
-test('[R20] steps from the whole stage keep the waterline of the leader’s wide tank in sight', () => {
+test('steps from the whole stage keep the waterline of the leader’s wide tank in sight', () => {
   const [card, slot] = [layout.cards[2], layout.card.slots[0]];
   if (card === undefined || slot === undefined) throw new Error('expected a third broker with a tank');
   let zoom = WHOLE;
@@ -35,7 +35,7 @@ test('[R20] steps from the whole stage keep the waterline of the leader’s wide
   expect(zoom.k).toBeCloseTo(1.5 ** 5);
 });
 
-test('[R20] whoever has moved the stage elsewhere, or has no partition in focus, zooms into the middle', () => {
+test('whoever has moved the stage elsewhere, or has no partition in focus, zooms into the middle', () => {
   const moved = movedBy(steppedZoom(WHOLE, 2, { view, layout, input }), { x: 80, y: 0 }, layout);
   expect(steppedZoom(moved, 1.5, { view, layout, input })).toEqual(zoomedBy(moved, 1.5, layout));
   expect(steppedZoom(WHOLE, 1.5, { view, layout, input: { ...input, focus: null } })).toEqual(

@@ -111,21 +111,21 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
       }),
     );
 
-  test('[R5] text has 4.5 to 1 on every ground that it stands on', () => {
+  test('text has 4.5 to 1 on every ground that it stands on', () => {
     expect(tokens.size).toBeGreaterThan(30);
     expect(weak(TEXTS, 4.5)).toEqual([]);
   });
 
-  test('[R5] marks have 3 to 1', () => {
+  test('marks have 3 to 1', () => {
     expect(weak(MARKS, 3)).toEqual([]);
   });
 
-  test('[R5] in greyscale the cell of a leader is plainly lighter or darker than that of a follower', () => {
+  test('in greyscale the cell of a leader is plainly lighter or darker than that of a follower', () => {
     expect(contrast(tokens.get('leader-rim') ?? '#000000', tokens.get('water-1') ?? '#000000')).toBeGreaterThan(1.8);
   });
 
   test.each(['protanopia', 'deuteranopia', 'tritanopia'] as const)(
-    '[R5] what stands side by side stays apart with %s',
+    'what stands side by side stays apart with %s',
     (blindness) => {
       const close = APART.flatMap(([a, b]) => {
         const [first, second] = [a, b].map((name) => lab(tokens.get(name) ?? '#000000', BLINDNESS[blindness]));
@@ -136,7 +136,7 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
     },
   );
 
-  test('[R25] in projector mode all running text has 7 to 1', () => {
+  test('in projector mode all running text has 7 to 1', () => {
     const css = readFileSync(new URL('./projector.css', import.meta.url), 'utf8');
     const block = css.split('}')[theme === 'dark' ? 0 : 1] ?? '';
     const louder = new Map(

@@ -11,11 +11,11 @@ test.each([
     'a { font: 700 calc(10px / var(--text-zoom))/calc(14px / var(--text-zoom)) var(--mono); top: 8px }',
   ],
   ['a { font-size: 11.5px; line-height: 1.4 }', 'a { font-size: calc(11.5px / var(--text-zoom)); line-height: 1.4 }'],
-])('[R31] %s holds at every size of the reader’s text', (written, served) => {
+])('%s holds at every size of the reader’s text', (written, served) => {
   expect(inReaderUnits(written)).toBe(served);
 });
 
-test('[R31] what zoom gets right by itself is left as it is', () => {
+test('what zoom gets right by itself is left as it is', () => {
   const css = '@container stage (width >= 1150px) { a { --line-height: 4px; height: 18px } }';
   expect(inReaderUnits(css)).toBe(css);
 });

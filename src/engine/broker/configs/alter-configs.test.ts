@@ -26,7 +26,7 @@ const shop = (...operations: readonly Operation[]): Alteration => on(TOPIC_RESOU
 
 /** Most of Kafka's words are held against `goldens/configs/calls.jsonl`; here stands what a call to a real cluster cannot ask. */
 describe('what becomes of stored configs', () => {
-  test('[R19] set, delete, append to and subtract from a list; what was stored is not touched', () => {
+  test('set, delete, append to and subtract from a list; what was stored is not touched', () => {
     const before = { 'retention.ms': '1000', 'min.insync.replicas': '2' };
     const operations = [
       ['segment.bytes', SET, '2048'],
@@ -46,7 +46,7 @@ describe('what becomes of stored configs', () => {
     expect(before).toEqual({ 'retention.ms': '1000', 'min.insync.replicas': '2' });
   });
 
-  test('[R19] AlterConfigs names all that there will be', () => {
+  test('AlterConfigs names all that there will be', () => {
     const all = { ...shop(['segment.bytes', SET, '2048']), replacesAll: true };
     expect(alterConfigs(all, { 'retention.ms': '1000' }, FACTS)).toEqual({
       ok: true,
@@ -54,14 +54,14 @@ describe('what becomes of stored configs', () => {
     });
   });
 
-  test('[R19] a topic must fit what the broker has for the rest', () => {
+  test('a topic must fit what the broker has for the rest', () => {
     expect(alterConfigs(shop(['min.compaction.lag.ms', SET, '6000']), {}, FACTS)).toMatchObject({
       error: 'INVALID_CONFIG',
       message: 'conflict topic config setting min.compaction.lag.ms (6000) > max.compaction.lag.ms (5000)',
     });
   });
 
-  test('[R40] a broker takes only what is for it', () => {
+  test('a broker takes only what is for it', () => {
     const set: Operation = ['log.retention.ms', SET, '1000'];
     expect(alterConfigs(on(BROKER_RESOURCE, '2', set), {}, FACTS)).toMatchObject({
       error: 'INVALID_REQUEST',

@@ -46,13 +46,13 @@ function append(broker: TestBroker): void {
 }
 
 describe('topics of coordinators', () => {
-  it('[R41] a group or a transactional id lies where Java’s hash of it says', () => {
+  it('a group or a transactional id lies where Java’s hash of it says', () => {
     const { state } = newTestBroker(1);
     const ids = ['my-group', 'console-consumer-1', 'payments', 'lesson-1', 'polygenelubricants'];
     expect(ids.map((id) => partitionFor(id, GROUPS, state))).toEqual([12, 24, 13, 6, 0]);
   });
 
-  it('[R41] they are made with what Kafka gives them', () => {
+  it('they are made with what Kafka gives them', () => {
     const configs = (topic: ReturnType<typeof internalTopic>): string =>
       topic.configs.map(({ name, value }) => `${name}=${value}`).join(' ');
     const groups = internalTopic('__consumer_offsets', {});
@@ -67,7 +67,7 @@ describe('topics of coordinators', () => {
 });
 
 describe('FindCoordinator', () => {
-  it('[R41] has a topic created that is not there, once, and says COORDINATOR_NOT_AVAILABLE until it has a leader', () => {
+  it('has a topic created that is not there, once, and says COORDINATOR_NOT_AVAILABLE until it has a leader', () => {
     const broker = newTestBroker(2, ONE_PARTITION);
     tellMetadata(broker, [1, 2, 3]);
     expect(find(broker, 'payments')).toBeUndefined();
@@ -80,7 +80,7 @@ describe('FindCoordinator', () => {
     expect(find(broker, 'payments')).toMatchObject({ key: 'payments', errorCode: 0, nodeId: 3 });
   });
 
-  it('[R41] knows groups and transactional ids, and no share groups', () => {
+  it('knows groups and transactional ids, and no share groups', () => {
     const broker = newTestBroker(1, ONE_PARTITION);
     tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 0, replicas: [1, 2] });
     expect(find(broker, 'billing')).toMatchObject({ nodeId: 2, host: 'b2', port: 9092, errorCode: 0 });
@@ -96,7 +96,7 @@ describe('FindCoordinator', () => {
 });
 
 describe('partitions that a broker coordinates', () => {
-  it('[R42] are read first, and given up with the lead', () => {
+  it('are read first, and given up with the lead', () => {
     const broker = newTestBroker(1);
     const error = (): string | null => coordinatorError(broker.state, GROUPS, 0);
     expect(error()).toBe('NOT_COORDINATOR');
@@ -112,7 +112,7 @@ describe('partitions that a broker coordinates', () => {
     ]);
   });
 
-  it('[R42] a broker that loses the lead while it reads never speaks for it', () => {
+  it('a broker that loses the lead while it reads never speaks for it', () => {
     const broker = newTestBroker(1);
     tellOfPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
     tellOfPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
@@ -122,7 +122,7 @@ describe('partitions that a broker coordinates', () => {
 });
 
 describe('what a coordinator writes', () => {
-  it('[R43] is told of when it is committed, at once without followers', () => {
+  it('is told of when it is committed, at once without followers', () => {
     const broker = newTestBroker(1);
     tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1] });
     append(broker);
@@ -130,7 +130,7 @@ describe('what a coordinator writes', () => {
     expect(requirePartition(broker.state, `${GROUPS}-0`).log.highWatermark).toBe(1);
   });
 
-  it('[R43] waits for the followers in the produce purgatory', () => {
+  it('waits for the followers in the produce purgatory', () => {
     const broker = newTestBroker(1);
     tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
     append(broker);
@@ -161,7 +161,7 @@ describe('what a coordinator writes', () => {
     expect(broker.state.coordinatorInbox).toEqual([]);
   });
 
-  it('[R43] is told of when it took too long, or the lead is gone', () => {
+  it('is told of when it took too long, or the lead is gone', () => {
     const broker = newTestBroker(1);
     append(broker);
     expect(outcomes(broker)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION']);

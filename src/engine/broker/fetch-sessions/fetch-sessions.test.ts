@@ -92,7 +92,7 @@ function leaderOf(
 }
 
 describe('a session', () => {
-  test('[R30] a full fetch of epoch 0 makes one, and the next answers tell only what changed', () => {
+  test('a full fetch of epoch 0 makes one, and the next answers tell only what changed', () => {
     const broker = leaderOf(1, [0, 1, 2]);
     const full = fetchNow(broker, {
       sessionEpoch: 0,
@@ -113,7 +113,7 @@ describe('a session', () => {
     ).toEqual([]);
   });
 
-  test('[R30] a high watermark or log start that moved, and every error, is told without records; after an error the partition is told again', () => {
+  test('a high watermark or log start that moved, and every error, is told without records; after an error the partition is told again', () => {
     const broker = leaderOf(1, [0], [1, 2]);
     const { sessionId } = fetchNow(broker, {
       replicaId: 2,
@@ -146,7 +146,7 @@ describe('a session', () => {
     ]);
   });
 
-  test('[R30] partitions join and are forgotten; without any the session ends', () => {
+  test('partitions join and are forgotten; without any the session ends', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
     expect(partitionsIn(fetchNow(broker, { sessionId, sessionEpoch: 1, partitions: [{ partition: 1 }] }))).toEqual([
@@ -164,7 +164,7 @@ describe('a session', () => {
     expect(broker.state.fetchSessions.sessions.size).toBe(0);
   });
 
-  test('[R30] who gets records goes to the end, so that under a limit all have their turn', () => {
+  test('who gets records goes to the end, so that under a limit all have their turn', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] });
     produce(broker, 1);
@@ -174,7 +174,7 @@ describe('a session', () => {
     ]);
   });
 
-  test('[R30] a parked fetch of a session is answered with what changed meanwhile', () => {
+  test('a parked fetch of a session is answered with what changed meanwhile', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] });
     const quiet = ask(broker, { sessionId, sessionEpoch: 1, maxWaitMs: 500 });
@@ -185,7 +185,7 @@ describe('a session', () => {
     expect(partitionsIn(answered(broker, waiting))).toEqual([[0, 0, 1]]);
   });
 
-  test('[R30] a topic that the broker had not heard of is named once it has', () => {
+  test('a topic that the broker had not heard of is named once it has', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1]);
     const full = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
@@ -196,7 +196,7 @@ describe('a session', () => {
 });
 
 describe('errors of a session', () => {
-  test('[R31] an unknown session, another epoch, and a version without topic ids', () => {
+  test('an unknown session, another epoch, and a version without topic ids', () => {
     const broker = leaderOf(1, [0]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
     expect(fetchNow(broker, { sessionId: sessionId + 1, sessionEpoch: 1 })).toMatchObject({
@@ -214,7 +214,7 @@ describe('errors of a session', () => {
     expect(fetchNow(broker, { sessionId, sessionEpoch: 1 }).errorCode).toBe(0);
   });
 
-  test('[R31] a full fetch closes the session that it names, and makes another only if asked to', () => {
+  test('a full fetch closes the session that it names, and makes another only if asked to', () => {
     const broker = leaderOf(1, [0]);
     const first = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
     const second = fetchNow(broker, { sessionId: first.sessionId, sessionEpoch: 0, partitions: [{ partition: 0 }] });
@@ -240,14 +240,14 @@ describe('the cache of sessions', () => {
     return { broker, ids: Array.from({ length: 8 }, () => fetchNow(broker, { ...asked, sessionEpoch: 0 }).sessionId) };
   }
 
-  test('[R32] without room a consumer goes without a session, and its next fetch is full again', () => {
+  test('without room a consumer goes without a session, and its next fetch is full again', () => {
     const { broker, ids } = full();
     expect(ids.every((id) => id > 0)).toBe(true);
     expect(fetchNow(broker, { sessionEpoch: 0, partitions: one })).toMatchObject({ sessionId: 0, errorCode: 0 });
     expect(broker.state.fetchSessions.sessions.size).toBe(8);
   });
 
-  test('[R32] a follower pushes out a consumer, never the other way round', () => {
+  test('a follower pushes out a consumer, never the other way round', () => {
     const { broker, ids } = full();
     const follower = fetchNow(broker, {
       replicaId: 2,
@@ -262,7 +262,7 @@ describe('the cache of sessions', () => {
     expect(findSession(broker.state.fetchSessions, follower.sessionId)?.privileged).toBe(true);
   });
 
-  test('[R32] what was not used for two minutes goes', () => {
+  test('what was not used for two minutes goes', () => {
     const { broker } = full();
     advance(broker, 120_000);
     expect(fetchNow(broker, { sessionEpoch: 0, partitions: one }).sessionId).toBe(0);
@@ -270,7 +270,7 @@ describe('the cache of sessions', () => {
     expect(fetchNow(broker, { sessionEpoch: 0, partitions: one }).sessionId).toBeGreaterThan(0);
   });
 
-  test('[R32] of those that are older than two minutes the smaller goes for a greater one', () => {
+  test('of those that are older than two minutes the smaller goes for a greater one', () => {
     const { broker, ids } = full();
     advance(broker, 120_001);
     ids.forEach((sessionId) => fetchNow(broker, { sessionId, sessionEpoch: 1 }));
@@ -294,7 +294,7 @@ describe('what a session says of a follower', () => {
     return { broker, sessionId };
   }
 
-  test('[R33] fetches without news write nothing to the partition, and yet it is known when the follower was last caught up', () => {
+  test('fetches without news write nothing to the partition, and yet it is known when the follower was last caught up', () => {
     const { broker, sessionId } = inSession();
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 });
     const before = thePartition(broker);
@@ -309,7 +309,7 @@ describe('what a session says of a follower', () => {
     );
   });
 
-  test('[R33] [R6] a follower that fell silent after an hour of idle fetches leaves the ISR only after the lag time', () => {
+  test('a follower that fell silent after an hour of idle fetches leaves the ISR only after the lag time', () => {
     const { broker, sessionId } = inSession();
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 });
     advance(broker, 3_600_000);
@@ -324,7 +324,7 @@ describe('what a session says of a follower', () => {
   test.each([
     ['closed', { sessionEpoch: -1 }],
     ['left by the partition', { sessionEpoch: 3, forgotten: [0] }],
-  ])('[R33] a session that is %s leaves the times behind', (_how, end) => {
+  ])('a session that is %s leaves the times behind', (_how, end) => {
     const { broker, sessionId } = inSession();
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 });
     advance(broker, 60_000);
@@ -339,7 +339,7 @@ describe('what a session says of a follower', () => {
     });
   });
 
-  test('[R33] whatever happens, a session comes to the same times as fetches that name everything', () => {
+  test('whatever happens, a session comes to the same times as fetches that name everything', () => {
     const [withSession, without] = [inSession(), inSession()];
     let epoch = 1;
     let offset = 0;

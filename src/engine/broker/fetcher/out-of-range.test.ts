@@ -93,7 +93,7 @@ function fetchOffset(sent: RequestFrame): number | null {
 describe('OFFSET_OUT_OF_RANGE at a follower', () => {
   const outOfRange = { errorCode: errorCode('OFFSET_OUT_OF_RANGE'), highWatermark: -1 };
 
-  test('[R13] the leader ends below: cut to its end and go on from there', () => {
+  test('the leader ends below: cut to its end and go on from there', () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     expect(following.sent).toMatchObject({
@@ -110,7 +110,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
     });
   });
 
-  test('[R13] the leader starts above: nothing of the log is of use, it restarts at the leader start', () => {
+  test('the leader starts above: nothing of the log is of use, it restarts at the leader start', () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     answerOffset(following, 20);
@@ -127,7 +127,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
     expect(fetchOffset(following.sent)).toBe(10);
   });
 
-  test('[R13] the leader has caught up meanwhile: the log is kept', () => {
+  test('the leader has caught up meanwhile: the log is kept', () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     answerOffset(following, 5);
@@ -136,7 +136,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
     expect(fetchOffset(following.sent)).toBe(3);
   });
 
-  test('[R13] an error of the question makes the partition sit out a back-off', () => {
+  test('an error of the question makes the partition sit out a back-off', () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     answerOffset(following, -1, errorCode('NOT_LEADER_OR_FOLLOWER'));
@@ -147,7 +147,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
 });
 
 describe('answers of a fetch', () => {
-  test('[R11] data that does not start at the end of the log, or is out of order, fails the partition', () => {
+  test('data that does not start at the end of the log, or is out of order, fails the partition', () => {
     const following = withThreeRecords();
     answerFetch(following, { records: [testBatch(['x'], { baseOffset: 1, partitionLeaderEpoch: 0 })] });
     expect(following.follower.state.failedPartitions).toEqual(['orders-0']);
@@ -162,7 +162,7 @@ describe('answers of a fetch', () => {
     'UNKNOWN_TOPIC_ID',
     'INCONSISTENT_TOPIC_ID',
     'KAFKA_STORAGE_ERROR',
-  ] as const)('[R11] after %s the follower asks again when replica.fetch.backoff.ms is over', (error) => {
+  ] as const)('after %s the follower asks again when replica.fetch.backoff.ms is over', (error) => {
     const following = withThreeRecords();
     answerFetch(following, { errorCode: errorCode(error), highWatermark: -1 });
     expect(sentRequests(following.follower.effects)).toEqual([]);
@@ -171,7 +171,7 @@ describe('answers of a fetch', () => {
     expect(following.follower.state.failedPartitions).toEqual([]);
   });
 
-  test('[R11] a damaged batch is asked for again after a back-off', () => {
+  test('a damaged batch is asked for again after a back-off', () => {
     const following = withThreeRecords();
     const damaged = testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 });
     damaged[damaged.length - 1] = (damaged[damaged.length - 1] ?? 0) ^ 1;
@@ -180,7 +180,7 @@ describe('answers of a fetch', () => {
     expect(sentRequests(advance(following.follower, 1000)).map((each) => fetchOffset(each.frame))).toEqual([3]);
   });
 
-  test('[R11] the follower takes the high watermark of the leader as far as its own log goes, also backwards', () => {
+  test('the follower takes the high watermark of the leader as far as its own log goes, also backwards', () => {
     const following = withThreeRecords();
     answerFetch(following, {
       records: [testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 })],
@@ -191,14 +191,14 @@ describe('answers of a fetch', () => {
     expect(offsets(following.follower)).toEqual({ leo: 4, hw: 2 });
   });
 
-  test('[R11] a diverging epoch cuts the log and leaves the high watermark to the next answer', () => {
+  test('a diverging epoch cuts the log and leaves the high watermark to the next answer', () => {
     const following = withThreeRecords();
     answerFetch(following, { divergingEpoch: { epoch: 0, endOffset: 2 }, highWatermark: 9 });
     expect(offsets(following.follower)).toEqual({ leo: 2, hw: 2 });
     expect(fetchOffset(following.sent)).toBe(2);
   });
 
-  test('[R11] the fetch names the last epoch fetched and this replica', () => {
+  test('the fetch names the last epoch fetched and this replica', () => {
     const following = withThreeRecords();
     expect(following.sent).toMatchObject({
       api: 'Fetch',

@@ -42,7 +42,7 @@ function truncations(broker: TestBroker): readonly unknown[] {
 }
 
 describe('copying', () => {
-  test('[R11] a follower that starts within a batch, as the records before were deleted, begins with that batch', () => {
+  test('a follower that starts within a batch, as the records before were deleted, begins with that batch', () => {
     const cluster = newTestCluster([1, 2]);
     takeDown(cluster, 2);
     elect(cluster, 1, [1], [1]);
@@ -63,7 +63,7 @@ describe('copying', () => {
     expect(getFetcher(brokerOf(cluster, 2).state, 'fetcher-0-1')).not.toBeNull();
   });
 
-  test('[R11] followers copy batch by batch and take over the high watermark one fetch later', () => {
+  test('followers copy batch by batch and take over the high watermark one fetch later', () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -75,7 +75,7 @@ describe('copying', () => {
     expect(offsets(brokerOf(cluster, 2))).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('[R11] acks=all is answered as soon as every ISR member has fetched beyond the record', () => {
+  test('acks=all is answered as soon as every ISR member has fetched beyond the record', () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -87,7 +87,7 @@ describe('copying', () => {
     expect(leader.state.delayedProduce.operations.length).toBe(0);
   });
 
-  test('[R11] a follower that hears of a topic before its leader does waits a back-off of one second', () => {
+  test('a follower that hears of a topic before its leader does waits a back-off of one second', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2], [2]);
     const follower = brokerOf(cluster, 2);
@@ -100,7 +100,7 @@ describe('copying', () => {
     expect(values(follower)).toEqual(['a/0']);
   });
 
-  test('[R11] with a dead leader a follower tries again every second until LeaderAndIsr moves it', () => {
+  test('with a dead leader a follower tries again every second until LeaderAndIsr moves it', () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -116,7 +116,7 @@ describe('copying', () => {
     expect(getFetcher(follower.state, 'fetcher-0-3')?.partitions.map((each) => each.key)).toEqual(['orders-0']);
   });
 
-  test('[R11] a fetcher without partitions ends, with its connection', () => {
+  test('a fetcher without partitions ends, with its connection', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -125,7 +125,7 @@ describe('copying', () => {
     expect([...cluster.links.values()].filter((link) => link.owner === 'fetcher-0-1')).toEqual([]);
   });
 
-  test('[R11] a follower fenced in its own epoch stops until LeaderAndIsr brings a new one', () => {
+  test('a follower fenced in its own epoch stops until LeaderAndIsr brings a new one', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -143,7 +143,7 @@ describe('copying', () => {
 });
 
 describe('several threads for a source broker (num.replica.fetchers)', () => {
-  test('[R11] each has its partitions, by Kafka’s rule, its connection and its session', () => {
+  test('each has its partitions, by Kafka’s rule, its connection and its session', () => {
     const follower = newTestBroker(2, { 'num.replica.fetchers': '3' });
     for (let partitionIndex = 0; partitionIndex < 6; partitionIndex++) {
       tellMetadata(follower, [1, 2], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1, 2], replicas: [1, 2] });
@@ -161,7 +161,7 @@ describe('several threads for a source broker (num.replica.fetchers)', () => {
     ]);
   });
 
-  test('[R11] they copy side by side, each from its own place', () => {
+  test('they copy side by side, each from its own place', () => {
     const cluster = newTestCluster([1, 2], { 'num.replica.fetchers': '4' });
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -172,7 +172,7 @@ describe('several threads for a source broker (num.replica.fetchers)', () => {
 });
 
 describe('what a follower takes over beside records', () => {
-  test('[R11] records that were deleted at the leader are deleted at its followers by their next fetch', () => {
+  test('records that were deleted at the leader are deleted at its followers by their next fetch', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -192,7 +192,7 @@ describe('what a follower takes over beside records', () => {
 });
 
 describe('truncation', () => {
-  test('[R12] a new replica without epochs starts from its high watermark', () => {
+  test('a new replica without epochs starts from its high watermark', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     send(cluster, 1, 'a');
@@ -202,7 +202,7 @@ describe('truncation', () => {
     expect(truncations(follower)).toEqual([]);
   });
 
-  test('[R12] plain divergence: a deposed leader drops what nobody had, at the end of the common epoch', () => {
+  test('plain divergence: a deposed leader drops what nobody had, at the end of the common epoch', () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -224,7 +224,7 @@ describe('truncation', () => {
     expect(truncations(returned)).toEqual([[2, 1, 'divergingEpoch']]);
   });
 
-  test('[R12] records lost by truncation at the high watermark are kept: a follower behind in its high watermark loses nothing (KIP-101, scenario 1)', () => {
+  test('records lost by truncation at the high watermark are kept: a follower behind in its high watermark loses nothing (KIP-101, scenario 1)', () => {
     const cluster = newTestCluster([1, 2, 3], LAG);
     elect(cluster, 3, [1, 2, 3]);
     run(cluster, 1500);
@@ -242,7 +242,7 @@ describe('truncation', () => {
     expect(offsets(brokerOf(cluster, 2))).toEqual({ leo: 2, hw: 2 });
   });
 
-  test('[R12] two unclean leader changes: each answer names an epoch that the follower may not know, so it compares again (KIP-279)', () => {
+  test('two unclean leader changes: each answer names an epoch that the follower may not know, so it compares again (KIP-279)', () => {
     const cluster = newTestCluster([1, 2], LAG);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -281,7 +281,7 @@ describe('truncation', () => {
 });
 
 describe('rejoining', () => {
-  test('[R7] a broker that was away catches up and is put back in the ISR, last in the order', () => {
+  test('a broker that was away catches up and is put back in the ISR, last in the order', () => {
     const cluster = newTestCluster([1, 2, 3], LAG);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -297,7 +297,7 @@ describe('rejoining', () => {
     expect(leaderRole(brokerOf(cluster, 1)).committedIsr).toEqual([1, 3, 2]);
   });
 
-  test('[R3] a zombie leader keeps acknowledging acks=1, never acks=all', () => {
+  test('a zombie leader keeps acknowledging acks=1, never acks=all', () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);

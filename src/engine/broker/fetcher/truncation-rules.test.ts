@@ -60,7 +60,7 @@ describe('an acknowledged record and two clean elections (KIP-101, scenario 1)',
     return cluster;
   }
 
-  test('[R36] cut to its high watermark, the follower in the ISR has lost it, and so has the cluster when it leads', () => {
+  test('cut to its high watermark, the follower in the ISR has lost it, and so has the cluster when it leads', () => {
     const cluster = play(BEFORE_EPOCHS);
     expect(logs(cluster, 1, 2)).toEqual([['m1/0', 'm2/0'], ['m1/0']]);
     expect(truncations(brokerOf(cluster, 2))).toEqual([[2, 1, 'highWatermark']]);
@@ -78,7 +78,7 @@ describe('an acknowledged record and two clean elections (KIP-101, scenario 1)',
   });
 
   test.each<TruncationRule>(['epochEnd', 'commonEpoch', 'fetch'])(
-    '[R36] by epochs (%s) it keeps the record, and leads with it',
+    'by epochs (%s) it keeps the record, and leads with it',
     (truncation) => {
       const cluster = play({ truncation });
       expect(logs(cluster, 1, 2)).toEqual([
@@ -123,7 +123,7 @@ describe('two fast unclean elections (KIP-279)', () => {
   }
 
   test.each<FeatureSwitches>([BEFORE_EPOCHS, { truncation: 'epochEnd' }])(
-    '[R36] with %j their logs differ for good, and epochs go back',
+    'with %j their logs differ for good, and epochs go back',
     (features) => {
       const cluster = play(features);
       expect(values(brokerOf(cluster, 2))).toEqual(['a/0', 'b/1', 'f/3', 'e/2', 'g/4', 'h/4']);
@@ -132,7 +132,7 @@ describe('two fast unclean elections (KIP-279)', () => {
   );
 
   test.each<FeatureSwitches>([{ truncation: 'commonEpoch' }, { fencesLeaderEpochs: false }, {}])(
-    '[R36] with %j they compare until both know the epoch',
+    'with %j they compare until both know the epoch',
     (features) => {
       const cluster = play(features);
       expect(values(brokerOf(cluster, 2))).toEqual(values(brokerOf(cluster, 1)));
@@ -164,12 +164,12 @@ describe('a leader that has not heard that it leads again (KIP-320)', () => {
     return cluster;
   }
 
-  test('[R36] without fencing its answer counts: a follower in the ISR drops a committed record', () => {
+  test('without fencing its answer counts: a follower in the ISR drops a committed record', () => {
     expect(truncations(brokerOf(play({ fencesLeaderEpochs: false }), 2))).toEqual([[2, 0, 'highWatermark']]);
   });
 
   test.each<FeatureSwitches>([{ truncation: 'commonEpoch' }, {}])(
-    '[R36] with %j it refuses, and the follower cuts what nobody has when it knows',
+    'with %j it refuses, and the follower cuts what nobody has when it knows',
     (features) => {
       const cluster = play(features);
       expect(truncations(brokerOf(cluster, 2))).toEqual([]);

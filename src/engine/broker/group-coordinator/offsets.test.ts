@@ -36,7 +36,7 @@ function loseAndRegain(broker: TestBroker): void {
 }
 
 describe('committed offsets', () => {
-  it('[R9] count once the log’s high watermark has passed them', () => {
+  it('count once the log’s high watermark has passed them', () => {
     const calls = new Calls(newCoordinator({}, [1, 2]));
     const commit = calls.commit(7);
     expect(commitErrorOf(commit)).toBe('parked');
@@ -46,7 +46,7 @@ describe('committed offsets', () => {
     expect(calls.committed(true)).toBe(-1);
   });
 
-  it('[R9] are kept for consumers without a group, and for members in their generation only', () => {
+  it('are kept for consumers without a group, and for members in their generation only', () => {
     const calls = newCalls();
     expect(commitErrorOf(calls.commit(1, { memberId: 'm', generationId: 3 }))).toBe('ILLEGAL_GENERATION');
     expect(commitErrorOf(calls.commit(2))).toBe('NONE');
@@ -64,14 +64,14 @@ describe('committed offsets', () => {
     expect(calls.committed()).toBe(4);
   });
 
-  it('[R9] are refused for topics that nobody knows and with too long a text', () => {
+  it('are refused for topics that nobody knows and with too long a text', () => {
     const calls = newCalls({ 'offset.metadata.max.bytes': '3' });
     expect(commitErrorOf(calls.commit(1, { topic: 'nothing' }))).toBe('UNKNOWN_TOPIC_OR_PARTITION');
     expect(commitErrorOf(calls.commit(1, { metadata: 'four' }))).toBe('OFFSET_METADATA_TOO_LARGE');
     expect(calls.committed()).toBe(-1);
   });
 
-  it('[R10] of a transaction count with its marker, and are forgotten when it aborts', () => {
+  it('of a transaction count with its marker, and are forgotten when it aborts', () => {
     const calls = newCalls();
     const { broker } = calls;
     const commit = (producerId: number, committedOffset: number): void => {
@@ -98,7 +98,7 @@ describe('committed offsets', () => {
     expect(calls.committed(true)).toBe(10);
   });
 
-  it('[R11] go after their retention: from the commit without a group, from when it became empty with one', () => {
+  it('go after their retention: from the commit without a group, from when it became empty with one', () => {
     const calls = newCalls({ 'offsets.retention.minutes': '20' });
     calls.commit(1);
     calls.advance(19 * 60_000);
@@ -117,7 +117,7 @@ describe('committed offsets', () => {
     expect(calls.committed()).toBe(-1);
   });
 
-  it('[R11] go with their topic', () => {
+  it('go with their topic', () => {
     const calls = newCalls();
     calls.commit(1);
     const deleted = updateMetadataRequestUpdateMetadataPartitionState({ leader: -2, partitionIndex: 0 });
@@ -136,7 +136,7 @@ describe('committed offsets', () => {
 });
 
 describe('a new leader of the group’s partition', () => {
-  it('[R12] knows the group from the log, and the old one sends everybody away', () => {
+  it('knows the group from the log, and the old one sends everybody away', () => {
     const calls = newCalls();
     const memberId = calls.stableMember();
     calls.commit(5, { memberId, generationId: 1 });
@@ -162,7 +162,7 @@ describe('a new leader of the group’s partition', () => {
     expect(theGroup(calls.broker).state).toBe('Empty');
   });
 
-  it('[R12] whoever waits for a rebalance is sent to the new coordinator', () => {
+  it('whoever waits for a rebalance is sent to the new coordinator', () => {
     const calls = newCalls();
     const { call } = calls.joinWithId();
     const effects = runInStep(calls.broker, (state) => state);
@@ -172,7 +172,7 @@ describe('a new leader of the group’s partition', () => {
     expect(errorOf(call)).toBe('NOT_COORDINATOR');
   });
 
-  it('[R10] [R12] finds offsets of open transactions, and deleted groups nowhere', () => {
+  it('finds offsets of open transactions, and deleted groups nowhere', () => {
     const calls = newCalls();
     const partitions = [{ partitionIndex: 0, committedOffset: 9, committedLeaderEpoch: -1, committedMetadata: null }];
     calls.send(
@@ -200,7 +200,7 @@ describe('a new leader of the group’s partition', () => {
 });
 
 describe('administration of groups', () => {
-  it('[R13] lists, describes and deletes', () => {
+  it('lists, describes and deletes', () => {
     const calls = newCalls();
     const memberId = calls.stableMember('shop');
     calls.commit(1, { memberId, generationId: 1 });
@@ -242,7 +242,7 @@ describe('administration of groups', () => {
     expect(batchesBetween(log, 0, log.logEndOffset).map(recordCount)).toEqual([1, 1, 1, 2]);
   });
 
-  it('[R13] deletes offsets that no member reads', () => {
+  it('deletes offsets that no member reads', () => {
     const calls = newCalls();
     const memberId = calls.stableMember();
     calls.commit(1, { memberId, generationId: 1 });

@@ -19,6 +19,6 @@ function leastMs(memberCount: number): number {
   return least;
 }
 
-test('[R14] eight times the members are about eleven times the work: n log n, and far from n squared, which would be sixty-four times', () => {
+test('eight times the members are about eleven times the work: n log n, and far from n squared, which would be sixty-four times', () => {
   expect(leastMs(FEW * TIMES) / leastMs(FEW)).toBeLessThan(28);
 });

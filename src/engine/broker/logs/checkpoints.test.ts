@@ -37,7 +37,7 @@ function leaderWithFiles(): { broker: TestBroker; files: FileTree; note: (effect
 }
 
 describe('checkpoints', () => {
-  test('[R14] the high watermark is written at once after the first LeaderAndIsr, and then every interval', () => {
+  test('the high watermark is written at once after the first LeaderAndIsr, and then every interval', () => {
     const disk = leaderWithFiles();
     expect(text(disk.files, 'replication-offset-checkpoint')).toBe('0\n1\norders 0 0\n');
     produce(disk.broker, 1);
@@ -48,7 +48,7 @@ describe('checkpoints', () => {
     expect(text(disk.files, 'replication-offset-checkpoint')).toBe('0\n1\norders 0 1\n');
   });
 
-  test('[R14] recovery points are written first after log.initial.task.delay.ms and then every minute', () => {
+  test('recovery points are written first after log.initial.task.delay.ms and then every minute', () => {
     const disk = leaderWithFiles();
     disk.note(advance(disk.broker, 29_999));
     expect(fileExists(disk.files, 'recovery-point-offset-checkpoint')).toBe(false);
@@ -69,7 +69,7 @@ describe('checkpoints', () => {
 });
 
 describe('clean stop', () => {
-  test('[R17] high watermarks, then logs, then recovery points at their ends, and last the mark', () => {
+  test('high watermarks, then logs, then recovery points at their ends, and last the mark', () => {
     const disk = leaderWithFiles();
     produce(disk.broker, 1);
     disk.note(disk.broker.effects);
@@ -90,7 +90,7 @@ describe('clean stop', () => {
     ).toContainEqual({ type: 'shutdownComplete' });
   });
 
-  test('[R14] a restarted broker finds its log, and its replica starts from the checkpointed high watermark', () => {
+  test('a restarted broker finds its log, and its replica starts from the checkpointed high watermark', () => {
     const disk = leaderWithFiles();
     produce(disk.broker, 1);
     disk.note(disk.broker.effects);
@@ -142,7 +142,7 @@ test.each([
   'log-start-offset-checkpoint',
   'replication-offset-checkpoint',
   'cleaner-offset-checkpoint',
-])('[R22] a log dir whose %s cannot be read is offline', (name) => {
+])('a log dir whose %s cannot be read is offline', (name) => {
   const configs = { 'log.dirs': '/data-1,/data-2' };
   const logDirs = resolveLogDirs(configs);
   const files = appendToFile(emptyTree(), `data-1/${name}`, utf8Encode('0\n1\norders 0 1x\n'));

@@ -66,7 +66,7 @@ describe('the cleaner thread', () => {
   test.each([
     ['the count of headers of its first record', 1],
     ['its value', 3],
-  ])('[R20] leaves a log alone in which a batch has a wrong byte: %s', (_, fromEnd) => {
+  ])('leaves a log alone in which a batch has a wrong byte: %s', (_, fromEnd) => {
     const broker = compacting();
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
     const partition = thePartition(broker);
@@ -79,7 +79,7 @@ describe('the cleaner thread', () => {
     expect(segmentList(thePartition(broker).log).length).toBe(segmentList(partition.log).length);
   });
 
-  test('[R20] writes a checkpoint anew that is not within its log', () => {
+  test('writes a checkpoint anew that is not within its log', () => {
     const broker = compacting();
     put(broker, 'a', 'value');
     broker.state = {
@@ -89,7 +89,7 @@ describe('the cleaner thread', () => {
     expect(checkpoint(advance(broker, 1000))).toBe(`0\n1\n${TOPIC} 0 0\n`);
   });
 
-  test('[R20] cleans the log that is due, once its files are on the device, and writes down how far it is clean', () => {
+  test('cleans the log that is due, once its files are on the device, and writes down how far it is clean', () => {
     const broker = compacting();
     for (let i = 0; i < 12; i++) put(broker, i % 2 === 0 ? 'a' : 'b', `value-${i}`);
     const before = logSizeBytes(thePartition(broker).log);
@@ -112,7 +112,7 @@ describe('the cleaner thread', () => {
     expect(traced(broker, 'LogCleaningStarted')).toBe(1);
   });
 
-  test('[R20] a truncation below the active segment ends the cleaning, takes its files away and lowers the checkpoint', () => {
+  test('a truncation below the active segment ends the cleaning, takes its files away and lowers the checkpoint', () => {
     const broker = compacting();
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
     flushed(broker, advance(broker, 1000));
@@ -143,7 +143,7 @@ describe('the cleaner thread', () => {
     expect(broker.state.cleaner).toBe(cut.cleaner);
   });
 
-  test('[R20] a topic that is compacted no longer is left as it is; a device that fails ends the cleaning', () => {
+  test('a topic that is compacted no longer is left as it is; a device that fails ends the cleaning', () => {
     for (const [error, compact] of [
       [null, false],
       ['EIO', true],
@@ -161,7 +161,7 @@ describe('the cleaner thread', () => {
     }
   });
 
-  test('[R20] compact and delete: the cleaner thread lets old segments go, the retention task does not', () => {
+  test('compact and delete: the cleaner thread lets old segments go, the retention task does not', () => {
     const broker = compacting({
       'cleanup.policy': 'compact,delete',
       'retention.ms': '500',
@@ -201,7 +201,7 @@ describe('DeleteRecords', () => {
     return broker;
   }
 
-  test('[R21] the log starts later at once, the answer waits for the follower', () => {
+  test('the log starts later at once, the answer waits for the follower', () => {
     const broker = leader();
     deleteRecords(broker, 3);
     expect([answers(broker.effects), thePartition(broker).log.logStartOffset]).toEqual([[], 3]);
@@ -211,7 +211,7 @@ describe('DeleteRecords', () => {
     expect(answers(broker.effects)).toEqual([[0, 3]]);
   });
 
-  test('[R21] -1 stands for the high watermark; a follower that is silent makes it time out with how far it got', () => {
+  test('-1 stands for the high watermark; a follower that is silent makes it time out with how far it got', () => {
     const broker = leader();
     deleteRecords(broker, -1, 700);
     expect(thePartition(broker).log.logStartOffset).toBe(4);
@@ -223,13 +223,13 @@ describe('DeleteRecords', () => {
     ['beyond the high watermark', 5, {}, 1],
     ['before all offsets', -2, {}, 1],
     ['of a topic that is only compacted', 1, { 'cleanup.policy': 'compact' }, 44],
-  ])('[R21] %s is refused, and nothing changes', (_, offset, configs, error) => {
+  ])('%s is refused, and nothing changes', (_, offset, configs, error) => {
     const broker = leader(configs);
     deleteRecords(broker, offset);
     expect([answers(broker.effects), thePartition(broker).log.logStartOffset]).toEqual([[[error, -1]], 0]);
   });
 
-  test('[R21] an unknown topic and a replica that does not lead say so', () => {
+  test('an unknown topic and a replica that does not lead say so', () => {
     const broker = leader();
     request(
       broker,

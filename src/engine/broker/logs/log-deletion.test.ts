@@ -62,7 +62,7 @@ function siteWithDeletedLog(): Site {
 }
 
 describe('a deleted log', () => {
-  test('[R23] is renamed with everything in it, and goes after log.segment.delete.delay.ms', () => {
+  test('is renamed with everything in it, and goes after log.segment.delete.delay.ms', () => {
     const site = siteWithDeletedLog();
     const [folder] = site.folders();
     expect(site.folders()).toEqual([expect.stringMatching(FOLDER)]);
@@ -73,7 +73,7 @@ describe('a deleted log', () => {
     expect(site.folders()).toEqual([]);
   });
 
-  test('[R23] does not stand in the way of a new log of the same name, which stays', () => {
+  test('does not stand in the way of a new log of the same name, which stays', () => {
     const site = siteWithDeletedLog();
     makeLeader(site.broker, [1]);
     site.note(site.broker.effects);
@@ -82,7 +82,7 @@ describe('a deleted log', () => {
     expect(site.folders()).toEqual(['orders-0']);
   });
 
-  test('[R23] that a restart finds is not a log any more, and goes a delay after the start', () => {
+  test('that a restart finds is not a log any more, and goes a delay after the start', () => {
     const restarted = new Site(siteWithDeletedLog().files);
     expect(restarted.broker.state.idleLogs.size).toBe(0);
     restarted.note(advance(restarted.broker, DELAY_MS - 1));

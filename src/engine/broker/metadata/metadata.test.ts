@@ -31,7 +31,7 @@ function ask(broker: TestBroker, topics: readonly string[] | null): ResponseBodi
 }
 
 describe('metadata cache', () => {
-  test('[R2] what the controller says is what clients see', () => {
+  test('what the controller says is what clients see', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1, 2], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2], offlineReplicas: [] });
     const body = ask(broker, null);
@@ -53,7 +53,7 @@ describe('metadata cache', () => {
     ]);
   });
 
-  test('[R2] a leader that is not alive is LEADER_NOT_AVAILABLE, with its epoch', () => {
+  test('a leader that is not alive is LEADER_NOT_AVAILABLE, with its epoch', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2] });
     expect(ask(broker, [TOPIC]).topics[0]?.partitions[0]).toMatchObject({
@@ -63,7 +63,7 @@ describe('metadata cache', () => {
     });
   });
 
-  test('[R2] unknown topics, by name and by id', () => {
+  test('unknown topics, by name and by id', () => {
     const broker = newTestBroker(1);
     expect(ask(broker, ['nowhere', 'two words']).topics.map((topic) => topic.errorCode)).toEqual([
       errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
@@ -77,7 +77,7 @@ describe('metadata cache', () => {
     });
   });
 
-  test('[R2] an update without partitions changes brokers alone; leader -2 takes a topic out', () => {
+  test('an update without partitions changes brokers alone; leader -2 takes a topic out', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1, 2], { leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
     tellMetadata(broker, [1]);
@@ -89,14 +89,14 @@ describe('metadata cache', () => {
     expect(ask(broker, null).topics).toEqual([]);
   });
 
-  test('[R2] partitions may come in any order, and be missing in between', () => {
+  test('partitions may come in any order, and be missing in between', () => {
     const broker = newTestBroker(1);
     for (const partitionIndex of [3, 1])
       tellMetadata(broker, [1], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
     expect(ask(broker, [TOPIC]).topics[0]?.partitions.map((each) => each.partitionIndex)).toEqual([1, 3]);
   });
 
-  test('[R2] an older controller is refused', () => {
+  test('an older controller is refused', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1, 2]);
     const partitionStates = [updateMetadataRequestUpdateMetadataPartitionState({ leader: 1, replicas: [1] })];
@@ -135,7 +135,7 @@ describe('a topic that is not there', () => {
     return broker.effects.flatMap((effect) => (effect.type === 'createTopics' ? [effect] : []));
   }
 
-  test('[R24] is created, and the client is told when ZooKeeper has it', () => {
+  test('is created, and the client is told when ZooKeeper has it', () => {
     const broker = newTestBroker(1, SETTINGS);
     const id = askFor(broker, 'clicks', 'two words');
     expect(errorsIn(broker, id)).toBeUndefined();
@@ -146,7 +146,7 @@ describe('a topic that is not there', () => {
     expect(errorsIn(broker, id)).toEqual({ clicks: 'LEADER_NOT_AVAILABLE', 'two words': 'INVALID_TOPIC_EXCEPTION' });
   });
 
-  test('[R24] is not created twice at a time: who comes second is told that it is unknown', () => {
+  test('is not created twice at a time: who comes second is told that it is unknown', () => {
     const broker = newTestBroker(1);
     const first = askFor(broker, 'clicks');
     const second = askFor(broker, 'clicks');
@@ -159,7 +159,7 @@ describe('a topic that is not there', () => {
     expect(creationsIn(broker)).toHaveLength(1);
   });
 
-  test('[R24] that cannot be created is told with the reason', () => {
+  test('that cannot be created is told with the reason', () => {
     const broker = newTestBroker(1);
     const id = askFor(broker, 'clicks');
     step(broker, {
@@ -170,7 +170,7 @@ describe('a topic that is not there', () => {
     expect(errorsIn(broker, id)).toEqual({ clicks: 'INVALID_REPLICATION_FACTOR' });
   });
 
-  test('[R24] stays unknown where the broker forbids it', () => {
+  test('stays unknown where the broker forbids it', () => {
     const broker = newTestBroker(1, { 'auto.create.topics.enable': 'false' });
     expect(errorsIn(broker, askFor(broker, 'clicks'))).toEqual({ clicks: 'UNKNOWN_TOPIC_OR_PARTITION' });
   });

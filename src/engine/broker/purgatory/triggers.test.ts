@@ -43,7 +43,7 @@ describe('a parked follower fetch is answered at once', () => {
     ['the leader steps down', stepDown, 'FENCED_LEADER_EPOCH'],
     ['the replica is stopped and deleted', (broker) => stopReplica(broker, true), 'NOT_LEADER_OR_FOLLOWER'],
   ];
-  test.each(triggers)('[R9] when %s', (_when, happen, error) => {
+  test.each(triggers)('when %s', (_when, happen, error) => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     const parked = followerFetch(broker, 2, 0);
@@ -52,7 +52,7 @@ describe('a parked follower fetch is answered at once', () => {
     expect(fetched(broker.effects, parked)?.error).toBe(errorCode(error));
   });
 
-  test('[R9] but waits its time when the leader leads on in a new epoch, and is fenced then', () => {
+  test('but waits its time when the leader leads on in a new epoch, and is fenced then', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     const parked = followerFetch(broker, 2, 0);
@@ -73,7 +73,7 @@ describe('a parked produce with acks=all is answered at once', () => {
       'NONE',
     ],
   ];
-  test.each(triggers)('[R3] when %s', (_when, happen, error) => {
+  test.each(triggers)('when %s', (_when, happen, error) => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     followerFetch(broker, 2, 0);
@@ -85,7 +85,7 @@ describe('a parked produce with acks=all is answered at once', () => {
 });
 
 describe('a parked consumer fetch', () => {
-  test('[R9] at a leader is answered when the high watermark moves, not when records are appended', () => {
+  test('at a leader is answered when the high watermark moves, not when records are appended', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     followerFetch(broker, 2, 0, {}, 0);
@@ -96,7 +96,7 @@ describe('a parked consumer fetch', () => {
     expect(fetched(broker.effects, parked)).toMatchObject({ error: 0, records: 1 });
   });
 
-  test('[R9] at a follower is answered when the replica goes', () => {
+  test('at a follower is answered when the replica goes', () => {
     const broker = newTestBroker(1);
     makeFollower(broker, 2, [1, 2]);
     const parked = consumerFetch(broker, 0);

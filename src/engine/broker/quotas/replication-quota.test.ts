@@ -56,7 +56,7 @@ const MEASURED: readonly (readonly [number, number, number | null])[] = [
 ];
 
 describe('the rate of throttled replication', () => {
-  test('[R35] is what Kafka’s metric says of the same transfers', () => {
+  test('is what Kafka’s metric says of the same transfers', () => {
     const said: (number | null)[] = [];
     let rate = NO_RATE;
     let nowMs = 1_700_000_000_000;
@@ -70,7 +70,7 @@ describe('the rate of throttled replication', () => {
     expect(said).toEqual(MEASURED.map(([, , measured]) => (measured === null ? null : Math.round(measured * 1000))));
   });
 
-  test('[R35] of a leader spreads over all windows from the first byte on, as it has answered followers before', () => {
+  test('of a leader spreads over all windows from the first byte on, as it has answered followers before', () => {
     const at = { ...KAFKA_DEFAULTS, nowMs: 1_700_000_000_000 };
     expect(bytesPerSecond(purgeSamples(recordBytes(quietRate(at), 11_000, at), at), at)).toBe(1000);
     expect(bytesPerSecond(purgeSamples(recordBytes(NO_RATE, 11_000, at), at), at)).toBe(11_000);

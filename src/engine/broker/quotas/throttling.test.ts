@@ -40,7 +40,7 @@ function recordsFor(broker: TestBroker, replicaId: number, fetchOffset: number):
 
 describe('a leader with a quota', () => {
   test.each([['*'], ['0:1'], ['7:1,0:1']])(
-    '[R35] sends no records to a replica that is out of sync while the quota is exceeded (%s)',
+    'sends no records to a replica that is out of sync while the quota is exceeded (%s)',
     (replicas) => {
       const broker = throttlingLeader(replicas);
       expect(recordsFor(broker, 3, 0)).toBe(1);
@@ -52,7 +52,7 @@ describe('a leader with a quota', () => {
     },
   );
 
-  test('[R35] never holds back a replica in sync, although its records count', () => {
+  test('never holds back a replica in sync, although its records count', () => {
     const broker = throttlingLeader('*');
     expect([0, 1, 2].map((offset) => recordsFor(broker, 2, offset))).toEqual([1, 1, 1]);
     expect(recordsFor(broker, 3, 0)).toBe(0);
@@ -63,12 +63,12 @@ describe('a leader with a quota', () => {
     ['names another broker', '0:2', '100'],
     ['is empty', '', '100'],
     ['is all, but there is no rate', '*', '9223372036854775807'],
-  ])('[R35] throttles nobody when the list %s', (_how, replicas, rate) => {
+  ])('throttles nobody when the list %s', (_how, replicas, rate) => {
     const broker = throttlingLeader(replicas, rate);
     expect([0, 1, 2].map((offset) => recordsFor(broker, 3, offset))).toEqual([1, 1, 1]);
   });
 
-  test('[R35] a throttled fetch waits its time, whatever is appended', () => {
+  test('a throttled fetch waits its time, whatever is appended', () => {
     const broker = throttlingLeader('*', '50');
     recordsFor(broker, 3, 0);
     const waiting = followerFetch(broker, 3, 1);
@@ -105,7 +105,7 @@ describe('a follower with a quota', () => {
     return cluster;
   }
 
-  test('[R35] catches up at the rate of its quota, and then keeps up without it', () => {
+  test('catches up at the rate of its quota, and then keeps up without it', () => {
     const cluster = catchingUp('0:2');
     run(cluster, 10_000, 50);
     const copied = values(brokerOf(cluster, 2)).length;
@@ -119,7 +119,7 @@ describe('a follower with a quota', () => {
     expect(thePartition(brokerOf(cluster, 2)).log.highWatermark).toBe(30);
   });
 
-  test('[R35] is not slowed down when the list does not name it', () => {
+  test('is not slowed down when the list does not name it', () => {
     const cluster = catchingUp('0:1');
     run(cluster, 1500);
     expect(values(brokerOf(cluster, 2)).length).toBe(20);

@@ -14,7 +14,7 @@ import {
 } from '../test-support.ts';
 
 describe('high watermark of a leader', () => {
-  test('[R4] moves with the slowest member of the ISR, which tells its end by its next fetch', () => {
+  test('moves with the slowest member of the ISR, which tells its end by its next fetch', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3]);
     followerFetch(leader, 2, 0);
@@ -27,7 +27,7 @@ describe('high watermark of a leader', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('[R4] stays put at a new leader until every ISR member has fetched once', () => {
+  test('stays put at a new leader until every ISR member has fetched once', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -36,14 +36,14 @@ describe('high watermark of a leader', () => {
     expect(offsets(leader).hw).toBe(1);
   });
 
-  test('[R4] follows the end at once when the leader is alone in the ISR', () => {
+  test('follows the end at once when the leader is alone in the ISR', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     produce(leader, 1);
     expect(offsets(leader)).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('[R4] is frozen below the effective min ISR, whatever the acks', () => {
+  test('is frozen below the effective min ISR, whatever the acks', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] }, { 'min.insync.replicas': '2' });
     const id = produce(leader, 1);
@@ -51,7 +51,7 @@ describe('high watermark of a leader', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
   });
 
-  test('[R4] rose below min ISR before 3.7: consumers read what a single replica holds', () => {
+  test('rose below min ISR before 3.7: consumers read what a single replica holds', () => {
     const leader = newTestBroker(1, {}, { features: { holdsBelowMinIsr: false } });
     makeLeader(leader, [1, 2], { isr: [1] }, { 'min.insync.replicas': '2' });
     expect(produceNow(leader, 1)).toBe(0);
@@ -59,20 +59,20 @@ describe('high watermark of a leader', () => {
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
   });
 
-  test('[R4] min.insync.replicas above the number of replicas let nothing through with acks=all before 3.7', () => {
+  test('min.insync.replicas above the number of replicas let nothing through with acks=all before 3.7', () => {
     const leader = newTestBroker(1, {}, { features: { holdsBelowMinIsr: false } });
     makeLeader(leader, [1], { isr: [1] }, { 'min.insync.replicas': '3' });
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
   });
 
-  test('[R4] min.insync.replicas above the number of replicas counts as that number', () => {
+  test('min.insync.replicas above the number of replicas counts as that number', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1], { isr: [1] }, { 'min.insync.replicas': '3' });
     produce(leader, -1);
     expect(offsets(leader)).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('[R4] waits for a replica outside the ISR that is caught up, so that it can get in', () => {
+  test('waits for a replica outside the ISR that is caught up, so that it can get in', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     produce(leader, 1);
@@ -87,7 +87,7 @@ describe('high watermark of a leader', () => {
 });
 
 describe('one round trip, step by step', () => {
-  test('[R5] the worked example: a follower learns the high watermark one fetch later', () => {
+  test('the worked example: a follower learns the high watermark one fetch later', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     // 1: the follower parks Fetch(0).
@@ -108,7 +108,7 @@ describe('one round trip, step by step', () => {
     expect(fetched(advance(leader, 1), second)).toMatchObject({ error: 0, records: 0, hw: 1 });
   });
 
-  test('[R5] with data at hand the answer goes at once and carries the high watermark from before the fetch', () => {
+  test('with data at hand the answer goes at once and carries the high watermark from before the fetch', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -118,7 +118,7 @@ describe('one round trip, step by step', () => {
     expect(offsets(leader)).toEqual({ leo: 2, hw: 1 });
   });
 
-  test('[R5] a parked consumer is served when the high watermark moves', () => {
+  test('a parked consumer is served when the high watermark moves', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     followerFetch(leader, 2, 0);

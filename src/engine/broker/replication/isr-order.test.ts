@@ -33,13 +33,13 @@ const SETS = [
 ];
 
 describe('the order of an ISR', () => {
-  test.each(SETS)('[R7] is that of a set of Scala: $set', ({ added, set, removed, left }) => {
+  test.each(SETS)('is that of a set of Scala: $set', ({ added, set, removed, left }) => {
     expect(inSetOrder(added)).toEqual(set);
     const rest = set.filter((member) => !removed.includes(member));
     expect(inSetOrder(rest, set.length)).toEqual(left);
   });
 
-  test('[R7] six brokers, as a recorded cluster named them', () => {
+  test('six brokers, as a recorded cluster named them', () => {
     expect(inSetOrder([0, 1, 2, 3, 4, 5])).toEqual([0, 5, 1, 2, 3, 4]);
   });
 });

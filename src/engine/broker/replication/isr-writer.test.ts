@@ -59,7 +59,7 @@ function answer(leader: TestBroker, results: readonly ZkResult[]): void {
 const REFUSED: ZkResult = { ok: false, op: 'setData', error: 'BADVERSION' };
 
 describe('a leader that writes its ISR itself', () => {
-  test('[R36] goes by it when it is written, and tells the controller when no more has changed for five seconds', () => {
+  test('goes by it when it is written, and tells the controller when no more has changed for five seconds', () => {
     const leader = shrinking();
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
     answer(leader, [
@@ -76,7 +76,7 @@ describe('a leader that writes its ISR itself', () => {
     expect(callsOf(advance(leader, 2501))).toEqual([told]);
   });
 
-  test('[R36] finds another version there and skips it, again and again: only LeaderAndIsr could help', () => {
+  test('finds another version there and skips it, again and again: only LeaderAndIsr could help', () => {
     const leader = shrinking();
     answer(leader, [
       REFUSED,
@@ -86,7 +86,7 @@ describe('a leader that writes its ISR itself', () => {
     expect(callsOf(advance(leader, 5000))).toHaveLength(1);
   });
 
-  test('[R36] takes a write that was repeated after a lost connection for done', () => {
+  test('takes a write that was repeated after a lost connection for done', () => {
     const leader = shrinking();
     answer(leader, [REFUSED, { ok: true, op: 'getData', data: SHRUNK, stat: statOf(4) }]);
     expect(leaderRole(leader).committedIsr).toEqual([1]);

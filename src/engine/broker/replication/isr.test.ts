@@ -80,7 +80,7 @@ function leaderWithSilentFollower(configs: Readonly<Record<string, string>> = {}
 }
 
 describe('ISR shrink', () => {
-  test('[R6] a follower behind the end leaves between one and one and a half times replica.lag.time.max.ms', () => {
+  test('a follower behind the end leaves between one and one and a half times replica.lag.time.max.ms', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 10_000);
     expect(leaderRole(leader).pendingIsr).toBeNull();
@@ -103,17 +103,17 @@ describe('ISR shrink', () => {
     return leaderRole(leader).pendingIsr?.change;
   }
 
-  test('[R6] a slow follower, which fetches all the time and falls behind, leaves as a silent one does', () => {
+  test('a slow follower, which fetches all the time and falls behind, leaves as a silent one does', () => {
     expect(follow(9, (second) => second + 1)).toBeUndefined();
     expect(follow(16, (second) => second + 1)).toBe('shrink');
   });
 
-  test('[R6] one that is never at the end, but each time where the end was at its last fetch, keeps up', () => {
+  test('one that is never at the end, but each time where the end was at its last fetch, keeps up', () => {
     expect(follow(60, (_, leaderEnd) => leaderEnd - 2)).toBeUndefined();
     expect(follow(60, (_, leaderEnd) => Math.max(0, leaderEnd - 3))).toBe('shrink');
   });
 
-  test('[R6] a silent follower that has everything is never removed by the leader', () => {
+  test('a silent follower that has everything is never removed by the leader', () => {
     const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000' });
     makeLeader(leader, [1, 2]);
     followerFetch(leader, 2, 0);
@@ -121,7 +121,7 @@ describe('ISR shrink', () => {
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1, 2], pendingIsr: null });
   });
 
-  test('[R6] while a shrink is pending the leaving replica still counts; once confirmed the high watermark goes on and acks=all is answered', () => {
+  test('while a shrink is pending the leaving replica still counts; once confirmed the high watermark goes on and acks=all is answered', () => {
     const leader = leaderWithSilentFollower();
     const parked = produce(leader, -1);
     advance(leader, 15_000);
@@ -139,7 +139,7 @@ describe('ISR shrink', () => {
     });
   });
 
-  test('[R6] below min.insync.replicas the confirmed shrink moves nothing, and acks=all times out with its record in the log', () => {
+  test('below min.insync.replicas the confirmed shrink moves nothing, and acks=all times out with its record in the log', () => {
     const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000' });
     makeLeader(leader, [1, 2], {}, { 'min.insync.replicas': '2' });
     followerFetch(leader, 2, 0);
@@ -163,7 +163,7 @@ describe('ISR expansion', () => {
     return leader;
   }
 
-  test('[R7] a replica at the high watermark and the epoch start joins, last in the order', () => {
+  test('a replica at the high watermark and the epoch start joins, last in the order', () => {
     const leader = leaderAlone();
     followerFetch(leader, 3, 1);
     const { to, sent } = openToController(leader);
@@ -174,7 +174,7 @@ describe('ISR expansion', () => {
     expect(isrAsked(next)).toEqual([1, 3, 2]);
   });
 
-  test('[R7] from five members on the order is that of Kafka’s set, also when it shrinks again', () => {
+  test('from five members on the order is that of Kafka’s set, also when it shrinks again', () => {
     const leader = newTestBroker(0, { 'replica.lag.time.max.ms': '10000' });
     const replicas = [0, 1, 2, 3, 4, 5];
     makeLeader(leader, replicas, { isr: [0, 1, 2, 3, 4] });
@@ -188,13 +188,13 @@ describe('ISR expansion', () => {
     expect(isrAsked(alterPartitionIn(advance(leader, 15_000)))).toEqual([0, 1, 3, 4]);
   });
 
-  test('[R7] a replica below the high watermark stays out', () => {
+  test('a replica below the high watermark stays out', () => {
     const leader = leaderAlone();
     followerFetch(leader, 2, 0);
     expect(leaderRole(leader).pendingIsr).toBeNull();
   });
 
-  test('[R7] a replica below the start of the leader epoch stays out although the high watermark is lower', () => {
+  test('a replica below the start of the leader epoch stays out although the high watermark is lower', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3], { isr: [1, 2] });
     produce(leader, 1);
@@ -207,7 +207,7 @@ describe('ISR expansion', () => {
     expect(leaderRole(leader).pendingIsr).toMatchObject({ change: 'expand', replicas: [3] });
   });
 
-  test('[R30] before KIP-320 such a replica joined: elected, it would lack what an earlier epoch had committed', () => {
+  test('before KIP-320 such a replica joined: elected, it would lack what an earlier epoch had committed', () => {
     const leader = newTestBroker(1, {}, { features: { fencesLeaderEpochs: false } });
     makeLeader(leader, [1, 2, 3], { isr: [1, 2] });
     produce(leader, 1);
@@ -217,14 +217,14 @@ describe('ISR expansion', () => {
     expect(leaderRole(leader).pendingIsr).toMatchObject({ change: 'expand', replicas: [3] });
   });
 
-  test('[R7] a replica whose broker is not alive stays out', () => {
+  test('a replica whose broker is not alive stays out', () => {
     const leader = leaderAlone();
     tellMetadata(leader, [1, 3]);
     followerFetch(leader, 2, 1);
     expect(leaderRole(leader).pendingIsr).toBeNull();
   });
 
-  test('[R7] from the moment of the request the high watermark waits for the newcomer', () => {
+  test('from the moment of the request the high watermark waits for the newcomer', () => {
     const leader = leaderAlone();
     followerFetch(leader, 2, 1);
     produce(leader, 1);
@@ -234,7 +234,7 @@ describe('ISR expansion', () => {
 });
 
 describe('AlterPartition', () => {
-  test('[R8] one request is in flight; what comes meanwhile travels in the next', () => {
+  test('one request is in flight; what comes meanwhile travels in the next', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3], { isr: [1] });
     produce(leader, 1);
@@ -248,7 +248,7 @@ describe('AlterPartition', () => {
     expect(isrAsked(alterPartitionIn(leader.effects))).toEqual([1, 2, 3]);
   });
 
-  test('[R8] a top-level error is tried again after 50 ms', () => {
+  test('a top-level error is tried again after 50 ms', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -257,7 +257,7 @@ describe('AlterPartition', () => {
     expect(isrAsked(alterPartitionIn(advance(leader, 1)))).toEqual([1]);
   });
 
-  test('[R8] NOT_CONTROLLER and a lost connection send the same request to the controller of the moment', () => {
+  test('NOT_CONTROLLER and a lost connection send the same request to the controller of the moment', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -267,7 +267,7 @@ describe('AlterPartition', () => {
     expect(leaderRole(leader).pendingIsr).not.toBeNull();
   });
 
-  test('[R8] NOT_CONTROLLER of one partition says so of the whole request: another connection, and no partition is told', () => {
+  test('NOT_CONTROLLER of one partition says so of the whole request: another connection, and no partition is told', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -278,7 +278,7 @@ describe('AlterPartition', () => {
     expect(connects(advance(leader, 100))).toMatchObject([{ owner: 'alter-partition', host: 'b1' }]);
   });
 
-  test('[R8] INELIGIBLE_REPLICA goes back to the committed ISR', () => {
+  test('INELIGIBLE_REPLICA goes back to the committed ISR', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     followerFetch(leader, 2, 0);
@@ -295,7 +295,7 @@ describe('AlterPartition', () => {
     'INVALID_UPDATE_VERSION',
     'INVALID_REQUEST',
     'UNKNOWN_TOPIC_OR_PARTITION',
-  ])('[R8] %s stays pending until LeaderAndIsr brings news', (error) => {
+  ])('%s stays pending until LeaderAndIsr brings news', (error) => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -306,7 +306,7 @@ describe('AlterPartition', () => {
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
   });
 
-  test('[R8] any other error of the partition is tried again', () => {
+  test('any other error of the partition is tried again', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -314,7 +314,7 @@ describe('AlterPartition', () => {
     expect(isrAsked(alterPartitionIn(leader.effects))).toEqual([1]);
   });
 
-  test('[R8] an answer to an earlier epoch is dropped', () => {
+  test('an answer to an earlier epoch is dropped', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -324,7 +324,7 @@ describe('AlterPartition', () => {
     expect(thePartition(leader)).toMatchObject({ leaderEpoch: 1, partitionEpoch: 1 });
   });
 
-  test('[R8] without a known controller it asks its metadata cache every 100 ms', () => {
+  test('without a known controller it asks its metadata cache every 100 ms', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     leader.state = { ...leader.state, metadata: { ...leader.state.metadata, controllerId: -1 } };

@@ -46,7 +46,7 @@ function endOfEpoch(
 }
 
 describe('ListOffsets', () => {
-  test('[R16] latest is the high watermark to a consumer and the log end to a follower', () => {
+  test('latest is the high watermark to a consumer and the log end to a follower', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -57,7 +57,7 @@ describe('ListOffsets', () => {
     expect(listOffset(leader, -2)).toEqual({ error: 0, offset: 0, epoch: 0 });
   });
 
-  test('[R16] a new leader whose high watermark is below its epoch start is OFFSET_NOT_AVAILABLE to clients until it gets there', () => {
+  test('a new leader whose high watermark is below its epoch start is OFFSET_NOT_AVAILABLE to clients until it gets there', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -70,7 +70,7 @@ describe('ListOffsets', () => {
     expect(listOffset(leader, -1)).toEqual({ error: 0, offset: 1, epoch: 1 });
   });
 
-  test('[R16] a time beyond the last record finds nothing, one before finds the first record at or after it', () => {
+  test('a time beyond the last record finds nothing, one before finds the first record at or after it', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     produce(leader, 1);
@@ -78,7 +78,7 @@ describe('ListOffsets', () => {
     expect(listOffset(leader, 1_800_000_000_000)).toMatchObject({ error: 0, offset: -1 });
   });
 
-  test('[R10] epochs are fenced, and only the leader answers', () => {
+  test('epochs are fenced, and only the leader answers', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { leaderEpoch: 2 });
     expect(listOffset(leader, -1, { fields: { currentLeaderEpoch: 1 } }).error).toBe(errorCode('FENCED_LEADER_EPOCH'));
@@ -91,7 +91,7 @@ describe('ListOffsets', () => {
 });
 
 describe('OffsetForLeaderEpoch', () => {
-  test('[R16] the end of an epoch is the start of the next one, that of the latest the log end', () => {
+  test('the end of an epoch is the start of the next one, that of the latest the log end', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     produce(leader, 1);
@@ -104,7 +104,7 @@ describe('OffsetForLeaderEpoch', () => {
     expect(endOfEpoch(leader, 0, 3).error).toBe(errorCode('FENCED_LEADER_EPOCH'));
   });
 
-  test('[R16] a follower does not answer', () => {
+  test('a follower does not answer', () => {
     const follower = newTestBroker(1);
     makeFollower(follower, 2, [1, 2]);
     expect(endOfEpoch(follower, 0).error).toBe(errorCode('NOT_LEADER_OR_FOLLOWER'));

@@ -65,7 +65,7 @@ function consume(broker: TestBroker, rackId: string, fetchOffset = 0): FetchResp
 }
 
 describe('which replica a consumer is sent to', () => {
-  test('[R34] the most caught-up replica in its rack, at once and without records', () => {
+  test('the most caught-up replica in its rack, at once and without records', () => {
     const broker = leader();
     followerFetch(broker, 2, 0, {}, 0);
     followerFetch(broker, 3, 1, {}, 0);
@@ -84,14 +84,14 @@ describe('which replica a consumer is sent to', () => {
     ['it is in the leader’s rack', 'r1'],
     ['nobody is in its rack', 'r9'],
     ['it has no rack', ''],
-  ])('[R34] it stays with the leader when %s', (_why, rackId) => {
+  ])('it stays with the leader when %s', (_why, rackId) => {
     const broker = leader();
     for (const follower of [2, 3]) followerFetch(broker, follower, 1, {}, 0);
     expect(consume(broker, rackId)).toMatchObject({ preferredReadReplica: -1, highWatermark: 1 });
     expect(consume(broker, rackId)?.records?.length).toBe(1);
   });
 
-  test('[R34] never a replica that is out of sync, or that has not got its offset', () => {
+  test('never a replica that is out of sync, or that has not got its offset', () => {
     const outOfSync = leader(RACK_AWARE, [1]);
     expect(consume(outOfSync, 'r2')).toMatchObject({ preferredReadReplica: -1 });
     const behind = leader();
@@ -101,7 +101,7 @@ describe('which replica a consumer is sent to', () => {
     expect(consume(behind, 'r2')).toBeUndefined();
   });
 
-  test('[R34] without replica.selector.class everybody reads from the leader', () => {
+  test('without replica.selector.class everybody reads from the leader', () => {
     const broker = leader({});
     for (const follower of [2, 3]) followerFetch(broker, follower, 1, {}, 0);
     expect(consume(broker, 'r2')).toMatchObject({ preferredReadReplica: -1, highWatermark: 1 });
@@ -109,7 +109,7 @@ describe('which replica a consumer is sent to', () => {
 });
 
 describe('reading from a follower', () => {
-  test('[R34] a consumer waits there until the follower’s own high watermark moves', () => {
+  test('a consumer waits there until the follower’s own high watermark moves', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -133,7 +133,7 @@ describe('reading from a follower', () => {
     expect(follower.state.delayedFetch.operations).toEqual([]);
   });
 
-  test('[R34] an offset that the follower has not got yet is OFFSET_OUT_OF_RANGE', () => {
+  test('an offset that the follower has not got yet is OFFSET_OUT_OF_RANGE', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);

@@ -20,7 +20,7 @@ import {
 } from '../test-support.ts';
 
 describe('Produce', () => {
-  test('[R3] acks=1 is answered when the leader has appended, with the offset', () => {
+  test('acks=1 is answered when the leader has appended, with the offset', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1, ['a', 'b']);
@@ -32,7 +32,7 @@ describe('Produce', () => {
     });
   });
 
-  test('[R3] acks=0 has no answer; an error closes the connection', () => {
+  test('acks=0 has no answer; an error closes the connection', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const fine = produce(leader, 0);
@@ -45,7 +45,7 @@ describe('Produce', () => {
     expect(leader.effects.some((effect) => effect.type === 'respond')).toBe(false);
   });
 
-  test('[R3] acks=all waits for the high watermark and is answered with its own offset', () => {
+  test('acks=all waits for the high watermark and is answered with its own offset', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = produce(leader, -1);
@@ -57,13 +57,13 @@ describe('Produce', () => {
     });
   });
 
-  test('[R3] acks=all of a leader alone in the ISR is answered at once', () => {
+  test('acks=all of a leader alone in the ISR is answered at once', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     expect(produceNow(leader, -1)).toBe(0);
   });
 
-  test('[R3] a time-out answers REQUEST_TIMED_OUT and leaves the record in the log', () => {
+  test('a time-out answers REQUEST_TIMED_OUT and leaves the record in the log', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = produce(leader, -1, ['m'], 5000);
@@ -72,7 +72,7 @@ describe('Produce', () => {
     expect(offsets(leader).leo).toBe(1);
   });
 
-  test('[R3] replicas that a reassignment adds count: acks=all waits for a second copy', () => {
+  test('replicas that a reassignment adds count: acks=all waits for a second copy', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3], { isr: [1], addingReplicas: [2, 3] }, { 'min.insync.replicas': '2' });
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
@@ -80,7 +80,7 @@ describe('Produce', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
   });
 
-  test('[R3] with fewer in sync than min.insync.replicas acks=all is refused before anything is written', () => {
+  test('with fewer in sync than min.insync.replicas acks=all is refused before anything is written', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] }, { 'min.insync.replicas': '2' });
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
@@ -89,7 +89,7 @@ describe('Produce', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
   });
 
-  test('[R3] a follower answers NOT_LEADER_OR_FOLLOWER and names the leader', () => {
+  test('a follower answers NOT_LEADER_OR_FOLLOWER and names the leader', () => {
     const follower = newTestBroker(1);
     makeFollower(follower, 2, [1, 2]);
     const id = produce(follower, 1);
@@ -106,19 +106,19 @@ describe('Produce', () => {
     });
   });
 
-  test('[R3] a partition that the metadata cache does not have is UNKNOWN_TOPIC_OR_PARTITION', () => {
+  test('a partition that the metadata cache does not have is UNKNOWN_TOPIC_OR_PARTITION', () => {
     const broker = newTestBroker(1);
     expect(produceNow(broker, 1)).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
-  test('[R3] acks that Kafka does not know are INVALID_REQUIRED_ACKS, and nothing is written', () => {
+  test('acks that Kafka does not know are INVALID_REQUIRED_ACKS, and nothing is written', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     expect(produceNow(leader, 2)).toBe(errorCode('INVALID_REQUIRED_ACKS'));
     expect(offsets(leader).leo).toBe(0);
   });
 
-  test('[R3] a parked produce is told NOT_LEADER_OR_FOLLOWER when the leader steps down', () => {
+  test('a parked produce is told NOT_LEADER_OR_FOLLOWER when the leader steps down', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = produce(leader, -1);
@@ -126,7 +126,7 @@ describe('Produce', () => {
     expect(produceError(leader.effects, id)).toBe(errorCode('NOT_LEADER_OR_FOLLOWER'));
   });
 
-  test('[R3] one request for two topics: each partition has its own outcome, and the answer waits for the last', () => {
+  test('one request for two topics: each partition has its own outcome, and the answer waits for the last', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const topicData = [
@@ -143,7 +143,7 @@ describe('Produce', () => {
     ]);
   });
 
-  test('[R3] a corrupt batch is refused without a reason or an offset of its own, and nothing is written', () => {
+  test('a corrupt batch is refused without a reason or an offset of its own, and nothing is written', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const damaged = testBatch(['m']);

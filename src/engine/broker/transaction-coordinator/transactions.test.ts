@@ -13,7 +13,7 @@ function begun(transactions: Transactions): { readonly producerId: number; reado
 }
 
 describe('InitProducerId', () => {
-  test('[R1] gives the id that the transactional id keeps, and each time the next epoch', () => {
+  test('gives the id that the transactional id keeps, and each time the next epoch', () => {
     const transactions = new Transactions();
     const first = transactions.init();
     const second = transactions.init();
@@ -22,7 +22,7 @@ describe('InitProducerId', () => {
     expect(transactions.add(first)).toBe('PRODUCER_FENCED');
   });
 
-  test('[R2] aborts an open transaction first: the producer asks again, and gets an epoch two higher', () => {
+  test('aborts an open transaction first: the producer asks again, and gets an epoch two higher', () => {
     const transactions = new Transactions();
     const old = begun(transactions);
     transactions.produce(old, 'a');
@@ -37,7 +37,7 @@ describe('InitProducerId', () => {
     expect(transactions.end(old, true)).toBe('PRODUCER_FENCED');
   });
 
-  test('[R1] of a producer that goes on after an error: its own epoch is raised, a repeated call is answered alike, a stranger is fenced', () => {
+  test('of a producer that goes on after an error: its own epoch is raised, a repeated call is answered alike, a stranger is fenced', () => {
     const transactions = new Transactions();
     const { producerId, producerEpoch } = transactions.init();
     expect(transactions.init({ producerId, producerEpoch })).toMatchObject({ errorCode: 0, producerEpoch: 1 });
@@ -47,7 +47,7 @@ describe('InitProducerId', () => {
     );
   });
 
-  test('[R1] what makes no sense is refused', () => {
+  test('what makes no sense is refused', () => {
     const transactions = new Transactions({ 'transaction.max.timeout.ms': '60000' });
     expect(errorName(transactions.init({ transactionTimeoutMs: 60_001 }).errorCode)).toBe(
       'INVALID_TRANSACTION_TIMEOUT',
@@ -58,7 +58,7 @@ describe('InitProducerId', () => {
 });
 
 describe('a transaction', () => {
-  test('[R3] is decided in the log, then each partition gets its marker, then it is complete', () => {
+  test('is decided in the log, then each partition gets its marker, then it is complete', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -72,7 +72,7 @@ describe('a transaction', () => {
     expect(states).toEqual(['Empty', 'Ongoing', 'PrepareCommit', 'CompleteCommit']);
   });
 
-  test('[R3] that was ended is ended once: the same call again is fine, the opposite is not', () => {
+  test('that was ended is ended once: the same call again is fine, the opposite is not', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     expect(transactions.end(producer, false)).toBe('NONE');
@@ -82,7 +82,7 @@ describe('a transaction', () => {
     expect(transactions.end({ ...producer, producerEpoch: 9 }, true)).toBe('PRODUCER_FENCED');
   });
 
-  test('[R3] waits for its markers: until they are written the next one cannot begin', () => {
+  test('waits for its markers: until they are written the next one cannot begin', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -96,7 +96,7 @@ describe('a transaction', () => {
     expect(transactions.add(producer)).toBe('NONE');
   });
 
-  test('[R5] that is open for too long is aborted, and its producer fenced', () => {
+  test('that is open for too long is aborted, and its producer fenced', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -108,7 +108,7 @@ describe('a transaction', () => {
     expect(transactions.broker.traces.filter((event) => event.type === 'TransactionTimedOut').length).toBe(1);
   });
 
-  test('[R6] an id that nobody uses is forgotten, and begins anew', () => {
+  test('an id that nobody uses is forgotten, and begins anew', () => {
     const transactions = new Transactions({ 'transactional.id.expiration.ms': '7200000' });
     const producer = begun(transactions);
     transactions.end(producer, true);
@@ -122,7 +122,7 @@ describe('a transaction', () => {
 });
 
 describe('a new coordinator', () => {
-  test('[R4] finds every transaction in the log, and completes what was decided', () => {
+  test('finds every transaction in the log, and completes what was decided', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -148,7 +148,7 @@ describe('a new coordinator', () => {
 });
 
 describe('verification', () => {
-  test('[R7] brokers name themselves to each other as Kafka has it, and the one that verifies first asks for versions', () => {
+  test('brokers name themselves to each other as Kafka has it, and the one that verifies first asks for versions', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -160,7 +160,7 @@ describe('verification', () => {
     ]);
   });
 
-  test('[R7] a partition that is not part of the transaction takes no record of it', () => {
+  test('a partition that is not part of the transaction takes no record of it', () => {
     const transactions = new Transactions();
     const producer = transactions.init();
     expect(transactions.produce(producer, 'a')).toMatchObject({ error: 'TRANSACTION_ABORTABLE' });
@@ -169,7 +169,7 @@ describe('verification', () => {
     expect(careless.produce(careless.init(), 'a').error).toBe('NONE');
   });
 
-  test('[R7] while the coordinator cannot be reached the producer is to try again', () => {
+  test('while the coordinator cannot be reached the producer is to try again', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.cut = true;
@@ -179,7 +179,7 @@ describe('verification', () => {
     });
   });
 
-  test('[R7] it is asked for once a transaction: what the log knows needs no question', () => {
+  test('it is asked for once a transaction: what the log knows needs no question', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');

@@ -65,7 +65,7 @@ const answered = (error: 'NONE' | 'NOT_CONTROLLER'): Answer => ({
 });
 
 describe('a call', () => {
-  test('[R1] goes to the controller, again after NOT_CONTROLLER', () => {
+  test('goes to the controller, again after NOT_CONTROLLER', () => {
     let asked = 0;
     const cluster = start(() => answered(asked++ === 0 ? 'NOT_CONTROLLER' : 'NONE'));
     create(cluster);
@@ -76,7 +76,7 @@ describe('a call', () => {
     expect(cluster.events.at(-1)?.event).toMatchObject({ type: 'CommandDone', text: 'Created topic payments.' });
   });
 
-  test('[R2] that nobody answers fails with how often it was tried, and since when', () => {
+  test('that nobody answers fails with how often it was tried, and since when', () => {
     const cluster = start(() => ({ kind: 'silent' }), { 'request.timeout.ms': '100000' });
     create(cluster);
     cluster.runUntilMs(70_000);
@@ -90,7 +90,7 @@ describe('a call', () => {
     );
   });
 
-  test('[R5] for a topic of the set-up is made again when its time is over', () => {
+  test('for a topic of the set-up is made again when its time is over', () => {
     let isReady = false;
     const cluster = start(() => answered(isReady ? 'NONE' : 'NOT_CONTROLLER'), {}, [
       { topic: 'payments', partitionCount: 1, replicationFactor: 1 },
@@ -104,7 +104,7 @@ describe('a call', () => {
     expect(cluster.events.at(-1)?.event).toMatchObject({ type: 'CommandDone', text: 'Created topic payments.' });
   });
 
-  test('[R2] that reaches no node says so', () => {
+  test('that reaches no node says so', () => {
     const cluster = start(() => answered('NONE'));
     cluster.kill(1);
     cluster.kill(2);
@@ -120,7 +120,7 @@ describe('a call', () => {
     });
   });
 
-  test("[R1] about a topic's configuration asks any broker, and tells Kafka's refusal", () => {
+  test("about a topic's configuration asks any broker, and tells Kafka's refusal", () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',
@@ -161,7 +161,7 @@ describe('a call', () => {
     ]);
   });
 
-  test("[R1] about one broker's configuration goes to that broker, and waits in vain for one that is not there", () => {
+  test("about one broker's configuration goes to that broker, and waits in vain for one that is not there", () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',
@@ -210,7 +210,7 @@ describe('a call', () => {
     ]);
   });
 
-  test('[R3] that describes a topic reads metadata newer than the wish, the configs that are not defaults, and the replicas that come and go', () => {
+  test('that describes a topic reads metadata newer than the wish, the configs that are not defaults, and the replicas that come and go', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',
@@ -248,7 +248,7 @@ describe('a call', () => {
     );
   });
 
-  test('[R1] that deletes records goes to the leader of their partition, and tells the low watermark', () => {
+  test('that deletes records goes to the leader of their partition, and tells the low watermark', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',

@@ -17,7 +17,7 @@ function committed(player: Player, partition: number): number | null | undefined
 }
 
 describe('resetting the offsets of a group', () => {
-  test('[R4] is refused while it has members, in the words of Kafka’s tool, and done once it has none; an offset stays within the log', () => {
+  test('is refused while it has members, in the words of Kafka’s tool, and done once it has none; an offset stays within the log', () => {
     const answers: TraceRecord['event'][] = [];
     const player = newPlayer(
       { ...firstLook, commands: [{ atMs: 22_000, command: READER }] },

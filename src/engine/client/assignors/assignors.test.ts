@@ -21,7 +21,7 @@ function assigned(
 }
 
 describe('assignors', () => {
-  it('[R1] range takes static members first, so a restart under a new member id changes nothing', () => {
+  it('range takes static members first, so a restart under a new member id changes nothing', () => {
     const members = [
       member('a', ['t']),
       member('z-2', ['t'], { instanceId: 'i1' }),
@@ -30,7 +30,7 @@ describe('assignors', () => {
     expect(assigned(rangeAssignor, { t: 4 }, members)).toEqual({ 'z-2': ['t-0', 't-1'], 'y-1': ['t-2'], a: ['t-3'] });
   });
 
-  it('[R1] roundrobin passes over members that do not subscribe', () => {
+  it('roundrobin passes over members that do not subscribe', () => {
     const members = [member('c0', ['t0']), member('c1', ['t0', 't1']), member('c2', ['t0', 't1', 't2'])];
     expect(assigned(roundRobinAssignor, { t0: 1, t1: 2, t2: 3 }, members)).toEqual({
       c0: ['t0-0'],
@@ -39,7 +39,7 @@ describe('assignors', () => {
     });
   });
 
-  it('[R3] a partition that moves is left out until its owner has given it up', () => {
+  it('a partition that moves is left out until its owner has given it up', () => {
     const owned = [0, 1, 2].map((partition) => ({ topic: 't', partition }));
     const first = [member('a', ['t'], { owned, generation: 1 }), member('b', ['t'])];
     expect(assigned(stickyAssignor, { t: 3 }, first)).toEqual({ a: ['t-0', 't-1'], b: ['t-2'] });
@@ -51,7 +51,7 @@ describe('assignors', () => {
     expect(assigned(cooperativeStickyAssignor, { t: 3 }, second)).toEqual({ a: ['t-0', 't-1'], b: ['t-2'] });
   });
 
-  it('[R4] a claim from an older generation is not believed, and two of the same are both void', () => {
+  it('a claim from an older generation is not believed, and two of the same are both void', () => {
     const claim = [{ topic: 't', partition: 1 }];
     const older = [
       member('a', ['t'], { owned: claim, generation: 3 }),
@@ -62,7 +62,7 @@ describe('assignors', () => {
     expect(assigned(cooperativeStickyAssignor, { t: 2 }, same)).toEqual({ a: ['t-0'], b: [] });
   });
 
-  it('[R2] [R5] whatever members subscribe to, each partition has one owner that wants it, and the group is even', () => {
+  it('whatever members subscribe to, each partition has one owner that wants it, and the group is even', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const key = streamKey({ seed, owner: 'assignors', purpose: 'groups' });
       let drawn = 0;
@@ -87,7 +87,7 @@ describe('assignors', () => {
     }
   });
 
-  it('[R2] nothing moves when nothing has changed', () => {
+  it('nothing moves when nothing has changed', () => {
     const counts = { t0: 5, t1: 4 };
     const members = [member('a', ['t0', 't1']), member('b', ['t0']), member('c', ['t0', 't1'])];
     const before = stickyAssignor.assign(new Map(Object.entries(counts)), members);
@@ -97,7 +97,7 @@ describe('assignors', () => {
         expect(keys.sort()).toEqual((before.get(memberId) ?? []).map(partitionKey).sort());
   });
 
-  it('[R6] 500 members are served in one pass', () => {
+  it('500 members are served in one pass', () => {
     const members = Array.from({ length: 500 }, (_, i) => member(`m${String(i).padStart(3, '0')}`, ['t']));
     const assignment = stickyAssignor.assign(new Map([['t', 1001]]), members);
     expect([...assignment.values()].map(({ length }) => length).sort((a, b) => b - a)).toEqual([
@@ -106,7 +106,7 @@ describe('assignors', () => {
     ]);
   });
 
-  it('[R7] the configured class names give the assignors in order of preference', () => {
+  it('the configured class names give the assignors in order of preference', () => {
     const strategy =
       'class org.apache.kafka.clients.consumer.RangeAssignor,org.apache.kafka.clients.consumer.CooperativeStickyAssignor';
     expect(assignorsOf(strategy).map(({ name }) => name)).toEqual(['range', 'cooperative-sticky']);

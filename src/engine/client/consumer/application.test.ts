@@ -54,7 +54,7 @@ function positionOf(cluster: Cluster): number | null | undefined {
 }
 
 describe('the application', () => {
-  test('[R8] takes max.poll.records at once and polls again when it has processed them', () => {
+  test('takes max.poll.records at once and polls again when it has processed them', () => {
     const cluster = start(brokersWith('a', 'b', 'c', 'd', 'e'), {
       configs: { 'max.poll.records': '2' },
       processingMs: 1000,
@@ -66,7 +66,7 @@ describe('the application', () => {
     expect(values(cluster, 'RecordProcessed')).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 
-  test('[R8] what came meanwhile waits; nothing more is fetched for that partition', () => {
+  test('what came meanwhile waits; nothing more is fetched for that partition', () => {
     const brokers = brokersWith('a');
     const cluster = start(brokers, { processingMs: 10_000 });
     appendValues(only(brokers), ['b']);
@@ -79,7 +79,7 @@ describe('the application', () => {
     expect(values(cluster, 'RecordProcessed')).toEqual(['a', 'b', 'c']);
   });
 
-  test('[R9] a record that fails is read again, and none is left out', () => {
+  test('a record that fails is read again, and none is left out', () => {
     const cluster = start(brokersWith('a', 'b', 'c', 'd', 'e', 'f'), { processingMs: 10, failEvery: 3 });
     cluster.runUntilMs(20_000);
     expect(values(cluster, 'ProcessingFailed').length).toBeGreaterThan(0);
@@ -89,7 +89,7 @@ describe('the application', () => {
   test.each([
     ['beforeProcessing', ['PositionsCommitted', 'RecordProcessed', 'RecordProcessed']],
     ['afterProcessing', ['RecordProcessed', 'RecordProcessed', 'PositionsCommitted']],
-  ] as const)('[R9] commits %s', (commit, order) => {
+  ] as const)('commits %s', (commit, order) => {
     const brokers = brokersWith('a', 'b');
     const coordinator = newTestCoordinator(brokers);
     const cluster = start(brokers, { group: 'billing', commit, processingMs: 100, coordinator });
@@ -97,7 +97,7 @@ describe('the application', () => {
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(2);
   });
 
-  test('[R9] what could not be committed before is not processed, but read again', () => {
+  test('what could not be committed before is not processed, but read again', () => {
     const brokers = brokersWith('a');
     const coordinator = newTestCoordinator(brokers);
     coordinator.errors.OffsetCommit = ['REBALANCE_IN_PROGRESS'];
@@ -107,7 +107,7 @@ describe('the application', () => {
     expect(values(cluster, 'RecordProcessed')).toEqual(['a']);
   });
 
-  test('[R9] a commit that is tried again says what it said first, also when a new leader has made the position doubtful since', () => {
+  test('a commit that is tried again says what it said first, also when a new leader has made the position doubtful since', () => {
     const brokers = brokersWith('a');
     const coordinator = newTestCoordinator(brokers);
     coordinator.errors.OffsetCommit = Array.from({ length: 6 }, () => 'COORDINATOR_LOAD_IN_PROGRESS' as const);
@@ -128,7 +128,7 @@ describe('the application', () => {
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(1);
   });
 
-  test('[R11] pause and resume: nothing is given out meanwhile, nothing is missing afterwards', () => {
+  test('pause and resume: nothing is given out meanwhile, nothing is missing afterwards', () => {
     const brokers = brokersWith('a');
     const cluster = start(brokers);
     cluster.command({ type: 'pauseConsumer', commandId: 1 });
@@ -140,7 +140,7 @@ describe('the application', () => {
     expect(polls(cluster)).toEqual([['a'], ['b']]);
   });
 
-  test('[R11] seek reads again, from an offset or from the start; a partition that it does not have is refused', () => {
+  test('seek reads again, from an offset or from the start; a partition that it does not have is refused', () => {
     const cluster = start(brokersWith('a', 'b', 'c'));
     cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to: 1 });
     cluster.runUntilMs(3000);
@@ -186,7 +186,7 @@ describe('isolation', () => {
     return brokers;
   }
 
-  test('[R10] read_committed leaves out aborted records, and asks for it', () => {
+  test('read_committed leaves out aborted records, and asks for it', () => {
     const cluster = start(transactions(), { configs: { 'isolation.level': 'read_committed' } });
     expect(polls(cluster).flat()).toEqual(['committed', 'again']);
     expect(positionOf(cluster)).toBe(6);
@@ -194,11 +194,11 @@ describe('isolation', () => {
     expect(fetch?.api === 'Fetch' && fetch.body.isolationLevel).toBe(1);
   });
 
-  test('[R10] read_uncommitted gives out all but the markers', () => {
+  test('read_uncommitted gives out all but the markers', () => {
     expect(polls(start(transactions())).flat()).toEqual(['aborted', 'committed', 'again']);
   });
 
-  test('[R8] [R10] one record at a time, the same are left out', () => {
+  test('one record at a time, the same are left out', () => {
     const cluster = start(transactions(), {
       configs: { 'isolation.level': 'read_committed', 'max.poll.records': '1' },
       processingMs: 1,
@@ -210,7 +210,7 @@ describe('isolation', () => {
 describe('a position that moves', () => {
   const often = { 'metadata.max.age.ms': '500' };
 
-  test('[R4] records that are given back while a new leader is heard of are read again, and none is skipped', () => {
+  test('records that are given back while a new leader is heard of are read again, and none is skipped', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers, {
       configs: { ...often, 'auto.offset.reset': 'latest' },
@@ -232,7 +232,7 @@ describe('a position that moves', () => {
   test.each([
     ['truncation', { leaderEpoch: 0, endOffset: 2 }, ['new2', 'new3', 'new4']],
     ['reset', { leaderEpoch: -1, endOffset: -1 }, ['a', 'b', 'new2', 'new3', 'new4']],
-  ])('[R11] what was fetched before a %s is not given out after it', (_, epochEnd, expected) => {
+  ])('what was fetched before a %s is not given out after it', (_, epochEnd, expected) => {
     const brokers = newTestBrokers([1, 2], 1);
     for (const value of ['a', 'b', 'lost2', 'lost3']) appendValues(only(brokers), [value]);
     const cluster = start(brokers, { configs: { ...often, 'max.poll.records': '3' }, processingMs: 1000 });
@@ -251,7 +251,7 @@ describe('a position that moves', () => {
     expect(polls(cluster).flat()).toEqual(['a', 'b', 'lost2', ...expected]);
   });
 
-  test('[R11] of two seeks at once the later one counts', () => {
+  test('of two seeks at once the later one counts', () => {
     const cluster = start(brokersWith('a', 'b'));
     for (const to of ['latest', 'earliest'] as const)
       cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to });

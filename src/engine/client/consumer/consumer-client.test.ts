@@ -54,7 +54,7 @@ function fail(partition: TestPartition, over: Partial<TestPartition>): void {
 }
 
 describe('where it starts', () => {
-  test('[R1] earliest reads from the start', () => {
+  test('earliest reads from the start', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers);
@@ -62,7 +62,7 @@ describe('where it starts', () => {
     expect(consumed(cluster)).toEqual(['a', 'b']);
   });
 
-  test('[R1] latest sees only what comes after its first look', () => {
+  test('latest sees only what comes after its first look', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['old']);
     const cluster = start(brokers, { configs: { 'auto.offset.reset': 'latest' } });
@@ -72,7 +72,7 @@ describe('where it starts', () => {
     expect(consumed(cluster)).toEqual(['new']);
   });
 
-  test('[R1] none has nowhere to start, and asks for nothing', () => {
+  test('none has nowhere to start, and asks for nothing', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a']);
     const cluster = start(brokers, { configs: { 'auto.offset.reset': 'none' } });
@@ -81,7 +81,7 @@ describe('where it starts', () => {
     expect(apis(cluster)).not.toContain('Fetch');
   });
 
-  test('[R1] only the partitions that were assigned', () => {
+  test('only the partitions that were assigned', () => {
     const brokers = newTestBrokers([1], 3);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     expect(consumed(start(brokers, { partitions: [1] }))).toEqual(['p1']);
@@ -89,7 +89,7 @@ describe('where it starts', () => {
 });
 
 describe('closing', () => {
-  test('[R12] ends its fetch sessions, and gives out nothing that comes meanwhile', () => {
+  test('ends its fetch sessions, and gives out nothing that comes meanwhile', () => {
     const brokers = newTestBrokers([1, 2], 2);
     const cluster = start(brokers, { configs: { 'fetch.max.wait.ms': '300' } });
     cluster.terminate();
@@ -106,7 +106,7 @@ describe('closing', () => {
     expect(cluster.exits).toEqual([{ code: 143, reason: 'SIGTERM' }]);
   });
 
-  test('[R12] does not wait for a node that is gone', () => {
+  test('does not wait for a node that is gone', () => {
     const cluster = start(newTestBrokers([1, 2], 2));
     cluster.kill(2);
     cluster.runUntilMs(2000);
@@ -117,7 +117,7 @@ describe('closing', () => {
 });
 
 describe('fetching', () => {
-  test('[R2] one fetch a node, with all its partitions', () => {
+  test('one fetch a node, with all its partitions', () => {
     const brokers = newTestBrokers([1, 2], 4);
     const cluster = start(brokers, { configs: { 'fetch.max.wait.ms': '5000' } });
     const fetches = cluster.requests.flatMap(({ frame, nodeId }) =>
@@ -131,7 +131,7 @@ describe('fetching', () => {
     ]);
   });
 
-  test('[R3] a batch that begins before the position gives only its rest', () => {
+  test('a batch that begins before the position gives only its rest', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a', 'b', 'c']);
     partitionOf(brokers).logStartOffset = 2;
@@ -141,7 +141,7 @@ describe('fetching', () => {
     ]);
   });
 
-  test('[R3] each record once, in order, however many fetches it takes', () => {
+  test('each record once, in order, however many fetches it takes', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers);
     for (let i = 0; i < 20; i++) {
@@ -154,7 +154,7 @@ describe('fetching', () => {
 });
 
 describe('leader change', () => {
-  test('[R4] the position is validated with the epoch that was read, then fetching goes on', () => {
+  test('the position is validated with the epoch that was read, then fetching goes on', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers);
@@ -169,7 +169,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('[R6] a refusal that names the new leader is heeded at once, and the position is validated there', () => {
+  test('a refusal that names the new leader is heeded at once, and the position is validated there', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers, { configs: { 'retry.backoff.ms': '60000' } });
@@ -182,7 +182,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('[R4] the old leader is killed: the consumer finds the new one by itself', () => {
+  test('the old leader is killed: the consumer finds the new one by itself', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a']);
     const cluster = start(brokers);
@@ -194,7 +194,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b']);
   });
 
-  test('[R5] truncation: reading goes on from where the logs part', () => {
+  test('truncation: reading goes on from where the logs part', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b', 'lost']);
     const cluster = start(brokers);
@@ -205,7 +205,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'lost', 'new']);
   });
 
-  test('[R5] an epoch that the leader does not know resets by policy', () => {
+  test('an epoch that the leader does not know resets by policy', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers);
@@ -218,7 +218,7 @@ describe('leader change', () => {
     expect(consumed(cluster).at(-1)).toBe('anew');
   });
 
-  test('[R4] a position that nothing was read at is not validated', () => {
+  test('a position that nothing was read at is not validated', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers, { configs: { 'auto.offset.reset': 'latest' } });
     fail(partitionOf(brokers), {});
@@ -230,7 +230,7 @@ describe('leader change', () => {
 });
 
 describe('errors', () => {
-  test('[R6] OFFSET_OUT_OF_RANGE resets by policy', () => {
+  test('OFFSET_OUT_OF_RANGE resets by policy', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers);
@@ -242,7 +242,7 @@ describe('errors', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'f']);
   });
 
-  test('[R6] a stale leader: metadata is asked for, without a storm of fetches', () => {
+  test('a stale leader: metadata is asked for, without a storm of fetches', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'retry.backoff.ms': '200', 'retry.backoff.max.ms': '200' } });
     const before = apis(cluster).filter((api) => api === 'Metadata').length;
@@ -256,7 +256,7 @@ describe('errors', () => {
     expect(consumed(cluster)).toEqual(['a']);
   });
 
-  test('[R6] a corrupt batch stops its partition, and no other', () => {
+  test('a corrupt batch stops its partition, and no other', () => {
     const brokers = newTestBrokers([1], 2);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     const batch = partitionOf(brokers).batches[0] as Uint8Array;
@@ -268,7 +268,7 @@ describe('errors', () => {
     expect(apis(cluster).filter((api) => api === 'Fetch').length).toBeLessThan(10);
   });
 
-  test('[R6] so does a batch that says it is longer than the answer: it would never come whole', () => {
+  test('so does a batch that says it is longer than the answer: it would never come whole', () => {
     const brokers = newTestBrokers([1], 2);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     const batch = partitionOf(brokers).batches[0] as Uint8Array;
@@ -279,7 +279,7 @@ describe('errors', () => {
   });
 });
 
-test('[R2] a Fetch tells the broker fetch.min.bytes and fetch.max.wait.ms', () => {
+test('a Fetch tells the broker fetch.min.bytes and fetch.max.wait.ms', () => {
   const cluster = start(newTestBrokers([1], 1), { configs: { 'fetch.min.bytes': '700', 'fetch.max.wait.ms': '250' } });
   expect(cluster.requests.find(({ frame }) => frame.api === 'Fetch')?.frame.body).toMatchObject({
     minBytes: 700,

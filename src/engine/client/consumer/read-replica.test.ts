@@ -51,7 +51,7 @@ function consumed(cluster: Cluster): readonly string[] {
 }
 
 describe('reading from the closest replica', () => {
-  test('[R7] the leader is asked once, with the rack, and then only the replica that it names', () => {
+  test('the leader is asked once, with the rack, and then only the replica that it names', () => {
     const cluster = start(closestIsTwo());
     expect(askedNodes(cluster)).toEqual([1, 2]);
     expect(cluster.requests.flatMap(({ frame }) => (frame.api === 'Fetch' ? [frame.body.rackId] : []))[0]).toBe('r2');
@@ -59,7 +59,7 @@ describe('reading from the closest replica', () => {
     expect(changes(cluster)).toEqual([[2, 'closest']]);
   });
 
-  test('[R7] after metadata.max.age.ms the leader is asked again, not before', () => {
+  test('after metadata.max.age.ms the leader is asked again, not before', () => {
     const cluster = start(closestIsTwo(), { 'metadata.max.age.ms': '5000' });
     cluster.runUntilMs(4900);
     expect(askedNodes(cluster)).toEqual([1, 2]);
@@ -72,7 +72,7 @@ describe('reading from the closest replica', () => {
     ]);
   });
 
-  test('[R7] OFFSET_OUT_OF_RANGE there leads back to the leader, and resets nothing', () => {
+  test('OFFSET_OUT_OF_RANGE there leads back to the leader, and resets nothing', () => {
     const brokers = closestIsTwo();
     const cluster = start(brokers);
     Object.assign(partitionOf(brokers), { closest: { brokerId: 2, endOffset: 1 } });
@@ -85,7 +85,7 @@ describe('reading from the closest replica', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('[R7] a replica that is gone leads back to the leader', () => {
+  test('a replica that is gone leads back to the leader', () => {
     const brokers = closestIsTwo();
     const cluster = start(brokers);
     cluster.kill(2);
@@ -96,7 +96,7 @@ describe('reading from the closest replica', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('[R7] a new leader is asked anew', () => {
+  test('a new leader is asked anew', () => {
     const brokers = closestIsTwo();
     const cluster = start(brokers, { 'metadata.max.age.ms': '2000' });
     Object.assign(partitionOf(brokers), { leader: 2, leaderEpoch: 1, closest: null });

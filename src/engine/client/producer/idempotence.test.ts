@@ -111,7 +111,7 @@ function headers(cluster: Cluster): readonly (readonly [id: number, epoch: numbe
 }
 
 describe('producer id and sequences', () => {
-  test('[R10] batches carry the id, and count records', () => {
+  test('batches carry the id, and count records', () => {
     const { handler } = newBroker(() => 'served');
     const cluster = start(handler, { 'linger.ms': '10' });
     for (const value of ['a', 'b', 'c']) put(cluster, value);
@@ -124,7 +124,7 @@ describe('producer id and sequences', () => {
     ]);
   });
 
-  test('[R10] records wait for the producer id', () => {
+  test('records wait for the producer id', () => {
     const { handler } = newBroker(() => 'served');
     const cluster = start((request) =>
       request.frame.api === 'InitProducerId' ? { kind: 'silent' } : handler(request),
@@ -135,7 +135,7 @@ describe('producer id and sequences', () => {
   });
 
   test.each([{ acks: '1' }, { retries: '0' }, { 'max.in.flight.requests.per.connection': '6' }])(
-    '[R10] %j turns idempotence off where nobody asked for it',
+    '%j turns idempotence off where nobody asked for it',
     (configs) => {
       const { handler } = newBroker(() => 'served');
       const cluster = start(handler, configs);
@@ -145,7 +145,7 @@ describe('producer id and sequences', () => {
     },
   );
 
-  test('[R11] a batch whose answer was lost is sent again under its old sequence, and the broker knows it', () => {
+  test('a batch whose answer was lost is sent again under its old sequence, and the broker knows it', () => {
     const broker = newBroker((n) => (n === 0 ? 'answerLost' : 'served'));
     const cluster = start(broker.handler);
     put(cluster, 'a');
@@ -158,7 +158,7 @@ describe('producer id and sequences', () => {
     expect(traced(cluster, 'RecordsAcknowledged')).toMatchObject([{ baseOffset: 0, values: ['a'] }]);
   });
 
-  test('[R11] without idempotence the same record is there twice', () => {
+  test('without idempotence the same record is there twice', () => {
     const broker = newBroker((n) => (n === 0 ? 'answerLost' : 'served'));
     const cluster = start(broker.handler, { 'enable.idempotence': 'false' });
     put(cluster, 'a');
@@ -166,7 +166,7 @@ describe('producer id and sequences', () => {
     expect(broker.values()).toEqual(['a', 'a']);
   });
 
-  test('[R11] a refusal with others under way: with idempotence they come in order, without it they do not', () => {
+  test('a refusal with others under way: with idempotence they come in order, without it they do not', () => {
     const play = (idempotence: string): string[] => {
       const broker = newBroker((n) => (n === 1 ? 'refusedBefore' : 'served'));
       const cluster = start(broker.handler, { 'enable.idempotence': idempotence });
@@ -183,7 +183,7 @@ describe('producer id and sequences', () => {
     expect(play('false')).toEqual(['first', 'b', 'c', 'a']);
   });
 
-  test('[R13] a broker that does not know the producer takes any sequence: what it refused before then fits nowhere, and expires', () => {
+  test('a broker that does not know the producer takes any sequence: what it refused before then fits nowhere, and expires', () => {
     const broker = newBroker((n) => (n === 1 ? 'refusedBefore' : 'served'));
     const cluster = start(broker.handler);
     put(cluster, 'first');
@@ -199,7 +199,7 @@ describe('producer id and sequences', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ values: ['a'], error: 'TimeoutException' }]);
   });
 
-  test('[R12] a batch that expired unwritten leaves a gap: the next epoch closes it', () => {
+  test('a batch that expired unwritten leaves a gap: the next epoch closes it', () => {
     const broker = newBroker((n) => (n < 3 ? 'requestLost' : 'served'));
     const cluster = start(broker.handler, {
       'delivery.timeout.ms': '1000',
@@ -219,7 +219,7 @@ describe('producer id and sequences', () => {
     expect(broker.values()).toEqual(['next']);
   });
 
-  test('[R12] a broker that has lost the producer’s state refuses its sequence; under a new epoch it goes on', () => {
+  test('a broker that has lost the producer’s state refuses its sequence; under a new epoch it goes on', () => {
     const broker = newBroker(() => 'served');
     const cluster = start(broker.handler);
     put(cluster, 'a');
@@ -248,7 +248,7 @@ describe('chance', () => {
     'refusedAfter',
   ];
 
-  test('[R11] whatever is lost or refused, every record is there once and in order', () => {
+  test('whatever is lost or refused, every record is there once and in order', () => {
     for (let seed = 1; seed <= 25; seed++) {
       const broker = newBroker((n) =>
         n > 0 && n < 60 ? (FATES[below(drawAt(seed, n), FATES.length)] ?? 'served') : 'served',
@@ -269,7 +269,7 @@ describe('chance', () => {
   });
 });
 
-test('[R10] DUPLICATE_SEQUENCE_NUMBER is a success without an offset: the batch is not sent again', () => {
+test('DUPLICATE_SEQUENCE_NUMBER is a success without an offset: the batch is not sent again', () => {
   const broker = newBroker((n) => (n === 0 ? 'answerLost' : n === 1 ? 'offsetForgotten' : 'served'));
   const cluster = start(broker.handler);
   put(cluster, 'a');
@@ -283,7 +283,7 @@ test('[R10] DUPLICATE_SEQUENCE_NUMBER is a success without an offset: the batch 
   expect(broker.values()).toEqual(['a', 'b']);
 });
 
-test('[R5] the back-off doubles, each time off by up to a fifth, and alike in each run of one seed', () => {
+test('the back-off doubles, each time off by up to a fifth, and alike in each run of one seed', () => {
   const factors = (): number[] => {
     const cluster = start(newBroker((n) => (n < 4 ? 'refusedBefore' : 'served')).handler, {
       'retry.backoff.ms': '1000',

@@ -19,7 +19,7 @@ describe('partitions', () => {
     [3, 0],
     [6, 1],
     [12, 2],
-  ] as const)('[R1] keys go where Kafka sends them, of %d partitions', (partitionCount, column) => {
+  ] as const)('keys go where Kafka sends them, of %d partitions', (partitionCount, column) => {
     const brokers = newTestBrokers([1], partitionCount);
     const cluster = start(brokers);
     const some = vectors.slice(0, 12);
@@ -33,7 +33,7 @@ describe('partitions', () => {
     );
   });
 
-  test('[R1] without a key records stay together until a batch is full, then move', () => {
+  test('without a key records stay together until a batch is full, then move', () => {
     const brokers = newTestBrokers([1], 6);
     const cluster = start(brokers, { configs: { 'batch.size': '400', 'linger.ms': '5' } });
     for (let i = 0; i < 60; i++) put(cluster, `record-${i}-xxxxxxxxxxxxxxxxxxxx`, { partition: null });
@@ -48,7 +48,7 @@ describe('partitions', () => {
 });
 
 describe('the partitioner', () => {
-  test('[R1] records that are sent one by one stay for a batch worth of bytes, not for two', () => {
+  test('records that are sent one by one stay for a batch worth of bytes, not for two', () => {
     const brokers = newTestBrokers([1], 12);
     const cluster = start(brokers, { configs: { 'batch.size': '1000' } });
     const value = 'x'.repeat(100);
@@ -63,7 +63,7 @@ describe('the partitioner', () => {
     expect(changes.some((at) => at % 12 !== 0)).toBe(true);
   });
 
-  test('[R1] records without a key avoid the partition whose broker lags behind', () => {
+  test('records without a key avoid the partition whose broker lags behind', () => {
     const brokers = newTestBrokers([1, 2, 3], 3);
     const stuck: Handler = (request) =>
       request.frame.api === 'Produce' && request.nodeId === 3 ? { kind: 'silent' } : brokers.handler(request);
@@ -88,7 +88,7 @@ describe('the partitioner', () => {
     expect(acknowledged(counts('false'))).toBeLessThan(450);
   });
 
-  test('[R1] the RoundRobinPartitioner of 3.9 skips every other partition when each record begins a batch', () => {
+  test('the RoundRobinPartitioner of 3.9 skips every other partition when each record begins a batch', () => {
     const brokers = newTestBrokers([1], 4);
     const cluster = start(brokers, {
       configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' },
@@ -100,7 +100,7 @@ describe('the partitioner', () => {
     expect(brokers.partitions.map((partition) => valuesOf(partition).length)).toEqual([0, 6, 0, 6]);
   });
 
-  test('[R1] the RoundRobinPartitioner does not look at keys', () => {
+  test('the RoundRobinPartitioner does not look at keys', () => {
     const brokers = newTestBrokers([1], 3);
     const cluster = start(brokers, {
       configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' },
@@ -112,7 +112,7 @@ describe('the partitioner', () => {
     expect(brokers.partitions.map((partition) => valuesOf(partition).length)).toEqual([2, 2, 2]);
   });
 
-  test('[R1] a leader that has taken nothing for partitioner.availability.timeout.ms gets no more records, until it takes some again', () => {
+  test('a leader that has taken nothing for partitioner.availability.timeout.ms gets no more records, until it takes some again', () => {
     const lateRecordsOfDeadLeader = (
       timeoutMs: string,
     ): { readonly whileDead: number; readonly afterwards: number } => {
@@ -143,7 +143,7 @@ describe('the partitioner', () => {
     expect(afterwards).toBeGreaterThan(10);
   });
 
-  test('[R1] partitioner.ignore.keys treats keyed records as if they had none', () => {
+  test('partitioner.ignore.keys treats keyed records as if they had none', () => {
     const brokers = newTestBrokers([1], 4);
     const cluster = start(brokers, { configs: { 'partitioner.ignore.keys': 'true' } });
     for (let i = 0; i < 12; i++) put(cluster, `${i}`, { partition: null, key: `key-${i}` });
@@ -166,7 +166,7 @@ describe('too large for the broker', () => {
       return brokers.handler(request);
     };
 
-  test('[R14] records of a batch that is too large go out in pieces, in order and without a wait', () => {
+  test('records of a batch that is too large go out in pieces, in order and without a wait', () => {
     const brokers = newTestBrokers([1], 1);
     // Everything shrinks to nothing, so that the next batches are trusted with more than batch.size of records.
     const codecs: Codecs = { compress: () => new Uint8Array(4), decompress: () => null };
@@ -188,7 +188,7 @@ describe('too large for the broker', () => {
     ).toEqual(values);
   });
 
-  test('[R14] where batch.size makes no smaller pieces the same batch goes out until its time is up, as Kafka 3.9 does it', () => {
+  test('where batch.size makes no smaller pieces the same batch goes out until its time is up, as Kafka 3.9 does it', () => {
     const brokers = newTestBrokers([1], 1);
     const configs = { 'linger.ms': '5', 'delivery.timeout.ms': '1000', 'request.timeout.ms': '900' };
     const cluster = start(brokers, { handler: takes(brokers, 1), configs });
@@ -199,7 +199,7 @@ describe('too large for the broker', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'TimeoutException', values: ['a', 'b'] }]);
   });
 
-  test('[R14] one record alone cannot be split: it fails', () => {
+  test('one record alone cannot be split: it fails', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { handler: takes(brokers, 0) });
     put(cluster, 'a');

@@ -5,7 +5,7 @@ import { producerClient, type ProducerCommand, type ProducerConfig, type Produce
 import { mute, produces, put, start, traced } from './test-producer.ts';
 
 describe('batches', () => {
-  test('[R2] records of one linger travel together, when it is over', () => {
+  test('records of one linger travel together, when it is over', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'linger.ms': '50' } });
     put(cluster, 'warm');
@@ -23,7 +23,7 @@ describe('batches', () => {
     });
   });
 
-  test('[R2] a full batch does not linger, the rest does', () => {
+  test('a full batch does not linger, the rest does', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'linger.ms': '500', 'batch.size': '200' } });
     put(cluster, 'warm');
@@ -39,7 +39,7 @@ describe('batches', () => {
     expect(produces(cluster).at(-1)).toMatchObject({ atMs: 1501 });
   });
 
-  test('[R3] one request carries the batches of all partitions that a node leads', () => {
+  test('one request carries the batches of all partitions that a node leads', () => {
     const brokers = newTestBrokers([1], 3);
     const cluster = start(brokers, { configs: { 'linger.ms': '20' } });
     for (const partition of [0, 1, 2]) put(cluster, `p${partition}`, { partition });
@@ -47,7 +47,7 @@ describe('batches', () => {
     expect(produces(cluster).map((request) => request.batches)).toEqual([[['p0'], ['p1'], ['p2']]]);
   });
 
-  test('[R3] when a node is sent to anyway, all its partitions go along, also those that have not lingered yet', () => {
+  test('when a node is sent to anyway, all its partitions go along, also those that have not lingered yet', () => {
     const brokers = newTestBrokers([1, 2], 4);
     const cluster = start(brokers, { configs: { 'linger.ms': '100' } });
     put(cluster, 'warm');
@@ -64,7 +64,7 @@ describe('batches', () => {
     ).toEqual([[['first'], ['with it']], [['of another node']]]);
   });
 
-  test.each([1, 3])('[R3] no more than %d requests at a time are unanswered', (limit) => {
+  test.each([1, 3])('no more than %d requests at a time are unanswered', (limit) => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, {
       handler: mute(brokers),
@@ -77,7 +77,7 @@ describe('batches', () => {
 });
 
 describe('SIGTERM', () => {
-  test('[R18] closes the producer: what has not lingered yet is sent, then the program ends', () => {
+  test('closes the producer: what has not lingered yet is sent, then the program ends', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'linger.ms': '5000' } });
     put(cluster, 'a');
@@ -90,7 +90,7 @@ describe('SIGTERM', () => {
     expect(cluster.exits).toEqual([{ code: 143, reason: 'SIGTERM' }]);
   });
 
-  test('[R18] a send() that blocks fails, and nothing is waited for', () => {
+  test('a send() that blocks fails, and nothing is waited for', () => {
     const brokers = newTestBrokers([1], 1);
     brokers.topicKnown = false;
     const cluster = start(brokers);
@@ -104,7 +104,7 @@ describe('SIGTERM', () => {
 });
 
 describe('errors', () => {
-  test('[R5] a refusal that names the new leader is heeded at once: no back-off, and no metadata is waited for', () => {
+  test('a refusal that names the new leader is heeded at once: no back-off, and no metadata is waited for', () => {
     const brokers = newTestBrokers([1, 2], 2);
     const noMetadata: Handler = (request) =>
       request.frame.api === 'Metadata' && request.atUs > 500_000 ? { kind: 'silent' } : brokers.handler(request);
@@ -123,7 +123,7 @@ describe('errors', () => {
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['before', 'after']);
   });
 
-  test('[R5] NOT_LEADER_OR_FOLLOWER: metadata is asked for, and the batch goes to the new leader', () => {
+  test('NOT_LEADER_OR_FOLLOWER: metadata is asked for, and the batch goes to the new leader', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers);
     put(cluster, 'before');
@@ -139,7 +139,7 @@ describe('errors', () => {
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['before', 'after']);
   });
 
-  test('[R5] a broker whose followers were too slow is asked again, without new metadata: its leader is right', () => {
+  test('a broker whose followers were too slow is asked again, without new metadata: its leader is right', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers);
     put(cluster, 'warm');
@@ -159,7 +159,7 @@ describe('errors', () => {
   test.each([
     ['kill', 'NETWORK_EXCEPTION', 'Disconnected from node 1'],
     ['silence', 'REQUEST_TIMED_OUT', 'Disconnected from node 1 due to timeout'],
-  ] as const)('[R5] a request that was lost to a broker by %s says which one', (how, error, message) => {
+  ] as const)('a request that was lost to a broker by %s says which one', (how, error, message) => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { retries: '0', 'request.timeout.ms': '2000' }, handler: mute(brokers) });
     put(cluster, 'x');
@@ -169,7 +169,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error, message }]);
   });
 
-  test('[R5] with two retries the third refusal is final, and says why', () => {
+  test('with two retries the third refusal is final, and says why', () => {
     const brokers = newTestBrokers([1], 1);
     (brokers.partitions[0] as { produceError: string }).produceError = 'NOT_ENOUGH_REPLICAS';
     const cluster = start(brokers, { configs: { retries: '2' } });
@@ -180,7 +180,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'NOT_ENOUGH_REPLICAS', message, values: ['x'] }]);
   });
 
-  test('[R5] what cannot be mended fails at once', () => {
+  test('what cannot be mended fails at once', () => {
     const brokers = newTestBrokers([1], 1);
     (brokers.partitions[0] as { produceError: string }).produceError = 'INVALID_RECORD';
     const cluster = start(brokers);
@@ -190,7 +190,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'INVALID_RECORD' }]);
   });
 
-  test('[R2] a leader that is down costs no attempts: the batch waits for the next one', () => {
+  test('a leader that is down costs no attempts: the batch waits for the next one', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers, { configs: { retries: '2' } });
     cluster.kill(1);
@@ -202,7 +202,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsAcknowledged')).toMatchObject([{ values: ['x'] }]);
   });
 
-  test('[R6] a batch that cannot be sent expires, in the words of Kafka', () => {
+  test('a batch that cannot be sent expires, in the words of Kafka', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'delivery.timeout.ms': '20000', 'request.timeout.ms': '5000' } });
     cluster.kill(1);
@@ -214,7 +214,7 @@ describe('errors', () => {
     ]);
   });
 
-  test('[R6] a batch under way expires as punctually, and its late answer changes nothing', () => {
+  test('a batch under way expires as punctually, and its late answer changes nothing', () => {
     const brokers = newTestBrokers([1], 1);
     const late: Handler = (request) => {
       const answer = brokers.handler(request);
@@ -238,7 +238,7 @@ describe('errors', () => {
 });
 
 describe('order', () => {
-  test('[R4] with one in flight a retry goes out before what was sent after it', () => {
+  test('with one in flight a retry goes out before what was sent after it', () => {
     const brokers = newTestBrokers([1], 1);
     const partition = brokers.partitions[0] as { produceError: string | null };
     partition.produceError = 'NOT_ENOUGH_REPLICAS';
@@ -255,7 +255,7 @@ describe('order', () => {
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['a', 'b']);
   });
 
-  test('[R4] what expires in the queue does not unmute the partition of a batch under way', () => {
+  test('what expires in the queue does not unmute the partition of a batch under way', () => {
     const brokers = newTestBrokers([1], 1);
     const configs = {
       'max.in.flight.requests.per.connection': '1',
@@ -276,7 +276,7 @@ describe('order', () => {
 });
 
 describe('acks', () => {
-  test('[R7] acks=0 is told at once, without an offset, and nothing stays behind', () => {
+  test('acks=0 is told at once, without an offset, and nothing stays behind', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { acks: '0', 'batch.size': '100', 'linger.ms': '20' } });
     for (const letter of 'abc') put(cluster, letter.repeat(80));
@@ -294,7 +294,7 @@ describe('acks', () => {
     ['1', 1],
     ['all', -1],
     ['-1', -1],
-  ] as const)('[R7] acks=%s asks for %d', (text, acks) => {
+  ] as const)('acks=%s asks for %d', (text, acks) => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { acks: text } });
     put(cluster, 'x');
@@ -304,7 +304,7 @@ describe('acks', () => {
 });
 
 describe('send() blocks', () => {
-  test('[R8] for a topic that nobody knows, until max.block.ms is over', () => {
+  test('for a topic that nobody knows, until max.block.ms is over', () => {
     const brokers = newTestBrokers([1], 1);
     brokers.topicKnown = false;
     const cluster = start(brokers, { configs: { 'max.block.ms': '3000' } });
@@ -315,7 +315,7 @@ describe('send() blocks', () => {
     ]);
   });
 
-  test('[R8] for a partition that the topic does not have', () => {
+  test('for a partition that the topic does not have', () => {
     const cluster = start(newTestBrokers([1], 2), { configs: { 'max.block.ms': '3000' } });
     put(cluster, 'x', { partition: 7 });
     cluster.runUntilMs(5000);
@@ -327,7 +327,7 @@ describe('send() blocks', () => {
   test.each([
     ['metadata', 7, 0],
     ['memory', 1, 1],
-  ])('[R2] only a wait for memory ends the lingering of others: one for %s', (_, partition, requestCount) => {
+  ])('only a wait for memory ends the lingering of others: one for %s', (_, partition, requestCount) => {
     const brokers = newTestBrokers([1], 2);
     const cluster = start(brokers, { configs: { 'linger.ms': '5000', 'buffer.memory': '300', 'batch.size': '200' } });
     put(cluster, 'lingers');
@@ -336,7 +336,7 @@ describe('send() blocks', () => {
     expect(produces(cluster)).toHaveLength(requestCount);
   });
 
-  test('[R8] while memory is full; blocked records keep their order', () => {
+  test('while memory is full; blocked records keep their order', () => {
     const brokers = newTestBrokers([1], 1);
     const slow: Handler = (request) => {
       const answer = brokers.handler(request);
@@ -350,7 +350,7 @@ describe('send() blocks', () => {
     expect(cluster.state().usedBytes).toBe(0);
   });
 
-  test('[R8] and fails as the buffer pool does', () => {
+  test('and fails as the buffer pool does', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, {
       handler: mute(brokers),
@@ -367,7 +367,7 @@ describe('send() blocks', () => {
     });
   });
 
-  test('[R8] a record beyond max.request.size is refused at once', () => {
+  test('a record beyond max.request.size is refused at once', () => {
     const cluster = start(newTestBrokers([1], 1), { configs: { 'max.request.size': '100' } });
     put(cluster, 'x'.repeat(500));
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'MESSAGE_TOO_LARGE' }]);
@@ -376,7 +376,7 @@ describe('send() blocks', () => {
 });
 
 describe('workload', () => {
-  test('[R9] three a second are 300 in 100 seconds, to the microsecond', () => {
+  test('three a second are 300 in 100 seconds, to the microsecond', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { workload: { recordsPerSecond: 3, valueBytes: 12 } });
     cluster.runUntilMs(100_000);
@@ -393,14 +393,14 @@ describe('workload', () => {
       expect((sentMs[i] as number) - (sentMs[i - 1] as number)).toBeCloseTo(1000 / 3, 2);
   });
 
-  test('[R9] it stops after recordCount', () => {
+  test('it stops after recordCount', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { workload: { recordsPerSecond: 100, recordCount: 7 } });
     cluster.runUntilMs(3000);
     expect(valuesOf(brokers.partitions[0] as never).length).toBe(7);
   });
 
-  test('[R8] blocked for two seconds it makes up for nothing', () => {
+  test('blocked for two seconds it makes up for nothing', () => {
     const brokers = newTestBrokers([1], 1);
     brokers.topicKnown = false;
     const cluster = start(brokers, { workload: { recordsPerSecond: 100 } });
@@ -413,7 +413,7 @@ describe('workload', () => {
     expect(Math.max(...produces(cluster).map((request) => request.batches.flat().length))).toBe(1);
   });
 
-  test('[R9] a second run of the process makes other values', () => {
+  test('a second run of the process makes other values', () => {
     const brokers = newTestBrokers([1], 1);
     const config: ProducerConfig = {
       clientId: 'p',

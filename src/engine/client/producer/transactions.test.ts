@@ -58,7 +58,7 @@ function start(
   return { player, events, packets, does };
 }
 
-test('[R19] offsets that are sent within a transaction are committed with it, or not at all', () => {
+test('offsets that are sent within a transaction are committed with it, or not at all', () => {
   const { player, events, does } = start();
   const copy = (value: string, offset: number, end: 'commitTransaction' | 'abortTransaction'): void => {
     does({ type: 'beginTransaction', client: 'copier' });
@@ -82,7 +82,7 @@ test('[R19] offsets that are sent within a transaction are committed with it, or
   expect(breachesOf(player.checker)).toEqual([]);
 });
 
-test('[R19] they go in the name of the consumer that has read so far: once it is out of its group the transaction has to be aborted', () => {
+test('they go in the name of the consumer that has read so far: once it is out of its group the transaction has to be aborted', () => {
   const { player, events, does } = start();
   const config = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'in', group: 'copiers' };
   does({ type: 'addConsumer', name: 'reader', config }, 10_000);
@@ -118,7 +118,7 @@ test('[R19] they go in the name of the consumer that has read so far: once it is
   expect(committed().length).toBe(1);
 });
 
-test('[R16] what the producer cannot do at the moment is refused with the words of its exception', () => {
+test('what the producer cannot do at the moment is refused with the words of its exception', () => {
   const { events, does } = start();
   does({ type: 'commitTransaction', client: 'copier' });
   expect(events.find((event) => event.type === 'CommandRefused')).toMatchObject({
@@ -127,7 +127,7 @@ test('[R16] what the producer cannot do at the moment is refused with the words 
   });
 });
 
-test('[R15] records leave for a partition only when the coordinator has heard that it belongs to the transaction', () => {
+test('records leave for a partition only when the coordinator has heard that it belongs to the transaction', () => {
   const { player, packets, does } = start();
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
@@ -142,7 +142,7 @@ test('[R15] records leave for a partition only when the coordinator has heard th
   expect(produced?.sentUs).toBeGreaterThanOrEqual(added?.arrivesUs ?? Infinity);
 });
 
-test('[R20] a commit that the coordinator does not answer throws after max.block.ms, and is made again until it is', () => {
+test('a commit that the coordinator does not answer throws after max.block.ms, and is made again until it is', () => {
   const { events, does } = start({ 'max.block.ms': '5000', 'request.timeout.ms': '3000' });
   const brokers = ['b1', 'b2', 'b3'];
   does({ type: 'beginTransaction', client: 'copier' });
@@ -157,7 +157,7 @@ test('[R20] a commit that the coordinator does not answer throws after max.block
   expect(events.filter((event) => event.type === 'TransactionCommitted')).toHaveLength(1);
 });
 
-test('[R16] a commit whose records expired is over: the abort that follows it at once is what the coordinator hears', () => {
+test('a commit whose records expired is over: the abort that follows it at once is what the coordinator hears', () => {
   const { events, does } = start({ 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' });
   const brokers = ['b1', 'b2', 'b3'];
   does({ type: 'beginTransaction', client: 'copier' });
@@ -185,7 +185,7 @@ test.each([
   ['MESSAGE_TOO_LARGE', { 'max.request.size': '1000' }, { partition: 0, value: 'x'.repeat(2000) }],
   ['TimeoutException', { 'max.block.ms': '2000' }, { partition: 7, value: 'a' }],
 ])(
-  '[R16] a transaction whose send() failed (%s) cannot be committed, and after its abort comes a new epoch',
+  'a transaction whose send() failed (%s) cannot be committed, and after its abort comes a new epoch',
   (error, configs, record) => {
     const { events, does } = start({ 'linger.ms': '20000', ...configs });
     does({ type: 'beginTransaction', client: 'copier' });
@@ -200,7 +200,7 @@ test.each([
   },
 );
 
-test('[R16] an abort that only drops what was never sent goes on with the same epoch', () => {
+test('an abort that only drops what was never sent goes on with the same epoch', () => {
   const { events, does } = start({ 'linger.ms': '20000' });
   does(
     {
@@ -222,7 +222,7 @@ test('[R16] an abort that only drops what was never sent goes on with the same e
   expect(events.filter((event) => event.type === 'ProducerIdAssigned')).toMatchObject([{ producerEpoch: 0 }]);
 });
 
-test('[R17] a producer that is closed sends what it has before it aborts its open transaction', () => {
+test('a producer that is closed sends what it has before it aborts its open transaction', () => {
   const { events, does } = start({ 'linger.ms': '20000' });
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
@@ -235,7 +235,7 @@ test('[R17] a producer that is closed sends what it has before it aborts its ope
   ]);
 });
 
-test('[R17] a producer that is closed aborts its open transaction also when what it has expires', () => {
+test('a producer that is closed aborts its open transaction also when what it has expires', () => {
   const { events, does } = start({ 'linger.ms': '0', 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' });
   const brokers = ['b1', 'b2', 'b3'];
   does({ type: 'beginTransaction', client: 'copier' });
@@ -269,7 +269,7 @@ function outcomes(events: readonly TraceRecord['event'][]): string[] {
   });
 }
 
-test('[R21] a commit waits for a send() that blocks, and what comes after the commit stays behind it', () => {
+test('a commit waits for a send() that blocks, and what comes after the commit stays behind it', () => {
   const { player, events, does } = start();
   does(BEGIN);
   does(produce('out', 'debit'));
@@ -282,7 +282,7 @@ test('[R21] a commit waits for a send() that blocks, and what comes after the co
 test.each([
   ['gives up', ABORT],
   ['is ended by SIGTERM', { type: 'stopProcess', machine: 'copier' } as const],
-])('[R21] a commit that waits for a send() which %s is refused', (_, last) => {
+])('a commit that waits for a send() which %s is refused', (_, last) => {
   const { events, does } = start({ 'max.block.ms': '2000' });
   does(BEGIN);
   does(produce('out', 'debit'));
@@ -301,7 +301,7 @@ test.each([
   ],
   ['after a transaction timed out, which is then committed', [BEGIN, produce('out', 'old')], [COMMIT, ABORT], ['old']],
   ['after a transaction timed out, which is then aborted', [BEGIN, produce('out', 'old')], [ABORT], ['old']],
-])('[R22] a transactional id that expired %s: after the abort the producer goes on', (_, before, after, first) => {
+])('a transactional id that expired %s: after the abort the producer goes on', (_, before, after, first) => {
   const { player, events, does } = start(
     { 'transaction.timeout.ms': '4000' },
     {
@@ -319,7 +319,7 @@ test.each([
 test.each([
   ['under its first request leaves the producer READY', 2000, 'READY'],
   ['after a retry leaves it INITIALIZING, as in Kafka 3.9', 0, 'INITIALIZING'],
-])('[R23] a batch that expires during an abort %s', (_, addingMs, state) => {
+])('a batch that expires during an abort %s', (_, addingMs, state) => {
   const brokers = newTestBrokers([1], 1);
   const coordinator = newScriptedCoordinator(brokers.handler, addingMs);
   const configs = { 'transactional.id': 'copier', 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' };

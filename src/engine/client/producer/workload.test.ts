@@ -26,14 +26,14 @@ function between(atMs: readonly number[], fromMs: number, toMs: number): number 
 }
 
 describe('when records come', () => {
-  test('[R9] in bursts: as many as evenly, all at once', () => {
+  test('in bursts: as many as evenly, all at once', () => {
     const { atMs } = play({ arrivals: { type: 'bursty', burstRecords: 20 } }, 20_000);
     // The first one waits for metadata, and the bursts begin after it.
     expect(atMs.length).toBeGreaterThanOrEqual(200);
     expect(new Set(atMs.map((at) => Math.round(at / 100))).size).toBeLessThan(13);
   });
 
-  test('[R9] by chance: the rate holds on average, the gaps are all different', () => {
+  test('by chance: the rate holds on average, the gaps are all different', () => {
     const { atMs } = play({ arrivals: { type: 'poisson' } }, 100_000);
     expect(atMs.length).toBeGreaterThan(900);
     expect(atMs.length).toBeLessThan(1100);
@@ -42,7 +42,7 @@ describe('when records come', () => {
     expect(Math.max(...perSecond)).toBeGreaterThan(14);
   });
 
-  test('[R9] ever faster, up to the end of the ramp', () => {
+  test('ever faster, up to the end of the ramp', () => {
     const { atMs } = play({ arrivals: { type: 'ramp', toRecordsPerSecond: 100, overMs: 10_000 } }, 20_000);
     expect(between(atMs, 0, 1000)).toBeLessThan(20);
     expect(between(atMs, 4500, 5500)).toBeGreaterThan(45);
@@ -52,18 +52,18 @@ describe('when records come', () => {
 });
 
 describe('which records', () => {
-  test('[R9] given lines, each once and in order', () => {
+  test('given lines, each once and in order', () => {
     const lines = ['first', 'second', 'third'];
     expect(play({ lines }, 5000).values).toEqual(lines);
   });
 
-  test('[R9] sizes between two bounds', () => {
+  test('sizes between two bounds', () => {
     const sizes = play({ valueBytes: 20, maxValueBytes: 40 }, 30_000).values.map((value) => value.length);
     expect(Math.min(...sizes)).toBe(20);
     expect(Math.max(...sizes)).toBe(40);
   });
 
-  test('[R9] favourite keys: the second half as often as the first, the tenth a tenth', () => {
+  test('favourite keys: the second half as often as the first, the tenth a tenth', () => {
     const counts = Array.from({ length: 100 }, () => 0);
     for (let n = 0; n < 50_000; n++) {
       const key = zipf(drawAt(5, n), { count: 100, skew: 1 });
@@ -74,7 +74,7 @@ describe('which records', () => {
     expect((counts[9] ?? 0) / first).toBeCloseTo(0.1, 1);
   });
 
-  test('[R9] chance is made of exact arithmetic', () => {
+  test('chance is made of exact arithmetic', () => {
     for (const x of [1e-9, 0.1, 0.5, 1, 3.5, 10, 12345]) expect(naturalLog(x)).toBeCloseTo(Math.log(x), 12);
     let sum = 0;
     for (let n = 0; n < 20_000; n++) sum += exponentialWait(drawAt(9, n));
@@ -100,7 +100,7 @@ describe('a producer that is altered', () => {
     });
   }
 
-  test('[R17] makes other records at once, with the same producer', () => {
+  test('makes other records at once, with the same producer', () => {
     const { cluster } = play({}, 2000);
     const { producerId } = cluster.state().transactionManager ?? {};
     alter(cluster, { workload: { recordsPerSecond: 50 } });
@@ -110,7 +110,7 @@ describe('a producer that is altered', () => {
     expect(traced(cluster, 'ProducerReplaced')).toEqual([]);
   });
 
-  test('[R17] sends lines that it is given in the midst of a run, all of them and as often as they are given; without them it makes values again', () => {
+  test('sends lines that it is given in the midst of a run, all of them and as often as they are given; without them it makes values again', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { workload: { recordsPerSecond: 10 } });
     const lines = ['first', '', 'third'];
@@ -129,7 +129,7 @@ describe('a producer that is altered', () => {
     expect(sentFrom(before + 2 * lines.length)[0]).toBe(`v-${before + 2 * lines.length}`);
   });
 
-  test('[R17] with other configs it sends what it has, and another producer goes on: nothing is lost, nothing comes twice', () => {
+  test('with other configs it sends what it has, and another producer goes on: nothing is lost, nothing comes twice', () => {
     const brokers = newTestBrokers([1, 2], 2);
     const cluster = start(brokers, { workload: { recordsPerSecond: 100 }, configs: { 'linger.ms': '300' } });
     cluster.runUntilMs(2150);

@@ -16,6 +16,6 @@ const TOLD: readonly ErrorName[] = [
   'GROUP_ID_NOT_FOUND',
 ];
 
-test.each(TOLD)('[R6] %s is told in a sentence, not by its bare name', (name) => {
+test.each(TOLD)('%s is told in a sentence, not by its bare name', (name) => {
   expect(errorMessage(name)).toMatch(/^[A-Z][a-z]* .+\.$/);
 });

@@ -69,13 +69,13 @@ function learned(response: MetadataResponse): ClientMetadata {
 }
 
 describe('belief', () => {
-  test('[R1] an answer of a broker that is behind changes nothing', () => {
+  test('an answer of a broker that is behind changes nothing', () => {
     const after = applyMetadata(learned(answer(2, 5)), answer(1, 4), 1000);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 2, leaderEpoch: 5 });
     expect(leaderOf(after, 'orders', 0)?.host).toBe('b2');
   });
 
-  test('[R1] a topic made anew begins at epoch 0', () => {
+  test('a topic made anew begins at epoch 0', () => {
     const after = applyMetadata(learned(answer(2, 5)), answer(1, 0, 'b'.repeat(32)), 1000);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 1, leaderEpoch: 0 });
   });
@@ -90,14 +90,14 @@ describe('a topic that the broker does not know', () => {
     partitions: [],
   }));
 
-  test('[R7] is forgotten at once, with its leaders, and asked for again', () => {
+  test('is forgotten at once, with its leaders, and asked for again', () => {
     const after = applyMetadata(learned(answer(2, 5)), metadataResponse({ brokers, topics: unknown }), 1000);
     expect(topicOf(after, 'orders')).toMatchObject({ error: 'UNKNOWN_TOPIC_OR_PARTITION', partitions: [] });
     expect(leaderOf(after, 'orders', 0)).toBeNull();
     expect(after.needsUpdate).toBe(true);
   });
 
-  test('[R7] is believed in as before when the broker knows no brokers either: it has just started', () => {
+  test('is believed in as before when the broker knows no brokers either: it has just started', () => {
     const after = applyMetadata(learned(answer(2, 5)), metadataResponse({ topics: unknown }), 1000);
     expect(leaderOf(after, 'orders', 0)?.host).toBe('b2');
     expect(after).toMatchObject({ needsUpdate: true, inFlight: false, failures: 1 });
@@ -105,7 +105,7 @@ describe('a topic that the broker does not know', () => {
 });
 
 describe('an answer without one of the partitions', () => {
-  test('[R5] the partition counts all the same, has no leader, and is asked for again', () => {
+  test('the partition counts all the same, has no leader, and is asked for again', () => {
     const whole = answer(1, 0);
     const second = whole.topics.map((topic) => ({
       ...topic,
@@ -119,13 +119,13 @@ describe('an answer without one of the partitions', () => {
 });
 
 describe('when to ask', () => {
-  test('[R2] with an answer in hand not before its age is over, on request at once', () => {
+  test('with an answer in hand not before its age is over, on request at once', () => {
     const metadata = learned(answer(1, 0));
     expect(nextUpdateUs(metadata)).toBe(300_000_000);
     expect(nextUpdateUs(requestUpdate(metadata))).toBe(0);
   });
 
-  test('[R2] each failure doubles the wait, up to the bound', () => {
+  test('each failure doubles the wait, up to the bound', () => {
     let metadata: ClientMetadata = { ...newMetadata(CONFIG, ['orders']), lastAttemptUs: 0 };
     const waitsMs: number[] = [];
     for (let i = 0; i < 5; i++) {
@@ -140,13 +140,13 @@ describe('a leader told by a refusal', () => {
   const b2 = { nodeId: 2, host: 'b2', port: 9092 };
   const news = (leaderId: number, leaderEpoch: number) => [{ topic: 'orders', partition: 0, leaderId, leaderEpoch }];
 
-  test('[R3] a newer one is believed, the rest of the partition stays as it was', () => {
+  test('a newer one is believed, the rest of the partition stays as it was', () => {
     const after = updateLeadership(learned(answer(1, 5)), news(2, 6), [b2]);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 2, leaderEpoch: 6, replicas: [1, 2], isr: [1, 2] });
     expect(after.brokers.map((node) => node.nodeId)).toEqual([1, 2]);
   });
 
-  test('[R3] no newer, unknown or without an address: nothing changes', () => {
+  test('no newer, unknown or without an address: nothing changes', () => {
     const before = learned(answer(1, 5));
     for (const [leaderId, leaderEpoch] of [
       [2, 5],
@@ -193,14 +193,14 @@ describe('whom to ask', () => {
     return { ...state, net: onNetworkInput(client, { type: 'connected', owner: 'test', connection: 1 }, over).client };
   }
 
-  test('[R4] a connected node that is busy goes before one that would have to be connected to', () => {
+  test('a connected node that is busy goes before one that would have to be connected to', () => {
     for (const nodeId of [1, 2]) {
       const over = scope();
       expect(leastLoadedNode(connectedTo(nodeId, over), over)?.nodeId).toBe(nodeId);
     }
   });
 
-  test('[R4] with none connected one connection is begun, and the request waits until it stands', () => {
+  test('with none connected one connection is begun, and the request waits until it stands', () => {
     const over = scope();
     const begun = maybeUpdate(
       { metadata: requestUpdate(learned(answer(1, 0))), net: newNetworkClient(clientConfig) },

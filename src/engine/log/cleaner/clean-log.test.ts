@@ -88,7 +88,7 @@ function content(log: LogState): readonly string[] {
 const bases = (log: LogState): number[] => segmentList(log).map((segment) => segment.baseOffset);
 
 describe('what stays', () => {
-  test('[R2] the newest of each key below the active segment, at its offset; records without a key go', () => {
+  test('the newest of each key below the active segment, at its offset; records without a key go', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [
       [
@@ -115,7 +115,7 @@ describe('what stays', () => {
     expect(content(reload(disk, { cleanShutdown: false, configs: COMPACT }).log)).toEqual(content(cleaned));
   });
 
-  test('[R2] what is younger than min.compaction.lag.ms, or above the last stable offset, is not touched', () => {
+  test('what is younger than min.compaction.lag.ms, or above the last stable offset, is not touched', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], [['a', '2']], 'roll', [['a', '3']], [['a', '4']], 'roll', [['z', '1']]], {
       ...COMPACT,
@@ -141,7 +141,7 @@ describe('what stays', () => {
     expect(cleanableOf(open, null, TEST_NOW_MS + 600).firstUncleanableOffset).toBe(4);
   });
 
-  test('[R2] a record above the high watermark takes nothing with it: it may yet be cut, and the older one of its key is committed', () => {
+  test('a record above the high watermark takes nothing with it: it may yet be cut, and the older one of its key is committed', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [
       [['a', 'x0']],
@@ -182,7 +182,7 @@ describe('what stays', () => {
       allocate,
     );
 
-  test('[R4] an aborted record is no newest one, also where its marker lies in a later segment', () => {
+  test('an aborted record is no newest one, also where its marker lies in a later segment', () => {
     const disk = newTestDisk();
     let log = logOf(disk, [[['a', '0']], [['k', 'committed']]]);
     log = rollSegment(append(log, inTransaction('k', 'aborted', 2, 0), disk), 0, disk.scope);
@@ -192,7 +192,7 @@ describe('what stays', () => {
     expect(content(cleaned.log).some((text) => text.includes('=aborted'))).toBe(false);
   });
 
-  test('[R4] a transaction that began in one group of segments is still aborted in the next', () => {
+  test('a transaction that began in one group of segments is still aborted in the next', () => {
     const disk = newTestDisk();
     const sizeBytes = batchOf([['a', '0']], { baseOffset: 0, partitionLeaderEpoch: 0 }).length;
     let log = newTestLog(disk, { ...COMPACT, 'segment.bytes': String(2 * sizeBytes + 10) });
@@ -214,14 +214,14 @@ describe('what stays', () => {
     expect(left).toContain('3:c=1');
   });
 
-  test('[R5] a checkpoint outside the log is known as such, also when the log has grown past it again', () => {
+  test('a checkpoint outside the log is known as such, also when the log has grown past it again', () => {
     const disk = newTestDisk();
     const short = logOf(disk, [[['k', '0']], [['k', '1']]]);
     expect(cleanableOf(short, 6, TEST_NOW_MS)).toMatchObject({ firstDirtyOffset: 0, isOutOfRange: true });
     expect(cleanableOf(short, 1, TEST_NOW_MS)).toMatchObject({ firstDirtyOffset: 1, isOutOfRange: false });
   });
 
-  test('[R3] a tombstone outlives the first cleaning with a horizon, and goes with the next one after it', () => {
+  test('a tombstone outlives the first cleaning with a horizon, and goes with the next one after it', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], [['a', null]], 'roll', [['z', '1']]]);
     const first = clean(log, disk);
@@ -235,7 +235,7 @@ describe('what stays', () => {
     expect(content(reload(disk, { cleanShutdown: false, configs: COMPACT }).log)).toEqual(['2:z=1']);
   });
 
-  test('[R4] an aborted transaction goes at once; its marker only after its horizon; the last batch of a producer stays, empty', () => {
+  test('an aborted transaction goes at once; its marker only after its horizon; the last batch of a producer stays, empty', () => {
     const disk = newTestDisk();
     const txn = { producerId: 7, producerEpoch: 0, isTransactional: true, partitionLeaderEpoch: 0 };
     let log = logOf(disk, [[['a', '1']]]);
@@ -266,7 +266,7 @@ describe('what stays', () => {
     expect(batchesBetween(clean(second, disk).log, 1, 3)).toEqual([]);
   });
 
-  test('[R2] compressed batches are opened, filtered and written anew by the same codec', () => {
+  test('compressed batches are opened, filtered and written anew by the same codec', () => {
     const disk = newTestDisk();
     const scope = { ...disk.scope, context: { ...disk.scope.context, codecs } };
     const compressing: TestDisk = { scope, files: disk.files };
@@ -295,7 +295,7 @@ describe('what stays', () => {
 });
 
 describe('how much', () => {
-  test('[R5] due by the dirty share, or by what is overdue', () => {
+  test('due by the dirty share, or by what is overdue', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], 'roll', [['b', '1']], 'roll', [['c', '1']]], {
       ...COMPACT,
@@ -313,7 +313,7 @@ describe('how much', () => {
     expect(cleanableOf(log, 99, TEST_NOW_MS).firstDirtyOffset).toBe(0);
   });
 
-  test('[R6] a map with room for two keys ends there, and the next cleaning goes on', () => {
+  test('a map with room for two keys ends there, and the next cleaning goes on', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], [['b', '1']], [['a', '2']], [['b', '2']], 'roll', [['z', '1']]]);
     const small = { ...CLEANER_DEFAULTS, dedupeBufferBytes: 72, loadFactor: 0.9 };
@@ -323,7 +323,7 @@ describe('how much', () => {
     expect([second.endOffset, content(second.log)]).toEqual([4, ['2:a=2', '3:b=2', '4:z=1']]);
   });
 
-  test('[R2] small neighbours become one segment, up to segment.bytes', () => {
+  test('small neighbours become one segment, up to segment.bytes', () => {
     const disk = newTestDisk();
     const one = batchOf([['k0', '1']], {}).length;
     const log = logOf(disk, [[['k0', '1']], 'roll', [['k1', '1']], 'roll', [['k2', '1']], 'roll', [['k3', '1']]], {
@@ -355,7 +355,7 @@ describe('at any moment', () => {
     return Object.fromEntries([...values].sort(([a], [b]) => (a < b ? -1 : 1)));
   };
 
-  test('[R2] whatever is put, deleted, rolled and cleaned, a reader from the start learns the same as from a log never cleaned', () => {
+  test('whatever is put, deleted, rolled and cleaned, a reader from the start learns the same as from a log never cleaned', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(plan, fc.constantFrom(0, 500, 2000)), { minLength: 1, maxLength: 4 }), (rounds) => {
         const disk = newTestDisk();
@@ -386,7 +386,7 @@ describe('at any moment', () => {
     );
   });
 
-  test('[R7] a crash after any of its effects leaves a log that says the same', () => {
+  test('a crash after any of its effects leaves a log that says the same', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [
       [

@@ -32,7 +32,7 @@ function names(disk: TestDisk): readonly string[] {
 }
 
 describe('a log that a real cleaner cleaned', () => {
-  test('[R1] ours leaves the same files, byte for byte', () => {
+  test('ours leaves the same files, byte for byte', () => {
     const config = goldenConfig('g-compact-0-before');
     const disk = newTestDisk(
       goldenTree('g-compact-0-before', () => true),

@@ -45,7 +45,7 @@ const move = (type: 'start' | 'stopProcess' | 'killProcess' | 'powerOff', machin
   command: { type, machine },
 });
 
-test('[R10] acks: what the old leader acknowledged does not count for the new one', () => {
+test('acks: what the old leader acknowledged does not count for the new one', () => {
   const { end, read } = played(acks, acks.solution, 10);
   expect(end).toEqual(solvedWith(1));
   expect(read('since("RecordsAcknowledged client=producer-all")')).toBeLessThan(
@@ -56,13 +56,13 @@ test('[R10] acks: what the old leader acknowledged does not count for the new on
 test.each([
   [45, /after 120 seconds.* to 0 records/],
   [125, /after 120 seconds.* to [1-9]\d* records/],
-])('[R10] not-enough-replicas: repaired after %i seconds, it tells what the timeout cost', (lateS, cost) => {
+])('not-enough-replicas: repaired after %i seconds, it tells what the timeout cost', (lateS, cost) => {
   const { end, told } = played(notEnoughReplicas, notEnoughReplicas.solution, lateS);
   expect(end).toEqual(solvedWith(2));
   expect(told).toMatch(cost);
 });
 
-test('[R10] rebalance-storm is not won by reading nothing', () => {
+test('rebalance-storm is not won by reading nothing', () => {
   const { end } = played(rebalanceStorm, [
     move('stopProcess', 'consumer-2'),
     { command: { type: 'pauseConsumer', client: 'consumer-1' } },
@@ -73,7 +73,7 @@ test('[R10] rebalance-storm is not won by reading nothing', () => {
 test.each([
   ['max.poll.records', '5', '5 seconds, and 8 are allowed'],
   ['max.poll.interval.ms', '15000', '10 seconds, and 15 are allowed'],
-])('[R10] rebalance-storm is won by %s', (name, value, outcome) => {
+])('rebalance-storm is won by %s', (name, value, outcome) => {
   const moves = [1, 2].map((i): Move => ({
     command: { type: 'alterConsumer', client: `consumer-${i}`, configs: { [name]: value } },
   }));
@@ -82,13 +82,13 @@ test.each([
   expect(told).toContain(outcome);
 });
 
-test('[R10] one-replica: what a power cut took is told', () => {
+test('one-replica: what a power cut took is told', () => {
   const { end, told } = played(oneReplica, [move('powerOff', 'b1'), move('start', 'b1', 10_000)]);
   expect(end).toEqual(solvedWith(1));
   expect(told).toMatch(/ [1-9]\d* acknowledged records are lost/);
 });
 
-test('[R10] lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside the recorded one', () => {
+test('lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside the recorded one', () => {
   const { end, told, clock } = played(lostWithAcks1, [
     ...lostWithAcks1.solution.slice(0, 1),
     move('stopProcess', 'b2', 6000),
@@ -99,7 +99,7 @@ test('[R10] lost-with-acks-1: an orderly stop is not told as a crash, nor laid b
 });
 
 test.each([1, 3])(
-  '[R10] controller-failover: a small topic with %i replicas does not stand in the way of the first goal',
+  'controller-failover: a small topic with %i replicas does not stand in the way of the first goal',
   (replicationFactor) => {
     const { task } = controllerFailover;
     const moves: Move[] = [
@@ -112,7 +112,7 @@ test.each([1, 3])(
   },
 );
 
-test('[R10] controller-failover: the big topic may come first', () => {
+test('controller-failover: the big topic may come first', () => {
   // The order is what is tested, and 2,000 partitions take long.
   const smaller = JSON.parse(JSON.stringify(controllerFailover).replaceAll(/\b2000\b/g, '150')) as Lesson;
   const { end, told } = played(smaller, [
@@ -129,13 +129,13 @@ test('[R10] controller-failover: the big topic may come first', () => {
 test.each([
   ['killProcess', 0],
   ['stopProcess', 2000],
-] as const)('[R10] pull-not-push: a consumer falls behind by %s, too', (type, afterMs) => {
+] as const)('pull-not-push: a consumer falls behind by %s, too', (type, afterMs) => {
   expect(played(pullNotPush, [move(type, 'consumer-2', afterMs), move('start', 'consumer-2', 6000)]).end).toEqual(
     solvedWith(2),
   );
 });
 
-test('[R10] three-replicas: both may go at once, and come back one by one', () => {
+test('three-replicas: both may go at once, and come back one by one', () => {
   const moves = [
     move('powerOff', 'b2'),
     move('powerOff', 'b3'),
@@ -145,7 +145,7 @@ test('[R10] three-replicas: both may go at once, and come back one by one', () =
   expect(played(threeReplicas, moves).end).toEqual(solvedWith(1));
 });
 
-test('[R10] zookeeper-majority: two may go at once, and the leader may be cut off', () => {
+test('zookeeper-majority: two may go at once, and the leader may be cut off', () => {
   const cuts = ['zk1', 'zk2', 'zk3', 'b2', 'b3', 'producer-1'].map((to, i): Move => ({
     afterMs: i === 0 ? 12_000 : 0,
     command: { type: 'cutLink', from: 'b1', to },
@@ -154,7 +154,7 @@ test('[R10] zookeeper-majority: two may go at once, and the leader may be cut of
   expect(played(zookeeperMajority, moves).end).toEqual(solvedWith(1));
 });
 
-test('[R10] page-cache: the power may go first, and the kill adds nothing to the loss', () => {
+test('page-cache: the power may go first, and the kill adds nothing to the loss', () => {
   const powerCut = [move('powerOff', 'b1'), move('start', 'b1', 1000)];
   const alone = played(pageCache, powerCut);
   const both = played(pageCache, [...powerCut, move('killProcess', 'b1', 15_000), move('start', 'b1', 1000)]);
@@ -166,7 +166,7 @@ test('[R10] page-cache: the power may go first, and the kill adds nothing to the
 test.each([
   { lesson: whatABrokerRemembers, deed: /start/ },
   { lesson: newBroker, deed: /mov/ },
-])('[R11] $lesson.id: both clocks stand at zero at the same deed', ({ lesson, deed }) => {
+])('$lesson.id: both clocks stand at zero at the same deed', ({ lesson, deed }) => {
   const atZero = played(lesson, lesson.solution, 3)
     .clock()
     .filter(({ seconds, isDeed }) => seconds === 0 && isDeed);

@@ -6,7 +6,7 @@ import { parseLesson } from '../parse-lesson.ts';
 /** Every lesson of a chapter, held against its own run. */
 export function playChapter({ id, lessons }: Chapter): void {
   describe(`chapter ${id}`, () => {
-    test('[R6] every lesson is one by the format that lessons from outside must have', () => {
+    test('every lesson is one by the format that lessons from outside must have', () => {
       expect(lessons.flatMap((lesson) => [parseLesson(JSON.parse(JSON.stringify(lesson)))])).toEqual(
         lessons.map((lesson) => ({ ok: true, lesson })),
       );

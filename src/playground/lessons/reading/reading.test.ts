@@ -41,7 +41,7 @@ test.each([
   ['unavailable()', 0],
   ['partitions() == partitions("orders")', true],
   ['isDiskFull("b2")', false],
-])('[R4] %s is %j', (source, value) => {
+])('%s is %j', (source, value) => {
   expect(read(source)).toEqual(value);
 });
 
@@ -52,11 +52,11 @@ test.each([
   'since("TopicDeleted") > 0',
   '!(leader("payments-0") == 1)',
   '1 / 0 > 5',
-])('[R5] %s cannot be established, so it is not true', (source) => {
+])('%s cannot be established, so it is not true', (source) => {
   expect(read(source)).toBeNull();
 });
 
-describe('[R6] an expression from outside is refused with its reason', () => {
+describe('an expression from outside is refused with its reason', () => {
   test.each([
     ['leader("orders-0"', /Expected \)/],
     ['constructor("x")', /there is no function constructor/],
@@ -73,13 +73,13 @@ describe('[R6] an expression from outside is refused with its reason', () => {
     expect(parsed.ok ? 'accepted' : parsed.reason).toMatch(reason);
   });
 
-  test('[R6] a brace that stands alone', () => {
+  test('a brace that stands alone', () => {
     expect(textProblem('Broker {leader("orders-0") leads')).toMatch(/brace/);
     expect(textProblem('Broker {leader("orders-0")} leads')).toBeNull();
   });
 });
 
-test('[R7] texts say lists and Korean particles as each language does', () => {
+test('texts say lists and Korean particles as each language does', () => {
   const value = (source: string): number | readonly number[] => (source === 'isr' ? [1, 2, 3] : 3);
   expect(fillIn('{isr} are in sync', 'en', value)).toBe('1, 2 and 3 are in sync');
   expect(fillIn('브로커 {leader}(이)가 이끌고 {isr}(은)는 동기화되었습니다', 'ko', value)).toBe(

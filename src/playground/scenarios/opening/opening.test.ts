@@ -5,11 +5,11 @@ import { drawOpening } from './draw-opening.ts';
 import { openingPicture } from './generated/opening-picture.ts';
 import { OPENING_MOMENT_US } from './opening-moment.ts';
 
-test('[R10] the picture that the page opens with is the one that the engine gives now (if not: npm run generate)', async () => {
+test('the picture that the page opens with is the one that the engine gives now (if not: npm run generate)', async () => {
   expect(openingPicture).toStrictEqual(await drawOpening());
 });
 
-test('[R10] it shows three brokers that run, and a leader in sync for each partition', () => {
+test('it shows three brokers that run, and a leader in sync for each partition', () => {
   const { nowUs, brokers, partitions } = applyDelta(EMPTY_VIEW, openingPicture);
   expect(nowUs).toBe(OPENING_MOMENT_US);
   expect(brokers.map(({ brokerId, process }) => [brokerId, process])).toEqual([1, 2, 3].map((id) => [id, 'running']));

@@ -41,7 +41,7 @@ function valueOf(spans: readonly FileSpan[], name: string): string | undefined {
 describe('the bytes of a message', () => {
   const kinds = messagesOfEachKind();
 
-  test('[R8] are as many as it says, and each has one meaning, for every kind of message of a run', () => {
+  test('are as many as it says, and each has one meaning, for every kind of message of a run', () => {
     expect(kinds.size).toBeGreaterThan(40);
     for (const [kind, message] of kinds) {
       const { bytes, spans } = spellMessage(message, NO_CODECS);
@@ -55,7 +55,7 @@ describe('the bytes of a message', () => {
     }
   });
 
-  test('[R8] say what the message says', () => {
+  test('say what the message says', () => {
     const message = kinds.get('LeaderAndIsr request');
     if (message?.kind !== 'request' || message.api !== 'LeaderAndIsr') throw new Error('a LeaderAndIsr');
     const { spans } = spellMessage(message, NO_CODECS);
@@ -66,7 +66,7 @@ describe('the bytes of a message', () => {
     expect(valueOf(spans, 'Isr')).toBe(`[${state?.isr.join(', ') ?? ''}]`);
   });
 
-  test('[R8] open the record batches in it down to the records', () => {
+  test('open the record batches in it down to the records', () => {
     const message = kinds.get('Produce request');
     if (message === undefined) throw new Error('a Produce');
     const { spans } = spellMessage(message, NO_CODECS);

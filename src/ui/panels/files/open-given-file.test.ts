@@ -6,7 +6,7 @@ import { changeLook } from '../../../playground/store/playground-store.ts';
 import { en } from '../../i18n/en.ts';
 import { openGivenFile } from './open-given-file.ts';
 
-test('[R9] a lesson and a scenario are opened where they are read, whatever is wrong with them', async () => {
+test('a lesson and a scenario are opened where they are read, whatever is wrong with them', async () => {
   const playground = startPlayground(
     fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
     { language: 'en', theme: 'dark' },
@@ -28,7 +28,7 @@ test('[R9] a lesson and a scenario are opened where they are read, whatever is w
   expect(playground.store.getState().look.dialog).toBe('open');
 });
 
-test('[R9] a file from outside is in sight once it is open, on a phone and beside the stage too', async () => {
+test('a file from outside is in sight once it is open, on a phone and beside the stage too', async () => {
   const playground = startPlayground(
     fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
     { language: 'en', theme: 'dark' },

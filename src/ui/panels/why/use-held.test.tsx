@@ -9,7 +9,7 @@ function Shown({ offset, ...clock }: ReaderClock & { readonly offset: number }) 
   return useHeld({ offset }, clock).offset;
 }
 
-test('[R15] while the run plays, what is told stays until it is read; paused, it is exact', () => {
+test('while the run plays, what is told stays until it is read; paused, it is exact', () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const container = document.createElement('div');
   const root = createRoot(container);

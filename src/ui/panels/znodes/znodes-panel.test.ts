@@ -11,7 +11,7 @@ import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
 import { purposeOf } from './znode-purpose.ts';
 
 describe('a znode', () => {
-  test('[R10] of Kafka or of ZooKeeper is explained in a sentence, whatever topic, broker or partition it is of', () => {
+  test('of Kafka or of ZooKeeper is explained in a sentence, whatever topic, broker or partition it is of', () => {
     const player = newPlayer({
       ...firstLook,
       commands: [
@@ -30,7 +30,7 @@ describe('a znode', () => {
       for (const path of paths) expect(words.znodes.purposes[purposeOf(path)], path).toMatch(/\.$/);
   });
 
-  test('[R10] is laid out when it is JSON, and shown as it stands when it is not', () => {
+  test('is laid out when it is JSON, and shown as it stands when it is not', () => {
     expect(formattedText('{"version":1,"isr":[1,2],"config":{}}')).toBe(
       '{\n  "version": 1,\n  "isr": [1, 2],\n  "config": {}\n}',
     );
@@ -48,7 +48,7 @@ describe('a znode', () => {
   });
 });
 
-test('[R11] every state and transition of the engine’s charts has a place, and no two states share one', () => {
+test('every state and transition of the engine’s charts has a place, and no two states share one', () => {
   for (const chart of [PARTITION_CHART, REPLICA_CHART]) {
     const layout = layoutChart<string>(chart, 292);
     expect(layout.states.map((state) => state.name)).toEqual(Object.keys(chart.states));

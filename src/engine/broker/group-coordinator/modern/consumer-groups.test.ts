@@ -81,11 +81,11 @@ function committedOf(members: Members): readonly object[] {
 }
 
 describe('groups of the next generation protocol', () => {
-  it('[R20] are refused unless the run allows them', () => {
+  it('are refused unless the run allows them', () => {
     expect(errorName(new Members(4, { consumerGroupProtocol: false }).join('a').errorCode)).toBe('UNSUPPORTED_VERSION');
   });
 
-  it('[R21] the first member has everything at once', () => {
+  it('the first member has everything at once', () => {
     const members = new Members(4);
     const joined = members.join('a');
     expect(joined).toMatchObject({ errorCode: 0, memberId: 'a', memberEpoch: 1, heartbeatIntervalMs: 5000 });
@@ -94,7 +94,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.state).toBe('Stable');
   });
 
-  it('[R22] what moves is given up first, and nobody stops for it', () => {
+  it('what moves is given up first, and nobody stops for it', () => {
     const members = new Members(4);
     const a = members.join('a');
     const b = members.join('b');
@@ -109,7 +109,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.state).toBe('Stable');
   });
 
-  it('[R23] who leaves, is silent, or does not give up what it has to, is out', () => {
+  it('who leaves, is silent, or does not give up what it has to, is out', () => {
     const members = new Members(4);
     const a = members.join('a');
     members.join('b');
@@ -129,7 +129,7 @@ describe('groups of the next generation protocol', () => {
     expect([c.errorCode, members.state]).toEqual([0, 'Empty']);
   });
 
-  it('[R23] a member of another epoch is fenced, unless only an answer got lost', () => {
+  it('a member of another epoch is fenced, unless only an answer got lost', () => {
     const members = new Members(4);
     const a = members.join('a');
     expect(errorName(members.beat({ memberId: 'a', memberEpoch: 7 }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
@@ -140,7 +140,7 @@ describe('groups of the next generation protocol', () => {
     expect(errorName(members.beat({ memberId: 'a', ...owning(a) }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
   });
 
-  it('[R24] a static member that is back soon has its old partitions', () => {
+  it('a static member that is back soon has its old partitions', () => {
     const members = new Members(4);
     members.join('a', { instanceId: 'i' });
     expect(errorName(members.join('a2', { instanceId: 'i' }).errorCode)).toBe('UNRELEASED_INSTANCE_ID');
@@ -151,7 +151,7 @@ describe('groups of the next generation protocol', () => {
     );
   });
 
-  it('[R24] also when it is the same process, which has kept its member id', () => {
+  it('also when it is the same process, which has kept its member id', () => {
     const members = new Members(4);
     members.join('a', { instanceId: 'i' });
     expect(errorName(members.join('a', { instanceId: 'i' }).errorCode)).toBe('UNRELEASED_INSTANCE_ID');
@@ -161,7 +161,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.beat({ memberId: 'a', memberEpoch: back.memberEpoch, instanceId: 'i' }).errorCode).toBe(0);
   });
 
-  it('[R25] members commit in their own epoch', () => {
+  it('members commit in their own epoch', () => {
     const members = new Members(4);
     members.join('a');
     expect(commitErrorOf(members.calls.commit(3, { memberId: 'a', generationId: 0 }))).toBe('STALE_MEMBER_EPOCH');
@@ -177,7 +177,7 @@ describe('groups of the next generation protocol', () => {
     ]);
   });
 
-  it('[R29] whose first answer got lost is there twice: the first one keeps its part until its session is over', () => {
+  it('whose first answer got lost is there twice: the first one keeps its part until its session is over', () => {
     const members = new Members(4);
     members.join('');
     const second = members.join('');
@@ -194,7 +194,7 @@ describe('groups of the next generation protocol', () => {
     ]);
   });
 
-  it('[R26] a new coordinator has the same group from its records', () => {
+  it('a new coordinator has the same group from its records', () => {
     const members = new Members(4);
     const a = members.join('a');
     members.join('b', { serverAssignor: 'range' });
@@ -207,7 +207,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.beat({ memberId: 'a', memberEpoch: 1 }).errorCode).toBe(0);
   });
 
-  it('[R27] tells what each member has and what it shall have', () => {
+  it('tells what each member has and what it shall have', () => {
     const members = new Members(2);
     const a = members.join('a');
     members.join('b');
@@ -249,7 +249,7 @@ describe('assignors of the coordinator', () => {
     assigned,
   });
 
-  it('[R28] range gives each subscriber a range of each topic', () => {
+  it('range gives each subscriber a range of each topic', () => {
     const assignment = assignOnServer('range', {
       members: [member('a', ['orders', 'payments']), member('b', ['orders'])],
       topics: [orders, payments],
@@ -260,7 +260,7 @@ describe('assignors of the coordinator', () => {
     ]);
   });
 
-  it('[R28] uniform keeps what it can and evens out', () => {
+  it('uniform keeps what it can and evens out', () => {
     const all = ['o:0', 'o:1', 'o:2', 'o:3', 'o:4'];
     const alike = assignOnServer('uniform', {
       members: [member('a', ['orders'], all), member('b', ['orders'])],

@@ -72,7 +72,7 @@ function another(memberId: string, owned: readonly { topic: string; partition: n
 }
 
 describe('joining', () => {
-  test('[R1] a member joins with the id that it is given, and reads from where its group has committed', () => {
+  test('a member joins with the id that it is given, and reads from where its group has committed', () => {
     const { cluster } = start(brokersWith([['a', 'b', 'c'], ['x']]), {
       coordinator: ({ committed }) => void committed.set(`${TOPIC}-0`, 2),
     });
@@ -88,7 +88,7 @@ describe('joining', () => {
     });
   });
 
-  test('[R1] a committed offset is not validated with a leader of an earlier epoch: the member waits until it hears of a later one', () => {
+  test('a committed offset is not validated with a leader of an earlier epoch: the member waits until it hears of a later one', () => {
     const brokers = brokersWith([['a', 'b']]);
     const partition = brokers.partitions[0] as TestPartition;
     partition.epochEnd = { leaderEpoch: -1, endOffset: -1 };
@@ -102,7 +102,7 @@ describe('joining', () => {
     expect(consumed(cluster)).toEqual(['d']);
   });
 
-  test('[R2] the leader hands out partitions to all members, and more when the topic grows', () => {
+  test('the leader hands out partitions to all members, and more when the topic grows', () => {
     const brokers = brokersWith([[], [], [], []]);
     const { cluster } = start(brokers, {
       coordinator: (it) => void it.others.push(another('member-2')),
@@ -125,7 +125,7 @@ describe('joining', () => {
     expect(asked(cluster, 'JoinGroup').at(-1)?.reason).toBe('cached metadata has changed');
   });
 
-  test('[R1] a member that does not lead waits for what it is given', () => {
+  test('a member that does not lead waits for what it is given', () => {
     const assignment = encodeAssignment([{ topic: TOPIC, partition: 1 }]);
     const { cluster } = start(brokersWith([['a'], ['x']]), {
       coordinator: (it) => void Object.assign(it, { leader: 'member-0', assignment }),
@@ -140,7 +140,7 @@ describe('rebalances', () => {
     'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
   };
 
-  test('[R3] eager: all is committed and given up before the member joins again', () => {
+  test('eager: all is committed and given up before the member joins again', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b'], ['x']]));
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
     coordinator.others.push(another('member-2'));
@@ -151,7 +151,7 @@ describe('rebalances', () => {
     expect(mapKeys(cluster.state().partitions)).toEqual(['orders-0']);
   });
 
-  test('[R3] eager: while the commit before a rebalance is under way no record is given out, so that the next owner reads none again', () => {
+  test('eager: while the commit before a rebalance is under way no record is given out, so that the next owner reads none again', () => {
     const brokers = brokersWith([['a', 'b'], ['x']]);
     const { cluster, coordinator } = start(brokers);
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -166,7 +166,7 @@ describe('rebalances', () => {
     expect(consumed(cluster).sort()).toEqual(['a', 'b', 'c', 'x']);
   });
 
-  test('[R3] cooperative: what stays is read on, what moves is given up afterwards, and all join once more', () => {
+  test('cooperative: what stays is read on, what moves is given up afterwards, and all join once more', () => {
     const brokers = brokersWith([['a'], ['x']]);
     const { cluster, coordinator } = start(brokers, { configs: cooperative });
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -184,7 +184,7 @@ describe('rebalances', () => {
   });
 
   test.each(['member-1', 'member-0'])(
-    '[R4] cooperative: the answer to JoinGroup waits for the next poll(), and so do heartbeats (%s leads)',
+    'cooperative: the answer to JoinGroup waits for the next poll(), and so do heartbeats (%s leads)',
     (leader) => {
       const assignment = encodeAssignment([{ topic: TOPIC, partition: 0 }]);
       const configs = { ...cooperative, 'max.poll.records': '1', 'enable.auto.commit': 'false' };
@@ -205,7 +205,7 @@ describe('rebalances', () => {
 });
 
 describe('staying alive', () => {
-  test('[R4] heartbeats go on while records are processed; too long without a poll and the member leaves', () => {
+  test('heartbeats go on while records are processed; too long without a poll and the member leaves', () => {
     const configs = { 'max.poll.interval.ms': '10000', 'heartbeat.interval.ms': '1000' };
     const { cluster } = start(brokersWith([['a', 'b']]), { configs, processingMs: 8000, untilMs: 8000 });
     expect(asked(cluster, 'Heartbeat').length).toBeGreaterThan(5);
@@ -219,7 +219,7 @@ describe('staying alive', () => {
     expect(traced(cluster, 'PartitionsAssigned')).toHaveLength(2);
   });
 
-  test('[R5] whoever worked for too long cannot commit: commitSync() throws, and says that the member was kicked out', () => {
+  test('whoever worked for too long cannot commit: commitSync() throws, and says that the member was kicked out', () => {
     const configs = { 'max.poll.interval.ms': '10000' };
     const { cluster, coordinator } = start(brokersWith([['a', 'b']]), {
       configs,
@@ -235,7 +235,7 @@ describe('staying alive', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'a', 'b']);
   });
 
-  test('[R5] a member that its group has counted out learns of it by the same exception', () => {
+  test('a member that its group has counted out learns of it by the same exception', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { processingMs: 2000, commit: 'afterProcessing' });
     coordinator.errors.OffsetCommit = ['UNKNOWN_MEMBER_ID'];
     cluster.runUntilMs(6000);
@@ -244,7 +244,7 @@ describe('staying alive', () => {
     expect(consumed(cluster)).toEqual(['a', 'a']);
   });
 
-  test('[R5] in the midst of a rebalance commitSync() throws another exception, and the member stays', () => {
+  test('in the midst of a rebalance commitSync() throws another exception, and the member stays', () => {
     const configs = { 'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor' };
     const brokers = brokersWith([['a'], ['x']]);
     const { cluster, coordinator } = start(brokers, { configs, commit: 'afterProcessing' });
@@ -258,7 +258,7 @@ describe('staying alive', () => {
     expect(traced(cluster, 'GenerationLost')).toEqual([]);
   });
 
-  test('[R7] a coordinator that says it is another one, or is gone, is looked for', () => {
+  test('a coordinator that says it is another one, or is gone, is looked for', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs: { 'heartbeat.interval.ms': '500' } });
     coordinator.nodeId = 2;
     cluster.runUntilMs(4000);
@@ -272,7 +272,7 @@ describe('staying alive', () => {
   });
 
   test.each(['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION'] as const)(
-    '[R7] %s: the partitions are lost, and the member joins anew',
+    '%s: the partitions are lost, and the member joins anew',
     (error) => {
       const { cluster, coordinator } = start(brokersWith([['a']]));
       coordinator.errors.Heartbeat = [error];
@@ -284,7 +284,7 @@ describe('staying alive', () => {
     },
   );
 
-  test('[R8] a fenced instance ends', () => {
+  test('a fenced instance ends', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs: { 'group.instance.id': 'i1' } });
     coordinator.errors.Heartbeat = ['FENCED_INSTANCE_ID'];
     cluster.runUntilMs(6000);
@@ -294,7 +294,7 @@ describe('staying alive', () => {
 });
 
 describe('commits and the end', () => {
-  test('[R5] every auto.commit.interval.ms, what was given out is committed', () => {
+  test('every auto.commit.interval.ms, what was given out is committed', () => {
     const brokers = brokersWith([['a', 'b']]);
     const { cluster, coordinator } = start(brokers, { configs: { 'auto.commit.interval.ms': '2000' }, untilMs: 3000 });
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(2);
@@ -306,7 +306,7 @@ describe('commits and the end', () => {
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(3);
   });
 
-  test('[R6] SIGTERM commits, leaves, and ends', () => {
+  test('SIGTERM commits, leaves, and ends', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b']]));
     cluster.terminate();
     cluster.runUntilMs(3000);
@@ -315,7 +315,7 @@ describe('commits and the end', () => {
     expect(cluster.exits).toEqual([{ code: 143, reason: 'SIGTERM' }]);
   });
 
-  test('[R6] also long after the last record came', () => {
+  test('also long after the last record came', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), {
       configs: { 'max.poll.interval.ms': '6000', 'auto.commit.interval.ms': '60000' },
       untilMs: 9000,
@@ -326,7 +326,7 @@ describe('commits and the end', () => {
     expect(traced(cluster, 'GroupLeft')).toMatchObject([{ reason: 'the consumer is being closed' }]);
   });
 
-  test('[R5] a rebalance waits max.poll.interval.ms at most for a commit that fails again and again', () => {
+  test('a rebalance waits max.poll.interval.ms at most for a commit that fails again and again', () => {
     const configs = { 'max.poll.interval.ms': '1000', 'retry.backoff.ms': '700', 'auto.commit.interval.ms': '60000' };
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs });
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -335,7 +335,7 @@ describe('commits and the end', () => {
     expect(cluster.state().group?.generation.id).toBe(2);
   });
 
-  test('[R6] SIGTERM in the midst of a cooperative rebalance: what the member still reads is lost, not revoked', () => {
+  test('SIGTERM in the midst of a cooperative rebalance: what the member still reads is lost, not revoked', () => {
     const configs = { 'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor' };
     const { cluster, coordinator } = start(brokersWith([['a'], ['x']]), { configs });
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -348,7 +348,7 @@ describe('commits and the end', () => {
     expect(traced(cluster, 'PartitionsRevoked')).toEqual([]);
   });
 
-  test('[R6] a static member ends without leaving', () => {
+  test('a static member ends without leaving', () => {
     const { cluster } = start(brokersWith([['a']]), { configs: { 'group.instance.id': 'i1' } });
     expect(asked(cluster, 'JoinGroup')).toMatchObject([{ memberId: '', groupInstanceId: 'i1' }]);
     cluster.terminate();

@@ -84,7 +84,7 @@ function told({ cluster }: Started, pattern: RegExp): string[] {
 }
 
 describe('a member of a group whose coordinator assigns', () => {
-  test('[R20] joins, hears what it has and says that it has it', () => {
+  test('joins, hears what it has and says that it has it', () => {
     const run = start();
     expect(owned(run)).toEqual(['orders-0', 'orders-1']);
     expect(run.heartbeats[0]).toMatchObject({
@@ -102,7 +102,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(run.heartbeats[2]).toMatchObject({ topicPartitions: null });
   });
 
-  test('[R21] commits and gives up what it shall not have, and reads the rest on', () => {
+  test('commits and gives up what it shall not have, and reads the rest on', () => {
     const run = start();
     Object.assign(run.script, { partitions: [1], isTold: false });
     run.cluster.runUntilMs(5000);
@@ -118,7 +118,7 @@ describe('a member of a group whose coordinator assigns', () => {
     ).toHaveLength(1);
   });
 
-  test('[R21] gives up at once what it cannot commit, as the topic was deleted', () => {
+  test('gives up at once what it cannot commit, as the topic was deleted', () => {
     const run = start();
     run.coordinator.errors.OffsetCommit = Array.from({ length: 50 }, () => 'UNKNOWN_TOPIC_OR_PARTITION' as const);
     Object.assign(run.script, { partitions: [1], isTold: false });
@@ -126,7 +126,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(told(run, /^(CommitFailed|PartitionsRevoked)/)).toEqual(['CommitFailed', 'PartitionsRevoked']);
   });
 
-  test('[R21] is given records while the commit before that is under way', () => {
+  test('is given records while the commit before that is under way', () => {
     const run = start();
     run.coordinator.commitAfterUs = 3_000_000;
     Object.assign(run.script, { partitions: [1], isTold: false });
@@ -138,14 +138,14 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(mapGet(run.cluster.state().partitions, 'orders-1')?.position).toBe(3);
   });
 
-  test('[R22] says everything again after a refusal, and so hears again what it shall have', () => {
+  test('says everything again after a refusal, and so hears again what it shall have', () => {
     const run = start();
     Object.assign(run.script, { partitions: [0], isTold: false, errors: ['COORDINATOR_NOT_AVAILABLE'] });
     run.cluster.runUntilMs(8000);
     expect(owned(run)).toEqual(['orders-0']);
   });
 
-  test('[R23] has lost its partitions when it is fenced, and joins anew', () => {
+  test('has lost its partitions when it is fenced, and joins anew', () => {
     const run = start();
     Object.assign(run.script, { epoch: 4, errors: ['FENCED_MEMBER_EPOCH'] });
     run.cluster.runUntilMs(8000);
@@ -157,7 +157,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(run.cluster.state().group?.generation.id).toBe(4);
   });
 
-  test('[R23] does so while the application is at work', () => {
+  test('does so while the application is at work', () => {
     const run = start({ processingMs: 10_000 });
     Object.assign(run.script, { epoch: 4, errors: ['FENCED_MEMBER_EPOCH'] });
     run.cluster.runUntilMs(5000);
@@ -169,7 +169,7 @@ describe('a member of a group whose coordinator assigns', () => {
     ]);
   });
 
-  test('[R23] waits for poll() when it left for want of it', () => {
+  test('waits for poll() when it left for want of it', () => {
     const run = start({ configs: { 'max.poll.interval.ms': '6000' }, processingMs: 5000 });
     run.cluster.runUntilMs(9000);
     expect(told(run, /^(GroupLeft|GroupJoining|PartitionsLost)/)).toEqual([
@@ -181,14 +181,14 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(told(run, /^GroupJoining/)).toHaveLength(2);
   });
 
-  test('[R23] backs off when it is fenced again and again', () => {
+  test('backs off when it is fenced again and again', () => {
     const run = start();
     run.script.errors.push(...Array.from({ length: 1000 }, () => 'FENCED_MEMBER_EPOCH' as const));
     run.cluster.runUntilMs(13_000);
     expect(told(run, /^GenerationLost/).length).toBeLessThan(20);
   });
 
-  test('[R21] commits nothing beforehand that the application is still to process', () => {
+  test('commits nothing beforehand that the application is still to process', () => {
     const run = start({ processingMs: 3000 });
     Object.assign(run.script, { partitions: [1], isTold: false });
     run.cluster.runUntilMs(5000);
@@ -198,7 +198,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(told(run, /^(PositionsCommitted|PartitionsRevoked)/)).toEqual(['PositionsCommitted', 'PartitionsRevoked']);
   });
 
-  test('[R23] keeps its id when it joins anew: once fenced, or once it has left as the application did not poll', () => {
+  test('keeps its id when it joins anew: once fenced, or once it has left as the application did not poll', () => {
     const run = start({ configs: { 'max.poll.interval.ms': '6000' }, processingMs: 5000 });
     run.script.errors.push('FENCED_MEMBER_EPOCH');
     run.cluster.runUntilMs(30_000);
@@ -208,7 +208,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(new Set(ids.slice(1))).toEqual(new Set(['m1']));
   });
 
-  test('[R24] a commit of a member that is not known fails by itself; the next heartbeat tells why, and all is said when it joins anew', () => {
+  test('a commit of a member that is not known fails by itself; the next heartbeat tells why, and all is said when it joins anew', () => {
     const run = start({ configs: { 'auto.commit.interval.ms': '500' } });
     run.coordinator.errors.OffsetCommit = ['UNKNOWN_MEMBER_ID'];
     const before = run.heartbeats.length;
@@ -223,7 +223,7 @@ describe('a member of a group whose coordinator assigns', () => {
     });
   });
 
-  test('[R25] commitSync() throws when the epoch is over', () => {
+  test('commitSync() throws when the epoch is over', () => {
     const run = start({ commit: 'afterProcessing', processingMs: 1000 });
     run.coordinator.errors.OffsetCommit = ['STALE_MEMBER_EPOCH'];
     run.cluster.runUntilMs(6000);
@@ -233,7 +233,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(run.cluster.requests.filter(({ frame }) => frame.api === 'OffsetCommit')).toHaveLength(2);
   });
 
-  test('[R25] the commit before a revocation is tried again in the new epoch, one of each interval is not', () => {
+  test('the commit before a revocation is tried again in the new epoch, one of each interval is not', () => {
     const run = start({ configs: { 'auto.commit.interval.ms': '2000' } });
     const commits = (): number => run.cluster.requests.filter(({ frame }) => frame.api === 'OffsetCommit').length;
     const before = commits();
