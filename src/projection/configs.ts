@@ -6,7 +6,7 @@ import { programOf, type Runner } from '../engine/machine/runner.ts';
 import { serverProperties, type KafkaServerConfig } from '../engine/process/kafka-server.ts';
 import { brokerConfigPath, decodeConfigs } from '../engine/protocol/znodes.ts';
 import type { World } from '../engine/world/world-state.ts';
-import type { ZnodeTree } from '../engine/zookeeper/znode-tree.ts';
+import type { ZnodeTree } from '../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { ConfigsView } from './view.ts';
 
 /** What brokers and clients go by. */

@@ -18,9 +18,9 @@ import {
   type TopicAssignment,
 } from '../engine/protocol/znodes.ts';
 import type { World } from '../engine/world/world-state.ts';
-import type { Znode, ZnodeTree } from '../engine/zookeeper/znode-tree.ts';
-import type { ZooKeeperState } from '../engine/zookeeper/state.ts';
-import { readStoredState } from '../engine/zookeeper/stored-state.ts';
+import type { Znode, ZnodeTree } from '../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
+import type { ZooKeeperState } from '../engine/control-plane/zookeeper/ensemble/state.ts';
+import { readStoredState } from '../engine/control-plane/zookeeper/ensemble/stored-state.ts';
 import { remember } from './remember.ts';
 import type { DeletionView, PartitionView, TopicView, TruthView } from './view.ts';
 

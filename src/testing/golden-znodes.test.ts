@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { mapEntries } from '../engine/kernel/persistent-map.ts';
 import { compareTexts } from '../engine/kernel/order.ts';
-import { statOf } from '../engine/zookeeper/znode-tree.ts';
+import { statOf } from '../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { Command } from '../engine/world/command.ts';
 import { issueCommand, newWorld, runUntil } from '../engine/world/world.ts';
 import type { World } from '../engine/world/world-state.ts';

@@ -7,7 +7,7 @@ import type { Features } from '../protocol/features.ts';
 import type { ApiName } from '../protocol/generated/apis.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import { CONFIG_CHANGES_PATH, decodeConfigs, topicConfigPath } from '../protocol/znodes.ts';
-import type { ZkAnswer, ZkOperation } from '../zookeeper-client/contract.ts';
+import type { ZkAnswer, ZkOperation } from '../control-plane/zookeeper/client/contract.ts';
 import { NO_TOPIC_CREATION } from './admin/auto-topic-creation.ts';
 import type { BrokerConfig } from './broker-config.ts';
 import type { BrokerState } from './broker-state.ts';

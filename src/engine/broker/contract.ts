@@ -6,7 +6,7 @@ import type { ErrorName } from '../protocol/errors.ts';
 import type { ApiName, ResponseBodies } from '../protocol/generated/apis.ts';
 import type { CreateTopicsRequestCreatableTopic } from '../protocol/generated/create-topics-request.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
-import type { ZkCall, ZkTold } from '../zookeeper-client/contract.ts';
+import type { ZkCall, ZkTold } from '../control-plane/zookeeper/client/contract.ts';
 import type { BrokerTrace } from './trace.ts';
 
 /**

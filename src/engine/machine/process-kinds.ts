@@ -10,11 +10,11 @@ import type { ConsumerCommand } from '../client/consumer/commands.ts';
 import type { ConsumerConfig, ConsumerState } from '../client/consumer/consumer-client.ts';
 import type { ProducerCommand, ProducerConfig, ProducerState } from '../client/producer/producer-client.ts';
 import type { ClientTrace } from '../client/trace.ts';
-import type { ControllerTrace } from '../controller/contract.ts';
+import type { ControllerTrace } from '../control-plane/zookeeper/controller/contract.ts';
 import type { KafkaServerConfig, KafkaServerState } from '../process/kafka-server.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import type { ZooKeeperServerConfig, ZooKeeperState } from '../zookeeper/server.ts';
-import type { ZooKeeperTrace } from '../zookeeper/trace.ts';
+import type { ZooKeeperServerConfig, ZooKeeperState } from '../control-plane/zookeeper/ensemble/server.ts';
+import type { ZooKeeperTrace } from '../control-plane/zookeeper/ensemble/trace.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =

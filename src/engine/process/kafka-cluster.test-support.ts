@@ -26,15 +26,15 @@ import {
 import { LATEST_VERSIONS, type ApiName, type RequestBodies, type ResponseBodies } from '../protocol/generated/apis.ts';
 import { resolveFeatures, type Features, type FeatureSwitches } from '../protocol/features.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import { zooKeeperServer, type ZooKeeperServerConfig, type ZooKeeperState } from '../zookeeper/server.ts';
-import type { ZkOperation, ZkTold } from '../zookeeper-client/contract.ts';
+import { zooKeeperServer, type ZooKeeperServerConfig, type ZooKeeperState } from '../control-plane/zookeeper/ensemble/server.ts';
+import type { ZkOperation, ZkTold } from '../control-plane/zookeeper/client/contract.ts';
 import {
   callZooKeeper,
   newZooKeeperSession,
   onZooKeeperInput,
   startSession,
   type ZooKeeperSession,
-} from '../zookeeper-client/session.ts';
+} from '../control-plane/zookeeper/client/session.ts';
 import { kafkaServer, type KafkaServerConfig, type KafkaServerState } from './kafka-server.ts';
 
 /** Brokers and an ensemble on real machines, with one client that asks both by hand. */

@@ -1,7 +1,7 @@
 import { mapDelete, mapGet, mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { ConnectionId, HostName } from '../kernel/units.ts';
 import { TOPIC_ADMIN_APIS } from '../broker/admin/contract.ts';
-import { CONTROLLER_APIS } from '../controller/contract.ts';
+import { CONTROLLER_APIS } from '../control-plane/zookeeper/controller/contract.ts';
 import { BROKER_APIS } from '../broker/broker.ts';
 import { makeResponse } from '../protocol/frames.ts';
 import type { ApiName, ResponseBodies } from '../protocol/generated/apis.ts';

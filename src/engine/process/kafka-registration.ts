@@ -1,7 +1,7 @@
 import { NO_EPOCH } from '../kernel/units.ts';
 import { brokerZnode } from '../protocol/znode-texts.ts';
 import { brokerPath } from '../protocol/znodes.ts';
-import type { ZkAnswer, ZkResult } from '../zookeeper-client/contract.ts';
+import type { ZkAnswer, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
 import { serveWaitingRequests } from './kafka-connections.ts';
 import { tellBroker, tellController, traceBroker, updateState, type Work } from './kafka-server-state.ts';
 import { askZooKeeper, SERVER_TAG } from './kafka-session.ts';

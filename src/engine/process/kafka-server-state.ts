@@ -12,15 +12,15 @@ import type { LogDir, LogDirs } from '../broker/logs/log-dirs.ts';
 import type { LoadedLogs } from '../broker/logs/log-manager.ts';
 import type { TopicConfigs } from '../broker/metadata/topic-configs.ts';
 import type { BrokerTrace } from '../broker/trace.ts';
-import type { ControllerInput, ControllerTrace } from '../controller/contract.ts';
-import type { ControllerState } from '../controller/controller.ts';
+import type { ControllerInput, ControllerTrace } from '../control-plane/zookeeper/controller/contract.ts';
+import type { ControllerState } from '../control-plane/zookeeper/controller/controller.ts';
 import type { ConfigTexts } from '../log/log-config.ts';
 import type { MetaProperties } from '../log/meta-properties.ts';
 import type { NetworkClientState } from '../network-client/network-client.ts';
 import type { Features } from '../protocol/features.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
-import type { ZkTold } from '../zookeeper-client/contract.ts';
-import type { ZooKeeperSession } from '../zookeeper-client/session.ts';
+import type { ZkTold } from '../control-plane/zookeeper/client/contract.ts';
+import type { ZooKeeperSession } from '../control-plane/zookeeper/client/session.ts';
 
 /** What a kafka-server is started with. `configs` are Kafka's names and texts; whatever is absent has Kafka's default. */
 export interface KafkaServerConfig {

@@ -18,7 +18,7 @@ import {
 } from './kafka-cluster.test-support.ts';
 import { TOPIC_ADMIN_APIS } from '../broker/admin/contract.ts';
 import { BROKER_APIS } from '../broker/broker.ts';
-import { CONTROLLER_APIS } from '../controller/contract.ts';
+import { CONTROLLER_APIS } from '../control-plane/zookeeper/controller/contract.ts';
 import { fileExists } from '../kernel/files.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode } from '../protocol/errors.ts';

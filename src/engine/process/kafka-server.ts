@@ -12,13 +12,13 @@ import { findPartition } from '../broker/metadata/metadata-cache.ts';
 import { duplicateLogDir } from '../broker/logs/log-dirs.ts';
 import { isBrokerOwner } from '../broker/owners.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
-import type { ControllerEffect, ControllerInput } from '../controller/contract.ts';
-import { newController, stepController } from '../controller/controller.ts';
+import type { ControllerEffect, ControllerInput } from '../control-plane/zookeeper/controller/contract.ts';
+import { newController, stepController } from '../control-plane/zookeeper/controller/controller.ts';
 import { readMetaProperties } from '../log/meta-properties.ts';
 import { uuidToBase64 } from '../log/partition-metadata.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import type { ZkAnswer, ZkSessionChanged, ZkTold } from '../zookeeper-client/contract.ts';
-import { newZooKeeperSession, onZooKeeperInput, startSession } from '../zookeeper-client/session.ts';
+import type { ZkAnswer, ZkSessionChanged, ZkTold } from '../control-plane/zookeeper/client/contract.ts';
+import { newZooKeeperSession, onZooKeeperInput, startSession } from '../control-plane/zookeeper/client/session.ts';
 import {
   closeAccepted,
   finishRequest,

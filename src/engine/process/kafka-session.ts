@@ -1,8 +1,8 @@
 import type { Scope } from '../kernel/scope.ts';
 import type { SystemEffect } from '../kernel/system.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import type { ZkCall, ZkOperation } from '../zookeeper-client/contract.ts';
-import { callZooKeeper } from '../zookeeper-client/session.ts';
+import type { ZkCall, ZkOperation } from '../control-plane/zookeeper/client/contract.ts';
+import { callZooKeeper } from '../control-plane/zookeeper/client/session.ts';
 import { updateState, type Work } from './kafka-server-state.ts';
 
 /** The step's scope as the session sees it: it only adds effects, all of which a kafka-server has too. */

@@ -5,7 +5,7 @@ import type { NetworkEvent, NodeAddress } from '../network-client/contract.ts';
 import { disconnectNode, newNetworkClient, onNetworkInput, queueRequest } from '../network-client/network-client.ts';
 import { LATEST_VERSIONS } from '../protocol/generated/apis.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import { closeSession } from '../zookeeper-client/session.ts';
+import { closeSession } from '../control-plane/zookeeper/client/session.ts';
 import { closeAllAccepted } from './kafka-connections.ts';
 import {
   KAFKA_SERVER,

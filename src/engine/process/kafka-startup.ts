@@ -18,7 +18,7 @@ import {
   writeMetaProperties,
 } from '../log/meta-properties.ts';
 import { brokerConfigPath, decodeConfigs, topicConfigPath, TOPICS_PATH } from '../protocol/znodes.ts';
-import type { ZkAnswer, ZkResult } from '../zookeeper-client/contract.ts';
+import type { ZkAnswer, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
 import {
   CLEANER_OFFSET_CHECKPOINT,
   LOCK_FILE,

@@ -9,7 +9,7 @@ import {
 import type { Work as AdminWork } from '../broker/admin/admin-work.ts';
 import { findTopic, partitionsOf } from '../broker/metadata/metadata-cache.ts';
 import { flagConfig } from '../configs/effective-configs.ts';
-import { isBeingDeleted } from '../controller/state.ts';
+import { isBeingDeleted } from '../control-plane/zookeeper/controller/state.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import type { RequestFrame } from '../protocol/wire.ts';
 import { unreachable } from '../kernel/assert.ts';

@@ -9,7 +9,7 @@ import {
   TOPIC_CONFIGS_PATH,
   TOPICS_PATH,
 } from '../protocol/znodes.ts';
-import type { ZkOperation } from '../zookeeper-client/contract.ts';
+import type { ZkOperation } from '../control-plane/zookeeper/client/contract.ts';
 
 /** ZkData.PersistentZkPaths. */
 const PERSISTENT_PATHS: readonly string[] = [

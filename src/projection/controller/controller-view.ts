@@ -3,8 +3,8 @@ import {
   REPLICA_CHART,
   type PartitionState,
   type ReplicaState,
-} from '../../engine/controller/charts.ts';
-import type { ControllerEvent } from '../../engine/controller/state.ts';
+} from '../../engine/control-plane/zookeeper/controller/charts.ts';
+import type { ControllerEvent } from '../../engine/control-plane/zookeeper/controller/state.ts';
 import type { BrokerId, ControllerEpoch, HostName } from '../../engine/kernel/units.ts';
 
 /** The engine's own charts, for those who draw them. */

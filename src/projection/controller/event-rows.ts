@@ -1,6 +1,6 @@
 import { isBeingReassigned } from '../../engine/protocol/assignment.ts';
-import type { ControllerEvent } from '../../engine/controller/state.ts';
-import type { Task } from '../../engine/controller/steps.ts';
+import type { ControllerEvent } from '../../engine/control-plane/zookeeper/controller/state.ts';
+import type { Task } from '../../engine/control-plane/zookeeper/controller/steps.ts';
 import type { EventRow } from './controller-view.ts';
 
 export function eventRow(event: ControllerEvent): EventRow {

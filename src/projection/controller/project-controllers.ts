@@ -1,11 +1,11 @@
-import type { PartitionState, ReplicaState } from '../../engine/controller/charts.ts';
+import type { PartitionState, ReplicaState } from '../../engine/control-plane/zookeeper/controller/charts.ts';
 import {
   replicaKey,
   type ActiveController,
   type BrokerChannel,
   type ChannelRequest,
   type ControllerState,
-} from '../../engine/controller/state.ts';
+} from '../../engine/control-plane/zookeeper/controller/state.ts';
 import { changedKeys } from '../../engine/kernel/map-changes.ts';
 import { emptyMap, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { KafkaServerState } from '../../engine/process/kafka-server-state.ts';

@@ -2,7 +2,7 @@ import type { Chart } from '../../engine/kernel/chart.ts';
 import type { BrokerView, ProcessView } from '../view.ts';
 
 /** The engine's own charts, for those who draw them. */
-export { PARTITION_CHART, REPLICA_CHART } from '../../engine/controller/charts.ts';
+export { PARTITION_CHART, REPLICA_CHART } from '../../engine/control-plane/zookeeper/controller/charts.ts';
 export { GROUP_CHART } from '../../engine/broker/group-coordinator/charts.ts';
 export { CONSUMER_GROUP_CHART } from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
 export { TRANSACTION_CHART } from '../../engine/broker/transaction-coordinator/charts.ts';

@@ -1,4 +1,4 @@
-import { isLive, isRegistered, type ActiveController } from '../../engine/controller/state.ts';
+import { isLive, isRegistered, type ActiveController } from '../../engine/control-plane/zookeeper/controller/state.ts';
 import type { BrokerId, InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { CausedStep, Causes } from '../../engine/world/causes.ts';

@@ -1,8 +1,8 @@
 import { changedKeys } from '../../engine/kernel/map-changes.ts';
 import { emptyMap, mapGet, mapKeys, type PersistentMap } from '../../engine/kernel/persistent-map.ts';
 import type { ConnectionId, HostName, InstantUs, Zxid } from '../../engine/kernel/units.ts';
-import { isServing, type ZooKeeperState } from '../../engine/zookeeper/state.ts';
-import { statOf, type Znode, type ZnodeTree } from '../../engine/zookeeper/znode-tree.ts';
+import { isServing, type ZooKeeperState } from '../../engine/control-plane/zookeeper/ensemble/state.ts';
+import { statOf, type Znode, type ZnodeTree } from '../../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
 import { clientNames, sessionsOf, transactionsOf, type ClientNames } from './session-rows.ts';

@@ -2,8 +2,8 @@ import { arrayGet } from '../../engine/kernel/persistent-array.ts';
 import { mapEntries, mapGet, mapValues, type PersistentMap } from '../../engine/kernel/persistent-map.ts';
 import type { HostName, Zxid } from '../../engine/kernel/units.ts';
 import type { TransactionBody } from '../../engine/protocol/zookeeper-types.ts';
-import type { TrackedSession, ZooKeeperState } from '../../engine/zookeeper/state.ts';
-import type { ZnodeTree } from '../../engine/zookeeper/znode-tree.ts';
+import type { TrackedSession, ZooKeeperState } from '../../engine/control-plane/zookeeper/ensemble/state.ts';
+import type { ZnodeTree } from '../../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { SessionRow, TransactionRow, TransactionStep } from './znodes-view.ts';
 
 /** Whose session an id is, also when it is over. */

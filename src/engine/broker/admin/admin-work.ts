@@ -3,7 +3,7 @@ import type { InstantUs } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrame } from '../../protocol/wire.ts';
 import { topicZnode } from '../../protocol/znode-texts.ts';
-import type { ZkOperation } from '../../zookeeper-client/contract.ts';
+import type { ZkOperation } from '../../control-plane/zookeeper/client/contract.ts';
 import type { ClusterFacts, TopicAdminScope } from './contract.ts';
 
 /** Requests that wait for ZooKeeper or for the metadata cache, as plain data. */

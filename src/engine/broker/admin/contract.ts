@@ -4,7 +4,7 @@ import type { TopicsCreated } from '../contract.ts';
 import type { Uuid } from '../../kernel/units.ts';
 import type { BrokerPlace } from '../../protocol/replica-placement.ts';
 import type { ApiName, ResponseBodies } from '../../protocol/generated/apis.ts';
-import type { ZkCall } from '../../zookeeper-client/contract.ts';
+import type { ZkCall } from '../../control-plane/zookeeper/client/contract.ts';
 
 /** ZkAdminManager within a kafka-server: CreateTopics, CreatePartitions and DeleteTopics, served on the active controller only. */
 export const TOPIC_ADMIN_APIS = ['CreateTopics', 'CreatePartitions', 'DeleteTopics'] as const;

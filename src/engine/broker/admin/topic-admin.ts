@@ -26,7 +26,7 @@ import {
   deleteTopicsResponseDeletableTopicResult,
 } from '../../protocol/generated/delete-topics-response.ts';
 import { deletionPath, DELETIONS_PATH, TOPICS_PATH } from '../../protocol/znodes.ts';
-import type { ZkOperation, ZkResult } from '../../zookeeper-client/contract.ts';
+import type { ZkOperation, ZkResult } from '../../control-plane/zookeeper/client/contract.ts';
 import { refused, type PendingAdmin, type TopicAdminState, type TopicResult, type Work } from './admin-work.ts';
 import { TOPIC_ADMIN } from './contract.ts';
 import { judgeTopics, refusalsAtOnce } from './topic-creation.ts';

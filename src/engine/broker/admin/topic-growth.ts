@@ -10,7 +10,7 @@ import {
   type PlacementProblem,
 } from '../../protocol/replica-placement.ts';
 import { decodeTopic, topicPath } from '../../protocol/znodes.ts';
-import type { ZkOperation, ZkResult } from '../../zookeeper-client/contract.ts';
+import type { ZkOperation, ZkResult } from '../../control-plane/zookeeper/client/contract.ts';
 import { duplicateNames, refused, topicData, type TopicResult, type Work } from './admin-work.ts';
 
 type Replicas = readonly (readonly number[])[];

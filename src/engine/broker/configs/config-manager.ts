@@ -12,7 +12,7 @@ import {
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { configZnode } from '../../protocol/znode-texts.ts';
 import { CONFIG_CHANGES_PATH, decodeConfigs, topicConfigPath } from '../../protocol/znodes.ts';
-import type { ZkAnswer, ZkOperation, ZkResult } from '../../zookeeper-client/contract.ts';
+import type { ZkAnswer, ZkOperation, ZkResult } from '../../control-plane/zookeeper/client/contract.ts';
 import { copyBroker, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { findTopic } from '../metadata/metadata-cache.ts';

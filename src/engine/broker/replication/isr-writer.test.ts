@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { WireStat } from '../../protocol/zookeeper-types.ts';
-import type { ZkOperation, ZkResult } from '../../zookeeper-client/contract.ts';
+import type { ZkOperation, ZkResult } from '../../control-plane/zookeeper/client/contract.ts';
 import type { BrokerEffect } from '../contract.ts';
 import {
   advance,

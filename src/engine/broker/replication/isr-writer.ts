@@ -2,7 +2,7 @@ import type { BrokerId, ControllerEpoch, EpochMs, PartitionId } from '../../kern
 import { alterPartitionResponsePartitionData } from '../../protocol/generated/alter-partition-response.ts';
 import { isrChangeZnode, partitionStateZnode } from '../../protocol/znode-texts.ts';
 import { ISR_CHANGES_PATH, statePath } from '../../protocol/znodes.ts';
-import type { ZkAnswer, ZkResult } from '../../zookeeper-client/contract.ts';
+import type { ZkAnswer, ZkResult } from '../../control-plane/zookeeper/client/contract.ts';
 import type { BrokerScope } from '../contract.ts';
 import type { AlterPartitionAnswer, AlterPartitionItem } from './alter-partition-manager.ts';
 

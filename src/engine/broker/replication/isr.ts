@@ -6,7 +6,7 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { AlterPartitionResponsePartitionData } from '../../protocol/generated/alter-partition-response.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import type { ZkAnswer } from '../../zookeeper-client/contract.ts';
+import type { ZkAnswer } from '../../control-plane/zookeeper/client/contract.ts';
 import { copyBroker, getPartition, putPartition, replicationFacts, type BrokerState } from '../broker-state.ts';
 import type { BrokerScope } from '../contract.ts';
 import { hasAliveBroker, nodeOf } from '../metadata/metadata-cache.ts';

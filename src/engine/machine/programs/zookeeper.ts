@@ -1,5 +1,5 @@
 import { assert } from '../../kernel/assert.ts';
-import { zooKeeperServer } from '../../zookeeper/server.ts';
+import { zooKeeperServer } from '../../control-plane/zookeeper/ensemble/server.ts';
 import { lift, withoutCommand, type Programs } from '../process-kinds.ts';
 
 /** What the machine of a ZooKeeper server runs. */

@@ -1,0 +1,129 @@
+import { describe, expect, test } from 'vitest';
+import { errorName } from '../../../protocol/errors.ts';
+import {
+  alterPartitionRequest,
+  alterPartitionRequestPartitionData,
+  alterPartitionRequestTopicData,
+  type AlterPartitionRequestPartitionData,
+} from '../../../protocol/generated/alter-partition-request.ts';
+import {
+  answerOf,
+  ask,
+  killBrokers,
+  newTestController,
+  stateOf,
+  toldTo,
+  type TestController,
+} from './controller.test-support.ts';
+
+const EPOCH = 5;
+
+/** Broker 2 leads orders-0 in epoch 5 with 3 in the ISR; 1, the controller's own broker, is not in it. */
+function newController(state: object = {}): TestController {
+  return newTestController(
+    [1, 2, 3],
+    { orders: [[2, 3, 1]] },
+    { 'orders-0': { leader: 2, leader_epoch: EPOCH, isr: [2, 3], ...state } },
+  );
+}
+
+interface Wish extends Partial<AlterPartitionRequestPartitionData> {
+  readonly by?: number;
+  readonly brokerEpoch?: number;
+  readonly topicId?: string;
+}
+
+let requestId = 100;
+
+/** Of all topics of a test controller. */
+const ORDERS_ID = '000102030405060708090a0b0c0d0e0f';
+
+/** A leader asks for an ISR; the error of the whole request, or of the partition, or NONE. */
+function alter(
+  controller: TestController,
+  isr: readonly number[],
+  { by = 2, brokerEpoch, topicId = ORDERS_ID, ...fields }: Wish = {},
+): string {
+  const newIsrWithEpochs = isr.map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
+  const partition = alterPartitionRequestPartitionData({
+    partitionIndex: 0,
+    leaderEpoch: EPOCH,
+    partitionEpoch: 0,
+    newIsrWithEpochs,
+    ...fields,
+  });
+  const epoch = brokerEpoch ?? controller.znodes[`/brokers/ids/${by}`]?.czxid ?? 0;
+  requestId += 1;
+  const topics = [alterPartitionRequestTopicData({ topicId, partitions: [partition] })];
+  ask(controller, requestId, 'AlterPartition', alterPartitionRequest({ brokerId: by, brokerEpoch: epoch, topics }));
+  const answer = answerOf(controller, requestId, 'AlterPartition');
+  // The leader finds the answer by the id that it named.
+  if (answer?.errorCode === 0) expect(answer.topics.map((topic) => topic.topicId)).toEqual([topicId]);
+  return errorName(
+    answer?.errorCode === 0 ? (answer.topics[0]?.partitions[0]?.errorCode ?? -99) : (answer?.errorCode ?? -99),
+  );
+}
+
+describe('an ISR that a leader asks for', () => {
+  test('is written over the version it names: the leader epoch stays, the partition epoch rises, and all brokers hear of it', () => {
+    const controller = newController();
+    expect(alter(controller, [2, 3, 1])).toBe('NONE');
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: EPOCH, isr: [2, 3, 1] });
+    expect(answerOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]).toMatchObject({
+      isr: [2, 3, 1],
+      leaderEpoch: EPOCH,
+      partitionEpoch: 1,
+    });
+    expect([1, 2, 3].map((id) => toldTo(controller, id))).toEqual(
+      [1, 2, 3].map(() => ['UpdateMetadata brokers 1,2,3 orders-0 offline none']),
+    );
+  });
+
+  test('a broker that the controller does not know, or knows with another epoch, is stale', () => {
+    const controller = newController();
+    expect(alter(controller, [2], { by: 9 })).toBe('STALE_BROKER_EPOCH');
+    expect(alter(controller, [2], { brokerEpoch: 1 })).toBe('STALE_BROKER_EPOCH');
+    expect(controller.written).toEqual([]);
+  });
+
+  test.each<[string, Wish, string]>([
+    ['an older leader epoch', { leaderEpoch: EPOCH - 1 }, 'FENCED_LEADER_EPOCH'],
+    ['a newer leader epoch: somebody else is the controller', { leaderEpoch: EPOCH + 1 }, 'NOT_CONTROLLER'],
+    ['a newer partition epoch', { partitionEpoch: 1 }, 'NOT_CONTROLLER'],
+    ['a topic that is not there any more', { topicId: 'f'.repeat(32) }, 'UNKNOWN_TOPIC_ID'],
+    [
+      'a leader that would recover again',
+      { leaderRecoveryState: 1, newIsrWithEpochs: [{ brokerId: 2, brokerEpoch: -1 }] },
+      'INVALID_REQUEST',
+    ],
+  ])('with %s it is refused and nothing is written', (_, wish, error) => {
+    const controller = newController();
+    expect(alter(controller, [2], wish)).toBe(error);
+    expect(controller.written).toEqual([]);
+  });
+
+  test('with an older partition epoch it is refused, unless all is so already', () => {
+    const controller = newController();
+    alter(controller, [2]);
+    expect(alter(controller, [2, 3])).toBe('INVALID_UPDATE_VERSION');
+    expect(alter(controller, [2])).toBe('NONE');
+    expect(controller.written).toEqual([]);
+    expect(answerOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]?.partitionEpoch).toBe(1);
+  });
+
+  test('a member that is not alive, or on its way down, is not eligible', () => {
+    const controller = newController();
+    killBrokers(controller, [1]);
+    expect(alter(controller, [2, 3, 1])).toBe('INELIGIBLE_REPLICA');
+    ask(controller, 7, 'ControlledShutdown', { brokerId: 3, brokerEpoch: -1 });
+    const { leader_epoch: leaderEpoch } = stateOf(controller, 'orders-0') as { leader_epoch: number };
+    expect(alter(controller, [2, 3], { leaderEpoch, partitionEpoch: 1 })).toBe('INELIGIBLE_REPLICA');
+  });
+
+  test('the first one after an unclean election says that the leader has recovered', () => {
+    const controller = newController({ isr: [2], leader_recovery_state: 1 });
+    expect(alter(controller, [2, 3], { leaderRecoveryState: 1 })).toBe('INVALID_REQUEST');
+    expect(alter(controller, [2, 3])).toBe('NONE');
+    expect(stateOf(controller, 'orders-0')).not.toHaveProperty('leader_recovery_state');
+  });
+});

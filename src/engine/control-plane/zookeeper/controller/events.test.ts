@@ -1,0 +1,237 @@
+import { describe, expect, test } from 'vitest';
+import { errorCode } from '../../../protocol/errors.ts';
+import {
+  answerOf,
+  ask,
+  fire,
+  forget,
+  killBrokers,
+  newTestController,
+  putBroker,
+  release,
+  stateOf,
+  step,
+  toldTo,
+  writeZnode,
+  type TestController,
+} from './controller.test-support.ts';
+
+const SECOND_US = 1_000_000;
+
+describe('the queue of events', () => {
+  test('while one waits for ZooKeeper the others wait for it, in order; the same news does not wait twice', () => {
+    const controller = newTestController([1, 2], { orders: [[1, 2]] });
+    controller.held = [];
+    killBrokers(controller, [2]);
+    step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/topics' });
+    step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/topics' });
+    ask(controller, 7, 'ListPartitionReassignments', { timeoutMs: 1000, topics: null });
+    expect(controller.state.current).toMatchObject({
+      event: { type: 'BrokerChange' },
+      awaiting: { step: { type: 'brokerList' } },
+    });
+    expect(controller.state.queue.map((event) => event.type)).toEqual(['TopicChange', 'Request']);
+    release(controller);
+    expect(controller.state).toMatchObject({ current: null, queue: [] });
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, isr: [1] });
+  });
+});
+
+describe('giving up', () => {
+  const ANOTHER = '{"version":2,"brokerid":2,"timestamp":"1","kraftControllerEpoch":-1}';
+
+  test('who reads that another is the controller resigns, and refuses what was asked of it', () => {
+    const controller = newTestController([1, 2], {});
+    writeZnode(controller, '/controller', ANOTHER, { path: '/controller', kind: 'dataChanged' });
+    expect(controller.state).toMatchObject({ active: null, activeControllerId: 2 });
+    expect(controller.traces.at(-1)).toMatchObject({ type: 'ControllerResigned', controllerEpoch: 1 });
+    ask(controller, 7, 'ListPartitionReassignments', { timeoutMs: 1000, topics: null });
+    expect(answerOf(controller, 7, 'ListPartitionReassignments')?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
+  });
+
+  test('who has not heard of it yet finds another epoch at its next write, which changes nothing', () => {
+    const controller = newTestController([1, 2, 3], { orders: [[2, 3, 1]] });
+    const { version } = controller.znodes['/controller_epoch'] ?? { version: 0 };
+    controller.znodes['/controller_epoch'] = { data: '2', version: version + 1, czxid: 0 };
+    controller.znodes['/controller'] = { data: ANOTHER, version: 0, czxid: 1 };
+    killBrokers(controller, [2]);
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: 0, isr: [2, 3, 1] });
+    expect(controller.written).toEqual([]);
+    expect(controller.traces.some((event) => event.type === 'ControllerResigned')).toBe(true);
+  });
+});
+
+describe('the balance of leaders', () => {
+  /** Broker 1 is preferred for ten partitions and does not lead the first `others` of them. */
+  const unbalanced = (others: number, configs: Readonly<Record<string, string>> = {}): TestController => {
+    const partitions = Array.from({ length: 10 }, (_, i) => i);
+    const states = partitions.map((i) => [
+      `orders-${i}`,
+      { leader: i < others ? 2 : 1, leader_epoch: 3, isr: i === 0 ? [2] : [1, 2] },
+    ]);
+    return newTestController(
+      [1, 2],
+      { orders: partitions.map(() => [1, 2]) },
+      Object.fromEntries(states) as Record<string, object>,
+      { configs },
+    );
+  };
+  const moved = (controller: TestController): readonly number[] =>
+    controller.traces.flatMap((event) =>
+      event.type === 'LeaderElected' && event.strategy === 'preferred' ? [event.partition] : [],
+    );
+
+  test('is looked at five seconds after taking over and then every leader.imbalance.check.interval.seconds', () => {
+    const controller = unbalanced(0);
+    expect(controller.timers['rebalance']).toBe(controller.nowUs + 5 * SECOND_US);
+    fire(controller, 'rebalance');
+    expect(controller.timers['rebalance']).toBe(controller.nowUs + 300 * SECOND_US);
+    expect(unbalanced(0, { 'auto.leader.rebalance.enable': 'false' }).timers['rebalance']).toBeUndefined();
+  });
+
+  test('is restored where a broker lacks more than leader.imbalance.per.broker.percentage, and where it is in sync', () => {
+    const even = unbalanced(1);
+    fire(even, 'rebalance');
+    expect(moved(even)).toEqual([]);
+    const uneven = unbalanced(3);
+    fire(uneven, 'rebalance');
+    expect(moved(uneven)).toEqual([1, 2]);
+    const patient = unbalanced(3, { 'leader.imbalance.per.broker.percentage': '30' });
+    fire(patient, 'rebalance');
+    expect(moved(patient)).toEqual([]);
+  });
+});
+
+describe('the way to a broker', () => {
+  test('what cannot be said is said again every 100 ms, first things first; other brokers do not wait', () => {
+    const controller = newTestController([1, 2], { orders: [[1, 2]] });
+    forget(controller);
+    controller.unreachable.add(3);
+    putBroker(controller, 3);
+    step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
+    expect(toldTo(controller, 2)).toEqual(['UpdateMetadata brokers 1,2,3']);
+    expect(toldTo(controller, 3)).toEqual([]);
+    expect(controller.timers['retry-3']).toBe(controller.nowUs + SECOND_US / 10);
+    killBrokers(controller, [2]);
+    controller.unreachable.delete(3);
+    fire(controller, 'retry-3');
+    expect(toldTo(controller, 3)).toEqual([
+      'UpdateMetadata brokers 1,3 orders-0 offline none',
+      'UpdateMetadata brokers 1,3 orders-0 offline 2',
+    ]);
+  });
+
+  test('every request names the epochs of the controller and of the broker it is for', () => {
+    const controller = newTestController([1, 2], { orders: [[1, 2]] });
+    const epochs = controller.sent.flatMap(({ to, frame }) =>
+      'controllerEpoch' in frame.body && 'brokerEpoch' in frame.body
+        ? [[to, frame.body.controllerEpoch, frame.body.brokerEpoch]]
+        : [],
+    );
+    expect(epochs.length).toBe(controller.sent.length);
+    for (const [to, controllerEpoch, brokerEpoch] of epochs)
+      expect([controllerEpoch, brokerEpoch]).toEqual([1, controller.znodes[`/brokers/ids/${to}`]?.czxid]);
+  });
+});
+
+describe('brokers that come and go', () => {
+  const comeBack = (controller: TestController, id: number): void => {
+    forget(controller);
+    putBroker(controller, id);
+    step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
+  };
+
+  test('each loss is an epoch: the last in sync keeps its place, and leads again when it returns', () => {
+    const controller = newTestController(
+      [1, 2, 3, 4],
+      { orders: [[1, 2, 3]] },
+      { 'orders-0': { leader: 1, leader_epoch: 5, isr: [1, 2, 3] } },
+    );
+    const states = [3, 2, 1].map((id) => {
+      killBrokers(controller, [id]);
+      return stateOf(controller, 'orders-0');
+    });
+    comeBack(controller, 1);
+    expect([...states, stateOf(controller, 'orders-0')]).toMatchObject([
+      { leader: 1, leader_epoch: 6, isr: [1, 2] },
+      { leader: 1, leader_epoch: 7, isr: [1] },
+      { leader: -1, leader_epoch: 8, isr: [1] },
+      { leader: 1, leader_epoch: 9, isr: [1] },
+    ]);
+  });
+
+  test('one that comes hears of all partitions, then what it hosts; the ISR is for it to win back', () => {
+    const controller = newTestController([1, 2, 3], { orders: [[1, 2]], payments: [[3, 1]] });
+    killBrokers(controller, [2]);
+    comeBack(controller, 2);
+    expect(toldTo(controller, 3)[0]).toBe('UpdateMetadata brokers 1,2,3');
+    expect(toldTo(controller, 2).slice(0, 2)).toEqual([
+      'UpdateMetadata brokers 1,2,3 orders-0 offline none, payments-0 offline none',
+      'LeaderAndIsr orders-0 epoch 1',
+    ]);
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, isr: [1] });
+  });
+
+  test('a partition with a single replica is not moved by a controlled shutdown, and is offline when its broker goes', () => {
+    const controller = newTestController([1, 2], { orders: [[2]] });
+    ask(controller, 7, 'ControlledShutdown', { brokerId: 2, brokerEpoch: -1 });
+    expect(answerOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
+    expect(controller.written).toEqual([]);
+    killBrokers(controller, [2]);
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
+  });
+});
+
+describe('topics', () => {
+  test('a new partition without any live replica stays new until one comes', () => {
+    const controller = newTestController([1], { orders: [[2, 3]] });
+    expect(stateOf(controller, 'orders-0')).toBeNull();
+    putBroker(controller, 3);
+    step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 3, leader_epoch: 0, isr: [3] });
+  });
+
+  const grown =
+    '{"version":3,"topic_id":"AAECAwQFBgcICQoLDA0ODw","partitions":{"0":[1,2],"1":[2,1]},"adding_replicas":{},"removing_replicas":{}}';
+
+  test('one that grows gets its new partitions, and the old ones hear nothing', () => {
+    const controller = newTestController([1, 2], { orders: [[1, 2]] });
+    forget(controller);
+    writeZnode(controller, '/brokers/topics/orders', grown, { path: '/brokers/topics/orders', kind: 'dataChanged' });
+    expect(controller.written).toHaveLength(1);
+    expect(stateOf(controller, 'orders-1')).toMatchObject({ leader: 2, leader_epoch: 0, isr: [2, 1] });
+    expect(toldTo(controller, 1)[0]).toBe('LeaderAndIsr orders-1 epoch 0');
+  });
+
+  test('one that is being deleted does not grow', () => {
+    const controller = newTestController([1, 2, 3], { orders: [[1, 2]] });
+    killBrokers(controller, [2]);
+    writeZnode(controller, '/admin/delete_topics/orders', '', {
+      path: '/admin/delete_topics',
+      kind: 'childrenChanged',
+    });
+    writeZnode(controller, '/brokers/topics/orders', grown, { path: '/brokers/topics/orders', kind: 'dataChanged' });
+    expect(JSON.parse(controller.znodes['/brokers/topics/orders']?.data ?? 'null')).toMatchObject({
+      partitions: { 0: [1, 2] },
+    });
+    expect(stateOf(controller, 'orders-1')).toBeNull();
+  });
+
+  test('a broker that cannot delete its replica halts the deletion; it is tried again when that broker comes back', () => {
+    const controller = newTestController([1, 2], { orders: [[1, 2]] });
+    controller.cannotDelete.add(2);
+    writeZnode(controller, '/admin/delete_topics/orders', '', {
+      path: '/admin/delete_topics',
+      kind: 'childrenChanged',
+    });
+    expect(controller.traces).toContainEqual(expect.objectContaining({ type: 'TopicDeletionHalted', topic: 'orders' }));
+    expect(controller.znodes['/brokers/topics/orders']).toBeDefined();
+    controller.cannotDelete.clear();
+    putBroker(controller, 2);
+    killBrokers(controller, []);
+    expect(controller.traces.at(-1)).toMatchObject({ type: 'TopicDeleted', topic: 'orders' });
+    expect(controller.znodes['/brokers/topics/orders']).toBeUndefined();
+    // What was deleted once is not asked for again.
+    expect(toldTo(controller, 1).filter((text) => text.endsWith('delete'))).toEqual([]);
+  });
+});

@@ -1,0 +1,220 @@
+import { describe, expect, test } from 'vitest';
+import { listPaths } from '../../../kernel/files.ts';
+import { arrayFrom } from '../../../kernel/persistent-array.ts';
+import type { LogEntry } from './log-file.ts';
+import {
+  answer,
+  ask,
+  command,
+  leaders,
+  link,
+  newEnsemble,
+  run,
+  runnerOf,
+  serverOf,
+  serverState,
+  trees,
+  znode,
+  type Ensemble,
+} from './ensemble.test-support.ts';
+import { logAfter } from './stored-state.ts';
+import { catchUpOf, COMMITTED_LOG_COUNT } from './transaction-log.ts';
+import { emptyZnodeTree } from './znode-tree.ts';
+
+const create = (path: string, data = '') =>
+  ({ op: 'create', path, data, ephemeral: false, sequential: false }) as const;
+const SERVERS = ['zk1', 'zk2', 'zk3'];
+
+/** So many znodes, one transaction each, a hundred a second. */
+function write(ensemble: Ensemble, name: string, count: number): void {
+  for (let from = 0; from < count; from += 100) {
+    const length = Math.min(100, count - from);
+    ask(
+      ensemble,
+      'c1',
+      `${name}${from}`,
+      Array.from({ length }, (_, i) => create(`/${name}${from + i}`)),
+    );
+    run(ensemble, 1);
+  }
+}
+
+function restart(ensemble: Ensemble, host: string): void {
+  command(ensemble, host, { type: 'start' });
+  run(ensemble, 5);
+}
+
+function powerCut(ensemble: Ensemble, torn = false): void {
+  for (const host of SERVERS) command(ensemble, host, { type: 'powerOff', exactDevice: null, torn });
+  run(ensemble, 1);
+  for (const host of SERVERS) command(ensemble, host, { type: 'start' });
+  run(ensemble, 10);
+}
+
+/** How often each way of catching up was taken since the last call, and how many transactions went with it. */
+function taken(ensemble: Ensemble): Record<string, number> {
+  const counts = Object.fromEntries(
+    ['zabDiff', 'zabTrunc', 'zabSnap', 'zabProposal'].map((kind) => [kind.slice(3), ensemble.sent[kind] ?? 0]),
+  );
+  for (const kind of Object.keys(ensemble.sent)) delete ensemble.sent[kind];
+  return counts;
+}
+
+describe('a server that missed something', () => {
+  test('gets DIFF for the last 500 commits, SNAP for more; also after all have lost their power', () => {
+    const ensemble = newEnsemble(3, 1);
+    run(ensemble, 3);
+    write(ensemble, 'first', 10);
+    command(ensemble, 'zk1', { type: 'kill' });
+    write(ensemble, 'few', 500);
+    taken(ensemble);
+    restart(ensemble, 'zk1');
+    expect(taken(ensemble)).toEqual({ Diff: 1, Trunc: 0, Snap: 0, Proposal: 500 });
+    expect(trees(ensemble).size).toBe(1);
+
+    command(ensemble, 'zk1', { type: 'kill' });
+    write(ensemble, 'many', 501);
+    taken(ensemble);
+    restart(ensemble, 'zk1');
+    expect(taken(ensemble)).toEqual({ Diff: 0, Trunc: 0, Snap: 1, Proposal: 0 });
+    expect(trees(ensemble).size).toBe(1);
+
+    command(ensemble, 'zk1', { type: 'kill' });
+    write(ensemble, 'again', 300);
+    powerCut(ensemble);
+    // What the leader has committed it reads from its disk again.
+    expect(taken(ensemble)).toMatchObject({ Trunc: 0, Snap: 0 });
+    expect([trees(ensemble).size, znode(ensemble, 'zk1', '/again299')]).toEqual([1, '']);
+  });
+
+  test('gets SNAP when its disk is new', () => {
+    const ensemble = newEnsemble(3, 1);
+    command(ensemble, 'zk1', { type: 'kill' });
+    run(ensemble, 5);
+    write(ensemble, 'n', 5);
+    taken(ensemble);
+    restart(ensemble, 'zk1');
+    expect(taken(ensemble)).toMatchObject({ Diff: 0, Snap: 1, Proposal: 0 });
+    expect(trees(ensemble).size).toBe(1);
+    powerCut(ensemble);
+    expect(trees(ensemble).size).toBe(1);
+  });
+});
+
+/** zk3 leads, alone with its client, and logs a write that nobody else hears of. */
+function loneWrite(ensemble: Ensemble): void {
+  for (const host of ['zk1', 'zk2']) link(ensemble, 'c1', host, true);
+  run(ensemble, 15);
+  expect([leaders(ensemble), serverOf(ensemble, 'c1')]).toEqual([['zk3'], 'zk3']);
+  for (const host of ['zk1', 'zk2']) link(ensemble, 'zk3', host, true);
+  run(ensemble, 0.5);
+  ask(ensemble, 'c1', 'w', [create('/x', 'once')]);
+  run(ensemble, 20);
+  expect(serverState(ensemble, 'zk3')?.log.lastZxid).toBeGreaterThan(serverState(ensemble, 'zk3')?.tree.lastZxid ?? 0);
+  expect([leaders(ensemble), answer(ensemble, 'c1', 'w'), znode(ensemble, 'zk3', '/x')]).toEqual([['zk2'], null, null]);
+}
+
+function heal(ensemble: Ensemble): void {
+  for (const host of ['zk1', 'zk2']) for (const other of ['zk3', 'c1']) link(ensemble, other, host, false);
+}
+
+describe('a leader that was cut off with a write', () => {
+  test('cuts it when it comes back, and the client asks anew', () => {
+    const ensemble = newEnsemble(3, 1);
+    loneWrite(ensemble);
+    taken(ensemble);
+    heal(ensemble);
+    run(ensemble, 20);
+    expect(taken(ensemble)).toMatchObject({ Trunc: 1, Snap: 0 });
+    expect(answer(ensemble, 'c1', 'w')?.[0]).toMatchObject({ ok: true, path: '/x' });
+    expect(trees(ensemble).size).toBe(1);
+    powerCut(ensemble);
+    expect([trees(ensemble).size, znode(ensemble, 'zk3', '/x')]).toEqual([1, 'once']);
+  });
+
+  test('gets SNAP when the next epoch has transactions: no cut goes back over its beginning', () => {
+    const ensemble = newEnsemble(3, 2);
+    loneWrite(ensemble);
+    ask(ensemble, 'c2', 'w2', [create('/y', 'other')]);
+    run(ensemble, 20);
+    expect(answer(ensemble, 'c2', 'w2')?.[0]?.ok).toBe(true);
+    taken(ensemble);
+    heal(ensemble);
+    run(ensemble, 20);
+    expect(taken(ensemble)).toMatchObject({ Trunc: 0, Snap: 1 });
+    // Its session is long over, and nobody asks for it again.
+    expect([answer(ensemble, 'c1', 'w')?.[0], trees(ensemble).size]).toEqual([
+      { ok: false, op: 'create', error: 'SESSIONEXPIRED' },
+      1,
+    ]);
+    powerCut(ensemble, true);
+    expect([trees(ensemble).size, znode(ensemble, 'zk3', '/x'), znode(ensemble, 'zk3', '/y')]).toEqual([
+      1,
+      null,
+      'other',
+    ]);
+  });
+});
+
+describe('files', () => {
+  const filesOf = (ensemble: Ensemble, host: string): string[] =>
+    listPaths(runnerOf(ensemble, host).state.disk.cache, 'version-2/').map((path) => path.slice('version-2/'.length));
+
+  test('are those of a real ensemble: a leader begins with a snapshot, a process with a log, and nothing is ever deleted', () => {
+    const ensemble = newEnsemble(3, 1);
+    run(ensemble, 3);
+    const epochs = ['acceptedEpoch', 'currentEpoch'];
+    for (const host of SERVERS) expect(filesOf(ensemble, host)).toEqual([...epochs, 'log.100000001', 'snapshot.0']);
+    write(ensemble, 'a', 4);
+    command(ensemble, 'zk3', { type: 'kill' });
+    run(ensemble, 10);
+    write(ensemble, 'b', 3);
+    expect(filesOf(ensemble, 'zk1')).toEqual([...epochs, 'log.100000001', 'snapshot.0']);
+    expect(filesOf(ensemble, 'zk2')).toEqual([...epochs, 'log.100000001', 'snapshot.0', 'snapshot.100000005']);
+    restart(ensemble, 'zk3');
+    expect(filesOf(ensemble, 'zk3')).toEqual([...epochs, 'log.100000001', 'log.200000001', 'snapshot.0']);
+  });
+
+  test('a snapshot and a new log after half of snapCount, by chance some more; a start goes on from there', () => {
+    const ensemble = newEnsemble(1, 1, 1, { snapCount: 100 });
+    run(ensemble, 3);
+    write(ensemble, 'a', 400);
+    const snapshots = filesOf(ensemble, 'zk1').filter((name) => name.startsWith('snapshot.'));
+    const logs = filesOf(ensemble, 'zk1').filter((name) => name.startsWith('log.'));
+    expect(snapshots.length).toBeGreaterThan(4);
+    expect(snapshots.length).toBeLessThan(10);
+    expect(logs.length).toBeGreaterThan(2);
+    const before = trees(ensemble);
+    command(ensemble, 'zk1', { type: 'kill' });
+    restart(ensemble, 'zk1');
+    expect(trees(ensemble)).toEqual(before);
+  });
+});
+
+describe('the choice of DIFF, TRUNC and SNAP', () => {
+  /** A log of zxids 101 ... 100 + count in the epoch given, all committed. */
+  const logOf = (zxids: readonly number[]) => ({
+    ...logAfter(emptyZnodeTree(), 0),
+    transactions: arrayFrom(zxids.map((zxid) => ({ transaction: { zxid } }) as LogEntry)),
+  });
+  const EPOCH = 4294967296;
+  const log = logOf([EPOCH + 1, EPOCH + 2, EPOCH + 5, 2 * EPOCH + 1, 2 * EPOCH + 2]);
+
+  test.each([
+    ['the same', 2 * EPOCH + 2, { by: 'diff', zxid: 2 * EPOCH + 2 }],
+    ['one that is in the log', EPOCH + 2, { by: 'diff', zxid: EPOCH + 2 }],
+    ['more than the leader knows', 2 * EPOCH + 4, { by: 'trunc', zxid: 2 * EPOCH + 2 }],
+    ['one that the leader never had', EPOCH + 3, { by: 'trunc', zxid: EPOCH + 2 }],
+    ['one of an epoch that went on without it', EPOCH + 6, { by: 'snap' }],
+    ['nothing', 0, { by: 'snap' }],
+  ])('for a follower whose last transaction is %s', (_, peerZxid, expected) => {
+    expect(catchUpOf(log, 2 * EPOCH + 2, peerZxid)).toEqual(expected);
+  });
+
+  test('looks at the latest 501 commits', () => {
+    const long = logOf(Array.from({ length: COMMITTED_LOG_COUNT + 10 }, (_, i) => EPOCH + 1 + i));
+    const last = EPOCH + COMMITTED_LOG_COUNT + 10;
+    expect(catchUpOf(long, last, last - 500)).toEqual({ by: 'diff', zxid: last - 500 });
+    expect(catchUpOf(long, last, last - 501)).toEqual({ by: 'snap' });
+  });
+});

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { drawAt, streamKey } from '../../../kernel/random.ts';
+import {
+  ask,
+  command,
+  leaders,
+  newEnsemble,
+  run,
+  told,
+  trees,
+  znodes,
+  type Ensemble,
+} from './ensemble.test-support.ts';
+
+const SEEDS = 40;
+const WRITES = 30;
+
+function acknowledged(ensemble: Ensemble): readonly string[] {
+  return told(ensemble, 'c1').flatMap((one) =>
+    one.type === 'zkAnswer'
+      ? one.results.flatMap((result) => (result.ok && result.op === 'create' ? [result.path] : []))
+      : [],
+  );
+}
+
+/** Writes go on, and at some acknowledgement, to the tenth of a millisecond, all servers lose their power. */
+function cutAtAcknowledgement(ensemble: Ensemble, count: number): readonly string[] {
+  for (let i = 0; i < WRITES; i++)
+    ask(ensemble, 'c1', `w${i}`, [{ op: 'create', path: `/n${i}`, data: '', ephemeral: false, sequential: false }]);
+  for (let steps = 0; acknowledged(ensemble).length < count && steps < 20_000; steps++) run(ensemble, 0.0001);
+  const known = acknowledged(ensemble);
+  expect(known.length).toBeGreaterThanOrEqual(count);
+  for (let id = 1; id <= ensemble.serverCount; id++)
+    command(ensemble, `zk${id}`, { type: 'powerOff', exactDevice: null, torn: false });
+  run(ensemble, 0.5);
+  return known;
+}
+
+test.each([1, 3, 5])(
+  '%i servers lose their power in the middle of writes: whichever majority comes back has all that was acknowledged',
+  (size) => {
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      const key = streamKey({ seed, owner: 'power', purpose: 'zookeeper' });
+      const ensemble = newEnsemble(size, 1, seed);
+      run(ensemble, 3);
+      const known = cutAtAcknowledgement(ensemble, 1 + (drawAt(key, 0) % (WRITES - 2)));
+      // The others stay off: what only they had is gone.
+      const first = drawAt(key, 1) % size;
+      const back = Array.from({ length: Math.floor(size / 2) + 1 }, (_, i) => `zk${((first + i) % size) + 1}`);
+      for (const host of back) command(ensemble, host, { type: 'start' });
+      run(ensemble, 5);
+      const [leader] = leaders(ensemble);
+      expect(leader, `a leader among ${back.join(' ')}, seed ${seed}`).toBeDefined();
+      const there = new Set(znodes(ensemble, leader ?? ''));
+      expect(
+        known.filter((path) => !there.has(path)),
+        `lost, seed ${seed}`,
+      ).toEqual([]);
+      for (let id = 1; id <= size; id++) command(ensemble, `zk${id}`, { type: 'start' });
+      run(ensemble, 8);
+      expect(trees(ensemble).size, `one tree, seed ${seed}`).toBe(1);
+    }
+  },
+);

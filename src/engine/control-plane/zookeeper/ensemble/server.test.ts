@@ -1,0 +1,277 @@
+import { describe, expect, test } from 'vitest';
+import { arrayToList } from '../../../kernel/persistent-array.ts';
+import { sized } from '../../../protocol/zookeeper-messages.ts';
+import type { Unsized, ZkClientMessage } from '../../../protocol/zookeeper-types.ts';
+import {
+  broadcasting,
+  ELECTION,
+  EPOCH_1,
+  feed,
+  flushed,
+  flushes,
+  follow,
+  hear,
+  messages,
+  said,
+  started,
+  write,
+  type Lone,
+} from './lone-server.test-support.ts';
+
+describe('a follower', () => {
+  test('promises an epoch on disk before it says so, and only once', () => {
+    const lone = started();
+    const connection = follow(lone);
+    expect(messages(lone, 'zabFollowerInfo')).toMatchObject([{ from: 1, acceptedEpoch: 0 }]);
+    hear(lone, connection, { kind: 'zabLeaderInfo', epoch: 1 });
+    expect(said(lone)).toEqual([]);
+    flushed(lone, 'version-2/acceptedEpoch.tmp');
+    expect(messages(lone, 'zabAckEpoch')).toMatchObject([{ currentEpoch: 0, lastZxid: 0 }]);
+
+    feed(lone, { type: 'closed', owner: 'quorum', connection, reason: 'reset' });
+    const again = follow(lone);
+    hear(lone, again, { kind: 'zabLeaderInfo', epoch: 1 });
+    expect(messages(lone, 'zabAckEpoch')).toMatchObject([{ currentEpoch: -1 }]);
+    hear(lone, again, { kind: 'zabLeaderInfo', epoch: 0 });
+    expect(lone.state.phase).toBe('looking');
+  });
+
+  test('says that its history is the epoch’s once that history and then the epoch are on disk', () => {
+    const lone = started();
+    const connection = follow(lone);
+    hear(lone, connection, { kind: 'zabLeaderInfo', epoch: 2 });
+    flushed(lone, 'version-2/acceptedEpoch.tmp');
+    hear(lone, connection, { kind: 'zabDiff', zxid: EPOCH_1 + 1 });
+    hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + 1) });
+    const logFlush = flushes(lone);
+    expect(logFlush.map((flush) => flush.path)).toEqual(['version-2/log.100000001']);
+    hear(lone, connection, { kind: 'zabNewLeader', epoch: 2 });
+    expect(lone.effects).toEqual([]);
+    feed(lone, { type: 'diskDone', owner: 'zk', operation: logFlush[0]?.operation ?? 0, path: '', error: null });
+    expect(said(lone)).toEqual([]);
+    expect(lone.state.currentEpoch).toBe(0);
+    flushed(lone, 'version-2/currentEpoch.tmp');
+    expect(lone.state.currentEpoch).toBe(2);
+    expect(messages(lone, 'zabAckNewLeader')).toMatchObject([{ epoch: 2, zxid: EPOCH_1 + 1 }]);
+  });
+
+  test('acknowledges a proposal when it is on the device, one flush at a time', () => {
+    const { lone, connection } = broadcasting();
+    hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + 1) });
+    expect(said(lone)).toEqual([]);
+    const first = flushes(lone)[0];
+    hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + 2) });
+    hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + 3) });
+    expect(flushes(lone)).toEqual([]);
+    feed(lone, { type: 'diskDone', owner: 'zk', operation: first?.operation ?? 0, path: '', error: null });
+    expect(messages(lone, 'zabAck').map((ack) => ack.zxid - EPOCH_1)).toEqual([1]);
+    flushed(lone, 'version-2/log.100000001');
+    expect(messages(lone, 'zabAck').map((ack) => ack.zxid - EPOCH_1)).toEqual([2, 3]);
+    expect(lone.state.tree.lastZxid).toBe(0);
+    hear(lone, connection, { kind: 'zabCommit', zxid: EPOCH_1 + 2 });
+    expect(lone.state.tree.lastZxid).toBe(EPOCH_1 + 2);
+  });
+
+  test('cuts what its leader does not know, and acknowledges when the cut is on the device', () => {
+    const { lone, connection } = broadcasting();
+    for (const count of [1, 2, 3]) hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + count) });
+    const sizes = arrayToList(lone.state.log.transactions).map((entry) => entry.endBytes);
+    feed(lone, { type: 'closed', owner: 'quorum', connection, reason: 'reset' });
+    const next = follow(lone);
+    hear(lone, next, { kind: 'zabLeaderInfo', epoch: 2 });
+    flushed(lone, 'version-2/acceptedEpoch.tmp');
+    expect(messages(lone, 'zabAckEpoch')).toMatchObject([{ currentEpoch: 1, lastZxid: EPOCH_1 + 3 }]);
+    hear(lone, next, { kind: 'zabTrunc', zxid: EPOCH_1 + 1 });
+    expect(lone.effects).toContainEqual({ type: 'resize', path: 'version-2/log.100000001', sizeBytes: sizes[0] });
+    const cut = flushes(lone)[0];
+    expect([lone.state.log.lastZxid, lone.state.tree.lastZxid]).toEqual([EPOCH_1 + 1, EPOCH_1 + 1]);
+    hear(lone, next, { kind: 'zabNewLeader', epoch: 2 });
+    expect(lone.effects).toEqual([]);
+    feed(lone, { type: 'diskDone', owner: 'zk', operation: cut?.operation ?? 0, path: '', error: null });
+    flushed(lone, 'version-2/currentEpoch.tmp');
+    expect(said(lone)).toEqual(['zabAckNewLeader']);
+  });
+
+  test('looks for a leader again when its disk fails, and acknowledges nothing before that is on the device', () => {
+    const { lone, connection } = broadcasting();
+    hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + 1) });
+    flushed(lone, 'version-2/log.100000001', 'EIO');
+    expect([lone.state.phase, messages(lone, 'zabAck')]).toEqual(['looking', []]);
+    lone.nowUs += 2_000_000;
+    feed(lone, { type: 'timer', owner: 'zk', name: 'look' });
+    const next = follow(lone);
+    hear(lone, next, { kind: 'zabLeaderInfo', epoch: 1 });
+    hear(lone, next, { kind: 'zabDiff', zxid: EPOCH_1 + 1 });
+    hear(lone, next, { kind: 'zabNewLeader', epoch: 1 });
+    expect(said(lone)).toEqual([]);
+    flushed(lone, 'version-2/log.100000001');
+    expect(messages(lone, 'zabAckNewLeader')).toMatchObject([{ zxid: EPOCH_1 + 1 }]);
+  });
+
+  test('leaves a leader that is silent for longer than syncLimit', () => {
+    const { lone, connection } = broadcasting();
+    lone.nowUs += 9_000_000;
+    feed(lone, { type: 'timer', owner: 'zk', name: 'tick' });
+    expect(lone.state.phase).toBe('following');
+    lone.nowUs += 1_100_000;
+    feed(lone, { type: 'timer', owner: 'zk', name: 'tick' });
+    expect(lone.state.phase).toBe('looking');
+    expect(lone.effects).toContainEqual({ type: 'close', connection });
+  });
+
+  test('tries a leader that does not lead yet five times', () => {
+    const lone = started();
+    let connection = follow(lone);
+    for (let attempt = 2; attempt <= 5; attempt++) {
+      feed(lone, { type: 'closed', owner: 'quorum', connection, reason: 'closed' });
+      expect(lone.effects).toMatchObject([{ type: 'setTimer', name: 'connect' }]);
+      feed(lone, { type: 'timer', owner: 'zk', name: 'connect' });
+      connection = lone.state.following?.connection ?? 0;
+      expect(lone.effects).toMatchObject([{ type: 'connect', host: 'zk3', port: 2888 }]);
+    }
+    feed(lone, { type: 'closed', owner: 'quorum', connection, reason: 'refused' });
+    expect(lone.state.phase).toBe('looking');
+  });
+
+  test('with nothing to do handles a tick and a ping, and says one word', () => {
+    const { lone, connection } = broadcasting();
+    const before = lone.state;
+    hear(lone, connection, { kind: 'zabPing' });
+    expect(said(lone)).toEqual(['zabPong']);
+    feed(lone, { type: 'timer', owner: 'zk', name: 'tick' });
+    expect(lone.effects).toMatchObject([{ type: 'setTimer', name: 'tick' }]);
+    expect([lone.state.log, lone.state.tree, lone.state.clients]).toEqual([before.log, before.tree, before.clients]);
+  });
+});
+
+describe('clients of a follower', () => {
+  const SESSION = '0300000000000000';
+
+  function client(lone: Lone, connection: number, message: Unsized<ZkClientMessage>): void {
+    feed(lone, { type: 'received', owner: 'accepted', connection, message: sized<ZkClientMessage>(message) });
+  }
+
+  function arrive(lone: Lone, connection: number, lastZxidSeen: number): void {
+    feed(lone, { type: 'accepted', connection, port: 2181, peer: 'b1' });
+    client(lone, connection, { kind: 'zkConnect', lastZxidSeen, timeoutMs: 18_000, sessionId: SESSION });
+  }
+
+  test('a client that has seen more is refused', () => {
+    const { lone } = broadcasting();
+    arrive(lone, 60, EPOCH_1 + 1);
+    expect(lone.effects).toEqual([{ type: 'close', connection: 60 }]);
+  });
+
+  test.each([
+    [1, 4000],
+    [18_000, 18_000],
+    [100_000, 40_000],
+  ])('a time-out of %i ms becomes %i: 2 to 20 ticks', (timeoutMs, negotiated) => {
+    const { lone } = broadcasting();
+    feed(lone, { type: 'accepted', connection: 60, port: 2181, peer: 'b1' });
+    client(lone, 60, { kind: 'zkConnect', lastZxidSeen: 0, timeoutMs, sessionId: '0000000000000000' });
+    expect(messages(lone, 'zabRequest')).toMatchObject([{ operation: { op: 'createSession', timeoutMs: negotiated } }]);
+  });
+
+  test('without a quorum nobody is served', () => {
+    const lone = started();
+    arrive(lone, 60, 0);
+    expect(lone.effects).toEqual([{ type: 'close', connection: 60 }]);
+  });
+
+  test('a session is confirmed by the leader; its older connection here is closed', () => {
+    const { lone, connection } = broadcasting();
+    arrive(lone, 60, 0);
+    expect(messages(lone, 'zabRevalidate')).toMatchObject([{ sessionId: SESSION }]);
+    hear(lone, connection, { kind: 'zabRevalidated', sessionId: SESSION, valid: true });
+    expect(lone.effects).toMatchObject([
+      { type: 'send', connection: 60, message: { kind: 'zkConnected', sessionId: SESSION, timeoutMs: 18_000 } },
+    ]);
+    arrive(lone, 61, 0);
+    expect(lone.effects).toMatchObject([
+      { type: 'close', connection: 60 },
+      { type: 'send', connection, message: { kind: 'zabRevalidate' } },
+    ]);
+    hear(lone, connection, { kind: 'zabRevalidated', sessionId: SESSION, valid: false });
+    expect(lone.effects).toMatchObject([
+      { type: 'send', connection: 61, message: { kind: 'zkConnected', timeoutMs: 0 } },
+      { type: 'close', connection: 61 },
+    ]);
+  });
+
+  test('touches go to the leader with the next ping; a connection silent for its time-out is closed', () => {
+    const { lone, connection } = broadcasting();
+    arrive(lone, 60, 0);
+    hear(lone, connection, { kind: 'zabRevalidated', sessionId: SESSION, valid: true });
+    client(lone, 60, { kind: 'zkPing' });
+    hear(lone, connection, { kind: 'zabPing' });
+    expect(messages(lone, 'zabPong')).toMatchObject([{ touched: [SESSION] }]);
+    hear(lone, connection, { kind: 'zabPing' });
+    expect(messages(lone, 'zabPong')).toMatchObject([{ touched: [] }]);
+    for (const passedUs of [17_000_000, 1_100_000]) {
+      lone.nowUs += passedUs;
+      hear(lone, connection, { kind: 'zabPing' });
+      feed(lone, { type: 'timer', owner: 'zk', name: 'tick' });
+    }
+    expect(lone.effects[0]).toEqual({ type: 'close', connection: 60 });
+  });
+
+  test('a read waits for the write before it; one that fails is answered too', () => {
+    const { lone, connection } = broadcasting();
+    arrive(lone, 60, 0);
+    hear(lone, connection, { kind: 'zabRevalidated', sessionId: SESSION, valid: true });
+    client(lone, 60, { kind: 'zkRequest', xid: 1, operation: { op: 'delete', path: '/none', version: -1 } });
+    expect(messages(lone, 'zabRequest')).toMatchObject([{ sessionId: SESSION, xid: 1 }]);
+    client(lone, 60, { kind: 'zkRequest', xid: 2, operation: { op: 'exists', path: '/', watch: false } });
+    expect(said(lone)).toEqual([]);
+    hear(lone, connection, {
+      kind: 'zabProposal',
+      transaction: { ...write(EPOCH_1 + 1), body: { type: 'error', error: 'NONODE' } },
+    });
+    hear(lone, connection, { kind: 'zabCommit', zxid: EPOCH_1 + 1 });
+    expect(lone.effects.filter((effect) => effect.type === 'send')).toMatchObject([
+      { message: { kind: 'zkReply', xid: 1, zxid: EPOCH_1 + 1, result: { error: 'NONODE' } } },
+      { message: { kind: 'zkReply', xid: 2, zxid: EPOCH_1 + 1, result: { error: null } } },
+    ]);
+  });
+});
+
+describe('a leader', () => {
+  /** Server 2 votes for us, and nobody better comes. */
+  function leading(): Lone {
+    const lone = started();
+    hear(lone, ELECTION, {
+      kind: 'zabNotification',
+      from: 2,
+      vote: lone.state.election.vote,
+      round: 1,
+      state: 'looking',
+    });
+    feed(lone, { type: 'timer', owner: 'zk', name: 'finalize' });
+    expect(lone.state.phase).toBe('leading');
+    return lone;
+  }
+
+  test('counts no follower that promised the epoch to somebody else', () => {
+    const lone = leading();
+    feed(lone, { type: 'accepted', connection: 50, port: 2888, peer: 'zk2' });
+    hear(lone, 50, { kind: 'zabFollowerInfo', from: 2, acceptedEpoch: 4 });
+    flushed(lone, 'version-2/acceptedEpoch.tmp');
+    expect(messages(lone, 'zabLeaderInfo')).toMatchObject([{ epoch: 5 }]);
+    hear(lone, 50, { kind: 'zabAckEpoch', currentEpoch: -1, lastZxid: 0 });
+    expect(lone.state.leading?.stage).toBe('discovery');
+    hear(lone, 51, { kind: 'zabFollowerInfo', from: 3, acceptedEpoch: 0 });
+    hear(lone, 51, { kind: 'zabAckEpoch', currentEpoch: 0, lastZxid: 0 });
+    expect(lone.state.leading?.stage).toBe('synchronisation');
+    expect(said(lone)).toEqual(['zabDiff', 'zabNewLeader', 'zabDiff', 'zabNewLeader']);
+  });
+
+  test('gives up when a follower knows more than it does', () => {
+    const lone = leading();
+    hear(lone, 50, { kind: 'zabFollowerInfo', from: 2, acceptedEpoch: 0 });
+    flushed(lone, 'version-2/acceptedEpoch.tmp');
+    hear(lone, 50, { kind: 'zabAckEpoch', currentEpoch: 1, lastZxid: EPOCH_1 });
+    expect(lone.state.phase).toBe('looking');
+    expect(lone.effects).toContainEqual({ type: 'close', connection: 50 });
+  });
+});

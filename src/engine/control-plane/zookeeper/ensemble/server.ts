@@ -1,0 +1,386 @@
+import { unreachable } from '../../../kernel/assert.ts';
+import type { Machine, Step, StepContext } from '../../../kernel/machine-contract.ts';
+import { emptyMap } from '../../../kernel/persistent-map.ts';
+import {
+  ACCEPTED,
+  type DiskFailure,
+  type ProcessStart,
+  type SystemEffect,
+  type SystemInput,
+} from '../../../kernel/system.ts';
+import type { ConnectionId } from '../../../kernel/units.ts';
+import type { WireMessage } from '../../../protocol/wire.ts';
+import type { ZabMessage } from '../../../protocol/zookeeper-types.ts';
+import { expireSessions, proposeRequest } from './broadcast.ts';
+import { clientOf } from './client-table.ts';
+import { hangUpAll, hangUpSilent, onClientAccepted, onClientClosed, onClientMessage } from './clients.ts';
+import {
+  lookForLeader,
+  NO_ELECTION,
+  onElectionClosed,
+  onElectionConnected,
+  onFinalizeTimer,
+  onNotification,
+  onNotifyTimer,
+  restBeforeLooking,
+  settledLeader,
+} from './election.ts';
+import {
+  connectToLeader,
+  onFollowerEpochAccepted,
+  onFollowerEpochCurrent,
+  onFollowerLogFlushed,
+  onFollowerTick,
+  onLeaderClosed,
+  onLeaderMessage,
+  onQuorumConnected,
+  startFollowing,
+} from './follower.ts';
+import {
+  onInitTimer,
+  onLeaderEpochAccepted,
+  onLeaderEpochCurrent,
+  onLeaderLogFlushed,
+  onLeaderTick,
+  onLearnerClosed,
+  onLearnerMessage,
+  serveAlone,
+  startLeading,
+} from './leader.ts';
+import {
+  CLIENT_PORT,
+  ELECTION_PORT,
+  isServing,
+  QUORUM_PORT,
+  sayZab,
+  traceZooKeeper,
+  update,
+  type AwaitedFlush,
+  type Work,
+  type ZooKeeperServerConfig,
+  type ZooKeeperState,
+} from './state.ts';
+import { newStoredState, readStoredState, type StoredState } from './stored-state.ts';
+import { startCounting, writeFirstSnapshot } from './snapshots.ts';
+import { flushLog, onLogFlushed, onLogFlushFailed } from './transaction-log.ts';
+import type { ZooKeeperTrace } from './trace.ts';
+import { withEnsemble, type ZnodeTree } from './znode-tree.ts';
+
+export type { ZooKeeperServerConfig, ZooKeeperState };
+
+type Input = SystemInput<WireMessage, never>;
+type Effect = SystemEffect<WireMessage, ZooKeeperTrace>;
+
+/** One ZooKeeper server (QuorumPeer) as a pure machine. */
+export const zooKeeperServer: Machine<ProcessStart<ZooKeeperServerConfig>, ZooKeeperState, Input, Effect> = {
+  init(start, context) {
+    const stored = readStoredState(start.files);
+    const work = newWork(initialState(start.config, stored ?? newStoredState(), context), context);
+    if (stored === null)
+      work.scope.effects.push({ type: 'exit', code: UNEXPECTED_ERROR, reason: 'Unable to load database on disk' });
+    else if (stored.log.snapshotZxid === null) writeFirstSnapshot(work);
+    else {
+      startCounting(work);
+      flushLog(work);
+    }
+    const failure = context.diskFailure(work.scope.effects);
+    return failure === null ? { state: work.state, effects: work.scope.effects } : ended(work.state, failure);
+  },
+
+  step(state, input, context) {
+    const work = newWork(state, context);
+    onInput(work, input);
+    handForwardsOn(work);
+    const failure = context.diskFailure(work.scope.effects);
+    return failure === null
+      ? { state: work.state, effects: work.scope.effects }
+      : withoutDisk(settled(state, input), { failure, refused: work.scope.effects }, context);
+  },
+};
+
+function newWork(state: ZooKeeperState, context: StepContext): Work {
+  return { state, scope: { context, effects: [] }, forwards: [] };
+}
+
+/** ExitCode.UNEXPECTED_ERROR, and what a JVM ended by SIGTERM exits with. */
+const UNEXPECTED_ERROR = 1;
+const ENDED_BY_SIGTERM = 143;
+
+/**
+ * ZooKeeperCriticalThread: a server whose disk refuses a write says nothing that relies on it. In an ensemble it stops serving and looks for a
+ * leader again, until the next write fails like this one, or does not. A leader's proposals are out before its own log has them, so that
+ * the others know more than it does when they vote.
+ */
+function withoutDisk(
+  state: ZooKeeperState,
+  what: { readonly failure: DiskFailure; readonly refused: readonly Effect[] },
+  context: StepContext,
+): Step<ZooKeeperState, Effect> {
+  if (!state.isOpen || state.config.servers.length === 1) return ended(state, what.failure);
+  if (state.phase === 'looking') return { state, effects: [] };
+  const work = newWork(state, context);
+  for (const effect of what.refused)
+    if (effect.type === 'send' && effect.message.kind === 'zabProposal') work.scope.effects.push(effect);
+  giveUpForDisk(work, what.failure);
+  return { state: work.state, effects: work.scope.effects };
+}
+
+function giveUpForDisk(work: Work, { path, error }: DiskFailure): void {
+  if (isServing(work.state))
+    traceZooKeeper(work, { type: 'ZooKeeperDiskRefused', server: work.state.config.myid, path, error });
+  stopServing(work);
+  restBeforeLooking(work);
+}
+
+/** A flush that is over is over, also when what follows it is refused. */
+function settled(state: ZooKeeperState, input: Input): ZooKeeperState {
+  if (input.type !== 'diskDone') return state;
+  const { log, awaiting } = state;
+  const flushOperation = log.flushOperation === input.operation ? null : log.flushOperation;
+  return {
+    ...state,
+    awaiting: awaiting.filter((one) => one.operation !== input.operation),
+    log: { ...log, flushOperation },
+  };
+}
+
+function ended(state: ZooKeeperState, failure: DiskFailure): Step<ZooKeeperState, Effect> {
+  const reason = `Severe unrecoverable error, from thread SyncThread:${state.config.myid}: ${failure.error} at ${failure.path}`;
+  return { state, effects: [{ type: 'exit', code: UNEXPECTED_ERROR, reason }] };
+}
+
+/** What the start found is on the device: from now on it counts. */
+function open(work: Work): void {
+  update(work, { isOpen: true });
+  const ports = isAlone(work) ? [CLIENT_PORT] : [CLIENT_PORT, QUORUM_PORT, ELECTION_PORT];
+  for (const port of ports) work.scope.effects.push({ type: 'listen', port });
+  if (isAlone(work)) decide(work, work.state.config.myid);
+  else lookForLeader(work);
+}
+
+function isAlone(work: Work): boolean {
+  return work.state.config.servers.length === 1;
+}
+
+function initialState(config: ZooKeeperServerConfig, stored: StoredState, context: StepContext): ZooKeeperState {
+  const { log, committed, acceptedEpoch, currentEpoch } = stored;
+  const vote = { leader: config.myid, zxid: log.lastZxid, peerEpoch: currentEpoch };
+  const members = config.servers
+    .map(({ id, host }) => `server.${id}=${host}:${QUORUM_PORT}:${ELECTION_PORT}:participant\n`)
+    .join('');
+  const shown = (tree: ZnodeTree): ZnodeTree =>
+    config.servers.length === 1 ? tree : withEnsemble(tree, `${members}version=0`, context.nowMs);
+  return {
+    config,
+    isOpen: false,
+    phase: 'looking',
+    phaseSinceUs: context.nowUs,
+    phaseCount: 0,
+    acceptedEpoch,
+    currentEpoch,
+    log,
+    tree: shown(stored.tree),
+    committed: shown(committed),
+    election: { ...NO_ELECTION, vote, notifyMs: config.minNotificationMs },
+    leading: null,
+    following: null,
+    clients: emptyMap(),
+    sessionConnections: emptyMap(),
+    watches: emptyMap(),
+    sessionCount: 0,
+    startedMs: context.nowMs,
+    awaiting: [],
+    nextOperation: 1,
+  };
+}
+
+function onInput(work: Work, input: Input): void {
+  switch (input.type) {
+    case 'accepted':
+      return onAccepted(work, input);
+    case 'connected':
+      return input.owner === 'election'
+        ? onElectionConnected(work, input.connection)
+        : onQuorumConnected(work, input.connection);
+    case 'received':
+      return onReceived(work, input.connection, input.message);
+    case 'closed':
+      return onClosed(work, input);
+    case 'timer':
+      return onTimer(work, input.name);
+    case 'diskDone':
+      return onDiskDone(work, input);
+    case 'signal':
+      work.scope.effects.push({ type: 'exit', code: ENDED_BY_SIGTERM, reason: 'SIGTERM' });
+      return;
+    case 'command':
+      return;
+    default:
+      return unreachable(input);
+  }
+}
+
+function onAccepted(work: Work, input: Extract<Input, { type: 'accepted' }>): void {
+  if (input.port === CLIENT_PORT) return onClientAccepted(work, input.connection, input.peer);
+  if (input.port === QUORUM_PORT && work.state.leading === null)
+    work.scope.effects.push({ type: 'close', connection: input.connection });
+}
+
+function onReceived(work: Work, connection: ConnectionId, message: WireMessage): void {
+  switch (message.kind) {
+    case 'zkConnect':
+    case 'zkRequest':
+    case 'zkPing':
+      return onClientMessage(work, connection, message);
+    case 'zabNotification':
+      return onVote(work, message);
+    case 'request':
+    case 'response':
+    case 'zkConnected':
+    case 'zkReply':
+    case 'zkPong':
+    case 'zkWatchEvent':
+      // Not for a ZooKeeper server: whoever says it speaks the wrong protocol.
+      work.scope.effects.push({ type: 'close', connection });
+      return;
+    default:
+      return onZab(work, connection, message);
+  }
+}
+
+function onVote(work: Work, message: Extract<ZabMessage, { kind: 'zabNotification' }>): void {
+  onNotification(work, message);
+  const leader = settledLeader(work, message);
+  if (leader !== null) decide(work, leader);
+}
+
+function onZab(work: Work, connection: ConnectionId, message: ZabMessage): void {
+  const goesOn =
+    work.state.following?.connection === connection
+      ? onLeaderMessage(work, message)
+      : onLearnerMessage(work, connection, message);
+  if (!goesOn) goLooking(work);
+}
+
+function onClosed(work: Work, input: Extract<Input, { type: 'closed' }>): void {
+  const { connection, owner } = input;
+  if (owner === 'election') return onElectionClosed(work, connection);
+  if (owner === 'quorum') {
+    if (work.state.following?.connection === connection && !onLeaderClosed(work)) goLooking(work);
+    return;
+  }
+  if (owner === ACCEPTED && clientOf(work, connection) !== undefined) return onClientClosed(work, connection);
+  onLearnerClosed(work, connection);
+}
+
+function onTimer(work: Work, name: string): void {
+  switch (name) {
+    case 'notify':
+      return onNotifyTimer(work);
+    case 'finalize': {
+      const leader = onFinalizeTimer(work);
+      if (leader !== null) decide(work, leader);
+      return;
+    }
+    case 'look':
+      if (work.state.phase === 'looking') lookForLeader(work);
+      return;
+    case 'connect':
+      return connectToLeader(work);
+    case 'tick':
+      return onTick(work);
+    case 'expire':
+      if (work.state.leading?.stage === 'broadcast') expireSessions(work);
+      return;
+    case 'init':
+      if (work.state.phase === 'leading' && !onInitTimer(work)) goLooking(work);
+      return;
+    default:
+      return;
+  }
+}
+
+/** Twice in each tickTime, while leading or following. */
+function onTick(work: Work): void {
+  if (work.state.phase === 'looking') return;
+  hangUpSilent(work);
+  const goesOn = work.state.leading !== null ? onLeaderTick(work) : onFollowerTick(work);
+  if (!goesOn) goLooking(work);
+}
+
+/** The election is over: lead or follow. */
+function decide(work: Work, leader: number): void {
+  const leads = leader === work.state.config.myid;
+  enterPhase(work, leads ? 'leading' : 'following');
+  if (isAlone(work)) serveAlone(work);
+  else if (leads) startLeading(work);
+  else startFollowing(work, leader);
+}
+
+function enterPhase(work: Work, phase: ZooKeeperState['phase']): void {
+  update(work, { phase, phaseSinceUs: work.scope.context.nowUs, phaseCount: work.state.phaseCount + 1 });
+}
+
+function goLooking(work: Work): void {
+  if (isServing(work.state)) traceZooKeeper(work, { type: 'ZooKeeperQuorumLost', server: work.state.config.myid });
+  stopServing(work);
+  lookForLeader(work);
+}
+
+/** Nobody is served, every quorum connection is closed. */
+function stopServing(work: Work): void {
+  const { leading, following } = work.state;
+  hangUpAll(work);
+  for (const learner of leading?.learners ?? [])
+    work.scope.effects.push({ type: 'close', connection: learner.connection });
+  if (following !== null) work.scope.effects.push({ type: 'close', connection: following.connection });
+  enterPhase(work, 'looking');
+  update(work, { leading: null, following: null });
+}
+
+/** A flush is on the device, or failed. */
+function onDiskDone(work: Work, input: Extract<Input, { type: 'diskDone' }>): void {
+  const awaited = work.state.awaiting.find((one) => one.operation === input.operation);
+  if (awaited === undefined) return;
+  update(work, { awaiting: work.state.awaiting.filter((one) => one !== awaited) });
+  if (input.error === null) return onFlushed(work, awaited);
+  onLogFlushFailed(work, awaited);
+  const failure: DiskFailure = { path: input.path, error: input.error };
+  if (!work.state.isOpen || isAlone(work)) work.scope.effects.push(...ended(work.state, failure).effects);
+  else if (work.state.phase !== 'looking') giveUpForDisk(work, failure);
+}
+
+/** What waited for a flush goes on, unless the server has changed its part since. */
+function onFlushed(work: Work, awaited: AwaitedFlush): void {
+  const { then } = awaited;
+  const isSamePhase = awaited.phaseCount === work.state.phaseCount;
+  const leads = work.state.leading !== null;
+  switch (then.type) {
+    case 'logFlushed':
+      onLogFlushed(work, awaited);
+      if (!work.state.isOpen) return open(work);
+      return leads ? onLeaderLogFlushed(work) : onFollowerLogFlushed(work);
+    case 'epochAccepted':
+      if (isSamePhase) (leads ? onLeaderEpochAccepted : onFollowerEpochAccepted)(work);
+      return;
+    case 'epochCurrent':
+      update(work, { currentEpoch: Math.max(work.state.currentEpoch, then.epoch) });
+      if (isSamePhase) (leads ? onLeaderEpochCurrent : onFollowerEpochCurrent)(work);
+      return;
+    case 'snapshotFlushed':
+      return;
+    default:
+      return unreachable(then);
+  }
+}
+
+/** Writes of our clients go to the leader, in order: to ourselves or over the quorum connection. */
+function handForwardsOn(work: Work): void {
+  for (let i = 0; i < work.forwards.length; i++) {
+    const request = work.forwards[i];
+    const { leading, following, config } = work.state;
+    if (request === undefined) return;
+    if (leading !== null) proposeRequest(work, { ...request, learner: config.myid });
+    else if (following !== null) sayZab(work, following.connection, { kind: 'zabRequest', ...request });
+  }
+}

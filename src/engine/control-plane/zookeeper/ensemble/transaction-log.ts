@@ -1,0 +1,281 @@
+import { assert } from '../../../kernel/assert.ts';
+import { utf8Encode } from '../../../kernel/bytes.ts';
+import {
+  arrayFrom,
+  arrayGet,
+  arrayPush,
+  arrayToList,
+  arrayTruncate,
+  type PersistentArray,
+} from '../../../kernel/persistent-array.ts';
+import type { Zxid } from '../../../kernel/units.ts';
+import type { ZabTransaction } from '../../../protocol/zookeeper-types.ts';
+import {
+  ACCEPTED_EPOCH_FILE,
+  CURRENT_EPOCH_FILE,
+  encodeLogEntry,
+  encodeLogHeader,
+  logPath,
+  paddedBytes,
+  snapshotPath,
+  type LogEntry,
+} from './log-file.ts';
+import {
+  epochOf,
+  OWNER,
+  update,
+  type AwaitedFlush,
+  type FlushThen,
+  type LogFile,
+  type TransactionLog,
+  type Work,
+} from './state.ts';
+import { NOT_FLUSHED } from './stored-state.ts';
+import { replayTransaction } from './znode-tree.ts';
+
+/** ZKDatabase.committedLog: so many committed transactions are at hand for a follower that lacks some (`zookeeper.commitLogCount`, and one). */
+export const COMMITTED_LOG_COUNT = 501;
+
+const LOG_FLUSHED: FlushThen = { type: 'logFlushed' };
+
+/** True when all that the log holds is on the device, cuts and snapshots included. */
+export function isLogFlushed(log: TransactionLog): boolean {
+  return log.flushedZxid >= log.lastZxid;
+}
+
+/** True when transactions may be added: a cut or a snapshot before them must be on the device first. */
+export function takesTransactions(log: TransactionLog): boolean {
+  return log.flushedZxid !== NOT_FLUSHED;
+}
+
+/** Index of the first transaction after `zxid` in the window. */
+export function indexAfter(transactions: PersistentArray<LogEntry>, zxid: Zxid): number {
+  let low = 0;
+  let high = transactions.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((arrayGet(transactions, middle)?.transaction.zxid ?? 0) <= zxid) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The first transaction after `zxid`; a leader's log holds what it proposed, so this is the next one to commit. */
+export function transactionAfter(log: TransactionLog, zxid: Zxid): ZabTransaction | undefined {
+  return arrayGet(log.transactions, indexAfter(log.transactions, zxid))?.transaction;
+}
+
+/** Appends to the log; a flush is under way or starts now, and its end is told by `logFlushed`. */
+export function logTransaction(work: Work, transaction: ZabTransaction): void {
+  assert(takesTransactions(work.state.log), 'a log whose beginning is on the device');
+  assert(
+    transaction.zxid > work.state.log.lastZxid,
+    `a zxid above ${work.state.log.lastZxid}, got ${transaction.zxid}`,
+  );
+  forgetOldTransactions(work);
+  const bytes = encodeLogEntry(transaction);
+  const { path, startBytes } = placeInFile(work, transaction.zxid);
+  work.scope.effects.push({ type: 'append', path, bytes });
+  const { log } = work.state;
+  const transactions = arrayPush(log.transactions, { transaction, endBytes: startBytes + bytes.length });
+  update(work, { log: { ...log, transactions, lastZxid: transaction.zxid } });
+  flushLog(work);
+}
+
+/** Keeps what a follower may need, or a leader may cut; called at each transaction, works at every five hundredth. */
+function forgetOldTransactions(work: Work): void {
+  const { log, committed } = work.state;
+  if (log.transactions.length < 2 * COMMITTED_LOG_COUNT) return;
+  const dropped = indexAfter(log.transactions, committed.lastZxid) - COMMITTED_LOG_COUNT;
+  if (dropped < COMMITTED_LOG_COUNT) return;
+  const last = arrayGet(log.transactions, dropped - 1);
+  assert(last !== undefined, 'a transaction before those that are kept');
+  // A file whose first transaction is forgotten begins for us where the next one does.
+  const files = log.files.flatMap((file, i): LogFile[] => {
+    const end = log.files[i + 1]?.from ?? log.transactions.length;
+    if (end <= dropped) return [];
+    return [
+      file.from >= dropped ? { ...file, from: file.from - dropped } : { ...file, from: 0, fromBytes: last.endBytes },
+    ];
+  });
+  const transactions = arrayFrom(arrayToList(log.transactions).slice(dropped));
+  update(work, { log: { ...log, files, transactions, windowZxid: last.transaction.zxid } });
+}
+
+/** The file for the next transaction, padded where it needs to be, and where in it that goes. */
+function placeInFile(work: Work, zxid: Zxid): { readonly path: string; readonly startBytes: number } {
+  const { log } = work.state;
+  const last = log.files[log.files.length - 1];
+  const startsFile = last === undefined || (log.beginsFile && isLogFlushed(log));
+  const file = startsFile ? newFile(work, zxid) : last;
+  const startBytes = startsFile ? file.fromBytes : endOfFile(log, file);
+  const sizeBytes = paddedBytes(file.sizeBytes, startBytes);
+  if (sizeBytes > file.sizeBytes) {
+    work.scope.effects.push({ type: 'resize', path: file.path, sizeBytes });
+    const files = work.state.log.files.map((other) => (other.path === file.path ? { ...other, sizeBytes } : other));
+    update(work, { log: { ...work.state.log, files } });
+  }
+  return { path: file.path, startBytes };
+}
+
+function newFile(work: Work, zxid: Zxid): LogFile {
+  const { log } = work.state;
+  const header = encodeLogHeader();
+  const file: LogFile = {
+    path: logPath(zxid),
+    sizeBytes: header.length,
+    from: log.transactions.length,
+    fromBytes: header.length,
+  };
+  work.scope.effects.push({ type: 'replace', path: file.path, bytes: header });
+  update(work, { log: { ...log, files: [...log.files, file], beginsFile: false } });
+  return file;
+}
+
+/** Where the last file's transactions end. */
+function endOfFile(log: TransactionLog, file: LogFile): number {
+  return log.transactions.length === file.from
+    ? file.fromBytes
+    : (arrayGet(log.transactions, log.transactions.length - 1)?.endBytes ?? 0);
+}
+
+/** One flush at a time: what comes meanwhile goes with the next. */
+export function flushLog(work: Work): void {
+  const { log } = work.state;
+  if (log.flushOperation === null && !isLogFlushed(log)) startFlush(work);
+}
+
+/** A flush of the last file: with it everything is durable that the log now holds, as no file is begun before that holds for the one before. */
+function startFlush(work: Work): void {
+  const { log } = work.state;
+  const path = log.files[log.files.length - 1]?.path ?? snapshotPath(log.snapshotZxid ?? 0);
+  const operation = awaitFlush(work, path, LOG_FLUSHED);
+  update(work, { log: { ...work.state.log, flushOperation: operation } });
+}
+
+/** The log as it was when the flush began is on the device; anything since starts the next one. Void after a cut or a new snapshot. */
+export function onLogFlushed(work: Work, awaited: AwaitedFlush): void {
+  const { log } = work.state;
+  if (log.flushOperation !== awaited.operation) return;
+  update(work, { log: { ...log, flushOperation: null, flushedZxid: Math.max(log.flushedZxid, awaited.coversZxid) } });
+  flushLog(work);
+}
+
+/** The device refused a flush: the next one is asked for when the log is needed again. */
+export function onLogFlushFailed(work: Work, awaited: AwaitedFlush): void {
+  const { log } = work.state;
+  if (log.flushOperation === awaited.operation) update(work, { log: { ...log, flushOperation: null } });
+}
+
+/** Asks for a flush of `path`; `then` is what the server goes on with. Returns the operation. */
+function awaitFlush(work: Work, path: string, then: FlushThen): number {
+  const { nextOperation, awaiting, phaseCount, log } = work.state;
+  work.scope.effects.push({ type: 'flush', owner: OWNER, operation: nextOperation, path });
+  update(work, {
+    nextOperation: nextOperation + 1,
+    awaiting: [...awaiting, { operation: nextOperation, then, phaseCount, coversZxid: log.lastZxid }],
+  });
+  return nextOperation;
+}
+
+const ACCEPTED_EPOCH: FlushThen = { type: 'epochAccepted' };
+
+/** Promises on disk to follow no leader of an older epoch; `epochAccepted` follows. */
+export function writeAcceptedEpoch(work: Work, epoch: number): void {
+  update(work, { acceptedEpoch: epoch });
+  replaceAtomically(work, ACCEPTED_EPOCH_FILE, { bytes: utf8Encode(String(epoch)), then: ACCEPTED_EPOCH });
+}
+
+/** Writes that our history is that of `epoch`: only once the log is on the device, or a shorter one could win an election. */
+export function writeCurrentEpoch(work: Work, epoch: number): void {
+  replaceAtomically(work, CURRENT_EPOCH_FILE, {
+    bytes: utf8Encode(String(epoch)),
+    then: { type: 'epochCurrent', epoch },
+  });
+}
+
+/** AtomicFileOutputStream: tmp, flush, rename. Durable as a whole once the flush is done. */
+export function replaceAtomically(
+  work: Work,
+  path: string,
+  content: { readonly bytes: Uint8Array; readonly then: FlushThen },
+): number {
+  work.scope.effects.push({ type: 'replace', path: `${path}.tmp`, bytes: content.bytes });
+  const operation = awaitFlush(work, `${path}.tmp`, content.then);
+  work.scope.effects.push({ type: 'rename', from: `${path}.tmp`, to: path });
+  return operation;
+}
+
+/**
+ * Cuts every transaction after `zxid` from log and files, and the tree goes back with it. False when something committed would go:
+ * no leader asks for that.
+ */
+export function truncateLog(work: Work, zxid: Zxid): boolean {
+  const { log, committed } = work.state;
+  if (zxid < committed.lastZxid) return false;
+  cutAfter(work, indexAfter(log.transactions, zxid));
+  update(work, { tree: committed });
+  catchUpTree(work);
+  startFlush(work);
+  return true;
+}
+
+/** Cuts all but the first `kept` transactions of the window; the next one begins a new file. */
+export function cutAfter(work: Work, kept: number): void {
+  const { log } = work.state;
+  const files: LogFile[] = [];
+  for (const [i, file] of log.files.entries()) {
+    const end = log.files[i + 1]?.from ?? log.transactions.length;
+    if (kept >= end) files.push(file);
+    else if (kept <= file.from && file.from > 0) work.scope.effects.push({ type: 'delete', path: file.path });
+    else {
+      const sizeBytes =
+        kept === file.from ? file.fromBytes : (arrayGet(log.transactions, kept - 1)?.endBytes ?? file.fromBytes);
+      work.scope.effects.push({ type: 'resize', path: file.path, sizeBytes });
+      files.push({ ...file, sizeBytes });
+    }
+  }
+  const transactions = arrayTruncate(log.transactions, kept);
+  const lastZxid = arrayGet(transactions, kept - 1)?.transaction.zxid ?? log.windowZxid;
+  update(work, {
+    log: { ...log, files, transactions, lastZxid, beginsFile: true, flushedZxid: NOT_FLUSHED, flushOperation: null },
+  });
+}
+
+/** Applies what is logged and not in the tree yet, committed or not: history that a leader starts from and a follower offers. */
+export function catchUpTree(work: Work): void {
+  const { log } = work.state;
+  let { tree } = work.state;
+  for (let i = indexAfter(log.transactions, tree.lastZxid); i < log.transactions.length; i++) {
+    const logged = arrayGet(log.transactions, i);
+    if (logged !== undefined) tree = replayTransaction(tree, logged.transaction).tree;
+  }
+  update(work, { tree });
+}
+
+/** Calls `visit` for every logged transaction after `zxid`. */
+export function forEachAfter(log: TransactionLog, zxid: Zxid, visit: (transaction: ZabTransaction) => void): void {
+  for (let i = indexAfter(log.transactions, zxid); i < log.transactions.length; i++) {
+    const logged = arrayGet(log.transactions, i);
+    if (logged !== undefined) visit(logged.transaction);
+  }
+}
+
+/** How a follower whose log ends at `peerZxid` comes to the history of a leader whose tree is at `treeZxid` (LearnerHandler.syncFollower). */
+export type CatchUp = { readonly by: 'diff' | 'trunc'; readonly zxid: Zxid } | { readonly by: 'snap' };
+
+export function catchUpOf(log: TransactionLog, treeZxid: Zxid, peerZxid: Zxid): CatchUp {
+  const { transactions } = log;
+  const zxidAt = (index: number): Zxid | undefined => arrayGet(transactions, index)?.transaction.zxid;
+  if (peerZxid === treeZxid) return { by: 'diff', zxid: peerZxid };
+  const end = indexAfter(transactions, treeZxid);
+  const newest = zxidAt(end - 1) ?? treeZxid;
+  if (peerZxid > newest) return { by: 'trunc', zxid: newest };
+  const oldest = zxidAt(Math.max(0, end - COMMITTED_LOG_COUNT));
+  if (end === 0 || oldest === undefined || peerZxid < oldest) return { by: 'snap' };
+  const next = indexAfter(transactions, peerZxid);
+  const common = zxidAt(next - 1) ?? oldest;
+  if (common === peerZxid) return { by: 'diff', zxid: peerZxid };
+  // No cut goes back over the beginning of an epoch.
+  return epochOf(zxidAt(next) ?? 0) === epochOf(peerZxid) ? { by: 'trunc', zxid: common } : { by: 'snap' };
+}

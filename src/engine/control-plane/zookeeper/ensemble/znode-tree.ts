@@ -1,0 +1,295 @@
+import { assert, required } from '../../../kernel/assert.ts';
+import { utf8Length } from '../../../kernel/bytes.ts';
+import {
+  emptyMap,
+  mapDelete,
+  mapFrom,
+  mapGet,
+  mapHas,
+  mapKeys,
+  mapSet,
+  type PersistentMap,
+} from '../../../kernel/persistent-map.ts';
+import type { Zxid } from '../../../kernel/units.ts';
+import type { TransactionBody, WireStat, ZabTransaction } from '../../../protocol/zookeeper-types.ts';
+import { addInt32, addInt64, addText, CRC_START, finishCrc } from './crc32.ts';
+
+/** One znode (DataNode). */
+export interface Znode {
+  readonly data: string;
+  readonly czxid: Zxid;
+  readonly mzxid: Zxid;
+  readonly pzxid: Zxid;
+  readonly ctimeMs: number;
+  readonly mtimeMs: number;
+  readonly version: number;
+  /** How many children were ever created: the next sequential suffix. Stat's cversion counts deletions too (`statOf`). */
+  readonly createdChildren: number;
+  readonly ephemeralOwner: string | null;
+  readonly children: PersistentMap<true>;
+  /** Its part of the tree's digest. */
+  readonly digest: number;
+}
+
+/** DataTree with the session table: all that transactions change. */
+export interface ZnodeTree {
+  readonly nodes: PersistentMap<Znode>;
+  /** Session id to its negotiated time-out in ms. */
+  readonly sessions: PersistentMap<number>;
+  /** Session id to the paths of its ephemerals. */
+  readonly ephemerals: PersistentMap<readonly string[]>;
+  readonly lastZxid: Zxid;
+  /** The sum of its znodes' digests (AdHash): equal trees have equal ones, and each transaction says what it must be after it. */
+  readonly digest: number;
+}
+
+export interface TreeChange {
+  readonly event: 'created' | 'deleted' | 'dataChanged';
+  readonly path: string;
+  /** Of its data, from now on; of a deleted znode the last one. */
+  readonly version: number;
+  /** The session that an ephemeral goes with. */
+  readonly owner: string | null;
+}
+
+const EMPTY: Znode = {
+  data: '',
+  czxid: 0,
+  mzxid: 0,
+  pzxid: 0,
+  ctimeMs: 0,
+  mtimeMs: 0,
+  version: 0,
+  createdChildren: 0,
+  ephemeralOwner: null,
+  children: emptyMap(),
+  digest: 0,
+};
+
+export const CONFIG_PATH = '/zookeeper/config';
+/** ZooKeeper's own znodes, which are there from the start and cannot be deleted. */
+const OWN_PATHS = ['/', '/zookeeper', CONFIG_PATH, '/zookeeper/quota'];
+
+export function emptyZnodeTree(): ZnodeTree {
+  const withChildren = (path: string, names: readonly string[]): [string, Znode] => [
+    path,
+    digested(path, { ...EMPTY, children: mapFrom(names.map((name): [string, true] => [name, true])) }),
+  ];
+  const own = [
+    withChildren('/', ['zookeeper']),
+    withChildren('/zookeeper', ['config', 'quota']),
+    withChildren(CONFIG_PATH, []),
+    withChildren('/zookeeper/quota', []),
+  ];
+  return {
+    nodes: mapFrom(own),
+    sessions: emptyMap(),
+    ephemerals: emptyMap(),
+    lastZxid: 0,
+    digest: own.reduce((sum, [, node]) => sum + node.digest, 0),
+  };
+}
+
+/** A server of an ensemble shows who belongs to it, as its own configuration says (ZKDatabase.initConfigInZKDatabase). */
+export function withEnsemble(tree: ZnodeTree, data: string, nowMs: number): ZnodeTree {
+  return { ...tree, nodes: mapSet(tree.nodes, CONFIG_PATH, { ...EMPTY, data, version: -1, mtimeMs: nowMs }) };
+}
+
+/** The znode with its digest as it is now (DigestCalculator). What lies below `/zookeeper` differs from server to server and has none. */
+export function digested(path: string, node: Znode): Znode {
+  if (path.startsWith('/zookeeper/')) return node;
+  let crc = addText(addText(CRC_START, path === '/' ? '' : path), node.data);
+  crc = addInt64(addInt64(addInt64(crc, node.czxid), node.mzxid), node.pzxid);
+  crc = addInt64(addInt64(crc, node.ctimeMs), node.mtimeMs);
+  crc = addInt32(addInt32(addInt32(crc, node.version), node.createdChildren), NO_ACL_VERSION);
+  const owner = node.ephemeralOwner;
+  crc = addInt32(
+    addInt32(crc, owner === null ? 0 : parseInt(owner.slice(0, 8), 16)),
+    owner === null ? 0 : parseInt(owner.slice(8), 16),
+  );
+  return { ...node, digest: finishCrc(crc) };
+}
+
+const NO_ACL_VERSION = 0;
+
+export function isOwnPath(path: string): boolean {
+  return OWN_PATHS.includes(path);
+}
+
+export function parentOf(path: string): string {
+  const slash = path.lastIndexOf('/');
+  return slash <= 0 ? '/' : path.slice(0, slash);
+}
+
+export function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+/** What a client sees of a znode beside its data (DataNode.copyStat). */
+export function statOf(node: Znode): WireStat {
+  return {
+    czxid: node.czxid,
+    mzxid: node.mzxid,
+    pzxid: node.pzxid,
+    ctimeMs: node.ctimeMs,
+    mtimeMs: node.mtimeMs,
+    version: node.version,
+    cversion: node.createdChildren * 2 - node.children.size,
+    ephemeralOwner: node.ephemeralOwner,
+    dataLength: utf8Length(node.data),
+    numChildren: node.children.size,
+  };
+}
+
+export function childrenOf(node: Znode): readonly string[] {
+  return mapKeys(node.children);
+}
+
+/** What a transaction is made of before its digest is known. */
+export type Undigested = Omit<ZabTransaction, 'digest' | 'xid'>;
+
+/** The tree after a transaction, with what watches must hear of. Transactions were validated when they were prepared. */
+export function applyTransaction(
+  tree: ZnodeTree,
+  transaction: Undigested,
+): { readonly tree: ZnodeTree; readonly changes: readonly TreeChange[] } {
+  const changes: TreeChange[] = [];
+  const applied = applyBody({ ...tree, lastZxid: transaction.zxid }, transaction, { body: transaction.body, changes });
+  return { tree: applied, changes };
+}
+
+/** Applies what the leader made of it, and finds out whether the trees are still the same (DataTree.compareDigest). */
+export function replayTransaction(tree: ZnodeTree, transaction: ZabTransaction): ReturnType<typeof applyTransaction> {
+  const applied = applyTransaction(tree, transaction);
+  const { digest } = transaction;
+  assert(
+    digest === null || applied.tree.digest === digest,
+    `digest ${digest} after zxid ${transaction.zxid}, got ${applied.tree.digest}`,
+  );
+  return applied;
+}
+
+function applyBody(
+  tree: ZnodeTree,
+  transaction: Undigested,
+  part: { body: TransactionBody; changes: TreeChange[] },
+): ZnodeTree {
+  const { body, changes } = part;
+  switch (body.type) {
+    case 'createSession':
+      return { ...tree, sessions: mapSet(tree.sessions, transaction.sessionId, body.timeoutMs) };
+    case 'closeSession': {
+      let after = tree;
+      for (const path of body.paths) {
+        changes.push(deletionOf(after, path));
+        after = deleteNode(after, transaction.zxid, path);
+      }
+      assert(
+        mapGet(after.ephemerals, transaction.sessionId) === undefined,
+        `no ephemerals of session ${transaction.sessionId} behind its end`,
+      );
+      return { ...after, sessions: mapDelete(after.sessions, transaction.sessionId) };
+    }
+    case 'create':
+      changes.push({
+        event: 'created',
+        path: body.path,
+        version: 0,
+        owner: body.ephemeral ? transaction.sessionId : null,
+      });
+      return createNode(tree, transaction, body);
+    case 'delete':
+      changes.push(deletionOf(tree, body.path));
+      return deleteNode(tree, transaction.zxid, body.path);
+    case 'setData': {
+      const node = required(mapGet(tree.nodes, body.path), `znode ${body.path} to set`);
+      assert(body.version === node.version + 1, `version ${node.version + 1} of ${body.path}, got ${body.version}`);
+      changes.push({ event: 'dataChanged', path: body.path, version: body.version, owner: node.ephemeralOwner });
+      return withNode(tree, body.path, {
+        ...node,
+        data: body.data,
+        version: body.version,
+        mzxid: transaction.zxid,
+        mtimeMs: transaction.timeMs,
+      });
+    }
+    case 'multi': {
+      let after = tree;
+      for (const inner of body.bodies) after = applyBody(after, transaction, { body: inner, changes });
+      return after;
+    }
+    case 'check':
+    case 'error':
+    case 'failedMulti':
+      return tree;
+  }
+}
+
+function deletionOf(tree: ZnodeTree, path: string): TreeChange {
+  const node = mapGet(tree.nodes, path);
+  return { event: 'deleted', path, version: node?.version ?? 0, owner: node?.ephemeralOwner ?? null };
+}
+
+/** The tree with a znode that is new or changed. */
+function withNode(tree: ZnodeTree, path: string, node: Znode): ZnodeTree {
+  const now = digested(path, node);
+  const before = mapGet(tree.nodes, path)?.digest ?? 0;
+  return { ...tree, nodes: mapSet(tree.nodes, path, now), digest: tree.digest - before + now.digest };
+}
+
+function createNode(
+  tree: ZnodeTree,
+  transaction: Undigested,
+  body: Extract<TransactionBody, { type: 'create' }>,
+): ZnodeTree {
+  const parentPath = parentOf(body.path);
+  const parent = required(mapGet(tree.nodes, parentPath), `parent of ${body.path}`);
+  assert(mapGet(tree.nodes, body.path) === undefined, `no znode ${body.path} yet`);
+  const { zxid, timeMs, sessionId } = transaction;
+  const ephemeralOwner = body.ephemeral ? sessionId : null;
+  assert(!body.ephemeral || mapHas(tree.sessions, sessionId), `an open session ${sessionId} for ${body.path}`);
+  const node: Znode = {
+    ...EMPTY,
+    data: body.data,
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctimeMs: timeMs,
+    mtimeMs: timeMs,
+    ephemeralOwner,
+  };
+  const children = mapSet(parent.children, nameOf(body.path), true);
+  const withParent = withNode(tree, parentPath, {
+    ...parent,
+    createdChildren: body.parentCVersion,
+    pzxid: zxid,
+    children,
+  });
+  const created = withNode(withParent, body.path, node);
+  if (!body.ephemeral) return created;
+  return {
+    ...created,
+    ephemerals: mapSet(tree.ephemerals, sessionId, [...(mapGet(tree.ephemerals, sessionId) ?? []), body.path]),
+  };
+}
+
+function deleteNode(tree: ZnodeTree, zxid: Zxid, path: string): ZnodeTree {
+  const node = required(mapGet(tree.nodes, path), `znode ${path} to delete`);
+  const parentPath = parentOf(path);
+  const parent = required(mapGet(tree.nodes, parentPath), `parent of ${path}`);
+  const without: ZnodeTree = { ...tree, nodes: mapDelete(tree.nodes, path), digest: tree.digest - node.digest };
+  const deleted = withNode(without, parentPath, {
+    ...parent,
+    pzxid: zxid,
+    children: mapDelete(parent.children, nameOf(path)),
+  });
+  if (node.ephemeralOwner === null) return deleted;
+  const left = (mapGet(tree.ephemerals, node.ephemeralOwner) ?? []).filter((other) => other !== path);
+  return {
+    ...deleted,
+    ephemerals:
+      left.length === 0
+        ? mapDelete(tree.ephemerals, node.ephemeralOwner)
+        : mapSet(tree.ephemerals, node.ephemeralOwner, left),
+  };
+}
