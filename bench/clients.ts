@@ -1,5 +1,5 @@
 import type { Scenario } from '../src/engine/world/scenario.ts';
-import { newPlayer, playUntil } from '../src/host/in-process/player.ts';
+import { newPlayer, playUntil } from '../src/runtime/in-process/player.ts';
 import { groupsOf } from '../src/projection/groups/project-groups.ts';
 import { median, processorMs, shown, type Line } from './measure.ts';
 

@@ -1,4 +1,4 @@
-import { newPlayer, playUntil, type Player, type PlayerOptions } from '../src/host/in-process/player.ts';
+import { newPlayer, playUntil, type Player, type PlayerOptions } from '../src/runtime/in-process/player.ts';
 import { diffViews } from '../src/projection/diff-view.ts';
 import { projectView } from '../src/projection/project.ts';
 import { EMPTY_VIEW } from '../src/projection/view.ts';

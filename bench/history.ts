@@ -1,9 +1,9 @@
-import { codecs } from '../src/host/codecs/loaded-codecs.ts';
-import { serveHistory } from '../src/host/workers/history.ts';
-import type { FromHistory, Port, ToHistory } from '../src/host/workers/messages.ts';
-import type { FromViewPort, LookAt, ToViewPort } from '../src/playground/workers/messages.ts';
-import { RunShow } from '../src/playground/workers/show-run.ts';
-import { firstLook } from '../src/playground/scenarios/first-look.ts';
+import { codecs } from '../src/runtime/compression/loaded-codecs.ts';
+import { serveHistory } from '../src/runtime/workers/history.ts';
+import type { FromHistory, Port, ToHistory } from '../src/runtime/workers/messages.ts';
+import type { FromViewPort, LookAt, ToViewPort } from '../src/runtime/api/messages.ts';
+import { RunShow } from '../src/runtime/history-worker/show-run.ts';
+import { firstLook } from '../src/scenario/built-in/first-look.ts';
 import { processorMs, quantile, shown, type Line } from './measure.ts';
 
 const HOUR_US = 3_600_000_000;

@@ -1,10 +1,10 @@
 import { newChecker, observe } from '../src/engine/invariants/checker.ts';
 import { issueCommand, newWorld, runUntil } from '../src/engine/world/world.ts';
 import type { Command } from '../src/engine/world/command.ts';
-import { codecs } from '../src/host/codecs/loaded-codecs.ts';
-import { firstLook } from '../src/playground/scenarios/first-look.ts';
-import { decodeLink, encodeLink } from '../src/playground/sharing/link.ts';
-import type { SharedRun } from '../src/playground/sharing/shared-run.ts';
+import { codecs } from '../src/runtime/compression/loaded-codecs.ts';
+import { firstLook } from '../src/scenario/built-in/first-look.ts';
+import { decodeLink, encodeLink } from '../src/scenario/links/link.ts';
+import type { SharedRun } from '../src/scenario/links/shared-run.ts';
 import { median, processorMs, type Line } from './measure.ts';
 
 const COMMAND_COUNT = 200;

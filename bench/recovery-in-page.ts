@@ -9,8 +9,8 @@ import { loadLog } from '../src/engine/log/load.ts';
 import { resolveLogConfig } from '../src/engine/log/log-config.ts';
 import { segmentList } from '../src/engine/log/log-state.ts';
 import { buildBatch } from '../src/engine/protocol/record-batch.ts';
-import { openIndexedDbDisk } from '../src/host/storage/indexed-db-disk.ts';
-import { writesOfTree } from '../src/host/storage/device-keeper.ts';
+import { openIndexedDbDisk } from '../src/runtime/storage/indexed-db-disk.ts';
+import { writesOfTree } from '../src/runtime/storage/device-keeper.ts';
 
 const LOG_BYTES = 67_108_864;
 const VALUE_BYTES = 1000;

@@ -1,6 +1,6 @@
 import { checkpointWorld, restoreWorld, runUntil } from '../src/engine/world/world.ts';
-import { newPlayer, playUntil } from '../src/host/in-process/player.ts';
-import { firstLook } from '../src/playground/scenarios/first-look.ts';
+import { newPlayer, playUntil } from '../src/runtime/in-process/player.ts';
+import { firstLook } from '../src/scenario/built-in/first-look.ts';
 import { median, processorMs, quantile, shown, type Line } from './measure.ts';
 
 /** As far apart as checkpoints stand at the most: what a look at the past costs at worst. */

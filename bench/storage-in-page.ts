@@ -2,10 +2,10 @@ import { openDB } from 'idb';
 import { emptyTree } from '../src/engine/kernel/files.ts';
 import type { DeviceChange } from '../src/engine/machine/runner.ts';
 import { newWorld, runUntil } from '../src/engine/world/world.ts';
-import { keepDevice } from '../src/host/storage/device-keeper.ts';
-import { deviceWritesOf } from '../src/host/storage/device-writes.ts';
-import { destroyDatabase } from '../src/host/storage/indexed-db-disk.ts';
-import { acceptPlan, emptyInodeTable, planBatch } from '../src/host/storage/row-plan.ts';
+import { keepDevice } from '../src/runtime/storage/device-keeper.ts';
+import { deviceWritesOf } from '../src/runtime/storage/device-writes.ts';
+import { destroyDatabase } from '../src/runtime/storage/indexed-db-disk.ts';
+import { acceptPlan, emptyInodeTable, planBatch } from '../src/runtime/storage/row-plan.ts';
 import type { Scenario } from '../src/engine/world/scenario.ts';
 
 export { measureRecovery } from './recovery-in-page.ts';

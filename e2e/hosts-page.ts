@@ -1,9 +1,9 @@
 import type { InstantUs } from '../src/engine/kernel/units.ts';
-import { Conductor, type RunFailure } from '../src/host/workers/conductor.ts';
-import type { FromHistory, FromMachine, Port, ToHistory, ToMachine } from '../src/host/workers/messages.ts';
+import { Conductor, type RunFailure } from '../src/runtime/workers/conductor.ts';
+import type { FromHistory, FromMachine, Port, ToHistory, ToMachine } from '../src/runtime/workers/messages.ts';
 export { runDiskCases } from './storage-page.ts';
-import { destroyDatabase } from '../src/host/storage/indexed-db-disk.ts';
-import { portOf } from '../src/playground/workers/worker-port.ts';
+import { destroyDatabase } from '../src/runtime/storage/indexed-db-disk.ts';
+import { portOf } from '../src/runtime/workers/worker-port.ts';
 import {
   cutsOf,
   playHostRun,

@@ -10,8 +10,8 @@ export interface HostsServer {
 
 const SCRIPTS: Readonly<Record<string, string>> = {
   '/hosts-page.js': 'e2e/hosts-page.ts',
-  '/machine-worker.js': 'src/playground/workers/machine-worker.ts',
-  '/history-worker.js': 'src/playground/workers/history-worker.ts',
+  '/machine-worker.js': 'src/runtime/workers/machine-worker.ts',
+  '/history-worker.js': 'src/runtime/history-worker/history-worker.ts',
 };
 
 export async function startHostsServer(): Promise<HostsServer> {

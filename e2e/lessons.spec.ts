@@ -1,8 +1,8 @@
 import { expect, test, type Page } from '@playwright/test';
-import { highWatermark } from '../src/playground/lessons/course/commits/high-watermark.ts';
-import { whatABrokerRemembers } from '../src/playground/lessons/course/crashes/what-a-broker-remembers.ts';
-import { twoReplicas } from '../src/playground/lessons/course/replicas/two-replicas.ts';
-import { packJson } from '../src/playground/sharing/packed-link.ts';
+import { highWatermark } from '../src/lessons/course/commits/high-watermark.ts';
+import { whatABrokerRemembers } from '../src/lessons/course/crashes/what-a-broker-remembers.ts';
+import { twoReplicas } from '../src/lessons/course/replicas/two-replicas.ts';
+import { packJson } from '../src/scenario/links/packed-link.ts';
 import { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
 import { choose, setSpeed, toPrediction } from './reader.ts';
 

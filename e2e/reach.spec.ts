@@ -1,5 +1,5 @@
 import { expect, test, type Locator } from '@playwright/test';
-import type { DialogName, PanelName } from '../src/playground/store/playground-store.ts';
+import type { DialogName, PanelName } from '../src/app/store/playground-store.ts';
 import { en } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';

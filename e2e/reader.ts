@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { PanelName } from '../src/playground/store/playground-store.ts';
+import type { PanelName } from '../src/app/store/playground-store.ts';
 
 /** How a test reads the page and presses what is on it, as a reader would. */
 

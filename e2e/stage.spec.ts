@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { firstLook } from '../src/playground/scenarios/first-look.ts';
-import { encodeLink } from '../src/playground/sharing/link.ts';
+import { firstLook } from '../src/scenario/built-in/first-look.ts';
+import { encodeLink } from '../src/scenario/links/link.ts';
 import { byPalette, lens, openMoment, setSpeed } from './reader.ts';
 
 /** The stage by hand: dragging, zooming, the small map; and that nothing on it overlaps, as the browser draws it. */

@@ -1,7 +1,7 @@
-import type { DeviceBatch } from '../src/host/storage/contract.ts';
-import { DISK_CASES } from '../src/host/storage/disk-contract.ts';
-import { openIndexedDbDisk } from '../src/host/storage/indexed-db-disk.ts';
-import { openRuns } from '../src/host/storage/open-runs.ts';
+import type { DeviceBatch } from '../src/runtime/storage/contract.ts';
+import { DISK_CASES } from '../src/runtime/storage/disk-contract.ts';
+import { openIndexedDbDisk } from '../src/runtime/storage/indexed-db-disk.ts';
+import { openRuns } from '../src/runtime/storage/open-runs.ts';
 
 /** What the storage journeys call in a real browser; the spec bundles this file into an empty page. */
 

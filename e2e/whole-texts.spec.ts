@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import type { PanelName } from '../src/playground/store/playground-store.ts';
+import type { PanelName } from '../src/app/store/playground-store.ts';
 import { en, type Dictionary } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';

@@ -1,5 +1,5 @@
-import { FIRST_SCENARIO } from './playground/scenarios/first-scenario.ts';
-import { pageWorkers } from './playground/workers/page-workers.ts';
+import { FIRST_SCENARIO } from './scenario/built-in/first-scenario.ts';
+import { pageWorkers } from './app/session/page-workers.ts';
 import { mayHaveRun } from './ui/app/kept-run.ts';
 import { readPreferences, showPreferences } from './ui/app/preferences.ts';
 

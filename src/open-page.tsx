@@ -1,10 +1,10 @@
-import { startPlayground, type Playground } from './playground/playground.ts';
-import type { Preferences } from './playground/store/playground-store.ts';
-import type { Session } from './playground/session/contract.ts';
-import { liveSession } from './playground/session/live-session.ts';
-import type { DecodedLink } from './playground/sharing/shared-run.ts';
-import type { FixtureScene } from './playground/session/fixture-view.ts';
-import type { PageWorkers } from './playground/workers/page-workers.ts';
+import { startPlayground, type Playground } from './app/playground.ts';
+import type { Preferences } from './app/store/playground-store.ts';
+import type { Session } from './runtime/api/session.ts';
+import { liveSession } from './app/session/live-session.ts';
+import type { DecodedLink } from './scenario/links/shared-run.ts';
+import type { FixtureScene } from './testing/fixtures/fixture-view.ts';
+import type { PageWorkers } from './app/session/page-workers.ts';
 import { mountPage } from './ui/app/mount.tsx';
 import { mayHaveRun, rememberRun } from './ui/app/kept-run.ts';
 import { keepForOffline } from './ui/app/offline.ts';
@@ -60,8 +60,8 @@ async function sessionOf(
   const scene = query.get('fixture');
   if (scene !== null) {
     const [{ fixtureSession }, { isClusterScene }] = await Promise.all([
-      import('./playground/session/fixture-session.ts'),
-      import('./playground/session/fixture-view.ts'),
+      import('./testing/fixtures/fixture-session.ts'),
+      import('./testing/fixtures/fixture-view.ts'),
     ]);
     const known = isClusterScene(scene) ? scene : (SCENES.find((name) => name === scene) ?? 'failover');
     return fixtureSession(known, { nowMs: () => performance.now(), everyFrame });
@@ -70,7 +70,7 @@ async function sessionOf(
     keepsRuns: !query.has('embed'),
     mayHaveRun,
     link,
-    loadScenarios: async () => (await import('./playground/scenarios/built-in-scenarios.ts')).builtInScenarios,
+    loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
     forgetLink: () => window.history.replaceState(null, '', window.location.pathname + window.location.search),
     takeWorkers,
     everyFrame,
@@ -80,7 +80,7 @@ async function sessionOf(
 /** A link in the address leads to a moment of a run, or to a lesson. */
 async function openAddress({ hash }: Location, query: URLSearchParams): Promise<OpenedAddress> {
   if (hash.startsWith('#/1/lesson/')) return (await import('./ui/lessons/open-address.ts')).openLessonAddress(hash);
-  const link = hash.startsWith('#/') ? (await import('./playground/sharing/link.ts')).decodeLink(hash) : null;
+  const link = hash.startsWith('#/') ? (await import('./scenario/links/link.ts')).decodeLink(hash) : null;
   return {
     link: link?.ok === true && query.has('paused') ? { ...link, run: { ...link.run, standsStill: true } } : link,
     begin: () => undefined,
@@ -150,6 +150,5 @@ async function openPlayground(page: HTMLElement, { query, preferences, takeWorke
         .catch(() => undefined)
         .then(() => keepForOffline(tellNewer));
     });
-  } else
-    (await import('./playground/embed/serve-embedding.ts')).serveEmbedding(playground, window, query.get('origin'));
+  } else (await import('./app/embed/serve-embedding.ts')).serveEmbedding(playground, window, query.get('origin'));
 }

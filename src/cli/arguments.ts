@@ -1,5 +1,5 @@
 import type { Language } from '../projection/narration/sentence.ts';
-import { UsageProblem } from './output.ts';
+import { UsageProblem, splitWords } from '../kafka-tools/output.ts';
 
 export interface RunArguments {
   /** A path, or the name of a shipped scenario. */
@@ -96,38 +96,6 @@ export function parseFolderArgument(words: readonly string[]): string {
 interface Split {
   readonly plain: readonly string[];
   readonly options: ReadonlyMap<string, string>;
-}
-
-export function splitWords(
-  words: readonly string[],
-  known: { readonly withValue: readonly string[]; readonly without: readonly string[] },
-): Split {
-  const plain: string[] = [];
-  const options = new Map<string, string>();
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? '';
-    if (!word.startsWith('-') || word === '-') {
-      plain.push(word);
-      continue;
-    }
-    const equals = word.indexOf('=');
-    const name = equals < 0 ? word : word.slice(0, equals);
-    if (options.has(name)) throw new UsageProblem(`${name} is given twice`);
-    if (known.without.includes(name)) {
-      if (equals >= 0) throw new UsageProblem(`${name} takes no value`);
-      options.set(name, '');
-    } else if (known.withValue.includes(name)) {
-      const value = equals < 0 ? words[++i] : word.slice(equals + 1);
-      if (value === undefined || value === '') throw new UsageProblem(`${name} needs a value after it`);
-      options.set(name, value);
-    } else {
-      const all = [...known.withValue, ...known.without];
-      throw new UsageProblem(
-        `there is no option ${quoted(name)} here${all.length === 0 ? '' : `; there are ${all.join(', ')}`}`,
-      );
-    }
-  }
-  return { plain, options };
 }
 
 /** `60s`, `1500ms`, `2m`, `1.5s`; milliseconds. */

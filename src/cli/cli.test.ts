@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { ALL_LESSONS } from '../playground/lessons/course/course.ts';
-import { builtInScenarios } from '../playground/scenarios/built-in-scenarios.ts';
-import { firstLook } from '../playground/scenarios/first-look.ts';
-import { oneConsumerTooMany } from '../playground/scenarios/one-consumer-too-many.ts';
+import { ALL_LESSONS } from '../lessons/course/course.ts';
+import { builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
+import { firstLook } from '../scenario/built-in/first-look.ts';
+import { oneConsumerTooMany } from '../scenario/built-in/one-consumer-too-many.ts';
 import { parseDuration } from './arguments.ts';
 import { runCli } from './cli.ts';
 

@@ -1,11 +1,11 @@
-import { codecs } from '../host/codecs/loaded-codecs.ts';
+import { codecs } from '../runtime/compression/loaded-codecs.ts';
 import { parseFolderArgument, parseLessonsArguments, parseRunArguments, parseSeedArguments } from './arguments.ts';
 import { runConformance } from './conformance.ts';
-import { parseDumpOptions } from './dump-log/dump-options.ts';
-import { runDumpLog } from './dump-log/dump-log.ts';
+import { parseDumpOptions } from '../kafka-tools/dump-log/dump-options.ts';
+import { runDumpLog } from '../kafka-tools/dump-log/dump-log.ts';
 import { helpLines } from './help.ts';
 import { runLessons } from './lessons.ts';
-import { printable, UsageProblem, type ExitStatus, type Io } from './output.ts';
+import { printable, UsageProblem, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import { runScenario } from './run-scenario.ts';
 import { runSeed } from './seed.ts';
 

@@ -1,24 +1,24 @@
 import { compareTexts } from '../engine/kernel/order.ts';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkPlace, type Checker, type GoldenFile } from './conformance/checker.ts';
-import { configCallsChecker } from './conformance/config-calls.ts';
-import { configDefinitionsChecker } from './conformance/config-definitions.ts';
-import { groupsToolChecker } from './conformance/groups-tool.ts';
-import { messagesChecker } from './conformance/messages.ts';
-import { producedChecker } from './conformance/produced.ts';
-import { recordBatchesChecker } from './conformance/record-batches.ts';
-import { requestsChecker } from './conformance/requests.ts';
-import { segmentIndexChecker, segmentTextChecker } from './conformance/segment-files.ts';
-import { segmentDumpChecker, segmentLogChecker } from './conformance/segments.ts';
-import { timelinesChecker } from './conformance/timelines.ts';
-import { toolsChecker } from './conformance/tools.ts';
+import { checkPlace, type Checker, type GoldenFile } from '../conformance/checker.ts';
+import { configCallsChecker } from '../conformance/checks/config-calls.ts';
+import { configDefinitionsChecker } from '../conformance/checks/config-definitions.ts';
+import { groupsToolChecker } from '../conformance/checks/groups-tool.ts';
+import { messagesChecker } from '../conformance/checks/messages.ts';
+import { producedChecker } from '../conformance/checks/produced.ts';
+import { recordBatchesChecker } from '../conformance/checks/record-batches.ts';
+import { requestsChecker } from '../conformance/checks/requests.ts';
+import { segmentIndexChecker, segmentTextChecker } from '../conformance/checks/segment-files.ts';
+import { segmentDumpChecker, segmentLogChecker } from '../conformance/checks/segments.ts';
+import { timelinesChecker } from '../conformance/checks/timelines.ts';
+import { toolsChecker } from '../conformance/checks/tools.ts';
 import {
   assignorsChecker,
   partitionerChecker,
   replicaPlacementChecker,
   varintsChecker,
-} from './conformance/vectors.ts';
+} from '../conformance/checks/vectors.ts';
 
 /** Who checks what. The first that knows a file takes it; a part of the engine that can check more adds its line here. */
 export const CHECKERS: readonly Checker[] = [

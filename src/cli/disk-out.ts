@@ -4,7 +4,7 @@ import { required } from '../engine/kernel/assert.ts';
 import { readFile } from '../engine/kernel/files.ts';
 import { mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { UsageProblem, type Io } from './output.ts';
+import { UsageProblem, type Io } from '../kafka-tools/output.ts';
 
 /** Refuses a folder for `--disk-out` that has something in it, before anything is played. */
 export function checkDiskOut(folder: string): void {

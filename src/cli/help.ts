@@ -1,4 +1,4 @@
-import { builtInScenarios } from '../playground/scenarios/built-in-scenarios.ts';
+import { builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
 
 /** What `--help` prints. */
 export function helpLines(): readonly string[] {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import type { Language } from '../projection/narration/sentence.ts';
-import { checkLesson, seedsOf } from '../playground/lessons/check-lesson.ts';
-import { claimsOfLesson } from '../playground/lessons/claims-of-lesson.ts';
-import { ALL_LESSONS, COURSE, INCIDENTS, lessonOf } from '../playground/lessons/course/course.ts';
-import type { Lesson } from '../playground/lessons/lesson.ts';
-import { parseLessonText } from '../playground/lessons/parse-lesson.ts';
+import { checkLesson, seedsOf } from '../lessons/check-lesson.ts';
+import { claimsOfLesson } from '../lessons/claims-of-lesson.ts';
+import { ALL_LESSONS, COURSE, INCIDENTS, lessonOf } from '../lessons/course/course.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import { parseLessonText } from '../lessons/parse-lesson.ts';
 import type { LessonsArguments } from './arguments.ts';
-import { printable, UsageProblem, type ExitStatus, type Io } from './output.ts';
+import { printable, UsageProblem, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 
 /** Lists lessons or what they claim, or plays them and tells what is not true; 0 when everything is. */
 export function runLessons(given: LessonsArguments, io: Io): ExitStatus {

@@ -3,7 +3,7 @@ import type { TraceRecord } from '../engine/machine/contract.ts';
 import { importanceOf, narrate } from '../projection/narration/narrate.ts';
 import { plainText, type Language } from '../projection/narration/sentence.ts';
 import { newToldOnce } from '../projection/narration/told-once.ts';
-import { instant, printable, type Io } from './output.ts';
+import { instant, printable, type Io } from '../kafka-tools/output.ts';
 
 export interface NarratorOptions {
   readonly language: Language;

@@ -1,14 +1,14 @@
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { claimWords } from '../playground/claims/claim-words.ts';
-import { passed, playScenario, type JudgedClaim, type ScenarioRun } from '../playground/claims/play-scenario.ts';
-import { ENGINE_VERSION } from '../playground/engine-version.ts';
+import { claimWords } from '../scenario/claims/claim-words.ts';
+import { passed, playScenario, type JudgedClaim, type ScenarioRun } from '../runtime/in-process/play-scenario.ts';
+import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import type { Language } from '../projection/narration/sentence.ts';
 import type { RunArguments } from './arguments.ts';
 import { describeGroupOf } from './describe-group.ts';
 import { checkDiskOut, writeDisks } from './disk-out.ts';
 import { newNarrator } from './narrator.ts';
-import { instant, printable, type ExitStatus, type Io } from './output.ts';
+import { instant, printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import { RUN_WORDS } from './run-words.ts';
 import { findScenario } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';

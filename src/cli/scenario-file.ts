@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { builtInScenario, builtInScenarios } from '../playground/scenarios/built-in-scenarios.ts';
-import { MOST_SCENARIO_CHARS, parseScenarioText } from '../playground/scenarios/parse-scenario.ts';
-import { UsageProblem } from './output.ts';
+import { builtInScenario, builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
+import { MOST_SCENARIO_CHARS, parseScenarioText } from '../scenario/format/parse-scenario.ts';
+import { UsageProblem } from '../kafka-tools/output.ts';
 
 /** Of UTF-8, whose characters have at most four bytes. */
 const MOST_BYTES = 4 * MOST_SCENARIO_CHARS;

@@ -1,7 +1,7 @@
-import { playSeed } from '../testing/play-seed.ts';
+import { playSeed } from '../simulation/play-seed.ts';
 import type { SeedArguments } from './arguments.ts';
 import { newNarrator } from './narrator.ts';
-import { printable, type ExitStatus, type Io } from './output.ts';
+import { printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 
 /** Plays seeds from one to another, a line each; 0 when every one was healed. */
 function runSeeds(first: number, last: number, io: Io): ExitStatus {

@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { TraceRecord } from '../engine/machine/contract.ts';
-import { traceLine } from '../playground/export/run-trace.ts';
-import { UsageProblem } from './output.ts';
+import { traceLine } from '../runtime/in-process/run-trace.ts';
+import { UsageProblem } from '../kafka-tools/output.ts';
 
 const LINES_AT_ONCE = 1000;
 

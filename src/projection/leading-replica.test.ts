@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fixtureView } from '../playground/session/fixture-view.ts';
+import { fixtureView } from '../testing/fixtures/fixture-view.ts';
 import type { BrokerView, ProcessView } from './view.ts';
 import { leadingReplica, standInOf, unreadOf, type ReplicaRow } from './leading-replica.ts';
 

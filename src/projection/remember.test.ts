@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { newPlayer, playUntil, type Player } from '../host/in-process/player.ts';
-import { killTheLeader } from '../playground/scenarios/kill-the-leader.ts';
+import { newPlayer, playUntil, type Player } from '../runtime/in-process/player.ts';
+import { killTheLeader } from '../scenario/built-in/kill-the-leader.ts';
 import { applyDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
 import { projectView } from './project.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { emptyTree, listPaths } from '../engine/kernel/files.ts';
-import { newPlayer, playUntil } from '../host/in-process/player.ts';
-import { oneDiskOfTwo } from '../playground/scenarios/one-disk-of-two.ts';
-import { firstLook } from '../playground/scenarios/first-look.ts';
+import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
+import { oneDiskOfTwo } from '../scenario/built-in/one-disk-of-two.ts';
+import { firstLook } from '../scenario/built-in/first-look.ts';
 import { projectView } from './project.ts';
 
 const KILLED_MS = 30_000;

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../engine/world/command.ts';
-import { newPlayer, playUntil } from '../host/in-process/player.ts';
-import { acks1LosesData } from '../playground/scenarios/acks1-loses-data.ts';
-import { beforeLeaderEpochs } from '../playground/scenarios/before-leader-epochs.ts';
-import { ordersTopic } from '../playground/scenarios/building-blocks.ts';
-import { firstLook } from '../playground/scenarios/first-look.ts';
-import { fixtureView } from '../playground/session/fixture-view.ts';
+import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
+import { acks1LosesData } from '../scenario/built-in/acks1-loses-data.ts';
+import { beforeLeaderEpochs } from '../scenario/built-in/before-leader-epochs.ts';
+import { ordersTopic } from '../scenario/format/building-blocks.ts';
+import { firstLook } from '../scenario/built-in/first-look.ts';
+import { fixtureView } from '../testing/fixtures/fixture-view.ts';
 import { askedRun } from '../testing/asked-run.ts';
 import { applyDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
@@ -94,20 +94,17 @@ describe('how the cluster stands', () => {
     expect(standingOf({ ...cluster({}), partitions: [] }, null)).toEqual({ kind: 'empty' });
   });
 
-  test.each(['killed', 'paused'] as const)(
-    'a leader that is %s leads nobody, whatever ZooKeeper says',
-    (process) => {
-      expect(standingOf(cluster({ down: { 1: process } }), 'orders-1')).toEqual({
-        kind: 'leaderless',
-        keys: ['orders-1', 'orders-0'],
-        isDecidable: true,
-      });
-      expect(standingOf(cluster({ down: { 1: process }, servers: 1 }), null)).toMatchObject({
-        kind: 'leaderless',
-        isDecidable: false,
-      });
-    },
-  );
+  test.each(['killed', 'paused'] as const)('a leader that is %s leads nobody, whatever ZooKeeper says', (process) => {
+    expect(standingOf(cluster({ down: { 1: process } }), 'orders-1')).toEqual({
+      kind: 'leaderless',
+      keys: ['orders-1', 'orders-0'],
+      isDecidable: true,
+    });
+    expect(standingOf(cluster({ down: { 1: process }, servers: 1 }), null)).toMatchObject({
+      kind: 'leaderless',
+      isDecidable: false,
+    });
+  });
 
   test('the worst is told: no majority before too few in sync, and that before a missing copy', () => {
     const alone = { partition: { isr: [1] } };

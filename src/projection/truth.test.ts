@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { newPlayer, playUntil } from '../host/in-process/player.ts';
-import { scenarioAsChosen } from '../playground/scenarios/chosen-scenario.ts';
-import { zookeeperMajority } from '../playground/scenarios/zookeeper-majority.ts';
-import { firstLook } from '../playground/scenarios/first-look.ts';
+import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
+import { scenarioAsChosen } from '../scenario/built-in/chosen-scenario.ts';
+import { zookeeperMajority } from '../scenario/built-in/zookeeper-majority.ts';
+import { firstLook } from '../scenario/built-in/first-look.ts';
 import { projectView } from './project.ts';
 import { committedTree, topicsOf } from './truth.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { give } from '../host/in-process/player.ts';
+import { give } from '../runtime/in-process/player.ts';
 import { newBigCluster, playFor, REPLICATION_FACTOR, SMALL_SIZE, STANDS_MS, WHOLE_SIZE } from './big-cluster.ts';
 
 /** `npm run test:scale` plays the whole size. */

@@ -1,6 +1,6 @@
 import { breachesOf } from '../engine/invariants/checker.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { newPlayer, playUntil, type Player, type PlayerOptions } from '../host/in-process/player.ts';
+import { newPlayer, playUntil, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
 import { committedTree, topicsOf, truthOf } from '../projection/truth.ts';
 import type { PartitionView, TruthView } from '../projection/view.ts';
 

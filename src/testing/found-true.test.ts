@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { highWatermark } from '../playground/lessons/course/commits/high-watermark.ts';
+import { highWatermark } from '../lessons/course/commits/high-watermark.ts';
 import { notFoundTrue } from './found-true.ts';
 
 test('every shipped lesson is as it was when it was last found true; one that changed is named', () => {

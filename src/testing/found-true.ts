@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { ENGINE_VERSION } from '../playground/engine-version.ts';
-import { ALL_LESSONS } from '../playground/lessons/course/course.ts';
-import recorded from '../playground/lessons/found-true.json' with { type: 'json' };
-import type { Lesson } from '../playground/lessons/lesson.ts';
+import { ENGINE_VERSION } from '../scenario/engine-version.ts';
+import { ALL_LESSONS } from '../lessons/course/course.ts';
+import recorded from '../lessons/found-true.json' with { type: 'json' };
+import type { Lesson } from '../lessons/lesson.ts';
 
 /** Stands for a lesson together with the engine that plays it. */
 export function digestOf(lesson: Lesson): string {

@@ -20,7 +20,7 @@ import { readTransactions, transactionRecord } from '../engine/broker/transactio
 import type { Transit } from '../engine/broker/transaction-coordinator/transaction.ts';
 import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { buildBatch, type RecordToWrite } from '../engine/protocol/record-batch.ts';
-import { codecs } from '../host/codecs/loaded-codecs.ts';
+import { codecs } from '../runtime/compression/loaded-codecs.ts';
 
 /** Bytes are in hex. */
 interface RecordedMember extends Pick<

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Command } from '../engine/world/command.ts';
-import { give, newPlayer, playUntil } from '../host/in-process/player.ts';
-import { idleScenario } from './idle-scenario.ts';
+import { give, newPlayer, playUntil } from '../runtime/in-process/player.ts';
+import { idleScenario } from '../conformance/idle-scenario.ts';
 
 /** What Kafka's own tools printed, by command (`$ kafka-topics.sh ...`). */
 const RECORDED = new Map(

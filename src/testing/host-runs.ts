@@ -1,4 +1,4 @@
-import { codecs } from '../host/codecs/loaded-codecs.ts';
+import { codecs } from '../runtime/compression/loaded-codecs.ts';
 import type { TraceLanes } from '../engine/kernel/hash.ts';
 import { combinedHash } from '../engine/kernel/hash.ts';
 import { drawAt, streamKey } from '../engine/kernel/random.ts';
@@ -14,8 +14,8 @@ import {
   type WorldSink,
 } from '../engine/world/world.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { nextTrouble, troubledScenario } from './fault-generator.ts';
-import { diceOf, LASTING, nextOperation, type Dice } from './operator.ts';
+import { nextTrouble, troubledScenario } from '../simulation/fault-generator.ts';
+import { diceOf, LASTING, nextOperation, type Dice } from '../simulation/operator.ts';
 import { worldDigest } from './world-digest.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Command } from '../engine/world/command.ts';
 import type { ClusterSpec } from '../engine/world/scenario.ts';
-import { controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../playground/scenarios/building-blocks.ts';
+import { controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../scenario/format/building-blocks.ts';
 import { plainText, type Language } from '../projection/narration/sentence.ts';
 import { tellFact } from '../projection/why/tell-why.ts';
 import type { WhyAnswer } from '../projection/why/why-view.ts';

@@ -8,7 +8,7 @@ import {
 } from '../engine/world/world.ts';
 import type { IssuedCommand, World } from '../engine/world/world-state.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { newPlayer, playUntil } from '../host/in-process/player.ts';
+import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import type { RunAgain } from '../projection/flow/recording.ts';
 
 /** A scenario played to a moment, with the way to play it again from an earlier one. */

@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
-import { checkLesson, seedsOf } from '../playground/lessons/check-lesson.ts';
-import { ALL_LESSONS } from '../playground/lessons/course/course.ts';
-import { lessonSchema } from '../playground/lessons/parse-lesson.ts';
+import { checkLesson, seedsOf } from '../lessons/check-lesson.ts';
+import { ALL_LESSONS } from '../lessons/course/course.ts';
+import { lessonSchema } from '../lessons/parse-lesson.ts';
 import { digestOf, notFoundTrue } from './found-true.ts';
 
 /** `npm run lessons`: plays each lesson that changed on five seeds, and records that all it says is true. One that lies is named by place, and left out of the record. */
-const RECORD = fileURLToPath(new URL('../playground/lessons/found-true.json', import.meta.url));
+const RECORD = fileURLToPath(new URL('../lessons/found-true.json', import.meta.url));
 /** Written anew from the parser each time. */
 const SCHEMA = fileURLToPath(new URL('../../public/lesson.schema.json', import.meta.url));
 

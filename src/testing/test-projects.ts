@@ -3,14 +3,15 @@ import type { TestProjectConfiguration } from 'vitest/config';
 
 /** Those that put stand-ins in place of modules, of the DOM or of IndexedDB. */
 const ISOLATED = [
-  'src/host/{codecs,storage,workers}/**/*.test.ts',
-  'src/playground/workers/{lesson-worker,open-run,serve-history-worker,serve-run,travel}.test.ts',
+  'src/runtime/{compression,storage,workers}/**/*.test.ts',
+  'src/runtime/{run-worker,history-worker}/*.test.ts',
+  'src/app/lessons/*.test.ts',
   'src/ui/{app,palette,shortcuts,panels/files}/*.test.ts',
   'src/**/*.test.tsx',
 ];
 
 /** Those that play hours of virtual time, and the modules through which they do. */
-const LONG = ['src/testing/{seeds-*,host-runs}.test.ts', 'src/playground/lessons/course/*/*.test.ts'];
+const LONG = ['src/simulation/seeds-*.test.ts', 'src/testing/host-runs.test.ts', 'src/lessons/course/*/*.test.ts'];
 const PLAYERS = /\/(play-seed|check-lesson|host-runs)\.ts$/;
 
 /** The unit tests, by how they are run. Loading the engine takes longer than most of them do, so they share it where they can. A project does not inherit `--mode`. */

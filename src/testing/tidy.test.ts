@@ -12,8 +12,9 @@ const THIS = relative(ROOT, fileURLToPath(import.meta.url));
 const NOT_OURS = [
   'src/engine/protocol/generated',
   'src/engine/configs/generated',
-  'src/playground/scenarios/opening/generated',
+  'src/app/opening/generated',
   'src/testing/goldens',
+  'src/engine/protocol/spec',
 ];
 
 function filesUnder(folder: string): string[] {
@@ -63,7 +64,7 @@ describe('every file', () => {
   test("names no folder of somebody's machine", () => {
     for (const bad of ['see /mnt/disk', "'/home/me/x'", '/tmp/out.json', '(/root/.npm)'])
       expect(bad).toMatch(MACHINE_PATH);
-    for (const good of ['/tmp/kafka-logs', '/brokers/ids', 'src/host/workers/x.ts', '/usr/bin/chromium'])
+    for (const good of ['/tmp/kafka-logs', '/brokers/ids', 'src/runtime/workers/x.ts', '/usr/bin/chromium'])
       expect(good).not.toMatch(MACHINE_PATH);
     expect(linesMatching(TEXTS, MACHINE_PATH)).toEqual([]);
   });

@@ -1,13 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { drawOpening } from '../playground/scenarios/opening/draw-opening.ts';
+import { drawOpening } from '../app/opening/draw-opening.ts';
 
 /** Writes `opening/generated/opening-picture.ts` of the scenarios: what a first visit shows while the engine still starts. Run before the page is built. */
-const target = join(
-  dirname(fileURLToPath(import.meta.url)),
-  '../playground/scenarios/opening/generated/opening-picture.ts',
-);
+const target = join(dirname(fileURLToPath(import.meta.url)), '../app/opening/generated/opening-picture.ts');
 mkdirSync(dirname(target), { recursive: true });
 writeFileSync(
   target,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { codecs } from '../../host/codecs/loaded-codecs.ts';
+import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import type { Codecs } from '../kernel/codecs.ts';
 import { codecOf, compressBatch, partitionLeaderEpoch } from '../protocol/record-batch.ts';
 import { appendAsFollower, appendAsLeader } from './append.ts';

@@ -12,7 +12,7 @@ describe('disk', () => {
       (path) => `${path}:${[...(readFile((net.runners[0] as Runner).state.disk.cache, path) ?? ['none'])].join('')}`,
     );
 
-  test('SIGKILL keeps the page cache; [R5] a power cut keeps what was flushed and at most a prefix of the rest', () => {
+  test('SIGKILL keeps the page cache; a power cut keeps what was flushed and at most a prefix of the rest', () => {
     programs.set('a', (input) =>
       input.type === 'init'
         ? [

@@ -12,9 +12,7 @@ interface AnyMessage {
   readonly create: (fields?: object) => object;
 }
 
-const schemas = JSON.parse(
-  readFileSync(new URL('../../testing/goldens/messages.json', import.meta.url), 'utf8'),
-) as MessageSchema[];
+const schemas = JSON.parse(readFileSync(new URL('./spec/messages.json', import.meta.url), 'utf8')) as MessageSchema[];
 const generated = ALL_MESSAGES as unknown as Readonly<Record<string, AnyMessage>>;
 
 function messageOf(name: string): AnyMessage {

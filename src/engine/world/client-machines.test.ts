@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { give, hashOf, newPlayer, playUntil, type Player } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { give, hashOf, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { consumerOf, producerOf } from '../../projection/clients/project-machines.ts';
 import { groupsOf } from '../../projection/groups/project-groups.ts';
 import type { TraceRecord } from '../machine/contract.ts';

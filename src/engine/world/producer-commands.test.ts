@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { give, newPlayer, playUntil } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { give, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectProducer } from '../../projection/producer/project-producer.ts';
 import { programAt } from './client-machines.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { newPlayer, playUntil } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { DeliveryView } from './panel-view.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { deliveryOf, newDeliveries, noteDelivery } from './delivery.ts';

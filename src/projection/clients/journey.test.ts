@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { give, newPlayer, playUntil, type Player } from '../../host/in-process/player.ts';
+import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
-import { transactions } from '../../playground/scenarios/transactions.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { transactions } from '../../scenario/built-in/transactions.ts';
 import type { JourneyView, RecordWatch } from './panel-view.ts';
 import { newClientsMemory, rememberPackets, rememberTrace } from './memory.ts';
 import { projectClients } from './project-clients.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { newPlayer, playUntil } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
-import { transactions } from '../../playground/scenarios/transactions.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { transactions } from '../../scenario/built-in/transactions.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { newClientsMemory, rememberTrace } from './memory.ts';
 import { projectClients, type ClientsImage } from './project-clients.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { newPlayer, playUntil } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { RebalanceView } from './panel-view.ts';
 import { newClientsMemory, rememberTrace } from './memory.ts';
 import { projectClients } from './project-clients.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { acks1LosesData } from '../../playground/scenarios/acks1-loses-data.ts';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { differencesOf, hostsThatDiffer } from './differences.ts';
 

@@ -3,7 +3,7 @@ import { FLOW_GROUPS, type FlowWatch } from './flow-view.ts';
 import { MOST_MESSAGES } from './project-flow.ts';
 import type { RunAgain } from './recording.ts';
 import { playedFlow } from '../../testing/played-flow.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { FlowDesk } from './flow-desk.ts';
 
 const SECOND_US = 1_000_000;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
-import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { playedFlow } from '../../testing/played-flow.ts';
 import { ENSEMBLE, FLOW_GROUPS, type FlowMessage, type FlowView, type FlowWatch } from './flow-view.ts';
 import { FlowProjector } from './project-flow.ts';

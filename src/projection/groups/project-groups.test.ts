@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { give, newPlayer, playUntil, type Player } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { GroupView } from './groups-view.ts';
 import { groupsOf } from './project-groups.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { newPlayer, playUntil, type Player } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { countTrace } from './count-traces.ts';
 import { KEPT_SAMPLES, addSample, newHistory, packHistory } from './history.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import type { EventView, TraceEvent } from '../view.ts';
 import { narrate } from './narrate.ts';

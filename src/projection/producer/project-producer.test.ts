@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { newPlayer, playUntil } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectProducer, type ProducerImage } from './project-producer.ts';
 
 test('a running producer shows its batches, requests and sequences, and keeps what did not change', () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Chart } from '../../engine/kernel/chart.ts';
-import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
-import { rollingRestart } from '../../playground/scenarios/rolling-restart.ts';
-import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
+import { rollingRestart } from '../../scenario/built-in/rolling-restart.ts';
+import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { PROCESS_CHART, SESSION_CHART } from './machine-charts.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { consumerOf } from '../../playground/scenarios/building-blocks.ts';
+import { consumerOf } from '../../scenario/format/building-blocks.ts';
 import type { AskedRun } from '../../testing/asked-run.ts';
 import { kill, played, told } from '../../testing/played-causes.ts';
 import type { Language } from '../narration/sentence.ts';

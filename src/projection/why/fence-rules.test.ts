@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { controllerFirst, producerByHand } from '../../playground/scenarios/building-blocks.ts';
-import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
+import { controllerFirst, producerByHand } from '../../scenario/format/building-blocks.ts';
+import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
 import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
 import { ACKS_1, linked, played, producerWith, told } from '../../testing/played-causes.ts';
 import { plainText } from '../narration/sentence.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { acks1LosesData } from '../../playground/scenarios/acks1-loses-data.ts';
-import { producerByHand } from '../../playground/scenarios/building-blocks.ts';
+import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
+import { producerByHand } from '../../scenario/format/building-blocks.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import {
   ACKS_1,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { rebalance } from '../../playground/scenarios/rebalance.ts';
-import { transactions } from '../../playground/scenarios/transactions.ts';
+import { rebalance } from '../../scenario/built-in/rebalance.ts';
+import { transactions } from '../../scenario/built-in/transactions.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { told, types } from '../../testing/played-causes.ts';
 import { smallCluster } from '../../testing/small-cluster.ts';

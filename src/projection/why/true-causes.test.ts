@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
-import { consumerOf, controllerFirst, ordersTopic } from '../../playground/scenarios/building-blocks.ts';
+import { consumerOf, controllerFirst, ordersTopic } from '../../scenario/format/building-blocks.ts';
 import {
   cut,
   kill,

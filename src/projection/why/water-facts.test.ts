@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import type { PartitionView, ReplicaView, View } from '../view.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellFact } from './tell-why.ts';

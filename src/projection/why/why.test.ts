@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
-import { acks1LosesData } from '../../playground/scenarios/acks1-loses-data.ts';
-import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
-import { minIsrRefusal } from '../../playground/scenarios/min-isr-refusal.ts';
-import { oneConsumerTooMany } from '../../playground/scenarios/one-consumer-too-many.ts';
-import { zookeeperMajority } from '../../playground/scenarios/zookeeper-majority.ts';
-import { zombieController } from '../../playground/scenarios/zombie-controller.ts';
+import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
+import { minIsrRefusal } from '../../scenario/built-in/min-isr-refusal.ts';
+import { oneConsumerTooMany } from '../../scenario/built-in/one-consumer-too-many.ts';
+import { zookeeperMajority } from '../../scenario/built-in/zookeeper-majority.ts';
+import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
 import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
 import { kill, played, told, types } from '../../testing/played-causes.ts';
 import { plainText } from '../narration/sentence.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { mapEntries, mapKeys } from '../../engine/kernel/persistent-map.ts';
-import { give, newPlayer, playUntil, type Player } from '../../host/in-process/player.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
+import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectZnodes, type ZnodesImage } from './project-znodes.ts';
 import { applyZnodes, rowAt, treeLines, type ZnodesView } from './znodes-state.ts';
 import type { ZnodesDelta } from './znodes-view.ts';

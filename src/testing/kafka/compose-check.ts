@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
-import { brokerProperties } from '../../playground/export/compose-file.ts';
-import type { RealCluster } from '../../playground/export/real-cluster.ts';
+import { brokerProperties } from '../../kafka-tools/export/compose-file.ts';
+import type { RealCluster } from '../../kafka-tools/export/real-cluster.ts';
 import {
   configsCommand,
   consumerCommand,
   producerCommand,
   topicCommand,
-} from '../../playground/export/tool-commands.ts';
-import { builtInScenarios } from '../../playground/scenarios/built-in-scenarios.ts';
+} from '../../kafka-tools/export/tool-commands.ts';
+import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { runProgram } from './java-process.ts';
 import type { Checks } from './report.ts';
 

@@ -59,7 +59,7 @@ export async function checkConfigs(classPath: string, folder: string, checks: Ch
   const definitions = java(classPath, [pathOf('KafkaConfigs.java'), 'definitions']);
   checks.check(
     'the table of configs is what Kafka defines',
-    difference(definitions.out, readFileSync(pathOf('../goldens/configs/definitions.jsonl'), 'utf8')),
+    difference(definitions.out, readFileSync(pathOf('../../engine/protocol/spec/config-definitions.jsonl'), 'utf8')),
   );
   checkJudgement(java(classPath, [pathOf('KafkaConfigs.java'), 'judge', ...PROBES]).out, checks);
   await checkCalls(classPath, folder, checks);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { batchBytesAt } from '../../engine/log/recovery.ts';
 import { isControlBatch, readRecords } from '../../engine/protocol/record-batch.ts';
-import { codecs } from '../../host/codecs/loaded-codecs.ts';
+import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 
 /** Every data record of these logs by the engine's own decoder, in the words of KafkaClient.java. */
 export function recordLines(paths: readonly string[]): readonly string[] {

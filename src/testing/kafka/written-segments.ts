@@ -7,7 +7,7 @@ import { appendAsFollower } from '../../engine/log/append.ts';
 import { newTestDisk, newTestLog, perform } from '../../engine/log/test-support.ts';
 import { buildEndTxnMarker } from '../../engine/protocol/control-batch.ts';
 import { buildBatch, compressBatch, type RecordToWrite } from '../../engine/protocol/record-batch.ts';
-import { codecs } from '../../host/codecs/loaded-codecs.ts';
+import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 
 export const ALL_CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type AnyCodec = (typeof ALL_CODECS)[number];

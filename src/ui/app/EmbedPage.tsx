@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { playsOn } from '../../playground/store/selectors.ts';
+import { playsOn } from '../../app/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
@@ -82,8 +82,8 @@ function WholePage() {
   const clock = usePlayground((state) => clockText(state.view.nowUs, 'seconds'));
   const open = async (): Promise<void> => {
     const [{ encodeLink }, { runNow }] = await Promise.all([
-      import('../../playground/sharing/link.ts'),
-      import('../../playground/sharing/run-now.ts'),
+      import('../../scenario/links/link.ts'),
+      import('../../app/sharing/run-now.ts'),
     ]);
     const encoded = await runNow(playground).then(encodeLink, () => null);
     window.open(pageAddress() + (encoded?.ok === true ? encoded.link : ''), '_blank', 'noopener');

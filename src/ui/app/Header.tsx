@@ -1,5 +1,5 @@
-import { showPanel } from '../../playground/store/panels.ts';
-import { changeLook, changePreferences } from '../../playground/store/playground-store.ts';
+import { showPanel } from '../../app/store/panels.ts';
+import { changeLook, changePreferences } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { usePort } from './ports.ts';
 import { Icon, Logo } from '../components/Icon.tsx';

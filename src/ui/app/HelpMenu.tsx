@@ -1,4 +1,4 @@
-import { changeLook, changePreferences, type DialogName } from '../../playground/store/playground-store.ts';
+import { changeLook, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
 import { Icon } from '../components/Icon.tsx';
 import { MenuButton } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useWords } from './playground-context.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { openPanels } from '../../playground/store/panels.ts';
+import { openPanels } from '../../app/store/panels.ts';
 import { Notices } from '../components/Notices.tsx';
 import { useMedia } from '../interactions/use-media.ts';
 import { Narrator } from '../narrator/Narrator.tsx';

@@ -1,12 +1,12 @@
 import { useMemo, useRef, useState } from 'react';
-import { showView } from '../../playground/store/panels.ts';
+import { showView } from '../../app/store/panels.ts';
 import {
   changeLook,
   changePreferences,
   type PanelName,
   type PlaygroundState,
-} from '../../playground/store/playground-store.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+} from '../../app/store/playground-store.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';

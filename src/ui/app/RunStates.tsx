@@ -1,7 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { LinkedMoment, LinkRefusal, SessionFailure } from '../../playground/session/contract.ts';
-import { hasNoPicture } from '../../playground/store/selectors.ts';
-import { commandText } from '../../playground/sharing/write-command.ts';
+import type { LinkedMoment, LinkRefusal, SessionFailure } from '../../runtime/api/session.ts';
+import { hasNoPicture } from '../../app/store/selectors.ts';
+import { commandText } from '../../scenario/links/write-command.ts';
 import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';

@@ -2,10 +2,10 @@
 import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import type { SessionStatus } from '../../playground/session/contract.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
-import { applyView, changeLook } from '../../playground/store/playground-store.ts';
+import { startPlayground } from '../../app/playground.ts';
+import type { SessionStatus } from '../../runtime/api/session.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { applyView, changeLook } from '../../app/store/playground-store.ts';
 import type { MessagesWatch } from '../../projection/view.ts';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { DetailsPanel } from '../panels/DetailsPanel.tsx';

@@ -1,8 +1,8 @@
 import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import type { Playground } from '../../playground/playground.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import type { Playground } from '../../app/playground.ts';
+import { playsOn } from '../../app/store/selectors.ts';
 import { createFrameLoop } from './frame-loop.ts';
 import { EmbedPage, type EmbedControls } from './EmbedPage.tsx';
 import { onceAFrame } from './once-a-frame.ts';

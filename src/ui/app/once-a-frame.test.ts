@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applyView, changeLook, createPlaygroundStore } from '../../playground/store/playground-store.ts';
+import { applyView, changeLook, createPlaygroundStore } from '../../app/store/playground-store.ts';
 import { onceAFrame } from './once-a-frame.ts';
 
 /** A run that plays, and each moment that the page is told. */

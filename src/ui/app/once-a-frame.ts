@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import type { PlaygroundState, PlaygroundStore } from '../../playground/store/playground-store.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import type { PlaygroundState, PlaygroundStore } from '../../app/store/playground-store.ts';
+import { playsOn } from '../../app/store/selectors.ts';
 
 /** The store as the page sees it. */
 export interface ShownStore {

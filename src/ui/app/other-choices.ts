@@ -1,5 +1,5 @@
-import type { ScenarioChoice } from '../../playground/session/contract.ts';
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { ScenarioChoice } from '../../runtime/api/session.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { GroupView } from '../../projection/groups/groups-view.ts';
 import { sameChoice } from './timing-choice.ts';
 

@@ -2,8 +2,8 @@
 import { act, type ReactNode } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { startPlayground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { View } from '../../projection/view.ts';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { NarratorLine } from '../narrator/Narrator.tsx';

@@ -1,8 +1,8 @@
 import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { Playground } from '../../playground/playground.ts';
-import type { PlaygroundState, PlaygroundStore } from '../../playground/store/playground-store.ts';
+import type { Playground } from '../../app/playground.ts';
+import type { PlaygroundState, PlaygroundStore } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import { fetchWords, wordsOf } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';

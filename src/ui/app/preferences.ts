@@ -1,4 +1,4 @@
-import type { Preferences } from '../../playground/store/playground-store.ts';
+import type { Preferences } from '../../app/store/playground-store.ts';
 
 const KEY = 'highwater.preferences';
 

@@ -1,5 +1,5 @@
-import type { Playground } from '../../playground/playground.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import type { Playground } from '../../app/playground.ts';
+import { playsOn } from '../../app/store/selectors.ts';
 import { showNotice } from '../components/notices.ts';
 import { wordsOf } from '../i18n/dictionary.ts';
 

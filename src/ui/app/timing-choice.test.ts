@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { sameChoice } from './timing-choice.ts';
 
 test('to start over keeps timing, seed, ensemble, today’s rules and the protocol of groups', () => {

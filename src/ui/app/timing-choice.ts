@@ -1,5 +1,5 @@
-import { ENSEMBLE_SIZES, type ScenarioChoice } from '../../playground/session/contract.ts';
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import { ENSEMBLE_SIZES, type ScenarioChoice } from '../../runtime/api/session.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 
 /** The scenario that runs, as somebody chose it: to start over with. */
 export function sameChoice(state: Pick<PlaygroundState, 'view'>): ScenarioChoice {

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { playsOn } from '../../app/store/selectors.ts';
 import { usePlayground } from './playground-context.tsx';
 
 /**

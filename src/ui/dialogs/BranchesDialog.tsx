@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Branch, BranchId } from '../../playground/session/time.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import type { Branch, BranchId } from '../../runtime/api/time.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { sameChoice } from '../app/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';

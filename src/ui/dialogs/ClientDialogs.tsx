@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ConsumerSpec } from '../../engine/world/command.ts';
-import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
-import { leavesSomeWithoutRack, rackForNewBroker } from '../../playground/topics/rack-spread.ts';
+import { changeLook, type PlaygroundState } from '../../app/store/playground-store.ts';
+import { leavesSomeWithoutRack, rackForNewBroker } from '../../projection/topics/rack-spread.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { nextName } from './next-name.ts';
 import { Field, Modal } from './Modal.tsx';

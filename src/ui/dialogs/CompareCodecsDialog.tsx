@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { compareCodecs, type CodecResult, type Comparison } from '../../playground/codecs/compare-codecs.ts';
-import { fileCodecs } from '../../playground/files/file-codecs.ts';
+import { compareCodecs, type CodecResult, type Comparison } from '../../app/codecs/compare-codecs.ts';
+import { fileCodecs } from '../../app/files/file-codecs.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { useSidewaysStop } from '../interactions/use-slim.ts';

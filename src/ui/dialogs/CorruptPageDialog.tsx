@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { brokerByHost } from '../../playground/store/selectors.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { brokerByHost } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSend } from '../menus/use-send.ts';
 import { pageState } from '../panels/files/pages.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { electionOutlook, type ElectionOutlook } from '../../playground/topics/elections.ts';
-import { focusPartition } from '../../playground/store/selectors.ts';
+import { electionOutlook, type ElectionOutlook } from '../../projection/topics/elections.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Modal } from './Modal.tsx';

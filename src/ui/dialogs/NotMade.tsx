@@ -1,4 +1,4 @@
-import { RunGone } from '../../playground/session/run-gone.ts';
+import { RunGone } from '../../app/session/run-gone.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 

@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo, useState } from 'react';
-import { noteWords } from '../../playground/import/import-notes.ts';
-import { readGiven, type Given } from '../../playground/import/read-given.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { noteWords } from '../../kafka-tools/import/import-notes.ts';
+import { readGiven, type Given } from '../../app/files/read-given.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from './Modal.tsx';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { aliveBrokers } from '../../playground/topics/alive-brokers.ts';
-import { planMove, type MovePlan } from '../../playground/topics/reassignment.ts';
-import { focusPartition } from '../../playground/store/selectors.ts';
+import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
+import { planMove, type MovePlan } from '../../projection/topics/reassignment.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { usePanelWords } from '../app/use-panel-words.ts';

@@ -1,8 +1,8 @@
 import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react';
-import { composeFile } from '../../playground/export/compose-file.ts';
-import { scenarioOfRun, scenarioText } from '../../playground/export/exported-scenario.ts';
-import { realClusterOf } from '../../playground/export/real-cluster.ts';
-import { runNow } from '../../playground/sharing/run-now.ts';
+import { composeFile } from '../../kafka-tools/export/compose-file.ts';
+import { scenarioOfRun, scenarioText } from '../../scenario/links/exported-scenario.ts';
+import { realClusterOf } from '../../kafka-tools/export/real-cluster.ts';
+import { runNow } from '../../app/sharing/run-now.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { saveFile } from '../interactions/save-file.ts';

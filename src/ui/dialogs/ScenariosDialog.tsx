@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { ENSEMBLE_SIZES, type EnsembleSize } from '../../playground/session/contract.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { ENSEMBLE_SIZES, type EnsembleSize } from '../../runtime/api/session.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from './Modal.tsx';

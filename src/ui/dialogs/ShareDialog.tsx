@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
-import { contentsOf } from '../../playground/sharing/describe-link.ts';
-import { encodeLink } from '../../playground/sharing/link.ts';
-import { runNow } from '../../playground/sharing/run-now.ts';
-import { momentProblem, type SharedLook, type SharedRun } from '../../playground/sharing/shared-run.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { contentsOf } from '../../scenario/links/describe-link.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { runNow } from '../../app/sharing/run-now.ts';
+import { momentProblem, type SharedLook, type SharedRun } from '../../scenario/links/shared-run.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';

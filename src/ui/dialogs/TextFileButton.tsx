@@ -1,4 +1,4 @@
-import { readGivenText } from '../../playground/import/read-given.ts';
+import { readGivenText } from '../../app/files/read-given.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { FileButton } from '../components/FileButton.tsx';
 import { showNotice } from '../components/notices.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { aliveBrokers } from '../../playground/topics/alive-brokers.ts';
-import { focusPartition } from '../../playground/store/selectors.ts';
+import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Field, Modal } from './Modal.tsx';
 import { Progress } from './Progress.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { focusPartition } from '../../playground/store/selectors.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Field, Modal } from './Modal.tsx';
 import { Progress } from './Progress.tsx';
@@ -13,7 +13,7 @@ import {
   valueWithoutOverride,
   type ShownConfig,
   type TopicSettings,
-} from '../../playground/topics/topic-settings.ts';
+} from '../../projection/topics/topic-settings.ts';
 import { useCommand } from './use-command.ts';
 
 /** The overrides of the topic in the lens, to be altered while the cluster runs. */

@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { startPlayground, type Playground } from '../../playground/playground.ts';
-import type { Session, SessionListener } from '../../playground/session/contract.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
-import { decodeLink } from '../../playground/sharing/link.ts';
-import type { SharedRun } from '../../playground/sharing/shared-run.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { startPlayground, type Playground } from '../../app/playground.ts';
+import type { Session, SessionListener } from '../../runtime/api/session.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { mountPage } from '../app/mount.tsx';
 import { loadParts } from '../app/parts.ts';
 

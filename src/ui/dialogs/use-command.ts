@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { answerTo } from '../../playground/store/selectors.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { answerTo } from '../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { showNotice } from '../components/notices.ts';
 

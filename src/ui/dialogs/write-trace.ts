@@ -1,5 +1,5 @@
-import type { SharedRun } from '../../playground/sharing/shared-run.ts';
-import type { FromTraceWorker } from '../../playground/workers/trace-worker.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import type { FromTraceWorker } from '../../app/files/trace-worker.ts';
 
 /** A trace that is being written. */
 export interface TraceWriting {
@@ -9,7 +9,7 @@ export interface TraceWriting {
 
 /** Has the run played again in a Worker of its own, as JSON Lines; `onProgress` hears the instant that was reached. */
 export function writeTrace(run: SharedRun, onProgress: (atUs: number) => void): TraceWriting {
-  const worker = new Worker(new URL('../../playground/workers/trace-worker.ts', import.meta.url), {
+  const worker = new Worker(new URL('../../app/files/trace-worker.ts', import.meta.url), {
     type: 'module',
     name: 'trace',
   });

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { FLOW_GROUPS, type FlowMark, type FlowView, type FlowWatch } from '../../projection/flow/flow-view.ts';
-import { selectMessage } from '../../playground/show-message.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
+import { selectMessage } from '../../app/show-message.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { focusKey, hasNoPicture } from '../../app/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { usePort } from '../app/ports.ts';
 import { useSize, type Size } from '../interactions/use-size.ts';

@@ -1,6 +1,6 @@
 import { FLOW_GROUPS, type FlowGroup } from '../../projection/flow/flow-view.ts';
-import { changeLook, type FlowLook } from '../../playground/store/playground-store.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+import { changeLook, type FlowLook } from '../../app/store/playground-store.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';

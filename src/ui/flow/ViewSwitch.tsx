@@ -1,5 +1,5 @@
-import { showView } from '../../playground/store/panels.ts';
-import { MAIN_VIEWS } from '../../playground/store/playground-store.ts';
+import { showView } from '../../app/store/panels.ts';
+import { MAIN_VIEWS } from '../../scenario/links/view-state.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 
 /** The cluster as it is, or who told whom what. */

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { ENSEMBLE, type FlowMessage } from '../../projection/flow/flow-view.ts';
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { createRoot } from 'react-dom/client';
-import { startPlayground, type Playground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
-import { changeLook, type Preferences } from '../../playground/store/playground-store.ts';
+import { startPlayground, type Playground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { changeLook, type Preferences } from '../../app/store/playground-store.ts';
 import { createFrameLoop, type FrameLoop } from '../app/frame-loop.ts';
 import { loadParts } from '../app/parts.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Playground } from '../../playground/playground.ts';
-import type { FixtureScene } from '../../playground/session/fixture-view.ts';
-import type { Look } from '../../playground/store/playground-store.ts';
+import type { Playground } from '../../app/playground.ts';
+import type { FixtureScene } from '../../testing/fixtures/fixture-view.ts';
+import type { Look } from '../../app/store/playground-store.ts';
 import { Failed, Loading, MemoryBanner } from '../app/RunStates.tsx';
 import {
   ConfigsPanel,

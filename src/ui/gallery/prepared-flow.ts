@@ -1,4 +1,4 @@
-import { FIXTURE_NOW_US } from '../../playground/session/fixture-view.ts';
+import { FIXTURE_NOW_US } from '../../testing/fixtures/fixture-view.ts';
 import type { FlowMessage, FlowView } from '../../projection/flow/flow-view.ts';
 
 const TRAVEL_US = 110_000;

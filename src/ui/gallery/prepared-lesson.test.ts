@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cameTrue, partAt, valuesAt } from '../../playground/lessons/open-lesson.ts';
-import { neededFor, textsOf } from '../../playground/lessons/texts.ts';
+import { cameTrue, partAt, valuesAt } from '../../lessons/open-lesson.ts';
+import { neededFor, textsOf } from '../../lessons/texts.ts';
 import { LESSON_STATES } from './prepared-lesson.ts';
 
 test('the gallery has a lesson in each of its parts, rightly and wrongly predicted, and a value for all that it says', () => {

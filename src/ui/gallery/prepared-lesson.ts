@@ -1,7 +1,7 @@
-import { highWatermark } from '../../playground/lessons/course/commits/high-watermark.ts';
-import { atPrediction, firstStepOf, openLesson, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import type { Value } from '../../playground/lessons/reading/value.ts';
-import { asked, textsOf } from '../../playground/lessons/texts.ts';
+import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
+import { atPrediction, firstStepOf, openLesson, type OpenLesson } from '../../lessons/open-lesson.ts';
+import type { Value } from '../../runtime/expressions/value.ts';
+import { asked, textsOf } from '../../lessons/texts.ts';
 
 const CAME_TRUE = 0;
 const MISTAKEN = 2;

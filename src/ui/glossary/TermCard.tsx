@@ -1,8 +1,9 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { showPanel } from '../../playground/store/panels.ts';
-import { changeLook, type PanelTab } from '../../playground/store/playground-store.ts';
+import { showPanel } from '../../app/store/panels.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
+import type { PanelTab } from '../../scenario/links/view-state.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { glossaryEn } from '../i18n/glossary-en.ts';
 import { glossaryKo } from '../i18n/glossary-ko.ts';

@@ -1,4 +1,4 @@
-import type { PanelTab } from '../../playground/store/playground-store.ts';
+import type { PanelTab } from '../../scenario/links/view-state.ts';
 import type { TermId } from './terms.ts';
 
 interface TermFacts {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Branch } from '../../playground/session/time.ts';
+import type { Branch } from '../../runtime/api/time.ts';
 import { branchPaths } from './branch-lines.ts';
 
 const branch = (id: number, parent: number | null, forkUs: number, edgeUs: number): Branch => ({

@@ -1,4 +1,4 @@
-import type { Branch, BranchId } from '../../playground/session/time.ts';
+import type { Branch, BranchId } from '../../runtime/api/time.ts';
 
 /** Another future beside the open one on the timeline: it leaves that at `fromUs` and was played up to `toUs`. */
 export interface BranchPath {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
-import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
-import { rebalance } from '../../playground/scenarios/rebalance.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
+import { rebalance } from '../../scenario/built-in/rebalance.ts';
 import { ENSEMBLE, FLOW_GROUPS, type FlowView } from '../../projection/flow/flow-view.ts';
 import { FlowProjector } from '../../projection/flow/project-flow.ts';
 import { FlowRecording } from '../../projection/flow/recording.ts';

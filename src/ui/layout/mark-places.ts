@@ -1,5 +1,5 @@
-import type { PointedAt } from '../../playground/lessons/target.ts';
-import type { StageMark } from '../../playground/store/playground-store.ts';
+import type { PointedAt } from '../../lessons/target.ts';
+import type { StageMark } from '../../app/store/playground-store.ts';
 import type { Rect } from './geometry.ts';
 import type { PlacedCard, StageLayout } from './stage-types.ts';
 

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { COURSE, INCIDENTS } from '../../playground/lessons/course/course.ts';
-import type { Lesson } from '../../playground/lessons/lesson.ts';
-import { placeInCourse } from '../../playground/lessons/place-in-course.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { COURSE, INCIDENTS } from '../../lessons/course/course.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { placeInCourse } from '../../lessons/place-in-course.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../dialogs/Modal.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
-import { canGoOn, textsAt } from '../../playground/lessons/lesson-guide.ts';
-import { firstStepOf, partAt, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import { placeInCourse } from '../../playground/lessons/place-in-course.ts';
-import type { LessonText } from '../../playground/lessons/texts.ts';
+import { canGoOn, textsAt } from '../../app/lessons/lesson-guide.ts';
+import { firstStepOf, partAt, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { placeInCourse } from '../../lessons/place-in-course.ts';
+import type { LessonText } from '../../lessons/texts.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Prose } from '../glossary/Prose.tsx';

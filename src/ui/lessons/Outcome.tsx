@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
-import { encodeLessonLink } from '../../playground/lessons/lesson-link.ts';
-import { cameTrue, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import { textsOf } from '../../playground/lessons/texts.ts';
+import { encodeLessonLink } from '../../lessons/lesson-link.ts';
+import { cameTrue, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { textsOf } from '../../lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';

@@ -1,5 +1,5 @@
-import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import { textsOf } from '../../playground/lessons/texts.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
+import { textsOf } from '../../lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useSaid } from './use-lesson.ts';

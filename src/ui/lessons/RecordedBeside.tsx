@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { Lesson } from '../../playground/lessons/lesson.ts';
-import { withSecondRecording } from '../../playground/lessons/recorded/anchor.ts';
-import { onOneClock } from '../../playground/lessons/recorded/one-clock.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { withSecondRecording } from '../../lessons/recorded/anchor.ts';
+import { onOneClock } from '../../lessons/recorded/one-clock.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { useInLanguage } from './use-lesson.ts';
 

@@ -1,4 +1,4 @@
-import { CLASS_SEEDS } from '../../playground/lessons/lesson-link.ts';
+import { CLASS_SEEDS } from '../../lessons/lesson-link.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
 interface SeedChoiceProps {

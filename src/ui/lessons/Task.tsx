@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import { textsOf, type LessonText } from '../../playground/lessons/texts.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
+import { textsOf, type LessonText } from '../../lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { partAt, type OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import { textsOf } from '../../playground/lessons/texts.ts';
+import { partAt, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { textsOf } from '../../lessons/texts.ts';
 import { useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';

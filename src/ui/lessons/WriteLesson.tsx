@@ -1,8 +1,8 @@
 import { useMachine } from '@xstate/react';
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
-import { ALL_LESSONS } from '../../playground/lessons/course/course.ts';
-import { parseLessonText } from '../../playground/lessons/parse-lesson.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { parseLessonText } from '../../lessons/parse-lesson.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../dialogs/Modal.tsx';

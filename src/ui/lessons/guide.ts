@@ -1,7 +1,7 @@
-import { ALL_LESSONS } from '../../playground/lessons/course/course.ts';
-import { lessonGuide, type KeptProgress, type LessonGuide } from '../../playground/lessons/lesson-guide.ts';
-import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import type { Playground } from '../../playground/playground.ts';
+import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { lessonGuide, type KeptProgress, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
+import type { Playground } from '../../app/playground.ts';
 import { keepLeftLesson } from './left-lesson.ts';
 
 const KEY = 'highwater.lessons';

@@ -1,4 +1,4 @@
-import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
 
 /** A lesson that is open when the page goes, kept for the tab, as its run is. Whoever changes `OpenLesson` gives this another name. */
 const KEY = 'highwater.left-lesson.1';

@@ -1,6 +1,6 @@
 import { assign, fromCallback, setup } from 'xstate';
-import type { LessonProblem } from '../../playground/lessons/check-lesson.ts';
-import type { FromLessonWorker } from '../../playground/workers/lesson-worker.ts';
+import type { LessonProblem } from '../../lessons/check-lesson.ts';
+import type { FromLessonWorker } from '../../app/lessons/lesson-worker.ts';
 
 export interface FoundProblem extends LessonProblem {
   /** Of the run in which it showed; null: it has nothing to do with one. */
@@ -25,7 +25,7 @@ type CheckEvent =
 
 /** A Worker of its own plays the lesson; it ends with the state that needs it. */
 const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack, input }) => {
-  const worker = new Worker(new URL('../../playground/workers/lesson-worker.ts', import.meta.url), {
+  const worker = new Worker(new URL('../../app/lessons/lesson-worker.ts', import.meta.url), {
     type: 'module',
     name: 'lesson',
   });

@@ -1,7 +1,7 @@
-import { decodeLessonLink } from '../../playground/lessons/lesson-link.ts';
-import { runOfLesson } from '../../playground/lessons/lesson-run.ts';
-import type { Playground } from '../../playground/playground.ts';
-import type { DecodedLink } from '../../playground/sharing/shared-run.ts';
+import { decodeLessonLink } from '../../lessons/lesson-link.ts';
+import { runOfLesson } from '../../lessons/lesson-run.ts';
+import type { Playground } from '../../app/playground.ts';
+import type { DecodedLink } from '../../scenario/links/shared-run.ts';
 import { guideOf } from './guide.ts';
 
 /** What a link to a lesson opens: its run, for the session to begin with, and the lesson itself once there is a page. */

@@ -1,4 +1,4 @@
-import type { Playground } from '../../playground/playground.ts';
+import type { Playground } from '../../app/playground.ts';
 import { guideOf } from './guide.ts';
 import { readLeftLesson } from './left-lesson.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { canGoOn, type LessonGuide } from '../../playground/lessons/lesson-guide.ts';
+import { canGoOn, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
 import { usePage } from '../app/playground-context.tsx';
 import { useGuide } from './use-lesson.ts';
 

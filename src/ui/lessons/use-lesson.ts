@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
-import type { LessonGuide, LessonsState } from '../../playground/lessons/lesson-guide.ts';
-import type { OpenLesson } from '../../playground/lessons/open-lesson.ts';
-import { valuesAt } from '../../playground/lessons/open-lesson.ts';
-import type { Words } from '../../playground/lessons/lesson.ts';
-import { said, type LessonText } from '../../playground/lessons/texts.ts';
+import type { LessonGuide, LessonsState } from '../../app/lessons/lesson-guide.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
+import { valuesAt } from '../../lessons/open-lesson.ts';
+import type { Words } from '../../lessons/lesson.ts';
+import { said, type LessonText } from '../../lessons/texts.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { guideOf } from './guide.ts';
 

@@ -1,5 +1,5 @@
 import type { IconName } from '../components/icons.ts';
-import { showFiles } from '../../playground/store/panels.ts';
+import { showFiles } from '../../app/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';

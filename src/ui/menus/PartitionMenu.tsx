@@ -1,5 +1,5 @@
-import type { WindowPlace } from '../../playground/store/playground-store.ts';
-import { focusPartition } from '../../playground/store/selectors.ts';
+import type { WindowPlace } from '../../app/store/playground-store.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { partitionItems, topicItems } from './menu-items.ts';
 import { Item, Popover } from './Popover.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { showZnode } from '../../playground/store/panels.ts';
-import { changeLook, type MachineMenuPlace, type WindowPlace } from '../../playground/store/playground-store.ts';
-import { isCut } from '../../playground/store/selectors.ts';
+import { showZnode } from '../../app/store/panels.ts';
+import { changeLook, type MachineMenuPlace, type WindowPlace } from '../../app/store/playground-store.ts';
+import { isCut } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { brokerIdOf } from '../../projection/narration/words.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
-import { atFullSpeed } from '../../playground/configs/cable-speed.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
+import { atFullSpeed } from '../../projection/configs/cable-speed.ts';
 
 test.each([
   ['classroom', 'zk1', 'zk2', 120],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import type { ProcessView, View } from '../../projection/view.ts';
 import { machineActions, peersOf } from './machine-actions.ts';
 

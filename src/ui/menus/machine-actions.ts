@@ -1,6 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
-import { isCut } from '../../playground/store/selectors.ts';
+import { isCut } from '../../app/store/selectors.ts';
 
 export type MachineActionId =
   'stop' | 'kill' | 'pause' | 'resume' | 'powerOff' | 'start' | 'isolate' | 'rejoin' | 'remove' | DiskActionId;

@@ -1,11 +1,11 @@
-import type { Playground } from '../../playground/playground.ts';
-import { showClient, showFiles, showPanel, showZnode } from '../../playground/store/panels.ts';
-import { changeLook, type DialogName } from '../../playground/store/playground-store.ts';
-import { isCut } from '../../playground/store/selectors.ts';
+import type { Playground } from '../../app/playground.ts';
+import { showClient, showFiles, showPanel, showZnode } from '../../app/store/panels.ts';
+import { changeLook, type DialogName } from '../../app/store/playground-store.ts';
+import { isCut } from '../../app/store/selectors.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import { atFullSpeed, isSlow, slowed, type Cable } from '../../playground/configs/cable-speed.ts';
+import { atFullSpeed, isSlow, slowed, type Cable } from '../../projection/configs/cable-speed.ts';
 import { actionText, isDiskFault, keepsFiles, machineActions, peersOf } from './machine-actions.ts';
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { startPlayground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { startPlayground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { ToldEvent } from '../../projection/view.ts';
 import { notices } from '../components/notices.ts';
 import { sendWatched } from './use-send.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { hasNoPicture } from '../../playground/store/selectors.ts';
+import { hasNoPicture } from '../../app/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 

@@ -1,8 +1,8 @@
 import { Fragment, useLayoutEffect, useMemo } from 'react';
 import { plainText, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import { showPanel } from '../../playground/store/panels.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+import { showPanel } from '../../app/store/panels.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { useKeptFocus } from '../interactions/use-kept-focus.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { standingOf, type Standing } from '../../projection/standing.ts';
-import { brokerOutlines, focusKey, isChecked } from '../../playground/store/selectors.ts';
+import { brokerOutlines, focusKey, isChecked } from '../../app/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { ordersTopic, steadyProducer } from '../../playground/scenarios/building-blocks.ts';
-import { firstLook } from '../../playground/scenarios/first-look.ts';
-import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
+import { ordersTopic, steadyProducer } from '../../scenario/format/building-blocks.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language } from '../../projection/narration/sentence.ts';
 import type { View } from '../../projection/view.ts';

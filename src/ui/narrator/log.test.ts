@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { EVERYTHING, logOf } from './log.ts';

@@ -1,5 +1,5 @@
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import type { EventView, ToldEvent, View } from '../../projection/view.ts';
 import { headlineOf } from './headline.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { killTheLeader } from '../../playground/scenarios/kill-the-leader.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import type { EventView } from '../../projection/view.ts';
 import { NOTHING_READ, readingMs, readOn, type Reading } from './reading.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { PlaygroundStore } from '../../playground/store/playground-store.ts';
-import { focusKey, playsOn } from '../../playground/store/selectors.ts';
+import type { PlaygroundStore } from '../../app/store/playground-store.ts';
+import { focusKey, playsOn } from '../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { heardIn, newsOf } from './news.ts';
 import { NOTHING_READ, readOn, type Reading } from './reading.ts';

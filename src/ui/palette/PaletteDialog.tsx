@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import { useStore } from 'zustand';
-import { withWord } from '../../playground/tools/complete-line.ts';
+import { withWord } from '../../kafka-tools/commands/complete-line.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { useOpenDialog, waysOut } from '../dialogs/open-dialog.ts';

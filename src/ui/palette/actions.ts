@@ -1,17 +1,12 @@
-import type { Playground } from '../../playground/playground.ts';
-import { ENSEMBLE_SIZES, SPEEDS } from '../../playground/session/contract.ts';
-import { openPanels, showPanel, showView } from '../../playground/store/panels.ts';
-import {
-  changeLook,
-  changePreferences,
-  PANEL_TABS,
-  type DialogName,
-  type PanelTab,
-} from '../../playground/store/playground-store.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
-import { LINE_TOOLS } from '../../playground/tools/complete-line.ts';
+import type { Playground } from '../../app/playground.ts';
+import { ENSEMBLE_SIZES, SPEEDS } from '../../runtime/api/session.ts';
+import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
+import { changeLook, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
+import { playsOn } from '../../app/store/selectors.ts';
+import { LINE_TOOLS } from '../../kafka-tools/commands/complete-line.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
+import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
 import type { Ports } from '../app/ports.ts';
 import { withPanelWords } from '../app/use-panel-words.ts';
 import type { Dictionary } from '../i18n/en.ts';

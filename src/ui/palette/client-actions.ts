@@ -1,7 +1,7 @@
-import type { Playground } from '../../playground/playground.ts';
-import { showClient, showPanel } from '../../playground/store/panels.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+import type { Playground } from '../../app/playground.ts';
+import { showClient, showPanel } from '../../app/store/panels.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
 import { otherProtocolChoice } from '../app/other-choices.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';

@@ -5,11 +5,11 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { slowed } from '../../playground/configs/cable-speed.ts';
-import { fixtureFiles } from '../../playground/session/fixture-files.ts';
-import { fixtureControllers } from '../../playground/session/fixture-znodes.ts';
-import { showClient, showFiles, showPanel, showView } from '../../playground/store/panels.ts';
-import { changeLook, type Look, type PlaygroundState } from '../../playground/store/playground-store.ts';
+import { slowed } from '../../projection/configs/cable-speed.ts';
+import { fixtureFiles } from '../../testing/fixtures/fixture-files.ts';
+import { fixtureControllers } from '../../testing/fixtures/fixture-znodes.ts';
+import { showClient, showFiles, showPanel, showView } from '../../app/store/panels.ts';
+import { changeLook, type Look, type PlaygroundState } from '../../app/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { loadParts } from '../app/parts.ts';
@@ -35,7 +35,7 @@ function typesOfThePage(): readonly string[] {
   const types = [...readFileSync('src/engine/world/command.ts', 'utf8').matchAll(/readonly type: '(\w+)'/g)].map(
     ([, type = '']) => type,
   );
-  const sources = ['src/ui', 'src/playground/configs'].flatMap((folder) =>
+  const sources = ['src/ui', 'src/projection/configs'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|gallery|palette)/.test(file))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
@@ -103,19 +103,16 @@ test.each([
   ['COMMITTING_TRANSACTION', []],
   ['FATAL_ERROR', []],
   [null, []],
-] as const)(
-  'of a transaction in state %s the palette offers what the producer takes',
-  (transactionState, texts) => {
-    const playground = opened();
-    playground.store.setState(({ view }) => ({
-      view: { ...view, producers: view.producers.map((row) => ({ ...row, transactionState })) },
-    }));
-    const offered = paletteActions(playground, en).filter(
-      ({ about, hint }) => about === 'producer-1' && hint === clientsEn.transaction,
-    );
-    expect(offered.map(({ text }) => text)).toEqual(texts);
-  },
-);
+] as const)('of a transaction in state %s the palette offers what the producer takes', (transactionState, texts) => {
+  const playground = opened();
+  playground.store.setState(({ view }) => ({
+    view: { ...view, producers: view.producers.map((row) => ({ ...row, transactionState })) },
+  }));
+  const offered = paletteActions(playground, en).filter(
+    ({ about, hint }) => about === 'producer-1' && hint === clientsEn.transaction,
+  );
+  expect(offered.map(({ text }) => text)).toEqual(texts);
+});
 
 test.each(['producer-1', 'consumer-1'])(
   'the palette puts the focus on each slider, choice and form that the Clients panel has for %s',

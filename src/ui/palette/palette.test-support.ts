@@ -1,9 +1,9 @@
 import { act } from 'react';
 import { expect, onTestFinished } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { startPlayground, type Playground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { startPlayground, type Playground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { mountPage } from '../app/mount.tsx';
 

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { startPlayground, type Playground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { startPlayground, type Playground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { en } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';
 import { paletteActions } from './actions.ts';

@@ -1,8 +1,8 @@
 import type { EventsOf } from '../../engine/world/markers.ts';
-import { configSubjects } from '../../playground/configs/config-rows.ts';
-import type { Playground } from '../../playground/playground.ts';
-import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../playground/store/panels.ts';
-import { changeLook, DOCKS, type FlowLook } from '../../playground/store/playground-store.ts';
+import { configSubjects } from '../../projection/configs/config-rows.ts';
+import type { Playground } from '../../app/playground.ts';
+import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../app/store/panels.ts';
+import { changeLook, DOCKS, type FlowLook } from '../../app/store/playground-store.ts';
 import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';

@@ -1,4 +1,4 @@
-import type { Playground } from '../../playground/playground.ts';
+import type { Playground } from '../../app/playground.ts';
 import type { Made } from './action.ts';
 
 /** A panel may have to be fetched, and then waits for the run's answer. */

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import type { Playground } from '../../playground/playground.ts';
-import { readsALine, runLine } from '../../playground/tools/run-line.ts';
+import type { Playground } from '../../app/playground.ts';
+import { readsALine, runLine } from '../../app/terminal/run-line.ts';
 
 /** One command line with what it printed. */
 export interface Ran {

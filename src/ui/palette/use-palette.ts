@@ -1,7 +1,7 @@
 import { use, useMemo, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { completeLine, isCommandLine, withWord } from '../../playground/tools/complete-line.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { completeLine, isCommandLine, withWord } from '../../kafka-tools/commands/complete-line.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { PortsContext } from '../app/ports.ts';
 import { wordsOf } from '../i18n/dictionary.ts';

@@ -1,6 +1,7 @@
-import type { Playground } from '../../playground/playground.ts';
-import { openPanels, showPanel } from '../../playground/store/panels.ts';
-import { changeLook, type FlowLook, type PanelTab } from '../../playground/store/playground-store.ts';
+import type { Playground } from '../../app/playground.ts';
+import { openPanels, showPanel } from '../../app/store/panels.ts';
+import { changeLook, type FlowLook } from '../../app/store/playground-store.ts';
+import type { PanelTab } from '../../scenario/links/view-state.ts';
 import type { FoldAll, Ports, Switch } from '../app/ports.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';

@@ -1,7 +1,7 @@
 import { useId, useMemo, useState } from 'react';
-import { configRows, configSubjects, type ConfigRow } from '../../playground/configs/config-rows.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { isChecked } from '../../playground/store/selectors.ts';
+import { configRows, configSubjects, type ConfigRow } from '../../projection/configs/config-rows.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { isChecked } from '../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../app/playground-context.tsx';
 import { usePanelWords } from '../app/use-panel-words.ts';
 import { allowedLossEn, invariantsEn, oldBugLossEn } from '../i18n/invariants-en.ts';

@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { openPanels } from '../../playground/store/panels.ts';
+import { openPanels } from '../../app/store/panels.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { WhyPanel } from '../app/parts.ts';
 import { PanelContent } from './frame/PanelContent.tsx';

@@ -3,9 +3,9 @@ import { isDown, leadingReplica, standInOf, type ReplicaRow } from '../../projec
 import { remember } from '../../projection/remember.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
-import { brokerOutlines, focusPartition, goesBySeconds } from '../../playground/store/selectors.ts';
-import { showFiles } from '../../playground/store/panels.ts';
-import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
+import { brokerOutlines, focusPartition, goesBySeconds } from '../../app/store/selectors.ts';
+import { showFiles } from '../../app/store/panels.ts';
+import { changeLook, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSampled } from '../app/use-sampled.ts';
 import { CacheBar } from '../components/CacheBar.tsx';

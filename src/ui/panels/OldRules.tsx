@@ -1,6 +1,6 @@
-import type { Playground } from '../../playground/playground.ts';
+import type { Playground } from '../../app/playground.ts';
 import type { FeatureSwitches } from '../../engine/protocol/features.ts';
-import { showPanel } from '../../playground/store/panels.ts';
+import { showPanel } from '../../app/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { sameChoice } from '../app/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';

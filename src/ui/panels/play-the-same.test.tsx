@@ -2,9 +2,9 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import type { Session } from '../../playground/session/contract.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { startPlayground } from '../../app/playground.ts';
+import type { Session } from '../../runtime/api/session.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { loadParts } from '../app/parts.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';

@@ -1,4 +1,4 @@
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { PaintedPackets } from '../app/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainLook } from './plain-style.ts';

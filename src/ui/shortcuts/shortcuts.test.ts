@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, test } from 'vitest';
-import { startPlayground, type Playground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { startPlayground, type Playground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { en } from '../i18n/en.ts';
 import { handleKey, keyText, SHORTCUTS } from './shortcuts.ts';
 

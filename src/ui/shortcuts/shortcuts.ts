@@ -1,9 +1,10 @@
-import type { Playground } from '../../playground/playground.ts';
-import { SPEEDS } from '../../playground/session/contract.ts';
-import { ANY_EVENT } from '../../playground/session/time.ts';
-import { openPanels, showPanel, showView } from '../../playground/store/panels.ts';
-import { changeLook, PANEL_TABS, type DialogName } from '../../playground/store/playground-store.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import type { Playground } from '../../app/playground.ts';
+import { SPEEDS } from '../../runtime/api/session.ts';
+import { ANY_EVENT } from '../../runtime/api/time.ts';
+import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
+import { changeLook, type DialogName } from '../../app/store/playground-store.ts';
+import { playsOn } from '../../app/store/selectors.ts';
+import { PANEL_TABS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
 export type ShortcutId = keyof Dictionary['shortcuts']['does'];

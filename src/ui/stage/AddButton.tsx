@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { changeLook, type DialogName } from '../../playground/store/playground-store.ts';
+import { changeLook, type DialogName } from '../../app/store/playground-store.ts';
 import { usePage, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';

@@ -1,9 +1,9 @@
 import { memo } from 'react';
 import type { View } from '../../projection/view.ts';
-import { changeLook, type PlaygroundState } from '../../playground/store/playground-store.ts';
+import { changeLook, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { isDown } from '../../projection/leading-replica.ts';
 import { isAtWork } from '../../projection/standing.ts';
-import { brokerByHost, brokerOutlines, isCut } from '../../playground/store/selectors.ts';
+import { brokerByHost, brokerOutlines, isCut } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';

@@ -3,9 +3,9 @@ import type { ConsumerView, ProducerView } from '../../projection/clients/machin
 import { unreadOf } from '../../projection/leading-replica.ts';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView } from '../../projection/view.ts';
-import { showClient } from '../../playground/store/panels.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { focusKey } from '../../playground/store/selectors.ts';
+import { showClient } from '../../app/store/panels.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSampled, type Pace } from '../app/use-sampled.ts';
 import { Glyph } from '../components/Icon.tsx';

@@ -1,7 +1,7 @@
 import { memo, useMemo } from 'react';
 import { partitionsByKey } from '../../projection/look-up.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { brokerByHost } from '../../playground/store/selectors.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { brokerByHost } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';

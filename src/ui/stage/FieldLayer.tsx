@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import { useEffect, useMemo, useRef } from 'react';
-import { playsOn } from '../../playground/store/selectors.ts';
+import { playsOn } from '../../app/store/selectors.ts';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import { useFrame, usePage, usePlayground } from '../app/playground-context.tsx';

@@ -1,5 +1,5 @@
 import { memo, useMemo, useRef, type KeyboardEvent } from 'react';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import type { PressPlace } from '../interactions/press.ts';

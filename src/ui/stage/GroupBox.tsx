@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { showClient } from '../../playground/store/panels.ts';
+import { showClient } from '../../app/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { GROUP_HEAD, type GroupFrame } from '../layout/side-column.ts';
 import { Pressable } from './Pressable.tsx';

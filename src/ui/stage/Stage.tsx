@@ -8,9 +8,9 @@ import {
   type KeyboardEvent,
   type MouseEvent,
 } from 'react';
-import { selectMessage } from '../../playground/show-message.ts';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { focusKey, hasNoPicture } from '../../playground/store/selectors.ts';
+import { selectMessage } from '../../app/show-message.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { focusKey, hasNoPicture } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { DrawnTerms } from '../glossary/Prose.tsx';
 import { useSize, type Size } from '../interactions/use-size.ts';

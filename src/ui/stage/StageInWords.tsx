@@ -3,7 +3,7 @@ import { leadingReplica, replicaRows } from '../../projection/leading-replica.ts
 import { idList } from '../../projection/narration/words.ts';
 import type { BrokerView, PartitionView } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
-import { focusPartition } from '../../playground/store/selectors.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { useSampled } from '../app/use-sampled.ts';
 import type { Dictionary } from '../i18n/en.ts';

@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { isCut } from '../../playground/store/selectors.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { isCut } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { MATRIX_HEAD } from '../layout/crowd-layout.ts';

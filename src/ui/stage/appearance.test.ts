@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import type { BrokerView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { en } from '../i18n/en.ts';
 import { beliefOf, brokerLook, dropsOf, lookAmongOthers, replicaLook, sessionLook } from './appearance.ts';

@@ -1,7 +1,7 @@
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
 import type { BrokerView, PartitionView, ProcessView, ReplicaView, TruthView, View } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
-import { brokerByHost, isCut } from '../../playground/store/selectors.ts';
+import { brokerByHost, isCut } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
 /** How a broker looks. A zombie runs and leads in its own belief, while ZooKeeper no longer has it; `isolated` has no whole cable to its like. */

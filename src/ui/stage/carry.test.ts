@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { dropOn, type Load } from './carry.ts';
 
 const VIEW = fixtureView('cluster:brokers=5,replicas=6', 0);

@@ -1,5 +1,5 @@
 import type { Command } from '../../engine/world/command.ts';
-import { isCut } from '../../playground/store/selectors.ts';
+import { isCut } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
 import { peersOf } from '../menus/machine-actions.ts';
 

@@ -1,4 +1,4 @@
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { share } from '../../projection/share.ts';
 import type { PartitionView } from '../../projection/view.ts';
 import type { StageInput } from '../layout/stage-types.ts';

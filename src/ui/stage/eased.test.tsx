@@ -2,7 +2,7 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
-import { changeLook, createPlaygroundStore } from '../../playground/store/playground-store.ts';
+import { changeLook, createPlaygroundStore } from '../../app/store/playground-store.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { PageContext, type PageTools } from '../app/playground-context.tsx';
 import { Eased } from './Eased.tsx';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { layoutField, placeAt, fieldPlaces } from '../layout/replica-field.ts';
 import { copyTable } from './copy-table.ts';
 import { countReplicas, fieldMarks, markOf, marksSince } from './field-marks.ts';

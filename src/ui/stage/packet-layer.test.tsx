@@ -2,8 +2,8 @@
 import { act, createRef, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { startPlayground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
 import { fetchWords } from '../i18n/dictionary.ts';

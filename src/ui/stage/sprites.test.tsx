@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test, vi } from 'vitest';
-import { fixtureMessages } from '../../playground/session/fixture-messages.ts';
-import { FIXTURE_NOW_US } from '../../playground/session/fixture-view.ts';
+import { fixtureMessages } from '../../testing/fixtures/fixture-messages.ts';
+import { FIXTURE_NOW_US } from '../../testing/fixtures/fixture-view.ts';
 import { pointAlong, trackThrough } from '../layout/track.ts';
 import type { DrawnPacket } from './packet-painter.ts';
 import { PacketSurface } from './packet-sprites.ts';

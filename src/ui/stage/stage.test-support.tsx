@@ -1,8 +1,8 @@
 import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { onTestFinished } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { startPlayground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';

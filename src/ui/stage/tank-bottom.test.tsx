@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { fixtureView } from '../../playground/session/fixture-view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { tankWindow } from '../layout/tank-window.ts';
 import { seamPath } from './shapes.ts';
 import { Tank } from './Tank.tsx';
@@ -92,32 +92,29 @@ test('a seam is drawn under the first record of each segment that is in sight', 
   expect(document.querySelector('.seams')?.getAttribute('d')).toBe(seamPath(-42 * ROW_HEIGHT, 40));
 });
 
-test.each([0, 3, 7])(
-  'a dead tank is striped as far as its disk reaches, with high watermark %i',
-  (highWatermark) => {
-    const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
-    if (first === undefined) throw new Error('expected a replica');
-    const replica = { ...first, logStartOffset: 0, highWatermark, flushedOffset: 5, logEndOffset: 8 };
-    document.body.innerHTML = renderToStaticMarkup(
-      <svg>
-        <Tank
-          replica={replica}
-          look="leader"
-          isDead
-          window={{ base: 0, rows: 10, fold: null }}
-          x={0}
-          y={0}
-          width={40}
-          height={10 * ROW_HEIGHT}
-          numbered
-        />
-      </svg>,
-    );
-    expect(Number(document.querySelector('rect[fill="url(#dead-water)"]')?.getAttribute('y'))).toBe(
-      (highWatermark - 5) * ROW_HEIGHT,
-    );
-  },
-);
+test.each([0, 3, 7])('a dead tank is striped as far as its disk reaches, with high watermark %i', (highWatermark) => {
+  const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
+  if (first === undefined) throw new Error('expected a replica');
+  const replica = { ...first, logStartOffset: 0, highWatermark, flushedOffset: 5, logEndOffset: 8 };
+  document.body.innerHTML = renderToStaticMarkup(
+    <svg>
+      <Tank
+        replica={replica}
+        look="leader"
+        isDead
+        window={{ base: 0, rows: 10, fold: null }}
+        x={0}
+        y={0}
+        width={40}
+        height={10 * ROW_HEIGHT}
+        numbered
+      />
+    </svg>,
+  );
+  expect(Number(document.querySelector('rect[fill="url(#dead-water)"]')?.getAttribute('y'))).toBe(
+    (highWatermark - 5) * ROW_HEIGHT,
+  );
+});
 
 test.each([
   { logEndOffset: 11, flushedOffset: 11, fill: 'url(#dead-water)', rows: 2 },

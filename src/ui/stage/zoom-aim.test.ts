@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { startPlayground } from '../../playground/playground.ts';
-import { fixtureSession } from '../../playground/session/fixture-session.ts';
+import { startPlayground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
 import { movedBy, sightOf, WHOLE, zoomedBy } from '../layout/zoom.ts';
 import { castKeeper } from './cast.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { changeLook } from '../../playground/store/playground-store.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { branchPaths } from '../layout/branch-lines.ts';

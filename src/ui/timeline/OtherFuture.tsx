@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import {
   nothingPainted,
   PageContext,

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react';
-import { changeLook } from '../../playground/store/playground-store.ts';
-import { goesBySeconds, playsOn } from '../../playground/store/selectors.ts';
+import { changeLook } from '../../app/store/playground-store.ts';
+import { goesBySeconds, playsOn } from '../../app/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { enlargement } from '../app/text-size.ts';
 import { IconButton } from '../components/IconButton.tsx';

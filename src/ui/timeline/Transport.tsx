@@ -1,6 +1,6 @@
-import { ANY_EVENT } from '../../playground/session/time.ts';
-import { SPEEDS, type Speed } from '../../playground/session/contract.ts';
-import { playsOn } from '../../playground/store/selectors.ts';
+import { ANY_EVENT } from '../../runtime/api/time.ts';
+import { SPEEDS, type Speed } from '../../runtime/api/session.ts';
+import { playsOn } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';

@@ -1,8 +1,8 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Difference, Led } from '../../projection/compare/differences.ts';
 import { brokerIdOf, idList } from '../../projection/narration/words.ts';
-import type { Branch } from '../../playground/session/time.ts';
-import { writeCommand } from '../../playground/sharing/write-command.ts';
+import type { Branch } from '../../runtime/api/time.ts';
+import { writeCommand } from '../../scenario/links/write-command.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
 /** A branch as the reader called it, or by what parts it from where it came from. */

@@ -1,4 +1,4 @@
-import type { PlaygroundState } from '../../playground/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
 export const LINE_Y = 34;

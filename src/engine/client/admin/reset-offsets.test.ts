@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { give, newPlayer, playUntil, type Player } from '../../../host/in-process/player.ts';
-import { firstLook } from '../../../playground/scenarios/first-look.ts';
+import { give, newPlayer, playUntil, type Player } from '../../../runtime/in-process/player.ts';
+import { firstLook } from '../../../scenario/built-in/first-look.ts';
 import { groupsOf } from '../../../projection/groups/project-groups.ts';
 import type { TraceRecord } from '../../machine/contract.ts';
 import type { Command } from '../../world/command.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { give, newPlayer, playUntil, type Player } from '../../../host/in-process/player.ts';
-import { threeBrokers } from '../../../playground/scenarios/building-blocks.ts';
+import { give, newPlayer, playUntil, type Player } from '../../../runtime/in-process/player.ts';
+import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import { breachesOf } from '../../invariants/checker.ts';
 import type { Packet, TraceRecord } from '../../machine/contract.ts';
 import { addPartitionsToTxnResponse } from '../../protocol/generated/add-partitions-to-txn-response.ts';

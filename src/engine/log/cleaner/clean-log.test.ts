@@ -12,7 +12,7 @@ import {
   recordCount,
   type BatchFields,
 } from '../../protocol/record-batch.ts';
-import { codecs } from '../../../host/codecs/loaded-codecs.ts';
+import { codecs } from '../../../runtime/compression/loaded-codecs.ts';
 import { appendAsFollower } from '../append.ts';
 import { lastStableOffset, segmentList, updateHighWatermark, type LogState } from '../log-state.ts';
 import { batchesBetween } from '../read.ts';

@@ -12,9 +12,9 @@ import { parseVersions, type MessageSchema } from './schema.ts';
  */
 const here = dirname(fileURLToPath(import.meta.url));
 const target = join(here, '../generated');
-const table = join(here, '../../../testing/goldens/messages.json');
+const table = join(here, '../spec/messages.json');
 const configsTarget = join(here, '../../configs/generated');
-const configsTable = join(here, '../../../testing/goldens/configs/definitions.jsonl');
+const configsTable = join(here, '../spec/config-definitions.jsonl');
 
 /** What processes of this engine send each other; the rest of the table stays out of the page. */
 const ENGINE_APIS = [

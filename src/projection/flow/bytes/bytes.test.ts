@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { NO_CODECS } from '../../../engine/kernel/codecs.ts';
 import type { WireMessage } from '../../../engine/protocol/wire.ts';
-import { killTheLeader } from '../../../playground/scenarios/kill-the-leader.ts';
+import { killTheLeader } from '../../../scenario/built-in/kill-the-leader.ts';
 import { playedFlow } from '../../../testing/played-flow.ts';
 import type { FileSpan } from '../../files/span.ts';
 import { FlowRecording } from '../recording.ts';

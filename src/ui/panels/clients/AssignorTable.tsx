@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
-import { compareAssignors } from '../../../playground/groups/compare-assignors.ts';
+import { compareAssignors } from '../../../projection/groups/compare-assignors.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { useSidewaysStop } from '../../interactions/use-slim.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
-import type { ShownClient } from '../../../playground/store/playground-store.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
-import { hasNoPicture } from '../../../playground/store/selectors.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
+import { hasNoPicture } from '../../../app/store/selectors.ts';
+import type { ShownClient } from '../../../scenario/links/view-state.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';

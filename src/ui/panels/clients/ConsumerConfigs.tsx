@@ -1,4 +1,4 @@
-import { inForce } from '../../../playground/configs/in-force.ts';
+import { inForce } from '../../../projection/configs/in-force.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { remember } from '../../../projection/remember.ts';
 import type { View } from '../../../projection/view.ts';

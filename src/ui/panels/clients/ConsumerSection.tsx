@@ -1,5 +1,5 @@
 import { leadingReplicaOf, unreadOf } from '../../../projection/leading-replica.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';

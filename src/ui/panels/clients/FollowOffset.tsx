@@ -1,6 +1,6 @@
 import { useState, type FormEvent } from 'react';
-import { changeLook } from '../../../playground/store/playground-store.ts';
-import { focusKey } from '../../../playground/store/selectors.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
+import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 

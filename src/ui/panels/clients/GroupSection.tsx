@@ -5,7 +5,7 @@ import {
   type GroupState,
   type GroupView,
 } from '../../../projection/groups/groups-view.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Stack } from '../../components/Stack.tsx';

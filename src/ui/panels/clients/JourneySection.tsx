@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { JourneyStep, JourneyView, RecordWatch } from '../../../projection/clients/panel-view.ts';
 import { brokerIdOf } from '../../../projection/narration/words.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';

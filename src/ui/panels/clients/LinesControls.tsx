@@ -1,7 +1,7 @@
 import { useState, type DragEvent, type FormEvent } from 'react';
 import type { Workload } from '../../../engine/client/producer/producer-state.ts';
-import type { GivenFile } from '../../../playground/files/dropped-file.ts';
-import { LINE_LIMITS, readLines, readTextFile, type LinesRefusal } from '../../../playground/files/read-lines.ts';
+import type { GivenFile } from '../../../app/files/dropped-file.ts';
+import { LINE_LIMITS, readLines, readTextFile, type LinesRefusal } from '../../../app/files/read-lines.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { FileButton } from '../../components/FileButton.tsx';

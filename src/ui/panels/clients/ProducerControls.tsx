@@ -8,7 +8,7 @@ import { sendWatched } from '../../menus/use-send.ts';
 import { Choice } from './Choice.tsx';
 import { LinesControls } from './LinesControls.tsx';
 import { RhythmControls } from './RhythmControls.tsx';
-import { inForce } from '../../../playground/configs/in-force.ts';
+import { inForce } from '../../../projection/configs/in-force.ts';
 
 const RATES = [0, 0.5, 1, 2, 5, 10, 20, 50, 100, 200];
 const KEYS = [0, 1, 2, 6, 20, 100, 1000];

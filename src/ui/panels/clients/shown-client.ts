@@ -1,4 +1,5 @@
-import type { PlaygroundState, ShownClient } from '../../../playground/store/playground-store.ts';
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import type { ShownClient } from '../../../scenario/links/view-state.ts';
 
 /** `producer producer-1`, `group payments`, `consumer consumer-3` (one without a group), a line each. */
 export function clientNames({ view }: PlaygroundState): string {

@@ -5,7 +5,7 @@ import {
   isSetHere,
   type ConfigRow,
   type ConfigSubject,
-} from '../../../playground/configs/config-rows.ts';
+} from '../../../projection/configs/config-rows.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Progress } from '../../dialogs/Progress.tsx';
 import { useCommand } from '../../dialogs/use-command.ts';

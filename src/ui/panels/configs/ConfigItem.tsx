@@ -1,6 +1,6 @@
 import { Fragment, useState, type ReactNode } from 'react';
-import type { ConfigRow, ConfigSubject } from '../../../playground/configs/config-rows.ts';
-import { readableAmount } from '../../../playground/configs/readable-amount.ts';
+import type { ConfigRow, ConfigSubject } from '../../../projection/configs/config-rows.ts';
+import { readableAmount } from '../../../projection/configs/readable-amount.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Prose } from '../../glossary/Prose.tsx';

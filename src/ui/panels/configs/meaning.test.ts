@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ConfigOwner } from '../../../engine/configs/config-tables.ts';
 import { obeyedConfigs, topicConfigOf } from '../../../engine/configs/obeyed-configs.ts';
-import type { ConfigRow } from '../../../playground/configs/config-rows.ts';
+import type { ConfigRow } from '../../../projection/configs/config-rows.ts';
 import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';
 import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
 import { meaningOf, MEANINGS } from './meaning.ts';

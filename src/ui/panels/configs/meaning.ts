@@ -1,4 +1,4 @@
-import type { ConfigRow } from '../../../playground/configs/config-rows.ts';
+import type { ConfigRow } from '../../../projection/configs/config-rows.ts';
 import type { Language } from '../../../projection/narration/sentence.ts';
 import { configMeaningsEn } from '../../i18n/config-meanings-en.ts';
 import { configMeaningsKo } from '../../i18n/config-meanings-ko.ts';

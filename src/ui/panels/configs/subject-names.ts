@@ -1,4 +1,4 @@
-import type { ConfigSubject } from '../../../playground/configs/config-rows.ts';
+import type { ConfigSubject } from '../../../projection/configs/config-rows.ts';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 
 /** As the look keeps it. */

@@ -5,7 +5,7 @@ import {
   type ChannelView,
   type ControllerView,
 } from '../../../projection/controller/controller-view.ts';
-import { focusKey } from '../../../playground/store/selectors.ts';
+import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';

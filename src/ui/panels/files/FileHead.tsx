@@ -1,5 +1,5 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import type { FilesLook } from '../../../playground/store/playground-store.ts';
+import type { FilesLook } from '../../../app/store/playground-store.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Codecs } from '../../../engine/protocol/compression.ts';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { CODECS_ON_THE_WAY, fileCodecs } from '../../../playground/files/file-codecs.ts';
-import { changeLook, type FilesLook } from '../../../playground/store/playground-store.ts';
+import { CODECS_ON_THE_WAY, fileCodecs } from '../../../app/files/file-codecs.ts';
+import { changeLook, type FilesLook } from '../../../app/store/playground-store.ts';
 import { cutPart, type FilePart } from '../../../projection/disk/files-view.ts';
 import { decodeFile, fileKindOf } from '../../../projection/files/decode-file.ts';
 import type { FileProblem, FileSpan } from '../../../projection/files/span.ts';

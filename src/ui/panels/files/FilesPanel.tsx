@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { dockOf } from '../../../playground/store/panels.ts';
-import { changeLook, type FilesLook } from '../../../playground/store/playground-store.ts';
-import { focusKey } from '../../../playground/store/selectors.ts';
+import { dockOf } from '../../../app/store/panels.ts';
+import { changeLook, type FilesLook } from '../../../app/store/playground-store.ts';
+import { focusKey } from '../../../app/store/selectors.ts';
 import { brokerIdOf, byteSize } from '../../../projection/narration/words.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readFileSync } from 'node:fs';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { codecs } from '../../../host/codecs/loaded-codecs.ts';
+import { codecs } from '../../../runtime/compression/loaded-codecs.ts';
 import { decodeFile } from '../../../projection/files/decode-file.ts';
 import { firstFile, treeRows } from './file-tree.ts';
 import { pageTiles } from './pages.ts';

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { startPlayground } from '../../../playground/playground.ts';
-import { fixtureSession } from '../../../playground/session/fixture-session.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
+import { startPlayground } from '../../../app/playground.ts';
+import { fixtureSession } from '../../../testing/fixtures/fixture-session.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
 import { en } from '../../i18n/en.ts';
 import { openGivenFile } from './open-given-file.ts';
 

@@ -1,8 +1,8 @@
-import { readGivenFile, type GivenFile } from '../../../playground/files/dropped-file.ts';
-import { readGiven, readGivenText } from '../../../playground/import/read-given.ts';
-import type { Playground } from '../../../playground/playground.ts';
-import { showFiles } from '../../../playground/store/panels.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
+import { readGivenFile, type GivenFile } from '../../../app/files/dropped-file.ts';
+import { readGiven, readGivenText } from '../../../app/files/read-given.ts';
+import type { Playground } from '../../../app/playground.ts';
+import { showFiles } from '../../../app/store/panels.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { codecs } from '../../../host/codecs/loaded-codecs.ts';
+import { codecs } from '../../../runtime/compression/loaded-codecs.ts';
 import { decodeFile } from '../../../projection/files/decode-file.ts';
 import type { FileSpan } from '../../../projection/files/span.ts';
 import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';

@@ -1,5 +1,5 @@
-import { fileDownload, folderDownload, type Download } from '../../../playground/files/download.ts';
-import type { Playground } from '../../../playground/playground.ts';
+import { fileDownload, folderDownload, type Download } from '../../../app/files/download.ts';
+import type { Playground } from '../../../app/playground.ts';
 import { usePage, useWords } from '../../app/playground-context.tsx';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';

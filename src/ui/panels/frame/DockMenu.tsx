@@ -1,5 +1,5 @@
-import { dockOf, dockPanel } from '../../../playground/store/panels.ts';
-import { DOCKS, type PanelName } from '../../../playground/store/playground-store.ts';
+import { dockOf, dockPanel } from '../../../app/store/panels.ts';
+import { DOCKS, type PanelName } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { MenuButton } from '../../components/MenuButton.tsx';

@@ -1,4 +1,4 @@
-import { closeLower, openPanels } from '../../../playground/store/panels.ts';
+import { closeLower, openPanels } from '../../../app/store/panels.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { PanelContent } from './PanelContent.tsx';

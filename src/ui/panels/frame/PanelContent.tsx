@@ -1,5 +1,5 @@
-import { dockOf } from '../../../playground/store/panels.ts';
-import type { PanelName } from '../../../playground/store/playground-store.ts';
+import { dockOf } from '../../../app/store/panels.ts';
+import type { PanelName } from '../../../app/store/playground-store.ts';
 import {
   ClientsPanel,
   ConfigsPanel,

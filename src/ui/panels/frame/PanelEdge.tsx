@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { changeLook } from '../../../playground/store/playground-store.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { enlargement } from '../../app/text-size.ts';
 import { clamp } from '../../layout/geometry.ts';

@@ -1,6 +1,6 @@
 import { useMemo, useRef, type KeyboardEvent } from 'react';
-import { dockOf, openPanels } from '../../../playground/store/panels.ts';
-import type { PanelName } from '../../../playground/store/playground-store.ts';
+import { dockOf, openPanels } from '../../../app/store/panels.ts';
+import type { PanelName } from '../../../app/store/playground-store.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { MenuButton } from '../../components/MenuButton.tsx';

@@ -1,12 +1,12 @@
 import {
   changeLook,
   DOCKS,
-  PANEL_TABS,
   type Dock,
   type Docking,
   type PanelName,
   type PlaygroundStore,
-} from '../../../playground/store/playground-store.ts';
+} from '../../../app/store/playground-store.ts';
+import { PANEL_TABS } from '../../../scenario/links/view-state.ts';
 
 const KEY = 'highwater.panels';
 const NAMES: readonly PanelName[] = [...PANEL_TABS, 'files'];

@@ -1,4 +1,4 @@
-import type { PanelName } from '../../../playground/store/playground-store.ts';
+import type { PanelName } from '../../../app/store/playground-store.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 
 /** The name of a panel. */

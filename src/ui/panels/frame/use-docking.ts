@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
-import { becomeLow, openPanels, showFiles, showPanel } from '../../../playground/store/panels.ts';
-import { changeLook, type PanelName, type PlaygroundState } from '../../../playground/store/playground-store.ts';
-import { focusPartition } from '../../../playground/store/selectors.ts';
+import { becomeLow, openPanels, showFiles, showPanel } from '../../../app/store/panels.ts';
+import { changeLook, type PanelName, type PlaygroundState } from '../../../app/store/playground-store.ts';
+import { focusPartition } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
 import { keepsFiles } from '../../menus/machine-actions.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { latestMove, type MoveEpoch } from '../../../playground/topics/reassignment.ts';
+import { latestMove, type MoveEpoch } from '../../../projection/topics/reassignment.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Stack } from '../../components/Stack.tsx';

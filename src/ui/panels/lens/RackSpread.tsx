@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { brokerOutlines } from '../../../playground/store/selectors.ts';
-import { rackSpread } from '../../../playground/topics/rack-spread.ts';
+import { brokerOutlines } from '../../../app/store/selectors.ts';
+import { rackSpread } from '../../../projection/topics/rack-spread.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 import { useSidewaysStop } from '../../interactions/use-slim.ts';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
-import { focusKey, hasNoPicture } from '../../../playground/store/selectors.ts';
+import { focusKey, hasNoPicture } from '../../../app/store/selectors.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';

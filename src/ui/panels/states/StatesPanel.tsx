@@ -9,7 +9,7 @@ import {
   SESSION_CHART,
 } from '../../../projection/states/machine-charts.ts';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
-import { focusKey } from '../../../playground/store/selectors.ts';
+import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Stack } from '../../components/Stack.tsx';
 import { StateCard } from './StateCard.tsx';

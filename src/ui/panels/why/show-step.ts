@@ -1,8 +1,8 @@
 import type { InstantUs } from '../../../engine/kernel/units.ts';
 import type { MessageView } from '../../../projection/view.ts';
 import type { WhyStep } from '../../../projection/why/why-view.ts';
-import type { Playground } from '../../../playground/playground.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
+import type { Playground } from '../../../app/playground.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
 
 interface Shown extends Pick<WhyStep, 'host' | 'key'> {
   readonly event: { readonly atUs: InstantUs } | null;

@@ -7,7 +7,7 @@ import type {
   ZnodeRow,
   ZnodesHead,
 } from '../../../projection/znodes/znodes-view.ts';
-import { playsOn } from '../../../playground/store/selectors.ts';
+import { playsOn } from '../../../app/store/selectors.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';

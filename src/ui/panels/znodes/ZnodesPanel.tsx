@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { rowAt } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodesHead } from '../../../projection/znodes/znodes-view.ts';
-import { changeLook } from '../../../playground/store/playground-store.ts';
-import { focusPartition } from '../../../playground/store/selectors.ts';
+import { changeLook } from '../../../app/store/playground-store.ts';
+import { focusPartition } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';

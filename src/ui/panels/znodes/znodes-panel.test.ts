@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { mapKeys } from '../../../engine/kernel/persistent-map.ts';
-import { newPlayer, playUntil } from '../../../host/in-process/player.ts';
-import { firstLook } from '../../../playground/scenarios/first-look.ts';
+import { newPlayer, playUntil } from '../../../runtime/in-process/player.ts';
+import { firstLook } from '../../../scenario/built-in/first-look.ts';
 import { committedTree } from '../../../projection/truth.ts';
 import { briefsOf, briefText, formattedText } from '../../../projection/znodes/znode-text.ts';
 import { PARTITION_CHART, REPLICA_CHART } from '../../../projection/controller/controller-view.ts';

@@ -1,0 +1,35 @@
+import type { Command } from '../../engine/world/command.ts';
+import { commandParser } from '../../scenario/format/parse-command.ts';
+import { integer, object, oneOf, tagged, type ParsedBy } from '../../scenario/format/schema.ts';
+import type { Standing } from '../../runtime/api/time.ts';
+
+const highwater = oneOf(1);
+/** A day of virtual time. */
+const MOST_US = 86_400_000_000;
+
+/** What the page around an embedded one may say to it. */
+export const embedCommandParser = tagged('a message', {
+  play: object({ highwater, type: oneOf('play') }),
+  pause: object({ highwater, type: oneOf('pause') }),
+  seek: object({ highwater, type: oneOf('seek'), atUs: integer({ least: 0, most: MOST_US }) }),
+  command: object({
+    highwater,
+    type: oneOf('command'),
+    id: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }),
+    command: commandParser,
+  }),
+});
+
+export type ToEmbedded =
+  | ParsedBy<typeof embedCommandParser>
+  | { readonly highwater: 1; readonly type: 'command'; readonly id: number; readonly command: Command };
+
+/** What it is told. */
+export type FromEmbedded = { readonly highwater: 1 } & (
+  | { readonly type: 'ready'; readonly scenario: string }
+  | { readonly type: 'state'; readonly atUs: number; readonly playing: boolean; readonly standing: Standing }
+  | ({ readonly type: 'answer'; readonly id: number } & (
+      { readonly ok: true } | { readonly ok: false; readonly reason: string }
+    ))
+  | { readonly type: 'refused'; readonly reason: string }
+);

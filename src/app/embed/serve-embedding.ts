@@ -1,0 +1,64 @@
+import type { Playground } from '../playground.ts';
+import { isObject } from '../../scenario/format/schema.ts';
+import { embedCommandParser, type FromEmbedded, type ToEmbedded } from './embed-messages.ts';
+
+const LEAST_MS_BETWEEN_STATES = 250;
+
+/** What it needs of the browser's window. */
+export interface EmbeddedWindow {
+  readonly parent: { postMessage(message: unknown, targetOrigin: string): void };
+  addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
+  setTimeout(work: () => void, ms: number): unknown;
+}
+
+/** Lets the page around an embedded one drive it and hear of it. `origin` null: whoever holds the frame; else only a page from there. */
+export function serveEmbedding(playground: Playground, window: EmbeddedWindow, origin: string | null): void {
+  const { store, session } = playground;
+  const tell = (message: FromEmbedded): void => window.parent.postMessage(message, origin ?? '*');
+  let told = '';
+  let isReady = false;
+  let isWaiting = false;
+  const tellState = (): void => {
+    const { phase, view, time } = store.getState();
+    if (phase === 'loading' || phase === 'failed') return;
+    if (!isReady) tell({ highwater: 1, type: 'ready', scenario: view.run.scenario });
+    isReady = true;
+    const state = { type: 'state', atUs: view.nowUs, playing: phase === 'playing', standing: time.standing } as const;
+    const text = JSON.stringify(state);
+    if (text !== told) tell({ highwater: 1, ...state });
+    told = text;
+  };
+  store.subscribe(() => {
+    if (isWaiting) return;
+    isWaiting = true;
+    window.setTimeout(() => {
+      isWaiting = false;
+      tellState();
+    }, LEAST_MS_BETWEEN_STATES);
+  });
+  const obey = (message: ToEmbedded): void => {
+    switch (message.type) {
+      case 'play':
+        return session.play();
+      case 'pause':
+        return session.pause();
+      case 'seek':
+        return session.reach(message.atUs);
+      case 'command': {
+        const { id } = message;
+        void session
+          .send(message.command)
+          .then((outcome) => tell({ highwater: 1, type: 'answer', id, ...(outcome.ok ? { ok: true } : outcome) }));
+      }
+    }
+  };
+  window.addEventListener('message', (event) => {
+    if (event.source !== window.parent || (origin !== null && event.origin !== origin)) return;
+    const data: unknown = event.data;
+    // Other programs speak by such messages, too.
+    if (!isObject(data) || !('highwater' in data)) return;
+    const parsed = embedCommandParser(data, '');
+    if (parsed.ok) obey(parsed.value);
+    else tell({ highwater: 1, type: 'refused', reason: `${parsed.path} ${parsed.reason}`.trim() });
+  });
+}

@@ -1,0 +1,30 @@
+import { loadCodecs } from '../../runtime/compression/load-codecs.ts';
+import { traceRun } from '../../runtime/in-process/run-trace.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+
+/** Entry of the Worker that plays a run again and writes down its trace. It is told one run, and ends with its page's interest in it. */
+export type FromTraceWorker =
+  | { readonly type: 'lines'; readonly text: string; readonly atUs: number }
+  | { readonly type: 'done' }
+  | { readonly type: 'failed'; readonly message: string };
+
+const post = (message: FromTraceWorker): void => self.postMessage(message);
+
+self.onmessage = (event: MessageEvent) => {
+  const run = event.data as SharedRun;
+  void loadCodecs()
+    .then((codecs) => {
+      let lines: string[] = [];
+      traceRun(run, codecs, {
+        line: (text) => void lines.push(text),
+        progress: (atUs) => {
+          post({ type: 'lines', text: lines.map((line) => `${line}\n`).join(''), atUs });
+          lines = [];
+        },
+      });
+      post({ type: 'done' });
+    })
+    .catch((error: unknown) =>
+      post({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
+    );
+};

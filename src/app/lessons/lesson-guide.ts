@@ -1,0 +1,223 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Playground } from '../playground.ts';
+import { changeLook, type StageMark } from '../store/playground-store.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { openedUsOf, runOfLesson } from '../../lessons/lesson-run.ts';
+import {
+  atPrediction,
+  expressionsOf,
+  firstStepOf,
+  openLesson,
+  partAt,
+  valuesAt,
+  withNextMove,
+  withReadings,
+  type OpenLesson,
+} from '../../lessons/open-lesson.ts';
+import { partsOf, targetIn } from '../../lessons/target.ts';
+import { pointedAt, said, textsOf, type LessonText } from '../../lessons/texts.ts';
+
+export interface LessonsState {
+  readonly open: OpenLesson | null;
+  /** Ids of the lessons that were finished. */
+  readonly finished: readonly string[];
+}
+
+/** Leads somebody through lessons on the cluster of the page. */
+export interface LessonGuide {
+  readonly store: StoreApi<LessonsState>;
+  /** `hasRun`: the page already stands at its opening moment, as a link had it. */
+  open(lesson: Lesson, seed?: number, hasRun?: boolean): void;
+  /** Goes on with a lesson that was left as it is here; `run` is its run as the page found it again (R16). */
+  resume(left: OpenLesson, run: SharedRun): void;
+  choose(answer: number): void;
+  /** One step on or back. Past the prediction the cluster begins to run; back from there it stands as the lesson opened. */
+  next(): void;
+  previous(): void;
+  hint(): void;
+  /** Gives the next move of the solution. */
+  showMove(): void;
+  /** The cluster as the lesson opened, at once. */
+  again(): void;
+  /** Closes the lesson; the cluster stays as it is. */
+  leave(): void;
+}
+
+/** Where finished lessons are remembered between visits. */
+export interface KeptProgress {
+  readonly read: () => readonly string[];
+  readonly write: (finished: readonly string[]) => void;
+}
+
+export function lessonGuide(playground: Playground, kept: KeptProgress): LessonGuide {
+  const store = createStore<LessonsState>(() => ({ open: null, finished: kept.read() }));
+  const { session } = playground;
+  const change = (to: OpenLesson): void => {
+    store.setState({ open: to });
+    mark(playground, to);
+  };
+  const again = (): void => {
+    const { open } = store.getState();
+    if (open !== null) session.seekTo(openedUsOf(open.lesson));
+  };
+  const next = (): void => {
+    const { open } = store.getState();
+    if (open === null || !canGoOn(open)) return;
+    change(stepped(open, 1));
+    if (open.steps[open.at]?.kind !== 'prediction') return;
+    session.setSpeed(open.lesson.run.speed ?? 1);
+    session.play();
+  };
+  followRun(playground, kept, { store, change, next, again });
+  const begin = (open: OpenLesson): void => {
+    changeLook(playground.store, { lesson: open.lesson.id });
+    change(open);
+    playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: openedUsOf(open.lesson) });
+  };
+  return {
+    store,
+    open: (lesson, seed = lesson.run.seed, hasRun = false) => {
+      if (!hasRun) playground.openRun(runOfLesson(lesson, seed));
+      begin(openLesson(lesson, seed));
+    },
+    resume: (left, run) => {
+      playground.openRun(runToResume(left, run));
+      session.setSpeed(left.lesson.run.speed ?? 1);
+      begin(left);
+    },
+    choose: (answer) => {
+      const { open } = store.getState();
+      if (open !== null && partAt(open) === 'before') change({ ...open, chosen: answer });
+    },
+    next,
+    previous: () => {
+      const { open } = store.getState();
+      if (open === null || open.at === 0) return;
+      if (partAt(open) === 'doing') again();
+      change(stepped(open, -1));
+    },
+    hint: () => {
+      const { open } = store.getState();
+      if (open !== null) change({ ...open, hints: Math.min(open.hints + 1, open.lesson.task.hints.length) });
+    },
+    showMove: () => {
+      const { open } = store.getState();
+      if (open === null || open.end !== null) return;
+      change({ ...open, isShowing: open.progress.given < open.lesson.solution.length });
+      session.play();
+    },
+    again,
+    leave: () => changeLook(playground.store, { lesson: null, marks: [] }),
+  };
+}
+
+interface Guiding extends Pick<LessonGuide, 'store' | 'next' | 'again'> {
+  readonly change: (to: OpenLesson) => void;
+}
+
+/** Keeps the open lesson up with what its run does. */
+function followRun(playground: Playground, kept: KeptProgress, { store, change, next, again }: Guiding): void {
+  const { session } = playground;
+  const finish = ({ lesson }: OpenLesson): void => {
+    session.pause();
+    const { finished } = store.getState();
+    if (finished.includes(lesson.id)) return;
+    store.setState({ finished: [...finished, lesson.id] });
+    kept.write(store.getState().finished);
+  };
+  /** Play stands for "Run it" once there is an answer; until then it leads to the question (R15). */
+  const playedEarly = (open: OpenLesson): void => {
+    change(atPrediction(open));
+    if (open.chosen === null) session.pause();
+    else next();
+  };
+  playground.store.subscribe(({ readings, view, look, phase }, before) => {
+    // Whoever opens another run leaves the lesson too: its goals mean nothing there.
+    if (look.lesson === null && before.look.lesson !== null) {
+      playground.watchReadings(null);
+      store.setState({ open: null });
+      return;
+    }
+    const { open } = store.getState();
+    if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing')
+      return playedEarly(open);
+    const hasNews = readings !== null && readings !== before.readings;
+    // Answers come when they change; a move may wait for nothing but time.
+    const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
+    if (open === null || (!hasNews && !isDue)) return;
+    const { open: now, command } = hasNews ? withReadings(open, readings) : withNextMove(open, view.nowUs);
+    change(now);
+    if (hasNews && partAt(open) === 'before' && readings.atUs > openedUsOf(open.lesson)) {
+      session.pause();
+      again();
+    }
+    if (command !== null) void session.send(command);
+    if (open.end === null && now.end !== null) finish(now);
+  });
+}
+
+/** A reload cuts the power of a run, and that is not the learner's deed: the run is played anew up to there, without it. */
+function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
+  const part = partAt(left);
+  if (part === 'before') return runOfLesson(left.lesson, left.seed);
+  const scriptedUs = left.lesson.run.commands
+    .filter(({ command }) => command.type === 'siteReload')
+    .map(({ atMs }) => Math.round(atMs * 1000));
+  // A page may have been reloaded again before it got here.
+  const reloads = run.commands.filter(
+    ({ atUs, command }) => command.type === 'siteReload' && !scriptedUs.includes(atUs),
+  );
+  const commands = run.commands.filter((one) => !reloads.includes(one));
+  return {
+    ...run,
+    commands,
+    momentUs: reloads[0]?.atUs ?? run.momentUs,
+    traceHash: null,
+    look: left.lesson.look ?? {},
+    standsStill: part === 'after',
+  };
+}
+
+/** An explanation that does not hold in this run is no step. */
+function stepped(open: OpenLesson, by: 1 | -1): OpenLesson {
+  const moved = { ...open, at: open.at + by };
+  const step = open.steps[moved.at];
+  return step?.kind === 'explanation' && !isSaid(moved, step.text) ? stepped(moved, by) : moved;
+}
+
+/** Nobody gets past the prediction without one, nor to the end before the goals are reached. */
+export function canGoOn(open: OpenLesson): boolean {
+  const step = open.steps[open.at];
+  if (step?.kind === 'prediction') return open.chosen !== null;
+  if (step?.kind === 'task') return open.end !== null;
+  return open.at < open.steps.length - 1;
+}
+
+/** Texts that are to be read at this step: those of its part up to it that hold. */
+export function textsAt(open: OpenLesson): readonly LessonText[] {
+  const part = partAt(open);
+  const first = firstStepOf(open, part);
+  const texts = open.steps.slice(first, open.at + 1).flatMap((step) => ('text' in step ? [step.text] : []));
+  const reply =
+    part === 'after' && open.chosen !== null
+      ? textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${open.chosen}].reply`)
+      : undefined;
+  return (reply === undefined ? texts : [reply, ...texts]).filter((text) => isSaid(open, text));
+}
+
+function isSaid(open: OpenLesson, text: LessonText): boolean {
+  return said(text, 'en', valuesAt(open)) !== null;
+}
+
+/** What a text speaks of is marked on the stage with the text's number, and its partition is the one in focus. */
+function mark(playground: Playground, open: OpenLesson): void {
+  const { view, look } = playground.store.getState();
+  const values = valuesAt(open);
+  const marks = textsAt(open).flatMap((text, i): readonly StageMark[] => {
+    const pointed = pointedAt(text, values);
+    const target = pointed === null ? null : targetIn(pointed, view);
+    return target === null ? [] : partsOf(target, view).map((one) => ({ number: i + 1, target: one }));
+  });
+  if (JSON.stringify(marks) !== JSON.stringify(look.marks)) changeLook(playground.store, { marks });
+}

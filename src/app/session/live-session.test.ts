@@ -1,0 +1,332 @@
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { applyDelta } from '../../projection/apply-delta.ts';
+import { EMPTY_VIEW, type ViewDelta } from '../../projection/view.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { openingPicture } from '../opening/generated/opening-picture.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import type { FromRunWorker, FromViewPort, ToRunWorker, ToViewPort } from '../../runtime/api/messages.ts';
+import type { RunWorkers } from './page-workers.ts';
+import type { SessionListener } from '../../runtime/api/session.ts';
+import { liveSession } from './live-session.ts';
+import { AT_THE_BEGINNING } from '../../runtime/api/time.ts';
+
+const STATUS = {
+  playing: false,
+  needsFrames: false,
+  speed: 1,
+  reachedSpeed: null,
+  host: 'workers',
+  storage: 'memory',
+  storageReason: null,
+} as const;
+
+/** The page opened at an address, with a run Worker that only listens. `hasRun`: somebody has been here before. */
+function openedAt(hash: string, hasRun = true) {
+  const told: (readonly [string, unknown])[] = [];
+  const asked: ToRunWorker[] = [];
+  const workers: Worker[] = [];
+  const views: MessagePort[] = [];
+  const frames: ((wallMs: number) => void)[] = [];
+  const takeWorkers = (): RunWorkers => {
+    const worker = {
+      onmessage: null,
+      onerror: null,
+      postMessage: (message: ToRunWorker) => asked.push(message),
+      terminate: () => undefined,
+    };
+    workers.push(worker as unknown as Worker);
+    const view = new MessageChannel();
+    views.push(view.port2);
+    return { run: worker as unknown as Worker, conductor: new MessageChannel().port1, view: view.port1 };
+  };
+  const session = liveSession({
+    keepsRuns: true,
+    mayHaveRun: () => hasRun,
+    link: hash === '' ? null : decodeLink(hash),
+    loadScenarios: () => Promise.resolve(builtInScenarios),
+    forgetLink: () => told.push(['forgotLink', null]),
+    takeWorkers,
+    everyFrame: (work) => {
+      frames.push(work);
+      return () => undefined;
+    },
+  });
+  const listener = new Proxy(
+    {},
+    {
+      get:
+        (_, name: string) =>
+        (...args: unknown[]) =>
+          told.push([name, args.at(-1)]),
+    },
+  ) as SessionListener;
+  session.open(listener);
+  const say = (message: FromRunWorker): void => void workers.at(-1)?.onmessage?.({ data: message } as MessageEvent);
+  const open = (): void =>
+    say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver: [] });
+  return { session, told, asked, workers, views, frames, say, open };
+}
+
+describe('a link in the address', () => {
+  test('is opened at its moment, and tells where to look and what came of it', () => {
+    const page = openedAt('#/1/first-look?do=8s:killProcess(b9)&select=b1&lang=ko&t=9s&v=1&hash=00ff00ff12345678');
+    expect(page.asked[0]).toMatchObject({
+      type: 'open',
+      choice: { kind: 'given', momentUs: 9_000_000, commands: [{ atUs: 8_000_000 }] },
+    });
+    expect(page.told).toEqual([
+      ['forgotLink', null],
+      ['linkLooksAt', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }],
+    ]);
+    const passedOver = [{ atUs: 8_000_000, command: { type: 'killProcess', machine: 'b9' } as const }];
+    page.say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver });
+    expect(page.told.at(-1)).toEqual([
+      'opened',
+      { said: '00ff00ff12345678', came: '1111111111111111', otherEngine: true, branch: null, passedOver },
+    ]);
+  });
+
+  test('made by another engine, which this one cannot play, says so; a later failure of the run is its own', () => {
+    const failure = {
+      kind: 'assertion',
+      where: 'history',
+      message: 'expected an epoch',
+      atUs: 0,
+      replayLink: null,
+    } as const;
+    const other = openedAt(`#/1/first-look?t=9s&v=${ENGINE_VERSION + 1}`);
+    other.say({ type: 'failed', failure });
+    expect(other.told.at(-1)).toEqual(['failed', { ...failure, kind: 'otherEngine' }]);
+    for (const version of [ENGINE_VERSION, ENGINE_VERSION + 1]) {
+      const page = openedAt(`#/1/first-look?t=9s&v=${version}`);
+      if (version !== ENGINE_VERSION) page.open();
+      page.say({ type: 'failed', failure });
+      expect(page.told.at(-1)).toEqual(['failed', failure]);
+    }
+  });
+
+  test('that cannot be read is refused with its place, and the run behind it is opened', () => {
+    const page = openedAt('#/1/first-look?panel=tarot');
+    expect(page.asked[0]).toMatchObject({ type: 'open', choice: { kind: 'resume' } });
+    expect(page.told).toEqual([['linkRefused', { position: 21, reason: expect.stringMatching(/panel/) }]]);
+  });
+});
+
+/** What was promised has been carried out. */
+const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0));
+
+test("a scenario of one's own is begun anew with another timing, though no list has it", async () => {
+  const page = openedAt('#/1/first-look?t=9s');
+  page.open();
+  page.session.openScenario({ name: 'my-own', timing: 'kafka' });
+  await settled();
+  const own = { ...firstLook, name: 'my-own' };
+  const run = {
+    scenario: own,
+    seed: 1,
+    script: 'played',
+    commands: [],
+    momentUs: 5,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  } as const;
+  const asked = page.asked.find((message) => message.type === 'share');
+  page.say({ type: 'shared', request: asked?.request ?? -1, run });
+  await settled();
+  expect(page.asked.at(-1)).toMatchObject({
+    type: 'open',
+    choice: { scenario: { name: 'my-own', cluster: { timing: 'kafka' } } },
+  });
+});
+
+test('a look at the past before there is a run is lost, and holds nothing', () => {
+  const page = openedAt('#/1/first-look?t=9s');
+  page.session.seekTo(5);
+  page.open();
+  expect(page.asked.map((message) => message.type)).toEqual(['open']);
+  page.session.seekTo(5);
+  expect(page.asked.at(-1)).toEqual({ type: 'hold' });
+});
+
+test('a branch that is gone on with is compared with nothing any more', () => {
+  const page = openedAt('#/1/first-look?t=9s');
+  page.open();
+  const [first] = AT_THE_BEGINNING.branches;
+  if (first === undefined) throw new Error('a run has a branch');
+  const branches = [first, { ...first, id: 1, parent: 0 }];
+  page.say({ type: 'branches', status: { openBranch: 1, branches, canUndo: false, canRedo: false } });
+  page.session.compareWith(0);
+  page.say({ type: 'branches', status: { openBranch: 0, branches, canUndo: false, canRedo: false } });
+  expect(page.asked.slice(-2)).toEqual([
+    { type: 'compare', id: 0 },
+    { type: 'compare', id: null },
+  ]);
+});
+
+describe('another run', () => {
+  /** Scenarios that were begun, in order. */
+  const begun = (asked: readonly ToRunWorker[]): readonly unknown[] =>
+    asked.flatMap((message) =>
+      message.type === 'open' && message.choice.kind === 'given' ? [message.choice.scenario.name] : [],
+    );
+
+  test('is the one that was asked for last, also where an earlier one takes longer to fetch', async () => {
+    const page = openedAt('#/1/first-look?t=9s');
+    page.open();
+    page.session.openScenario({ name: 'kill-the-leader' });
+    page.session.openScenario({ name: 'first-look' });
+    await settled();
+    expect(begun(page.asked)).toEqual(['first-look', 'first-look']);
+  });
+
+  test('begins with an empty page: what the one before still says is not heard, nor that it died', async () => {
+    const page = openedAt('#/1/first-look?t=9s');
+    page.open();
+    const say = async (): Promise<void> => {
+      page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 1 } });
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    };
+    const heard = (name: string): number => page.told.filter(([told]) => told === name).length;
+    await say();
+    expect(heard('view')).toBe(1);
+    page.session.openScenario({ name: 'my-own' });
+    await say();
+    expect(heard('view')).toBe(1);
+    page.session.openScenario({ name: 'first-look' });
+    page.workers[0]?.onerror?.({ message: 'too late' } as ErrorEvent);
+    expect(heard('failed')).toBe(0);
+  });
+
+  test('leaves no command without an answer', async () => {
+    const page = openedAt('#/1/first-look?t=9s');
+    page.open();
+    const outcome = page.session.send({ type: 'killProcess', machine: 'b1' });
+    page.session.openScenario({ name: 'first-look' });
+    expect(await outcome).toMatchObject({ ok: false });
+  });
+});
+
+test('a run that is to be shared while it starts is handed out once it stands', async () => {
+  const page = openedAt('#/1/first-look?t=9s');
+  void page.session.requestRun();
+  await settled();
+  expect(page.asked.map(({ type }) => type)).toEqual(['open']);
+  page.open();
+  await settled();
+  expect(page.asked.at(-1)?.type).toBe('share');
+});
+
+describe('whoever waits for a run that cannot come is told why', () => {
+  test.each(['starts', 'stands'])('another one is opened while it %s', async (state) => {
+    const page = openedAt('#/1/first-look?t=9s');
+    if (state === 'stands') page.open();
+    const run = page.session.requestRun();
+    page.session.openScenario({ name: 'first-look' });
+    await expect(run).rejects.toMatchObject({ reason: 'replaced' });
+  });
+
+  test('it does not start', async () => {
+    const page = openedAt('#/1/first-look?t=9s');
+    const run = page.session.requestRun();
+    page.say({
+      type: 'failed',
+      failure: { kind: 'assertion', where: 'start', message: 'no', atUs: 0, replayLink: null },
+    });
+    await expect(run).rejects.toMatchObject({ reason: 'notStarted' });
+    await expect(page.session.requestRun()).rejects.toMatchObject({ reason: 'notStarted' });
+  });
+
+  test('its Worker dies; another run can be begun all the same', async () => {
+    const page = openedAt('#/1/first-look?t=9s');
+    page.open();
+    const run = page.session.requestRun();
+    page.workers[0]?.onerror?.(Object.assign(new Event('error'), { message: 'out of memory' }) as ErrorEvent);
+    await expect(run).rejects.toMatchObject({ reason: 'died' });
+    page.session.openScenario({ name: 'my-own' });
+    await settled();
+    expect(page.workers).toHaveLength(2);
+  });
+});
+
+test('a first visit begins with a picture; who has a run here, or comes by a link, waits for theirs', () => {
+  const first = openedAt('', false);
+  expect(first.told).toEqual([['view', openingPicture]]);
+  const later = openedAt('', true);
+  later.open();
+  expect(later.told.map(([name]) => name)).toEqual(['opened']);
+  expect(openedAt('#/1/first-look?t=9s', false).told.map(([name]) => name)).not.toContain('view');
+});
+
+test('nothing of that picture stays when another run comes in its place', async () => {
+  const page = openedAt('', false);
+  page.views[0]?.postMessage({
+    type: 'delta',
+    delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } },
+    sent: { keep: 0, added: [] },
+  });
+  await vi.waitFor(() => expect(page.told).toHaveLength(3));
+  const views = page.told.filter(([what]) => what === 'view').map(([, delta]) => delta as ViewDelta);
+  expect(applyDelta(EMPTY_VIEW, openingPicture).consumers).not.toEqual([]);
+  expect(views.reduce(applyDelta, EMPTY_VIEW)).toEqual({ ...EMPTY_VIEW, nowUs: 5 });
+  page.views[0]?.close();
+});
+
+/** A page whose history answers a look at once, and what it asks for in so many frames of 20 ms. */
+function pacedPage() {
+  const page = openedAt('#/1/first-look?t=9s');
+  const posted = vi.spyOn(MessagePort.prototype, 'postMessage').mockImplementation(function (
+    this: MessagePort,
+    message: ToViewPort,
+  ) {
+    const data: FromViewPort = {
+      type: 'looked',
+      atUs: 0,
+      atEdge: false,
+      edgeUs: 9_000_000,
+      hash: '',
+      kept: AT_THE_BEGINNING.kept,
+    };
+    if (message.type === 'look') this.onmessage?.({ data } as MessageEvent);
+  });
+  onTestFinished(() => {
+    posted.mockRestore();
+    page.views[0]?.close();
+  });
+  const pass = (fromMs: number, frameCount: number) => {
+    posted.mockClear();
+    page.asked.length = 0;
+    for (let i = 0; i < frameCount; i++) page.frames.at(-1)?.(fromMs + i * 20);
+    return { ofHistory: posted.mock.calls.map(([message]) => message as ToViewPort), ofRun: [...page.asked] };
+  };
+  page.open();
+  return { ...page, pass };
+}
+
+test('the run is moved on and shown as seldom as the page says while time moves, and at once when it stands', () => {
+  const { session, say, pass } = pacedPage();
+  say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
+  expect(pass(0, 10).ofHistory).toHaveLength(10);
+  session.paceViews(100);
+  expect(pass(1000, 10)).toEqual({
+    ofHistory: [{ type: 'want' }, { type: 'want' }],
+    ofRun: [
+      { type: 'frame', wallMs: 1000, leftOutMs: 0 },
+      { type: 'frame', wallMs: 1100, leftOutMs: 80 },
+    ],
+  });
+  say({ type: 'status', status: STATUS });
+  expect(pass(1181, 1).ofHistory).toEqual([{ type: 'want' }]);
+});
+
+test('so is the past that is watched again, and it loses no time by that', () => {
+  const { session, pass } = pacedPage();
+  session.seekTo(0);
+  session.watchAgain();
+  session.paceViews(110);
+  const looks = pass(0, 13).ofHistory.flatMap((message) => (message.type === 'look' ? message.at : []));
+  expect(looks).toEqual([0, 120_000, 240_000].map((atUs) => ({ kind: 'moment', atUs })));
+});

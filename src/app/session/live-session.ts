@@ -1,0 +1,247 @@
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
+import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { openingPicture } from '../opening/generated/opening-picture.ts';
+import { OPENING_MOMENT_US } from '../../scenario/built-in/opening-moment.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import type { DecodedLink, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
+import { givenRun } from '../../runtime/api/given-run.ts';
+import type { GivenRun, RunChoice, RunStatus } from '../../runtime/api/messages.ts';
+import type { PageWorkers, RunWorkers } from './page-workers.ts';
+import { runChannel, type RunChannel, type RunChannelOptions } from './run-channel.ts';
+import { frameTurns } from '../../runtime/api/frame-turns.ts';
+import { liveTime, type LiveTime } from './live-time.ts';
+import { restingFrames } from './resting-frames.ts';
+import { scenarioShelf } from './scenario-shelf.ts';
+import { viewChannel, type ViewChannel } from './view-channel.ts';
+import type {
+  LinkedMoment,
+  LinkRefusal,
+  ScenarioChoice,
+  Session,
+  SessionFailure,
+  SessionListener,
+  SessionStatus,
+} from '../../runtime/api/session.ts';
+
+/** What the session needs of the browser around it. */
+export interface LiveSurroundings {
+  /** False within another page: the run lives in memory, and what was left here before is not opened. */
+  readonly keepsRuns: boolean;
+  /** Whether a run may have been left here. */
+  readonly mayHaveRun: () => boolean;
+  /** The link in the address, read; null when there is none. */
+  readonly link: DecodedLink | null;
+  /** All that come with the page. The first one is there at once, for the others there is time until the cluster runs. */
+  readonly loadScenarios: () => Promise<readonly Scenario[]>;
+  /** Takes the link out of the address, so that a reload goes on with the run instead of opening the link again. */
+  forgetLink(): void;
+  readonly takeWorkers: PageWorkers['take'];
+  /** Calls back about once a frame until the answer is called. */
+  readonly everyFrame: (work: (wallMs: number) => void) => () => void;
+}
+
+/** The session that runs the engine: a Worker that drives the run, one for its history, one for each machine. */
+export function liveSession(surroundings: LiveSurroundings): Session {
+  let listener: SessionListener | null = null;
+  let choice: GivenRun | null = null;
+  /** What a link says of the moment it leads to; null when this run comes from none. */
+  let linked: LinkSays | null = null;
+  let isOpen = false;
+  let lastStatus: RunStatus | null = null;
+  const shelf = scenarioShelf(surroundings.loadScenarios, () =>
+    lastStatus === null ? undefined : listener?.status(whole(lastStatus)),
+  );
+  const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
+  const { post } = worker;
+  const turns = frameTurns();
+  const frames = restingFrames(surroundings.everyFrame, (wallMs) => {
+    const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
+    const turn = moves ? turns.whileMoving(wallMs) : turns.atRest(wallMs);
+    if (turn === null) return true;
+    time.frame(turn, lastStatus?.speed ?? 1);
+    post({ type: 'frame', ...turn });
+    if (!isOpen && view.hasShown()) goOnWhenDrawn(post, view);
+    else view.want();
+    return moves;
+  });
+  const time = liveTime({
+    post,
+    wake: frames.wake,
+    look: (at) => view.look(at),
+    presentUs: () => view.asking.presentUs(),
+    listener: () => listener,
+  });
+  const view = viewChannel({
+    listener: () => listener,
+    heard: frames.wake,
+    looked: (answer) => time.keeper.looked(answer),
+  });
+
+  const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
+  const whole = (status: RunStatus): SessionStatus => {
+    lastStatus = status;
+    return { ...status, scenarios: shelf.titles() };
+  };
+  const failed = (where: string, message: string): void =>
+    listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
+  const ownScenario = async (): Promise<Scenario> =>
+    (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
+  const onMessage = (message: Parameters<RunChannelOptions['told']>[0]): void => {
+    frames.wake();
+    switch (message.type) {
+      case 'opened':
+        isOpen = true;
+        listener?.opened(whole(message.status), linkedMoment(linked, message.traceHash, message.passedOver));
+        return shelf.fill();
+      case 'status':
+        return listener?.status(whole(message.status));
+      case 'branches':
+        return time.branches(message.status);
+      case 'travelled':
+        return time.keeper.travelled(message.arrived);
+      case 'ranPast':
+        return time.keeper.ranPast(message.atUs);
+      case 'failed':
+        return listener?.failed(withCause(message.failure, isOpen ? null : linked));
+    }
+  };
+
+  const start = (run: RunChoice, says: LinkSays | null, { inMemory = !surroundings.keepsRuns } = {}): void => {
+    shelf.forgetWish();
+    linked = says;
+    choice = run.kind === 'given' ? run : run.otherwise;
+    isOpen = false;
+    const workers = workersFor(run, surroundings, post);
+    if (workers === null) return worker.refuse();
+    view.open(workers.view);
+    worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory });
+    time.keeper.forget();
+    frames.wake();
+  };
+
+  const begin = (run: GivenRun): void => start({ kind: 'given', ...run }, null);
+
+  return {
+    can: { seek: true, changeTiming: true },
+    open: (to) => {
+      listener = to;
+      const { choice: opening, refusal, says } = choiceOf(surroundings);
+      start(opening, says);
+      if (says === null && isFirstVisit(surroundings)) view.show(openingPicture);
+      tellOfLink(to, refusal, says);
+    },
+    ...view.asking,
+    paceViews: turns.pace,
+    ...onceOpen(time.calls, () => isOpen),
+    setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
+    send: (command) => worker.command(command, time.leaveForCommand()),
+    requestRun,
+    forgetLink: () => surroundings.forgetLink(),
+    openScenario: (wanted) => {
+      view.leave();
+      void shelf
+        .take(wanted.name, ownScenario, (scenario) => begin(givenScenario(wanted, scenario)))
+        .catch((error: unknown) => failed('page', String(error)));
+    },
+    openRun: (run) => begin(givenRun(run)),
+    continueInMemory: () =>
+      choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true }),
+    close: () => {
+      frames.stop();
+      post({ type: 'close' });
+    },
+  };
+}
+
+/** No Worker is given more to do until a run's first picture is on the screen, which is when a timer runs that was set in its frame. */
+function goOnWhenDrawn(post: RunChannel['post'], view: ViewChannel): void {
+  setTimeout(() => {
+    post({ type: 'drawn' });
+    view.want();
+  });
+}
+
+function tellOfLink(listener: SessionListener, refusal: LinkRefusal | null, says: LinkSays | null): void {
+  if (refusal !== null) listener.linkRefused(refusal);
+  if (says !== null) listener.linkLooksAt(says.look);
+}
+
+/** A run that is not open yet has no other moment to look at. */
+function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['calls'] {
+  return {
+    ...calls,
+    seekTo: (atUs) => (isOpen() ? calls.seekTo(atUs) : undefined),
+    reach: (atUs) => (isOpen() ? calls.reach(atUs) : undefined),
+    stepToPreviousEvent: (of) => (isOpen() ? calls.stepToPreviousEvent(of) : undefined),
+  };
+}
+
+function ownFailure(told: Pick<SessionFailure, 'where' | 'message' | 'atUs'>): SessionFailure {
+  return withCause({ ...told, kind: 'assertion', replayLink: null }, null);
+}
+
+/** Not all that stops a run is a mistake of the engine. `opening`: the link that was being opened. */
+function withCause(failure: SessionFailure, opening: LinkSays | null): SessionFailure {
+  if (failure.message === NOT_STARTED) return { ...failure, kind: 'worker' };
+  return opening !== null && isOtherEngine(opening) ? { ...failure, kind: 'otherEngine' } : failure;
+}
+
+/** Null where the browser refuses Workers. */
+function workersFor(run: RunChoice, { takeWorkers }: LiveSurroundings, post: RunChannel['post']): RunWorkers | null {
+  try {
+    return takeWorkers(run.kind === 'given' ? run : null, (message) => post({ type: 'historyDied', message }));
+  } catch (error) {
+    reportError(error);
+    return null;
+  }
+}
+
+function isFirstVisit({ keepsRuns, mayHaveRun }: LiveSurroundings): boolean {
+  return !(keepsRuns && mayHaveRun());
+}
+
+/** A scenario at its opening moment, with what the reader wants otherwise. */
+function givenScenario(wanted: ScenarioChoice, own: Scenario): GivenRun {
+  const scenario = scenarioAsChosen(own, wanted);
+  return {
+    scenario,
+    seed: wanted.seed ?? scenario.seed,
+    script: 'played',
+    commands: [],
+    momentUs: OPENING_MOMENT_US,
+    traceHash: null,
+    branch: null,
+  };
+}
+
+/** What a link says of its moment. */
+type LinkSays = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look'>;
+
+function linkedMoment(says: LinkSays | null, came: string, passedOver: readonly SharedCommand[]): LinkedMoment | null {
+  return says === null
+    ? null
+    : { said: says.traceHash, came, otherEngine: isOtherEngine(says), branch: says.branch, passedOver };
+}
+
+function isOtherEngine({ engineVersion }: LinkSays): boolean {
+  return engineVersion !== null && engineVersion !== ENGINE_VERSION;
+}
+
+/** What the address of the page asks for: a link's run, or whatever was left here before, or the first scenario. */
+function choiceOf(surroundings: LiveSurroundings): {
+  readonly choice: RunChoice;
+  readonly refusal: LinkRefusal | null;
+  readonly says: LinkSays | null;
+} {
+  const first = givenScenario({ name: firstLook.name }, firstLook);
+  const otherwise: RunChoice = surroundings.keepsRuns
+    ? { kind: 'resume', otherwise: first }
+    : { kind: 'given', ...first };
+  const { link } = surroundings;
+  if (link === null) return { choice: otherwise, refusal: null, says: null };
+  if (!link.ok) return { choice: otherwise, refusal: { position: link.position, reason: link.reason }, says: null };
+  surroundings.forgetLink();
+  return { choice: { kind: 'given', ...givenRun(link.run) }, refusal: null, says: link.run };
+}

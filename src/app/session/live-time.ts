@@ -1,0 +1,90 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { BranchesStatus, LookAt, ToRunWorker } from '../../runtime/api/messages.ts';
+import type { Session, SessionListener, Speed } from '../../runtime/api/session.ts';
+import type { Turn } from '../../runtime/api/frame-turns.ts';
+import type { TimeTravel } from '../../runtime/api/time.ts';
+import { TimeKeeper } from './time-keeper.ts';
+
+interface LiveTimeOptions {
+  readonly post: (message: ToRunWorker) => void;
+  readonly look: (at: LookAt) => void;
+  /** Time may move from now on. */
+  readonly wake: () => void;
+  /** The moment that is shown. */
+  readonly presentUs: () => InstantUs;
+  readonly listener: () => SessionListener | null;
+}
+
+export interface LiveTime {
+  readonly keeper: TimeKeeper;
+  /** In each frame that has a turn, with the speed that the reader chose. */
+  readonly frame: (turn: Turn, speed: Speed) => void;
+  /** Where a command is given that the reader gives now: null at the edge, else a branch begins there. */
+  readonly leaveForCommand: () => InstantUs | null;
+  /** The run's Worker tells of its branches. */
+  readonly branches: (status: BranchesStatus) => void;
+  readonly calls: TimeTravel & Pick<Session, 'play' | 'pause'>;
+}
+
+/** A frame that took longer counts as this much. */
+const LONGEST_FRAME_MS = 100;
+
+/** Time as the page drives it: at the edge the run's Worker moves, in the past the history alone. */
+export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
+  let lastFrameMs: number | null = null;
+  const keeper = new TimeKeeper({
+    look,
+    hold: () => post({ type: 'hold' }),
+    release: (playOn) => post({ type: 'release', playOn }),
+    runTo: (atUs) => post({ type: 'runTo', atUs }),
+    tell: (status) => {
+      wake();
+      listener()?.time(status);
+    },
+  });
+  const isLive = (): boolean => keeper.status.standing === 'live';
+  const travel = (message: ToRunWorker): void => {
+    if (keeper.status.standing === 'branching') return;
+    keeper.travel();
+    post(message);
+  };
+  return {
+    keeper,
+    frame: ({ wallMs, leftOutMs }, speed) => {
+      keeper.passed(Math.min(leftOutMs + LONGEST_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
+      lastFrameMs = wallMs;
+    },
+    leaveForCommand: () => {
+      if (isLive() || keeper.status.standing === 'branching') return null;
+      keeper.travel();
+      return presentUs();
+    },
+    branches: (status) => {
+      const { comparedWith } = keeper.status;
+      keeper.branches(status);
+      // Else the history would go on computing what nobody sees.
+      if (comparedWith !== null && keeper.status.comparedWith === null) post({ type: 'compare', id: null });
+    },
+    calls: {
+      play: () => (isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: presentUs() })),
+      pause: () => (isLive() ? post({ type: 'pause' }) : keeper.stay()),
+      seekTo: (atUs) => keeper.seekTo(atUs),
+      reach: (atUs) => keeper.reach(atUs),
+      stepToPreviousEvent: (of) => keeper.step('previousEvent', of),
+      stepToNextEvent: (of) => (isLive() ? post({ type: 'stepToNextEvent', of }) : keeper.step('nextEvent', of)),
+      returnToLive: () => keeper.returnToLive(true),
+      watchAgain: () => keeper.watchAgain(presentUs()),
+      openBranch: (id) => travel({ type: 'openBranch', id }),
+      renameBranch: (id, name) => post({ type: 'renameBranch', id, name }),
+      deleteBranch: (id) => post({ type: 'deleteBranch', id }),
+      undo: () => (keeper.status.canUndo ? travel({ type: 'undo' }) : undefined),
+      redo: () => (keeper.status.canRedo ? travel({ type: 'redo' }) : undefined),
+      compareWith: (id) => {
+        keeper.compares(id);
+        post({ type: 'compare', id });
+        // Computing the other branch may have brought the picture back to the edge.
+        if (keeper.past !== null) keeper.seekTo(keeper.past.atUs);
+      },
+    },
+  };
+}

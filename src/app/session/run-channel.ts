@@ -1,0 +1,93 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import type { FromRunWorker, ToRunWorker } from '../../runtime/api/messages.ts';
+import { deathOf } from '../../runtime/workers/worker-port.ts';
+import type { CommandOutcome } from '../../runtime/api/session.ts';
+import { newRequests } from './requests.ts';
+import { RunGone, type GoneReason } from './run-gone.ts';
+import type { PastMoment } from './time-keeper.ts';
+
+type Answer = 'commandDone' | 'shared' | 'closed';
+
+export interface RunChannelOptions {
+  readonly told: (message: Exclude<FromRunWorker, { type: Answer }>) => void;
+  readonly died: (message: string) => void;
+}
+
+/** The page's end of the channel to the Worker that drives a run. */
+export interface RunChannel {
+  /** Ends the Worker of an earlier run, and begins with another one. */
+  readonly open: (worker: Worker, message: Extract<ToRunWorker, { type: 'open' }>) => void;
+  /** The next run gets no Worker: that is told, and nobody waits for it. */
+  readonly refuse: () => void;
+  readonly post: (message: ToRunWorker) => void;
+  readonly command: (command: Command, pastUs: InstantUs | null) => Promise<CommandOutcome>;
+  /** The run up to the moment that `past` tells; one that still starts is handed out once it stands. Rejects with `RunGone`. */
+  readonly share: (past: () => PastMoment | null) => Promise<SharedRun>;
+}
+
+export function runChannel({ told, died }: RunChannelOptions): RunChannel {
+  const commands = newRequests<CommandOutcome>();
+  const shares = newRequests<SharedRun | GoneReason>();
+  let worker: Worker | null = null;
+  let isOpen = false;
+  let gone: GoneReason | null = null;
+  const waiting: (() => void)[] = [];
+  const post = (message: ToRunWorker, transfer: Transferable[] = []): void => worker?.postMessage(message, transfer);
+  const endShares = (reason: GoneReason): void => {
+    gone = reason;
+    waiting.length = 0;
+    shares.end(reason);
+  };
+  const onMessage = (message: FromRunWorker): void => {
+    if (message.type === 'failed' && !isOpen) endShares('notStarted');
+    if (message.type === 'commandDone') commands.answer(message.request, message.outcome);
+    else if (message.type === 'shared') shares.answer(message.request, message.run);
+    else if (message.type === 'closed') worker?.terminate();
+    else told(message);
+    if (message.type !== 'opened') return;
+    isOpen = true;
+    for (const stands of waiting.splice(0)) stands();
+  };
+  return {
+    open: (next, message) => {
+      const previous = worker;
+      commands.end({ ok: false, reason: 'Another run was opened.' });
+      endShares('replaced');
+      if (previous !== null) {
+        previous.onmessage = null;
+        previous.onerror = null;
+        previous.postMessage({ type: 'close' } satisfies ToRunWorker);
+        setTimeout(() => previous.terminate(), 300);
+      }
+      isOpen = false;
+      gone = null;
+      worker = next;
+      worker.onmessage = (event: MessageEvent) => onMessage(event.data as FromRunWorker);
+      worker.onerror = (event) => {
+        commands.end({ ok: false, reason: 'The cluster does not run any more.' });
+        endShares('died');
+        died(deathOf(event));
+      };
+      post(message, [message.historyPort]);
+    },
+    refuse: () => {
+      endShares('notStarted');
+      died(NOT_STARTED);
+    },
+    post: (message) => post(message),
+    command: (command, pastUs) => commands.ask((request) => post({ type: 'command', request, command, pastUs })),
+    share: async (past) => {
+      if (gone !== null) throw new RunGone(gone);
+      const answer = await shares.ask((request) => {
+        const ask = (): void => post({ type: 'share', request, past: past() });
+        if (isOpen) ask();
+        else waiting.push(ask);
+      });
+      if (typeof answer === 'string') throw new RunGone(answer);
+      return answer;
+    },
+  };
+}

@@ -1,0 +1,138 @@
+import { describe, expect, test } from 'vitest';
+import { ANY_EVENT } from '../../engine/world/markers.ts';
+import type { LookAt } from '../../runtime/api/messages.ts';
+import type { TimeStatus } from '../../runtime/api/time.ts';
+import { TimeKeeper } from './time-keeper.ts';
+
+const EDGE_US = 60_000_000;
+const KEPT = { momentCount: 6, bytes: 1000, longestGapUs: 10_000_000 };
+
+interface Scene {
+  readonly time: TimeKeeper;
+  readonly looks: LookAt[];
+  readonly machines: string[];
+  readonly told: TimeStatus[];
+  answer(atEdge?: boolean): void;
+}
+
+function scene(): Scene {
+  const [looks, machines, told]: [LookAt[], string[], TimeStatus[]] = [[], [], []];
+  const time = new TimeKeeper({
+    look: (at) => looks.push(at),
+    hold: () => machines.push('hold'),
+    release: (playOn) => machines.push(playOn ? 'play on' : 'stand'),
+    runTo: (atUs) => machines.push(`run to ${atUs}`),
+    tell: (status) => told.push(status),
+  });
+  return {
+    time,
+    looks,
+    machines,
+    told,
+    answer: (atEdge = false) =>
+      time.looked({ type: 'looked', atUs: 5, atEdge, edgeUs: EDGE_US, hash: '00ff', kept: KEPT }),
+  };
+}
+
+describe('where the reader stands in time', () => {
+  test('of moments wished for while one is computed, only the newest is shown', () => {
+    const { time, looks, answer } = scene();
+    for (const atUs of [5, 4, 3, 2]) time.seekTo(atUs);
+    answer();
+    answer();
+    expect(looks).toEqual([
+      { kind: 'moment', atUs: 5 },
+      { kind: 'moment', atUs: 2 },
+    ]);
+  });
+
+  test('steps count each, also when they come faster than they are shown', () => {
+    const { time, looks, answer } = scene();
+    for (let i = 0; i < 3; i++) time.step('previousEvent', ANY_EVENT);
+    for (let i = 0; i < 3; i++) answer();
+    expect(looks.map((look) => look.kind)).toEqual(['previousEvent', 'previousEvent', 'previousEvent']);
+  });
+
+  test('the machines wait while one looks at the past, and go on as before', () => {
+    const { time, machines, told, answer } = scene();
+    time.seekTo(5);
+    time.seekTo(7);
+    answer();
+    answer();
+    expect(machines).toEqual(['hold']);
+    expect(told[told.length - 1]).toMatchObject({ standing: 'history', edgeUs: EDGE_US, kept: KEPT });
+    time.returnToLive(true);
+    answer(true);
+    expect(machines).toEqual(['hold', 'play on']);
+    expect(time.status.standing).toBe('live');
+  });
+
+  test('a moment that is reached for is looked at when it is past, and run to when it is not; a later wish takes its place', () => {
+    const { time, looks, machines, answer } = scene();
+    time.reach(EDGE_US + 9);
+    answer(true);
+    expect(machines.splice(0)).toEqual(['hold', 'stand', `run to ${EDGE_US + 9}`]);
+    time.ranPast(EDGE_US + 9);
+    answer();
+    expect([looks.length, time.status.standing]).toEqual([2, 'history']);
+    time.returnToLive(true);
+    answer(true);
+    time.ranPast(EDGE_US + 9);
+    expect(machines).toEqual(['hold', 'play on']);
+  });
+
+  test('a step beyond the last event comes to the edge and stands there', () => {
+    const { time, machines, answer } = scene();
+    time.seekTo(5);
+    answer();
+    time.step('nextEvent', ANY_EVENT);
+    answer(true);
+    expect(machines).toEqual(['hold', 'stand']);
+  });
+
+  test('the past is watched again at the pace of frames, until the edge', () => {
+    const { time, looks, machines, answer } = scene();
+    time.seekTo(EDGE_US - 30_000);
+    answer();
+    time.watchAgain(EDGE_US - 30_000);
+    expect(time.status.standing).toBe('replaying');
+    time.passed(16_000);
+    time.passed(16_000);
+    answer();
+    answer(true);
+    expect(looks.slice(1)).toEqual([
+      { kind: 'moment', atUs: EDGE_US - 14_000 },
+      { kind: 'moment', atUs: EDGE_US + 2_000 },
+    ]);
+    expect(machines).toEqual(['hold', 'play on']);
+    time.passed(16_000);
+    expect(looks).toHaveLength(3);
+  });
+
+  test('one press leads to the present also while the past is watched again', () => {
+    const { time, looks, machines, answer } = scene();
+    time.seekTo(5);
+    answer();
+    time.watchAgain(5);
+    time.passed(16_000);
+    time.returnToLive(true);
+    time.passed(16_000);
+    answer();
+    expect(looks[looks.length - 1]).toEqual({ kind: 'edge' });
+    answer(true);
+    expect(time.status.standing).toBe('live');
+    expect(machines).toEqual(['hold', 'play on']);
+  });
+
+  test('the past that is watched again ends at the present also where a look takes longer than a frame', () => {
+    const { time, machines, answer } = scene();
+    time.seekTo(EDGE_US - 10_000);
+    answer();
+    time.watchAgain(EDGE_US - 10_000);
+    time.passed(16_000);
+    time.passed(16_000);
+    answer(true);
+    expect(time.status.standing).toBe('live');
+    expect(machines).toEqual(['hold', 'play on']);
+  });
+});

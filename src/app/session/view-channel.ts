@@ -1,0 +1,162 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { ClientsWatch } from '../../projection/clients/panel-view.ts';
+import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
+import type { OpenedMessage } from '../../projection/flow/bytes/open-message.ts';
+import type { FlowWatch } from '../../projection/flow/flow-view.ts';
+import type { FileContent, FilesWatch } from '../../projection/disk/files-view.ts';
+import { wholeView } from '../../projection/apply-delta.ts';
+import { EMPTY_VIEW, type MessagesWatch, type ViewDelta } from '../../projection/view.ts';
+import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
+import type { ReadingsWatch } from '../../runtime/expressions/readings.ts';
+import type { FromViewPort, LookAt, ToViewPort } from '../../runtime/api/messages.ts';
+import type { SessionListener } from '../../runtime/api/session.ts';
+import { newRequests } from './requests.ts';
+
+/** The page's end of the channel to whoever shows the run: asks for views, and for what is on open panels while somebody looks. */
+export interface ViewChannel {
+  /** Goes on with the channel of a new run; what was watched goes on being watched. */
+  readonly open: (end: MessagePort) => void;
+  /** Another run is on its way: what the one before still says is of no interest. */
+  readonly leave: () => void;
+  /** Shows this until the run has something to show. */
+  readonly show: (delta: ViewDelta) => void;
+  /** Whether the run that was opened last has shown anything, or something was shown for it. */
+  readonly hasShown: () => boolean;
+  /** Asks for a view, which comes when there is news. */
+  readonly want: () => void;
+  readonly look: (at: LookAt) => void;
+  readonly asking: Asking;
+}
+
+/** What the page asks for itself. */
+interface Asking {
+  readonly presentUs: () => InstantUs;
+  readonly watchMessages: (which: MessagesWatch) => void;
+  readonly watchFiles: (watch: FilesWatch | null) => void;
+  readonly watchZnodes: (host: string | null) => void;
+  readonly watchControllers: (watch: ControllersWatch | null) => void;
+  readonly watchClients: (watch: ClientsWatch | null) => void;
+  readonly watchMetrics: (series: readonly string[] | null) => void;
+  readonly watchFlow: (watch: FlowWatch | null) => void;
+  readonly watchReadings: (watch: ReadingsWatch | null) => void;
+  readonly openMessage: (id: number) => Promise<OpenedMessage | null>;
+  readonly readFiles: (host: string, prefix: string) => Promise<readonly FileContent[]>;
+  readonly askWhy: (question: WhyQuestion) => Promise<WhyAnswer | null>;
+}
+
+interface ViewChannelOptions {
+  readonly listener: () => SessionListener | null;
+  /** Anything was said: it is worth asking again. */
+  readonly heard: () => void;
+  /** The answer to `look`. */
+  readonly looked: (answer: Extract<FromViewPort, { type: 'looked' }>) => void;
+}
+
+export function viewChannel({ listener, heard, looked }: ViewChannelOptions): ViewChannel {
+  const readings = newRequests<readonly FileContent[]>();
+  const whys = newRequests<WhyAnswer | null>();
+  const messages = newRequests<OpenedMessage | null>();
+  let port: MessagePort | null = null;
+  /** The last of each kind. */
+  const watches = new Map<ToViewPort['type'], ToViewPort>();
+  let nowUs = 0;
+  /** What a run says first is all that it has; what it has not, it does not name. */
+  let isPrepared = false;
+  let hasShown = false;
+  const ask = (message: ToViewPort): void => port?.postMessage(message);
+  const watch = (message: ToViewPort): void => {
+    watches.set(message.type, message);
+    ask(message);
+  };
+  const show = (delta: ViewDelta): void => {
+    ({ nowUs } = delta);
+    listener()?.view(isPrepared ? { ...wholeView(EMPTY_VIEW), ...delta } : delta);
+    isPrepared = false;
+  };
+  const onMessage = (message: FromViewPort): void => {
+    heard();
+    switch (message.type) {
+      case 'readingOn':
+        return;
+      case 'delta':
+        hasShown = true;
+        listener()?.sent(message.sent);
+        return show(message.delta);
+      case 'looked':
+        return looked(message);
+      case 'messageOpened':
+        return messages.answer(message.request, message.opened);
+      case 'fileContents':
+        return readings.answer(message.request, message.contents);
+      case 'whyAnswered':
+        return whys.answer(message.request, message.answer);
+      default:
+        return tellPanel(listener(), message);
+    }
+  };
+  const leave = (): void => {
+    if (port !== null) port.onmessage = null;
+    port?.close();
+    port = null;
+  };
+  return {
+    leave,
+    open: (end) => {
+      leave();
+      hasShown = false;
+      port = end;
+      port.onmessage = (event: MessageEvent) => onMessage(event.data as FromViewPort);
+      for (const message of watches.values()) ask(message);
+    },
+    show: (delta) => {
+      show(delta);
+      isPrepared = true;
+      hasShown = true;
+    },
+    hasShown: () => hasShown,
+    want: () => ask({ type: 'want' }),
+    look: (at) => ask({ type: 'look', at }),
+    asking: {
+      presentUs: () => nowUs,
+      watchMessages: (which) => watch({ type: 'watchMessages', which }),
+      watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),
+      watchZnodes: (host) => watch({ type: 'watchZnodes', host }),
+      watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),
+      watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
+      watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
+      watchFlow: (flow) => watch({ type: 'watchFlow', watch: flow }),
+      watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
+      openMessage: (id) => messages.ask((request) => ask({ type: 'openMessage', request, id })),
+      readFiles: (host, prefix) => readings.ask((request) => ask({ type: 'readFiles', request, host, prefix })),
+      askWhy: (question) => whys.ask((request) => ask({ type: 'askWhy', request, question })),
+    },
+  };
+}
+
+type PanelNews = Extract<
+  FromViewPort,
+  { type: 'compared' | 'course' | 'files' | 'znodes' | 'controllers' | 'clients' | 'metrics' | 'flow' | 'readings' }
+>;
+
+function tellPanel(listener: SessionListener | null, message: PanelNews): void {
+  switch (message.type) {
+    case 'compared':
+      return listener?.compared(message.compared);
+    case 'course':
+      return listener?.course(message.events);
+    case 'files':
+      return listener?.files(message.view);
+    case 'znodes':
+      return listener?.znodes(message.delta);
+    case 'controllers':
+      return listener?.controllers(message.view);
+    case 'clients':
+      return listener?.clients(message.view);
+    case 'metrics':
+      return listener?.metrics(message.delta);
+    case 'flow':
+      return listener?.flow(message.view);
+    case 'readings':
+      return listener?.readings(message.readings);
+  }
+}

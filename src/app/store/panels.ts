@@ -1,0 +1,128 @@
+import { PANEL_TABS, type MainView, type PanelTab, type ShownClient } from '../../scenario/links/view-state.ts';
+import {
+  changeLook,
+  type Dock,
+  type FilesLook,
+  type Look,
+  type PanelName,
+  type PlaygroundStore,
+} from './playground-store.ts';
+
+/** Panels that need the width of the stage, and where they stand when there is no room below it. The flow leaves the side to the message that is opened in it. */
+const WHEN_LOW: Readonly<Partial<Record<PanelName, Dock>>> = { flow: 'full', files: 'right' };
+
+export function dockOf({ docking, isLow }: Pick<Look, 'docking' | 'isLow'>, panel: PanelName): Dock {
+  const whenLow = WHEN_LOW[panel];
+  return docking.places[panel] ?? (whenLow === undefined ? 'right' : isLow ? whenLow : 'below');
+}
+
+/** What stands beside the stage, and what stands below it or in its place. */
+export interface OpenPanels {
+  readonly beside: PanelName;
+  readonly lower: PanelName | null;
+  /** The stage has given its place to the lower one. */
+  readonly isFull: boolean;
+}
+
+export function openPanels(look: Look): OpenPanels {
+  const { files, tab, lower, view } = look;
+  const filesDock = files === null ? null : dockOf(look, 'files');
+  if (filesDock === 'below' || filesDock === 'full')
+    return { beside: tab, lower: 'files', isFull: filesDock === 'full' };
+  const beside = filesDock === 'right' ? 'files' : tab;
+  if (view === 'flow') return { beside, lower: 'flow', isFull: true };
+  return {
+    beside,
+    lower,
+    isFull: lower !== null && (lower !== 'flow' || look.isLow) && dockOf(look, lower) === 'full',
+  };
+}
+
+/** Opens a panel where it stands. What else is open stays, but for the one in the same place. */
+export function showPanel(store: PlaygroundStore, panel: PanelTab): void {
+  changeLook(store, { menu: null, phonePart: panel, ...withPanel(store.getState().look, panel) });
+}
+
+/** The look with a panel open where it stands. */
+export function withPanel(look: Look, panel: PanelTab): Partial<Look> {
+  const dock = dockOf(look, panel);
+  const files = (dockOf(look, 'files') === 'right') === (dock === 'right') ? null : look.files;
+  if (dock === 'right') return { tab: panel, panelOpen: true, files };
+  if (panel === 'flow' && dock === 'full') return { view: 'flow', lower: null, files };
+  return { view: 'stage', lower: panel, files };
+}
+
+/** Opens the Files panel at the top of a machine's disk, or at a file from outside. */
+export function showFiles(store: PlaygroundStore, host: string, dropped: FilesLook['dropped'] = null): void {
+  const { look } = store.getState();
+  const isBeside = dockOf(look, 'files') === 'right';
+  changeLook(store, {
+    menu: null,
+    phonePart: 'files',
+    ...(isBeside ? { panelOpen: true } : { view: 'stage' }),
+    files: { host, path: null, from: 0, dropped },
+  });
+}
+
+/** The window has no room below the stage any more. Files that stood there stay in sight, beside it. */
+export function becomeLow(store: PlaygroundStore): void {
+  const { look } = store.getState();
+  const isMoved = openPanels(look).beside !== openPanels({ ...look, isLow: true }).beside;
+  changeLook(store, { isLow: true, panelOpen: isMoved ? true : look.panelOpen });
+}
+
+/** Gives the stage its room back from what stands below it or in its place. */
+export function closeLower(store: PlaygroundStore): void {
+  const { look } = store.getState();
+  const { lower } = openPanels(look);
+  changeLook(store, lower === 'files' ? { files: null } : { lower: null, view: 'stage' });
+}
+
+/** Puts a panel elsewhere, where it opens from now on too. */
+export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock): void {
+  const { look } = store.getState();
+  const docking = { ...look.docking, places: { ...look.docking.places, [panel]: dock } };
+  const left: Look = {
+    ...look,
+    docking,
+    view: panel === 'flow' ? 'stage' : look.view,
+    lower: look.lower === panel ? null : look.lower,
+  };
+  const tab =
+    dockOf(left, look.tab) === 'right'
+      ? look.tab
+      : (PANEL_TABS.find((name) => dockOf(left, name) === 'right') ?? 'lens');
+  const opened =
+    panel === 'files' ? { panelOpen: dock === 'right' ? true : look.panelOpen } : withPanel({ ...left, tab }, panel);
+  changeLook(store, { ...left, tab, ...opened });
+}
+
+/** Puts the cluster or the message flow into the middle of the page. */
+export function showView(store: PlaygroundStore, view: MainView): void {
+  const { look } = store.getState();
+  const { lower, isFull } = openPanels(look);
+  const leaves = isFull || (view === 'flow' && lower !== null);
+  changeLook(store, {
+    view,
+    phonePart: view,
+    ...(leaves ? { lower: null, files: lower === 'files' ? null : look.files } : {}),
+  });
+}
+
+/** Opens the Znodes panel at a path. */
+export function showZnode(store: PlaygroundStore, path: string): void {
+  const { host } = store.getState().look.znodes;
+  showPanel(store, 'znodes');
+  changeLook(store, { znodes: { host, path } });
+}
+
+/** Opens the Clients panel at a producer, at the group of a consumer, or at one without a group. */
+export function showClient(store: PlaygroundStore, host: string): void {
+  const { view, look } = store.getState();
+  const group = view.consumers.find((row) => row.host === host)?.group ?? null;
+  const isProducer = view.producers.some((row) => row.host === host);
+  const shown: ShownClient =
+    group === null ? { kind: isProducer ? 'producer' : 'consumer', host } : { kind: 'group', group };
+  showPanel(store, 'clients');
+  changeLook(store, { clients: { shown, record: look.clients.record } });
+}

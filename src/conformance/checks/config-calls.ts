@@ -1,0 +1,182 @@
+import { alterationsOf, alterConfigs, type AlterFacts } from '../../engine/broker/configs/alter-configs.ts';
+import { answerDescription } from '../../engine/broker/configs/answer-description.ts';
+import { exceptionName } from '../../engine/client/admin/exceptions.ts';
+import { errorMessage } from '../../engine/client/shared/error-messages.ts';
+import { effectiveBrokerConfigs, type BrokerConfigSources } from '../../engine/configs/broker-sources.ts';
+import type { ConfigTexts } from '../../engine/configs/config-def.ts';
+import { CONFIG_SOURCES, CONFIG_TYPES } from '../../engine/configs/describe-configs.ts';
+import { validateTopicConfigs } from '../../engine/log/log-config.ts';
+import { errorName, type ErrorName } from '../../engine/protocol/errors.ts';
+import {
+  alterConfigsRequest,
+  alterConfigsRequestAlterConfigsResource,
+} from '../../engine/protocol/generated/alter-configs-request.ts';
+import {
+  describeConfigsRequest,
+  describeConfigsRequestDescribeConfigsResource,
+} from '../../engine/protocol/generated/describe-configs-request.ts';
+import type { DescribeConfigsResponse } from '../../engine/protocol/generated/describe-configs-response.ts';
+import {
+  incrementalAlterConfigsRequest,
+  incrementalAlterConfigsRequestAlterConfigsResource,
+} from '../../engine/protocol/generated/incremental-alter-configs-request.ts';
+import type { RequestFrameOf } from '../../engine/protocol/wire.ts';
+import { BadInput, checkPlace, firstDifference, type Checker } from '../checker.ts';
+
+/** A call of an admin client with what a real broker answered; the first line tells that broker's file. */
+interface RecordedCall {
+  readonly call: 'createTopic' | 'alter' | 'replace' | 'describe';
+  readonly topic?: string;
+  readonly resource?: readonly [string, string];
+  readonly ops?: readonly (readonly [string, string, string | null])[];
+  readonly configs?: Readonly<Record<string, string | null>>;
+  readonly names?: readonly string[];
+  readonly validateOnly?: boolean;
+  readonly answer: Answer;
+}
+type Answer = Readonly<Record<string, string | null>>;
+
+/** `configs/calls.jsonl`: one after another, each finds what those before it left. */
+export const configCallsChecker: Checker = {
+  knows: (path) => path.endsWith('configs/calls.jsonl'),
+  check(file, report) {
+    const [first = '{}', ...lines] = new TextDecoder().decode(file.bytes).trim().split('\n');
+    const { server } = JSON.parse(first) as { readonly server?: ConfigTexts };
+    if (server === undefined) throw new BadInput('the first line must tell the "server" of the recording');
+    const broker = new ConfiguredBroker(server);
+    lines.forEach((line, i) => {
+      checkPlace(report, `line ${i + 2}`, () => {
+        const call = JSON.parse(line) as RecordedCall;
+        const answer = broker.answer(call);
+        const names = [...new Set([...Object.keys(call.answer), ...Object.keys(answer)])].sort();
+        return firstDifference(names.map((name) => [name, call.answer[name] ?? 'nothing', answer[name] ?? 'nothing']));
+      });
+    });
+  },
+};
+
+const RESOURCES: Readonly<Record<string, number>> = { TOPIC: 2, BROKER: 4, CLIENT_METRICS: 16 };
+const OPERATIONS = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
+const HEADER = { kind: 'request', version: 0, correlationId: 0, clientId: 'admin', sizeBytes: 0 } as const;
+
+/** The part of a broker that knows configs, without a cluster around it: what is altered is in force at once. */
+class ConfiguredBroker {
+  private readonly topics = new Map<string, ConfigTexts>();
+  private sources: BrokerConfigSources;
+
+  constructor(staticConfigs: ConfigTexts) {
+    this.sources = { staticConfigs, dynamicDefaultConfigs: {}, dynamicBrokerConfigs: {} };
+  }
+
+  answer(call: RecordedCall): Answer {
+    switch (call.call) {
+      case 'createTopic':
+        return this.createTopic(call.topic ?? '', call.configs ?? {});
+      case 'describe':
+        return this.describe(call);
+      default:
+        return this.alter(call);
+    }
+  }
+
+  private get facts(): AlterFacts {
+    return {
+      brokerId: Number(this.sources.staticConfigs['broker.id']),
+      sources: this.sources,
+      knowsTopic: (topic) => this.topics.has(topic),
+    };
+  }
+
+  private createTopic(topic: string, configs: Readonly<Record<string, string | null>>): Answer {
+    const nulls = Object.keys(configs).filter((name) => configs[name] === null);
+    if (nulls.length > 0)
+      return refusal('INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
+    const problem = validateTopicConfigs(configs as ConfigTexts, effectiveBrokerConfigs(this.sources));
+    if (problem !== null) return refusal(problem.error, problem.message);
+    this.topics.set(topic, configs as ConfigTexts);
+    return {};
+  }
+
+  private alter(call: RecordedCall): Answer {
+    const [type = '', resourceName = ''] = call.resource ?? [];
+    const resourceType = RESOURCES[type] ?? 0;
+    const [alteration] = alterationsOf(frameOf(call, { resourceType, resourceName }));
+    if (alteration === undefined) throw new BadInput('a resource is missing');
+    const outcome = alterConfigs(alteration, this.stored(type, resourceName), this.facts);
+    if (!outcome.ok) return refusal(outcome.error, outcome.message);
+    if (call.validateOnly === true) return {};
+    if (type === 'TOPIC') this.topics.set(resourceName, outcome.configs);
+    else
+      this.sources = {
+        ...this.sources,
+        [resourceName === '' ? 'dynamicDefaultConfigs' : 'dynamicBrokerConfigs']: outcome.configs,
+      };
+    return {};
+  }
+
+  private stored(type: string, name: string): ConfigTexts {
+    if (type === 'TOPIC') return this.topics.get(name) ?? {};
+    return name === '' ? this.sources.dynamicDefaultConfigs : this.sources.dynamicBrokerConfigs;
+  }
+
+  private describe(call: RecordedCall): Answer {
+    const [type = '', resourceName = ''] = call.resource ?? [];
+    const resources = [
+      describeConfigsRequestDescribeConfigsResource({
+        resourceType: RESOURCES[type] ?? 0,
+        resourceName,
+        configurationKeys: call.names ?? null,
+      }),
+    ];
+    const frame: RequestFrameOf<'DescribeConfigs'> = {
+      ...HEADER,
+      api: 'DescribeConfigs',
+      body: describeConfigsRequest({ resources, includeSynonyms: true }),
+    };
+    return described(answerDescription(this.facts, frame, (topic) => this.topics.get(topic) ?? {}));
+  }
+}
+
+function frameOf(
+  call: RecordedCall,
+  resource: { readonly resourceType: number; readonly resourceName: string },
+): RequestFrameOf<'IncrementalAlterConfigs'> | RequestFrameOf<'AlterConfigs'> {
+  if (call.call === 'replace') {
+    const configs = Object.entries(call.configs ?? {}).map(([name, value]) => ({ name, value }));
+    return {
+      ...HEADER,
+      api: 'AlterConfigs',
+      body: alterConfigsRequest({ resources: [alterConfigsRequestAlterConfigsResource({ ...resource, configs })] }),
+    };
+  }
+  const configs = (call.ops ?? []).map(([operation, name, value]) => ({
+    name,
+    value,
+    configOperation: OPERATIONS.indexOf(operation),
+  }));
+  const resources = [incrementalAlterConfigsRequestAlterConfigsResource({ ...resource, configs })];
+  return { ...HEADER, api: 'IncrementalAlterConfigs', body: incrementalAlterConfigsRequest({ resources }) };
+}
+
+function refusal(error: ErrorName, message: string | null): Answer {
+  return { error: exceptionName(error), message: message ?? errorMessage(error) };
+}
+
+/** Each config in one line: `5000 DYNAMIC_TOPIC_CONFIG LONG {DYNAMIC_TOPIC_CONFIG:retention.ms=5000}`. */
+function described({ results }: DescribeConfigsResponse): Answer {
+  const [result] = results;
+  if (result === undefined) return {};
+  if (result.errorCode !== 0) return refusal(errorName(result.errorCode), result.errorMessage);
+  return Object.fromEntries(
+    result.configs.map(({ name, value, configSource, readOnly, isSensitive, configType, synonyms }) => {
+      const marks = `${readOnly ? ' read-only' : ''}${isSensitive ? ' sensitive' : ''}`;
+      const others = synonyms
+        .map((synonym) => `${CONFIG_SOURCES[synonym.source]}:${synonym.name}=${synonym.value}`)
+        .join(', ');
+      return [
+        name,
+        `${value} ${CONFIG_SOURCES[configSource]}${marks} ${CONFIG_TYPES[configType] ?? 'UNKNOWN'} {${others}}`,
+      ];
+    }),
+  );
+}

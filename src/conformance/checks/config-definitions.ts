@@ -1,0 +1,37 @@
+import { findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
+import { BadInput, checkPlace, firstDifference, type Checker } from '../checker.ts';
+
+/** A line of `configs/definitions.jsonl`. */
+interface Definition {
+  readonly of: ConfigOwner;
+  readonly name: string;
+  readonly type: string;
+  readonly default: string | null;
+  readonly valid: string | null;
+  readonly update?: string;
+  readonly broker?: readonly (readonly [string, number])[];
+}
+
+/** Every config that Kafka defines is known here with its type, default, valid values, what may change while a broker runs, and its stand-ins. */
+export const configDefinitionsChecker: Checker = {
+  knows: (path) => path.endsWith('configs/definitions.jsonl'),
+  check(file, report) {
+    const lines = new TextDecoder().decode(file.bytes).trim().split('\n');
+    lines.forEach((line, i) => {
+      checkPlace(report, `line ${i + 1}`, () => {
+        const recorded = JSON.parse(line) as Definition;
+        if (!['broker', 'topic', 'producer', 'consumer'].includes(recorded.of))
+          throw new BadInput(`"of" is none of broker, topic, producer, consumer`);
+        const ours = findConfig(recorded.of, recorded.name);
+        if (ours === undefined) return `there is no ${recorded.of} config ${recorded.name}`;
+        return firstDifference([
+          ['type', recorded.type, ours.type],
+          ['default', recorded.default, ours.defaultText],
+          ['valid', recorded.valid, ours.valid],
+          ['update', recorded.update, ours.update],
+          ['broker', recorded.broker, ours.synonyms?.map(({ name, factor }) => [name, factor])],
+        ]);
+      });
+    });
+  },
+};

@@ -1,0 +1,86 @@
+import { batchBytesAt } from '../../engine/log/recovery.ts';
+import { utf8Decode } from '../../engine/kernel/bytes.ts';
+import { isControlBatch, readRecords } from '../../engine/protocol/record-batch.ts';
+import { codecs } from '../../runtime/compression/loaded-codecs.ts';
+import { BadInput, checkPlace, firstDifference, type Checker, type GoldenFile } from '../checker.ts';
+import { readIsolated } from './isolated-read.ts';
+
+/**
+ * What was sent into each recorded topic: the records of its logs must be these, in this order, whatever their codec; and what consumers
+ * were given of the transactional one must be what our log and our consumer give.
+ */
+export const producedChecker: Checker = {
+  knows: (path) => path === 'segments/produced.json',
+  check: (file, report) => {
+    const topics: unknown = JSON.parse(utf8Decode(file.bytes));
+    if (typeof topics !== 'object' || topics === null) throw new BadInput('no topics');
+    for (const [topic, steps] of Object.entries(topics)) {
+      const all: readonly unknown[] = Array.isArray(steps) ? steps : [];
+      const sent = all.filter(isRecord);
+      if (sent.length > 0)
+        checkPlace(report, topic, () => {
+          const found = recordsOf(segmentsOf(file, topic)).map(({ timestamp, key, value }) => [timestamp, key, value]);
+          return firstDifference([
+            ['records', sent.map(({ timestamp, key, value }) => [timestamp, key, value]), found],
+          ]);
+        });
+      for (const given of all.filter(isReading))
+        checkPlace(report, `${topic}, ${given.isolation}`, () => {
+          const { records, endOffset } = readIsolated(segmentsOf(file, topic), given.isolation);
+          return firstDifference([
+            ['records', given.read, records],
+            ['end', given.endOffset, endOffset],
+          ]);
+        });
+    }
+  },
+};
+
+interface Sent {
+  readonly timestamp: number;
+  readonly key: string | null;
+  readonly value: string | null;
+}
+
+interface Reading {
+  readonly isolation: string;
+  readonly read: readonly string[];
+  readonly endOffset: number;
+}
+
+function isRecord(step: unknown): step is Sent {
+  return typeof step === 'object' && step !== null && 'value' in step && 'timestamp' in step;
+}
+
+function isReading(step: unknown): step is Reading {
+  return typeof step === 'object' && step !== null && 'isolation' in step && 'read' in step;
+}
+
+function recordsOf(segments: ReadonlyMap<string, Uint8Array>): readonly Sent[] {
+  const found: Sent[] = [];
+  for (const bytes of segments.values()) {
+    let position = 0;
+    for (let batch = batchBytesAt(bytes, 0); batch !== null; batch = batchBytesAt(bytes, position)) {
+      position += batch.length;
+      if (isControlBatch(batch)) continue;
+      const read = readRecords(batch, codecs);
+      if (!read.ok) throw new BadInput(read.detail);
+      for (const { timestamp, key, value } of read.records)
+        found.push({ timestamp, key: text(key), value: text(value) });
+    }
+  }
+  return found;
+}
+
+/** The `.log` files by name, in their order. The dumps beside this file name them. A log that was cleaned later is called after its state. */
+function segmentsOf(file: GoldenFile, topic: string): ReadonlyMap<string, Uint8Array> {
+  const folder = topic === 'g-compact-0' ? 'g-compact-0-before' : topic;
+  const prefix = `segments/${folder}.`;
+  const dumps = file.beside().filter((path) => path.startsWith(prefix) && path.endsWith('.dump.txt'));
+  const names = dumps.map((path) => path.slice(prefix.length).replace('.dump.txt', '.log'));
+  return new Map(names.map((name) => [name, file.other(`segments/${folder}/${name}`) ?? new Uint8Array()]));
+}
+
+function text(bytes: Uint8Array | null): string | null {
+  return bytes === null ? null : utf8Decode(bytes);
+}

@@ -1,0 +1,144 @@
+import type { Command } from '../../engine/world/command.ts';
+import type { ReassignmentPlan } from '../../kafka-tools/commands/reassignment-plan.ts';
+import { runTool } from '../../kafka-tools/commands/run-tool.ts';
+import type { ToolAnswer, ToolRun, ToolSite } from '../../kafka-tools/commands/tool.ts';
+import type { RecordedCluster } from '../timelines/recorded-cluster.ts';
+import type { RecordedCommand } from './recorded-commands.ts';
+
+/** A person is no faster than this. */
+const BETWEEN_COMMANDS_MS = 2000;
+const ANSWER_LIMIT_MS = 70_000;
+const FILLER = 'filler';
+
+/** The terminal of a recording: its commands are given to a cluster of ours, which is first brought to where the recorded one evidently was. */
+export class RecordedTerminal {
+  private readonly cluster: RecordedCluster;
+  private readonly site: ToolSite;
+  private readonly commands: readonly RecordedCommand[];
+  private plan: ReassignmentPlan = [];
+  private readonly topics = new Set<string>();
+
+  constructor(cluster: RecordedCluster, site: ToolSite, commands: readonly RecordedCommand[]) {
+    this.cluster = cluster;
+    this.site = site;
+    this.commands = commands;
+  }
+
+  /** What our cluster makes the tools print; null for a tool that is not known here. */
+  run(recorded: RecordedCommand): readonly string[] | null {
+    this.cluster.run(BETWEEN_COMMANDS_MS);
+    this.prepare(recorded);
+    const lines: string[] = [];
+    for (const typed of recorded.typed) {
+      const run = runTool(
+        typed.startsWith('kafka-reassign-partitions') ? this.withPlan(typed, recorded.note) : typed,
+        this.site,
+      );
+      if (run === null) return null;
+      lines.push(...this.play(run));
+    }
+    return lines.map((line) => line.replace(/TopicId: [\w-]+/, 'TopicId: <id>'));
+  }
+
+  private play(run: ToolRun): readonly string[] {
+    let step = run.next();
+    while (step.done !== true) step = run.next(this.give(this.placed(step.value)));
+    return step.value;
+  }
+
+  /** The recording tells the plan in a note, as its file is not there. */
+  private withPlan(typed: string, note: string): string {
+    const told = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(
+      ([, topic = '', partition, replicas = '']) => ({
+        topic,
+        partition: Number(partition),
+        replicas: replicas.split(',').map(Number),
+      }),
+    );
+    if (told.length > 0) this.plan = told;
+    return `${typed} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: this.plan })}'`;
+  }
+
+  private give(command: Command): ToolAnswer {
+    const given = this.cluster.command(command);
+    if (!given.ok) return { ok: false, error: 'IllegalArgumentException', message: given.reason };
+    const done = () => this.cluster.traced('CommandDone').find((event) => event.commandId === given.id);
+    const refused = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === given.id);
+    this.cluster.runUntil(ANSWER_LIMIT_MS, () => done() !== undefined || refused() !== undefined);
+    const refusal = refused();
+    if (refusal !== undefined) return { ok: false, error: refusal.error, message: refusal.message };
+    if (command.type === 'createTopic') this.topics.add(command.topic);
+    return { ok: true, text: done()?.text ?? '' };
+  }
+
+  /** Where replicas come to lie is chance in Kafka: they are put where the recording describes them. */
+  private placed(command: Command): Command {
+    if (command.type !== 'createTopic' || command.partitionCount === undefined) return command;
+    const described = this.commands
+      .flatMap(({ printed }) => printed)
+      .flatMap((line) => {
+        const [, topic, partition, replicas = ''] =
+          /^\tTopic: (\S+)\tPartition: (\d+)\t.*\tReplicas: ([\d,]+)/.exec(line) ?? [];
+        return topic === command.topic ? [[Number(partition), replicas.split(',').map(Number)] as const] : [];
+      });
+    const assignment: Record<string, readonly number[]> = {};
+    for (const [partition, replicas] of described)
+      if (partition < command.partitionCount) assignment[partition] ??= replicas;
+    if (Object.keys(assignment).length !== command.partitionCount) return command;
+    const { partitionCount: _, replicationFactor: __, ...rest } = command;
+    return { ...rest, assignment };
+  }
+
+  /** What was there already, or was done from another terminal, shows in what the command printed. */
+  private prepare({ typed, printed }: RecordedCommand): void {
+    const [line = ''] = typed;
+    if (line.includes('--list')) for (const topic of printed) this.ensureTopic(topic);
+    const topic = /(?: --entity-type topics --entity-name|^kafka-configs\S* .*--topic) (\S+)/.exec(line)?.[1];
+    const isThere = !printed.some((text) => text.includes('UnknownTopicOrPartitionException'));
+    if (topic !== undefined && isThere && !this.isCreatedHere(topic)) this.ensureTopic(topic);
+    for (const text of printed) {
+      const [, described, configs = ''] = /^Topic: (\S+)\t.*\tConfigs: (\S+)/.exec(text) ?? [];
+      if (described !== undefined) this.ensureConfigs(described, configs.split(','));
+      const own = /DYNAMIC_TOPIC_CONFIG:([^,}]+)/.exec(text)?.[1];
+      if (topic !== undefined && own !== undefined) this.ensureConfigs(topic, [own]);
+      const [, name = '', partition, end] = line.startsWith('kafka-get-offsets')
+        ? (/^(\S+):(\d+):(\d+)$/.exec(text) ?? [])
+        : [];
+      if (end !== undefined) this.fill(name, Number(partition), Number(end));
+    }
+  }
+
+  private isCreatedHere(topic: string): boolean {
+    return this.commands.some(({ typed }) => typed.some((line) => line.includes(`--create --topic ${topic} `)));
+  }
+
+  private ensureTopic(topic: string): void {
+    if (this.topics.has(topic)) return;
+    this.give({ type: 'createTopic', topic, partitionCount: 1, replicationFactor: this.site.brokerIds.length });
+  }
+
+  /** Sets those of `name=value` that the topic has no value of its own for. */
+  private ensureConfigs(topic: string, configs: readonly string[]): void {
+    const answer = this.give({ type: 'describeConfigs', topic });
+    const missing = configs
+      .map((config) => config.split('='))
+      .filter(([name = '']) => answer.ok && !answer.text.includes(`\n  ${name}=`));
+    if (missing.length > 0)
+      this.give({
+        type: 'alterConfig',
+        topic,
+        set: Object.fromEntries(missing.map(([name = '', value = '']) => [name, value])),
+      });
+  }
+
+  private fill(topic: string, partition: number, end: number): void {
+    if (!this.cluster.isRunning(FILLER)) {
+      const config = { configs: {}, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
+      this.cluster.command({ type: 'addProducer', name: FILLER, config });
+      this.cluster.runUntil(5000, () => this.cluster.isRunning(FILLER));
+    }
+    for (let offset = this.cluster.committedRecords(topic, partition).length; offset < end; offset++)
+      this.cluster.command({ type: 'produce', client: FILLER, topic, partition, key: null, value: `record ${offset}` });
+    this.cluster.runUntil(ANSWER_LIMIT_MS, () => this.cluster.committedRecords(topic, partition).length >= end);
+  }
+}

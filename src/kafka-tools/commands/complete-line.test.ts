@@ -1,0 +1,48 @@
+import { describe, expect, test } from 'vitest';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
+import { completeLine, isCommandLine, withWord } from './complete-line.ts';
+
+const VIEW = fixtureView('failover', 0);
+
+describe('completion', () => {
+  test.each([
+    ['kafka-t', ['kafka-topics']],
+    ['bin/kafka-topi', ['bin/kafka-topics']],
+    ['kafka-topics --desc', ['--describe']],
+    ['kafka-topics --describe --topic ord', ['orders']],
+    ['kafka-topics --create --topic t --config min.ins', ['min.insync.replicas=']],
+    ['kafka-leader-election --election-type ', ['preferred', 'unclean']],
+    ['kafka-configs --entity-type brokers --entity-name ', ['1', '2', '3']],
+    ['zookeeper-shell zk1:2181 get /controller_', ['/controller_epoch']],
+    ['echo hello | kafka-con', ['kafka-consumer-groups', 'kafka-configs', 'kafka-console-producer']],
+    ['kafka-reassign-partitions --generate --broker-list ', ['1,2,3']],
+    [
+      'kafka-reassign-partitions --generate --topics-to-move-json-file ',
+      ['orders', 'payments', 'audit'].map((topic) => `'{"version":1,"topics":[{"topic":"${topic}"}]}'`),
+    ],
+    ['kafka-topics --partitions ', []],
+    ['no-such-tool --', []],
+  ])('%s', (line, words) => {
+    expect(completeLine(line, VIEW)).toEqual(words);
+  });
+
+  test('an option that is there is not offered again, unless it may be', () => {
+    const left = completeLine('kafka-topics --create --topic t --', VIEW);
+    expect(left).not.toContain('--create');
+    expect(left).toContain('--config');
+  });
+
+  test('a word takes the place of its beginning', () => {
+    expect(withWord('echo a | kafka-top', 'kafka-topics')).toBe('echo a | kafka-topics ');
+    expect(withWord('kafka-topics --config min', 'min.insync.replicas=')).toBe(
+      'kafka-topics --config min.insync.replicas=',
+    );
+  });
+
+  test('names of actions are no command lines', () => {
+    expect(['kafka-topics', 'bin/kafka-topics.sh --list', 'echo a | x', 'zookeeper-shell'].every(isCommandLine)).toBe(
+      true,
+    );
+    expect(['kafka', 'kill', 'topics', 'Broker 1'].some(isCommandLine)).toBe(false);
+  });
+});

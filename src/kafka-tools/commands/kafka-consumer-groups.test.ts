@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest';
+import { issueCommand } from '../../engine/world/world.ts';
+import { askedRun } from '../../testing/asked-run.ts';
+import { consumerOf } from '../../scenario/format/building-blocks.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { answerTo } from '../../app/store/selectors.ts';
+import { runTool } from './run-tool.ts';
+
+const DESCRIBE = '--describe --group readers';
+
+/** What the tool prints right after a fault of these brokers. Broker 1 coordinates the group. */
+function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: readonly string[]): string {
+  const consumers = [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'readers' } }];
+  const commands = machines.map((machine) => ({ atMs: 50_000, command: { type, machine } }));
+  const run = askedRun({ ...firstLook, cluster: { ...firstLook.cluster, consumers }, commands, untilMs: 200_000 });
+  run.playTo(50_100);
+  const tool = runTool(`kafka-consumer-groups ${words}`, {
+    bootstrapServer: 'b1:9092',
+    brokerIds: [],
+    time: '',
+    view: run.view(),
+  });
+  if (tool === null) throw new Error('expected the tool');
+  let step = tool.next();
+  while (step.done !== true) {
+    const outcome = issueCommand(run.world, step.value);
+    if (!outcome.ok) throw new Error(outcome.reason);
+    run.playTo(run.world.nowUs / 1000 + 62_000);
+    const event = answerTo(run.view().events, outcome.issued.id)?.event;
+    step = tool.next(
+      event?.type === 'CommandRefused'
+        ? { ok: false, error: event.error, message: event.message }
+        : { ok: true, text: '' },
+    );
+  }
+  return step.value.join('\n');
+}
+
+describe('kafka-consumer-groups on a cluster in trouble', () => {
+  test.each([
+    [
+      '--list',
+      'killProcess',
+      /due to \S+ExecutionException: \S+ Failed to find brokers to send ListGroups\nCaused by: .*TimeoutException/,
+    ],
+    [DESCRIBE, 'killProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
+    [DESCRIBE, 'pauseProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
+  ] as const)('%s times out after %s of every broker', (words, type, expected) => {
+    expect(printed(words, type, ['b1', 'b2', 'b3'])).toMatch(expected);
+  });
+
+  test('a coordinator that stands still is not available; another broker that does is no hindrance', () => {
+    expect(printed(DESCRIBE, 'pauseProcess', ['b1'])).toContain('CoordinatorNotAvailableException');
+    expect(printed(DESCRIBE, 'pauseProcess', ['b2'])).toContain('CURRENT-OFFSET');
+  });
+});

@@ -1,0 +1,213 @@
+import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
+import { javaHashCode } from '../../engine/protocol/murmur2.ts';
+import { DescriptionProblem } from '../import/described-cluster.ts';
+import { readMoves } from '../import/read-plan.ts';
+import { jsonProblem } from '../../scenario/format/json-problem.ts';
+import { generatePlan } from './generate-plan.ts';
+import {
+  existingOf,
+  expectInline,
+  inOrder,
+  knownFieldsOf,
+  nameOf,
+  planAsJson,
+  presentOf,
+  type ReassignmentPlan,
+} from './reassignment-plan.ts';
+import { throttleMoves } from './throttle-moves.ts';
+import { UsageError, type ToolOptions } from './tool-options.ts';
+import { askAll, duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+
+const PERMITTED = {
+  generate: ['topics-to-move-json-file', 'broker-list', 'disable-rack-aware'],
+  execute: ['reassignment-json-file', 'additional', 'throttle'],
+  verify: ['reassignment-json-file', 'preserve-throttles'],
+  cancel: ['reassignment-json-file', 'preserve-throttles'],
+  list: [],
+} as const;
+const ANOTHER_MOVE =
+  'Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.';
+const VERIFY_LATER =
+  'Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.';
+const NO_DIR_MOVES = 'None of the specified partition moves are active.';
+const BROKER_THROTTLES = [
+  'leader.replication.throttled.rate',
+  'follower.replication.throttled.rate',
+  'replica.alter.log.dirs.io.max.bytes.per.second',
+];
+const TOPIC_THROTTLES = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
+
+/** What the tool works with, and the lines that it has printed so far. */
+interface Work {
+  readonly plan: ReassignmentPlan;
+  readonly options: ToolOptions;
+  readonly site: ToolSite;
+  readonly lines: string[];
+}
+
+/** kafka-reassign-partitions.sh (ReassignPartitionsCommand). There are no files here: the plan itself stands in the place of its name. */
+export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): ToolRun {
+  const action = options.action(
+    ['generate', 'execute', 'verify', 'cancel', 'list'],
+    '--generate, --execute, --verify, --cancel, --list',
+  );
+  if (action === 'generate') options.require('topics-to-move-json-file', 'broker-list');
+  else if (action !== 'list') options.require('reassignment-json-file');
+  const ofSomeAction: readonly string[] = Object.values(PERMITTED).flat();
+  for (const name of options.names())
+    if (ofSomeAction.includes(name) && !PERMITTED[action].some((one) => one === name))
+      throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
+  const lines: string[] = [];
+  try {
+    if (action === 'list') return expectDone(yield { type: 'listPartitionReassignments' }).split('\n');
+    if (action === 'generate') return yield* generatePlan(options, site);
+    const plan = planIn(options.one('reassignment-json-file') ?? '');
+    yield* { execute, verify, cancel }[action]({ plan, options, site, lines });
+  } catch (error) {
+    if (!(error instanceof ToolError)) throw error;
+    if (error.origin === 'tool') lines.push(`Error: ${error.message}`, error.text);
+    else lines.push(`Error: ${error.text}`, `java.util.concurrent.ExecutionException: ${error.text}`);
+  }
+  return lines;
+}
+
+function planIn(text: string): ReassignmentPlan {
+  expectInline(text);
+  try {
+    const known =
+      jsonProblem(text) === null
+        ? JSON.stringify(knownFieldsOf(text, 'partitions', ['topic', 'partition', 'replicas', 'log_dirs']))
+        : text;
+    return inOrder(readMoves(known, 1));
+  } catch (error) {
+    if (error instanceof DescriptionProblem)
+      throw new UsageError(`Failed to parse the reassignment JSON: ${error.message}`);
+    throw error;
+  }
+}
+
+/** `--execute`: nothing moves unless the whole plan makes sense; what would take it back is printed first. */
+function* execute({ plan, options, site, lines }: Work): Asking<void> {
+  const problem = problemOf(plan);
+  if (problem !== null) throw new ToolError('AdminCommandFailedException', problem);
+  const underWay = yield* movesUnderWay();
+  if (underWay.size > 0 && !options.has('additional')) throw new UsageError(ANOTHER_MOVE);
+  const unknown = plan.flatMap(({ replicas }) => replicas).filter((id) => !site.brokerIds.includes(id));
+  if (unknown.length > 0)
+    throw new ToolError('AdminCommandFailedException', `Unknown broker id ${Math.min(...unknown)}`);
+  const current = yield* existingOf(plan.map(({ topic }) => topic));
+  const missing = plan.map(nameOf).filter((name) => !current.some((row) => nameOf(row) === name));
+  if (missing.length > 0)
+    throw new ToolError(
+      'UnknownTopicOrPartitionException',
+      `Unable to find partition: ${missing.join(', ')}`,
+      'cluster',
+    );
+  const planned = new Set(plan.map(nameOf));
+  lines.push(
+    'Current partition replica assignment',
+    '',
+    planAsJson(current.filter((row) => planned.has(nameOf(row)))),
+    '',
+  );
+  lines.push('Save this to use as the --reassignment-json-file option during rollback');
+  const throttle = BigInt(options.one('throttle') ?? -1);
+  if (throttle >= 0n) {
+    lines.push(VERIFY_LATER);
+    yield* throttleMoves({ plan, current, underWay }, throttle);
+    lines.push(`The inter-broker throttle limit was set to ${throttle} B/s`);
+  }
+  const refusals = yield* alter(plan);
+  if (refusals.length > 0) lines.push('Error reassigning partition(s):', ...refusals);
+  else lines.push(`Successfully started partition reassignment${plural(plan)} for ${plan.map(nameOf).join(',')}`);
+}
+
+function problemOf(plan: ReassignmentPlan): string | null {
+  if (plan.length === 0) return 'Partition reassignment list cannot be empty';
+  if (plan.some(({ replicas }) => replicas.length === 0)) return 'Partition replica list cannot be empty';
+  const twice = duplicatesOf(plan.map(nameOf));
+  if (twice.length > 0) return `Partition reassignment contains duplicate topic partitions: ${twice.join(',')}`;
+  const entries = plan
+    .filter(({ replicas }) => duplicatesOf(replicas).length > 0)
+    .map((row) => `${nameOf(row)} contains multiple entries for ${duplicatesOf(row.replicas).join(',')}`);
+  return entries.length === 0
+    ? null
+    : `Partition replica lists may not contain duplicate entries: ${entries.join('. ')}`;
+}
+
+/** `--verify`: how far the plan is. When nothing moves in the whole cluster, throttles are taken back, whether there were any or not. */
+function* verify(work: Work): Asking<void> {
+  const { plan, lines } = work;
+  const moving = yield* movesUnderWay();
+  const current = yield* presentOf(plan.map(({ topic }) => topic));
+  lines.push('Status of partition reassignment:');
+  for (const row of plan) {
+    const name = nameOf(row);
+    const [present, wanted] = [
+      current.find((one) => nameOf(one) === name)?.replicas.join(',') ?? '',
+      row.replicas.join(','),
+    ];
+    if (moving.has(name)) lines.push(`Reassignment of partition ${name} is still in progress.`);
+    else if (present === wanted) lines.push(`Reassignment of partition ${name} is completed.`);
+    else
+      lines.push(
+        `There is no active reassignment of partition ${name}, but replica set is ${present} rather than ${wanted}.`,
+      );
+  }
+  lines.push('');
+  if (moving.size === 0) yield* clearThrottles(work, '');
+}
+
+/** `--cancel`: what is under way of the plan is taken back. Kafka 3.9's tool overlooks a move that only adds replicas, and so does this. */
+function* cancel(work: Work): Asking<void> {
+  const { plan, options, lines } = work;
+  const moving = yield* movesUnderWay();
+  const active = plan.filter((row) => {
+    const move = moving.get(nameOf(row));
+    return move !== undefined && (!move.includes(' adding: ') || move.includes(' removing: '));
+  });
+  const refusals = yield* alter(active.map((row) => ({ ...row, replicas: null })));
+  if (refusals.length > 0) {
+    lines.push(`Error cancelling partition reassignment${plural(refusals)} for:`, ...refusals);
+    return;
+  }
+  if (active.length === 0) lines.push('None of the specified partition reassignments are active.');
+  else
+    lines.push(`Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join(',')}`);
+  // The tool does not end this line, so what comes next stands in it.
+  if (options.has('preserve-throttles')) lines.push(NO_DIR_MOVES);
+  yield* clearThrottles(work, NO_DIR_MOVES);
+}
+
+/** `begun` is what stands in the line already. */
+function* clearThrottles({ plan, options, site, lines }: Work, begun: string): Asking<void> {
+  if (options.has('preserve-throttles')) return;
+  const brokers = [...new Set([...site.brokerIds, ...plan.flatMap(({ replicas }) => replicas)])].sort((a, b) => a - b);
+  lines.push(`${begun}Clearing broker-level throttles on broker${plural(brokers)} ${brokers.join(',')}`);
+  yield* askAll(brokers.map((broker) => ({ type: 'alterConfig', broker, remove: BROKER_THROTTLES })));
+  const topics = hashOrderBy([...new Set(plan.map(({ topic }) => topic))], javaHashCode);
+  lines.push(`Clearing topic-level throttles on topic${plural(topics)} ${topics.join(',')}`);
+  yield* askAll(topics.map((topic) => ({ type: 'alterConfig', topic, remove: TOPIC_THROTTLES })));
+}
+
+/** What `--list` says of each partition that moves, by its name. */
+function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
+  const text = expectDone(yield { type: 'listPartitionReassignments' });
+  return new Map([...text.matchAll(/^(\S+): (replicas: .*)$/gm)].map(([, name = '', move = '']) => [name, move]));
+}
+
+/** Asks for all of them, and returns a line for each that was refused. */
+function* alter(
+  moves: readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }[],
+): ToolRun {
+  const refusals: string[] = [];
+  for (const move of moves) {
+    const answer = yield { type: 'alterPartitionReassignments', ...move };
+    if (!answer.ok) refusals.push(`${nameOf(move)}: ${answer.message}`);
+  }
+  return refusals;
+}
+
+function plural(things: readonly unknown[]): string {
+  return things.length === 1 ? '' : 's';
+}

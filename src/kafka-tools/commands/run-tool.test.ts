@@ -1,0 +1,574 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import type { GroupView } from '../../projection/groups/groups-view.ts';
+import { EMPTY_VIEW } from '../../projection/view.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
+import { runTool } from './run-tool.ts';
+import type { ToolAnswer, ToolSite } from './tool.ts';
+
+const SITE = { bootstrapServer: 'b1:9092', brokerIds: [1, 2], time: 'now', view: EMPTY_VIEW };
+
+/** How `kafka-consumer-groups` finds out whether a broker answers. */
+const ANYBODY = { type: 'listTopics' };
+
+const READERS: GroupView = {
+  groupId: 'readers',
+  coordinator: 1,
+  partition: 0,
+  protocol: 'classic',
+  state: 'Empty',
+  generationId: 2,
+  protocolName: null,
+  members: [],
+  offsets: [
+    { key: 'orders-0', topic: 'orders', partition: 0, committedOffset: 4, logEndOffset: 6, lag: 2, memberId: null },
+  ],
+  lag: 2,
+};
+
+/** Runs a tool against answers by type of command; what it asked, and what it printed. */
+function typed(
+  line: string,
+  answers: Partial<Record<Command['type'], ToolAnswer>>,
+  view: ToolSite['view'] = EMPTY_VIEW,
+): { readonly asked: readonly Command[]; readonly printed: readonly string[] } {
+  const run = runTool(line, { ...SITE, view });
+  if (run === null) throw new Error(`no such tool: ${line}`);
+  const asked: Command[] = [];
+  let step = run.next();
+  while (step.done !== true) {
+    asked.push(step.value);
+    step = run.next(answers[step.value.type] ?? { ok: true, text: '' });
+  }
+  return { asked, printed: step.value };
+}
+
+function described(topic: string, ...replicas: readonly string[]): ToolAnswer {
+  return {
+    ok: true,
+    text: replicas
+      .map((ids, i) => `\tTopic: ${topic}\tPartition: ${i}\tLeader: 1\tReplicas: ${ids}\tIsr: ${ids}`)
+      .join('\n'),
+  };
+}
+
+/** What the recorded tools printed is held against a whole cluster by `conformance` (R1). */
+describe("Kafka's tools", () => {
+  test.each<[string, string]>([
+    [
+      'kafka-topics.sh --create --topic a --replication-factor 0',
+      'The replication factor must be between 1 and 32767 inclusive',
+    ],
+    [
+      'kafka-topics.sh --create --topic a --config retention.ms',
+      'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".',
+    ],
+    ['kafka-topics.sh --create --topic a --config no.such=1', 'Unknown topic config name: no.such'],
+  ])('%s is refused by the tool itself', (line, message) => {
+    const { asked, printed } = typed(line, {});
+    expect(asked).toEqual([]);
+    expect(printed[0]).toBe(`Error while executing topic command : ${message}`);
+  });
+
+  test('what the cluster refuses is printed with its exception', () => {
+    const { printed } = typed('kafka-configs.sh --alter --broker 1 --add-config a=b', {
+      alterConfig: { ok: false, error: 'InvalidRequestException', message: 'no' },
+    });
+    expect(printed).toEqual([
+      "Error while executing config command with args '--bootstrap-server b1:9092 --alter --broker 1 --add-config a=b'",
+      'java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.InvalidRequestException: no',
+      'Caused by: org.apache.kafka.common.errors.InvalidRequestException: no',
+    ]);
+  });
+
+  test('words in quotes, lists in brackets, several topics', () => {
+    expect(
+      typed(
+        "kafka-configs.sh --alter --broker-defaults --add-config 'log.cleanup.policy=[compact,delete],log.retention.ms=5'",
+        {},
+      ).asked.at(-1),
+    ).toEqual({
+      type: 'alterConfig',
+      broker: 'default',
+      set: { 'log.cleanup.policy': 'compact,delete', 'log.retention.ms': '5' },
+      remove: [],
+    });
+    const listed = { listTopics: { ok: true, text: 'a1\na2\nb' } } as const;
+    expect(typed('kafka-topics.sh --delete --topic a.', listed).asked.slice(1)).toEqual([
+      { type: 'deleteTopic', topic: 'a1' },
+      { type: 'deleteTopic', topic: 'a2' },
+    ]);
+    expect(typed('kafka-topics.sh --list --topic (', listed).printed[0]).toBe(
+      'Error while executing topic command : ( is an invalid regex.',
+    );
+    expect(typed('kafka-topics.sh --describe --under-min-isr-partitions', listed).asked.at(-1)).toMatchObject({
+      report: 'underMinIsr',
+      topics: ['a1', 'a2', 'b'],
+    });
+  });
+
+  test.each([
+    ['kafka-topics --list --foo', 'foo is not a recognized option'],
+    ['kafka-topics --create --topic', 'Option topic requires an argument'],
+    ['kafka-topics --create --topic a --partitions many', "Cannot parse argument 'many' of option partitions"],
+    ['kafka-topics --create --partitions 3', 'Missing required argument "[topic]"'],
+    [
+      'kafka-topics --create --list --topic a',
+      'Command must include exactly one action: --list, --describe, --create, --alter or --delete',
+    ],
+    ['kafka-consumer-groups --describe', 'Option [describe] takes one of these options: [group], [all-groups]'],
+    ['kafka-reassign-partitions --execute', 'Missing required argument "[reassignment-json-file]"'],
+    ['kafka-reassign-partitions --list --additional', 'Option "[additional]" can\'t be used with action "[list]"'],
+    [
+      'kafka-reassign-partitions --list --verify',
+      'Command must include exactly one action: --generate, --execute, --verify, --cancel, --list',
+    ],
+    ['kafka-reassign-partitions --generate --broker-list 1', 'Missing required argument "[topics-to-move-json-file]"'],
+    ['kafka-reassign-partitions --list --throttle 5', 'Option "[throttle]" can\'t be used with action "[list]"'],
+    [
+      'kafka-reassign-partitions --timeout 5',
+      "Kafka's tool has --timeout, but Highwater's has not; --help lists what it has.",
+    ],
+    ...['batch-size', 'max-partition-memory-bytes', 'timeout', 'max-block-ms', 'line-reader', 'reader-config'].map(
+      (name): [string, string] => [
+        `kafka-console-producer --topic a --${name} 5`,
+        `Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`,
+      ],
+    ),
+    ['kafka-topics --version', "Kafka's tool has --version, but Highwater's has not; --help lists what it has."],
+    [
+      'kafka-topics --list --command-config x',
+      "Kafka's tool has --command-config, but Highwater's has not; --help lists what it has.",
+    ],
+    [
+      'kafka-leader-election --admin.config x',
+      "Kafka's tool has --admin.config, but Highwater's has not; --help lists what it has.",
+    ],
+    ['kafka-console-producer --command-config x', 'command-config is not a recognized option'],
+    [
+      'kafka-consumer-groups --describe --group a --state Stable',
+      'Option [describe] does not take a value for [state]',
+    ],
+    [
+      'kafka-consumer-groups --list --state Stable,Busy',
+      "Invalid state list 'Stable,Busy'. Valid states are: PreparingRebalance, CompletingRebalance, Stable, Dead, Empty, Assigning, Reconciling",
+    ],
+    [
+      'kafka-topics --delete --topic a --topic b',
+      'Found multiple arguments for option topic, but you asked for only one',
+    ],
+    ['kafka-topics --delete --topic a --partitions 1', 'Option "[partitions]" can\'t be used with option "[delete]"'],
+    [
+      'kafka-topics --alter --topic a --partitions 4 --replication-factor 2',
+      'Option "[replication-factor]" can\'t be used with option "[alter]"',
+    ],
+    [
+      'kafka-topics --list --under-replicated-partitions',
+      'Option "[under-replicated-partitions]" can\'t be used with option "[list]"',
+    ],
+    ['kafka-topics --describe --if-exists', '--topic or --topic-id is required to describe a topic'],
+    [
+      'kafka-topics --alter --topic a --partitions 2 --replica-assignment 1,2',
+      'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.',
+    ],
+    ['kafka-configs --describe', 'At least one entity type must be specified'],
+    ['kafka-configs --topic a', 'Command must include exactly one action: --describe, --alter'],
+    [
+      'kafka-configs --describe --topic a --add-config a=b',
+      'Option "[describe]" can\'t be used with option "[add-config]"',
+    ],
+    [
+      'kafka-configs --alter --topic a',
+      'At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter',
+    ],
+    [
+      'kafka-configs --alter --entity-type topics --add-config a=b',
+      'an entity name must be specified with --alter of topics',
+    ],
+    [
+      'kafka-configs --describe --topic a --broker 1',
+      "Only 'users' and 'clients' entity types may be specified together",
+    ],
+    [
+      'kafka-configs --describe --entity-name a --broker 1',
+      '--entity-{type,name,default} should not be used in conjunction with specific entity flags',
+    ],
+    [
+      'kafka-consumer-groups --group g',
+      'Command must include exactly one action: --list, --describe, --delete, --reset-offsets, --delete-offsets',
+    ],
+    [
+      'kafka-consumer-groups --reset-offsets --group g --execute --dry-run',
+      'Option [reset-offsets] only accepts one of [execute] and [dry-run]',
+    ],
+    [
+      'kafka-consumer-groups --reset-offsets --group g --to-latest --topic a:x --execute',
+      "Invalid partition 'x' specified in topic arg 'a:x''",
+    ],
+    [
+      'kafka-consumer-groups --describe --group a --topic orders',
+      'Option "[topic]" can\'t be used with option "[describe]"',
+    ],
+    ['kafka-consumer-groups --list --topic orders', 'Option "[topic]" can\'t be used with option "[list]"'],
+    ['kafka-consumer-groups --list --group a', 'Option "[group]" can\'t be used with option "[list]"'],
+    [
+      'kafka-configs --alter --entity-type brokers --entity-name 1 --entity-default --add-config a=b',
+      'An entity name must be specified for every entity type',
+    ],
+    [
+      'kafka-configs --alter --entity-type brokers --entity-default --entity-name 1 --add-config a=b',
+      'An entity name must be specified for every entity type',
+    ],
+    [
+      'kafka-configs --alter --entity-type topics --entity-name a --entity-default --add-config a=b',
+      'An entity name must be specified for every entity type',
+    ],
+    ['kafka-leader-election --topic a', 'Missing required option(s): election-type'],
+    ['kafka-leader-election --election-type preferred --topic a', 'Missing required option(s): partition'],
+    [
+      'kafka-leader-election --election-type unclean --topic a --partition 0 --all-topic-partitions',
+      'One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file',
+    ],
+  ])('%s makes no sense to the tool', (line, message) => {
+    expect(typed(line, {})).toEqual({ asked: [], printed: [message] });
+  });
+
+  test('the tool may stand in its folder, with its ending, and name a server; values may follow an equals sign', () => {
+    const created = typed(
+      'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic=t --partitions 3 --replication-factor 3',
+      {},
+    );
+    expect(created.asked).toEqual([{ type: 'createTopic', topic: 't', partitionCount: 3, replicationFactor: 3 }]);
+  });
+
+  test('groups: what is described, and a reset that is only planned or done', () => {
+    const view = { ...fixtureView('failover', 0), groups: [{ ...READERS, coordinator: 2 }] };
+    expect(typed('kafka-consumer-groups --describe --group readers', {}, view).printed.join('\n')).toMatch(
+      /GROUP +TOPIC +PARTITION +CURRENT-OFFSET/,
+    );
+    expect(typed('kafka-consumer-groups --describe --group nobody', {}, view).printed).toContain(
+      "Error: Consumer group 'nobody' does not exist.",
+    );
+    const reset = `kafka-consumer-groups --reset-offsets --to-offset 3 --topic orders:0 --group idle`;
+    const planned = typed(`${reset} --dry-run`, {}, view);
+    expect(planned.asked).toEqual([ANYBODY]);
+    expect(planned.printed.at(-1)).toMatch(/^idle +orders +0 +3 *$/);
+    expect(typed(`${reset} --execute`, {}, view).asked).toEqual([
+      ANYBODY,
+      { type: 'resetOffsets', group: 'idle', topic: 'orders', partition: 0, to: 3 },
+    ]);
+  });
+
+  test('a reset asks the cluster for an end of a log by name, keeps what is committed as it is, and does nothing where nobody can tell', () => {
+    const group: GroupView = { ...READERS, groupId: 'idle', state: 'Empty', members: [] };
+    const view = { ...fixtureView('failover', 0), groups: [group] };
+    const reset = (target: string, topic = 'orders:0', on = view): ReturnType<typeof typed> =>
+      typed(`kafka-consumer-groups --reset-offsets --${target} --topic ${topic} --group idle --execute`, {}, on);
+    expect(reset('to-latest').asked).toMatchObject([ANYBODY, { type: 'resetOffsets', to: 'latest' }]);
+    expect(reset('to-earliest').asked).toMatchObject([ANYBODY, { type: 'resetOffsets', to: 'earliest' }]);
+    const committed = group.offsets.find((row) => row.key === 'orders-0')?.committedOffset;
+    expect(reset('to-current')).toMatchObject({
+      asked: [ANYBODY],
+      printed: expect.arrayContaining([expect.stringMatching(new RegExp(`^idle +orders +0 +${committed} *$`))]),
+    });
+    expect(reset('shift-by -1', 'orders:0', { ...view, groups: [{ ...group, offsets: [] }] })).toEqual({
+      asked: [ANYBODY],
+      printed: ['Cannot shift offset for partition orders-0 since there is no current committed offset'],
+    });
+    const gone = { ...view, brokers: view.brokers.map((broker) => ({ ...broker, process: 'killed' as const })) };
+    expect(reset('to-latest', 'orders:0', gone)).toEqual({
+      asked: [ANYBODY],
+      printed: ['Error getting ending offset of topic partition: orders-0'],
+    });
+  });
+
+  test('a plan stands in the place of its file; a record comes from echo', () => {
+    const plan = `'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}'`;
+    const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {
+      listTopics: { ok: true, text: 'a' },
+      describeTopics: described('a', '1,2'),
+    });
+    expect(moved.asked.at(-1)).toEqual({
+      type: 'alterPartitionReassignments',
+      topic: 'a',
+      partition: 0,
+      replicas: [2, 1],
+    });
+    expect(moved.printed.at(-1)).toBe('Successfully started partition reassignment for a-0');
+    const sent = typed(
+      'echo "k:v" | kafka-console-producer --topic orders --property parse.key=true --property key.separator=:',
+      {},
+      fixtureView('failover', 0),
+    );
+    expect(sent.asked).toMatchObject([{ type: 'produce', topic: 'orders', key: 'k', value: 'v' }]);
+    expect(sent.printed).toEqual([]);
+  });
+
+  test('quotes may begin in the middle of a word, and a line may be continued', () => {
+    expect(typed(`kafka-topics --create \\\n --topic="t" --config cleanup.policy='compact,delete'`, {}).asked).toEqual([
+      { type: 'createTopic', topic: 't', configs: { 'cleanup.policy': 'compact,delete' } },
+    ]);
+  });
+
+  test('topics: an assignment is judged by the tool, and several reports are one', () => {
+    const refusal = (assignment: string): string | undefined =>
+      typed(`kafka-topics --create --topic t --replica-assignment ${assignment}`, {}).printed[0];
+    expect(refusal('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
+    expect(refusal('1,1:2')).toMatch(/: Partition 1 has different replication factor: \[1, 2\]$/);
+    expect(refusal('1:x')).toMatch(/: For input string: "x"$/);
+    const answers = { listTopics: { ok: true, text: 'a' }, describeTopics: described('a', '1', '2') } as const;
+    const { asked, printed } = typed(
+      'kafka-topics --describe --under-replicated-partitions --unavailable-partitions',
+      answers,
+    );
+    expect(asked.slice(1)).toMatchObject([{ report: 'underReplicated' }, { report: 'unavailable' }]);
+    expect(printed).toHaveLength(2);
+  });
+
+  test('offsets: topics by a pattern, some partitions, either end; a partition that cannot tell is skipped', () => {
+    const view = fixtureView('failover', 0);
+    const answers = {
+      listTopics: { ok: true, text: 'orders\nb' },
+      describeTopics: described('orders', '1', '2'),
+    } as const;
+    expect(typed('kafka-get-offsets --topic nope', answers).printed).toEqual([
+      'Error occurred: Could not match any topic-partitions with the specified filters',
+    ]);
+    expect(typed('kafka-get-offsets --topic ord.* --partitions 0 --time -2', answers, view).printed).toEqual([
+      'orders:0:0',
+    ]);
+    expect(
+      typed('kafka-get-offsets --topic orders', {
+        ...answers,
+        listOffsets: { ok: false, error: 'TimeoutException', message: 'late' },
+      }).printed,
+    ).toEqual(
+      [0, 1].map(
+        (i) =>
+          `Skip getting offsets for topic-partition orders-${i} due to error: org.apache.kafka.common.errors.TimeoutException: late`,
+      ),
+    );
+  });
+
+  test('an election for all says nothing of those that need none, and counts those that fail', () => {
+    const elect = (which: string, error: string): readonly string[] =>
+      typed(
+        `kafka-leader-election --election-type preferred ${which}`,
+        { electLeaders: { ok: false, error, message: 'no' } },
+        fixtureView('failover', 0),
+      ).printed;
+    expect(elect('--all-topic-partitions', 'ElectionNotNeededException')).toEqual([]);
+    expect(elect('--topic orders --partition 0', 'PreferredLeaderNotAvailableException').at(-1)).toBe(
+      '1 replica(s) could not be elected',
+    );
+  });
+
+  test.each([
+    ['--list --state Stable', ['busy']],
+    ['--list --state=empty', ['readers']],
+    ['--list --state Empty,Stable', ['readers', 'busy']],
+    ['--state --list', ['readers', 'busy']],
+  ])('kafka-consumer-groups %s lists the groups in those states', (words, ids) => {
+    const view: ToolSite['view'] = {
+      ...EMPTY_VIEW,
+      groups: [READERS, { ...READERS, groupId: 'busy', state: 'Stable' }],
+    };
+    expect(typed(`kafka-consumer-groups ${words}`, {}, view).printed.map((line) => line.split(' ')[0])).toEqual([
+      'GROUP',
+      ...ids,
+    ]);
+  });
+
+  test.each([
+    [
+      'to-offset 99',
+      ['New offset (99) is higher than latest offset for topic partition orders-0. Value will be set to 16'],
+    ],
+    [
+      'shift-by -9',
+      ['New offset (-5) is lower than earliest offset for topic partition orders-0. Value will be set to 0'],
+    ],
+    ['to-offset 16', []],
+  ])('a reset --%s warns if it has to be kept within the log', (target, warnings) => {
+    const view = { ...fixtureView('failover', 0), groups: [READERS] };
+    const { printed } = typed(
+      `kafka-consumer-groups --reset-offsets --${target} --topic orders:0 --group readers --dry-run`,
+      {},
+      view,
+    );
+    expect(printed.slice(0, -3)).toEqual(
+      warnings.map((text) => `[now] WARN ${text} (org.apache.kafka.tools.consumer.group.ConsumerGroupCommand)`),
+    );
+  });
+
+  test('groups are listed with their states; a reset of a topic that is not there fails', () => {
+    const view = { ...fixtureView('failover', 0), groups: [READERS] };
+    expect(
+      typed('kafka-consumer-groups --list --state', {}, view).printed.map((line) => line.trim().split(/ +/)),
+    ).toEqual([
+      ['GROUP', 'STATE'],
+      ['readers', 'Empty'],
+    ]);
+    expect(
+      typed(
+        'kafka-consumer-groups --reset-offsets --to-latest --group readers --topic nope --execute',
+        {},
+        view,
+      ).printed.at(-1),
+    ).toMatch(/^Error: Executing consumer group command failed due to .*UnknownTopicOrPartitionException/);
+  });
+
+  test.each([
+    ['--entity-name 1 --entity-default', 1],
+    ['--entity-default --entity-name 1', 'default'],
+  ])('kafka-configs --describe %s describes the one that was typed first', (words, broker) => {
+    expect(typed(`kafka-configs --describe --entity-type brokers ${words}`, {}).asked).toEqual([
+      { type: 'describeConfigs', broker },
+    ]);
+  });
+
+  test.each([`"a, orders"`, `" 'a , orders' "`])(
+    'spaces, and quotes at either end, are no part of the topics %s',
+    (topics) => {
+      const { asked } = typed(`kafka-topics --delete --topic ${topics}`, {
+        listTopics: { ok: true, text: 'a\nb\norders' },
+      });
+      expect(asked.slice(1)).toEqual(['a', 'orders'].map((topic) => ({ type: 'deleteTopic', topic })));
+    },
+  );
+
+  test('a reset of several groups has one table, below what is said of single groups; of no group, none', () => {
+    const groups: readonly GroupView[] = [
+      READERS,
+      { ...READERS, groupId: 'busy', state: 'Stable' },
+      { ...READERS, groupId: 'idle' },
+    ];
+    const reset = (topic: string, of = groups): readonly string[] =>
+      typed(
+        `kafka-consumer-groups --reset-offsets --all-groups --to-offset 3 --topic ${topic} --dry-run`,
+        {},
+        { ...fixtureView('failover', 0), groups: of },
+      ).printed;
+    expect(reset('orders:0').map((line) => line.trim().replace(/ +/g, ' '))).toEqual([
+      '',
+      "Error: Assignments can only be reset if the group 'busy' is inactive, but the current state is Stable.",
+      '',
+      'GROUP TOPIC PARTITION NEW-OFFSET',
+      'readers orders 0 3',
+      'idle orders 0 3',
+    ]);
+    expect(reset('nope')).toEqual(['', expect.stringContaining('UnknownTopicOrPartitionException')]);
+    expect(reset('orders:0', [])).toEqual([]);
+  });
+
+  test('a tool that is not known is not run', () => {
+    expect(runTool('kafka-acls.sh --list', SITE)).toBeNull();
+  });
+});
+
+describe('kafka-reassign-partitions', () => {
+  const CLEARED = ['Clearing broker-level throttles on brokers 1,2', 'Clearing topic-level throttles on topic a'];
+  /** Topic `a` has two partitions on brokers 1 and 2; `moving` is what `--list` says. */
+  function reassign(
+    words: string,
+    plan: Readonly<Record<number, readonly number[]>>,
+    moving = '',
+    more = {},
+  ): ReturnType<typeof typed> {
+    const partitions = Object.entries(plan).map(([partition, replicas]) => ({
+      topic: 'a',
+      partition: Number(partition),
+      replicas,
+    }));
+    return typed(
+      `kafka-reassign-partitions ${words} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: partitions.toReversed() })}'`,
+      {
+        listTopics: { ok: true, text: 'a' },
+        describeTopics: described('a', '1,2', '1,2'),
+        listPartitionReassignments: {
+          ok: true,
+          text: moving === '' ? 'No partition reassignments found.' : `Current partition reassignments:\n${moving}`,
+        },
+        ...more,
+      },
+    );
+  }
+  const changes = ({ asked }: ReturnType<typeof typed>): readonly Command[] =>
+    asked.filter(({ type }) => type.startsWith('alter'));
+  const ANOTHER = 'data-0: replicas: 2,1. adding: 2. removing: 1.';
+
+  test('--verify holds the replicas against the plan', () => {
+    expect(reassign('--verify', { 0: [1, 2], 1: [2, 1] }).printed).toEqual([
+      'Status of partition reassignment:',
+      'Reassignment of partition a-0 is completed.',
+      'There is no active reassignment of partition a-1, but replica set is 1,2 rather than 2,1.',
+      '',
+      ...CLEARED,
+    ]);
+    const unknown = {
+      listTopics: { ok: true, text: '' },
+      describeTopics: { ok: false, error: 'IllegalArgumentException', message: 'no' },
+    };
+    expect(reassign('--execute', { 0: [1] }, '', unknown).printed[0]).toMatch(
+      /^Error: .*UnknownTopicOrPartitionException: Topic a not found\.$/,
+    );
+    expect(reassign('--verify', { 0: [1] }, '', unknown).printed[1]).toBe(
+      'There is no active reassignment of partition a-0, but replica set is  rather than 1.',
+    );
+  });
+
+  test('--verify leaves throttles alone while anything moves, or when it is told to', () => {
+    const beside = reassign('--verify', { 0: [1, 2] }, ANOTHER);
+    expect([beside.printed[1], changes(beside)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
+    const told = reassign('--verify --preserve-throttles', { 0: [1, 2] });
+    expect([told.printed[1], changes(told)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
+  });
+
+  test('--execute during another move needs --additional', () => {
+    const refused = reassign('--execute', { 0: [2] }, ANOTHER);
+    expect([refused.printed, changes(refused)]).toEqual([
+      [expect.stringMatching(/^Cannot execute because there is an existing partition assignment/)],
+      [],
+    ]);
+    expect(reassign('--execute --additional', { 0: [2], 1: [2] }, ANOTHER).printed.at(-1)).toBe(
+      'Successfully started partition reassignments for a-0,a-1',
+    );
+  });
+
+  test.each<[Record<number, number[]>, string]>([
+    [{}, 'Partition reassignment list cannot be empty'],
+    [{ 0: [] }, 'Partition replica list cannot be empty'],
+    [{ 0: [1, 1] }, 'Partition replica lists may not contain duplicate entries: a-0 contains multiple entries for 1'],
+    [{ 0: [9], 1: [2] }, 'Unknown broker id 9'],
+    [
+      { 0: [2], 7: [2] },
+      'org.apache.kafka.common.errors.UnknownTopicOrPartitionException: Unable to find partition: a-7',
+    ],
+  ])('--execute of %j moves nothing', (plan, message) => {
+    const run = reassign('--execute', plan);
+    expect([run.printed[0], changes(run)]).toEqual([`Error: ${message}`, []]);
+  });
+
+  test('what the cluster refuses is told for each partition, after the way back', () => {
+    const { printed } = reassign('--execute', { 0: [2], 1: [2] }, '', {
+      alterPartitionReassignments: { ok: false, error: 'X', message: 'no' },
+    });
+    expect(printed.slice(-4)).toEqual([
+      expect.stringMatching(/^Save this/),
+      'Error reassigning partition(s):',
+      'a-0: no',
+      'a-1: no',
+    ]);
+  });
+
+  test('--cancel says what it took back, and clears the throttles', () => {
+    const rest = [`None of the specified partition moves are active.${CLEARED[0]}`, CLEARED[1]];
+    expect(reassign('--cancel', { 0: [2] }, ANOTHER).printed).toEqual([
+      'None of the specified partition reassignments are active.',
+      ...rest,
+    ]);
+    const run = reassign('--cancel', { 0: [2] }, 'a-0: replicas: 2,1. adding: 2. removing: 1.');
+    expect(run.printed).toEqual(['Successfully cancelled partition reassignment for: a-0', ...rest]);
+    expect(changes(run)[0]).toEqual({ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: null });
+  });
+});

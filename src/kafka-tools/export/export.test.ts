@@ -1,0 +1,156 @@
+import { describe, expect, test } from 'vitest';
+import { codecs } from '../../runtime/compression/loaded-codecs.ts';
+import { hashOf, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { projectView } from '../../projection/project.ts';
+import { parseScenarioText } from '../../scenario/format/parse-scenario.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import { composeFile } from './compose-file.ts';
+import { scenarioOfRun, scenarioText } from '../../scenario/links/exported-scenario.ts';
+import { realClusterOf } from './real-cluster.ts';
+import { traceLine, traceRun } from '../../runtime/in-process/run-trace.ts';
+
+const RUN: SharedRun = {
+  scenario: firstLook,
+  seed: 7,
+  script: 'replaced',
+  commands: [
+    {
+      atUs: 20_000_001,
+      command: {
+        type: 'addProducer',
+        name: 'p-2',
+        config: { configs: {}, topic: 'orders', recordsPerSecond: 40, keyCount: 0, valueBytes: 9 },
+      },
+    },
+    { atUs: 22_333_333, command: { type: 'killProcess', machine: 'b1' } },
+    {
+      atUs: 25_000_000,
+      command: {
+        type: 'alterProducer',
+        client: 'producer-1',
+        workload: { recordsPerSecond: 0 },
+        configs: { acks: '1', 'linger.ms': '5' },
+      },
+    },
+  ],
+  momentUs: 27_000_003,
+  engineVersion: null,
+  traceHash: null,
+  branch: null,
+  look: {},
+};
+
+/** The run as its history plays it: every command at its microsecond. */
+function traced(run: SharedRun): string[] {
+  const lines: string[] = [];
+  traceRun(run, codecs, { line: (text) => lines.push(text), progress: () => undefined });
+  return lines;
+}
+
+describe('a run as a scenario', () => {
+  test('its file plays to the same events, one by one, as a trace has them', () => {
+    const parsed = parseScenarioText(scenarioText(scenarioOfRun(RUN)));
+    if (!parsed.ok) throw new Error(`${parsed.path} ${parsed.reason}`);
+    expect(parsed.value).toMatchObject({ name: 'first-look-run', seed: 7, claims: [], untilMs: 37_001 });
+    const lines: string[] = [];
+    const player = newPlayer(parsed.value, { onTrace: (record) => lines.push(traceLine(record)) });
+    playUntil(player, 27_000.003);
+    const trace = traced(RUN);
+    expect(trace.length).toBeGreaterThan(300);
+    expect(lines.slice(0, trace.length)).toEqual(trace);
+    const again = newPlayer(parsed.value);
+    playUntil(again, 27_000.003);
+    expect(hashOf(again)).toBe(hashOf(player));
+  });
+
+  test('a scenario that nobody touched stays what it is, with its claims', () => {
+    const untouched: SharedRun = {
+      ...RUN,
+      scenario: killTheLeader,
+      seed: killTheLeader.seed,
+      script: 'played',
+      commands: [],
+    };
+    expect(scenarioOfRun(untouched)).toBe(killTheLeader);
+    expect(scenarioOfRun({ ...untouched, seed: 9 }).claims).toEqual([]);
+  });
+});
+
+describe('a cluster for docker compose', () => {
+  test('has the brokers, replicas and clients as they are now', () => {
+    const player = newPlayer(scenarioOfRun(RUN));
+    playUntil(player, 27_000);
+    const text = composeFile(
+      realClusterOf(RUN, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] })),
+    );
+    for (const service of ['zk1', 'zk2', 'zk3', 'b1', 'b2', 'b3', 'topics', 'producer-1', 'p-2', 'consumer-1'])
+      expect(text).toContain(`\n  ${service}:\n`);
+    expect(text).toMatch(
+      /kafka-topics\.sh .* --create --if-not-exists --topic orders --replica-assignment 1:2:3(,\d:\d:\d)* --config min\.insync\.replicas=2\n/,
+    );
+    expect(text).toMatch(
+      /tail -f \/dev\/null \| .*kafka-console-producer\.sh .* --producer-property acks=1 --producer-property linger\.ms=5\n/,
+    );
+    expect(text).toMatch(
+      /kafka-producer-perf-test\.sh --topic orders .* --record-size 9 --throughput 40 --producer-props bootstrap\.servers=b1:9092,b2:9092,b3:9092\n/,
+    );
+  });
+
+  test('sets what was set for brokers while they ran, before it makes the topics', () => {
+    const commands: SharedRun['commands'] = [
+      {
+        atUs: 22_000_000,
+        command: {
+          type: 'alterConfig',
+          broker: 'default',
+          set: { 'log.cleanup.policy': 'compact,delete', 'min.insync.replicas': '2' },
+        },
+      },
+      { atUs: 22_000_000, command: { type: 'alterConfig', broker: 2, set: { 'log.retention.ms': '60000' } } },
+    ];
+    const run = { ...RUN, commands };
+    const player = newPlayer(scenarioOfRun(run));
+    playUntil(player, 27_000);
+    const cluster = realClusterOf(run, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }));
+    const calls = (text: string): string[] =>
+      [...text.matchAll(/\/kafka-(?:configs|topics)\.sh \S+ \S+ (.*)/g)].map(([, words = '']) => words);
+    const altered = [
+      "--alter --entity-type brokers --entity-default --add-config 'log.cleanup.policy=[compact,delete],min.insync.replicas=2'",
+      '--alter --entity-type brokers --entity-name 2 --add-config log.retention.ms=60000',
+    ];
+    expect(calls(composeFile(cluster))).toEqual([...altered, expect.stringMatching(/^--create /)]);
+    const withoutTopics = composeFile({ ...cluster, topics: [] });
+    expect(calls(withoutTopics)).toEqual(altered);
+    expect(withoutTopics).not.toContain('auto.create.topics.enable');
+    const moved = composeFile({
+      ...cluster,
+      topics: [],
+      dynamicConfigs: [{ broker: 2, configs: { 'advertised.listeners': 'PLAINTEXT://x:1' } }],
+    });
+    expect(calls(moved)).toEqual([]);
+    expect(moved).toContain('# Left out, as the containers decide it: advertised.listeners of broker 2.');
+  });
+
+  test('what comes from outside cannot leave its place in the file', () => {
+    const evil = "x'; rm -rf $HOME\n  evil:";
+    const text = composeFile({
+      title: `a\nb: c`,
+      zookeeperServers: 1,
+      brokers: [{ brokerId: 1, rack: 'r"\n$1' }],
+      brokerConfigs: {},
+      dynamicConfigs: [{ broker: 1, configs: { a: evil } }],
+      topics: [{ topic: 'a', configs: { 'retention.ms': evil }, assignment: [[1]] }],
+      producers: [],
+      consumers: [{ name: evil, config: { configs: {}, topic: 'a', group: evil } }],
+    });
+    expect(
+      text
+        .split('\n')
+        .filter((line) => /^\s{0,3}\S/.test(line) && !line.startsWith('#'))
+        .map((line) => line.trim()),
+    ).toEqual(['name: highwater', 'services:', 'zk1:', 'b1:', 'topics:', expect.stringMatching(/^[a-z0-9_-]+:$/)]);
+    expect(text).not.toMatch(/[^$]\$(HOME|1)/);
+  });
+});

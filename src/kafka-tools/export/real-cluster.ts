@@ -1,0 +1,95 @@
+import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command.ts';
+import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import type { View } from '../../projection/view.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
+
+/** What somebody needs to know to build a cluster elsewhere. */
+export interface RealCluster {
+  readonly title: string;
+  readonly zookeeperServers: number;
+  readonly brokers: readonly { readonly brokerId: number; readonly rack: string | null }[];
+  readonly brokerConfigs: Readonly<Record<string, string>>;
+  /** What was set while the cluster ran, for all brokers and then for single ones. */
+  readonly dynamicConfigs: readonly DynamicConfigs[];
+  readonly topics: readonly RealTopic[];
+  readonly producers: ClusterSpec['producers'];
+  readonly consumers: ClusterSpec['consumers'];
+}
+
+export interface DynamicConfigs {
+  readonly broker: number | 'default';
+  readonly configs: Readonly<Record<string, string>>;
+}
+
+export interface RealTopic {
+  readonly topic: string;
+  readonly configs: Readonly<Record<string, string>>;
+  /** Replicas of each partition, by its number. */
+  readonly assignment: readonly (readonly number[])[];
+}
+
+/** The cluster as it stands: brokers, topics and replicas as the page shows them, clients as they were last told to be. */
+export function realClusterOf(run: SharedRun, view: View): RealCluster {
+  const { cluster, title } = run.scenario;
+  const { producers, consumers } = clientsNow(run);
+  return {
+    title: title.en,
+    zookeeperServers: cluster.zookeeperServers,
+    brokers: view.brokers.map(({ brokerId, rack }) => ({ brokerId, rack })),
+    brokerConfigs: cluster.brokerConfigs,
+    dynamicConfigs: dynamicConfigsOf(view),
+    topics: view.topics
+      .filter((row) => !row.internal && row.deletion === null)
+      .map(({ topic, configs }) => ({ topic, configs, assignment: assignmentOf(view, topic) })),
+    producers,
+    consumers,
+  };
+}
+
+/** The cluster's defaults are taken from a broker in session, as one that is paused or cut off may have missed a change. */
+function dynamicConfigsOf({ configs: { brokers }, truth }: View): readonly DynamicConfigs[] {
+  const informed = brokers.find(({ brokerId }) => truth.liveBrokers.includes(brokerId)) ?? brokers[0];
+  return [
+    { broker: 'default', configs: informed?.sources.dynamicDefaultConfigs ?? {} },
+    ...brokers.map(({ brokerId, sources }) => ({ broker: brokerId, configs: sources.dynamicBrokerConfigs })),
+  ];
+}
+
+/** While replicas move, those that will stay. */
+function assignmentOf(view: View, topic: string): readonly (readonly number[])[] {
+  const rows = view.partitions.filter((row) => row.topic === topic).sort((a, b) => a.partition - b.partition);
+  return rows.map(({ replicas, removing }) => replicas.filter((id) => !removing.includes(id)));
+}
+
+function clientsNow(run: SharedRun): Pick<RealCluster, 'producers' | 'consumers'> {
+  const { cluster } = run.scenario;
+  const producers = new Map(cluster.producers.map(({ name, config }) => [name, config]));
+  const consumers = new Map(cluster.consumers.map(({ name, config }) => [name, config]));
+  for (const { atUs, command } of commandsOfRun(run)) {
+    if (atUs > run.momentUs) break;
+    if (command.type === 'addProducer') producers.set(command.name, command.config);
+    else if (command.type === 'addConsumer') consumers.set(command.name, command.config);
+    else if (command.type === 'alterProducer') {
+      const before = producers.get(command.client);
+      if (before !== undefined)
+        producers.set(command.client, { ...before, ...command.workload, configs: changed(before, command.configs) });
+    } else if (command.type === 'alterConsumer') {
+      const before = consumers.get(command.client);
+      if (before !== undefined) consumers.set(command.client, { ...before, configs: changed(before, command.configs) });
+    }
+  }
+  const listed = <T>(clients: ReadonlyMap<string, T>): { name: string; config: T }[] =>
+    [...clients].map(([name, config]) => ({ name, config }));
+  return { producers: listed(producers), consumers: listed(consumers) };
+}
+
+/** A config that is null goes back to its default. */
+function changed(
+  { configs }: ProducerSpec | ConsumerSpec,
+  change: Readonly<Record<string, string | null>> = {},
+): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    Object.entries({ ...configs, ...change }).filter((entry): entry is [string, string] => entry[1] !== null),
+  );
+}

@@ -1,0 +1,306 @@
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { projectView } from '../../projection/project.ts';
+import type { PartitionView } from '../../projection/view.ts';
+import { composeFile } from '../export/compose-file.ts';
+import { realClusterOf } from '../export/real-cluster.ts';
+import type { ImportNote } from './import-notes.ts';
+import { importCluster, type Imported } from './imported-scenario.ts';
+import { readGiven } from '../../app/files/read-given.ts';
+import { readToolOutput } from './read-tool-output.ts';
+
+const golden = (name: string): string =>
+  readFileSync(new URL(`../../testing/goldens/cli/${name}`, import.meta.url), 'utf8');
+
+const OFFSETS = 'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID';
+const MEMBERS = 'GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS';
+
+function imported(text: string, withProducers = false): Extract<Imported, { ok: true }> {
+  const read = readToolOutput(text);
+  if (!read.ok) throw new Error(`${read.line}: ${read.reason}`);
+  const made = importCluster(read.cluster, { withProducers });
+  if (!made.ok) throw new Error(made.reason);
+  return made;
+}
+
+/** The partitions as ZooKeeper has them when the scenario opens. */
+function played({
+  scenario,
+  openAtMs,
+}: Extract<Imported, { ok: true }>): (readonly [
+  string,
+  PartitionView['leader'],
+  readonly number[],
+  readonly number[],
+])[] {
+  const player = newPlayer(scenario);
+  playUntil(player, openAtMs);
+  expect(player.refusals).toEqual([]);
+  const { partitions } = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+  return partitions
+    .filter(({ topic }) => !topic.startsWith('__'))
+    .map(({ key, leader, replicas, isr }) => [key, leader, replicas, isr.toSorted((a, b) => a - b)]);
+}
+
+function typesOf(notes: readonly ImportNote[]): string[] {
+  return notes.map((note) => note.type);
+}
+
+describe('what kafka-topics.sh --describe printed', () => {
+  test('a recorded terminal, commands and errors included, gives the cluster as it was described last', () => {
+    const cluster = imported(golden('topics.txt'));
+    expect(cluster.scenario.cluster.brokers).toEqual([{ brokerId: 1 }, { brokerId: 2 }, { brokerId: 3 }]);
+    expect(cluster.scenario.cluster.topics).toMatchObject([
+      { topic: 'shop', partitionCount: 4, configs: { 'min.insync.replicas': '2', 'retention.ms': '60000' } },
+    ]);
+    expect(played(cluster)).toEqual([
+      ['shop-0', 3, [3, 2], [2, 3]],
+      ['shop-1', 2, [2, 3, 1], [1, 2, 3]],
+      ['shop-2', 3, [3, 1, 2], [1, 2, 3]],
+      ['shop-3', 1, [1, 3, 2], [1, 2, 3]],
+    ]);
+    expect(cluster.notes).toContainEqual({ type: 'unread', line: 2, text: 'Created topic shop.' });
+  });
+
+  test('leaders that are not preferred, a partition without a leader and ISRs with gaps come out as described; spaces do for tabs', () => {
+    const cluster = imported(`
+Topic: pay TopicId: x1 PartitionCount: 3 ReplicationFactor: 2 Configs: cleanup.policy=compact,delete,no.such.config=1
+   Topic: pay  Partition: 0  Leader: 2  Replicas: 1,2,3  Isr: 2,1
+   Topic: pay  Partition: 1  Leader: none  Replicas: 4,3  Isr: 3  Elr: N/A
+   Topic: pay  Partition: 2  Leader: 4  Replicas: 4,1  Isr: 4,1`);
+    expect(played(cluster)).toEqual([
+      ['pay-0', 2, [1, 2, 3], [1, 2]],
+      ['pay-1', -1, [4, 3], [3]],
+      ['pay-2', 4, [4, 1], [1, 4]],
+    ]);
+    expect(cluster.scenario.cluster.topics[0]?.configs).toEqual({ 'cleanup.policy': 'compact,delete' });
+    expect(cluster.notes).toEqual([
+      { type: 'configLeftOut', topic: 'pay', name: 'no.such.config', reason: null },
+      { type: 'dead', brokerIds: [3] },
+    ]);
+    expect(cluster.scenario.text?.en).toMatch(/dead: 3/);
+  });
+
+  test('a live replica out of one leader’s ISRs has a cut cable to it; one that keeps up elsewhere with the same leader is said', () => {
+    const one = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,3
+Topic: a Partition: 1 Leader: 3 Replicas: 3,2 Isr: 3,2`);
+    expect(one.notes).toEqual([
+      { type: 'cut', from: 2, to: 1 },
+      { type: 'producersAdded', count: 1 },
+    ]);
+    expect(played(one)).toEqual([
+      ['a-0', 1, [1, 2, 3], [1, 3]],
+      ['a-1', 3, [3, 2], [2, 3]],
+    ]);
+    const other = imported(
+      'Topic: a Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nTopic: a Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2',
+    );
+    expect(other.notes).toEqual([
+      { type: 'fewBrokers', count: 2 },
+      { type: 'isrNotTaken', partition: 'a-0', isr: [1] },
+    ]);
+  });
+
+  test('a report on some partitions may follow the whole description, and is the later word', () => {
+    const { notes } = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3
+$ kafka-topics.sh --describe --under-replicated-partitions
+Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2`);
+    expect(notes).toEqual([{ type: 'dead', brokerIds: [3] }]);
+  });
+
+  test('a move that is under way is made again; the broker that it adds is not taken for dead', () => {
+    const { scenario, notes } = imported(
+      'Topic: a Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1,2 Adding Replicas: 3 Removing Replicas: 1',
+    );
+    expect(typesOf(notes)).toEqual(['planAsCommands']);
+    expect(scenario.cluster.topics).toMatchObject([{ assignment: { 0: [1, 2] } }]);
+    expect(scenario.commands.at(-1)?.command).toEqual({
+      type: 'alterPartitionReassignments',
+      topic: 'a',
+      partition: 0,
+      replicas: [3, 2],
+    });
+  });
+
+  test('ids above 1000 are counted from 1, and internal topics are left to Kafka', () => {
+    const { scenario, notes } = imported(`Topic: a Partition: 0 Leader: 1002 Replicas: 1001,1002 Isr: 1002,1001
+Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
+    expect(scenario.cluster.brokers.map((broker) => broker.brokerId)).toEqual([1, 2, 3]);
+    expect(scenario.cluster.topics).toMatchObject([{ topic: 'a', assignment: { 0: [2, 1] } }]);
+    expect(typesOf(notes)).toEqual(['brokersRenumbered', 'internalTopic']);
+  });
+
+  test.each<[string, number, RegExp]>([
+    ['hello', 1, /expected what kafka-topics.sh --describe/],
+    ['Topic: a Partition: x Leader: 1 Replicas: 1 Isr: 1', 1, /a partition's number, got "x"/],
+    ['\n\nTopic: a Partition: 0 Leader: 1 Replicas: 1,1 Isr: 1', 3, /brokers such as 1,2,3 after "Replicas:"/],
+    ['Topic: a Partition: 0 Leader: one Replicas: 1 Isr: 1', 1, /a broker's id or none/],
+    [
+      'Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1',
+      2,
+      /described twice/,
+    ],
+    ['Topic: a Partition: 0 Leader: 2 Replicas: 1 Isr: 1', 1, /the leader 2 is none of the replicas/],
+    ['{"version":1,\n"partitions":[}', 2, /column 15: this is no JSON/],
+    ['{"version":1,"topics":[{"topic":"a"}]}', 1, /topics is not a known field/],
+    ['{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[]}]}', 1, /the replicas of a-0 are none/],
+  ])('%j is refused at line %i', (text, line, reason) => {
+    expect(readToolOutput(text)).toEqual({ ok: false, line, reason: expect.stringMatching(reason) });
+  });
+});
+
+describe('what kafka-consumer-groups.sh --describe printed', () => {
+  test('each member is a consumer of the group, with its assignor', () => {
+    const { scenario, notes } = imported(
+      golden('groups.txt').split('$ kafka-consumer-groups.sh --describe --group nobody')[0] ?? '',
+    );
+    const config = {
+      topic: 'shop',
+      group: 'billing',
+      configs: {
+        'auto.offset.reset': 'earliest',
+        'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.RangeAssignor',
+      },
+    };
+    expect(scenario.cluster.consumers).toEqual([
+      { name: 'console-consumer', config },
+      { name: 'console-consumer-2', config },
+    ]);
+    expect(scenario.cluster.topics).toEqual([{ topic: 'shop', partitionCount: 4, replicationFactor: 3 }]);
+    expect(typesOf(notes)).toEqual(['brokersUnknown', 'placedByKafka', 'recordsNotTaken']);
+  });
+
+  test('a group without members is said; with the topics described beside it, it reads those', () => {
+    const text = `Topic: shop Partition: 0 Leader: 5 Replicas: 5 Isr: 5
+Consumer group 'audit' has no active members.`;
+    const { scenario, notes } = imported(text, true);
+    expect(scenario.cluster.consumers).toEqual([]);
+    expect(scenario.cluster.producers).toMatchObject([{ name: 'producer-1', config: { topic: 'shop' } }]);
+    expect(typesOf(notes)).toEqual(['fewBrokers', 'groupWithoutMembers', 'producersAdded']);
+  });
+
+  test.each(['5', '5,4'])(
+    'on brokers %s alone a group forms, and the cluster for docker compose has the same numbers',
+    (replicas) => {
+      const { scenario, notes } = imported(
+        `Topic: a Partition: 0 Leader: 5 Replicas: ${replicas} Isr: ${replicas}\n${OFFSETS}\ng a 0 1 1 0 c-1 /10.0.0.1 c`,
+      );
+      const player = newPlayer(scenario);
+      playUntil(player, 35_000);
+      const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+      expect(view.groups).toMatchObject([{ groupId: 'g', state: 'Stable' }]);
+      const count = view.brokers.length;
+      expect(notes).toContainEqual({ type: 'fewBrokers', count });
+      const given = readGiven(JSON.stringify(scenario), { withProducers: false });
+      const compose = given.ok ? composeFile(realClusterOf(given.run, view)) : given.reason;
+      for (const name of [
+        'offsets.topic.replication.factor',
+        'transaction.state.log.replication.factor',
+        'transaction.state.log.min.isr',
+      ])
+        expect(compose).toContain(`"${name}=${count}"`);
+    },
+  );
+
+  test('members alone lack their topics; a group that rebalances, or of which only the state is told, lacks its members’ names', () => {
+    const { notes } = imported(`${MEMBERS}
+a c-1 /10.0.0.1 c 2
+
+Warning: Consumer group 'b' is rebalancing.
+
+${OFFSETS}
+b shop 0 - 1 - - - -
+
+GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS
+c b1:9092 (1) range Stable 2
+d b1:9092 (1) Empty 0`);
+    expect(notes.slice(2)).toEqual([
+      { type: 'groupWithoutTopics', group: 'a' },
+      { type: 'membersNotNamed', group: 'b' },
+      { type: 'membersNotNamed', group: 'c' },
+      { type: 'groupWithoutMembers', group: 'd' },
+    ]);
+  });
+
+  test('a blank cell moves no other: a member without an instance id, or without a client id', () => {
+    const { scenario } = imported(`GROUP CONSUMER-ID GROUP-INSTANCE-ID HOST CLIENT-ID #PARTITIONS ASSIGNMENT
+g one-1 one /10.0.0.1 c 1 (0)
+g c-2       /10.0.0.2 c 1 (1)
+${OFFSETS}
+g shop 2 1 1 0 -3 /10.0.0.3`);
+    expect(scenario.cluster.consumers.map(({ name, config }) => [name, config.configs['group.instance.id']])).toEqual([
+      ['one', 'one'],
+      ['c', undefined],
+      ['consumer-', undefined],
+    ]);
+  });
+
+  test.each([OFFSETS, MEMBERS, 'GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS'])(
+    'after %s, nothing else that the tools print becomes a group',
+    (head) => {
+      const others = ['topics.txt', 'configs.txt'].map(golden).join('\n');
+      const read = readToolOutput(
+        `${head}\nError: Consumer group 'nobody' does not exist.\n${others}\n${golden('groups.txt')}`,
+      );
+      expect(read.ok && read.cluster.groups.map(({ group }) => group)).toEqual(['billing']);
+    },
+  );
+});
+
+describe('a plan of kafka-reassign-partitions.sh', () => {
+  const plan = '{"version":1,"partitions":[{"topic":"shop","partition":1,"replicas":[2,3],"log_dirs":["any","any"]}]}';
+
+  test('alone, it says how the cluster is', () => {
+    const { scenario, notes } = imported(plan);
+    expect(scenario.cluster.topics).toEqual([
+      { topic: 'shop', partitionCount: 2, replicationFactor: 2, assignment: { 0: [2, 3], 1: [2, 3] } },
+    ]);
+    expect(notes).toEqual([
+      { type: 'fewBrokers', count: 2 },
+      { type: 'partitionsAdded', topic: 'shop', partitions: [0] },
+    ]);
+  });
+
+  test('beside other topics, it says how its own are; its version may be left out', () => {
+    const { scenario } = imported(
+      `Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n${plan.replace('"version":1,', '')}`,
+    );
+    expect(scenario.cluster.topics).toMatchObject([{ topic: 'a' }, { topic: 'shop', assignment: { 1: [2, 3] } }]);
+    expect(scenario.commands).toEqual([]);
+  });
+
+  test('beside what --generate says of the present, or topics, it is carried out', () => {
+    const current = plan.replace('[2,3]', '[1,2]');
+    const generated = `Current partition replica assignment\n${current}\n\nProposed partition reassignment configuration\n${plan}`;
+    for (const text of [generated, `Topic: shop Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2\n${plan}`]) {
+      const { scenario, openAtMs } = imported(text);
+      expect(scenario.cluster.topics).toMatchObject([{ assignment: { 1: [1, 2] } }]);
+      expect(scenario.commands).toEqual([
+        {
+          atMs: openAtMs + 18_000,
+          command: { type: 'alterPartitionReassignments', topic: 'shop', partition: 1, replicas: [2, 3] },
+        },
+      ]);
+    }
+  });
+});
+
+test('any text is read or refused with a line of it, and nothing throws', () => {
+  const lines = `${golden('topics.txt')}\n${golden('groups.txt')}`.split('\n');
+  const piece = fc.oneof(
+    fc.constantFrom(...lines),
+    fc.string({ maxLength: 20 }),
+    fc.constantFrom('Topic:', ' Isr:', '{', '}', '\t', 'GROUP TOPIC LOG-END-OFFSET x'),
+  );
+  fc.assert(
+    fc.property(fc.array(fc.tuple(piece, fc.constantFrom('\n', '', ' ')), { maxLength: 12 }), (parts) => {
+      const text = parts.flat().join('');
+      const read = readToolOutput(text);
+      if (read.ok) expect(typeof importCluster(read.cluster, { withProducers: true }).ok).toBe('boolean');
+      else expect(read.line).toBeLessThanOrEqual(text.split('\n').length);
+    }),
+    { numRuns: 500 },
+  );
+});

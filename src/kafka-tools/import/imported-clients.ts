@@ -1,0 +1,64 @@
+import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import { steadyProducer } from '../../scenario/format/building-blocks.ts';
+import type { DescribedGroup } from './described-cluster.ts';
+import type { ImportNote } from './import-notes.ts';
+
+const MOST_PRODUCERS = 4;
+
+/** By the names that `--state` prints. */
+const ASSIGNORS: Readonly<Record<string, string>> = {
+  range: 'org.apache.kafka.clients.consumer.RangeAssignor',
+  roundrobin: 'org.apache.kafka.clients.consumer.RoundRobinAssignor',
+  sticky: 'org.apache.kafka.clients.consumer.StickyAssignor',
+  'cooperative-sticky': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
+};
+
+/** One for each of the first topics. */
+export function producersFor(topics: readonly string[]): ClusterSpec['producers'] {
+  return topics
+    .slice(0, MOST_PRODUCERS)
+    .map((topic, i) => ({ name: `producer-${i + 1}`, config: { ...steadyProducer(2), topic } }));
+}
+
+/** A machine for each member of each group, which reads what its group reads. */
+export function consumersOf(
+  groups: readonly DescribedGroup[],
+  note: (one: ImportNote) => void,
+): ClusterSpec['consumers'] {
+  const taken = new Set(Array.from({ length: MOST_PRODUCERS }, (_, i) => `producer-${i + 1}`));
+  return groups.flatMap(({ group, assignor, isActive, members, topics }) => {
+    const [first, ...more] = topics.map(({ topic }) => topic);
+    if (members.length === 0 || first === undefined) {
+      note({
+        type: members.length > 0 ? 'groupWithoutTopics' : isActive ? 'membersNotNamed' : 'groupWithoutMembers',
+        group,
+      });
+      return [];
+    }
+    const strategy = assignor === null ? undefined : ASSIGNORS[assignor];
+    if (assignor !== null && strategy === undefined) note({ type: 'assignorUnknown', group, assignor });
+    return members.map(({ clientId, instanceId }) => ({
+      name: freeName(instanceId ?? clientId, taken),
+      config: {
+        configs: {
+          'auto.offset.reset': 'earliest',
+          ...(strategy === undefined ? {} : { 'partition.assignment.strategy': strategy }),
+          ...(instanceId === null ? {} : { 'group.instance.id': instanceId }),
+        },
+        topic: first,
+        ...(more.length === 0 ? {} : { moreTopics: more }),
+        group,
+      },
+    }));
+  });
+}
+
+/** Members of one program share their client id; a machine's name is its own, and not that of a server. */
+function freeName(wanted: string, taken: Set<string>): string {
+  const plain = wanted.replace(/[^\w.-]/g, '-').slice(0, 50);
+  const base = plain === '' || plain === 'admin' || /^(b|zk)\d+$/.test(plain) ? `consumer-${plain}` : plain;
+  let name = base;
+  for (let n = 2; taken.has(name); n++) name = `${base}-${n}`;
+  taken.add(name);
+  return name;
+}

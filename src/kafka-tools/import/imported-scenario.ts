@@ -1,0 +1,157 @@
+import type { Command } from '../../engine/world/command.ts';
+import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
+import { threeBrokers } from '../../scenario/format/building-blocks.ts';
+import { parseScenario } from '../../scenario/format/parse-scenario.ts';
+import { fatesOf, type BrokerFates } from './broker-fates.ts';
+import type { DescribedCluster, DescribedTopic } from './described-cluster.ts';
+import { consumersOf, producersFor } from './imported-clients.ts';
+import { fewestReplicas, leaderFirst, topicsFor } from './imported-topics.ts';
+import { noteWords, type ImportNote } from './import-notes.ts';
+import { withKnownBrokers } from './renumber.ts';
+
+/** Scenarios open here, and the topics stand by then, in classroom timing. */
+const OPENING_MS = 22_000;
+/** From one thing that is done to the next, so that it has had its effect. */
+const SETTLED_MS = 14_000;
+/** The last of those must show its effect, too: a new replica joins the ISR, or a follower that cannot fetch leaves it. */
+const SHOWN_MS = 18_000;
+
+export type Imported =
+  | { readonly ok: true; readonly scenario: Scenario; readonly notes: readonly ImportNote[]; readonly openAtMs: number }
+  | { readonly ok: false; readonly reason: string };
+
+/** The cluster that was described, as a scenario in which it comes to be so. */
+export function importCluster(described: DescribedCluster, options: { readonly withProducers: boolean }): Imported {
+  const notes: ImportNote[] = [];
+  const note = (one: ImportNote): void => void notes.push(one);
+  const cluster = withKnownBrokers(described, note);
+  const own = cluster.topics.filter((topic) => !isInternal(topic.topic));
+  for (const { topic } of cluster.topics) if (isInternal(topic)) note({ type: 'internalTopic', topic });
+  const brokerIds = brokersOf(cluster);
+  if (cluster.topics.length === 0) note({ type: 'brokersUnknown', brokerIds });
+  const brokerConfigs = configsFor(brokerIds.length, note);
+  const fates = fatesOf(own);
+  const topics = topicsFor(own, cluster.groups, { brokerCount: brokerIds.length, note });
+  const commands = commandsOf(own, fates);
+  const settledMs = commands.length === 0 ? OPENING_MS : (commands.at(-1)?.atMs ?? 0) + SHOWN_MS;
+  const movedMs = settledMs + SHOWN_MS;
+  const moves = cluster.moves.map(({ topic, partition, replicas }): TimedCommand => ({
+    atMs: movedMs,
+    command: { type: 'alterPartitionReassignments', topic, partition, replicas },
+  }));
+  // A follower that is cut off stays in the ISR until there is a record that it lacks.
+  const cutOff = own.filter((topic) =>
+    topic.partitions.some((row) => fates.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from))),
+  );
+  const written = options.withProducers ? [...cutOff, ...topics] : cutOff;
+  const producers = producersFor([...new Set(written.map(({ topic }) => topic))]);
+  const consumers = consumersOf(cluster.groups, note);
+  noteFates(fates, note);
+  if (producers.length > 0) note({ type: 'producersAdded', count: producers.length });
+  if (moves.length > 0) note({ type: 'planAsCommands', count: moves.length, atMs: movedMs });
+  if (cluster.groups.some((group) => group.hasOffsets)) note({ type: 'recordsNotTaken' });
+  for (const { line, text } of cluster.unread.slice(0, 20)) note({ type: 'unread', line, text: text.slice(0, 120) });
+  const spec: ClusterSpec = {
+    ...threeBrokers({ topics, producers, consumers, brokerConfigs }),
+    brokers: brokerIds.map((brokerId) => ({ brokerId })),
+  };
+  return checked({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
+}
+
+function checked(parts: {
+  readonly spec: ClusterSpec;
+  readonly commands: readonly TimedCommand[];
+  readonly notes: readonly ImportNote[];
+  readonly openAtMs: number;
+}): Imported {
+  const { spec, commands, notes, openAtMs } = parts;
+  const words = notes.map(noteWords);
+  const inLanguage = (language: 'en' | 'ko'): string =>
+    words
+      .map((one) => one[language])
+      .join('\n')
+      .slice(0, 20_000);
+  const parsed = parseScenario({
+    format: 1,
+    name: 'described-cluster',
+    title: { en: 'A described cluster', ko: '설명대로 만든 클러스터' },
+    seed: 1,
+    cluster: spec,
+    commands,
+    ...(words.length === 0 ? {} : { text: { en: inLanguage('en'), ko: inLanguage('ko') } }),
+    claims: [],
+    untilMs: openAtMs + 60_000,
+  });
+  return parsed.ok
+    ? { ok: true, scenario: parsed.value, notes, openAtMs }
+    : { ok: false, reason: `${parsed.path} ${parsed.reason}` };
+}
+
+function isInternal(topic: string): boolean {
+  return topic === '__consumer_offsets' || topic === '__transaction_state';
+}
+
+/** Kafka makes its internal topics only when there are as many brokers as they are to have replicas: three, unless it is told otherwise. */
+function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec['brokerConfigs'] {
+  if (count >= 3) return {};
+  note({ type: 'fewBrokers', count });
+  const names = [
+    'offsets.topic.replication.factor',
+    'transaction.state.log.replication.factor',
+    'transaction.state.log.min.isr',
+  ];
+  return Object.fromEntries(names.map((name) => [name, String(count)]));
+}
+
+/** Whoever was named; three when nobody was. */
+function brokersOf({ topics, moves }: DescribedCluster): readonly number[] {
+  const named = new Set([
+    ...topics.flatMap((topic) => topic.partitions.flatMap((row) => row.replicas)),
+    ...moves.flatMap((move) => move.replicas),
+  ]);
+  return named.size === 0 ? [1, 2, 3] : [...named].sort((a, b) => a - b);
+}
+
+/**
+ * Every topic is made with its leader as the first replica, so that it leads, and with as many replicas for each partition as the one with the fewest has, as
+ * Kafka wants it. Then the others come, brokers go, and at last the replicas get the order in which they were described, which leaves their leader where it is.
+ */
+function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): TimedCommand[] {
+  const rows = topics.flatMap(({ topic, partitions }) =>
+    partitions.map((row) => ({ topic, fewest: fewestReplicas(partitions), ...row })),
+  );
+  const { dead, awayMeanwhile, cuts } = fates;
+  const lastOfOffline = new Set(rows.flatMap((row) => (row.leader === null ? row.isr : [])));
+  const steps: readonly (readonly Command[])[] = [
+    rows
+      .filter((row) => row.replicas.length > row.fewest)
+      .map((row) => ({
+        type: 'alterPartitionReassignments',
+        topic: row.topic,
+        partition: row.partition,
+        replicas: leaderFirst(row),
+      })),
+    [...dead.filter((id) => !lastOfOffline.has(id)), ...awayMeanwhile].map((id) => ({
+      type: 'stopProcess',
+      machine: `b${id}`,
+    })),
+    dead.filter((id) => lastOfOffline.has(id)).map((id) => ({ type: 'killProcess', machine: `b${id}` })),
+    awayMeanwhile.map((id) => ({ type: 'start', machine: `b${id}` })),
+    rows
+      .filter((row) => row.leader !== null && awayMeanwhile.includes(row.leader))
+      .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition })),
+    rows
+      .filter((row) => leaderFirst(row)[0] !== row.replicas[0])
+      .map(({ topic, partition, replicas }) => ({ type: 'alterPartitionReassignments', topic, partition, replicas })),
+    cuts.map(({ from, to }) => ({ type: 'cutLink', from: `b${from}`, to: `b${to}` })),
+  ];
+  return steps
+    .filter((step) => step.length > 0)
+    .flatMap((step, i) => step.map((command) => ({ atMs: OPENING_MS + 2000 + i * SETTLED_MS, command })));
+}
+
+function noteFates(fates: BrokerFates, note: (one: ImportNote) => void): void {
+  if (fates.dead.length > 0) note({ type: 'dead', brokerIds: fates.dead });
+  for (const cut of fates.cuts) note({ type: 'cut', ...cut });
+  for (const one of fates.otherwise.slice(0, 20)) note({ type: 'isrNotTaken', ...one });
+}

@@ -1,0 +1,44 @@
+import { jsonProblem } from '../../scenario/format/json-problem.ts';
+import { integer, list, object, oneOf, optional, text } from '../../scenario/format/schema.ts';
+import { DescriptionProblem, type Move } from './described-cluster.ts';
+
+const planParser = object({
+  version: optional(oneOf(1)),
+  partitions: list(
+    object({
+      topic: text({ least: 1, most: 249 }),
+      partition: integer({ least: 0, most: 5000 }),
+      replicas: list(integer({ least: 0, most: 1_000_000_000 }), 50),
+      log_dirs: optional(list(text({ most: 500 }), 50)),
+    }),
+    5000,
+  ),
+});
+
+/** The JSON that kafka-reassign-partitions.sh takes and `--generate` prints; `line` is where it begins in the text. Throws `DescriptionProblem`. */
+export function readPlan(source: string, line: number): readonly Move[] {
+  const moves = readMoves(source, line);
+  const seen = new Set<string>();
+  for (const { topic, partition, replicas } of moves) {
+    const key = `${topic}-${partition}`;
+    if (seen.has(key)) throw new DescriptionProblem(line, `the plan has ${key} twice`);
+    if (replicas.length === 0 || new Set(replicas).size < replicas.length)
+      throw new DescriptionProblem(line, `the replicas of ${key} are none, or one of them stands there twice`);
+    seen.add(key);
+  }
+  return moves;
+}
+
+/** What a plan says, whether it makes sense or not. */
+export function readMoves(source: string, line: number): readonly Move[] {
+  const problem = jsonProblem(source);
+  if (problem !== null)
+    throw new DescriptionProblem(
+      line + problem.line - 1,
+      `column ${problem.column}: this is no JSON: ${problem.reason}`,
+    );
+  const parsed = planParser(JSON.parse(source), '');
+  if (!parsed.ok)
+    throw new DescriptionProblem(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
+  return parsed.value.partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
+}

@@ -1,0 +1,201 @@
+import type { InstantUs } from '../engine/kernel/units.ts';
+import type { View } from '../projection/view.ts';
+import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
+import type { Lesson } from './lesson.ts';
+import { openedUsOf } from './lesson-run.ts';
+import { isWonBy, OUTAGES } from './outages.ts';
+import { LessonPlayer } from './play-lesson.ts';
+import type { Value } from '../runtime/expressions/value.ts';
+import { anchorIn, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
+import { neededForSolution, nextMove, NOTHING_GIVEN } from './solution.ts';
+import { isOnStage } from './target.ts';
+import { neededFor, pointedAt, said, textsOf, type LessonText, type SaidAt } from './texts.ts';
+
+/** What is wrong with a lesson, and where in it. */
+export interface LessonProblem {
+  /** As in `explanation[1].holds`. */
+  readonly place: string;
+  readonly reason: string;
+}
+
+export interface CheckedLesson {
+  readonly problems: readonly LessonProblem[];
+  /** Virtual seconds from the opening to the last goal; null: not reached. */
+  readonly solvedS: number | null;
+}
+
+/** The goals are looked at so often, in the learner's time, and commands of the solution given then. */
+const STEP_US = 100_000;
+/** Seconds of the learner's, at the lesson's speed. */
+const LONGEST_SOLUTION_S = 60;
+/** So long a slow reader takes over the task, while the cluster runs. */
+const READING_S = 20;
+/** A Korean particle that was not chosen, or a number that is none. */
+const UNFILLED = /\([이은을과으가는를와]\)[가-힣]|\bNaN\b|\bInfinity\b/;
+
+/** The lesson's own seed first, then such as a teacher might hand out. */
+export function seedsOf({ run }: Lesson, count: number): readonly number[] {
+  return [run.seed, ...Array.from({ length: count }, (_, i) => i + 1).filter((seed) => seed !== run.seed)].slice(
+    0,
+    count,
+  );
+}
+
+/**
+ * Plays the solution of a lesson, and holds everything that the lesson says against that run (R2); then plays it without doing anything (R3), and on its own
+ * seed also as a slow reader (R10) and through outages (R14).
+ */
+export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
+  const player = LessonPlayer.open(lesson, seed);
+  const idle = player.fork();
+  const slow = seed === lesson.run.seed ? player.fork() : null;
+  const shaken = seed === lesson.run.seed ? player.fork() : null;
+  const texts = textsOf(lesson);
+  const problems = [...refusals(player, 'run.commands'), ...untrue(texts, player, 'opening')];
+  const missed = missedGoals(solve(lesson, player));
+  problems.push(...refusals(player, 'solution'), ...missed);
+  if (missed.length > 0) return { problems, solvedS: null };
+  problems.push(...untrue(texts, player, 'end'), ...wrongAnswers(lesson, player), ...looseAnchor(lesson, player));
+  problems.push(...reachedByNothing(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
+  // What is wrong already would only be told twice.
+  if (slow !== null && problems.length === 0)
+    problems.push(...wrongWhenLate(lesson, slow, trueAnswers(lesson, player)));
+  if (shaken !== null && problems.length === 0)
+    problems.push(...wrongAfterOutage(lesson, shaken, trueAnswers(lesson, player)));
+  return { problems, solvedS: (player.nowUs - openedUsOf(lesson)) / 1_000_000 };
+}
+
+/** Plays the solution up to the moment at which the last goal is reached, beginning after `lateS` seconds of the learner's. */
+export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached {
+  const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
+  const beginUs = openedUsOf(lesson) + lateS * secondUs;
+  const mostUs = beginUs + LONGEST_SOLUTION_S * secondUs;
+  const asked = [...lesson.task.goals.map(({ when }) => when), ...neededForSolution(lesson)];
+  let reached = noneReached(lesson.task);
+  let progress = NOTHING_GIVEN;
+  for (;;) {
+    const values = player.read(asked);
+    reached = reachedAfter(reached, lesson.task, values, player.nowUs);
+    if (isAllReached(reached) || player.nowUs >= mostUs) return reached;
+    const next =
+      player.nowUs < beginUs ? { progress, command: null } : nextMove(lesson, progress, values, player.nowUs);
+    progress = next.progress;
+    if (next.command === null) player.runTo(player.nowUs + stepUsOf(lesson));
+    else player.give(next.command);
+  }
+}
+
+function missedGoals(reached: Reached): readonly LessonProblem[] {
+  const reason = `the solution does not reach it within ${LONGEST_SOLUTION_S} seconds of the learner's`;
+  return reached.flatMap((one, i) => (one === null ? [{ place: `task.goals[${i}]`, reason }] : []));
+}
+
+function wrongWhenLate(lesson: Lesson, player: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
+  const problems = [...missedGoals(solve(lesson, player, READING_S))];
+  if (problems.length === 0) {
+    problems.push(...untrue(textsOf(lesson), player, 'end'));
+    if (trueAnswers(lesson, player).join() !== expected.join())
+      problems.push({ place: 'prediction.answers', reason: 'not the same one comes true' });
+  }
+  return problems.map(({ place, reason }) => ({
+    place,
+    reason: `when the first move comes ${READING_S} seconds late, ${reason}`,
+  }));
+}
+
+/** An outage may reach the goals, but then it must teach what the solution does: the same answer, with its reply. */
+function wrongAfterOutage(lesson: Lesson, opened: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
+  const replies = textsOf(lesson).filter(({ place }) =>
+    expected.some((i) => place === `prediction.answers[${i}].reply`),
+  );
+  return OUTAGES.flatMap((outage) => {
+    const player = opened.fork();
+    if (!isWonBy(outage, lesson.task, player)) return [];
+    const isTrue =
+      trueAnswers(lesson, player).join() === expected.join() && untrue(replies, player, 'end').length === 0;
+    return isTrue
+      ? []
+      : [
+          {
+            place: 'task.goals',
+            reason: `are reached when ${outage.name}, and then the right answer or its reply is not true`,
+          },
+        ];
+  });
+}
+
+function refusals({ refusals: given }: LessonPlayer, place: string): LessonProblem[] {
+  return given
+    .splice(0)
+    .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is refused: ${reason}` }));
+}
+
+/** Texts of that moment that are not true now, or speak of what is not there. */
+function untrue(texts: readonly LessonText[], player: LessonPlayer, saidAt: SaidAt): readonly LessonProblem[] {
+  const those = texts.filter((text) => text.saidAt === saidAt);
+  const values = player.read(those.flatMap(neededFor));
+  const view = player.view();
+  return those.flatMap((text) => problemsOf(text, values, view));
+}
+
+function problemsOf(text: LessonText, values: Readonly<Record<string, Value>>, view: View): readonly LessonProblem[] {
+  const { place } = text;
+  if (said(text, 'en', values) === null) return [{ place: `${place}.holds`, reason: `does not hold: ${text.holds}` }];
+  const unknown = neededFor(text).filter((source) => values[source] === null);
+  const target = pointedAt(text, values);
+  return [
+    ...unknown.map((source) => ({ place, reason: `says something that the run does not know: ${source}` })),
+    ...(['en', 'ko'] as const).flatMap((language) => {
+      const left = UNFILLED.exec(said(text, language, values) ?? '')?.[0];
+      return left === undefined ? [] : [{ place: `${place}.${language}`, reason: `is said with ${left} in it` }];
+    }),
+    ...(target === null || isOnStage(target, view) ? [] : [{ place: `${place}.at`, reason: `there is no ${target}` }]),
+  ];
+}
+
+/** By their index. */
+export function trueAnswers({ prediction: { answers } }: Lesson, player: LessonPlayer): readonly number[] {
+  const values = player.read(answers.map(({ holds }) => holds));
+  return answers.flatMap(({ holds }, i) => (values[holds] === true ? [i] : []));
+}
+
+function wrongAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
+  const came = trueAnswers(lesson, player);
+  if (came.length === 1) return [];
+  return [
+    {
+      place: 'prediction.answers',
+      reason: came.length === 0 ? 'none of them comes true' : `more than one comes true: ${came.join(', ')} (from 0)`,
+    },
+  ];
+}
+
+function looseAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
+  const loose = (place: string, shown: Lesson): readonly LessonProblem[] => {
+    if (shown.anchor === undefined) return [];
+    if (realAnchorOf(shown) === undefined)
+      return [{ place: `${place}.real`, reason: 'is no deed of the recorded timeline' }];
+    return anchorIn(shown, player.view().events) === undefined
+      ? [{ place: `${place}.here`, reason: 'does not happen in the solution' }]
+      : [];
+  };
+  const second = withSecondRecording(lesson);
+  return [...loose('anchor', lesson), ...(second === null ? [] : loose('alsoRecorded.anchor', second))];
+}
+
+function reachedByNothing(lesson: Lesson, player: LessonPlayer, untilUs: InstantUs): readonly LessonProblem[] {
+  const { task } = lesson;
+  let reached = noneReached(task);
+  while (player.nowUs < untilUs) {
+    player.runTo(player.nowUs + stepUsOf(lesson));
+    const values = player.read(task.goals.map(({ when }) => when));
+    reached = reachedAfter(reached, task, values, player.nowUs);
+  }
+  return reached.flatMap((one, i) =>
+    one === null ? [] : [{ place: `task.goals[${i}].when`, reason: 'is reached by doing nothing' }],
+  );
+}
+
+function stepUsOf({ run }: Lesson): number {
+  return STEP_US * (run.speed ?? 1);
+}

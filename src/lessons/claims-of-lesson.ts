@@ -1,0 +1,27 @@
+import type { Lesson, Words } from './lesson.ts';
+import { expressionsIn } from '../runtime/expressions/words.ts';
+import { textsOf } from './texts.ts';
+
+/** Something that a lesson says of its run, and what must hold for it. */
+export interface LessonClaim {
+  readonly place: string;
+  readonly words: Words;
+  readonly holds: readonly string[];
+}
+
+/** Everything in a lesson that could be false. */
+export function claimsOfLesson(lesson: Lesson): readonly LessonClaim[] {
+  const { prediction, task } = lesson;
+  const said = textsOf(lesson).map(({ place, words, holds }) => ({
+    place,
+    words,
+    holds: [...(holds === undefined ? [] : [holds]), ...expressionsIn(words.en).map((source) => `{${source}}`)],
+  }));
+  const answers = prediction.answers.map((one, i) => ({
+    place: `prediction.answers[${i}].holds`,
+    words: one,
+    holds: [one.holds],
+  }));
+  const goals = task.goals.map((one, i) => ({ place: `task.goals[${i}].when`, words: one, holds: [one.when] }));
+  return [...said.filter(({ holds }) => holds.length > 0), ...answers, ...goals];
+}

@@ -1,0 +1,287 @@
+import type { Features } from '../../../engine/protocol/features.ts';
+import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import type { Answer, Lesson, LessonRun, Move, Statement, Task } from '../../lesson.ts';
+
+const OPEN_MS = 31_500;
+
+/**
+ * KIP-101 with three replicas. A record comes every 15 seconds, and followers wait so long for it: until then the last acknowledged one is above their high watermarks, and whoever
+ * acts has that time. Broker 2 cannot hear broker 1, so what it cuts off it does not get back.
+ */
+function runBy(features: Partial<Features>): LessonRun {
+  return {
+    seed: 20,
+    cluster: threeBrokers({
+      features,
+      zookeeperServers: 1,
+      brokers: [{ brokerId: 1, startMs: 4000 }, { brokerId: 2 }, { brokerId: 3, startMs: 4000 }],
+      brokerConfigs: {
+        'replica.lag.time.max.ms': '60000',
+        'replica.fetch.wait.max.ms': '20000',
+        'replica.high.watermark.checkpoint.interval.ms': '500',
+      },
+      topics: [{ topic: 'payments', partitionCount: 1, replicationFactor: 3, assignment: { 0: [3, 1, 2] } }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: {
+            configs: {
+              acks: 'all',
+              'enable.idempotence': 'false',
+              'max.in.flight.requests.per.connection': '1',
+              'linger.ms': '0',
+              'batch.size': '0',
+            },
+            topic: 'payments',
+            recordsPerSecond: 1 / 15,
+            keyCount: 0,
+            valueBytes: 12,
+          },
+        },
+      ],
+      consumers: [],
+    }),
+    commands: [{ atMs: OPEN_MS - 500, command: { type: 'cutLink', from: 'b1', to: 'b2', oneWay: true } }],
+    openMs: OPEN_MS,
+  };
+}
+
+/** The first offset that brokers 2 and 3 remember differently. */
+const CUT_AT = 'first("LogTruncated topic=payments brokerId=2 reason=highWatermark", "to")';
+const TWO_DIED: Pick<Task, 'en' | 'ko' | 'hints'> = {
+  en: 'Kill broker 3. When broker 1 leads, kill broker 1. When broker 2 leads, start broker 3 again.',
+  ko: '브로커 3을 강제 종료하세요. 브로커 1이 리더가 되면 브로커 1도 강제 종료하세요. 브로커 2가 리더가 되면 브로커 3을 다시 시작하세요.',
+  hints: [
+    {
+      en: 'Kill broker 3 while no new record is above its surface. Then wait for the crown: it shows who leads.',
+      ko: '브로커 3의 수면 위에 새 레코드가 없을 때 강제 종료하세요. 그다음 왕관을 지켜보세요. 왕관이 있는 곳이 리더입니다.',
+    },
+    {
+      en: 'Click broker 3 and press Kill. Do the same with broker 1 once it leads. Then click broker 3 and press Start.',
+      ko: '브로커 3을 누르고 ‘강제 종료’를 고르세요. 브로커 1이 리더가 되면 똑같이 하세요. 그다음 브로커 3을 누르고 ‘시작’을 고르세요.',
+    },
+  ],
+};
+
+const SOLUTION: readonly Move[] = [
+  { command: { type: 'killProcess', machine: 'b3' } },
+  { when: 'leader("payments-0") == 1', afterMs: 2000, command: { type: 'killProcess', machine: 'b1' } },
+  { when: 'leader("payments-0") == 2', afterMs: 3000, command: { type: 'start', machine: 'b3' } },
+];
+
+const CABLE: Statement = {
+  en: 'One cable is broken in one direction: broker 2 hears nothing from broker 1. That matters only once broker 1 leads.',
+  ko: '선 하나가 한쪽 방향으로만 끊겨 있어서, 브로커 2는 브로커 1이 보내는 것을 받지 못합니다. 브로커 1이 리더가 되기 전까지는 아무 상관이 없습니다.',
+  holds: 'isCut("b1", "b2") && leader("payments-0") == 3',
+  at: 'b2',
+};
+
+/** What there is in the end, by any rules. */
+const NOTHING_LOST = 'leader("payments-0") == 2 && missing("producer-1") == 0 && lost() == 0';
+const LOST = 'leader("payments-0") == 2 && lost() > 0';
+
+function answersWith(replies: readonly [Statement, Statement, Statement]): readonly Answer[] {
+  const [nothing, something, nobody] = replies;
+  return [
+    {
+      en: 'Nothing is lost: acks=all, and only replicas in the ISR lead',
+      ko: '아무것도 잃지 않는다. acks=all이고 ISR에 있는 복제본만 리더가 되니까',
+      holds: NOTHING_LOST,
+      reply: nothing,
+    },
+    {
+      en: 'A record is lost that all three had',
+      ko: '세 브로커 모두 갖고 있던 레코드를 잃는다',
+      holds: LOST,
+      reply: something,
+    },
+    {
+      en: 'Nobody leads: one of three replicas is no majority',
+      ko: '리더가 없어진다. 복제본 셋 가운데 둘이 죽으면 과반수가 아니니까',
+      holds: 'leader("payments-0") == -1',
+      reply: nobody,
+    },
+  ];
+}
+
+const NO_MAJORITY: Statement = {
+  en: 'Kafka’s partitions know no majority. One living replica of the ISR is enough, and here that is broker {leader("payments-0")}.',
+  ko: '카프카의 파티션에는 과반수라는 것이 없습니다. ISR에서 하나만 살아 있으면 되고, 여기서는 브로커 {leader("payments-0")}입니다.',
+  holds: 'leader("payments-0") > 0',
+  at: 'payments-0@b{leader("payments-0")}',
+};
+
+export const beforeLeaderEpochs: Lesson = {
+  format: 1,
+  id: 'before-leader-epochs',
+  title: { en: 'A crash before there were leader epochs', ko: '리더에포크가 없던 시절의 장애' },
+  question: { en: 'Why do records carry a leader epoch?', ko: '레코드에는 왜 리더에포크가 붙어 있을까요?' },
+  run: runBy({ truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false }),
+  situation: [
+    {
+      en: 'This cluster goes by the rules of Kafka 0.10. A follower of a new leader cuts its log to its own high watermark.',
+      ko: '이 클러스터는 카프카 0.10의 규칙을 따릅니다. 리더가 바뀌면 팔로워는 자기 하이워터마크까지 로그를 잘라 냅니다.',
+      holds: 'truncation() == "highWatermark"',
+      at: 'payments-0',
+    },
+    {
+      en: 'Broker 3 has committed {highWatermark("payments-0", 3)} records. Broker 2 has them, but knows of {highWatermark("payments-0", 2)} only: followers hear of it late.',
+      ko: '브로커 3은 레코드를 {highWatermark("payments-0", 3)}개 커밋했습니다. 브로커 2에도 모두 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다. 커밋 소식은 팔로워에 늦게 전해지기 때문입니다.',
+      holds:
+        'highWatermark("payments-0", 2) < highWatermark("payments-0", 3) && logEndOffset("payments-0", 2) >= highWatermark("payments-0", 3)',
+      at: 'payments-0@b2',
+    },
+    CABLE,
+  ],
+  prediction: {
+    question: {
+      en: 'Broker 3 dies, then broker 1. Broker 2 is in the ISR and leads. What becomes of the records acknowledged with acks=all?',
+      ko: '브로커 3이 죽고, 이어서 브로커 1도 죽습니다. ISR에 있던 브로커 2가 리더가 됩니다. acks=all로 승인된 레코드는 어떻게 될까요?',
+    },
+    answers: answersWith([
+      {
+        en: `Both elections were clean, and still a record is gone. Broker 2 had it and cut it off at offset {${CUT_AT}}, when broker 1 became leader.`,
+        ko: `두 번 모두 ISR에서 리더를 뽑았는데도 레코드가 사라졌습니다. 브로커 2는 그 레코드를 갖고 있었지만, 브로커 1이 리더가 되자 오프셋 {${CUT_AT}}부터 스스로 잘라 냈습니다.`,
+        holds: `${CUT_AT} >= 0 && count("LeaderElected strategy=unclean") == 0`,
+        at: 'payments-0@b2',
+      },
+      {
+        en: `That is what happened. Broker 2 cut its log at offset {${CUT_AT}}, because it did not know that this record was committed.`,
+        ko: `그대로 되었습니다. 브로커 2는 그 레코드가 커밋된 줄 모르고 오프셋 {${CUT_AT}}부터 로그를 잘라 냈습니다.`,
+        holds: `${CUT_AT} >= 0`,
+        at: 'payments-0@b2',
+      },
+      NO_MAJORITY,
+    ]),
+  },
+  task: {
+    ...TWO_DIED,
+    goals: [
+      { en: 'An acknowledged record is lost', ko: '승인된 레코드를 잃는다', when: LOST },
+      {
+        en: 'Two brokers have different records at the same offset',
+        ko: '두 브로커의 같은 오프셋에 서로 다른 레코드가 있다',
+        when: `process("b3") == "running" && count("BecameFollower topic=payments brokerId=3") > 0 && value("payments-0", ${CUT_AT}, 3) != value("payments-0", ${CUT_AT}, 2)`,
+      },
+    ],
+    inOrder: true,
+  },
+  solution: SOLUTION,
+  explanation: [
+    {
+      en: 'Broker 2 could not ask where its log and that of broker 1 part. So it cut off all that it did not know to be committed, to fetch it again.',
+      ko: '브로커 2는 자기 로그와 브로커 1의 로그가 어디서 갈라지는지 물어볼 수 없었습니다. 그래서 커밋되었는지 모르는 레코드를 모두 잘라 내고 다시 가져오려 했습니다.',
+      holds: `${CUT_AT} >= 0`,
+      at: 'payments-0@b2',
+    },
+    {
+      en: 'Broker 1 died first. Broker 2 leads without the record, and writes another one at its offset.',
+      ko: '그 전에 브로커 1이 죽었습니다. 브로커 2는 그 레코드 없이 리더가 되었고, 같은 오프셋에 다른 레코드를 썼습니다.',
+      holds: LOST,
+      at: 'payments-0@b2',
+    },
+    {
+      en: `At offset {${CUT_AT}} broker 3 still has the old record and broker 2 the new one. Neither notices, and it stays so.`,
+      ko: `오프셋 {${CUT_AT}}에 브로커 3은 옛 레코드를, 브로커 2는 새 레코드를 갖고 있습니다. 둘 다 알아채지 못하고, 그대로 남습니다.`,
+      holds: `value("payments-0", ${CUT_AT}, 3) != value("payments-0", ${CUT_AT}, 2)`,
+      at: 'payments-0@b3',
+    },
+  ],
+  remember: {
+    en: 'A high watermark does not say where two logs part. Cutting logs by it lost acknowledged records, and let logs diverge.',
+    ko: '하이워터마크는 두 로그가 어디서 갈라지는지 알려 주지 않습니다. 그것을 기준으로 자르면 승인된 레코드를 잃고 로그가 서로 달라질 수 있습니다.',
+  },
+  simplified: {
+    en: 'Followers hear of commits up to 20 seconds late here, so that you have time to act; with Kafka’s defaults it is half a second.',
+    ko: '여기서는 손쓸 시간이 있도록 팔로워가 커밋 소식을 최대 20초 늦게 듣습니다. 카프카의 기본값으로는 0.5초입니다.',
+  },
+  documentation: [
+    'KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation',
+    'KAFKA-1211',
+    'Design: Replication',
+  ],
+};
+
+export const leaderEpochs: Lesson = {
+  format: 1,
+  id: 'leader-epochs',
+  title: { en: 'The same crash with leader epochs', ko: '리더에포크가 있을 때의 같은 장애' },
+  question: { en: 'How does a follower find out what to cut off?', ko: '팔로워는 무엇을 잘라 낼지 어떻게 알까요?' },
+  run: runBy({}),
+  situation: [
+    {
+      en: 'The same cluster, the same broken cable, but the rules of today. Each record carries the epoch of the leader that took it.',
+      ko: '클러스터도 끊긴 선도 앞의 레슨과 같지만, 규칙은 지금의 것입니다. 레코드마다 그것을 받은 리더의 에포크가 붙어 있습니다.',
+      holds: 'truncation() == "fetch" && isCut("b1", "b2") && leaderEpoch("payments-0") == 0',
+      at: 'payments-0',
+    },
+    {
+      en: 'Again broker 2 has {logEndOffset("payments-0", 2)} records, and knows only of {highWatermark("payments-0", 2)} that they are committed.',
+      ko: '이번에도 브로커 2에는 레코드가 {logEndOffset("payments-0", 2)}개 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다.',
+      holds: 'highWatermark("payments-0", 2) < logEndOffset("payments-0", 2)',
+      at: 'payments-0@b2',
+    },
+  ],
+  prediction: {
+    question: {
+      en: 'Broker 3 dies, then broker 1, just as before. What becomes of the acknowledged records now?',
+      ko: '앞에서처럼 브로커 3이 죽고, 이어서 브로커 1도 죽습니다. 승인된 레코드는 이번에 어떻게 될까요?',
+    },
+    answers: answersWith([
+      {
+        en: 'That is what happened. Broker 2 asked the new leader first, and without an answer it cut nothing off.',
+        ko: '그대로 되었습니다. 브로커 2는 새 리더에게 먼저 물었고, 답이 없는 동안에는 아무것도 잘라 내지 않았습니다.',
+        holds: 'count("LogTruncated topic=payments brokerId=2") == 0',
+        at: 'payments-0@b2',
+      },
+      {
+        en: 'That was so before Kafka 0.11. Now broker 2 keeps its log until a leader shows it where the logs part.',
+        ko: '카프카 0.10까지는 그랬습니다. 지금은 로그가 갈라지는 곳을 리더가 알려 줄 때까지 브로커 2가 자기 로그를 그대로 둡니다.',
+        holds: 'count("LogTruncated topic=payments brokerId=2") == 0',
+        at: 'payments-0@b2',
+      },
+      NO_MAJORITY,
+    ]),
+  },
+  task: {
+    ...TWO_DIED,
+    goals: [
+      { en: 'Broker 2 leads', ko: '브로커 2가 리더가 된다', when: 'leader("payments-0") == 2' },
+      {
+        en: 'Broker 3 follows, and is in sync again',
+        ko: '브로커 3이 팔로워로 돌아와 다시 동기화된다',
+        when: 'leader("payments-0") == 2 && has(isr("payments-0"), 3)',
+      },
+    ],
+    inOrder: true,
+  },
+  solution: SOLUTION,
+  explanation: [
+    {
+      en: 'A follower names the epoch of its last record with every fetch. If the logs part there, the leader answers where that epoch ended in its own log, and only what lies beyond is cut off.',
+      ko: '팔로워는 페치할 때마다 자기 마지막 레코드의 에포크를 알립니다. 로그가 서로 다르면 리더는 그 에포크가 자기 로그의 어디에서 끝났는지 답하고, 팔로워는 그 뒤만 잘라 냅니다.',
+      general: true,
+      at: 'payments-0',
+    },
+    {
+      en: 'Broker 2 leads epoch {leaderEpoch("payments-0")} with everything that was acknowledged.',
+      ko: '브로커 2는 승인된 레코드를 모두 가진 채 에포크 {leaderEpoch("payments-0")}의 리더가 되었습니다.',
+      holds: NOTHING_LOST,
+      at: 'payments-0@b2',
+    },
+  ],
+  remember: {
+    en: 'A follower compares leader epochs and cuts off only what its leader does not have.',
+    ko: '팔로워는 리더에포크를 비교해 리더에게 없는 레코드만 잘라 냅니다.',
+  },
+  simplified: {
+    en: 'Followers hear of commits up to 20 seconds late here, as in the lesson before.',
+    ko: '앞의 레슨처럼 팔로워가 커밋 소식을 최대 20초 늦게 듣습니다.',
+  },
+  documentation: [
+    'KIP-101',
+    'KIP-279: Fix log divergence between leader and follower after fast leader fail over',
+    'KIP-320',
+    'leader-epoch-checkpoint',
+  ],
+};

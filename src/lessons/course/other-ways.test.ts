@@ -1,0 +1,175 @@
+import { expect, test } from 'vitest';
+import { assert } from '../../engine/kernel/assert.ts';
+import { solve, trueAnswers } from '../check-lesson.ts';
+import { isAllReached } from '../goals.ts';
+import type { Lesson, Move } from '../lesson.ts';
+import { expressionsOf } from '../open-lesson.ts';
+import { LessonPlayer } from '../play-lesson.ts';
+import { onOneClock } from '../recorded/one-clock.ts';
+import { said, textsOf } from '../texts.ts';
+import { newBroker } from './at-work/new-broker.ts';
+import { pullNotPush } from './commits/pull-not-push.ts';
+import { acks } from './crashes/acks.ts';
+import { pageCache } from './crashes/page-cache.ts';
+import { whatABrokerRemembers } from './crashes/what-a-broker-remembers.ts';
+import { controllerFailover } from './deciders/controller-failover.ts';
+import { zookeeperMajority } from './deciders/zookeeper-majority.ts';
+import { lostWithAcks1 } from './incidents/lost-with-acks-1.ts';
+import { notEnoughReplicas } from './incidents/not-enough-replicas.ts';
+import { rebalanceStorm } from './incidents/rebalance-storm.ts';
+import { oneReplica } from './replicas/one-replica.ts';
+import { threeReplicas } from './replicas/three-replicas.ts';
+
+/** The lesson as somebody ends it who makes these moves. */
+function played(lesson: Lesson, solution: readonly Move[], lateS = 0) {
+  const player = LessonPlayer.open(lesson, lesson.run.seed);
+  const isSolved = isAllReached(solve({ ...lesson, solution }, player, lateS));
+  assert(player.refusals.length === 0, 'moves that the cluster takes');
+  const values = player.read(expressionsOf(lesson));
+  const texts = textsOf(lesson).filter(({ saidAt }) => saidAt === 'end');
+  return {
+    end: {
+      isSolved,
+      answers: trueAnswers(lesson, player),
+      unsaid: texts.filter((text) => said(text, 'en', values) === null).map(({ place }) => place),
+    },
+    told: texts.map((text) => said(text, 'en', values)).join('\n'),
+    read: (expression: string) => Number(player.read([expression])[expression]),
+    clock: () => onOneClock(lesson, player.view().events, 'en'),
+  };
+}
+
+const solvedWith = (answer: number) => ({ isSolved: true, answers: [answer], unsaid: [] });
+const move = (type: 'start' | 'stopProcess' | 'killProcess' | 'powerOff', machine: string, afterMs = 0): Move => ({
+  afterMs,
+  command: { type, machine },
+});
+
+test('acks: what the old leader acknowledged does not count for the new one', () => {
+  const { end, read } = played(acks, acks.solution, 10);
+  expect(end).toEqual(solvedWith(1));
+  expect(read('since("RecordsAcknowledged client=producer-all")')).toBeLessThan(
+    read('since("LeaderElected topic=payments")'),
+  );
+});
+
+test.each([
+  [45, /after 120 seconds.* to 0 records/],
+  [125, /after 120 seconds.* to [1-9]\d* records/],
+])('not-enough-replicas: repaired after %i seconds, it tells what the timeout cost', (lateS, cost) => {
+  const { end, told } = played(notEnoughReplicas, notEnoughReplicas.solution, lateS);
+  expect(end).toEqual(solvedWith(2));
+  expect(told).toMatch(cost);
+});
+
+test('rebalance-storm is not won by reading nothing', () => {
+  const { end } = played(rebalanceStorm, [
+    move('stopProcess', 'consumer-2'),
+    { command: { type: 'pauseConsumer', client: 'consumer-1' } },
+  ]);
+  expect(end.isSolved).toBe(false);
+});
+
+test.each([
+  ['max.poll.records', '5', '5 seconds, and 8 are allowed'],
+  ['max.poll.interval.ms', '15000', '10 seconds, and 15 are allowed'],
+])('rebalance-storm is won by %s', (name, value, outcome) => {
+  const moves = [1, 2].map((i): Move => ({
+    command: { type: 'alterConsumer', client: `consumer-${i}`, configs: { [name]: value } },
+  }));
+  const { end, told } = played(rebalanceStorm, moves);
+  expect(end).toEqual(solvedWith(2));
+  expect(told).toContain(outcome);
+});
+
+test('one-replica: what a power cut took is told', () => {
+  const { end, told } = played(oneReplica, [move('powerOff', 'b1'), move('start', 'b1', 10_000)]);
+  expect(end).toEqual(solvedWith(1));
+  expect(told).toMatch(/ [1-9]\d* acknowledged records are lost/);
+});
+
+test('lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside the recorded one', () => {
+  const { end, told, clock } = played(lostWithAcks1, [
+    ...lostWithAcks1.solution.slice(0, 1),
+    move('stopProcess', 'b2', 6000),
+  ]);
+  expect(end).toEqual(solvedWith(1));
+  expect(told).not.toContain('took some along');
+  expect(new Set(clock().map(({ isReal }) => isReal))).toEqual(new Set([true]));
+});
+
+test.each([1, 3])(
+  'controller-failover: a small topic with %i replicas does not stand in the way of the first goal',
+  (replicationFactor) => {
+    const { task } = controllerFailover;
+    const moves: Move[] = [
+      { command: { type: 'createTopic', topic: 'mine', partitionCount: 3, replicationFactor } },
+      move('killProcess', 'b1', 2000),
+    ];
+    expect(
+      played({ ...controllerFailover, task: { ...task, goals: task.goals.slice(0, 1) } }, moves).end.isSolved,
+    ).toBe(true);
+  },
+);
+
+test('controller-failover: the big topic may come first', () => {
+  // The order is what is tested, and 2,000 partitions take long.
+  const smaller = JSON.parse(JSON.stringify(controllerFailover).replaceAll(/\b2000\b/g, '150')) as Lesson;
+  const { end, told } = played(smaller, [
+    { command: { type: 'createTopic', topic: 'clicks', partitionCount: 140, replicationFactor: 2 } },
+    move('powerOff', 'b1', 1000),
+    { ...move('start', 'b1'), when: 'failoverMs(150) > 0' },
+    { when: 'has(brokers(), 1)', afterMs: 1000, command: { type: 'deleteTopic', topic: 'clicks' } },
+    { ...move('killProcess', 'b{controller()}', 1000), when: 'partitions() == 10' },
+  ]);
+  expect(end).toEqual(solvedWith(1));
+  expect(told).toContain('with 150 after');
+});
+
+test.each([
+  ['killProcess', 0],
+  ['stopProcess', 2000],
+] as const)('pull-not-push: a consumer falls behind by %s, too', (type, afterMs) => {
+  expect(played(pullNotPush, [move(type, 'consumer-2', afterMs), move('start', 'consumer-2', 6000)]).end).toEqual(
+    solvedWith(2),
+  );
+});
+
+test('three-replicas: both may go at once, and come back one by one', () => {
+  const moves = [
+    move('powerOff', 'b2'),
+    move('powerOff', 'b3'),
+    move('start', 'b3', 20_000),
+    move('start', 'b2', 10_000),
+  ];
+  expect(played(threeReplicas, moves).end).toEqual(solvedWith(1));
+});
+
+test('zookeeper-majority: two may go at once, and the leader may be cut off', () => {
+  const cuts = ['zk1', 'zk2', 'zk3', 'b2', 'b3', 'producer-1'].map((to, i): Move => ({
+    afterMs: i === 0 ? 12_000 : 0,
+    command: { type: 'cutLink', from: 'b1', to },
+  }));
+  const moves = [move('killProcess', 'zk2'), move('killProcess', 'zk3'), ...cuts, move('start', 'zk3', 12_000)];
+  expect(played(zookeeperMajority, moves).end).toEqual(solvedWith(1));
+});
+
+test('page-cache: the power may go first, and the kill adds nothing to the loss', () => {
+  const powerCut = [move('powerOff', 'b1'), move('start', 'b1', 1000)];
+  const alone = played(pageCache, powerCut);
+  const both = played(pageCache, [...powerCut, move('killProcess', 'b1', 15_000), move('start', 'b1', 1000)]);
+  expect(alone.end.isSolved).toBe(false);
+  expect(both.end).toEqual(solvedWith(1));
+  expect(both.read('missing("producer-1")')).toBe(alone.read('missing("producer-1")'));
+});
+
+test.each([
+  { lesson: whatABrokerRemembers, deed: /start/ },
+  { lesson: newBroker, deed: /mov/ },
+])('$lesson.id: both clocks stand at zero at the same deed', ({ lesson, deed }) => {
+  const atZero = played(lesson, lesson.solution, 3)
+    .clock()
+    .filter(({ seconds, isDeed }) => seconds === 0 && isDeed);
+  expect(atZero.map(({ isReal }) => isReal)).toEqual([true, false]);
+  for (const { text } of atZero) expect(text).toMatch(deed);
+});

@@ -1,0 +1,166 @@
+import type { ConsumerSpec } from '../../../engine/world/command.ts';
+import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import type { Lesson } from '../../lesson.ts';
+
+/** New partitions are heard of within seconds, and a poll takes few records, so that members do not keep each other waiting. */
+const MEMBER: ConsumerSpec = {
+  configs: {
+    'auto.offset.reset': 'earliest',
+    'metadata.max.age.ms': '4000',
+    'max.poll.records': '2',
+    'auto.commit.interval.ms': '1000',
+  },
+  topic: 'orders',
+  group: 'billing',
+  processingMs: 520,
+};
+const COME = 'metric("producer-1", "record-send-rate")';
+const ONE_MANAGES = '1000 / work("consumer-1")';
+const PEAK = 'peakLag("billing")';
+/** By more than it swings between two commits. Not to nothing: it grows while the learner thinks, and nobody should have to sit through working that off. */
+const HAS_FALLEN = `lag("billing") <= ${PEAK} - 10`;
+
+export const howMany: Lesson = {
+  format: 1,
+  id: 'how-many-partitions',
+  title: { en: 'How many partitions? Measure, then grow', ko: '파티션은 몇 개? 재고 나서 늘리기' },
+  question: { en: 'How many partitions does my topic need?', ko: '토픽에 파티션이 몇 개 필요할까요?' },
+  run: {
+    seed: 8,
+    cluster: oneBroker({
+      topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
+      producers: [
+        {
+          name: 'producer-1',
+          config: { ...steadyProducer(1), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+        },
+      ],
+      consumers: [1, 2, 3, 4].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
+    }),
+    commands: [
+      { atMs: 32_000, command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 4 } } },
+    ],
+    openMs: 44_000,
+    speed: 5,
+  },
+  situation: [
+    {
+      en: `Business is good: producer-1 now sends {round(${COME})} records a second to orders-0, the only partition.`,
+      ko: `주문이 늘었습니다. producer-1은 이제 하나뿐인 파티션 orders-0에 레코드를 초당 {round(${COME})}개 보냅니다.`,
+      holds: `round(${COME}) == 4 && partitions("orders") == 1`,
+      at: 'producer-1',
+    },
+    {
+      en: `A consumer works {work("consumer-1")} ms on each record, so it manages {round(${ONE_MANAGES}, 1)} a second. {lag("billing")} records wait already.`,
+      ko: `컨슈머는 레코드 하나를 {work("consumer-1")}ms 동안 처리하므로 초당 {round(${ONE_MANAGES}, 1)}개를 소화합니다. 벌써 {lag("billing")}개가 밀려 있습니다.`,
+      holds: 'lag("billing") > 10',
+      at: 'orders-0',
+    },
+    {
+      en: 'The group billing has {members("billing")} members, and {idle("billing")} of them are idle.',
+      ko: '그룹 billing의 멤버 {members("billing")}개 가운데 {idle("billing")}개는 놀고 있습니다.',
+      holds: 'members("billing") == 4 && idle("billing") == 3',
+      at: 'group:billing',
+    },
+  ],
+  prediction: {
+    question: {
+      en: 'How many partitions does orders need so that billing keeps up?',
+      ko: 'billing이 따라가려면 orders에 파티션이 몇 개 필요할까요?',
+    },
+    answers: [
+      {
+        en: 'One: there are consumers enough',
+        ko: '하나. 컨슈머는 충분하니까',
+        holds: 'partitions("orders") == 1',
+        reply: {
+          en: 'Consumers without a partition do not help. Look at the group: more members got work only when there were more partitions.',
+          ko: '파티션이 없는 컨슈머는 도움이 되지 않습니다. 그룹을 보면 파티션이 늘어난 뒤에야 일하는 멤버가 늘었습니다.',
+          holds:
+            'partitions("orders") > 1 && members("billing") - idle("billing") > opening(members("billing") - idle("billing"))',
+          at: 'group:billing',
+        },
+      },
+      {
+        en: 'Two: the consumers share them in pairs',
+        ko: '둘. 컨슈머가 둘씩 나누어 읽으니까',
+        holds: 'partitions("orders") == 2',
+        reply: {
+          en: `A partition has one reader in a group, so only two would work. They manage {round(2 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come.`,
+          ko: `한 그룹에서 파티션 하나는 한 멤버만 읽으므로 둘만 일하게 됩니다. 둘은 초당 {round(2 * ${ONE_MANAGES}, 1)}개를 처리하는데 {round(${COME})}개가 옵니다.`,
+          holds: `2 * ${ONE_MANAGES} < ${COME}`,
+          at: 'group:billing',
+        },
+      },
+      {
+        en: 'Three: each keeps one consumer busy',
+        ko: '셋. 파티션마다 컨슈머 하나가 읽으니까',
+        holds: 'partitions("orders") >= 3',
+        reply: {
+          en: `That is right: three consumers manage {round(3 * ${ONE_MANAGES}, 1)} records a second, and {round(${COME})} come. The lag of the group fell from {${PEAK}} to {lag("billing")}.`,
+          ko: `예측대로 컨슈머 셋이면 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리해, 들어오는 {round(${COME})}개를 앞지릅니다. 그룹의 랙이 {${PEAK}}에서 {lag("billing")}(으)로 줄었습니다.`,
+          holds: `3 * ${ONE_MANAGES} > ${COME} && ${HAS_FALLEN}`,
+          at: 'group:billing',
+        },
+      },
+    ],
+  },
+  task: {
+    en: 'Give orders as many partitions as it needs, and let the group catch up.',
+    ko: 'orders에 필요한 만큼 파티션을 만들고, 그룹이 따라잡게 하세요.',
+    goals: [
+      {
+        en: 'At least three members work',
+        ko: '멤버가 셋 이상 일한다',
+        when: 'groupState("billing") == "Stable" && members("billing") - idle("billing") >= 3',
+      },
+      { en: 'The lag falls', ko: '랙이 줄어든다', when: HAS_FALLEN },
+    ],
+    inOrder: true,
+    hints: [
+      {
+        en: 'Divide what comes each second by what one consumer manages, and round up.',
+        ko: '초당 들어오는 수를 컨슈머 하나가 처리하는 수로 나누고 올림하세요.',
+      },
+      {
+        en: 'Click the tank of orders-0, choose More partitions…, and ask for 3 in all. Then let the cluster run.',
+        ko: 'orders-0의 수조를 눌러 ‘파티션 늘리기…’를 고르고 전체를 3으로 하세요. 그다음 클러스터를 돌리세요.',
+      },
+    ],
+  },
+  solution: [{ command: { type: 'createPartitions', topic: 'orders', totalCount: 3 } }],
+  explanation: [
+    {
+      en: `{round(${COME})} records a second came, and one consumer manages {round(${ONE_MANAGES}, 1)}. {round(${COME})} / {round(${ONE_MANAGES}, 1)} is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so three were needed.`,
+      ko: `레코드는 초당 {round(${COME})}개 오고 컨슈머 하나는 {round(${ONE_MANAGES}, 1)}개를 처리합니다. {round(${COME})} / {round(${ONE_MANAGES}, 1)}(은)는 {round(round(${COME}) / (${ONE_MANAGES}), 1)}이므로 셋이 필요했습니다.`,
+      holds: `round(${COME}) / (${ONE_MANAGES}) > 2 && round(${COME}) / (${ONE_MANAGES}) <= 3`,
+      at: 'group:billing',
+    },
+    {
+      en: 'What waited before stayed in orders-0, and one consumer has to work it off. So grow before the lag is long.',
+      ko: '전에 밀린 레코드는 orders-0에 그대로 남아 컨슈머 하나가 처리해야 합니다. 그러니 랙이 길어지기 전에 늘리세요.',
+      holds: 'opening(lag("billing", "orders-0")) > 0',
+      at: 'orders-0',
+    },
+    {
+      en: 'Too few can be mended later, too many cannot: partitions never go away. Each also costs files, and time when a broker fails.',
+      ko: '모자라면 나중에 늘리면 되지만, 넘치면 줄일 수 없습니다. 파티션마다 파일이 들고, 브로커가 죽었을 때 시간도 더 걸립니다.',
+      general: true,
+      at: 'orders-0',
+    },
+  ],
+  remember: {
+    en: 'Partitions needed: the records that come each second, divided by what one consumer manages. Measure, then grow.',
+    ko: '필요한 파티션 수는 초당 들어오는 레코드를 컨슈머 하나의 처리량으로 나눈 값입니다. 먼저 재고, 그다음에 늘리세요.',
+  },
+  simplified: {
+    en: 'Clients look for new partitions every 4 seconds here, by default every 5 minutes. Plan for your peak, and remember that growing moves keys.',
+    ko: '여기서는 클라이언트가 새 파티션을 4초마다 확인합니다. 기본값은 5분입니다. 실제로는 가장 바쁜 때를 기준으로 잡고, 늘리면 키가 옮겨 간다는 점도 잊지 마세요.',
+  },
+  documentation: [
+    'record-send-rate',
+    'records-consumed-rate',
+    'kafka-consumer-groups --describe',
+    'Operations: Modifying topics',
+  ],
+};

@@ -1,0 +1,135 @@
+import type { TimedCommand } from '../../../engine/world/scenario.ts';
+import { oneBroker, producerByHand } from '../../../scenario/format/building-blocks.ts';
+import type { Lesson } from '../../lesson.ts';
+
+const SEGMENT_BYTES = '400';
+const NEW_FILE = 'latest("SegmentRolled topic=orders", "baseOffset")';
+
+const sent: readonly TimedCommand[] = [
+  ['mina', 'coffee'],
+  ['jisu', 'tea'],
+  ['mina', 'cake'],
+  ['noah', 'coffee'],
+  ['jisu', 'juice'],
+].map(([key = '', value = ''], i) => ({
+  atMs: 14_000 + 1000 * i,
+  command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key, value },
+}));
+
+export const segments: Lesson = {
+  format: 1,
+  id: 'segments',
+  title: { en: 'What a segment keeps', ko: '세그먼트에 담기는 것' },
+  question: { en: 'How do records lie on the disk?', ko: '레코드는 디스크에 어떻게 저장될까요?' },
+  run: {
+    seed: 4,
+    cluster: oneBroker({
+      topics: [
+        { topic: 'orders', partitionCount: 1, replicationFactor: 1, configs: { 'segment.bytes': SEGMENT_BYTES } },
+      ],
+      producers: [{ name: 'producer-1', config: producerByHand('orders', { acks: 'all' }) }],
+      consumers: [],
+    }),
+    commands: sent,
+    openMs: 21_000,
+  },
+  situation: [
+    {
+      en: 'orders-0 has {logEndOffset("orders-0")} records. Each keeps its offset, its size, its timestamp, its key and its value: at offset {logEndOffset("orders-0") - 1} it is {key("orders-0", logEndOffset("orders-0") - 1)} with {value("orders-0", logEndOffset("orders-0") - 1)}.',
+      ko: 'orders-0에는 레코드가 {logEndOffset("orders-0")}개 있습니다. 레코드마다 오프셋, 크기, 타임스탬프, 키, 값이 담깁니다. 오프셋 {logEndOffset("orders-0") - 1}의 키는 {key("orders-0", logEndOffset("orders-0") - 1)}, 값은 {value("orders-0", logEndOffset("orders-0") - 1)}입니다.',
+      holds: 'logEndOffset("orders-0") > 0',
+      at: 'orders-0',
+    },
+    {
+      en: 'On disk they lie in one segment, a .log file of {bytes("orders-0", 1)} bytes. It may have {config("orders", "segment.bytes")}, so the next record does not fit.',
+      ko: '디스크에서는 모두 {bytes("orders-0", 1)}바이트짜리 .log 파일 하나, 곧 세그먼트 하나에 들어 있습니다. 한도가 {config("orders", "segment.bytes")}바이트라 다음 레코드는 들어가지 못합니다.',
+      holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
+      at: 'b1',
+    },
+  ],
+  prediction: {
+    question: { en: 'You send one more record. Where does it go?', ko: '레코드를 하나 더 보냅니다. 어디로 갈까요?' },
+    answers: [
+      {
+        en: 'Over the oldest record, which is no longer needed',
+        ko: '더는 필요 없는 가장 오래된 레코드 자리에 덮어쓴다',
+        holds: 'logStartOffset("orders-0") > 0',
+        reply: {
+          en: 'Kafka only ever writes at the end. Offset 0 is still there, with the value {value("orders-0", 0)}.',
+          ko: '카프카는 언제나 끝에만 씁니다. 오프셋 0은 값 {value("orders-0", 0)}(과)와 함께 그대로 있습니다.',
+          holds: 'logStartOffset("orders-0") == 0',
+          at: 'orders-0',
+        },
+      },
+      {
+        en: 'Into a new segment, where offsets begin at 0 again',
+        ko: '새 세그먼트로. 오프셋은 다시 0부터 시작한다',
+        holds: `${NEW_FILE} == 0`,
+        reply: {
+          en: `There is a new segment, but offsets belong to the partition and go on. The first one in the new file is {${NEW_FILE}}.`,
+          ko: `새 세그먼트는 맞지만, 오프셋은 파티션의 것이라 계속 이어집니다. 새 파일의 첫 오프셋은 {${NEW_FILE}}입니다.`,
+          holds: `${NEW_FILE} > 0`,
+          at: 'orders-0',
+        },
+      },
+      {
+        en: 'Into a new segment, with the next offset',
+        ko: '새 세그먼트로. 오프셋은 이어진다',
+        holds: `${NEW_FILE} > 0 && logStartOffset("orders-0") == 0`,
+        reply: {
+          en: `That is what happened. The new file is named after its first offset, {${NEW_FILE}}.`,
+          ko: `그대로 되었습니다. 새 파일의 이름은 첫 오프셋인 {${NEW_FILE}}에서 따옵니다.`,
+          holds: `${NEW_FILE} > 0`,
+          at: 'b1',
+        },
+      },
+    ],
+  },
+  task: {
+    en: 'Send a record, and see what becomes of the full segment.',
+    ko: '레코드를 하나 보내고, 가득 찬 세그먼트가 어떻게 되는지 보세요.',
+    goals: [
+      {
+        en: 'orders-0 has one segment more',
+        ko: 'orders-0의 세그먼트가 하나 늘었다',
+        when: 'segments("orders-0", 1) > opening(segments("orders-0", 1))',
+      },
+    ],
+    hints: [
+      {
+        en: 'A segment is closed when a record comes that does not fit.',
+        ko: '세그먼트는 들어가지 않는 레코드가 올 때 닫힙니다.',
+      },
+      {
+        en: 'Click producer-1, choose Send a record…, then Send, and let the cluster run. To see the disk, click broker 1 and choose Files.',
+        ko: 'producer-1을 눌러 ‘레코드 보내기…’, ‘보내기’를 차례로 고르고 클러스터를 돌리세요. 디스크를 보려면 브로커 1을 눌러 ‘파일’을 고르세요.',
+      },
+    ],
+  },
+  solution: [
+    { command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: 'noah', value: 'cake' } },
+  ],
+  explanation: [
+    {
+      en: 'The broker closed the full segment and began another one. orders-0 has {segments("orders-0", 1)} segments now. Each is a .log file with its two indexes beside it. To see them, click broker 1 and choose Files.',
+      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 시작했습니다. 이제 orders-0의 세그먼트는 {segments("orders-0", 1)}개입니다. 세그먼트마다 .log 파일이 있고, 그 옆에 인덱스 파일이 두 개 있습니다. 브로커 1을 누르고 ‘파일’을 고르면 보입니다.',
+      holds: 'segments("orders-0", 1) > 1',
+      at: 'b1',
+    },
+    {
+      en: 'Nothing is added to a closed segment. When records are too old, Kafka deletes whole segments and never a single record.',
+      ko: '닫힌 세그먼트에는 더 쓰지 않습니다. 레코드가 너무 오래되면 카프카는 레코드 하나가 아니라 세그먼트를 통째로 지웁니다.',
+      general: true,
+      at: 'orders-0',
+    },
+  ],
+  remember: {
+    en: 'A partition is a row of segments: only the last one grows, and offsets go on from file to file.',
+    ko: '파티션은 세그먼트로 나뉘어 저장됩니다. 마지막 세그먼트에만 쓰고, 오프셋은 세그먼트가 바뀌어도 이어집니다.',
+  },
+  simplified: {
+    en: 'Segments are tiny here. By default one grows to 1 GiB, or until its first record is 7 days old.',
+    ko: '여기서는 세그먼트가 아주 작습니다. 기본값으로는 1GiB가 되거나 첫 레코드가 7일 지날 때까지 자랍니다.',
+  },
+  documentation: ['segment.bytes', 'segment.ms', 'Implementation: Log'],
+};

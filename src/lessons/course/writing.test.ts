@@ -1,0 +1,71 @@
+import { describe, expect, test } from 'vitest';
+import { seedsOf } from '../check-lesson.ts';
+import { CLASS_SEEDS } from '../lesson-link.ts';
+import { expressionsIn, fillIn } from '../../runtime/expressions/words.ts';
+import { RECORDED_NAMES } from '../recorded/recorded.ts';
+import { textsOf } from '../texts.ts';
+import { ALL_LESSONS } from './course.ts';
+
+const MOST_WORDS = 30;
+const sentencesOf = (text: string): readonly string[] =>
+  fillIn(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
+
+test('every recorded timeline is shown by a lesson', () => {
+  const shown = ALL_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
+  expect(RECORDED_NAMES.filter((name) => !shown.includes(name))).toEqual([]);
+});
+
+describe.each(ALL_LESSONS)('$id', (lesson) => {
+  test('each answer has its own reply of two sentences, which points at the stage', () => {
+    const replies = lesson.prediction.answers.map(({ reply }) => reply);
+    expect(replies.length).toBeGreaterThanOrEqual(3);
+    expect(new Set(replies.flatMap(({ en, ko }) => [en, ko])).size).toBe(2 * replies.length);
+    expect(
+      replies.filter(
+        ({ en, ko, at }) => at === undefined || sentencesOf(en).length !== 2 || sentencesOf(ko).length !== 2,
+      ),
+    ).toEqual([]);
+  });
+
+  test('sentences are short and have no exclamation mark', () => {
+    const sentences = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko].flatMap(sentencesOf));
+    expect(sentences.filter((one) => /[!！]/.test(one) || one.split(' ').length > MOST_WORDS)).toEqual([]);
+  });
+
+  test('a button that a phone has in its ⋯ menu is said to be there', () => {
+    const texts = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko]);
+    expect(
+      texts.filter(
+        (text) => /\+ (topic|broker|producer|consumer|토픽|브로커|프로듀서|컨슈머)/.test(text) && !text.includes('⋯'),
+      ),
+    ).toEqual([]);
+  });
+
+  test('it says what is simplified, names documentation without an address, and has hints in three grades', () => {
+    expect(lesson.simplified?.ko).toMatch(/[가-힣]/);
+    expect(lesson.documentation).not.toEqual([]);
+    expect(lesson.documentation.join()).not.toContain('://');
+    expect(new Set(lesson.task.hints.flatMap(({ en, ko }) => [en, ko])).size).toBe(4);
+    expect(lesson.solution).not.toEqual([]);
+  });
+
+  test('a statement says what must hold for it, or that it is true of every run and takes nothing from this one', () => {
+    const statements = [
+      ...lesson.situation,
+      ...lesson.prediction.answers.map(({ reply }) => reply),
+      ...lesson.explanation,
+    ];
+    expect(statements.filter(({ holds, general = false }) => general === (holds !== undefined))).toEqual([]);
+    expect(statements.filter(({ general, en, ko }) => general === true && expressionsIn(en + ko).length > 0)).toEqual(
+      [],
+    );
+  });
+
+  test('a recording comes with its anchor', () => {
+    expect(lesson.anchor === undefined).toBe(lesson.recorded === undefined);
+  });
+
+  test('the seeds that are offered for a class are among those it is played on', () => {
+    expect(seedsOf(lesson, 5)).toEqual(expect.arrayContaining([...CLASS_SEEDS]));
+  });
+});

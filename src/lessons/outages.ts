@@ -1,0 +1,65 @@
+import type { Command } from '../engine/world/command.ts';
+import { isAllReached, noneReached, reachedAfter } from './goals.ts';
+import type { Task } from './lesson.ts';
+import type { LessonPlayer } from './play-lesson.ts';
+
+/** What somebody tries who has not understood a lesson: all goes down, and comes back. */
+export interface Outage {
+  readonly name: string;
+  /** Each with the virtual seconds that pass after it. */
+  readonly blows: (
+    hosts: readonly string[],
+  ) => readonly { readonly commands: readonly Command[]; readonly thenS: number }[];
+}
+
+/** Within a broker's session, and beyond it. */
+const SHORT_S = 2;
+const LONG_S = 12;
+/** Until the cluster has settled. */
+const AFTERWARDS_S = 45;
+const STEP_US = 500_000;
+
+const brokersOf = (hosts: readonly string[]): readonly string[] => hosts.filter((host) => /^b\d+$/.test(host));
+
+export const OUTAGES: readonly Outage[] = [
+  {
+    name: 'all brokers are killed and started at once',
+    blows: (hosts) => downAndUp('killProcess', brokersOf(hosts), SHORT_S),
+  },
+  {
+    name: 'all brokers are powered off and started later',
+    blows: (hosts) => downAndUp('powerOff', brokersOf(hosts), LONG_S),
+  },
+  { name: 'everything is killed and started later', blows: (hosts) => downAndUp('killProcess', hosts, LONG_S) },
+  {
+    name: 'the whole site loses power',
+    blows: () => [{ commands: [{ type: 'siteReload', flushSequences: {} }], thenS: AFTERWARDS_S }],
+  },
+];
+
+function downAndUp(
+  type: 'killProcess' | 'powerOff',
+  hosts: readonly string[],
+  downS: number,
+): ReturnType<Outage['blows']> {
+  return [
+    { commands: hosts.map((machine) => ({ type, machine })), thenS: downS },
+    { commands: hosts.map((machine) => ({ type: 'start', machine })), thenS: AFTERWARDS_S },
+  ];
+}
+
+/** Whether it reaches all goals; the player then stands where it did. */
+export function isWonBy({ blows }: Outage, task: Task, player: LessonPlayer): boolean {
+  const asked = task.goals.map(({ when }) => when);
+  let reached = noneReached(task);
+  for (const { commands, thenS } of blows(player.hosts)) {
+    for (const command of commands) player.give(command);
+    const untilUs = player.nowUs + thenS * 1_000_000;
+    while (player.nowUs < untilUs) {
+      player.runTo(player.nowUs + STEP_US);
+      reached = reachedAfter(reached, task, player.read(asked), player.nowUs);
+      if (isAllReached(reached)) return true;
+    }
+  }
+  return false;
+}

@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs';
+import { Ajv } from 'ajv';
+import { expect, test } from 'vitest';
+import { highWatermark } from './course/commits/high-watermark.ts';
+import { ALL_LESSONS } from './course/course.ts';
+import { decodeLessonLink, encodeLessonLink } from './lesson-link.ts';
+import { lessonSchema, parseLesson } from './parse-lesson.ts';
+
+const fitsSchema = new Ajv().compile(lessonSchema());
+
+test('the schema that is served is the parser’s; `npm run lessons` writes it', () => {
+  expect(JSON.parse(readFileSync(new URL('../../public/lesson.schema.json', import.meta.url), 'utf8'))).toEqual(
+    lessonSchema(),
+  );
+});
+
+test('schema and parser take every lesson of the course, also when it names its schema', () => {
+  const files = ALL_LESSONS.map((lesson) => ({ $schema: './lesson.schema.json', ...lesson }));
+  expect(files.filter((file) => !parseLesson(file).ok || !fitsSchema(file))).toEqual([]);
+});
+
+test.each<[string, object]>([
+  ['an unknown field', { seed: 3 }],
+  ['one language only', { title: { en: 'Water' } }],
+  ['no situation', { situation: [] }],
+  ['one hint', { task: { ...highWatermark.task, hints: highWatermark.task.hints.slice(1) } }],
+  ['a command without its machine', { solution: [{ command: { type: 'killProcess' } }] }],
+  ['a cluster without anything', { run: { ...highWatermark.run, cluster: {} } }],
+  ['an opening that no link leads to', { run: { ...highWatermark.run, openMs: 7_200_001 } }],
+  ['a timeline that nobody recorded', { recorded: 'nothing' }],
+])('schema and parser both refuse %s', (_, wrong) => {
+  const file = { ...highWatermark, ...wrong };
+  expect([fitsSchema(file), parseLesson(file).ok]).toEqual([false, false]);
+});
+
+test('a teacher’s own lesson travels whole in its link, with its seed; one with an error is refused by place', () => {
+  const lesson = { ...highWatermark, title: { en: 'Mine', ko: '내 레슨' } };
+  expect(decodeLessonLink(encodeLessonLink(lesson, 3))).toEqual({ ok: true, lesson, seed: 3 });
+  expect(decodeLessonLink(encodeLessonLink({ ...lesson, situation: [] }, 3))).toMatchObject({
+    ok: false,
+    reason: 'situation has 0 items, at least 1 are needed',
+  });
+});

@@ -1,0 +1,189 @@
+import { SPEEDS, type Speed } from '../runtime/api/session.ts';
+import { jsonProblem } from '../scenario/format/json-problem.ts';
+import { commandParser, instantMs } from '../scenario/format/parse-command.ts';
+import { clusterParser, MOST_COMMANDS, MOST_SCENARIO_CHARS, timedCommand } from '../scenario/format/parse-scenario.ts';
+import {
+  demanding,
+  described,
+  fieldPath,
+  flag,
+  integer,
+  isObject,
+  list,
+  object,
+  oneOf,
+  optional,
+  refuse,
+  schemaOf,
+  real,
+  text,
+  type JsonSchema,
+  type Optional,
+  type Parser,
+} from '../scenario/format/schema.ts';
+import { LINK_LIMITS } from '../scenario/links/shared-run.ts';
+import { lookParser } from '../scenario/links/look-parser.ts';
+import type { LessonProblem } from './check-lesson.ts';
+import type { Anchor, Answer, Goal, Lesson, LessonRun, Move, Prediction, Statement, Task, Words } from './lesson.ts';
+import { parseExpression } from '../runtime/expressions/expression.ts';
+import { patternIn } from '../runtime/expressions/pattern.ts';
+import { textProblem } from '../runtime/expressions/words.ts';
+import { RECORDED_NAMES } from './recorded/recorded.ts';
+
+const MOST_CHARS = 1000;
+
+/** A text with expressions in it. */
+const speaking: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
+  problemAt(textProblem(said)),
+);
+/** A text that says nothing of a run. */
+const plain: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
+  /[{}]/.test(said) ? { path: '', reason: 'may have no expressions: it is read before there is a run' } : null,
+);
+const expression: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (source) => {
+  const parsed = parseExpression(source);
+  return parsed.ok ? null : { path: '', reason: parsed.reason };
+});
+const event: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (source) => {
+  const pattern = patternIn(source);
+  return problemAt(typeof pattern === 'string' ? pattern : null);
+});
+const plainWords: Parser<Words> = object({ en: plain, ko: plain });
+const inBoth = { en: speaking, ko: speaking } as const;
+const words: Parser<Words> = object(inBoth);
+const statement: Parser<Statement> = object({
+  ...inBoth,
+  holds: optional(expression),
+  general: optional(flag),
+  at: optional(speaking),
+});
+const answer: Parser<Answer> = object({ ...inBoth, holds: expression, reply: statement });
+const goal: Parser<Goal> = object({ ...inBoth, when: expression });
+const move: Parser<Move> = object({ when: optional(expression), afterMs: optional(instantMs), command: commandParser });
+
+const run: Parser<LessonRun> = object({
+  seed: integer({ least: 0, most: 4_294_967_295 }),
+  cluster: clusterParser,
+  commands: list(timedCommand, MOST_COMMANDS),
+  // A lesson travels as a link.
+  openMs: real({ least: 0, most: LINK_LIMITS.momentUs / 1000 }),
+  speed: optional<Speed>(oneOf(...SPEEDS)),
+});
+const prediction: Parser<Prediction> = object({ question: words, answers: atLeast(2, list(answer, 5)) });
+const twoHints: Parser<readonly [Words, Words]> = described(
+  { ...schemaOf(list(words, 2)), minItems: 2 },
+  (value, path) => {
+    const parsed = list(words, 2)(value, path);
+    if (!parsed.ok) return parsed;
+    const [first, second] = parsed.value;
+    return first === undefined || second === undefined
+      ? refuse(path, 'has fewer than two; the third hint is the next move of the solution')
+      : { ok: true, value: [first, second] };
+  },
+);
+const task: Parser<Task> = object({
+  ...inBoth,
+  goals: atLeast(1, list(goal, 4)),
+  inOrder: optional(flag),
+  hints: twoHints,
+});
+const anchor: Parser<Anchor> = object({
+  real: text({ least: 1, most: 60 }),
+  here: atLeast(1, list(event, 5)),
+  sinceMs: optional(instantMs),
+});
+
+const FIELDS: {
+  readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Name]>> | Optional<NonNullable<Lesson[Name]>>;
+} = {
+  format: oneOf(1),
+  id: demanding(text({ least: 1, most: 60 }), (id) =>
+    /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id)
+      ? null
+      : { path: '', reason: 'has small letters, digits and single hyphens between them' },
+  ),
+  title: plainWords,
+  question: plainWords,
+  run,
+  look: optional(lookParser),
+  situation: atLeast(1, list(statement, 5)),
+  prediction,
+  task,
+  solution: list(move, 50),
+  explanation: atLeast(1, list(statement, 8)),
+  remember: plainWords,
+  simplified: optional(plainWords),
+  documentation: list(text({ least: 1, most: 200 }), 20),
+  recorded: optional(oneOf(...RECORDED_NAMES)),
+  anchor: optional(anchor),
+  alsoRecorded: optional(object({ title: plainWords, recorded: oneOf(...RECORDED_NAMES), anchor })),
+};
+
+/** The format as JSON Schema, for a teacher's editor (R12). Expressions, and what one field demands of another, are the parser's alone. */
+export function lessonSchema(): JsonSchema {
+  const command = schemaOf(commandParser);
+  const whole = schemaOf(object({ $schema: optional(text({ most: MOST_CHARS })), ...FIELDS }));
+  const referring = JSON.parse(
+    JSON.stringify(whole, (_, part: unknown) => (part === command ? { $ref: '#/definitions/command' } : part)),
+  ) as JsonSchema;
+  return {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: 'A Highwater lesson',
+    ...referring,
+    definitions: { command },
+  };
+}
+
+export type ParsedLesson =
+  { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
+
+/** A lesson from outside, checked as far as it can be without playing it. Of each of its fields the first error is told (R6). */
+export function parseLesson(value: unknown): ParsedLesson {
+  if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson is an object' }] };
+  const problems: LessonProblem[] = Object.keys(value)
+    .filter((name) => name !== '$schema' && !Object.hasOwn(FIELDS, name))
+    .map((name) => ({ place: fieldPath('', name), reason: 'is no field of a lesson' }));
+  const entries: [string, unknown][] = [];
+  for (const [name, field] of Object.entries(FIELDS) as [string, Parser<unknown> | Optional<unknown>][]) {
+    const isOptional = 'optional' in field;
+    if (!Object.hasOwn(value, name)) {
+      if (!isOptional) problems.push({ place: name, reason: 'is missing' });
+      continue;
+    }
+    const parsed = (isOptional ? field.optional : field)(value[name], name);
+    if (parsed.ok) entries.push([name, parsed.value]);
+    else problems.push({ place: parsed.path, reason: parsed.reason });
+  }
+  return problems.length === 0
+    ? { ok: true, lesson: Object.fromEntries(entries) as unknown as Lesson }
+    : { ok: false, problems };
+}
+
+/** A lesson as a file holds it. */
+export function parseLessonText(source: string): ParsedLesson {
+  if (source.length > MOST_SCENARIO_CHARS)
+    return {
+      ok: false,
+      problems: [{ place: '', reason: `has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed` }],
+    };
+  const problem = jsonProblem(source);
+  if (problem !== null)
+    return {
+      ok: false,
+      problems: [
+        { place: `line ${problem.line}, column ${problem.column}`, reason: `this is no JSON: ${problem.reason}` },
+      ],
+    };
+  return parseLesson(JSON.parse(source));
+}
+
+function atLeast<T>(count: number, parser: Parser<readonly T[]>): Parser<readonly T[]> {
+  const enough = demanding(parser, (items) =>
+    items.length >= count ? null : { path: '', reason: `has ${items.length} items, at least ${count} are needed` },
+  );
+  return described({ ...schemaOf(parser), minItems: count }, enough);
+}
+
+function problemAt(reason: string | null): { readonly path: string; readonly reason: string } | null {
+  return reason === null ? null : { path: '', reason };
+}

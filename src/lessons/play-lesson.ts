@@ -1,0 +1,86 @@
+import type { InstantUs } from '../engine/kernel/units.ts';
+import type { Packet, TraceRecord } from '../engine/machine/contract.ts';
+import type { Command } from '../engine/world/command.ts';
+import type { TimedCommand } from '../engine/world/scenario.ts';
+import { issueCommand, newWorld } from '../engine/world/world.ts';
+import { codecs } from '../runtime/compression/loaded-codecs.ts';
+import { Line } from '../runtime/history/line.ts';
+import { SAMPLE_US } from '../projection/metrics/recorder.ts';
+import type { View } from '../projection/view.ts';
+import { RecordedRun } from '../runtime/history/recorded-run.ts';
+import { ShownLine } from '../runtime/history/shown-line.ts';
+import type { Lesson } from './lesson.ts';
+import { openedUsOf, scenarioOf } from './lesson-run.ts';
+import { RunReader } from '../runtime/expressions/run-reader.ts';
+import type { Value } from '../runtime/expressions/value.ts';
+
+/** The cluster of a lesson in this thread, written down and read as the page does it. */
+export class LessonPlayer {
+  readonly refusals: { readonly command: Command; readonly reason: string }[] = [];
+  private readonly shown: ShownLine;
+  private readonly reader: RunReader;
+  /** Of the lesson itself, still to come. */
+  private readonly pending: TimedCommand[];
+
+  private constructor(line: Line, recorded: RecordedRun, openedUs: InstantUs, pending: readonly TimedCommand[]) {
+    this.shown = new ShownLine(line, recorded);
+    this.reader = new RunReader(this.shown, openedUs);
+    this.pending = pending.slice();
+  }
+
+  /** As the lesson opens. */
+  static open(lesson: Lesson, seed: number): LessonPlayer {
+    const line = new Line(newWorld(scenarioOf(lesson), seed, { codecs }));
+    const commands = lesson.run.commands.toSorted((a, b) => a.atMs - b.atMs);
+    const player = new LessonPlayer(line, new RecordedRun(line, null), openedUsOf(lesson), commands);
+    player.runTo(openedUsOf(lesson));
+    return player;
+  }
+
+  /** Another one that goes on from here on its own. */
+  fork(): LessonPlayer {
+    const { line, recorded } = this.shown;
+    const other = line.fork(line.world.nowUs);
+    return new LessonPlayer(other, new RecordedRun(other, recorded), this.reader.openedUs, this.pending);
+  }
+
+  get nowUs(): InstantUs {
+    return this.shown.line.world.nowUs;
+  }
+
+  get hosts(): readonly string[] {
+    return this.shown.line.world.surroundings.hosts;
+  }
+
+  view(): View {
+    return this.shown.project();
+  }
+
+  read(expressions: readonly string[]): Readonly<Record<string, Value>> {
+    return this.reader.read(expressions);
+  }
+
+  give(command: Command): void {
+    const outcome = issueCommand(this.shown.line.world, command);
+    if (!outcome.ok) this.refusals.push({ command, reason: outcome.reason });
+  }
+
+  runTo(untilUs: InstantUs): void {
+    const { line, recorded } = this.shown;
+    const { world } = line;
+    const sink = {
+      trace: (record: TraceRecord): void => recorded.traced(record, world),
+      packets: (packets: readonly Packet[]): void => recorded.sent(world, packets),
+    };
+    while (world.nowUs < untilUs) {
+      const [next] = this.pending;
+      const nextUs = next === undefined ? Infinity : Math.round(next.atMs * 1000);
+      const sampleUs = (Math.floor(world.nowUs / SAMPLE_US) + 1) * SAMPLE_US;
+      line.run(Math.min(untilUs, nextUs, sampleUs), sink);
+      if (world.nowUs === sampleUs) recorded.sample(world);
+      if (next === undefined || world.nowUs !== nextUs) continue;
+      this.pending.shift();
+      this.give(next.command);
+    }
+  }
+}

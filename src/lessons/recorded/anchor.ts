@@ -1,0 +1,30 @@
+import type { EventView } from '../../projection/view.ts';
+import { matches } from '../../scenario/claims/values.ts';
+import type { Lesson } from '../lesson.ts';
+import { patternIn } from '../../runtime/expressions/pattern.ts';
+import { isRecorded, recordedEvents, type RecordedEvent } from './recorded.ts';
+
+/** The lesson with its second timeline in place of the first; null: it has none. */
+export function withSecondRecording(lesson: Lesson): Lesson | null {
+  const { alsoRecorded } = lesson;
+  return alsoRecorded === undefined
+    ? null
+    : { ...lesson, recorded: alsoRecorded.recorded, anchor: alsoRecorded.anchor };
+}
+
+/** The deed at which the clock of a lesson's recording stands at zero. */
+export function realAnchorOf({ recorded = '', anchor }: Lesson): RecordedEvent | undefined {
+  return isRecorded(recorded)
+    ? recordedEvents(recorded).find(({ deed }) => anchor === undefined || deed === anchor.real)
+    : undefined;
+}
+
+/** The same deed in a run of the lesson. */
+export function anchorIn(lesson: Lesson, events: readonly EventView[]): EventView | undefined {
+  const patterns = (lesson.anchor?.here ?? []).map(patternIn).filter((pattern) => typeof pattern !== 'string');
+  return eventsShown(lesson, events).find((one) => patterns.some((pattern) => matches(one, pattern)));
+}
+
+export function eventsShown({ anchor, run }: Lesson, events: readonly EventView[]): readonly EventView[] {
+  return events.filter(({ atUs }) => atUs >= (anchor?.sinceMs ?? run.openMs) * 1000);
+}

@@ -1,0 +1,51 @@
+import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
+import { plainText, type Language } from '../../projection/narration/sentence.ts';
+import type { EventView } from '../../projection/view.ts';
+import type { Lesson } from '../lesson.ts';
+import { anchorIn, eventsShown, realAnchorOf } from './anchor.ts';
+import { isRecorded, recordedEvents } from './recorded.ts';
+
+export interface ClockRow {
+  /** After the anchor; negative before it. */
+  readonly seconds: number;
+  readonly text: string;
+  readonly isReal: boolean;
+  readonly isDeed: boolean;
+}
+
+const MOST_ROWS = 40;
+
+/** What a real cluster did and what this one did, with zero at the same deed (R11). A run without that deed has no place on this clock. */
+export function onOneClock(lesson: Lesson, events: readonly EventView[], language: Language): readonly ClockRow[] {
+  return [...realRows(lesson, language), ...ourRows(lesson, events, language)].toSorted(
+    (a, b) => a.seconds - b.seconds,
+  );
+}
+
+/** What came before the anchor stays, as it tells how the real cluster got there. */
+function realRows(lesson: Lesson, language: Language): readonly ClockRow[] {
+  const { recorded = '' } = lesson;
+  const zero = realAnchorOf(lesson);
+  if (zero === undefined || !isRecorded(recorded)) return [];
+  return recordedEvents(recorded).map(({ seconds, words, deed }) => ({
+    seconds: seconds - zero.seconds,
+    text: words[language],
+    isReal: true,
+    isDeed: deed !== null,
+  }));
+}
+
+function ourRows(lesson: Lesson, events: readonly EventView[], language: Language): readonly ClockRow[] {
+  const told = eventsShown(lesson, events).filter(({ event }) => importanceOf(event) !== 'quiet');
+  const zero = lesson.anchor === undefined ? told[0] : anchorIn(lesson, events);
+  if (zero === undefined) return [];
+  const before = told
+    .filter(({ id, event }) => id < zero.id && importanceOf(event) === 'headline')
+    .slice(-MOST_ROWS / 2);
+  return [...before, ...told.filter(({ id }) => id >= zero.id).slice(0, MOST_ROWS)].map((one) => ({
+    seconds: (one.atUs - zero.atUs) / 1_000_000,
+    text: plainText(narrate(language, one)),
+    isReal: false,
+    isDeed: one === zero,
+  }));
+}

@@ -1,0 +1,58 @@
+import type { InstantUs } from '../engine/kernel/units.ts';
+import type { Command } from '../engine/world/command.ts';
+import type { Lesson, Move } from './lesson.ts';
+import { expressionsIn, fillIn } from '../runtime/expressions/words.ts';
+import type { Value } from '../runtime/expressions/value.ts';
+
+/** How far the solution of a lesson was played. */
+export interface Progress {
+  /** Moves given. */
+  readonly given: number;
+  /** Since when the next one may be given; null: not yet. */
+  readonly readyUs: InstantUs | null;
+}
+
+export const NOTHING_GIVEN: Progress = { given: 0, readyUs: null };
+
+/** The expressions that the solution asks. */
+export function neededForSolution({ solution }: Lesson): readonly string[] {
+  return solution.flatMap(({ when, command }) => [
+    ...(when === undefined ? [] : [when]),
+    ...textsIn(command).flatMap(expressionsIn),
+  ]);
+}
+
+/** At any depth. */
+function textsIn(part: unknown): readonly string[] {
+  if (typeof part === 'string') return [part];
+  return typeof part === 'object' && part !== null ? Object.values(part).flatMap(textsIn) : [];
+}
+
+/** The next move, as soon as its time has come. */
+export function nextMove(
+  { solution }: Lesson,
+  { given, readyUs }: Progress,
+  values: Readonly<Record<string, Value>>,
+  nowUs: InstantUs,
+): { readonly progress: Progress; readonly command: Command | null } {
+  const move = solution[given];
+  if (move === undefined) return { progress: { given, readyUs }, command: null };
+  const since = readyUs ?? (isReady(move, values) ? nowUs : null);
+  if (since === null || nowUs < since + (move.afterMs ?? 0) * 1000)
+    return { progress: { given, readyUs: since }, command: null };
+  return { progress: { given: given + 1, readyUs: null }, command: filled(move.command, values) };
+}
+
+function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boolean {
+  return when === undefined || values[when] === true;
+}
+
+/** A command with its expressions answered, in texts at any depth. */
+export function filled<T>(part: T, values: Readonly<Record<string, Value>>): T {
+  if (typeof part === 'string') return fillIn(part, 'en', (source) => values[source] ?? null) as T;
+  if (Array.isArray(part)) return part.map((item: unknown) => filled(item, values)) as T;
+  if (typeof part !== 'object' || part === null) return part;
+  return Object.fromEntries(
+    Object.entries(part).map(([name, value]: [string, unknown]) => [name, filled(value, values)]),
+  ) as T;
+}

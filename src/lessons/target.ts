@@ -1,0 +1,48 @@
+import type { View } from '../projection/view.ts';
+
+/** What a text of a lesson points at, once its expressions are answered. */
+export type PointedAt =
+  | { readonly kind: 'machine'; readonly host: string }
+  | { readonly kind: 'zookeeper' }
+  /** `host`: one replica of it; null: all. */
+  | { readonly kind: 'partition'; readonly key: string; readonly host: string | null }
+  | { readonly kind: 'group'; readonly groupId: string };
+
+/** Null: there is no such thing on the stage. */
+export function targetIn(target: string, view: View): PointedAt | null {
+  if (target === 'zookeeper') return { kind: 'zookeeper' };
+  if (target.startsWith('group:')) {
+    const groupId = target.slice('group:'.length);
+    return view.groups.some((one) => one.groupId === groupId) ? { kind: 'group', groupId } : null;
+  }
+  const machines: readonly { readonly host: string }[] = [
+    ...view.brokers,
+    ...view.ensemble.servers,
+    ...view.producers,
+    ...view.consumers,
+  ];
+  if (machines.some(({ host }) => host === target)) return { kind: 'machine', host: target };
+  const [key = '', host] = target.split('@');
+  if (!view.partitions.some((one) => one.key === key)) return null;
+  if (host === undefined) return { kind: 'partition', key, host: null };
+  const hasReplica = view.brokers.some(
+    (broker) => broker.host === host && broker.replicas.some((one) => one.key === key),
+  );
+  return hasReplica ? { kind: 'partition', key, host } : null;
+}
+
+export function isOnStage(target: string, view: View): boolean {
+  return targetIn(target, view) !== null;
+}
+
+/** A partition as its replicas, a group as its consumers; anything else is one thing. */
+export function partsOf(target: PointedAt, view: View): readonly PointedAt[] {
+  if (target.kind === 'group')
+    return view.consumers
+      .filter(({ group }) => group === target.groupId)
+      .map(({ host }) => ({ kind: 'machine', host }));
+  if (target.kind !== 'partition' || target.host !== null) return [target];
+  return view.brokers
+    .filter(({ replicas }) => replicas.some((one) => one.key === target.key))
+    .map(({ host }) => ({ ...target, host }));
+}

@@ -1,0 +1,193 @@
+import {
+  brokerConfigSynonyms,
+  type BrokerConfigSources,
+  type ConfigSource,
+} from '../../engine/configs/broker-sources.ts';
+import type { ConfigDef, ConfigTexts } from '../../engine/configs/config-def.ts';
+import { CONFIG_TABLES, findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
+import {
+  describeBrokerConfigs,
+  describeTopicConfigs,
+  type DescribedConfig,
+} from '../../engine/configs/describe-configs.ts';
+import { isObeyed, topicConfigOf } from '../../engine/configs/obeyed-configs.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { ConfigsView, View } from '../view.ts';
+
+/** Whose configs are looked at. `cluster`: what holds for every broker that has nothing of its own. */
+export type ConfigSubject =
+  | { readonly kind: 'cluster' }
+  | { readonly kind: 'broker'; readonly brokerId: number }
+  | { readonly kind: 'topic'; readonly topic: string }
+  | { readonly kind: 'client'; readonly name: string };
+
+/** One config of somebody, as a person reads it. */
+export interface ConfigRow {
+  readonly name: string;
+  readonly owner: ConfigOwner;
+  /** In force; null: nothing. */
+  readonly value: string | null;
+  readonly kafkaDefault: string | null;
+  /** Who says so, the nearest first; `kafka` is its own default. */
+  readonly source: 'topic' | 'broker' | 'cluster' | 'scenario' | 'timing' | 'kafka';
+  /** The config of the broker that the value comes from, or that counts where this one has none, where that has another name. */
+  readonly from: string | null;
+  /** Which values are valid, as Kafka's documentation has it; null: all of its type. */
+  readonly valid: string | null;
+  readonly type: string;
+  /** Takes another value while the cluster runs. */
+  readonly changeable: boolean;
+  /** Whether it does anything here. */
+  readonly obeyed: boolean;
+  /** The topic config that a broker's config stands in for. */
+  readonly topicConfig: string | null;
+}
+
+type Configured = Pick<View, 'configs' | 'topics'>;
+
+/** Everybody who has configs, in the order of the page. */
+export function configSubjects({ configs, topics }: Configured): readonly ConfigSubject[] {
+  return [
+    ...(configs.brokers.length === 0 ? [] : [{ kind: 'cluster' } as const]),
+    ...configs.brokers.map(({ brokerId }) => ({ kind: 'broker', brokerId }) as const),
+    ...topics.map(({ topic }) => ({ kind: 'topic', topic }) as const),
+    ...configs.clients.map(({ name }) => ({ kind: 'client', name }) as const),
+  ];
+}
+
+/** Every config that the subject has, sorted by name. */
+export function configRows(view: Configured, subject: ConfigSubject): readonly ConfigRow[] {
+  const { configs, topics } = view;
+  switch (subject.kind) {
+    case 'topic': {
+      const own = topics.find((row) => row.topic === subject.topic)?.configs ?? {};
+      return describeTopicConfigs(own, clusterSources(configs)).map((config) =>
+        rowOf(config, 'topic', configs.timing.broker),
+      );
+    }
+    case 'client':
+      return clientRows(configs, subject.name);
+    case 'cluster':
+      return brokerRows(clusterSources(configs), configs.timing.broker);
+    case 'broker': {
+      const sources = configs.brokers.find((row) => row.brokerId === subject.brokerId)?.sources;
+      return sources === undefined ? [] : brokerRows(sources, configs.timing.broker);
+    }
+  }
+}
+
+/** Throttles stand there too, though Kafka does not tell of them before they are set. */
+function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly ConfigRow[] {
+  const told = describeBrokerConfigs(sources);
+  const rows = told.map((config) => rowOf(config, 'broker', timing));
+  const untold = CONFIG_TABLES.broker.filter(
+    (def) =>
+      def.update === 'dynamic-only' && isObeyed('broker', def.name) && !told.some((config) => config.name === def.name),
+  );
+  const throttles = untold.map((def): ConfigRow => ({
+    ...definitionOf('broker', def.name, def),
+    value: def.defaultText,
+    source: 'kafka',
+    from: null,
+    changeable: true,
+  }));
+  return [...rows.map((row) => (row.value === null ? { ...row, from: standInOf(row, rows) } : row)), ...throttles];
+}
+
+/** `log.retention.hours` counts while there is no `log.retention.ms`. */
+function standInOf({ name }: ConfigRow, rows: readonly ConfigRow[]): string | null {
+  return (
+    brokerConfigSynonyms(name).find((synonym) => rows.some((row) => row.name === synonym && row.value !== null)) ?? null
+  );
+}
+
+/** What a broker without values of its own goes by. */
+export function clusterSources({ brokers }: ConfigsView): BrokerConfigSources {
+  const sources = brokers[0]?.sources ?? { staticConfigs: {}, dynamicDefaultConfigs: {}, dynamicBrokerConfigs: {} };
+  return { ...sources, staticConfigs: withoutIdentity(sources.staticConfigs), dynamicBrokerConfigs: {} };
+}
+
+/** Configs that tell one broker from another. */
+const IDENTITY = ['broker.id', 'node.id', 'broker.rack', 'listeners'];
+
+function withoutIdentity(texts: ConfigTexts): ConfigTexts {
+  return Object.fromEntries(Object.entries(texts).filter(([name]) => !IDENTITY.includes(name)));
+}
+
+const SOURCES: Readonly<Record<ConfigSource, ConfigRow['source']>> = {
+  DYNAMIC_TOPIC_CONFIG: 'topic',
+  DYNAMIC_BROKER_CONFIG: 'broker',
+  DYNAMIC_DEFAULT_BROKER_CONFIG: 'cluster',
+  STATIC_BROKER_CONFIG: 'scenario',
+  DEFAULT_CONFIG: 'kafka',
+};
+
+function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', timing: ConfigTexts): ConfigRow {
+  const def = findConfig(owner, config.name);
+  const given = config.synonyms[0];
+  const source = SOURCES[config.source];
+  const isTiming =
+    source === 'scenario' && given !== undefined && given.value !== null && timing[given.name] === given.value;
+  return {
+    ...definitionOf(owner, config.name, def),
+    value: config.value,
+    source: isTiming ? 'timing' : source,
+    from: given === undefined || given.name === config.name ? null : given.name,
+    changeable: !config.readOnly || def?.update === 'dynamic-only',
+  };
+}
+
+function definitionOf(
+  owner: ConfigOwner,
+  name: string,
+  def: ConfigDef | undefined,
+): Pick<ConfigRow, 'name' | 'owner' | 'kafkaDefault' | 'valid' | 'type' | 'obeyed' | 'topicConfig'> {
+  return {
+    name,
+    owner,
+    kafkaDefault: def?.defaultText ?? null,
+    valid: def?.valid ?? null,
+    type: def?.type ?? 'UNKNOWN',
+    obeyed: isObeyed(owner, name),
+    topicConfig: owner === 'broker' ? topicConfigOf(name) : null,
+  };
+}
+
+function clientRows({ clients, timing }: ConfigsView, name: string): readonly ConfigRow[] {
+  const client = clients.find((one) => one.name === name);
+  if (client === undefined) return [];
+  const { kind, configs } = client;
+  const names = [
+    ...CONFIG_TABLES[kind].filter((def) => def.internal !== true).map((def) => def.name),
+    ...Object.keys(configs).filter((one) => findConfig(kind, one) === undefined),
+  ];
+  return names
+    .sort((a, b) => (a < b ? -1 : 1))
+    .map((one): ConfigRow => {
+      const definition = definitionOf(kind, one, findConfig(kind, one));
+      const given = configs[one];
+      const source = given === undefined ? 'kafka' : timing[kind][one] === given ? 'timing' : 'scenario';
+      return { ...definition, value: given ?? definition.kafkaDefault, source, from: null, changeable: false };
+    });
+}
+
+/** The command that sets one config of the subject, or with null takes it back. Clients take none. */
+export function alterationOf(subject: ConfigSubject, name: string, value: string | null): Command {
+  const entity =
+    subject.kind === 'topic'
+      ? { topic: subject.topic }
+      : { broker: subject.kind === 'broker' ? subject.brokerId : ('default' as const) };
+  return { type: 'alterConfig', ...entity, ...(value === null ? { remove: [name] } : { set: { [name]: value } }) };
+}
+
+/** Whether the value in force is the subject's own, so that it can be taken back there. */
+export function isSetHere(row: ConfigRow, subject: ConfigSubject): boolean {
+  return row.source === subject.kind && row.from === null;
+}
+
+/** Values to pick from, where Kafka takes few; null where one is typed. */
+export function choicesOf({ type, valid, value }: ConfigRow): readonly string[] | null {
+  if (type === 'BOOLEAN') return ['true', 'false'];
+  const words = type === 'STRING' ? /^\[([\w-]+(?:, [\w-]+)*)\]$/.exec(valid ?? '')?.[1]?.split(', ') : undefined;
+  return words === undefined || (value !== null && !words.includes(value)) ? null : words;
+}

@@ -1,0 +1,108 @@
+import type { BrokerId, LeaderEpoch } from '../../engine/kernel/units.ts';
+import type { BrokerView, EventView, PartitionView } from '../view.ts';
+
+/** What moving a partition to `target` would mean, said before it is asked for. */
+export interface MovePlan {
+  readonly comes: readonly BrokerId[];
+  readonly goes: readonly BrokerId[];
+  readonly isSame: boolean;
+  /** Those that would come and are not alive: with them Kafka refuses the move. */
+  readonly refused: readonly BrokerId[];
+  /** Those that have it already, shall keep it and are not alive: the move waits for them. */
+  readonly awaited: readonly BrokerId[];
+  /** The one rack that all of several replicas would be on; null when there are more, or none is known. */
+  readonly onlyRack: string | null;
+}
+
+export function planMove(
+  partition: PartitionView,
+  target: readonly BrokerId[],
+  cluster: { brokers: readonly BrokerView[]; liveBrokers: readonly BrokerId[] },
+): MovePlan {
+  const origin = partition.replicas.filter((id) => !partition.adding.includes(id));
+  const dead = target.filter((id) => !cluster.liveBrokers.includes(id));
+  const racks = new Set(target.map((id) => cluster.brokers.find((broker) => broker.brokerId === id)?.rack ?? null));
+  const [rack = null] = racks;
+  return {
+    comes: target.filter((id) => !origin.includes(id)),
+    goes: origin.filter((id) => !target.includes(id)),
+    isSame: partition.adding.length + partition.removing.length === 0 && target.join() === origin.join(),
+    refused: dead.filter((id) => !partition.replicas.includes(id)),
+    awaited: dead.filter((id) => partition.replicas.includes(id)),
+    onlyRack: target.length > 1 && racks.size === 1 ? rack : null,
+  };
+}
+
+/** A move that is under way, or was done lately: told by what the controller did. */
+export interface Move {
+  readonly comes: readonly BrokerId[];
+  readonly goes: readonly BrokerId[];
+  readonly isDone: boolean;
+  /** It was a move back to where the replicas had been: nobody comes, nobody goes. */
+  readonly isTakenBack: boolean;
+  readonly endedUs: number | null;
+  /** The leader epochs that it took, in order. */
+  readonly epochs: readonly MoveEpoch[];
+}
+
+export interface MoveEpoch {
+  readonly leaderEpoch: LeaderEpoch;
+  readonly step:
+    | { readonly type: 'copies' }
+    | { readonly type: 'told' }
+    | { readonly type: 'leads'; readonly leader: BrokerId }
+    | { readonly type: 'leaves'; readonly brokers: readonly BrokerId[] };
+}
+
+/** The latest move of a partition, from what was told since it began; null when there was none. */
+export function latestMove(
+  events: readonly EventView[],
+  { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
+): Move | null {
+  const own = (told: EventView): boolean =>
+    'partition' in told.event && told.event.topic === topic && told.event.partition === partition;
+  const at = events.findLastIndex((told) => told.event.type === 'ReassignmentStarted' && own(told));
+  const start = events[at]?.event;
+  if (start?.type !== 'ReassignmentStarted') return null;
+  const epochs: MoveEpoch[] = [];
+  let endedUs: number | null = null;
+  for (const told of events.slice(at + 1)) {
+    if (!own(told)) continue;
+    const { event } = told;
+    if (event.type === 'ReassignmentCompleted') {
+      endedUs = told.atUs;
+      break;
+    }
+    const step = stepOf(event);
+    if (step !== null) epochs.push(step);
+  }
+  return {
+    comes: start.adding,
+    goes: start.removing,
+    isDone: endedUs !== null,
+    isTakenBack: start.adding.length + start.removing.length === 0,
+    endedUs,
+    epochs,
+  };
+}
+
+/** An event of the controller that raised the leader epoch; others are no step of the move. */
+function stepOf(event: EventView['event']): MoveEpoch | null {
+  switch (event.type) {
+    case 'LeaderEpochRaised':
+      return {
+        leaderEpoch: event.leaderEpoch,
+        step: { type: event.adding.length + event.removing.length > 0 ? 'copies' : 'told' },
+      };
+    case 'LeaderElected':
+      return { leaderEpoch: event.leaderEpoch, step: { type: 'leads', leader: event.leader } };
+    case 'IsrChanged': {
+      const brokers = event.previousIsr.filter((id) => !event.isr.includes(id));
+      return event.by === 'controller' && brokers.length > 0
+        ? { leaderEpoch: event.leaderEpoch, step: { type: 'leaves', brokers } }
+        : null;
+    }
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,78 @@
+import { unreachable } from '../../engine/kernel/assert.ts';
+import type { Evidence } from './evidence.ts';
+import type { Expression, Operator } from './expression.ts';
+import { functionOf } from './functions.ts';
+import { isEqual, isList, type Scalar, type Value } from './value.ts';
+
+/** What an expression comes to at a moment of a run. */
+export function evaluate(expression: Expression, evidence: Evidence): Value {
+  switch (expression.kind) {
+    case 'value':
+      return expression.value;
+    case 'list': {
+      const items = expression.items.map((item) => evaluate(item, evidence));
+      return items.every((item): item is Scalar => item !== null && !isList(item)) ? items : null;
+    }
+    case 'opening':
+      return evaluate(expression.of, evidence.opening());
+    case 'call': {
+      const { read } = functionOf(expression.name);
+      const given = expression.given.map((one) => evaluate(one, evidence));
+      return given.every((one) => one !== null) ? read(evidence, given) : null;
+    }
+    case 'unary': {
+      const value = evaluate(expression.of, evidence);
+      if (expression.operator === '!') return value === null ? null : value !== true;
+      return typeof value === 'number' ? -value : null;
+    }
+    case 'binary':
+      return binary(expression.operator, evaluate(expression.left, evidence), () =>
+        evaluate(expression.right, evidence),
+      );
+    default:
+      return unreachable(expression);
+  }
+}
+
+/** True only where the expression is known to be true. */
+export function holds(expression: Expression, evidence: Evidence): boolean {
+  return evaluate(expression, evidence) === true;
+}
+
+function binary(operator: Operator, left: Value, rightOf: () => Value): Value {
+  if (operator === '&&') return left === true && rightOf() === true;
+  if (operator === '||') return left === true || rightOf() === true;
+  const right = rightOf();
+  if (left === null || right === null) return null;
+  if (operator === '==') return isEqual(left, right);
+  if (operator === '!=') return !isEqual(left, right);
+  if (typeof left !== 'number' || typeof right !== 'number') return null;
+  return calculated(operator, left, right);
+}
+
+function calculated(
+  operator: Exclude<Operator, '&&' | '||' | '==' | '!='>,
+  left: number,
+  right: number,
+): number | boolean | null {
+  switch (operator) {
+    case '<':
+      return left < right;
+    case '<=':
+      return left <= right;
+    case '>':
+      return left > right;
+    case '>=':
+      return left >= right;
+    case '+':
+      return left + right;
+    case '-':
+      return left - right;
+    case '*':
+      return left * right;
+    case '/':
+      return right === 0 ? null : left / right;
+    default:
+      return unreachable(operator);
+  }
+}

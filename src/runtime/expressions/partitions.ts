@@ -1,0 +1,132 @@
+import { listPaths, type FileImage } from '../../engine/kernel/files.ts';
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import { readOffsetCheckpoint } from '../../engine/log/checkpoint-files.ts';
+import { recordsOfReplica, type StoredRecord } from '../../projection/facts.ts';
+import type { PartitionView, ReplicaView } from '../../projection/view.ts';
+import type { Evidence } from './evidence.ts';
+import type { ReadingFunction } from './functions.ts';
+import type { Value } from './value.ts';
+
+/** What can be asked about one partition, named as `orders-0`. */
+export const PARTITION_FUNCTIONS = {
+  leader: ofPartition((one) => one.leader ?? -1),
+  leaderEpoch: ofPartition((one) => (one.leader === null ? null : one.leaderEpoch)),
+  isr: ofPartition((one) => one.isr),
+  replicas: ofPartition((one) => one.replicas),
+  highWatermark: ofReplica((one) => one.highWatermark),
+  logEndOffset: ofReplica((one) => one.logEndOffset),
+  logStartOffset: ofReplica((one) => one.logStartOffset),
+  lastStableOffset: ofReplica((one) => one.lastStableOffset),
+  flushedOffset: ofReplica((one) => one.flushedOffset),
+  believedLeader: {
+    least: 2,
+    most: 2,
+    read: (evidence, [key, broker]) => replicaOf(evidence, key, broker)?.leader ?? null,
+  },
+  value: {
+    least: 2,
+    most: 3,
+    read: (evidence, [key, offset, broker]) =>
+      recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.value ?? null,
+  },
+  key: {
+    least: 2,
+    most: 3,
+    read: (evidence, [key, offset, broker]) =>
+      recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.key ?? null,
+  },
+  offsetOf: {
+    least: 2,
+    most: 3,
+    read: (evidence, [key, value, broker]) =>
+      recordsOf(evidence, key, broker).find((one) => one.value === value)?.offset ?? null,
+  },
+  segments: { least: 2, most: 2, read: (evidence, [key, broker]) => segmentsOf(evidence, key, broker)?.length ?? null },
+  checkpoint: {
+    least: 3,
+    most: 3,
+    read: ({ view, world }, [key, broker, file]) => {
+      const host = view.brokers.find((one) => one.brokerId === broker)?.host;
+      const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
+      const read = cache === undefined ? null : readOffsetCheckpoint(cache, String(file));
+      return (
+        (read?.ok === true ? read.entries.find((one) => `${one.topic}-${one.partition}` === key)?.offset : undefined) ??
+        null
+      );
+    },
+  },
+  bytes: {
+    least: 2,
+    most: 2,
+    read: (evidence, [key, broker]) =>
+      segmentsOf(evidence, key, broker)?.reduce((sum, file) => sum + file.sizeBytes, 0) ?? null,
+  },
+} satisfies Readonly<Record<string, ReadingFunction>>;
+
+type Given = Value | undefined;
+
+function ofPartition(read: (partition: PartitionView) => Value): ReadingFunction {
+  return {
+    least: 1,
+    most: 1,
+    read: ({ view }, [key]) => {
+      const partition = view.partitions.find((one) => one.key === key);
+      return partition === undefined ? null : read(partition);
+    },
+  };
+}
+
+/** Of the cluster's leader, or of the broker that is named second. */
+function ofReplica(read: (replica: ReplicaView) => Value): ReadingFunction {
+  return {
+    least: 1,
+    most: 2,
+    read: (evidence, [key, broker]) => {
+      const replica = replicaOf(evidence, key, broker);
+      return replica === undefined ? null : read(replica);
+    },
+  };
+}
+
+function replicaOf({ view }: Evidence, key: Given, broker: Given): ReplicaView | undefined {
+  const brokerId = broker ?? view.partitions.find((one) => one.key === key)?.leader;
+  return view.brokers.find((one) => one.brokerId === brokerId)?.replicas.find((one) => one.key === key);
+}
+
+/**
+ * How many records a producer was told are kept, since the lesson opened, that the leader of their partition does not have; null while one of them has no leader. A record sent with
+ * acks=0 was told no offset: it is there when its value is.
+ */
+export function missingOf(evidence: Evidence, client: Given): number | null {
+  const told = evidence
+    .happened('RecordsAcknowledged')
+    .flatMap(({ event }) => (event.type === 'RecordsAcknowledged' && event.client === client ? [event] : []));
+  const logs = new Map<string, ReadonlyMap<number, string | null>>();
+  for (const key of new Set(told.map(({ topic, partition }) => `${topic}-${partition}`))) {
+    const leader = evidence.view.partitions.find((one) => one.key === key)?.leader ?? -1;
+    if (leader < 0) return null;
+    logs.set(key, new Map(recordsOf(evidence, key, leader).map(({ offset, value }) => [offset, value])));
+  }
+  return told.reduce((sum, { topic, partition, baseOffset, values }) => {
+    const log = logs.get(`${topic}-${partition}`) ?? new Map<number, string | null>();
+    const isKept = (value: string, i: number): boolean =>
+      baseOffset < 0 ? [...log.values()].includes(value) : log.get(baseOffset + i) === value;
+    return sum + values.filter((value, i) => !isKept(value, i)).length;
+  }, 0);
+}
+
+function recordsOf({ view, world }: Evidence, key: Given, broker: Given): readonly StoredRecord[] {
+  const brokerId = broker ?? view.partitions.find((one) => one.key === key)?.leader;
+  return typeof brokerId === 'number' && typeof key === 'string' ? (recordsOfReplica(world, brokerId, key) ?? []) : [];
+}
+
+/** The `.log` files of a replica, wherever its broker keeps them. */
+function segmentsOf({ view, world }: Evidence, key: Given, broker: Given): readonly FileImage[] | null {
+  const host = view.brokers.find((one) => one.brokerId === broker)?.host;
+  const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
+  if (cache === undefined || typeof key !== 'string') return null;
+  const ofThisPartition = (path: string): boolean =>
+    path.endsWith('.log') && (path.startsWith(`${key}/`) || path.includes(`/${key}/`));
+  const files = listPaths(cache).filter(ofThisPartition);
+  return files.length === 0 ? null : files.flatMap((path) => mapGet(cache, path) ?? []);
+}

@@ -1,0 +1,27 @@
+import type { EventPattern, PatternValue } from '../../engine/world/claim.ts';
+import { traceFieldsOf } from '../../projection/trace-fields.ts';
+import { patternProblem } from '../../scenario/format/parse-claim.ts';
+
+/** `LeaderElected topic=orders partition=0`: an event with the fields that it must have; or why there is no such event. */
+export function patternIn(source: string): EventPattern | string {
+  const known = KNOWN.get(source);
+  if (known !== undefined) return known;
+  const [event = '', ...fields] = source.split(' ').filter((word) => word !== '');
+  const kinds = traceFieldsOf(event) ?? {};
+  const where: Record<string, PatternValue> = {};
+  for (const field of fields) {
+    const at = field.indexOf('=');
+    if (at < 1) return `${JSON.stringify(field)} is no field with a value, as topic=orders is`;
+    const name = field.slice(0, at);
+    const text = field.slice(at + 1);
+    const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
+    where[name] = kind === 'number' || kind === 'numbers' ? Number(text) : kind === 'flag' ? text === 'true' : text;
+  }
+  const pattern = { event, where };
+  const problem = patternProblem(pattern);
+  if (problem !== null) return `${JSON.stringify(source)}: ${problem.path}: ${problem.reason}`;
+  KNOWN.set(source, pattern);
+  return pattern;
+}
+
+const KNOWN = new Map<string, EventPattern>();

@@ -1,0 +1,88 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { View } from '../../projection/view.ts';
+import { ShownLine } from '../history/shown-line.ts';
+import { evaluate } from './evaluate.ts';
+import type { Evidence } from './evidence.ts';
+import { expressionOf } from './expression.ts';
+import type { Value } from './value.ts';
+
+/** Answers expressions about one line of commands, at whatever moment of it is shown. */
+export class RunReader {
+  readonly shown: ShownLine;
+  readonly openedUs: InstantUs;
+  private readonly events: EventsSince;
+  private atOpening: Evidence | null = null;
+
+  constructor(shown: ShownLine, openedUs: InstantUs) {
+    this.shown = shown;
+    this.openedUs = openedUs;
+    this.events = new EventsSince(shown, openedUs);
+  }
+
+  /** `view`: the moment that is shown, when somebody projected it already. */
+  read(expressions: readonly string[], view: View = this.shown.project()): Readonly<Record<string, Value>> {
+    const evidence = this.evidence(view);
+    return Object.fromEntries(expressions.map((source) => [source, evaluate(expressionOf(source), evidence)]));
+  }
+
+  private evidence(view: View): Evidence {
+    const { shown, openedUs } = this;
+    return {
+      view,
+      world: shown.world(),
+      lostCount: lostRecords(shown),
+      metrics: () => shown.recorded.atEdge().metrics.whole(),
+      openedUs,
+      happened: (type) => this.events.of(type, view.nowUs),
+      opening: () => (this.atOpening ??= this.openingEvidence()),
+    };
+  }
+
+  private openingEvidence(): Evidence {
+    const { line, recorded } = this.shown;
+    const then = new ShownLine(line.fork(this.openedUs), recorded);
+    const evidence: Evidence = {
+      view: then.project(),
+      world: then.world(),
+      lostCount: lostRecords(then),
+      metrics: () => recorded.atEdge().metrics.whole(),
+      openedUs: this.openedUs,
+      happened: () => [],
+      opening: () => evidence,
+    };
+    return evidence;
+  }
+}
+
+function lostRecords(shown: ShownLine): number {
+  return shown.losses().reduce((sum, { recordCount }) => sum + recordCount, 0);
+}
+
+/** Events by type from a moment on. Each is looked at once, as long as time goes forward. */
+class EventsSince {
+  private readonly shown: ShownLine;
+  private readonly fromUs: InstantUs;
+  private untilUs: InstantUs;
+  private readonly byType = new Map<string, TraceRecord[]>();
+
+  constructor(shown: ShownLine, fromUs: InstantUs) {
+    this.shown = shown;
+    this.fromUs = fromUs;
+    this.untilUs = fromUs;
+  }
+
+  of(type: string, nowUs: InstantUs): readonly TraceRecord[] {
+    if (nowUs < this.untilUs) {
+      this.byType.clear();
+      this.untilUs = this.fromUs;
+    }
+    for (const record of this.shown.recorded.recordsBetween(this.untilUs, nowUs)) {
+      const known = this.byType.get(record.event.type);
+      if (known === undefined) this.byType.set(record.event.type, [record]);
+      else known.push(record);
+    }
+    this.untilUs = Math.max(this.untilUs, nowUs);
+    return this.byType.get(type) ?? [];
+  }
+}

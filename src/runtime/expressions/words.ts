@@ -1,0 +1,45 @@
+import { withParticle } from '../../projection/narration/particles.ts';
+import type { Language } from '../../projection/narration/sentence.ts';
+import { parseExpression } from './expression.ts';
+import { isList, type Scalar, type Value } from './value.ts';
+
+/** Expressions in a text, between braces, in order. */
+export function expressionsIn(text: string): readonly string[] {
+  return Array.from(text.matchAll(BRACES), (match) => match[1] ?? '');
+}
+
+const BRACES = /\{([^{}]*)\}/g;
+const WITH_PARTICLE = /\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
+
+/** What is wrong with the braces of a text, or null. */
+export function textProblem(text: string): string | null {
+  if (/[{}]/.test(text.replace(BRACES, ''))) return 'has a brace that stands alone';
+  for (const source of expressionsIn(text)) {
+    const parsed = parseExpression(source);
+    if (!parsed.ok) return parsed.reason;
+  }
+  return null;
+}
+
+/** The text as it is said of a run. */
+export function fillIn(text: string, language: Language, read: (expression: string) => Value): string {
+  return text.replace(WITH_PARTICLE, (_, source: string, particle: string | undefined) => {
+    const said = sayValue(read(source), language);
+    return particle === undefined ? said : withParticle(said, particle);
+  });
+}
+
+const UNKNOWN = '–';
+
+function sayValue(value: Value, language: Language): string {
+  if (value === null) return UNKNOWN;
+  if (!isList(value)) return sayScalar(value);
+  const words = value.map(sayScalar);
+  if (language === 'ko' || words.length < 2) return words.length === 0 ? UNKNOWN : words.join(', ');
+  return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+}
+
+/** Numbers as offsets and brokers are written, without marks for thousands. */
+function sayScalar(value: Scalar): string {
+  return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : String(value);
+}

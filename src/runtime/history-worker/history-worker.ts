@@ -1,0 +1,11 @@
+import type { ToHistoryWorker } from '../api/messages.ts';
+import { serveHistoryWorker } from './serve-history-worker.ts';
+
+/** Entry of the history Worker. */
+const take = serveHistoryWorker({
+  link: self.name.slice('history'.length),
+  answer: (question) => self.postMessage(question),
+  die: (error) => reportError(error),
+});
+
+self.onmessage = (event: MessageEvent) => take(event.data as ToHistoryWorker);

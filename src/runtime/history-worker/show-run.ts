@@ -1,0 +1,218 @@
+import { isOf, isStop } from '../../engine/world/markers.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import { traceHash } from '../../engine/world/world.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { bytesOf, longestGapUs } from '../history/moments.ts';
+import type { Line } from '../history/line.ts';
+import type { HistoryObserver } from '../workers/history.ts';
+import type { Port } from '../workers/messages.ts';
+import { withMessagesOfAdmins } from '../../projection/messages.ts';
+import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
+import type { EventView, MessagesWatch, View } from '../../projection/view.ts';
+import { Companion } from '../history/companion.ts';
+import type { FromViewPort, LookAt, ToViewPort } from '../api/messages.ts';
+import { WatchedReadings } from '../expressions/readings.ts';
+import { RecordedRun } from '../history/recorded-run.ts';
+import { ShownLine, ToldView } from '../history/shown-line.ts';
+import { watchedPanels, type WatchedPanels } from './watched-panels.ts';
+
+/** Shows a run to the page: its edge as that moves on, or a moment of its past, with whatever panels are open, and another branch beside it. */
+export class RunShow implements HistoryObserver {
+  readonly samples = { everyUs: SAMPLE_US, take: (world: World): void => this.open().recorded.sample(world) };
+  private readonly port: Port<FromViewPort, ToViewPort>;
+  private readonly panels: WatchedPanels;
+  private readonly recordings = new WeakMap<Line, RecordedRun>();
+  private shown: ShownLine | null = null;
+  /** What was shown before another line was opened, until that one moves on: the run may only have looked in there. */
+  private left: ShownLine | null = null;
+  private readonly told = new ToldView();
+  private course: readonly EventView[] | null = null;
+  private companion: Companion | null = null;
+  private readings: WatchedReadings | null = null;
+  private messages: MessagesWatch = 'all';
+  private wanted = false;
+  private news = false;
+  private isFirst = true;
+
+  constructor(port: Port<FromViewPort, ToViewPort>) {
+    this.port = port;
+    this.panels = watchedPanels(
+      (message) => port.post(message),
+      () => this.open().written(),
+      { again: () => this.open().line.again(), because: (sent) => this.open().because(sent) },
+    );
+    port.onMessage((message) => this.take(message));
+  }
+
+  opened(line: Line, from: Line | null, shownUs: InstantUs = 0): void {
+    const shared = from === null ? null : (this.recordings.get(from) ?? null);
+    const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared, shownUs);
+    this.recordings.set(line, recorded);
+    recorded.sentCounts.tellAnew();
+    const back = this.left?.line === line ? this.left : null;
+    this.left = this.shown;
+    this.shown = back ?? new ShownLine(line, recorded);
+    this.course = null;
+    this.panels.forget();
+  }
+
+  traced(record: TraceRecord): void {
+    const { recorded, line } = this.open();
+    recorded.traced(record, line.world);
+  }
+
+  sent(world: World, packets: readonly Packet[]): void {
+    this.open().recorded.sent(world, packets);
+  }
+
+  advanced(): void {
+    this.left = null;
+    this.news = true;
+    this.showNews();
+  }
+
+  failed(): void {
+    this.advanced();
+  }
+
+  compared(line: Line | null, upcoming: Companion['upcoming']): void {
+    const recorded = line === null ? undefined : this.recordings.get(line);
+    this.companion = line === null || recorded === undefined ? null : new Companion(line, recorded, upcoming);
+    // A companion tells what it has, not what the one before had and it has not.
+    this.port.post({ type: 'compared', compared: null });
+    this.showCompanion();
+  }
+
+  private open(): ShownLine {
+    if (this.shown === null) throw new Error('no run is open');
+    return this.shown;
+  }
+
+  private take(message: ToViewPort): void {
+    const { shown } = this;
+    switch (message.type) {
+      case 'want':
+        this.wanted = true;
+        if (shown?.recorded.catchUp() === true) this.news = true;
+        if (shown?.recorded.catchUpMetrics() === true) {
+          this.panels.forgetSamples();
+          this.panels.show(shown.world());
+        }
+        this.askForTime();
+        this.showNews();
+        return shown?.recorded.pack();
+      case 'look':
+        return shown === null ? undefined : this.look(shown, message.at);
+      case 'watchMessages':
+        return this.watchMessages(message.which);
+      case 'askWhy':
+        return this.port.post({
+          type: 'whyAnswered',
+          request: message.request,
+          answer: shown?.explain(message.question) ?? null,
+        });
+      case 'watchReadings':
+        this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
+        return shown === null || this.readings === null ? undefined : this.read(shown, shown.project());
+      default:
+        this.panels.take(message, shown?.world() ?? null);
+        return this.askForTime();
+    }
+  }
+
+  private watchMessages(which: MessagesWatch): void {
+    if (which === this.messages) return;
+    this.messages = which;
+    // Those that are too many go with the next view.
+    if (which === 'all' && this.shown !== null && !this.isFirst) this.show(this.shown);
+  }
+
+  /** A page that rests asks for nothing more, unless it is told that there is more to come. */
+  private askForTime(): void {
+    if (this.shown?.recorded.hasCaughtUp() === false) this.port.post({ type: 'readingOn' });
+  }
+
+  private showNews(): void {
+    if (!this.wanted || !this.news || this.shown === null) return;
+    this.wanted = false;
+    this.news = false;
+    if (this.shown.lookedUs !== null) this.tellCourse(this.shown);
+    else if (this.isFirst && this.shown.recorded.isUnchecked()) this.showUnchecked(this.shown);
+    else this.show(this.shown);
+    this.isFirst = false;
+  }
+
+  /** A long past is checked when its end is on the screen: the page is told that there is more to come. */
+  private showUnchecked(shown: ShownLine): void {
+    this.tell(shown, shown.projectUnchecked());
+    this.news = true;
+    this.port.post({ type: 'readingOn' });
+  }
+
+  private show(shown: ShownLine): void {
+    this.panels.show(shown.world());
+    const view = shown.project();
+    this.tell(shown, view);
+    this.read(shown, view);
+    this.showCompanion();
+  }
+
+  private tell({ recorded }: ShownLine, view: View): void {
+    const delta = this.told.next(this.messages === 'all' ? view : withMessagesOfAdmins(view));
+    this.port.post({ type: 'delta', delta, sent: recorded.sentCounts.news() });
+  }
+
+  private read(shown: ShownLine, view: View): void {
+    const readings = this.readings?.next(shown, view) ?? null;
+    if (readings !== null) this.port.post({ type: 'readings', readings });
+  }
+
+  private showCompanion(): void {
+    if (this.companion === null || this.shown === null) return;
+    const delta = this.companion.showAt(this.shown.world().nowUs);
+    this.port.post({ type: 'compared', compared: { delta } });
+  }
+
+  private tellCourse({ recorded: { events } }: ShownLine): void {
+    if (this.course !== events) this.port.post({ type: 'course', events });
+    this.course = events;
+  }
+
+  private look(shown: ShownLine, at: LookAt): void {
+    const { line } = shown;
+    shown.lookAt(momentOf(at, shown.lookedUs ?? line.world.nowUs, shown.recorded.events));
+    if (shown.lookedUs === null) this.course = null;
+    else this.tellCourse(shown);
+    this.panels.forgetSamples();
+    this.show(shown);
+    const { moments } = line;
+    const kept = { momentCount: moments.kept.length, bytes: bytesOf(moments), longestGapUs: longestGapUs(moments) };
+    const world = shown.world();
+    this.port.post({
+      type: 'looked',
+      atUs: world.nowUs,
+      atEdge: shown.lookedUs === null,
+      edgeUs: line.world.nowUs,
+      hash: traceHash(world),
+      kept,
+    });
+  }
+}
+
+function momentOf(at: LookAt, nowUs: InstantUs, events: readonly EventView[]): InstantUs {
+  switch (at.kind) {
+    case 'moment':
+      return at.atUs;
+    case 'edge':
+      return Infinity;
+    case 'previousEvent': {
+      const event = events.findLast((one) => one.atUs + 1 < nowUs && isStop(one) && isOf(one, at.of));
+      return event === undefined ? 0 : event.atUs + 1;
+    }
+    case 'nextEvent': {
+      const event = events.find((one) => one.atUs + 1 > nowUs && isStop(one) && isOf(one, at.of));
+      return event === undefined ? Infinity : event.atUs + 1;
+    }
+  }
+}

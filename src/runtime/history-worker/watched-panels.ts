@@ -1,0 +1,124 @@
+import type { World } from '../../engine/world/world-state.ts';
+import type { ClientsWatch } from '../../projection/clients/panel-view.ts';
+import { projectClients, type ClientsImage } from '../../projection/clients/project-clients.ts';
+import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
+import { projectControllers, type ControllersImage } from '../../projection/controller/project-controllers.ts';
+import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
+import { metricsSince } from '../../projection/metrics/metrics-since.ts';
+import { projectZnodes, type ZnodesImage } from '../../projection/znodes/project-znodes.ts';
+import { flowPanel, type Past } from './flow-panel.ts';
+import type { FromViewPort, ToViewPort } from '../api/messages.ts';
+import type { Recorded } from '../history/recorded-run.ts';
+
+/** What panels that are open look at, told whenever it would look different. A panel that is closed costs nothing. */
+export interface WatchedPanels {
+  /** Takes a message that concerns a panel. */
+  readonly take: (
+    message: Exclude<ToViewPort, { type: 'want' | 'look' | 'askWhy' | 'watchReadings' | 'watchMessages' }>,
+    world: World | null,
+  ) => void;
+  readonly show: (world: World) => void;
+  /** Another run: what was told before means nothing. */
+  readonly forget: () => void;
+  /** Another moment: series are told anew, as samples may have to go. */
+  readonly forgetSamples: () => void;
+}
+
+export function watchedPanels(
+  post: (message: FromViewPort) => void,
+  recorded: () => Recorded,
+  past: Past,
+): WatchedPanels {
+  const flow = flowPanel(post, past);
+  let files: { readonly watch: FilesWatch; readonly shown: string | null } | null = null;
+  let znodes: { readonly host: string; readonly image: ZnodesImage | null } | null = null;
+  let controllers: { readonly watch: ControllersWatch; readonly image: ControllersImage | null } | null = null;
+
+  let clients: { readonly watch: ClientsWatch; readonly image: ClientsImage | null } | null = null;
+  let metrics: { readonly series: readonly string[]; readonly known: number } | null = null;
+
+  const showFiles = (world: World): void => {
+    if (files === null) return;
+    const view = projectFiles(world, files.watch);
+    const shown = filesSignature(view);
+    if (shown === files.shown) return;
+    files = { ...files, shown };
+    post({ type: 'files', view });
+  };
+  const showZnodes = (world: World): void => {
+    if (znodes === null) return;
+    const projected = projectZnodes(world, znodes.host, znodes.image);
+    if (projected === null) return;
+    znodes = { host: znodes.host, image: projected.image };
+    if (projected.delta !== null) post({ type: 'znodes', delta: projected.delta });
+  };
+  const showControllers = (world: World): void => {
+    if (controllers === null) return;
+    const image = projectControllers(world, controllers.watch.focus, controllers.image);
+    if (image.view !== controllers.image?.view) post({ type: 'controllers', view: image.view });
+    controllers = { ...controllers, image };
+  };
+  const showClients = (world: World): void => {
+    if (clients === null) return;
+    const image = projectClients(world, recorded().clients(), clients.watch, clients.image);
+    if (image.view !== clients.image?.view) post({ type: 'clients', view: image.view });
+    clients = { ...clients, image };
+  };
+  const showMetrics = (): void => {
+    const delta =
+      metrics === null
+        ? null
+        : metricsSince(recorded().metrics.soFar(), metrics.series, metrics.known, recorded().untilUs);
+    if (metrics === null || delta === null) return;
+    metrics = { ...metrics, known: delta.from + delta.timesUs.length };
+    post({ type: 'metrics', delta });
+  };
+  const forgetSamples = (): void => {
+    if (metrics !== null) metrics = { ...metrics, known: 0 };
+  };
+  return {
+    take: (message, world) => {
+      switch (message.type) {
+        case 'watchFiles':
+          files = message.watch === null ? null : { watch: message.watch, shown: null };
+          return world === null ? undefined : showFiles(world);
+        case 'watchZnodes':
+          znodes = message.host === null ? null : { host: message.host, image: null };
+          return world === null ? undefined : showZnodes(world);
+        case 'watchControllers':
+          controllers = message.watch === null ? null : { watch: message.watch, image: null };
+          return world === null ? undefined : showControllers(world);
+        case 'watchClients':
+          clients = message.watch === null ? null : { watch: message.watch, image: null };
+          return world === null ? undefined : showClients(world);
+        case 'watchMetrics':
+          metrics = message.series === null ? null : { series: message.series, known: 0 };
+          return world === null ? undefined : showMetrics();
+        case 'watchFlow':
+        case 'openMessage':
+          return flow.take(message, world);
+        case 'readFiles': {
+          const contents = world === null ? [] : readFilesOf(world, message.host, message.prefix);
+          return post({ type: 'fileContents', request: message.request, contents });
+        }
+      }
+    },
+    show: (world) => {
+      showFiles(world);
+      showZnodes(world);
+      showControllers(world);
+      showClients(world);
+      showMetrics();
+      flow.show(world);
+    },
+    forget: () => {
+      flow.forget();
+      if (files !== null) files = { ...files, shown: null };
+      if (znodes !== null) znodes = { ...znodes, image: null };
+      if (controllers !== null) controllers = { ...controllers, image: null };
+      if (clients !== null) clients = { ...clients, image: null };
+      forgetSamples();
+    },
+    forgetSamples,
+  };
+}

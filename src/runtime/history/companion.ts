@@ -1,0 +1,44 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { issueCommand } from '../../engine/world/world.ts';
+import type { Line } from './line.ts';
+import type { ViewDelta } from '../../projection/view.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import { RecordedRun } from './recorded-run.ts';
+import { ShownLine, ToldView } from './shown-line.ts';
+
+/**
+ * Another branch, shown at the same virtual time as the open one. Beyond its edge it goes on by itself, with what its scenario has still to do; the branch
+ * itself stays as it was left.
+ */
+export class Companion {
+  readonly upcoming: readonly SharedCommand[];
+  private readonly shown: ShownLine;
+  private readonly told = new ToldView();
+  private next = 0;
+
+  constructor(branch: Line, recorded: RecordedRun, upcoming: readonly SharedCommand[]) {
+    const line = branch.fork(branch.world.nowUs);
+    this.shown = new ShownLine(line, new RecordedRun(line, recorded));
+    this.upcoming = upcoming;
+  }
+
+  showAt(atUs: InstantUs): ViewDelta {
+    this.runTo(atUs);
+    this.shown.lookAt(atUs);
+    this.shown.recorded.catchUp();
+    return this.told.next(this.shown.project());
+  }
+
+  private runTo(atUs: InstantUs): void {
+    const { line, recorded } = this.shown;
+    const sink = { trace: (record: Parameters<RecordedRun['traced']>[0]): void => recorded.traced(record, line.world) };
+    for (;;) {
+      const command = this.upcoming[this.next];
+      if (command === undefined || command.atUs >= atUs) break;
+      line.run(command.atUs, sink);
+      issueCommand(line.world, command.command);
+      this.next++;
+    }
+    if (atUs > line.world.nowUs) line.run(atUs, sink);
+  }
+}

@@ -1,0 +1,115 @@
+import { breachesOf, lossesOf, newChecker, observe, type Checker } from '../../engine/invariants/checker.ts';
+import type { Breach, Forfeit, Loss } from '../../engine/invariants/invariant.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { runWithCommands, type Line } from './line.ts';
+import type { PackedList } from '../../projection/packed-list.ts';
+
+/** So much virtual time is played again at once, when records of the beginning are no longer kept. */
+const REPLAYED_US = 250_000;
+const CHECKED_AT_ONCE = 300;
+/** More would take memory that the run's own records are denied. */
+const MOST_PUT_OFF = 100_000;
+
+/** The past of a line that a new one takes over. */
+export interface CheckedPast {
+  /** All records, in order, from `fromUs` on. */
+  readonly records: PackedList<TraceRecord>;
+  readonly fromUs: InstantUs;
+  readonly breaches: readonly Breach[];
+  readonly losses: readonly Loss[];
+  readonly forfeits: readonly Forfeit[];
+}
+
+/**
+ * Checks the invariants of a line. They follow the run from virtual zero, so a line that begins in the middle reads its past first, a little at a time:
+ * until then what was found before is said, and what is new waits its turn.
+ */
+export class LateChecker {
+  private readonly checker;
+  private readonly waiting: TraceRecord[] = [];
+  private next = 0;
+  /** The past that it has yet to read. */
+  private unread: Generator<TraceRecord[]> | null;
+  private readonly before: readonly Breach[];
+  private readonly lossesBefore: readonly Loss[];
+  private readonly forfeitsBefore: readonly Forfeit[];
+
+  /** Records that nobody has asked about yet; null once somebody has. */
+  private putOff: TraceRecord[] | null;
+
+  /** `'later'`: a line from virtual zero, whose records are checked when somebody first asks. */
+  constructor(line: Line, from: CheckedPast | 'later' | null) {
+    const past = from === 'later' ? null : from;
+    this.putOff = from === 'later' ? [] : null;
+    this.checker = newChecker(line.world.scenario.cluster.features);
+    this.before = past?.breaches ?? [];
+    this.lossesBefore = past?.losses ?? [];
+    this.forfeitsBefore = past?.forfeits ?? [];
+    this.unread = past === null || (past.fromUs === 0 && past.records.length === 0) ? null : recordsOf(past, line);
+  }
+
+  take(record: TraceRecord): void {
+    if (this.putOff?.length === MOST_PUT_OFF) this.upToDate();
+    if (this.putOff !== null) this.putOff.push(record);
+    else if (this.isCurrent()) observe(this.checker, record);
+    else this.waiting.push(record);
+  }
+
+  /** Reads on in the past. True when there is something new to say. */
+  catchUp(): boolean {
+    if (this.isCurrent()) return false;
+    const again = this.unread?.next();
+    if (again?.done === false) for (const record of again.value) observe(this.checker, record);
+    else {
+      this.unread = null;
+      const end = Math.min(this.waiting.length, this.next + CHECKED_AT_ONCE);
+      for (; this.next < end; this.next++) observe(this.checker, this.waiting[this.next] as TraceRecord);
+      if (this.next === this.waiting.length) this.waiting.length = this.next = 0;
+    }
+    return this.isCurrent();
+  }
+
+  breaches(): readonly Breach[] {
+    return this.isCurrent() ? breachesOf(this.upToDate()) : this.before;
+  }
+
+  losses(): readonly Loss[] {
+    return this.isCurrent() ? lossesOf(this.upToDate()) : this.lossesBefore;
+  }
+
+  forfeits(): readonly Forfeit[] {
+    return this.isCurrent() ? this.upToDate().ghosts.forfeits : this.forfeitsBefore;
+  }
+
+  isCurrent(): boolean {
+    return this.unread === null && this.waiting.length === 0;
+  }
+
+  isPutOff(): boolean {
+    return this.putOff !== null;
+  }
+
+  private upToDate(): Checker {
+    for (const record of this.putOff ?? []) observe(this.checker, record);
+    this.putOff = null;
+    return this.checker;
+  }
+}
+
+/** A few at a time; what is no longer kept is played again. */
+function* recordsOf({ records, fromUs }: CheckedPast, line: Line): Generator<TraceRecord[]> {
+  if (fromUs > 0) yield* recordsAgain(line, fromUs);
+  for (let at = 0; at < records.length; at += CHECKED_AT_ONCE) yield records.slice(at, at + CHECKED_AT_ONCE);
+}
+
+function* recordsAgain(line: Line, untilUs: InstantUs): Generator<TraceRecord[]> {
+  const world = line.replay(0, 0);
+  while (world.nowUs < untilUs) {
+    const records: TraceRecord[] = [];
+    runWithCommands(world, line.world.commands, Math.min(untilUs, world.nowUs + REPLAYED_US), {
+      trace: (record) => records.push(record),
+    });
+    yield records;
+  }
+}

@@ -1,0 +1,232 @@
+import type { Breach, Forfeit, Loss } from '../../engine/invariants/invariant.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import { isTold } from '../../engine/world/markers.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import type { Line } from './line.ts';
+import {
+  newClientsMemory,
+  rememberBatch,
+  rememberTrace,
+  sentBatches,
+  type ClientsMemory,
+  type SentBatch,
+} from '../../projection/clients/memory.ts';
+import { LateRecorder } from '../../projection/metrics/late-recorder.ts';
+import { withTold } from '../../projection/narration/told-events.ts';
+import { newToldOnce } from '../../projection/narration/told-once.ts';
+import { countBelow, PackedList } from '../../projection/packed-list.ts';
+import { SentCounts } from '../../projection/sent-counts.ts';
+import type { EventView } from '../../projection/view.ts';
+import { LateChecker } from './late-checker.ts';
+
+/** What a view needs besides the world: what was written down while the run was played, up to the moment that is shown. */
+export interface Recorded {
+  readonly events: readonly EventView[];
+  readonly breaches: readonly Breach[];
+  readonly metrics: Pick<LateRecorder, 'soFar' | 'whole'>;
+  /** Samples after this are not to be shown. */
+  readonly untilUs: InstantUs;
+  /** Worked out when somebody asks. */
+  readonly clients: () => ClientsMemory;
+}
+
+/**
+ * Writes down what a line tells as its edge moves on. Everything has its time, so that the same can be said of any moment before:
+ * the past is a prefix.
+ */
+export class RecordedRun {
+  events: readonly EventView[] = [];
+  readonly sentCounts: SentCounts;
+  private readonly checker: LateChecker;
+  private readonly told = newToldOnce();
+  private readonly metrics: LateRecorder;
+  /** As far as anybody has asked, or as is packed. */
+  private edge = nothingRemembered();
+  private readonly records = new PackedList<TraceRecord>(BLOCK_ITEMS);
+  private readonly mostRecords: number;
+  /** Since when `records` has all. */
+  private wholeFromUs: InstantUs = 0;
+  /** Those that are told to whoever watches, since the beginning. */
+  private readonly toldRecords: TraceRecord[] = [];
+  private readonly batches = new PackedList<SentBatch>(BLOCK_ITEMS);
+  private past: PastMemory | null = null;
+
+  /** `from` wrote down the past that this line shares with another one. A line that begins at virtual zero is first shown at `shownUs`. */
+  constructor(line: Line, from: RecordedRun | null, shownUs: InstantUs = 0, mostRecords = MOST_RECORDS) {
+    this.mostRecords = from?.mostRecords ?? mostRecords;
+    const { nowUs } = line.world;
+    this.sentCounts = from?.sentCounts.fork(nowUs) ?? new SentCounts();
+    if (from === null) {
+      this.metrics = LateRecorder.fromZero(line.again(), shownUs);
+      this.checker = new LateChecker(line, shownUs > LONG_PAST_US ? 'later' : null);
+      return;
+    }
+    this.events = from.before(nowUs).events;
+    this.records = from.records.prefix(from.records.countBelow(timeOfRecord, nowUs));
+    this.batches = from.batches.prefix(from.batches.countBelow(timeOfBatch, nowUs));
+    this.toldRecords = from.toldBefore(nowUs).slice();
+    this.wholeFromUs = Math.min(from.wholeFromUs, nowUs);
+    for (const { event } of this.toldRecords) this.told.isNews(event);
+    this.checker = new LateChecker(line, {
+      records: this.records.prefix(this.records.length),
+      fromUs: this.wholeFromUs,
+      breaches: from.before(nowUs).breaches,
+      losses: from.losses(),
+      forfeits: from.forfeits().filter(({ at }) => at.atUs < nowUs),
+    });
+    this.metrics = from.metrics.fork(line.again(), nowUs);
+  }
+
+  /** Reads on in a past that was taken over. True when there is something new to say. */
+  catchUp(): boolean {
+    return this.checker.catchUp();
+  }
+
+  /** Counts on in a past whose metrics somebody has asked for. True when they have just come. */
+  catchUpMetrics(): boolean {
+    return this.metrics.catchUp();
+  }
+
+  /** Whether its invariants have yet to be checked, which they are as soon as anything is asked that needs them. */
+  isUnchecked(): boolean {
+    return this.checker.isPutOff();
+  }
+
+  hasCaughtUp(): boolean {
+    return this.checker.isCurrent() && this.metrics.hasCaughtUp();
+  }
+
+  traced(record: TraceRecord, world: World): void {
+    this.checker.take(record);
+    this.records.push(record);
+    if (this.forgetOldest(this.records, this.mostRecords)) this.wholeFromUs = this.records.at(0)?.id.atUs ?? 0;
+    this.metrics.traced(record);
+    if (!isTold(record)) return;
+    this.toldRecords.push(record);
+    if (this.told.isNews(record.event)) this.events = withTold(this.events, record, world.commands);
+  }
+
+  sent(world: World, packets: readonly Packet[]): void {
+    this.metrics.sent(world, packets);
+    this.sentCounts.count(packets);
+    for (const batch of sentBatches(world, packets)) this.batches.push(batch);
+    this.forgetOldest(this.batches, MOST_BATCHES);
+  }
+
+  sample(world: World): void {
+    this.metrics.sample(world);
+  }
+
+  /** Packs a little of what is older; to be called often, when nobody waits. */
+  pack(): void {
+    // What clients did is read off before it is packed.
+    const next = this.records.at(this.edge.record + BLOCK_ITEMS);
+    if (next !== undefined || this.records.looseCount >= BLOCK_ITEMS)
+      this.edge = this.rememberUntil(this.edge, next === undefined ? Infinity : next.id.atUs + 1);
+    if (!this.records.pack() && !this.batches.pack()) this.metrics.pack();
+  }
+
+  /** Nobody looks around any more. */
+  forgetPast(): void {
+    this.past = null;
+    this.records.letGo();
+    this.batches.letGo();
+  }
+
+  atEdge(): Recorded {
+    return {
+      events: this.events,
+      breaches: this.checker.breaches(),
+      metrics: this.metrics,
+      untilUs: Infinity,
+      clients: () => (this.edge = this.rememberUntil(this.edge, Infinity)).memory,
+    };
+  }
+
+  /** As it was at a moment: nothing that happened at it or later. */
+  before(atUs: InstantUs): Recorded {
+    return {
+      events: this.events.slice(
+        0,
+        countBelow(this.events, (event) => event.atUs, atUs),
+      ),
+      breaches: this.checker.breaches().filter((breach) => breach.at.atUs < atUs),
+      metrics: this.metrics,
+      untilUs: atUs,
+      clients: () => this.clientsBefore(atUs),
+    };
+  }
+
+  /** Many at a time. */
+  private forgetOldest(items: PackedList<unknown>, most: number): boolean {
+    if (items.length < most * 1.25) return false;
+    const { memory } = this.rememberUntil(this.edge, Infinity);
+    items.drop(items.length - most);
+    this.edge = { atUs: Infinity, memory, record: this.records.length, batch: this.batches.length };
+    this.past = null;
+    return true;
+  }
+
+  losses(): readonly Loss[] {
+    return this.checker.losses();
+  }
+
+  forfeits(): readonly Forfeit[] {
+    return this.checker.forfeits();
+  }
+
+  /** All that machines said in a stretch, its end not included, as far back as it is kept. */
+  recordsBetween(fromUs: InstantUs, untilUs: InstantUs): readonly TraceRecord[] {
+    return this.records.slice(
+      this.records.countBelow(timeOfRecord, fromUs),
+      this.records.countBelow(timeOfRecord, untilUs),
+    );
+  }
+
+  /** What was told before a moment, in order. */
+  toldBefore(atUs: InstantUs): readonly TraceRecord[] {
+    return this.toldRecords.slice(0, countBelow(this.toldRecords, timeOfRecord, atUs));
+  }
+
+  /** Each step back reads from the beginning, so what is unpacked for it stays until the edge is shown again. */
+  private clientsBefore(atUs: InstantUs): ClientsMemory {
+    const { past } = this;
+    this.records.holdUnpacked();
+    this.batches.holdUnpacked();
+    this.past = this.rememberUntil(past !== null && past.atUs <= atUs ? past : nothingRemembered(), atUs);
+    return this.past.memory;
+  }
+
+  private rememberUntil(from: PastMemory, atUs: InstantUs): PastMemory {
+    const record = this.records.countBelow(timeOfRecord, atUs);
+    const batch = Math.max(from.batch, this.batches.countBelow(timeOfBatch, atUs));
+    for (const one of this.records.slice(from.record, record)) rememberTrace(from.memory, one);
+    for (const one of this.batches.slice(from.batch, batch)) rememberBatch(from.memory, one);
+    return { atUs, memory: from.memory, record, batch };
+  }
+}
+
+/** What clients did up to a moment, and how many items that took in. */
+interface PastMemory {
+  readonly atUs: InstantUs;
+  readonly memory: ClientsMemory;
+  readonly record: number;
+  readonly batch: number;
+}
+
+function nothingRemembered(): PastMemory {
+  return { atUs: 0, memory: newClientsMemory(), record: 0, batch: 0 };
+}
+
+/** A past that is shorter is checked in no time. */
+const LONG_PAST_US = 60_000_000;
+
+/** More than an hour of the default scene; of a busier one, what clients did is remembered for less long. */
+const MOST_RECORDS = 200_000;
+const MOST_BATCHES = 40_000;
+/** Packing so many takes a few milliseconds. */
+const BLOCK_ITEMS = 1000;
+
+const timeOfRecord = (record: TraceRecord): InstantUs => record.id.atUs;
+const timeOfBatch = (batch: SentBatch): InstantUs => batch.sentUs;

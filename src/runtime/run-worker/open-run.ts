@@ -1,0 +1,158 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { Conductor, type OpenedRun, type RunFailure } from '../workers/conductor.ts';
+import type { FromHistory, Port, ToHistory } from '../workers/messages.ts';
+import { StorageError, type StorageProblem } from '../storage/contract.ts';
+import { openRuns } from '../storage/open-runs.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import { Branches } from './branches.ts';
+import { Keeping, type KeptRun } from './keeping.ts';
+import type { GivenRun, ToRunWorker } from '../api/messages.ts';
+import { newRun, planOf, type Plan } from './plan-run.ts';
+import { spawnMachine } from './spawn-workers.ts';
+
+const MARK_EVERY_US = 250_000;
+
+/** A run that is open, or being opened. */
+export interface Live {
+  readonly conductor: Conductor;
+  readonly given: GivenRun;
+  readonly branches: Branches;
+  /** Where a failure while the run is being opened sends its replay; null once it is open. */
+  openingUs: InstantUs | null;
+  readonly keeping: Keeping;
+}
+
+export interface OpenEvents {
+  /** The run cannot go on. */
+  failed(run: Live, failure: RunFailure): void;
+  /** Storage failed; the run goes on in memory, from where it stood. */
+  movedToMemory(run: Live): void;
+  /** Resolves when the page has drawn the run's first picture, or has had its time from now on. */
+  drawn(): Promise<void>;
+}
+
+export interface Opened {
+  readonly live: Live;
+  readonly hash: string;
+  readonly resumed: boolean;
+  /** Commands that made no sense when their time came. */
+  readonly passedOver: readonly SharedCommand[];
+  /** Resolves when every machine runs in its Worker; until then the history plays by itself. */
+  readonly seated: Promise<void>;
+}
+
+/** Opens what was chosen: in IndexedDB if that can be had, else in memory, with the reason kept for the reader. */
+export async function openRun(
+  message: Extract<ToRunWorker, { type: 'open' }>,
+  history: Port<ToHistory, FromHistory>,
+  events: OpenEvents,
+): Promise<Opened> {
+  const kept = await prepareRun(message);
+  const { plan } = kept;
+  /** The way into memory, while it is being gone. */
+  let moving: Promise<void> | null = null;
+  const keeping = new Keeping(kept, () => {
+    moving = conductor.reseat().then(() => events.movedToMemory(live));
+    // A failure on the way is told by the conductor.
+    moving.catch(() => undefined);
+  });
+  const conductor = new Conductor({
+    history,
+    spawn: spawnMachine,
+    journal: keeping.journal,
+    storageOf: (host) => keeping.storageOf(host),
+    markEveryUs: MARK_EVERY_US,
+    failed: (failure) => {
+      if (failure.problem !== null && keeping.storage === 'indexeddb') keeping.toMemory(failure.problem);
+      else events.failed(live, failure);
+    },
+  });
+  const branches = new Branches(plan.branches, plan.open.branch, plan.script);
+  const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
+  // The run is open halfway through its boot: once it is replayed, drawn and written down, and before the machines start.
+  const halfway = awaited<OpenedRun>();
+  const prepare = async (replayed: OpenedRun): Promise<void> => {
+    await Promise.all([events.drawn(), writeDown(keeping, plan, replayed)]);
+    halfway.resolve(replayed);
+  };
+  const seated = bootRun(conductor, plan, { prepare, movingToMemory: () => moving });
+  seated.catch(halfway.reject);
+  const replayed = await halfway.promise;
+  branches.open.commands.splice(0, Infinity, ...replayed.commands);
+  live.openingUs = null;
+  return {
+    live,
+    hash: replayed.hash,
+    resumed: plan.runId !== null,
+    passedOver: withoutIssued(plan.commands, replayed.commands),
+    seated,
+  };
+}
+
+interface Boot {
+  /** Comes between the replay and the start of the machines. */
+  readonly prepare: (replayed: OpenedRun) => Promise<void>;
+  readonly movingToMemory: () => Promise<void> | null;
+}
+
+/** Resolves when every machine runs. When only storage fails on the way, they run in memory. */
+async function bootRun(
+  conductor: Conductor,
+  { given, commands, atUs, open }: Plan,
+  { prepare, movingToMemory }: Boot,
+): Promise<void> {
+  try {
+    await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, prepare);
+  } catch (error) {
+    if (movingToMemory() === null) throw error;
+  }
+  await movingToMemory();
+}
+
+async function writeDown({ journal }: Keeping, plan: Plan, replayed: OpenedRun): Promise<void> {
+  await journal.appendCommands(replayed.commands.slice(plan.journalled));
+  // A run that is reloaded, or left for a branch, before any machine has its disk has come this far all the same.
+  if (plan.runId === null) await journal.mark({ atUs: plan.atUs, flushSequences: {} });
+}
+
+/** `Promise.withResolvers`, which Node 20 has not. */
+function awaited<T>(): {
+  readonly promise: Promise<T>;
+  readonly resolve: (value: T) => void;
+  readonly reject: (error: unknown) => void;
+} {
+  let resolve: (value: T) => void = () => undefined;
+  let reject: (error: unknown) => void = () => undefined;
+  const promise = new Promise<T>((...settle) => ([resolve, reject] = settle));
+  return { promise, resolve, reject };
+}
+
+/** Those that were given and not issued; the replay keeps their order. */
+function withoutIssued(given: readonly SharedCommand[], issued: readonly SharedCommand[]): SharedCommand[] {
+  let next = 0;
+  return given.filter(({ atUs, command }) => {
+    const other = issued[next];
+    if (other?.atUs !== atUs || JSON.stringify(other.command) !== JSON.stringify(command)) return true;
+    next++;
+    return false;
+  });
+}
+
+async function prepareRun(message: Extract<ToRunWorker, { type: 'open' }>): Promise<KeptRun> {
+  const inMemory = async (problem: StorageProblem['kind'] | null): Promise<KeptRun> => ({
+    store: null,
+    plan: await planOf(message.choice, null),
+    runId: null,
+    problem,
+  });
+  if (message.inMemory) return inMemory(null);
+  const opened = await openRuns({ locks: navigator.locks });
+  if (!opened.ok) return inMemory(opened.problem.kind);
+  try {
+    const plan = await planOf(message.choice, opened.store);
+    return { store: opened.store, plan, runId: plan.runId ?? (await newRun(opened.store, plan.given)), problem: null };
+  } catch (error) {
+    if (error instanceof StorageError) return inMemory(error.problem.kind);
+    throw error;
+  }
+}

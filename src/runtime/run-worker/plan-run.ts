@@ -1,0 +1,128 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { destroyMachineDatabases } from '../storage/open-runs.ts';
+import {
+  OPENED_AS_IT_WAS,
+  type OpenBranch,
+  type RunId,
+  type RunsStore,
+  type StoredBranch,
+} from '../storage/runs-contract.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import type { BranchLine } from './branches.ts';
+import type { GivenRun, RunChoice } from '../api/messages.ts';
+import { commandsOf, commandsUpToMoment, scriptOf, sharedOf, stillToCome } from '../api/script.ts';
+import { edgeOf, findLeftBehind } from './stored-run.ts';
+
+/** What a run begins with: from where it was left, or as it is given. */
+export interface Plan {
+  readonly given: GivenRun;
+  /** What the run does by itself. */
+  readonly script: readonly SharedCommand[];
+  /** Of the branch to go on with. */
+  readonly commands: readonly SharedCommand[];
+  readonly atUs: InstantUs;
+  /** The branches that there are; the open one gets its commands from the replay. */
+  readonly branches: readonly BranchLine[];
+  readonly open: OpenBranch;
+  /** Null: a new run. */
+  readonly runId: RunId | null;
+  /** How many of the commands are in the journal already. */
+  readonly journalled: number;
+  readonly flushSequences: Readonly<Record<string, number>> | null;
+  /** Machines whose disks are gone: they are written anew from the replay. */
+  readonly evicted: readonly string[];
+  /** It begins in place of a run that another version of the engine left. */
+  readonly afterOtherEngine?: true;
+}
+
+export async function planOf(choice: RunChoice, store: RunsStore | null): Promise<Plan> {
+  if (choice.kind === 'given') return planOfGiven(choice);
+  const left = store === null ? null : await findLeftBehind(store, ENGINE_VERSION);
+  if (left === null) return planOfGiven(choice.otherwise);
+  if (left === 'other-engine') return { ...planOfGiven(choice.otherwise), afterOtherEngine: true };
+  const { run, open } = left.stored;
+  const given: GivenRun = {
+    scenario: run.scenario,
+    seed: run.seed,
+    script: 'played',
+    commands: [],
+    momentUs: left.atUs,
+    traceHash: null,
+    branch: null,
+  };
+  const script = run.script ?? run.scenario.commands.map(sharedOf);
+  const lived = left.branch.commands.map((issued): SharedCommand => ({ atUs: issued.atUs, command: issued.command }));
+  return {
+    given,
+    script,
+    atUs: left.atUs,
+    runId: run.id,
+    journalled: lived.length,
+    flushSequences: left.reload.flushSequences,
+    evicted: left.evicted,
+    commands: [...lived, { atUs: left.atUs, command: left.reload }],
+    open,
+    branches: left.stored.branches.map((stored) =>
+      lineOf(stored, script, stored.branch === open.branch ? left.atUs : edgeOf(stored)),
+    ),
+  };
+}
+
+function lineOf(
+  { branch, parent, forkUs, name, scriptFromUs, commands, commandCount }: StoredBranch,
+  script: readonly SharedCommand[],
+  edgeUs: InstantUs,
+): BranchLine {
+  const pending = stillToCome(script, { edgeUs, scriptFromUs, commands });
+  return {
+    id: branch,
+    parent,
+    forkUs,
+    name,
+    edgeUs,
+    commands: commands.slice(),
+    sharedCount: commandCount,
+    pending,
+    scriptFromUs,
+  };
+}
+
+function planOfGiven(given: GivenRun): Plan {
+  return {
+    given,
+    script: scriptOf(given),
+    commands: commandsUpToMoment(given),
+    branches: [
+      {
+        id: 0,
+        parent: null,
+        forkUs: 0,
+        name: '',
+        edgeUs: given.momentUs,
+        commands: [],
+        sharedCount: 0,
+        pending: commandsOf(given).filter((one) => one.atUs > given.momentUs),
+        scriptFromUs: 0,
+      },
+    ],
+    open: OPENED_AS_IT_WAS,
+    atUs: given.momentUs,
+    runId: null,
+    journalled: 0,
+    flushSequences: null,
+    evicted: [],
+  };
+}
+
+/** Writes a new run down, and lets the oldest go. */
+export async function newRun(store: RunsStore, given: GivenRun): Promise<RunId> {
+  const { run, forgotten } = await store.createRun({
+    engineVersion: ENGINE_VERSION,
+    seed: given.seed,
+    scenario: given.scenario,
+    script: scriptOf(given),
+  });
+  for (const id of forgotten) await destroyMachineDatabases(id);
+  return run.id;
+}

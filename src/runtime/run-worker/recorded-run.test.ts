@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import { issueCommand, newWorld } from '../../engine/world/world.ts';
+import { Line } from '../history/line.ts';
+import { newClientsMemory, rememberPackets, rememberTrace } from '../../projection/clients/memory.ts';
+import type { MetricsHistory } from '../../projection/metrics/history.ts';
+import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { RecordedRun } from '../history/recorded-run.ts';
+
+const SECOND_US = 1_000_000;
+
+/** A line with what is written down of it, and beside that a memory of its clients that is fed as it goes. */
+function recording(line: Line, from: RecordedRun | null, shownUs = 0, mostRecords?: number) {
+  const { world } = line;
+  const recorded = new RecordedRun(line, from, shownUs, mostRecords);
+  const clients = newClientsMemory();
+  const sink = {
+    trace: (record: TraceRecord): void => {
+      recorded.traced(record, world);
+      rememberTrace(clients, record);
+    },
+    packets: (packets: readonly Packet[]): void => {
+      recorded.sent(world, packets);
+      rememberPackets(clients, world, packets);
+    },
+  };
+  const runTo = (seconds: number): void => {
+    while (world.nowUs < seconds * SECOND_US) {
+      line.run(world.nowUs + SAMPLE_US, sink);
+      recorded.sample(world);
+      if (world.nowUs === 30 * SECOND_US) issueCommand(world, { type: 'killProcess', machine: 'b1' });
+    }
+  };
+  return { line, recorded, clients, runTo };
+}
+
+function playedFor(seconds: number, openedAtSeconds: number) {
+  const run = recording(new Line(newWorld(firstLook)), null, openedAtSeconds * SECOND_US);
+  run.runTo(seconds);
+  return run;
+}
+
+/** Sums that began at another time are rounded otherwise. */
+function rounded({ first, timesUs, series }: MetricsHistory): unknown {
+  return {
+    first,
+    timesUs,
+    series: new Map(Array.from(series, ([name, values]) => [name, values.slice().map((value) => value?.toFixed(6))])),
+  };
+}
+
+test('a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
+  const watched = playedFor(90, 0).recorded.atEdge().metrics.whole();
+  expect(watched.timesUs).toHaveLength(180);
+  expect(rounded(playedFor(90, 80).recorded.atEdge().metrics.whole())).toEqual(rounded(watched));
+});
+
+test.each([40, 85])('and so has a branch of it from %d s', (forkSeconds) => {
+  const [watched, opened] = [0, 80].map((openedAt) => {
+    const { line, recorded } = playedFor(90, openedAt);
+    const branch = recording(line.fork(forkSeconds * SECOND_US), recorded);
+    branch.runTo(forkSeconds + 5);
+    return branch.recorded.atEdge().metrics.whole();
+  });
+  expect(opened?.timesUs).toHaveLength(2 * (forkSeconds + 5));
+  expect(opened && rounded(opened)).toEqual(watched && rounded(watched));
+});
+
+test('what clients did is whole whenever it is asked for', () => {
+  const { recorded, clients, runTo } = playedFor(25, 0);
+  expect(recorded.atEdge().clients()).toEqual(clients);
+  runTo(35);
+  expect(recorded.before(28 * SECOND_US).clients()).not.toEqual(clients);
+  expect(recorded.atEdge().clients()).toEqual(clients);
+});
+
+test('what was packed tells the same: records, metrics, and what clients did, also in a branch', () => {
+  const [loose, packed] = [playedFor(260, 0), playedFor(260, 0)];
+  for (let i = 0; i < 50; i++) packed.recorded.pack();
+  expect(
+    Array.from(packed.recorded.atEdge().metrics.whole().series.values(), (values) => values.looseCount).filter(
+      (count) => count >= 480,
+    ),
+  ).toEqual([]);
+  const [told, toldOfPacked] = [loose, packed].map(({ line, recorded }) => {
+    const branch = recording(line.fork(100 * SECOND_US), recorded);
+    branch.runTo(105);
+    while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
+    return [recorded, branch.recorded].map((one) => ({
+      records: one.recordsBetween(20 * SECOND_US, 250 * SECOND_US),
+      metrics: rounded(one.atEdge().metrics.whole()),
+      clients: one.before(90 * SECOND_US).clients(),
+      clientsNow: one.atEdge().clients(),
+    }));
+  });
+  expect(toldOfPacked).toEqual(told);
+});
+
+test.each([60, 190])(
+  'where the oldest records are let go and the rest is packed, a branch from %d s checks its whole past, once',
+  (forkSeconds) => {
+    const [whole, thinned] = [undefined, 1200].map((mostRecords) => {
+      const run = recording(new Line(newWorld(firstLook)), null, 0, mostRecords);
+      for (let seconds = 10; seconds <= 200; seconds += 10) {
+        run.runTo(seconds);
+        run.recorded.pack();
+      }
+      const branch = recording(run.line.fork(forkSeconds * SECOND_US), run.recorded);
+      // Only who has read what was acknowledged before the fork can miss it.
+      for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'powerOff', machine });
+      branch.runTo(forkSeconds + 1);
+      for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'start', machine });
+      branch.runTo(forkSeconds + 60);
+      while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
+      return {
+        hasBeginning: run.recorded.recordsBetween(0, 70 * SECOND_US).length > 0,
+        losses: branch.recorded.losses(),
+        breaches: branch.recorded.atEdge().breaches,
+      };
+    });
+    expect(whole?.losses).not.toEqual([]);
+    expect(thinned).toEqual({ ...whole, hasBeginning: false });
+  },
+);

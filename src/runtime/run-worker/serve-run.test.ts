@@ -1,0 +1,86 @@
+import { expect, test, vi } from 'vitest';
+import { portPair } from '../workers/test-ports.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { Branches } from './branches.ts';
+import type { FromRunWorker, GivenRun, ToRunWorker } from '../api/messages.ts';
+import { planOf } from './plan-run.ts';
+import { serveRun } from './serve-run.ts';
+
+const given: GivenRun = {
+  scenario: firstLook,
+  seed: 1,
+  script: 'played',
+  commands: [],
+  momentUs: 9_000_000,
+  traceHash: null,
+  branch: null,
+};
+
+vi.mock('../../scenario/links/link.ts', { spy: true });
+vi.mock('./open-run.ts', () => ({
+  openRun: async () => {
+    const { branches, script, atUs } = await planOf({ kind: 'given', ...given }, null);
+    const conductor = { nowUs: atUs, settled: () => Promise.resolve(), goTo: () => Promise.resolve({ ok: true }) };
+    const keeping = {
+      storage: 'memory',
+      reason: null,
+      arrived: () => Promise.reject(new Error('no such branch is kept')),
+    };
+    return {
+      live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null },
+      hash: '',
+      resumed: false,
+      passedOver: [],
+      seated: Promise.resolve(),
+    };
+  },
+}));
+
+/** A run that stands at 9 s, and what it tells its page. `early` is said before it is open. */
+async function served(early: readonly ToRunWorker[] = []) {
+  const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
+  const told: FromRunWorker[] = [];
+  page.onMessage((message) => told.push(message));
+  serveRun(worker);
+  for (const message of early) page.post(message);
+  const historyPort = new MessageChannel().port1;
+  page.post({ type: 'open', choice: { kind: 'given', ...given, standsStill: true }, historyPort, inMemory: true }, [
+    historyPort,
+  ]);
+  await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));
+  return { page, told };
+}
+
+test('what is thrown on the way to a branch, and not by the machines, is told with a link; the page does not wait on', async () => {
+  const { page, told } = await served();
+  page.post({ type: 'branch', atUs: 5_000_000 });
+  await vi.waitUntil(() => told.some(({ type }) => type === 'travelled'));
+  expect(told).toContainEqual({ type: 'travelled', arrived: false });
+  expect(await vi.waitUntil(() => told.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({
+    failure: {
+      where: 'branch',
+      message: 'no such branch is kept',
+      replayLink: expect.stringMatching(/^#\/1\/first-look/),
+    },
+  });
+});
+
+test('play that is asked for between the picture and the start of the machines is not forgotten', async () => {
+  const opened = async (early: readonly ToRunWorker[]): Promise<unknown> =>
+    (await served(early)).told.find(({ type }) => type === 'opened');
+  expect(await opened([])).toMatchObject({ status: { playing: false } });
+  expect(await opened([{ type: 'play' }])).toMatchObject({ status: { playing: true } });
+  expect(await opened([{ type: 'play' }, { type: 'pause' }])).toMatchObject({ status: { playing: false } });
+});
+
+test('a failure is told without a link when none can be written', async () => {
+  vi.mocked(encodeLink).mockImplementationOnce(() => {
+    throw new Error('no room');
+  });
+  const { page, told } = await served();
+  page.post({ type: 'branch', atUs: 5_000_000 });
+  expect(await vi.waitUntil(() => told.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({
+    failure: { where: 'branch', replayLink: null },
+  });
+});

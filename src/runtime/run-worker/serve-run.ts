@@ -1,0 +1,306 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { EventsOf } from '../../engine/world/markers.ts';
+import type { RunFailure } from '../workers/conductor.ts';
+import type { Port } from '../workers/messages.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import type { SessionFailure } from '../api/session.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import { awaitedPicture } from './awaited-picture.ts';
+import { historyPort } from './history-port.ts';
+import type { FromRunWorker, RunChoice, RunStatus, ToRunWorker } from '../api/messages.ts';
+import { openRun, type Live } from './open-run.ts';
+import { Pace } from './pace.ts';
+import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './travel.ts';
+
+const HORIZON_US = 120_000_000;
+const LINK_PATIENCE_MS = 3000;
+
+/** The inside of the Worker that drives a run. */
+export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
+  let live: Live | null = null;
+  let failureTold = false;
+  let host: RunStatus['host'] = 'in-process';
+  /** What was asked for before the run was open: it is done as soon as that stands. */
+  const early: CommandMessage[] = [];
+  let earlyPlay: boolean | null = null;
+  const picture = awaitedPicture();
+  const history = historyPort();
+  const tell = (): void => {
+    if (live !== null) port.post({ type: 'status', status: statusOf({ run: live, pace }, host) });
+  };
+  const pace = new Pace({
+    nowUs: () => live?.conductor.nowUs ?? 0,
+    advance: async (toUs) => (live === null ? undefined : advance(live, toUs)),
+    changed: tell,
+    hasStopped: () => failureTold,
+    isStarting: () => host !== 'workers',
+  });
+  const failed = (run: Live, failure: RunFailure): void => {
+    pace.play(false);
+    failureTold = true;
+    void withReplay(run, failure).then((told) => port.post({ type: 'failed', failure: told }));
+  };
+  const refuse = ({ request }: CommandMessage): void =>
+    port.post({ type: 'commandDone', request, outcome: { ok: false, reason: 'The cluster did not start.' } });
+  const notOpened = (error: unknown): void => {
+    if (!failureTold)
+      port.post({
+        type: 'failed',
+        failure: { kind: 'assertion', where: 'start', message: messageOf(error), atUs: 0, replayLink: null },
+      });
+    failureTold = true;
+    for (const message of early.splice(0)) refuse(message);
+  };
+  const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
+    const opened = await openRun(message, history.over(message.historyPort), {
+      failed,
+      movedToMemory: tell,
+      drawn: picture.wait,
+    });
+    const { live: run, hash, resumed, passedOver, seated } = opened;
+    live = run;
+    pace.begin(earlyPlay ?? playsAtOnce(message.choice));
+    port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, resumed, passedOver });
+    port.post({ type: 'branches', status: run.branches.status() });
+    // Asked for at once, so that no time passes between them and nobody overtakes them.
+    await Promise.all([seated, ...early.splice(0).map((command) => answerCommand(port, { run, pace }, command))]);
+    host = 'workers';
+    tell();
+    // Neither a power cut nor the link of a failure should wait for the network. Each deals with what could not be had.
+    void Promise.allSettled([import('../workers/serve-dark.ts'), import('../../scenario/links/link.ts')]);
+  };
+
+  port.onMessage((message) => {
+    switch (message.type) {
+      case 'open':
+        void open(message).catch(notOpened);
+        return;
+      case 'historyDied':
+        return history.died(message.message);
+      case 'drawn':
+        return picture.drawn();
+      case 'frame':
+        return pace.frame(message);
+      case 'play':
+      case 'pause':
+        if (live === null) earlyPlay = message.type === 'play';
+        return pace.play(message.type === 'play');
+      case 'hold':
+        return pace.hold();
+      case 'release':
+        return pace.release(message.playOn);
+      case 'speed':
+        return pace.setSpeed(message.speed);
+      case 'close':
+        void (live?.conductor.close() ?? Promise.resolve()).then(() => port.post({ type: 'closed' }));
+        return;
+      case 'command':
+        if (live === null) return failureTold ? refuse(message) : void early.push(message);
+        void answerCommand(port, { run: live, pace }, message);
+        return;
+      default:
+        if (live !== null) {
+          const run = live;
+          serveOpen(port, { run, pace }, message).catch((error: unknown) => {
+            // What went wrong first says why; this only came of it.
+            if (!failureTold)
+              failed(run, {
+                kind: 'assertion',
+                where: message.type,
+                message: messageOf(error),
+                atUs: run.conductor.nowUs,
+                problem: null,
+              });
+          });
+        }
+    }
+  });
+}
+
+function statusOf({ run: { keeping }, pace }: Driven, host: RunStatus['host']): RunStatus {
+  const { playing, needsFrames, speed, reachedSpeed } = pace;
+  return { playing, needsFrames, speed, reachedSpeed, host, storage: keeping.storage, storageReason: keeping.reason };
+}
+
+/** A link to an exact moment is shown at that moment, before anything moves, and so is the opening of a lesson. */
+function playsAtOnce(choice: RunChoice): boolean {
+  return choice.kind !== 'given' || (choice.traceHash === null && choice.standsStill !== true);
+}
+
+interface Driven {
+  readonly run: Live;
+  readonly pace: Pace;
+}
+
+type OpenMessage = Exclude<
+  ToRunWorker,
+  {
+    type:
+      | 'open'
+      | 'historyDied'
+      | 'drawn'
+      | 'frame'
+      | 'play'
+      | 'pause'
+      | 'hold'
+      | 'release'
+      | 'speed'
+      | 'close'
+      | 'command';
+  }
+>;
+
+/** What only a run that is open can do. */
+async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven, message: OpenMessage): Promise<void> {
+  const { run, pace } = driven;
+  switch (message.type) {
+    case 'stepToNextEvent':
+      pace.play(false);
+      return pace.stepTo(nextEventOf(run, message.of));
+    case 'runTo':
+      await pace.runTo(message.atUs);
+      return run.conductor.nowUs > message.atUs ? port.post({ type: 'ranPast', atUs: message.atUs }) : undefined;
+    case 'share':
+      return share(port, run, message);
+    case 'branch':
+      return travel(port, driven, { playOn: true, go: () => beginBranch(run, message.atUs, null) });
+    case 'openBranch':
+      return travel(port, driven, { playOn: false, go: () => openBranch(run, message.id) });
+    case 'compare':
+      return compare(run, message.id);
+    case 'undo':
+      return travel(port, driven, { playOn: false, go: () => undo(run) });
+    case 'redo':
+      return travel(port, driven, { playOn: false, go: () => redo(run) });
+    case 'renameBranch':
+      await renameBranch(run, message.id, message.name);
+      return port.post({ type: 'branches', status: run.branches.status() });
+    case 'deleteBranch':
+      await deleteBranch(run, message.id);
+      return port.post({ type: 'branches', status: run.branches.status() });
+  }
+}
+
+interface Travel {
+  readonly playOn: boolean;
+  readonly go: () => Promise<{ readonly ok: boolean }>;
+}
+
+/** Takes the run to another line of commands; the page is told when it is there, or has stayed where it was. What is thrown on the way ends the run. */
+async function travel(
+  port: Port<FromRunWorker, ToRunWorker>,
+  { run, pace }: Driven,
+  { playOn, go }: Travel,
+): Promise<void> {
+  let arrived = false;
+  try {
+    // A command that still waits for the machines came first: it is the one to undo.
+    arrived = (await pace.travel(() => run.conductor.settled().then(go))).ok;
+    if (arrived) pace.play(playOn);
+  } finally {
+    port.post({ type: 'branches', status: run.branches.status() });
+    port.post({ type: 'travelled', arrived });
+  }
+}
+
+/** The run up to the moment that is shown, with the trace hash there; one that has stopped has none to give. */
+async function share(
+  port: Port<FromRunWorker, ToRunWorker>,
+  run: Live,
+  { request, past }: Extract<ToRunWorker, { type: 'share' }>,
+): Promise<void> {
+  const at = past ?? (await run.conductor.hashes().catch(() => ({ atUs: run.conductor.nowUs, hash: null })));
+  port.post({ type: 'shared', request, run: runUpTo(run, at.atUs, at.hash) });
+}
+
+/** Just after the next event worth stopping at, the scenario's own commands among them. */
+async function nextEventOf(run: Live, of: EventsOf): Promise<InstantUs | null> {
+  const atUs = await run.conductor.findNext(HORIZON_US, of);
+  const next = run.branches.open.pending[0];
+  return of.kind === 'any' && next !== undefined && next.atUs < (atUs ?? Infinity) ? next.atUs + 1 : atUs;
+}
+
+/** A failure as the page shows it, with a link that leads to the moment before it. */
+async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailure> {
+  const atUs = run.openingUs ?? failure.atUs;
+  const shared = runUpTo(run, atUs, null);
+  // Most of this Worker's script would be for links. Where they are not to be had at once, the failure is told without one.
+  const encoded = import('../../scenario/links/link.ts').then(({ encodeLink }) => encodeLink(shared)).catch(() => null);
+  const link = await Promise.race([encoded, new Promise<null>((giveUp) => setTimeout(giveUp, LINK_PATIENCE_MS, null))]);
+  return {
+    kind: failure.kind,
+    where: failure.where,
+    message: failure.message,
+    atUs,
+    replayLink: link?.ok === true ? link.link : null,
+  };
+}
+
+type CommandMessage = Extract<ToRunWorker, { type: 'command' }>;
+
+/** One that is given in the past begins a branch there. */
+async function answerCommand(
+  port: Port<FromRunWorker, ToRunWorker>,
+  { run, pace }: Driven,
+  { request, command, pastUs }: CommandMessage,
+): Promise<void> {
+  const give = async (): Promise<CommandDone['outcome']> => {
+    const begun = pastUs === null ? { ok: true as const } : await beginBranch(run, pastUs, command);
+    return begun.ok ? giveCommand(run, command) : begun;
+  };
+  const outcome = await (pastUs === null ? give() : pace.travel(give)).catch((error: unknown) => ({
+    ok: false as const,
+    reason: messageOf(error),
+  }));
+  if (outcome.ok) run.branches.forgetUndone();
+  if (outcome.ok && pastUs !== null) pace.play(true);
+  port.post({ type: 'commandDone', request, outcome });
+  port.post({ type: 'branches', status: run.branches.status() });
+  if (pastUs !== null) port.post({ type: 'travelled', arrived: outcome.ok });
+  if (outcome.ok) pace.showDone();
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Runs to `targetUs`, giving the scenario's own commands at their times. */
+async function advance(run: Live, targetUs: InstantUs): Promise<void> {
+  const { pending } = run.branches.open;
+  for (;;) {
+    const next = pending[0];
+    if (next === undefined || next.atUs > targetUs) return run.conductor.advanceTo(targetUs);
+    await run.conductor.advanceTo(next.atUs);
+    // It may wait for the machines; a link that is made meanwhile finds it among those to come.
+    await giveCommand(run, next.command);
+    pending.shift();
+  }
+}
+
+type CommandDone = Extract<FromRunWorker, { type: 'commandDone' }>;
+
+async function giveCommand(run: Live, command: Command): Promise<CommandDone['outcome']> {
+  const outcome = await run.conductor.command(command);
+  if (!outcome.ok) return outcome;
+  run.branches.open.commands.push(outcome.issued);
+  return { ok: true, commandId: outcome.issued.id };
+}
+
+/** All that was done, and what the scenario's script still has to do: whoever opens it sees the moment, and what came after it. */
+function runUpTo(run: Live, momentUs: InstantUs, traceHash: string | null): SharedRun {
+  const { scenario, seed, branch } = run.given;
+  const { open } = run.branches;
+  const commands = [...open.commands.map(({ atUs, command }) => ({ atUs, command })), ...open.pending];
+  return {
+    scenario,
+    seed,
+    script: 'replaced',
+    commands,
+    momentUs,
+    engineVersion: ENGINE_VERSION,
+    traceHash,
+    branch,
+    look: {},
+  };
+}

@@ -1,0 +1,88 @@
+import { expect, test, vi } from 'vitest';
+import { issueCommand, newWorld } from '../../engine/world/world.ts';
+import { Line } from '../history/line.ts';
+import { applyDelta } from '../../projection/apply-delta.ts';
+import { messagesOf } from '../../projection/messages.ts';
+import { EMPTY_VIEW, SENT_STRETCH_US } from '../../projection/view.ts';
+import { createTraffic } from '../../app/store/traffic.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import type { FromViewPort, ToViewPort } from '../api/messages.ts';
+import { RunShow } from '../history-worker/show-run.ts';
+
+test('a branch that is compared after another one has nothing of that one', () => {
+  let beside = EMPTY_VIEW;
+  const post = (message: FromViewPort): void => {
+    if (message.type === 'compared')
+      beside = message.compared === null ? EMPTY_VIEW : applyDelta(beside, message.compared.delta);
+  };
+  const show = new RunShow({ post, onMessage: () => undefined, close: () => undefined });
+  const [cut, whole, open] = [
+    new Line(newWorld(firstLook)),
+    new Line(newWorld(firstLook)),
+    new Line(newWorld(firstLook)),
+  ];
+  issueCommand(cut.world, { type: 'cutLink', from: 'b1', to: 'b2' });
+  for (const line of [cut, whole, open]) {
+    show.opened(line, null);
+    line.run(1_000_000, {});
+  }
+  show.compared(cut, []);
+  expect(beside.links).toHaveLength(1);
+  show.compared(whole, []);
+  expect(beside.brokers).toHaveLength(3);
+  expect(beside.links).toEqual([]);
+});
+
+/** A page that keeps what it is shown. */
+function watchedShow() {
+  const page = { view: EMPTY_VIEW, traffic: createTraffic(), ask: vi.fn<(message: ToViewPort) => void>() };
+  const post = (message: FromViewPort): void => {
+    if (message.type !== 'delta') return;
+    page.view = applyDelta(page.view, message.delta);
+    page.traffic.take(message.sent);
+  };
+  const show = new RunShow({
+    post,
+    onMessage: (listener) => void page.ask.mockImplementation(listener),
+    close: () => undefined,
+  });
+  const play = (line: Line, untilUs: number): void => {
+    line.run(untilUs, { packets: (packets) => show.sent(line.world, packets) });
+    page.ask({ type: 'want' });
+    show.advanced();
+  };
+  const swell = (): number[] =>
+    Array.from({ length: 20_000_000 / SENT_STRETCH_US }, (_, i) => page.traffic.counts()[i] ?? 0);
+  return { page, show, play, swell };
+}
+
+test('the swell is the same however seldom the page looked, and is that of the open branch', () => {
+  const [seldom, often] = [watchedShow(), watchedShow()];
+  const [line, twin] = [new Line(newWorld(firstLook)), new Line(newWorld(firstLook))];
+  seldom.show.opened(line, null);
+  seldom.play(line, 20_000_000);
+  often.show.opened(twin, null);
+  for (let atUs = 100_000; atUs <= 20_000_000; atUs += 100_000) often.play(twin, atUs);
+  const whole = seldom.swell();
+  expect(whole.filter((count) => count > 0).length).toBeGreaterThan(whole.length / 2);
+  expect(often.swell()).toEqual(whole);
+  const branch = line.fork(10_000_000);
+  seldom.show.opened(branch, line);
+  seldom.play(branch, 10_000_000);
+  expect(seldom.swell()).toEqual(whole.map((count, i) => (i < whole.length / 2 ? count : 0)));
+  seldom.show.opened(line, null);
+  seldom.play(line, 20_000_000);
+  expect(seldom.swell()).toEqual(whole);
+});
+
+test('messages that the page did without come as soon as it wants them', () => {
+  const { page, show, play } = watchedShow();
+  const line = new Line(newWorld(firstLook));
+  show.opened(line, null);
+  page.ask({ type: 'watchMessages', which: 'ofAdmins' });
+  play(line, 20_000_000);
+  expect(page.view.messages).toEqual([]);
+  page.ask({ type: 'watchMessages', which: 'all' });
+  expect(page.view.messages).not.toEqual([]);
+  expect(page.view.messages).toEqual(messagesOf(line.world).messages);
+});

@@ -1,0 +1,97 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { BranchId } from '../api/time.ts';
+import type { BranchLine } from './branches.ts';
+import type { Live } from './open-run.ts';
+
+type Outcome = { readonly ok: true } | { readonly ok: false; readonly reason: string };
+
+/** Begins a branch at a moment of the open one and goes on there; refused when `trial` would make no sense there. */
+export async function beginBranch(run: Live, atUs: InstantUs, trial: Command | null): Promise<Outcome> {
+  leave(run);
+  return begin(run, run.branches.forkAt(atUs), trial);
+}
+
+/** Goes on with a branch where it was left. */
+export async function openBranch(run: Live, id: BranchId): Promise<Outcome> {
+  const { branches } = run;
+  if (id === branches.open.id || !branches.has(id)) return { ok: false, reason: 'There is no such branch to go to.' };
+  leave(run);
+  const outcome = await goTo(run, branches.line(id), { isNew: false, trial: null });
+  if (outcome.ok) branches.goTo(id);
+  return outcome;
+}
+
+/** To the moment before the reader's last command, on a branch without it; what the scenario did since is to come again. */
+export async function undo(run: Live): Promise<Outcome> {
+  const { branches } = run;
+  const last = branches.lastOwn();
+  if (last === null) return { ok: false, reason: 'There is nothing to undo.' };
+  const from = branches.open.id;
+  leave(run);
+  const line = branches.forkWithScriptAt(last.atUs);
+  const outcome = await begin(run, line, null);
+  if (outcome.ok) branches.undoing({ from, made: line.id });
+  return outcome;
+}
+
+/** Back to where the last `undo` was called. */
+export async function redo(run: Live): Promise<Outcome> {
+  const { branches } = run;
+  const undone = branches.redo();
+  if (undone === null) return { ok: false, reason: 'There is nothing to do again.' };
+  const { from, made } = undone;
+  const outcome = await openBranch(run, from);
+  // What `undo` began and nobody did anything in is not worth keeping.
+  if (outcome.ok && made !== null && branches.isUntouched(made)) await deleteBranch(run, made);
+  return outcome;
+}
+
+/** With all that part from it; the open branch and what it came from stay. */
+export async function deleteBranch(run: Live, id: BranchId): Promise<void> {
+  const ids = run.branches.has(id) ? run.branches.subtree(id) : [];
+  run.branches.remove(ids);
+  for (const one of ids) run.conductor.forgetLine(one);
+  await run.keeping.forget(ids);
+}
+
+export async function renameBranch(run: Live, id: BranchId, name: string): Promise<void> {
+  if (!run.branches.has(id)) return;
+  run.branches.line(id).name = name;
+  await run.keeping.rename(id, name);
+}
+
+/** Shows another branch beside the open one; null: none any more. */
+export function compare({ branches, conductor }: Live, id: BranchId | null): void {
+  if (id === null || !branches.has(id) || id === branches.open.id) return conductor.compare(null);
+  const { commands, edgeUs, pending } = branches.line(id);
+  conductor.compare({ line: id, commands, atUs: edgeUs, upcoming: pending });
+}
+
+function leave({ branches, conductor }: Live): void {
+  branches.open.edgeUs = conductor.nowUs;
+}
+
+async function begin(run: Live, line: BranchLine, trial: Command | null): Promise<Outcome> {
+  const outcome = await goTo(run, line, { isNew: true, trial });
+  if (outcome.ok) run.branches.begin(line);
+  return outcome;
+}
+
+async function goTo(
+  { conductor, keeping }: Live,
+  line: BranchLine,
+  { isNew, trial }: { readonly isNew: boolean; readonly trial: Command | null },
+): Promise<Outcome> {
+  const { storage } = keeping;
+  const wanted = { line: line.id, commands: line.commands, atUs: line.edgeUs, trial };
+  const outcome = await conductor
+    .goTo(wanted, () => keeping.leaveFor(line, isNew))
+    .catch((error: unknown): Outcome => {
+      if (keeping.storage === storage) throw error;
+      // Only the disks failed: the run goes on there, in memory.
+      return { ok: true };
+    });
+  if (outcome.ok) await keeping.arrived(() => conductor.hosts());
+  return outcome;
+}

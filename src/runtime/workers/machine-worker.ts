@@ -1,0 +1,14 @@
+import { codecsFor } from '../compression/load-codecs.ts';
+import { loadPrograms } from './load-programs.ts';
+import { serveMachine } from './machine-host.ts';
+import type { FromMachine, ToMachine } from './messages.ts';
+import { openDevice } from './open-device.ts';
+import { portOf, type MessageEnd } from './worker-port.ts';
+
+/** Entry of one machine's Worker: its runner, and its device in a database of its own. */
+const scope = self as unknown as MessageEnd & { close(): void };
+
+serveMachine(
+  portOf<FromMachine, ToMachine>(scope, () => scope.close()),
+  { openDevice, codecsFor, programsOf: loadPrograms },
+);

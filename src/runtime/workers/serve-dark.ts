@@ -1,0 +1,27 @@
+import { assert, AssertionError } from '../../engine/kernel/assert.ts';
+import { codecsFor } from '../compression/load-codecs.ts';
+import { localPorts } from './local-port.ts';
+import { serveMachine } from './machine-host.ts';
+import type { FromMachine, Port, ToMachine } from './messages.ts';
+
+/** A machine without power, in this thread: packets can still fall on it, and nothing of it is kept anywhere. */
+export function serveDark(): Port<ToMachine, FromMachine> {
+  const [port, end] = localPorts<ToMachine, FromMachine>();
+  serveMachine(end, {
+    openDevice: async ({ checkpoint }) => ({ keeper: NOTHING_TO_KEEP, disk: checkpoint.state.disk }),
+    codecsFor,
+    programsOf: async () => NOTHING_TO_RUN,
+  });
+  return port;
+}
+
+function noProcess(): never {
+  throw new AssertionError('expected no process while the power is off');
+}
+
+const NOTHING_TO_RUN = { initProcess: noProcess, stepProcess: noProcess };
+
+const NOTHING_TO_KEEP = {
+  commit: async (): Promise<void> => assert(false, 'no change of the device while the power is off'),
+  close: async (): Promise<void> => undefined,
+};

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { recordsOfReplica } from '../../projection/facts.ts';
+import { beforeLeaderEpochs } from './before-leader-epochs.ts';
+import { scenarioAsChosen } from './chosen-scenario.ts';
+
+test('by the rules of 3.9 the very same faults lose nothing, as the lesson says', () => {
+  const player = newPlayer(scenarioAsChosen(beforeLeaderEpochs, { byTodaysRules: true }));
+  playUntil(player, beforeLeaderEpochs.untilMs);
+  const logs = [1, 2, 3].map((id) =>
+    recordsOfReplica(player.world, id, 'payments-0')?.map((record) => `${record.value}/${record.leaderEpoch}`),
+  );
+  expect(logs).toEqual([1, 2, 3].map(() => ['m1/0', 'm2/0', 'm3/2']));
+  expect(player.checker.ghosts).toMatchObject({ losses: [], breaches: [] });
+});

@@ -1,0 +1,38 @@
+import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
+import type { SharedCommand, SharedRun } from './shared-run.ts';
+
+const AFTERWARDS_MS = 10_000;
+
+/** Every command of a run in order of time, those of its scenario among them unless they were replaced. */
+export function commandsOfRun({ scenario, script, commands }: SharedRun): readonly SharedCommand[] {
+  const own =
+    script === 'played'
+      ? scenario.commands.map(({ atMs, command }) => ({ atUs: Math.round(atMs * 1000), command }))
+      : [];
+  return [...own, ...commands].sort((a, b) => a.atUs - b.atUs);
+}
+
+/**
+ * A run as a scenario: whoever plays it comes to the same trace hash at every moment. Claims were made for what the scenario did by itself, so they stay only
+ * where nothing was changed.
+ */
+export function scenarioOfRun(run: SharedRun): Scenario {
+  const { scenario, seed, momentUs } = run;
+  const commands = commandsOfRun(run).map(({ atUs, command }): TimedCommand => ({ atMs: atUs / 1000, command }));
+  if (seed === scenario.seed && JSON.stringify(commands) === JSON.stringify(scenario.commands)) return scenario;
+  const { name, title } = scenario;
+  return {
+    ...scenario,
+    name: name.endsWith('-run') ? name : `${name.slice(0, 56).replace(/-$/, '')}-run`,
+    title: name.endsWith('-run') ? title : { en: `${title.en}, as it was played`, ko: `${title.ko}, 실행한 그대로` },
+    seed,
+    commands,
+    claims: [],
+    untilMs: Math.ceil(Math.max(momentUs / 1000, commands.at(-1)?.atMs ?? 0)) + AFTERWARDS_MS,
+  };
+}
+
+/** As a file holds it, for people to read and change. */
+export function scenarioText(scenario: Scenario): string {
+  return `${JSON.stringify(scenario, null, 2)}\n`;
+}

@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import { askWhatIsOpen } from '../../app/ask-why.ts';
+import type { Session } from '../../runtime/api/session.ts';
+import { AT_THE_BEGINNING } from '../../runtime/api/time.ts';
+import { showPanel, showView } from '../../app/store/panels.ts';
+import { changeLook, createPlaygroundStore } from '../../app/store/playground-store.ts';
+import { killTheLeader } from '../built-in/kill-the-leader.ts';
+import { contentsOf } from './describe-link.ts';
+import { encodeLink } from './link.ts';
+import { lookOf, takeLook } from '../../app/sharing/page-look.ts';
+import { inShort, runNow } from '../../app/sharing/run-now.ts';
+import type { SharedRun } from './shared-run.ts';
+
+test('whoever opens a link looks where the sender looked, in the language of the link', () => {
+  const sender = createPlaygroundStore({ language: 'ko', theme: 'dark' });
+  changeLook(sender, {
+    chosenPartition: 'orders-1',
+    selected: { kind: 'machine', host: 'b2' },
+    tab: 'clients',
+    view: 'flow',
+    clients: { shown: { kind: 'group', group: 'billing' }, record: null },
+    files: { host: 'b2', path: 'orders-1', from: 61, dropped: null },
+  });
+  const reader = createPlaygroundStore({ language: 'en', theme: 'light' });
+  takeLook(reader, lookOf(sender.getState()));
+  const { look, preferences } = reader.getState();
+  expect(look).toEqual({ ...sender.getState().look, phonePart: 'files', panelOpen: true });
+  // A theme is a matter of the reader's room.
+  expect(preferences).toEqual({ language: 'ko', theme: 'light' });
+});
+
+test('a phone opens the panel of a link, or the stage where the sender had gone back to that', () => {
+  const [sender, reader] = [
+    createPlaygroundStore({ language: 'en', theme: 'dark' }),
+    createPlaygroundStore({ language: 'en', theme: 'dark' }),
+  ];
+  showPanel(sender, 'events');
+  takeLook(reader, lookOf(sender.getState()));
+  expect(reader.getState().look).toMatchObject({ tab: 'events', phonePart: 'events' });
+  showView(sender, 'stage');
+  takeLook(reader, lookOf(sender.getState()));
+  expect(reader.getState().look).toMatchObject({ tab: 'events', phonePart: 'stage' });
+});
+
+test('a file from outside does not travel, and a page that looks at nothing special says only its language', () => {
+  const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  changeLook(store, {
+    files: { host: 'b1', path: null, from: 0, dropped: { name: 'x.log', bytes: new Uint8Array(3) } },
+  });
+  expect(lookOf(store.getState())).toEqual({ language: 'en' });
+});
+
+test('a question travels, and is asked anew when the run of the link stands', async () => {
+  const sender = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  const question = { kind: 'replica', key: 'orders-0', brokerId: 3 } as const;
+  sender.setState({ why: { question, isAnswered: true, answer: null } });
+  const reader = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  takeLook(reader, lookOf(sender.getState()));
+  const asked: unknown[] = [];
+  askWhatIsOpen(reader, { askWhy: (one) => (asked.push(one), Promise.resolve(null)) });
+  await Promise.resolve();
+  expect(asked).toEqual([question]);
+  expect(reader.getState().why).toEqual({ question, isAnswered: true, answer: null });
+});
+
+test('a run in which nobody did anything is as short as its scenario’s name, and its preview still tells what the script does', () => {
+  const script = killTheLeader.commands.map(({ atMs, command }) => ({ atUs: atMs * 1000, command }));
+  const run: SharedRun = {
+    scenario: killTheLeader,
+    seed: 2,
+    script: 'replaced',
+    commands: script,
+    momentUs: 30_000_000,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  };
+  expect(encodeLink(inShort(run))).toEqual({ ok: true, link: '#/1/kill-the-leader?seed=2&t=30s' });
+  expect(contentsOf(inShort(run))).toEqual({
+    isBuiltIn: true,
+    given: 1,
+    toCome: 2,
+    last: { atUs: 26_000_000, text: 'killProcess(b1)' },
+  });
+  const changed = { ...run, commands: script.slice(1) };
+  expect(inShort(changed)).toBe(changed);
+});
+
+test('a moment before the fork of the open branch is shared without the branch, so that the link can be read', async () => {
+  const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  const branch = { id: 1, parent: 0, forkUs: 30_000_000, edgeUs: 40_000_000, name: 'what if', firstCommand: null };
+  store.setState({ time: { ...AT_THE_BEGINNING, openBranch: 1, branches: [...AT_THE_BEGINNING.branches, branch] } });
+  const shared = {
+    scenario: killTheLeader,
+    seed: 2,
+    script: 'played',
+    commands: [],
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  } as const;
+  const branchAt = async (momentUs: number): Promise<SharedRun['branch']> => {
+    const session = { requestRun: () => Promise.resolve({ ...shared, momentUs }) } as unknown as Session;
+    return (await runNow({ session, store })).branch;
+  };
+  expect(await branchAt(10_000_000)).toBeNull();
+  expect(await branchAt(35_000_000)).toMatchObject({ forkUs: 30_000_000 });
+});

@@ -1,0 +1,101 @@
+import type { Command } from '../../engine/world/command.ts';
+import { commandParser } from '../format/parse-command.ts';
+import { LinkProblem } from './shared-run.ts';
+import { fieldsOf, ON_MACHINE, type FieldKind, type Fields, type OffsetAt } from './write-command.ts';
+
+function readOffsets(written: string, position: number): readonly OffsetAt[] {
+  return Object.entries(readTable(written, position)).map(([key, offset]) => {
+    const at = key.lastIndexOf('-');
+    if (at < 1) throw new LinkProblem(position, `expected a partition such as orders-0, got ${quoted(key)}`);
+    return {
+      topic: key.slice(0, at),
+      partition: readNumber(key.slice(at + 1), position),
+      offset: readNumber(offset, position),
+    };
+  });
+}
+
+/** Reads what `writeCommand` wrote; `start` is the position of `source` in the link. Throws `LinkProblem`. */
+export function readCommand(source: string, start: number): Command {
+  const open = source.indexOf('(');
+  if (open < 0 || !source.endsWith(')'))
+    throw new LinkProblem(start, `expected a command such as killProcess(b1), got ${quoted(source)}`);
+  const type = source.slice(0, open);
+  const fields = fieldsOf(type);
+  if (fields === undefined)
+    throw new LinkProblem(start, `there is no command named ${quoted(type)} that can be written in words`);
+  const values = readArguments(fields, source.slice(open + 1, -1), start + open + 1);
+  for (const [name, kind] of Object.entries(fields))
+    if (!values.has(name) && kind.endsWith('or null')) values.set(name, null);
+  const parsed = commandParser({ ...Object.fromEntries(values), type }, '');
+  if (!parsed.ok) throw new LinkProblem(start, `${type}: ${parsed.path} ${parsed.reason}`);
+  return parsed.value;
+}
+
+function readArguments(fields: Fields, source: string, start: number): Map<string, unknown> {
+  const values = new Map<string, unknown>();
+  if (source === '') return values;
+  let at = start;
+  for (const argument of source.split(';')) {
+    const equals = argument.indexOf('=');
+    const name = equals < 0 && fields === ON_MACHINE ? 'machine' : argument.slice(0, Math.max(0, equals));
+    const kind = Object.hasOwn(fields, name) ? fields[name] : undefined;
+    if (kind === undefined)
+      throw new LinkProblem(at, `${quoted(argument)} is none of ${Object.keys(fields).join(', ')}`);
+    if (values.has(name)) throw new LinkProblem(at, `${name} is given twice`);
+    values.set(name, readValue(kind, argument.slice(equals + 1), at + equals + 1));
+    at += argument.length + 1;
+  }
+  return values;
+}
+
+function readValue(kind: FieldKind, written: string, position: number): unknown {
+  if (kind === 'names?') return written.split(',').map((name) => unescapeText(name, position));
+  if (kind === 'configs?') return readTable(written, position);
+  if (kind === 'offsets') return readOffsets(written, position);
+  const value = unescapeText(written, position);
+  if (
+    kind.startsWith('text') ||
+    (kind === 'broker?' && value === 'default') ||
+    (kind === 'place' && /^[a-z]+$/.test(value))
+  )
+    return value;
+  if (kind === 'flag?') {
+    if (value === 'true' || value === 'false') return value === 'true';
+    throw new LinkProblem(position, `expected true or false, got ${quoted(value)}`);
+  }
+  return readNumber(value, position);
+}
+
+function readNumber(value: string, position: number): number {
+  if (!/^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/.test(value))
+    throw new LinkProblem(position, `expected a number, got ${quoted(value)}`);
+  return Number(value);
+}
+
+function readTable(written: string, start: number): Readonly<Record<string, string>> {
+  const entries: [string, string][] = [];
+  let position = start;
+  for (const entry of written.split(',')) {
+    const colon = entry.indexOf(':');
+    if (colon < 0) throw new LinkProblem(position, `expected name:value, got ${quoted(entry)}`);
+    entries.push([
+      unescapeText(entry.slice(0, colon), position),
+      unescapeText(entry.slice(colon + 1), position + colon + 1),
+    ]);
+    position += entry.length + 1;
+  }
+  return Object.fromEntries(entries);
+}
+
+export function unescapeText(value: string, position: number): string {
+  try {
+    return decodeURIComponent(value);
+  } catch {
+    throw new LinkProblem(position, `${quoted(value)} is not percent-encoded text`);
+  }
+}
+
+export function quoted(value: string): string {
+  return JSON.stringify(value.length <= 40 ? value : `${value.slice(0, 37)}...`);
+}

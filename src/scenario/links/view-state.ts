@@ -1,0 +1,30 @@
+/** Links name them, so none may be renamed. */
+export const MAIN_VIEWS = ['stage', 'flow'] as const;
+
+export type MainView = (typeof MAIN_VIEWS)[number];
+
+/** Links name them, so none may be renamed. */
+export const PANEL_TABS = [
+  'lens',
+  'clients',
+  'metrics',
+  'details',
+  'events',
+  'znodes',
+  'controller',
+  'configs',
+  'flow',
+  'states',
+] as const;
+
+export type PanelTab = (typeof PANEL_TABS)[number];
+
+export type ShownClient =
+  | { readonly kind: 'producer' | 'consumer'; readonly host: string }
+  | { readonly kind: 'group'; readonly group: string };
+
+/** A thing on the stage. */
+export type Selected =
+  | { readonly kind: 'machine'; readonly host: string }
+  | { readonly kind: 'link'; readonly a: string; readonly b: string }
+  | { readonly kind: 'message'; readonly id: number };

@@ -1,0 +1,3 @@
+import { demandSeeds } from './test-seeds.ts';
+
+demandSeeds(51, 100);

@@ -1,3 +1,0 @@
-import { demandSeeds } from './seeds.ts';
-
-demandSeeds(51, 100);
