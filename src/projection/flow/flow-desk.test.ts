@@ -18,7 +18,7 @@ const WATCH: FlowWatch = {
   unfolded: [],
 };
 
-describe('an open message flow', () => {
+describe('FlowService', () => {
   const played = playedFlow(firstLook, { keptMs: 0, untilMs: 40_000 });
   let worlds = 0;
   let playedUs = 0;
@@ -34,7 +34,7 @@ describe('an open message flow', () => {
   };
   const desk = new FlowDesk();
 
-  test('costs nothing while nobody looks, and then no more than what is new', () => {
+  test('replays nothing until it is watched, and then only the new time range', () => {
     expect(desk.show(again, 30 * SECOND_US)).toBeNull();
     expect([worlds, playedUs]).toEqual([0, 0]);
     desk.look(WATCH);
@@ -46,21 +46,21 @@ describe('an open message flow', () => {
     expect([worlds, playedUs]).toEqual([1, SECOND_US]);
   });
 
-  test('has at most some hundred messages and counts the rest, whatever is unfolded', () => {
+  test('limits the number of messages and counts the rest', () => {
     desk.look({ ...WATCH, screens: 8 });
     const view = desk.show(again, 32 * SECOND_US);
     expect(view?.messages.length).toBe(MOST_MESSAGES);
     expect(view?.unseenCount).toBeGreaterThan(0);
   });
 
-  test('shows a moment of the past without playing anything again, and opens what was said since it began', () => {
+  test('shows an earlier time without replaying, and finds the messages sent before it', () => {
     worlds = 0;
     const past = desk.show(again, 28 * SECOND_US);
     expect(worlds).toBe(0);
     const late = past?.messages.at(-1);
     expect(late?.sentUs).toBeLessThan(28 * SECOND_US);
     expect(desk.find(again, late?.id ?? -1, 28 * SECOND_US)?.sent.sentUs).toBe(late?.sentUs);
-    // Before it was sent nobody knows of it.
+    // A message cannot be found before it was sent.
     expect(desk.find(again, late?.id ?? -1, (late?.sentUs ?? 0) - 1)).toBeNull();
     desk.look(null);
     expect(desk.show(again, 33 * SECOND_US)).toBeNull();

@@ -6,22 +6,25 @@ import { GRAIN } from './stretches.ts';
 import { openMessage, type OpenedMessage } from './bytes/open-message.ts';
 import type { WhyStep } from '../why/why-view.ts';
 
-/** How far back a message is looked for that nobody has in sight any more. */
+/** How far back to search for a message that is not in the current recording. */
 const SEARCH_US = 8_000_000;
-/** Sentences beside an opened message; whoever wants the whole way asks Why? of it. */
+/** The limit on causes in the message inspector. "Why?" shows the full chain. */
 const MOST_CAUSES = 3;
-/** A recording that has grown to so many times what is shown begins anew. */
+/** The recording is discarded once it covers more than this multiple of the visible time range. */
 const MOST_SPANS = 4;
 
-/** Shows an open message flow in the history Worker, and opens messages. While nobody looks it has nothing and does nothing. */
+/**
+ * Serves the message flow diagram and the message inspector in the history Worker. It does no work while both are
+ * closed.
+ */
 export class FlowDesk {
   private watch: FlowWatch | null = null;
   private projector: FlowProjector | null = null;
-  /** The stretch in which a message was looked for last. */
+  /** The recording made for the last message lookup. */
   private searched: FlowRecording | null = null;
-  /** What led to the message that was opened last: that does not change, and takes a while to find out. */
+  /** The causes of the last inspected message. They are cached because they are slow to compute and never change. */
   private because: { readonly id: number; readonly steps: readonly WhyStep[] } | null = null;
-  /** What the view that was told last depends on. */
+  /** Identifies the inputs of the last view returned, so that an unchanged view is skipped. */
   private told = '';
 
   look(watch: FlowWatch | null): void {
@@ -30,7 +33,7 @@ export class FlowDesk {
     if (watch === null) this.projector = null;
   }
 
-  /** Another line of commands: what was written down is of no use. */
+  /** Discards all recordings. Call this when the branch changes. */
   forget(): void {
     this.because = null;
     this.projector = null;
@@ -38,7 +41,7 @@ export class FlowDesk {
     this.told = '';
   }
 
-  /** The flow up to the moment that is shown; null when nobody looks, or when it would look as it does. */
+  /** Returns the flow up to `nowUs`, or null if the panel is closed or the view is unchanged. */
   show(again: RunAgain, nowUs: InstantUs): FlowView | null {
     const { watch } = this;
     if (watch === null) return null;
@@ -53,7 +56,7 @@ export class FlowDesk {
     return this.projector.project(watch, untilUs);
   }
 
-  /** A message that was sent before this moment, wherever the reader found it; null when that is too long ago. */
+  /** Finds a message sent before `nowUs`, even if it is not in the diagram. Returns null if it is too old. */
   find(
     again: RunAgain,
     id: number,
@@ -71,7 +74,7 @@ export class FlowDesk {
     return found === null ? null : { sent: found, recording: this.searched };
   }
 
-  /** The same with all that can be known of it. */
+  /** Finds a message and returns its details for the inspector. */
   open(
     again: RunAgain,
     id: number,

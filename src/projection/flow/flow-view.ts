@@ -1,101 +1,104 @@
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { EventView, MessageKind, PartitionKey } from '../view.ts';
 
-/** Messages that a reader may leave out. `pulse`: heartbeats and pings, said all the time and telling nothing. */
+/** The message categories that the user can filter by. `pulse` covers heartbeats and pings. */
 export const FLOW_GROUPS = ['produce', 'fetch', 'control', 'zk', 'pulse'] as const;
 export type FlowGroup = (typeof FLOW_GROUPS)[number];
 
-/** What an open message flow looks at. */
+/** The settings of an open message flow panel. */
 export interface FlowWatch {
-  /** Messages that are about other partitions only are left out; null: none are. */
+  /** Hides messages that concern only other partitions. Null shows all partitions. */
   readonly focus: PartitionKey | null;
   readonly hidden: readonly HostName[];
   readonly groups: readonly FlowGroup[];
-  /** Each ZooKeeper server has a column of its own; else the ensemble has one, and what its servers say among themselves is left out. */
+  /**
+   * If true, each ZooKeeper server has its own column. Otherwise the ensemble has one column and its internal messages
+   * are hidden.
+   */
   readonly serversApart: boolean;
-  /** The latest moment that is shown; null: the present, as it moves on. */
+  /** The end of the displayed range, or null to follow the current time. */
   readonly untilUs: InstantUs | null;
-  /** So much time fits on a screen. */
+  /** The duration that fits on one screen. */
   readonly screenUs: number;
-  /** Screens back that are shown whole, and how far back events are looked for. */
+  /** How many screens of recent traffic stay expanded. It also scales how far back events are searched. */
   readonly screens: number;
-  /** Moments within folds that the reader opened. */
+  /** Times inside collapsed ranges that the user has expanded. */
   readonly unfolded: readonly InstantUs[];
 }
 
-/** Columns are named by host; the ensemble, as one column, by this. */
+/** The column id of the combined ZooKeeper ensemble. Other columns use their host name. */
 export const ENSEMBLE = 'zookeeper';
 
-/** A stretch of time, in order and without gaps. The last one goes on with the present. */
+/** A time range of the diagram. Ranges are ordered and contiguous, and the last one extends to the current time. */
 export interface FlowStretch {
   readonly fromUs: InstantUs;
   readonly toUs: InstantUs;
-  /** What is in a folded stretch, most first; null: it is open. */
+  /** The message counts of a collapsed range, largest first, or null if the range is expanded. */
   readonly folded: readonly FoldedCount[] | null;
 }
 
-/** `pulse` of a fold are pings and heartbeats; `lost` counts again what nobody took. */
+/** A message count in a collapsed range. Lost messages count both in their category and under `lost`. */
 export interface FoldedCount {
   readonly what: FlowGroup | 'lost';
   readonly count: number;
 }
 
-/** What became of a message, at the moment that is shown. */
+/** The delivery status of a message at the displayed time. */
 export type Fate =
   | 'underWay'
   | 'taken'
-  /** Nobody was there to take it: the process had ended, or the connection. */
+  /** The message was not delivered, because the process or the connection had ended. */
   | 'lost'
-  /** Sent into a cut cable: it waits there. */
+  /** The message is queued on a cut link. */
   | 'held';
 
 export interface FlowMessage {
-  /** As in `MessageView`. */
+  /** The same id as in `MessageView`. */
   readonly id: number;
   readonly kind: MessageKind;
-  /** Columns. */
+  /** `from` and `to` are column ids. */
   readonly from: string;
   readonly to: string;
   readonly sentUs: InstantUs;
-  /** When it arrives if all goes well; for one that is held, its sending. */
+  /** The expected arrival time. For a held message it equals `sentUs`. */
   readonly arrivesUs: InstantUs;
   readonly fate: Fate;
   readonly said: Said;
-  /** Of two messages that want one place for their names the greater has it. */
+  /** The label priority. When two labels overlap, the higher weight wins. */
   readonly weight: number;
 }
 
-/** What a message says that matters, for the partition in focus. Words are made of it in the reader's language. */
+/** A language-independent summary of a message, for the focused partition. */
 export type Said =
   | { readonly type: 'produce'; readonly recordCount: number }
   | { readonly type: 'acknowledged'; readonly offset: Offset }
-  /** Kafka's error. */
+  /** An error response, with Kafka's error name. */
   | { readonly type: 'refused'; readonly error: string }
   | { readonly type: 'fetch'; readonly offset: Offset | null }
   | { readonly type: 'records'; readonly first: Offset; readonly last: Offset }
   | { readonly type: 'noRecords'; readonly highWatermark: Offset | null }
-  /** `isStale`: that broker does not lead any more, or does not run. */
+  /** `isStale` is true if that broker is down or no longer the leader. */
   | { readonly type: 'leaderIs'; readonly leader: BrokerId; readonly isStale: boolean }
-  /** A request by its API's name; `leaderEpoch` where it is about one. */
+  /** Any other request. `leaderEpoch` is set if the request carries one. */
   | { readonly type: 'request'; readonly api: string; readonly leaderEpoch: LeaderEpoch | null }
   | { readonly type: 'answer'; readonly api: string }
-  /** A ZooKeeper operation, and the znode that it is about. */
+  /** A ZooKeeper operation and its znode. */
   | { readonly type: 'znode'; readonly op: string; readonly path: string }
   | { readonly type: 'watch'; readonly path: string }
   | { readonly type: 'zooKeeper'; readonly text: string };
 
-/** A broker leads the partition in focus, in its own belief. */
+/** An interval in which a broker considers itself the leader of the focused partition. */
 export interface FlowReign {
   readonly host: HostName;
   readonly leaderEpoch: LeaderEpoch;
   readonly fromUs: InstantUs;
-  /** Null: it still does. */
+  /** Null if the interval has not ended. */
   readonly toUs: InstantUs | null;
-  /** Since when another one leads in a later epoch, and only this broker does not know it; null: it is so. */
+  /** When another broker became leader in a later epoch, or null if none did during the interval. */
   readonly staleFromUs: InstantUs | null;
 }
 
-/** A request waits in a broker's purgatory. */
+/** An interval that a request spends in a broker's purgatory. */
 export interface FlowWait {
   /** The request's id. */
   readonly id: number;
@@ -105,15 +108,15 @@ export interface FlowWait {
   readonly toUs: InstantUs | null;
 }
 
-/** A process did not run: killed, ended or without power. */
+/** An interval in which a process was down: killed, exited or powered off. */
 export interface FlowDowntime {
   readonly host: HostName;
   readonly fromUs: InstantUs;
-  /** Null: it still does not. */
+  /** Null if the process is still down. */
   readonly toUs: InstantUs | null;
 }
 
-/** An event that stands at its place: a pill beside its column. */
+/** An event shown as a label beside its column. */
 export interface FlowMark {
   readonly key: string;
   readonly column: string;
@@ -125,14 +128,14 @@ export interface FlowMark {
 export interface FlowView {
   readonly focus: PartitionKey | null;
   readonly stretches: readonly FlowStretch[];
-  /** Those of open stretches, by the time they were sent. */
+  /** The messages in expanded ranges, ordered by send time. */
   readonly messages: readonly FlowMessage[];
-  /** Messages of open stretches beyond those. */
+  /** The number of messages in expanded ranges that were omitted because of the limit. */
   readonly unseenCount: number;
   readonly reigns: readonly FlowReign[];
   readonly waits: readonly FlowWait[];
   readonly marks: readonly FlowMark[];
   readonly downtimes: readonly FlowDowntime[];
-  /** There is more before the first stretch. */
+  /** Whether the run has history before the first range. */
   readonly hasEarlier: boolean;
 }

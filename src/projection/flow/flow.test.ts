@@ -43,7 +43,7 @@ function wayOf({ from, to, fate, said }: FlowMessage): string {
   return `${from} > ${to}: ${what}${fate === 'lost' ? ' (lost)' : ''}`;
 }
 
-/** Each of `expected` is the end of a line, in this order, whatever stands between them. */
+/** Asserts that lines ending in each of `expected` occur in that order. Other lines may come between them. */
 function expectInOrder(lines: readonly string[], expected: readonly string[]): void {
   let at = -1;
   const found = expected.filter((line) => {
@@ -58,12 +58,12 @@ function isOpenAt({ stretches }: FlowView, atUs: number): boolean {
   return stretches.some((one) => one.folded === null && one.fromUs <= atUs && atUs <= one.toUs);
 }
 
-describe('the flow of a leader that is killed', () => {
+describe('the message flow of a leader failover', () => {
   const recording = recorded(killTheLeader, 24, 41);
   const projector = new FlowProjector(recording, 'orders-0');
   const view = projector.project({ ...WATCH, screens: 4 }, 40 * SECOND_US);
 
-  test('has the messages of the story, in the order in which they were sent', () => {
+  test("lists the failover's messages in the order in which they were sent", () => {
     expectInOrder(view.messages.map(wayOf), [
       'b2 > b1: fetch',
       'producer-1 > b1: Produce (lost)',
@@ -80,7 +80,7 @@ describe('the flow of a leader that is killed', () => {
     );
   });
 
-  test('unfolds the time around each event, and says what is in the rest', () => {
+  test('expands the time around each event and counts the messages in collapsed ranges', () => {
     expect(view.marks.map(({ event, column }) => [event.type, column])).toEqual([
       ['ProcessKilled', 'b1'],
       ['ZooKeeperSessionClosed', ENSEMBLE],
@@ -97,13 +97,13 @@ describe('the flow of a leader that is killed', () => {
     expect(isOpenAt(opened, ((fold?.fromUs ?? 0) + (fold?.toUs ?? 0)) / 2)).toBe(true);
   });
 
-  test('shows who leads: the old leader until it died, the new one since it knows', () => {
+  test('shows the old leader until it is killed and the new one from when it is notified', () => {
     const [old, next] = view.reigns;
     expect(old).toMatchObject({ host: 'b1', leaderEpoch: 0, toUs: 26 * SECOND_US, staleFromUs: null });
     expect(next).toMatchObject({ host: 'b2', leaderEpoch: 1, toUs: null });
   });
 
-  test('is at any moment as it was then: what comes later is under way or not there', () => {
+  test('shows an earlier time without revealing later outcomes', () => {
     const then = projector.project(WATCH, 26 * SECOND_US);
     expect(then.messages.every(({ sentUs }) => sentUs < 26 * SECOND_US)).toBe(true);
     expect(then.messages.filter(({ fate }) => fate === 'lost')).toEqual([]);
@@ -114,14 +114,14 @@ describe('the flow of a leader that is killed', () => {
     expect(view.messages.find(({ id }) => id === onItsWay?.id)?.fate).toBe('lost');
   });
 
-  test('a request waits until its answer, or until its broker dies', () => {
+  test("shows a request in the purgatory until its response or its broker's failure", () => {
     const waits = projector.project(WATCH, 27 * SECOND_US).waits.filter(({ host }) => host === 'b1');
     expect(waits.some(({ toUs }) => toUs === 26 * SECOND_US)).toBe(true);
     const answered = waits.find(({ toUs }) => toUs !== null && toUs < 26 * SECOND_US);
     expect(recording.find(answered?.id ?? -1)?.answer?.sentUs).toBe(answered?.toUs);
   });
 
-  test('leaves out the columns and kinds that nobody wants to see', () => {
+  test('omits hidden columns and message categories', () => {
     const less = projector.project({ ...WATCH, screens: 4, hidden: ['b3'], groups: ['produce'] }, 40 * SECOND_US);
     expect(less.messages.length).toBeGreaterThan(0);
     for (const { from, to, kind } of less.messages)
@@ -131,7 +131,7 @@ describe('the flow of a leader that is killed', () => {
   });
 });
 
-test('what a cut cable holds is shown as held, and as taken once it came through', () => {
+test('shows a message on a cut link as held, and as delivered after the link heals', () => {
   const commands: Scenario['commands'] = [
     { atMs: 24_000, command: { type: 'cutLink', from: 'b1', to: 'b2' } },
     { atMs: 26_500, command: { type: 'healLink', from: 'b1', to: 'b2' } },

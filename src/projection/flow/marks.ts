@@ -3,7 +3,7 @@ import { isMarker } from '../../engine/world/markers.ts';
 
 type EventType = TraceRecord['event']['type'];
 
-/** Told by others at the same moment, or too often to stand beside a column. */
+/** Events that duplicate a simultaneous event, or are too frequent to show as markers. */
 const LEFT_OUT: ReadonlySet<EventType> = new Set<EventType>([
   'CommandDone',
   'ConnectionClosed',
@@ -18,17 +18,17 @@ const LEFT_OUT: ReadonlySet<EventType> = new Set<EventType>([
   'PositionReset',
 ]);
 
-/** Whether an event stands at its place in the flow, and keeps the time around it unfolded. */
+/** Returns whether an event gets a marker in the diagram. The time around a marker stays expanded. */
 export function isToldInFlow(record: TraceRecord): boolean {
   const { event } = record;
-  // The elected one itself says when it leads; who elected it is one message before.
+  // Mark the new leader's own event, not the controller's election one message earlier.
   if (event.type === 'BecameLeader') return event.leaderEpoch > 0;
   if (event.type === 'LeaderElected') return event.leader < 0;
   if (event.type === 'ZooKeeperSessionClosed') return event.expired;
   return isMarker(record) && !LEFT_OUT.has(event.type);
 }
 
-/** The partition that an event is about; null: it is about a machine, or about several. */
+/** Returns the partition that an event concerns, or null if it does not concern exactly one. */
 export function partitionOf(event: TraceRecord['event']): string | null {
   return 'topic' in event && 'partition' in event && typeof event.topic === 'string'
     ? `${event.topic}-${String(event.partition)}`

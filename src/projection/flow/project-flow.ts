@@ -19,20 +19,23 @@ import type { FlowRecording, SentMessage } from './recording.ts';
 import { sayingOf, type Saying } from './said.ts';
 import { stretchesOf, type Span } from './stretches.ts';
 
-/** More than a screen can show; what is beyond is only counted. */
+/** More messages than a screen can show. Any beyond this limit are only counted. */
 export const MOST_MESSAGES = 260;
-/** What weighs less keeps no stretch of time open. */
+/** Messages with a lower weight do not keep a time range expanded. */
 const LEAST_TRAFFIC_WEIGHT = 4;
-/** For each screen that is shown events are looked for so long ago: in two of them a session has ended whose broker died, in either timing. */
+/**
+ * How far back events are searched, per screen. Two screens cover the session timeout of a failed broker in both timing
+ * profiles.
+ */
 const EVENTS_US = 10_000_000;
 
-/** Where a recording must begin to show this. */
+/** Returns the time at which a recording must start to cover the displayed range. */
 export function flowFromUs(
   { screenUs, screens }: Pick<FlowWatch, 'screenUs' | 'screens'>,
   nowUs: InstantUs,
 ): InstantUs {
   const stepUs = Math.max(EVENTS_US / 2, 4 * screenUs);
-  // In steps, so that the drawing stands still between them.
+  // Round down, so that the diagram moves in steps instead of on every frame.
   return Math.max(0, Math.floor((nowUs - screens * Math.max(EVENTS_US, 2 * screenUs)) / stepUs) * stepUs);
 }
 
@@ -43,7 +46,7 @@ interface Shown {
   readonly to: string;
 }
 
-/** Shows a recording as somebody looks at it. */
+/** Projects a recording into a `FlowView` for the given panel settings. */
 export class FlowProjector {
   readonly recording: FlowRecording;
   readonly focus: PartitionKey | null;
@@ -100,7 +103,7 @@ export class FlowProjector {
     };
   }
 
-  /** Everything that is about the partition in focus and passed between two columns. */
+  /** Returns the messages that concern the focused partition and pass between two visible columns. */
   private shown(watch: FlowWatch, fromUs: InstantUs, nowUs: InstantUs): readonly Shown[] {
     const shown: Shown[] = [];
     for (const sent of this.recording.sent) {
@@ -182,19 +185,19 @@ function isAboutFocus({ event }: TraceRecord, focus: PartitionKey | null): boole
   return focus === null || about === null || about === focus;
 }
 
-/** For one that a cable holds, its sending. */
+/** Returns the arrival time, or the send time for a message held by a cut link. */
 function arrivalOf({ sentUs, arrivesUs }: SentMessage): InstantUs {
   return arrivesUs === Infinity ? sentUs : arrivesUs;
 }
 
-/** What became of a message, as known at a moment. */
+/** Returns the delivery status of a message as of `nowUs`. */
 export function fateOf({ heldUntilUs, lostUs, arrivesUs }: SentMessage, nowUs: InstantUs): Fate {
   if (lostUs !== null && lostUs < nowUs) return 'lost';
   if (heldUntilUs !== null && heldUntilUs >= nowUs) return 'held';
   return arrivesUs < nowUs ? 'taken' : 'underWay';
 }
 
-/** The time that a message keeps open: its way, unless that is longer than a screen. */
+/** Returns the range that a message keeps expanded: its time in flight, capped at one screen. */
 function spanOf(sent: SentMessage, screenUs: number, nowUs: InstantUs): Span {
   return { fromUs: sent.sentUs, toUs: Math.min(arrivalOf(sent), sent.sentUs + screenUs, nowUs) };
 }
@@ -203,7 +206,7 @@ function isWithin({ fromUs, toUs }: Span, atUs: InstantUs): boolean {
   return atUs >= fromUs && atUs <= toUs;
 }
 
-/** Requests that may lie in a purgatory (DelayedProduce, DelayedFetch, DelayedJoin and their kin). */
+/** Requests that can wait in a purgatory (DelayedProduce, DelayedFetch, DelayedJoin and others). */
 const PARKED: ReadonlySet<string> = new Set([
   'Produce',
   'Fetch',
@@ -215,7 +218,7 @@ const PARKED: ReadonlySet<string> = new Set([
   'ElectLeaders',
 ]);
 
-/** How long a request lay in a purgatory; null for one that was answered by the step that took it. */
+/** Returns a request's interval in the purgatory, or null if the broker responded in the step that received it. */
 function waitOf(
   recording: FlowRecording,
   sent: SentMessage,
@@ -233,7 +236,7 @@ function waitOf(
   return { fromUs: arrivesUs, toUs: end?.fromUs ?? null };
 }
 
-/** As many as a view has room for, in order of time. */
+/** Returns up to `MAX_MESSAGES` messages with the highest weights, in chronological order. */
 function weightiest(shown: readonly Shown[]): readonly Shown[] {
   const inTime = (a: Shown, b: Shown): number => a.sent.sentUs - b.sent.sentUs || a.sent.id - b.sent.id;
   if (shown.length <= MOST_MESSAGES) return shown.slice().sort(inTime);
@@ -241,7 +244,7 @@ function weightiest(shown: readonly Shown[]): readonly Shown[] {
   return byWeight.slice(0, MOST_MESSAGES).sort(inTime);
 }
 
-/** What was said in a folded stretch. */
+/** Counts the messages of a collapsed range by category. */
 function countsOf(shown: readonly Shown[], { fromUs, toUs }: Span): readonly FoldedCount[] {
   const counts = new Map<FlowGroup | 'lost', number>();
   const add = (what: FlowGroup | 'lost'): void => void counts.set(what, (counts.get(what) ?? 0) + 1);

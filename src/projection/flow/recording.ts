@@ -12,50 +12,53 @@ import { newToldOnce } from '../narration/told-once.ts';
 import { isToldInFlow } from './marks.ts';
 import { Reigns } from './reigns.ts';
 
-/** A way to play a run's past again. */
+/** Replays past parts of a run. */
 export interface RunAgain {
-  /** A world of the caller's own as it stood at that moment. */
+  /** Returns a private copy of the world at that time. */
   worldAt(atUs: InstantUs): World;
-  /** Plays such a world on, with the commands that were given. */
+  /** Advances such a copy, applying the run's recorded commands. */
   run(world: World, untilUs: InstantUs, sink: WorldSink): void;
 }
 
-/** A message with what became of it. Its times say how it stood at any moment. */
+/** A recorded message. Its timestamps determine its delivery status at any time. */
 export interface SentMessage {
   readonly id: number;
   readonly from: MachineRank;
   readonly to: MachineRank;
   readonly message: WireMessage;
   readonly sentUs: InstantUs;
-  /** Infinity while a cut cable holds it. */
+  /** Infinity while a cut link holds the message. */
   arrivesUs: InstantUs;
-  /** Until then a cut cable held it; null: none did. */
+  /** When a cut link released the message, or null if it was never held. */
   heldUntilUs: InstantUs | null;
-  /** When it came to nobody, or was given up; null: it was not. */
+  /** When the message was dropped, or null if it was not. */
   lostUs: InstantUs | null;
-  /** Steps of the machines that sent it and took it: an answer of the same step did not wait. */
+  /**
+   * The step numbers on the sending and receiving machines. A response sent in the step that received its request did
+   * not wait.
+   */
   readonly sentStep: number;
   takenStep: number | null;
-  /** What a fetcher asks for without naming it: its session as the broker has it (KIP-227). */
+  /** For a Fetch request, the partitions in the broker's fetch session, which the request may omit (KIP-227). */
   readonly session: readonly FetchedPartition[] | null;
   request: SentMessage | null;
   answer: SentMessage | null;
 }
 
 /**
- * Everything that was said in a stretch of a run. Whoever looks at the flow has the stretch played again, event by event, in a world of its own: so nothing is
- * written down while nobody looks, and it is known of each message whether somebody was there to take it.
+ * Records all messages in a time range by replaying it in a private world. Nothing needs to be recorded during normal
+ * playback, and the replay shows whether each message was delivered.
  */
 export class FlowRecording {
   readonly fromUs: InstantUs;
-  /** In the order of their steps. */
+  /** In the order of the steps that sent them. */
   readonly sent: SentMessage[] = [];
   readonly marks: TraceRecord[] = [];
-  /** When processes did not run; one that ends leaves all that it had in hand. */
+  /** The intervals in which processes were down. A process that stops abandons its pending requests. */
   readonly downtimes: { readonly host: HostName; readonly fromUs: InstantUs; toUs: InstantUs }[] = [];
   readonly reigns: Reigns;
   readonly world: World;
-  /** Rises with everything that may look different. */
+  /** Incremented on every change that may affect the diagram. */
   version = 0;
   private readonly again: RunAgain;
   private readonly known = new Map<number, SentMessage>();
@@ -80,7 +83,7 @@ export class FlowRecording {
     };
   }
 
-  /** Everything before this moment is known. */
+  /** The exclusive end of the recorded range. */
   get untilUs(): InstantUs {
     return this.world.nowUs;
   }
@@ -102,7 +105,7 @@ export class FlowRecording {
       this.note(packet, message, packet.arrivesUs);
       return;
     }
-    // The cable is whole again. What goes out now is another packet with the same message.
+    // The link has healed, and the held message is being sent in a new packet.
     this.held.delete(message);
     held.heldUntilUs = this.world.runners[from]?.lastUs ?? packet.sentUs;
     held.arrivesUs = packet.arrivesUs;
@@ -169,7 +172,7 @@ export class FlowRecording {
     if (ended && open === undefined) this.downtimes.push({ host, fromUs: atUs, toUs: Infinity });
   }
 
-  /** What a cut cable holds never becomes a packet under way, and may be given up there. */
+  /** Records messages held by cut links. They are never emitted as packets, and may be dropped while they are held. */
   private holds(runner: Runner): void {
     const holding = new Set<WireMessage>();
     arrayForEach(runner.state.links, (link) => {
@@ -206,7 +209,7 @@ function sessionOf(broker: Runner | undefined, sessionId: number): readonly Fetc
   return sessions === undefined ? null : (mapGet(sessions, String(sessionId))?.partitions ?? null);
 }
 
-/** What an answer has in common with its request: the client's socket and the number that the client gave it. */
+/** Returns the key that pairs a response with its request: the client's socket and the correlation id or xid. */
 function questionKey(packet: Packet, message: WireMessage): { readonly key: string; readonly asks: boolean } | null {
   const own = (asks: boolean, number: number | string): { readonly key: string; readonly asks: boolean } => ({
     key: asks

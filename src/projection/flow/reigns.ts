@@ -14,7 +14,7 @@ interface Reign {
   toUs: InstantUs;
 }
 
-/** Who led which partition when, as brokers believed of themselves. */
+/** Tracks the intervals in which each broker considered itself the leader of a partition. */
 export class Reigns {
   private readonly all: Reign[] = [];
 
@@ -65,7 +65,7 @@ export class Reigns {
     }
   }
 
-  /** Those of a partition, as they stood at a moment. */
+  /** Returns a partition's leadership intervals as of `nowUs`. */
   of(key: PartitionKey, nowUs: InstantUs): readonly FlowReign[] {
     const reigns = this.all.filter((one) => one.key === key && one.fromUs < nowUs);
     return reigns.map(({ host, leaderEpoch, fromUs, toUs }) => {
@@ -82,7 +82,9 @@ export class Reigns {
     });
   }
 
-  /** Whether a broker really led a partition at a moment: it ran, and nobody led in a later epoch. */
+  /**
+   * Returns whether a broker was the real leader at a given time: it was running, and no broker led in a later epoch.
+   */
   wasLeader(key: PartitionKey, brokerId: BrokerId, atUs: InstantUs): boolean {
     const then = this.all.filter((one) => one.key === key && one.fromUs <= atUs && atUs < one.toUs);
     const latest = then.reduce<Reign | null>(

@@ -11,7 +11,7 @@ import type { PartitionKey } from '../view.ts';
 import type { FlowGroup, Said } from './flow-view.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
 
-/** What a message says to a reader who looks at a partition; null: it is about others only. */
+/** A message's summary, category and label priority. Messages that concern only other partitions have none. */
 export interface Saying {
   readonly said: Said;
   readonly group: FlowGroup;
@@ -88,7 +88,9 @@ function requestSaying(
   }
 }
 
-/** A fetch names only what is new; the rest its session knows. */
+/**
+ * Summarizes a Fetch request. An incremental fetch lists only changed partitions, and the rest come from its session.
+ */
 function fetchSaying(
   recording: FlowRecording,
   { session }: SentMessage,
@@ -161,7 +163,7 @@ function fetchedSaying(
   const [first, last] = [batches[0], batches.at(-1)];
   if (first !== undefined && last !== undefined && (parts.length === 1 || batches.length === 1))
     return { said: { type: 'records', first: baseOffset(first), last: lastOffset(last) }, group: 'fetch', weight: 6 };
-  // An answer about nothing new ends the wait of the one who asked, whatever he asked for.
+  // An empty response names no partition, so show it only if its request concerned the focused partition.
   const asked = sent.request === null ? null : sayingOf(recording, sent.request, focus);
   if (parts.length === 0 && focus !== null && asked === null) return null;
   return {
@@ -195,7 +197,7 @@ function isAbout(focus: PartitionKey | null, key: PartitionKey): boolean {
   return focus === null || focus === key;
 }
 
-/** Requests name topics by id where both sides know it. */
+/** Resolves a topic's name. Requests identify topics by id when both sides support it. */
 function topicName({ world }: FlowRecording, topic: { readonly topic: string; readonly topicId: string }): string {
   if (topic.topic !== '') return topic.topic;
   for (const { metadata } of runningBrokers(world)) {
@@ -205,7 +207,10 @@ function topicName({ world }: FlowRecording, topic: { readonly topic: string; re
   return '';
 }
 
-/** What a client and a broker say between them belongs to the client's work, whatever the API. */
+/**
+ * Returns a message's category from its endpoints. Any client-broker message belongs to the client's category, whatever
+ * its API.
+ */
 function groupOf({ world }: FlowRecording, { from, to }: Pick<SentMessage, 'from' | 'to'>): FlowGroup {
   const kinds = [from, to].map((rank: MachineRank) => world.runners[rank]?.environment.spec.process.kind);
   if (kinds.includes('producer')) return 'produce';
@@ -235,7 +240,7 @@ function zooKeeperSaying(message: ZooKeeperMessage): Saying {
 
 const CHANGES: ReadonlySet<WireOperation['op']> = new Set(['create', 'delete', 'setData', 'multi', 'closeSession']);
 
-/** Of several operations at once the first that changes something; checks only guard it. */
+/** Summarizes a ZooKeeper operation. For a multi, it uses the first operation that is not a check. */
 function znodeSaying(operation: WireOperation): Saying {
   const change = operation.op === 'multi' ? operation.operations.find((one) => one.op !== 'check') : operation;
   if (change?.op === 'multi') return znodeSaying(change);

@@ -1,7 +1,10 @@
 import { share } from '../share.ts';
 import type { FlowView } from './flow-view.ts';
 
-/** `next` with every message, event and stretch that is as it was replaced by what it was, wherever it stands now. */
+/**
+ * Returns `next` with unchanged messages, markers, ranges and waits replaced by the previous objects, matched by key
+ * instead of position.
+ */
 export function shareFlow(before: FlowView | null, next: FlowView): FlowView {
   if (before === null) return next;
   const { messages, marks, stretches, waits } = next;

@@ -6,9 +6,9 @@ export interface Span {
 }
 
 export interface OpenTime {
-  /** Moments of events. */
+  /** The times of event markers. */
   readonly events: readonly InstantUs[];
-  /** When something worth a look was said, in order of time. */
+  /** The in-flight intervals of notable messages, in chronological order. */
   readonly traffic: readonly Span[];
   readonly fromUs: InstantUs;
   readonly nowUs: InstantUs;
@@ -17,15 +17,18 @@ export interface OpenTime {
   readonly unfolded: readonly InstantUs[];
 }
 
-/** Parts of a screen: what is shown before an event, after it, always before the present, and what is too short to fold. */
+/**
+ * Fractions of a screen: the time expanded before an event, after an event and before the present, and the shortest
+ * range worth collapsing.
+ */
 const BEFORE = 0.2;
 const AFTER = 0.4;
 const LATEST = 0.4;
 const SHORTEST_FOLD = 0.3;
-/** Edges stand on multiples of this part of a screen, so that they move in steps. */
+/** Range boundaries snap to multiples of this fraction of a screen, so that they move in steps. */
 export const GRAIN = 0.125;
 
-/** Open and folded stretches by turns, from `fromUs` to the present, without gaps. */
+/** Splits the time from `fromUs` to `nowUs` into contiguous ranges that alternate between expanded and collapsed. */
 export function stretchesOf(time: OpenTime): readonly (Span & { readonly isOpen: boolean })[] {
   const { fromUs, nowUs, screenUs, unfolded } = time;
   const grainUs = Math.max(1, Math.round(screenUs * GRAIN));
@@ -57,14 +60,14 @@ export function stretchesOf(time: OpenTime): readonly (Span & { readonly isOpen:
   return stretches;
 }
 
-/** As much of what was said last as fits on so many screens. */
+/** Returns as much of the most recent traffic as fits on `screens` screens. */
 function latestTraffic({ traffic, screenUs, screens }: OpenTime): readonly Span[] {
   let leftUs = screens * screenUs;
   const taken: Span[] = [];
   const spans = union(traffic, 0);
   for (let i = spans.length - 1; i >= 0 && leftUs > 0; i--) {
     const { fromUs, toUs } = spans[i] as Span;
-    // In steps of a screen, so that what the reader looks at keeps its place between them.
+    // Round to whole screens, so that the content does not shift on every frame.
     const from = Math.max(fromUs, Math.floor((toUs - leftUs) / screenUs) * screenUs);
     leftUs -= toUs - from;
     taken.push({ fromUs: from, toUs });
@@ -72,7 +75,7 @@ function latestTraffic({ traffic, screenUs, screens }: OpenTime): readonly Span[
   return taken;
 }
 
-/** Spans in order; those that touch, or have less than `gapUs` between them, are one. */
+/** Sorts spans and merges those that overlap or are at most `gapUs` apart. */
 export function union(spans: readonly Span[], gapUs: number): readonly Span[] {
   const sorted = spans.filter((span) => span.toUs > span.fromUs).sort((a, b) => a.fromUs - b.fromUs);
   const merged: Span[] = [];

@@ -15,7 +15,7 @@ const create = (topic: string, replicationFactor = 1): Command => ({
 });
 const elect = (electionType: 'PREFERRED' | 'UNCLEAN'): Command => ({ type: 'electLeaders', electionType, ...ORDERS });
 
-/** Why the command of that second was refused. */
+/** Returns the sentences that explain why the command issued at second `atS` was rejected. */
 function why(run: AskedRun, atS: number, language: Language = 'en'): readonly string[] {
   const answer = run.askEvent('CommandRefused', {
     commandId: run.world.commands.find(({ atUs }) => atUs === atS * 1_000_000)?.id,
@@ -25,7 +25,7 @@ function why(run: AskedRun, atS: number, language: Language = 'en'): readonly st
   return told(answer, language);
 }
 
-describe('commands that a broker refuses, asked about when all has changed', () => {
+describe('admin commands that a broker rejects, explained after the cluster has changed', () => {
   let run: AskedRun;
   beforeAll(() => {
     run = played(
@@ -48,7 +48,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     );
   });
 
-  test('a topic is there, is being deleted, or never was; another one that was created with it is no cause', () => {
+  test('explains an existing, deleted or unknown topic without blaming a topic created at the same time', () => {
     const refused = 'Broker 3 refused the CreateTopics request.';
     expect(why(run, 25)).toEqual([
       refused,
@@ -63,7 +63,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     expect(why(run, 27, 'ko')).toEqual(['브로커 3이 DeleteTopics 요청을 거절했습니다.', '토픽 nothing이 없었습니다.']);
   });
 
-  test('a broker that was down is blamed only where it would have been enough', () => {
+  test('blames a stopped broker only if it would have satisfied the replication factor', () => {
     expect(why(run, 49).slice(1)).toEqual([
       'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
       KILLED,
@@ -73,7 +73,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     ]);
   });
 
-  test('the preferred leader leads already, or is out', () => {
+  test('explains a failed preferred election when the preferred replica already leads or is out of the ISR', () => {
     expect(why(run, 26)[1]).toBe('Broker 1 led orders-0 already, so there was nothing to elect.');
     const out = why(run, 48);
     expect([out[1], out.at(-1)]).toEqual([
@@ -82,7 +82,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     ]);
   });
 
-  test('a group has members', () => {
+  test("explains a rejected offset reset by the group's active members", () => {
     expect(why(run, 32)).toEqual([
       'The command stopped at what broker 1 answered to DescribeGroups.',
       'Group g still had members, whose commits would overwrite the new offset.',
@@ -90,7 +90,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
     ]);
   });
 
-  test('what is wrong in itself ends at the command, and is not told as done', () => {
+  test('ends at the command when the command itself is invalid', () => {
     expect(why(run, 28)).toEqual([
       'Broker 3 refused the CreatePartitions request.',
       'Somebody had given the command createPartitions at 00:28.000.',
@@ -98,7 +98,7 @@ describe('commands that a broker refuses, asked about when all has changed', () 
   });
 });
 
-test('the only replica is dead: nobody can be elected, its move does not end, and the broker cannot be asked', () => {
+test('explains failed elections, reassignments and config requests when the only replica is down', () => {
   const run = played(
     103,
     [
@@ -125,7 +125,7 @@ test.each<[string, Command, string]>([
     { type: 'cutLink', from: 'admin', to: 'b3' },
     '브로커 3과 admin 사이의 선이 끊겼습니다.',
   ],
-])('a topic is not created in time: %s', (_, fault, cause) => {
+])('explains a createTopic timeout: %s', (_, fault, cause) => {
   const answer = why(
     played(
       87,
@@ -145,7 +145,7 @@ test.each<[string, Command, string]>([
   ]);
 });
 
-test('a description waits for the controller, too', () => {
+test('explains a describeTopics timeout by the cut link to the controller', () => {
   const commands = [
     [25, { type: 'cutLink', from: 'admin', to: 'b3' }],
     [26, { type: 'describeTopics', topics: ['orders'] }],
@@ -156,7 +156,7 @@ test('a description waits for the controller, too', () => {
   ]);
 });
 
-test('offsets are not reset while the coordinator of their group is out of reach', () => {
+test('explains an offset reset timeout by the unreachable group coordinator', () => {
   const run = played(
     93,
     [
@@ -175,7 +175,7 @@ test('offsets are not reset while the coordinator of their group is out of reach
   ]);
 });
 
-describe('a dead broker stands in the way of commands that do not name it', () => {
+describe('a killed broker that blocks commands that do not name it', () => {
   let run: AskedRun;
   beforeAll(() => {
     run = played(
@@ -199,14 +199,17 @@ describe('a dead broker stands in the way of commands that do not name it', () =
     );
   });
 
-  test('offsets are not reset without the leader of their partition', () => {
+  test('explains a failed offset reset by the killed partition leader', () => {
     expect(why(run, 40).at(-1)).toBe(KILLED);
   });
 
-  test.each([41, 42])('replicas that the command at %i s does not count are too many all the same', (atS) => {
-    expect(why(run, atS).slice(1)).toEqual([
-      'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
-      KILLED,
-    ]);
-  });
+  test.each([41, 42])(
+    'explains that the implicit replication factor of the command at %i s exceeds the live brokers',
+    (atS) => {
+      expect(why(run, atS).slice(1)).toEqual([
+        'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
+        KILLED,
+      ]);
+    },
+  );
 });

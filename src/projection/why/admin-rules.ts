@@ -24,7 +24,7 @@ import type { AdminFact, WhyStep } from './why-view.ts';
 
 type AdminCommand = Exclude<ClientCommand, { readonly client: string }>;
 
-/** A refused command, and the cluster as it was when that was decided. */
+/** A rejected admin command, with the cluster state at the time of the rejection. */
 interface Refusal {
   readonly then: Inquiry;
   readonly command: AdminCommand;
@@ -33,7 +33,10 @@ interface Refusal {
 
 const US_PER_MS = 1000;
 
-/** Why the admin client's command was refused: who said no or nothing, and what stood in the way. Null for a command of anybody else. */
+/**
+ * Explains a failed admin command: which broker rejected it or failed to respond, and why. Returns null for commands of
+ * other clients.
+ */
 export function explainAdminRefusal(inquiry: Inquiry, refused: RecordOf<'CommandRefused'>): readonly WhyStep[] | null {
   const { event, host, id } = refused;
   const issued = inquiry.world.commands[event.commandId];
@@ -58,7 +61,10 @@ export function explainAdminRefusal(inquiry: Inquiry, refused: RecordOf<'Command
   ];
 }
 
-/** How the call ended. An answer to these two refuses nothing: the tool reads it, and stops by itself. */
+/**
+ * Returns how the admin call ended. Metadata and DescribeGroups responses are not rejections: the tool reads them and
+ * decides to stop.
+ */
 function endOf(error: string, message: MessageView | null, waitedMs: number): AdminFact | null {
   const isRead = message?.api === 'Metadata' || message?.api === 'DescribeGroups';
   const isLate = error === 'TimeoutException';
@@ -68,19 +74,25 @@ function endOf(error: string, message: MessageView | null, waitedMs: number): Ad
     : { type: isLate ? 'answeredLate' : isRead ? 'stoppedAt' : 'turnedDown', host: message.from, api: message.api };
 }
 
-/** Others name the client or the machine that they are for, and those for the whole site are never refused. */
+/**
+ * Admin commands are those without a `client` or `machine` field. Site-wide commands have neither, but are never
+ * rejected.
+ */
 function isOfAdmin(command: Command): command is AdminCommand {
   return !('client' in command) && !('machine' in command);
 }
 
-/** The question as it would have been asked at an earlier moment. */
+/** Builds the explanation context for an earlier time by replaying the run. */
 function inquiryAt({ replay, told }: Inquiry, atUs: InstantUs): Inquiry {
   const world = replay(atUs, atUs + 1, {});
   const view = projectView({ world, ghosts: { breaches: [], losses: [], forfeits: [] }, events: [] });
   return newInquiry({ world, view, told: told.filter(({ id }) => id.atUs <= atUs), lost: [], replay });
 }
 
-/** Nothing where the fault lies in the command alone: Kafka's message says that. */
+/**
+ * Returns the causes in the cluster. Returns none if the command itself is invalid, because Kafka's error message
+ * covers that.
+ */
 function reasonsOf(refusal: Refusal): readonly WhyStep[] {
   const { then, command, refused } = refusal;
   const topic = 'topic' in command ? command.topic : undefined;
@@ -123,14 +135,14 @@ function storyIf(then: Inquiry, record: TraceRecord | null): readonly WhyStep[] 
   return record === null ? [] : storyOf(then, record);
 }
 
-/** What took those of these brokers away that ZooKeeper does not count. */
+/** Explains the absence of each of these brokers that is not registered in ZooKeeper. */
 function absences(then: Inquiry, brokerIds: readonly number[]): readonly WhyStep[] {
   return brokerIds
     .filter((brokerId) => !then.view.truth.liveBrokers.includes(brokerId))
     .flatMap((brokerId) => absenceStory(then, brokerId));
 }
 
-/** The deletion of the latest topic of this name. */
+/** Returns the deletion event of the topic, unless the topic has been recreated since. */
 function deletionOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
   const last = told.findLast(
     ({ event }) => (event.type === 'TopicCreated' || event.type === 'TopicDeletionQueued') && event.topic === topic,
@@ -138,7 +150,7 @@ function deletionOf({ told }: Inquiry, topic: string | undefined): TraceRecord |
   return last?.event.type === 'TopicDeletionQueued' ? last : null;
 }
 
-/** The start of a move that has not ended. */
+/** Returns the start event of a reassignment of the topic that is still in progress. */
 function moveOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
   const isOver = (move: object, { id }: TraceRecord): boolean =>
     lastTold(told, 'ReassignmentCompleted', (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs) !==
@@ -156,7 +168,10 @@ function unknownTopic(refusal: Refusal, topics: readonly string[]): readonly Why
   return deleted === null ? [say(refusal, { type: 'noSuchTopic', topic })] : storyOf(then, deleted);
 }
 
-/** Of each new partition: as many as the command says, else the broker's default; for more partitions, as the topic's first one has. */
+/**
+ * Returns the replication factor of the new partitions: the command's value or the broker default for a new topic, and
+ * that of partition 0 for added partitions.
+ */
 function replicasAsked({ then, command }: Refusal): number {
   if (command.type === 'createPartitions') return partitionOf(then, `${command.topic}-0`)?.replicas.length ?? 0;
   if (command.type !== 'createTopic') return 0;
@@ -169,7 +184,7 @@ function tooFewBrokers(refusal: Refusal, replicationFactor: number): readonly Wh
   const { view } = refusal.then;
   const count = view.truth.liveBrokers.length;
   if (replicationFactor <= count) return [];
-  // Those that are away are no cause where even all of them would be too few.
+  // Stopped brokers are not the cause if the cluster would be too small even with them.
   const missed = view.brokers.length < replicationFactor ? [] : view.brokers.map(({ brokerId }) => brokerId);
   return [say(refusal, { type: 'tooFewBrokers', count, replicationFactor }), ...absences(refusal.then, missed)];
 }
@@ -211,10 +226,10 @@ function activeGroup(refusal: Refusal, group: string): readonly WhyStep[] {
   return [say(refusal, { type: 'groupActive', group }), ...(added === null ? [] : [eventStep(added)])];
 }
 
-/** Any broker answers these from what it knows. */
+/** Commands that any broker can serve from its own state. */
 const OF_ANY_BROKER: ReadonlySet<AdminCommand['type']> = new Set(['listTopics', 'describeConfigs']);
 
-/** Who was needed, and was silent when the time was over. */
+/** Explains a timeout by finding the required broker that was unreachable when it expired. */
 function unanswered(refusal: Refusal, partition: PartitionView | null): readonly WhyStep[] {
   const { then, command, refused } = refusal;
   const { view, world, told } = then;
@@ -223,7 +238,7 @@ function unanswered(refusal: Refusal, partition: PartitionView | null): readonly
   const ofLeader = (row: PartitionView): readonly WhyStep[] =>
     (row.leader ?? -1) < 0 ? leaderless(then, row) : silence(row.leader);
   if (command.type === 'deleteRecords' || command.type === 'listOffsets' || command.type === 'resetOffsets') {
-    // The coordinator of a group leads its partition of __consumer_offsets, and is asked first.
+    // The group coordinator is contacted first. It is the leader of the group's __consumer_offsets partition.
     const group = view.groups.find(({ groupId }) => 'group' in command && groupId === command.group);
     const kept = group === undefined ? null : partitionOf(then, `__consumer_offsets-${group.partition}`);
     const ofCoordinator = kept === null ? [] : ofLeader(kept);
@@ -235,7 +250,7 @@ function unanswered(refusal: Refusal, partition: PartitionView | null): readonly
   const all = view.brokers.map(({ brokerId }) => silence(brokerId));
   if (all.every((steps) => steps.length > 0)) return all.flat();
   if (OF_ANY_BROKER.has(command.type)) return [];
-  // A description asks the controller for the moves under way, which it knows without ZooKeeper.
+  // describeTopics asks the controller for ongoing reassignments, which does not require ZooKeeper.
   const undecided = command.type === 'describeTopics' ? null : quorumSteps(then);
   if (undecided !== null || command.type === 'alterConfig') return undecided ?? [];
   const controller = lastTold(told, 'ControllerElected', () => true)?.event.brokerId ?? null;

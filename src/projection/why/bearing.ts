@@ -3,7 +3,7 @@ import { isrChange } from '../narration/words.ts';
 import type { PartitionKey, ToldEvent, TraceEvent } from '../view.ts';
 import { keyOf } from './inquiry.ts';
 
-/** What somebody did to a machine says so itself. */
+/** Events that already describe the command that caused them, so the command needs no sentence of its own. */
 export const SAYS_ITS_COMMAND: ReadonlySet<TraceEvent['type']> = new Set([
   'ProcessKilled',
   'ProcessStopping',
@@ -22,11 +22,11 @@ export const SAYS_ITS_COMMAND: ReadonlySet<TraceEvent['type']> = new Set([
   'PageCorrupted',
 ]);
 
-/** What a way is about, by the event that it began with. */
+/** The topic of a causal chain, derived from the event being explained. It decides which other events are relevant. */
 export interface Concern {
-  /** Null: of no partition, and then partitions do not matter. */
+  /** The partition of interest. If null, events about individual partitions are irrelevant. */
   readonly key: PartitionKey | null;
-  /** What a person asked for is told by whatever came of it. */
+  /** Whether a command result or a message is being explained. If so, events of any partition are relevant. */
   readonly isAnswer: boolean;
 }
 
@@ -34,7 +34,7 @@ export function concernOf({ event }: TraceRecord): Concern {
   return { key: keyOf(event), isAnswer: event.type === 'CommandDone' || event.type === 'CommandRefused' };
 }
 
-/** The brokers that an event is about, of several that may have come or gone together. */
+/** Returns the brokers that an event concerns. Used to pick one when several started or failed together. */
 export function brokersIn(event: ToldEvent): readonly number[] {
   switch (event.type) {
     case 'BecameFollower':
@@ -51,7 +51,7 @@ export function brokersIn(event: ToldEvent): readonly number[] {
   }
 }
 
-/** The event of a step that says most of the way to here, when it says anything. */
+/** Returns the most relevant event of a simulation step, or null if none is relevant. */
 export function weightiest(traces: readonly TraceRecord[], concern: Concern): TraceRecord | null {
   let best: TraceRecord | null = null;
   for (const record of traces)
@@ -59,7 +59,7 @@ export function weightiest(traces: readonly TraceRecord[], concern: Concern): Tr
   return best;
 }
 
-/** How much an event on the way matters; 0: it is a detail, or about something else. */
+/** Scores how relevant an event is to a causal chain. Zero means a minor detail or an unrelated event. */
 export function bearing(event: TraceEvent, { key, isAnswer }: Concern): number {
   const about = keyOf(event);
   if (about !== null && !isAnswer && about !== key) return 0;

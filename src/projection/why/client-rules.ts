@@ -14,7 +14,9 @@ import { silenceStory, storyOf } from './story.ts';
 import { waterSteps } from './water-rules.ts';
 import type { Explained, WhyStep } from './why-view.ts';
 
-/** A producer: what its oldest record waits for, or why records were refused, or that all is well. */
+/**
+ * Explains a producer's state: what its oldest batch is waiting for, why records failed, or that all were acknowledged.
+ */
 export function explainProducer(inquiry: Inquiry, { host }: ProducerView): Explained {
   const process = runnerOf(inquiry.world, host)?.state.process.state;
   const state = process?.kind === 'producer' ? process.state : null;
@@ -52,7 +54,7 @@ export function explainProducer(inquiry: Inquiry, { host }: ProducerView): Expla
 
 interface WaitingBatch {
   readonly batch: ProducerBatch;
-  /** The broker that was asked to write it; null: it has not been sent. */
+  /** The broker that the batch was sent to, or null if it has not been sent. */
   readonly nodeId: number | null;
 }
 
@@ -115,13 +117,13 @@ function produceWaits(inquiry: Inquiry, host: string, { batch, nodeId }: Waiting
   return [waits, parked, ...waterSteps(inquiry, partition)];
 }
 
-/** The request that is on its way, or its answer. */
+/** Attaches the producer's in-flight Produce request or response to the step. */
 function withRequest(inquiry: Inquiry, step: WhyStep, host: string): WhyStep {
   const message = inquiry.view.messages.find((one) => one.api === 'Produce' && (one.from === host || one.to === host));
   return message === undefined ? step : { ...step, message };
 }
 
-/** The high watermark that a request of this client waits for in the leader's purgatory (DelayedProduce). */
+/** Returns the high watermark that this client's request is waiting for in the leader's purgatory (DelayedProduce). */
 function requiredOffset(
   { world }: Inquiry,
   leader: number,
@@ -142,7 +144,7 @@ function requiredOffset(
   return null;
 }
 
-/** Records that a producer gave up: who refused them, and what that error means here. */
+/** Explains records that a producer failed to deliver: which broker rejected them, and why. */
 export function explainRefusal(inquiry: Inquiry, failed: RecordOf<'RecordsFailed'>): Explained {
   const { client, error } = failed.event;
   const subject = { type: 'produceRefused', host: client, error } as const;
@@ -156,13 +158,13 @@ export function explainRefusal(inquiry: Inquiry, failed: RecordOf<'RecordsFailed
   return { subject, steps: refused === null ? story : [...refusals(story), ...explainRequest(inquiry, refused)] };
 }
 
-/** The failure and the last refusal: those of earlier tries say the same. */
+/** Keeps only the failure and the last rejection, since earlier retries add nothing. */
 function refusals(story: readonly WhyStep[]): readonly WhyStep[] {
   const refused = story.find(({ fact }) => fact.type === 'event' && fact.event.type === 'RequestRefused');
   return refused === undefined ? story.slice(0, 1) : [story[0] as WhyStep, refused];
 }
 
-/** Nobody answered for so long: who led when the producer gave up, and what had happened to him. */
+/** Explains a delivery timeout by the state of the broker that was leader when the producer gave up. */
 function leaderAtFailure(inquiry: Inquiry, { event, id }: RecordOf<'RecordsFailed'>): readonly WhyStep[] {
   const word = lastWordOn({ ...inquiry, told: inquiry.told.filter((record) => record.id.atUs <= id.atUs) }, event);
   const leader = word?.event.type === 'IsrChanged' || word?.event.type === 'LeaderElected' ? word.event.leader : -1;
@@ -172,7 +174,7 @@ function leaderAtFailure(inquiry: Inquiry, { event, id }: RecordOf<'RecordsFaile
   const silence = silenceStory(inquiry, host, id.atUs, [event.client]);
   if (silence.length > 0)
     return [factStep(inquiry, { type: 'leaderDown', leader }, { host, key, by: word }), ...silence];
-  // The leader was there and could be reached: what it answered last is the reason.
+  // The leader was running and reachable, so its last error response is the cause.
   const refused = lastTold(
     inquiry.told,
     'RequestRefused',

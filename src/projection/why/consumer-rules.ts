@@ -10,7 +10,7 @@ import { silenceStory, storyOf } from './story.ts';
 import { waterSteps } from './water-rules.ts';
 import type { Explained, WhyStep } from './why-view.ts';
 
-/** A consumer: why it has nothing to do, or why it is behind. */
+/** Explains why a consumer is idle or lagging. */
 export function explainConsumer(inquiry: Inquiry, consumer: ConsumerView): Explained {
   const { host, application } = consumer;
   const positions = consumer.positions.map((row) => asLeaderHasIt(inquiry, host, row));
@@ -37,13 +37,16 @@ export function explainConsumer(inquiry: Inquiry, consumer: ConsumerView): Expla
     );
     return { subject: { type: 'consumerStands', host }, steps: [fact] };
   }
-  // What its application has and has not worked on is behind as well.
+  // Records that were fetched but not yet processed also count as lag.
   const lag = application.waitingCount + positions.reduce((sum, row) => sum + (row.lag ?? 0), 0);
   if (lag > 0) return { subject: { type: 'consumerLags', host, lag }, steps: behind(inquiry, consumer, lagging) };
   return { subject: { type: 'consumerIdle', host }, steps: readAll(inquiry, consumer) };
 }
 
-/** A consumer knows the high watermark of its last answer; what has been committed since is there to be read all the same. */
+/**
+ * Recomputes the lag from the leader's state, since the consumer only knows the high watermark of its last fetch
+ * response.
+ */
 function asLeaderHasIt(inquiry: Inquiry, host: string, row: PositionView): PositionView {
   const replica = replicaOn(inquiry, partitionOf(inquiry, row.key)?.leader ?? null, row.key);
   if (replica?.role !== 'leader' || row.position === null) return row;
@@ -57,7 +60,10 @@ function readsCommitted({ world }: Inquiry, host: string): boolean {
   return process?.kind === 'consumer' && process.state.settings.isolation === 'read_committed';
 }
 
-/** In no generation yet, or one member too many, or the group rebalances. */
+/**
+ * Explains why a consumer has no partitions: it has not joined yet, the group is rebalancing, or there are more members
+ * than partitions.
+ */
 function withoutPartitions(
   inquiry: Inquiry,
   { host, group: groupId, member }: ConsumerView,
@@ -113,7 +119,10 @@ function withoutPartitions(
   return [counts, factStep(inquiry, { type: 'oneMemberEach' }, { host, key: null, by: assigned }), ...why];
 }
 
-/** A group that has yet to agree on an assignor has nothing to read on with. */
+/**
+ * Returns whether members keep consuming during a rebalance. That requires an incremental protocol that the group has
+ * already agreed on.
+ */
 function readsOn({ protocol, protocolName, members }: GroupView): boolean {
   return members.length > 1 && (protocol === 'consumer' || protocolName === 'cooperative-sticky');
 }
@@ -146,7 +155,7 @@ function behind(
   return [lags, ...(works.length > 0 ? works : fetchOf(inquiry, host, key))];
 }
 
-/** Nothing between its position and the high watermark; there may be dry records above. */
+/** Explains a consumer that has read up to the high watermark. The log may still have uncommitted records. */
 function readAll(inquiry: Inquiry, { host, positions }: ConsumerView): readonly WhyStep[] {
   const rows = positions.map((row) => ({
     row,
@@ -156,7 +165,7 @@ function readAll(inquiry: Inquiry, { host, positions }: ConsumerView): readonly 
   const most =
     rows.find(({ held }) => held !== null) ?? rows.reduce((best, one) => (one.count > best.count ? one : best));
   const { key, position } = most.row;
-  // Each answer to a fetch says where the high watermark is, also an empty one.
+  // Every fetch response carries the high watermark, even an empty one.
   const read = lastStepOf(inquiry, host, ({ input }) => {
     const message = input.type === 'packet' ? input.packet.message : null;
     return message?.kind === 'response' && message.api === 'Fetch';
@@ -184,7 +193,10 @@ function readAll(inquiry: Inquiry, { host, positions }: ConsumerView): readonly 
   ];
 }
 
-/** Above the last stable offset a consumer with `read_committed` gets nothing: the transaction that begins there is still open. */
+/**
+ * Explains a `read_committed` consumer that is blocked at the last stable offset by an open transaction. Returns null
+ * if it is not blocked.
+ */
 function openTransaction(inquiry: Inquiry, host: string, key: PartitionKey): readonly WhyStep[] | null {
   const leader = partitionOf(inquiry, key)?.leader ?? -1;
   const replica = replicaOn(inquiry, leader, key);
@@ -211,7 +223,7 @@ function dryCount({ view }: Inquiry, { key }: PositionView): number {
   return replica === undefined ? 0 : replica.logEndOffset - replica.highWatermark;
 }
 
-/** Behind without work of its own: whoever it reads from is gone, or the records are on their way. */
+/** Explains lag that is not due to processing: the leader is unreachable, or the records are in flight. */
 function fetchOf(inquiry: Inquiry, host: string, key: string): readonly WhyStep[] {
   const partition = partitionOf(inquiry, key);
   const leaderHost = inquiry.view.brokers.find((broker) => broker.brokerId === partition?.leader)?.host;

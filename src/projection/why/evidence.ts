@@ -5,21 +5,21 @@ import { statePath, topicPath } from '../../engine/protocol/znodes.ts';
 import type { PartitionKey, PartitionView, ReplicaView } from '../view.ts';
 import { hostOfBroker, keyOf, lastTold, rankOf, type Inquiry } from './inquiry.ts';
 
-/** Which step made it so that the state is as it is: what a fact leads to. */
+/** Finds the event or simulation step that produced the current state, so that a fact can link to it. */
 
-/** How far back a step is looked for that told nothing worth keeping. */
+/** How far back to search for a step whose events are not in the event log. */
 const SEARCHED_US = 20_000_000;
 
 export function partitionOf({ view }: Inquiry, key: PartitionKey): PartitionView | null {
   return view.partitions.find((partition) => partition.key === key) ?? null;
 }
 
-/** A replica as its own broker has it. */
+/** Returns a replica's state as seen by the broker that hosts it. */
 export function replicaOn({ view }: Inquiry, brokerId: BrokerId | null, key: PartitionKey): ReplicaView | null {
   return view.brokers.find((broker) => broker.brokerId === brokerId)?.replicas.find((row) => row.key === key) ?? null;
 }
 
-/** The controller's last word on who leads and who is in sync. */
+/** Returns the controller's latest LeaderElected or IsrChanged event for a partition. */
 export function lastWordOn(
   { told }: Pick<Inquiry, 'told'>,
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
@@ -31,7 +31,10 @@ export function lastWordOn(
   return changed !== null && (elected === null || changed.id.atUs > elected.id.atUs) ? changed : elected;
 }
 
-/** The latest change of a partition's znode, or of its topic's, that ZooKeeper has committed, whether or not the controller has heard of it. */
+/**
+ * Returns the latest committed change to the partition's state znode or its topic znode, even if the controller has not
+ * seen it yet.
+ */
 export function lastCommitOn(
   inquiry: Inquiry,
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
@@ -46,7 +49,7 @@ export function lastCommitOn(
   return step?.traces.find(isIt) ?? null;
 }
 
-/** The latest step of a machine that is like this. */
+/** Returns the machine's latest step that matches the predicate. */
 export function lastStepOf(inquiry: Inquiry, host: string, isIt: (step: CausedStep) => boolean): CausedStep | null {
   const rank = rankOf(inquiry, host);
   return inquiry.recent.lastStep((step) => step.id.machine === rank && isIt(step), {
@@ -55,7 +58,7 @@ export function lastStepOf(inquiry: Inquiry, host: string, isIt: (step: CausedSt
   });
 }
 
-/** The latest rise of a leader's high watermark. */
+/** Returns the latest step in which the leader advanced its high watermark. */
 export function lastRise(inquiry: Inquiry, { key, leader }: PartitionView): CausedStep | null {
   const host = hostOfBroker(inquiry, leader ?? -1);
   return host === null
@@ -65,14 +68,14 @@ export function lastRise(inquiry: Inquiry, { key, leader }: PartitionView): Caus
       );
 }
 
-/** The last that a leader heard of a follower. */
+/** Returns the latest step in which the leader handled a Fetch request from the follower. */
 export function lastFetch(inquiry: Inquiry, { leader }: PartitionView, brokerId: BrokerId): CausedStep | null {
   const host = hostOfBroker(inquiry, leader ?? -1);
   const from = rankOf(inquiry, hostOfBroker(inquiry, brokerId) ?? '');
   return host === null ? null : lastStepOf(inquiry, host, (step) => isRequest(step, { from, api: 'Fetch' }));
 }
 
-/** Whether a step handled a request of that machine. */
+/** Returns whether a step handled a request with the given sender and API. */
 export function isRequest(
   { input }: CausedStep,
   { from, api }: { readonly from: number; readonly api: string },
@@ -81,7 +84,10 @@ export function isRequest(
   return message?.kind === 'request' && message.api === api;
 }
 
-/** A session lasts from the last thing that any server of the ensemble heard. */
+/**
+ * Returns the latest step in which any ZooKeeper server received a message from the host. The session timeout counts
+ * from there.
+ */
 export function lastWordToZooKeeper(inquiry: Inquiry, host: string): CausedStep | null {
   const from = rankOf(inquiry, host);
   const servers = inquiry.view.ensemble.servers.map((server) => rankOf(inquiry, server.host));

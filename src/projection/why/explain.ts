@@ -18,7 +18,7 @@ import { explainLoss, explainTruncation } from './truncation-rule.ts';
 import { explainWater } from './water-rules.ts';
 import type { Explained, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
 
-/** The answer to Why?, of the moment at which the world stands. Null when there is no such thing any more. */
+/** Answers a "Why?" question for the world's current time. Returns null if its subject no longer exists. */
 export function explain(inquiry: Inquiry, question: WhyQuestion): WhyAnswer | null {
   const explained = answerTo(inquiry, question);
   return explained === null
@@ -53,7 +53,7 @@ function answerTo(inquiry: Inquiry, question: WhyQuestion): Explained | null {
   }
 }
 
-/** An event of the list: what led to it. The heading tells the event itself. */
+/** Explains an event in `View.events`. The heading shows the event itself, so the steps list only its causes. */
 function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
   const isIt = (record: TraceRecord): boolean => record.id.atUs === told.atUs && record.host === told.host;
   const record = inquiry.told.find((one) => isIt(one) && one.event === told.event) ?? inquiry.told.find(isIt);
@@ -108,7 +108,7 @@ function explainEvent(inquiry: Inquiry, told: EventView): Explained | null {
   return { subject, steps: withoutItself(inquiry, record) };
 }
 
-/** What led to an event; of one that somebody commanded, the command. */
+/** Returns the causes of an event, or the command that directly triggered it. */
 function withoutItself(inquiry: Inquiry, record: TraceRecord): readonly WhyStep[] {
   const story = storyOf(inquiry, record).slice(1);
   const origin = story.length > 0 ? undefined : causesOfEvent(inquiry, record.id.atUs).stepOf(record.id)?.origin;
@@ -128,7 +128,7 @@ const REFUSALS: ReadonlySet<TraceRecord['event']['type']> = new Set([
   'ProducerFailed',
 ]);
 
-/** Much happens only because it is time for it; a refusal does not. */
+/** Adds a fallback sentence if no cause was found: "untraced" for a rejection, and "ordinary" for any other event. */
 function orOrdinary(inquiry: Inquiry, record: TraceRecord, steps: readonly WhyStep[]): readonly WhyStep[] {
   return steps.length > 0
     ? steps
@@ -159,7 +159,7 @@ function explainQuorum(inquiry: Inquiry): Explained {
   return { subject: { type: 'quorum' }, steps: established === null ? [] : storyOf(inquiry, established) };
 }
 
-/** Anybody on the stage: why it is down, or what keeps it from its work. */
+/** Explains any machine: why it is down, or what it is waiting for. */
 function explainMachine(inquiry: Inquiry, host: string): Explained | null {
   const { view, told, world } = inquiry;
   if (!world.surroundings.hosts.includes(host)) return null;

@@ -7,7 +7,7 @@ import { ACKS_1, linked, played, producerWith, told } from '../../testing/played
 import { plainText } from '../narration/sentence.ts';
 import { tellSubject } from './tell-why.ts';
 
-test('behind a stale controller epoch stands what ended that controller', () => {
+test("explains STALE_CONTROLLER_EPOCH by the event that ended the old controller's term", () => {
   const run = askedRun(zombieController);
   run.playTo(46_000);
   const answer = run.askEvent('ControlRequestRefused', {
@@ -30,7 +30,7 @@ test('behind a stale controller epoch stands what ended that controller', () => 
   expect(answer.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
 });
 
-test('behind a stale broker epoch stands what ended the earlier registration', () => {
+test('explains STALE_BROKER_EPOCH by the event that ended the earlier registration', () => {
   const run = played(
     42,
     [
@@ -59,14 +59,14 @@ test('behind a stale broker epoch stands what ended the earlier registration', (
 });
 
 test.each([{}, { isrWriter: 'leader' }] as const)(
-  'the ISR of a deposed leader is refused for what deposed it, not for its return: %o',
+  "explains a deposed leader's rejected ISR change by its pause, not by its resume: %o",
   (features) => {
     const run = played(
       60,
       [
         [25, { type: 'pauseProcess', machine: 'b1' }],
         [45, { type: 'resumeProcess', machine: 'b1' }],
-        // One that asks no controller would hear from it too soon.
+        // A leader that writes the ISR itself would otherwise learn of the new leader before it tries.
         ...('isrWriter' in features ? [[45, { type: 'cutLink', from: 'b3', to: 'b1' }] as const] : []),
       ],
       { features, producers: producerWith(ACKS_1) },
@@ -108,7 +108,7 @@ describe('a fenced producer', () => {
     'second was started.',
   ];
 
-  test('another one took its id: so are told its end, and each call and record after it', () => {
+  test('explains the failure and later calls by the producer that took over the transactional id', () => {
     const run = opened(47, [
       [30, second],
       [42, commit],
@@ -125,7 +125,7 @@ describe('a fenced producer', () => {
     expect(told(run.askEvent('RecordsFailed')).slice(1)).toEqual(TAKEN);
   });
 
-  test('a leader refuses its records for the same reason', () => {
+  test('explains records that the leader rejects by the same takeover', () => {
     const run = opened(44, [
       [30, second],
       [42, send],
@@ -133,7 +133,7 @@ describe('a fenced producer', () => {
     expect(told(run.askEvent('RequestRefused', { error: 'INVALID_PRODUCER_EPOCH' }))).toEqual(TAKEN);
   });
 
-  test('its transaction had timed out, and who came after that is not blamed', () => {
+  test('blames the transaction timeout, not a producer that started after it', () => {
     const run = opened(
       57,
       [
@@ -150,14 +150,14 @@ describe('a fenced producer', () => {
   });
 });
 
-describe('the leader is killed', () => {
+describe('leader election after the leader is killed', () => {
   const after = (controller: number, ...others: readonly number[]): AskedRun =>
     played(38, [[25, { type: 'killProcess', machine: 'b1' }]], {
       brokers: controllerFirst(controller, ...others),
       producers: [],
     });
 
-  test('it was the controller too: the next one takes two epochs, and says what for', () => {
+  test('explains the two leader epochs used when the killed leader was also the controller', () => {
     const run = after(1, 2, 3);
     const answer = run.ask({ kind: 'leader', key: 'orders-0' });
     expect(told(answer).slice(0, 3)).toEqual([
@@ -176,7 +176,7 @@ describe('the leader is killed', () => {
     expect(plainText(tellSubject('ko', subject))).toContain('에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.');
   });
 
-  test('a controller that lives elects at once', () => {
+  test('mentions no removal epoch when the controller survives', () => {
     const answer = told(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
     expect(answer[0]).toBe('The controller made broker 2 the leader of orders-0, in epoch 1.');
     expect(answer.join()).not.toContain('removal');

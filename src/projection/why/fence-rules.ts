@@ -16,12 +16,15 @@ import { epochSteps } from './leader-rules.ts';
 import { storyOf } from './story.ts';
 import type { WhyStep } from './why-view.ts';
 
-/** Refusals of somebody whose epoch is over: a controller, a broker's registration, a leader, or a transactional producer. */
+/**
+ * Explains requests rejected for a stale epoch: that of a controller, a broker registration, a leader or a
+ * transactional producer.
+ */
 
-/** How far back the step is looked for that began the newer epoch. */
+/** How far back to search for the step that started the newer epoch. */
 const SEARCHED_US = 120_000_000;
 
-/** STALE_CONTROLLER_EPOCH: who had told the broker of a newer epoch, and what had ended the sender's. */
+/** Explains STALE_CONTROLLER_EPOCH: how the broker learned of a newer epoch, and what ended the sender's term. */
 export function staleController(inquiry: Inquiry, refused: RecordOf<'ControlRequestRefused'>): readonly WhyStep[] {
   const { event, host, id } = refused;
   const { brokerId, controllerId, controllerEpoch, latestControllerEpoch } = event;
@@ -49,7 +52,10 @@ function controllerEpochOf({ input }: CausedStep): number | null {
   return message?.kind === 'request' && 'controllerEpoch' in message.body ? message.body.controllerEpoch : null;
 }
 
-/** STALE_BROKER_EPOCH: which registration the request was for, which one had taken its place, and what had ended the earlier one. */
+/**
+ * Explains STALE_BROKER_EPOCH: which registration the request targeted, which one replaced it, and what ended the
+ * earlier one.
+ */
 export function staleBroker(inquiry: Inquiry, refused: RecordOf<'ControlRequestRefused'>): readonly WhyStep[] {
   const { event, host, id } = refused;
   const { brokerId, controllerId } = event;
@@ -87,10 +93,13 @@ export function staleBroker(inquiry: Inquiry, refused: RecordOf<'ControlRequestR
   ];
 }
 
-/** A change of the ISR by one whose leader epoch is over: what began the one in force. Empty where it was refused for another reason. */
+/**
+ * Explains an ISR change rejected for a stale leader epoch by what started the current epoch. Returns no steps for
+ * other errors.
+ */
 export function staleLeader(inquiry: Inquiry, refused: RecordOf<'IsrChangeRefused'>): readonly WhyStep[] {
   const { event, host, id } = refused;
-  // A leader that writes its ISR itself learns only that the znode has another version; nobody else but the controller writes there.
+  // A leader that writes the ISR itself sees only a znode version mismatch. The controller is the only other writer.
   const writesItself = inquiry.view.run.features.isrWriter === 'leader';
   if (event.error !== (writesItself ? 'INVALID_UPDATE_VERSION' : 'FENCED_LEADER_EPOCH')) return [];
   const key = keyOf(event) ?? '';
@@ -101,12 +110,17 @@ export function staleLeader(inquiry: Inquiry, refused: RecordOf<'IsrChangeRefuse
   ];
 }
 
-/** The coordinator says the first, a partition's leader the second. */
+/**
+ * Returns whether an error fences a producer. The coordinator returns the first error, a partition leader the second.
+ */
 export function isFence(error: string): boolean {
   return error === 'PRODUCER_FENCED' || error === 'INVALID_PRODUCER_EPOCH';
 }
 
-/** A producer whose epoch is over: another one took its transactional id, or its transaction timed out. Empty for one without such an id. */
+/**
+ * Explains a fenced producer: another producer took its transactional id, or its transaction timed out. Returns no
+ * steps for a non-transactional producer.
+ */
 export function fencedProducer(inquiry: Inquiry, client: string, refusal: TraceRecord): readonly WhyStep[] {
   const { atUs } = refusal.id;
   const own = lastTold(inquiry.told, 'ProducerIdAssigned', (one) => one.client === client, atUs + 1);
@@ -114,9 +128,9 @@ export function fencedProducer(inquiry: Inquiry, client: string, refusal: TraceR
   if (own === null || transactionalId === null) return [];
   const raised = raiseOf(inquiry, own, atUs);
   const rival = raised === null ? null : askerOf(inquiry, raised, transactionalId);
-  // What it had sent before it took a new epoch itself is not fenced by anybody.
+  // The producer bumped its own epoch after sending this, so no other producer fenced it.
   if (rival === client) return [];
-  // Later calls fail without asking anybody: the answer that said so is the one to look at.
+  // Later calls fail locally, so link to the response that reported the error.
   const failed = lastTold(
     inquiry.told,
     'ProducerFailed',
@@ -151,7 +165,7 @@ export function fencedProducer(inquiry: Inquiry, client: string, refusal: TraceR
   ];
 }
 
-/** The step in which the coordinator went on from a producer's epoch; those that came later only went on from the next one. */
+/** Returns the step in which the coordinator bumped this producer's epoch, ignoring bumps of later epochs. */
 function raiseOf(inquiry: Inquiry, own: RecordOf<'ProducerIdAssigned'>, refusedUs: number): CausedStep | null {
   const { transactionalId, producerEpoch } = own.event;
   const next = inquiry.told.find(
@@ -177,7 +191,10 @@ function timeOutIn({ traces }: CausedStep, transactionalId: string | null): Trac
   return traces.find(({ event }) => event.type === 'TransactionTimedOut' && event.transactionalId === transactionalId);
 }
 
-/** Whose InitProducerId for this id the coordinator took up in a step; one that it turns away writes nothing to its log. */
+/**
+ * Returns the host whose InitProducerId request for this id the coordinator accepted in the step. A rejected request
+ * appends nothing to the log.
+ */
 function askerOf({ world }: Inquiry, { input, traces }: CausedStep, transactionalId: string | null): string | null {
   if (input.type !== 'packet') return null;
   const { message, from } = input.packet;

@@ -4,7 +4,10 @@ import type { AskedRun } from '../../testing/asked-run.ts';
 import { cut, heal, kill, linked, played, stop, told } from '../../testing/played-causes.ts';
 import type { WhyAnswer } from './why-view.ts';
 
-/** Broker 2 is out of the ISR and catches up; the request to take it in is long on its way to the controller, and meanwhile this happens. */
+/**
+ * Runs a scenario in which broker 2 catches up and the ISR expansion request is delayed on its way to the controller.
+ * The given commands run during the delay.
+ */
 function refused(...meanwhile: readonly (readonly [number, Command])[]): {
   readonly run: AskedRun;
   readonly answer: WhyAnswer;
@@ -23,7 +26,7 @@ function refused(...meanwhile: readonly (readonly [number, Command])[]): {
 
 const ASKED = 'Broker 2 had caught up, and broker 1 asked to take it in.';
 
-test('the follower was shutting down when the controller answered, though it is gone by now', () => {
+test('reports that the follower was shutting down when the controller responded, although it has exited since', () => {
   const { run, answer } = refused([43, stop('b2')]);
   expect(run.view().truth.liveBrokers).not.toContain(2);
   expect(told(answer)).toEqual([
@@ -37,7 +40,7 @@ test('the follower was shutting down when the controller answered, though it is 
   expect(linked(run, answer)).toEqual(['AlterPartition', 'ControlledShutdown']);
 });
 
-test('the follower fetches on without a session, and its leader has yet to hear of that', () => {
+test('explains a follower that keeps fetching after its ZooKeeper session expired', () => {
   const { run, answer } = refused([37, cut('b2', 'zk1')]);
   expect(told(answer)).toEqual([
     ASKED,
@@ -52,7 +55,7 @@ test('the follower fetches on without a session, and its leader has yet to hear 
   expect(linked(run, answer)[0]).toBe('AlterPartition');
 });
 
-test('the follower had stopped in good order; that another broker was killed since is no cause', () => {
+test("blames the follower's graceful shutdown, not a broker that was killed later", () => {
   const { answer } = refused([41, stop('b2')], [47, kill('b3')]);
   expect(told(answer).slice(2)).toEqual([
     'The controller, broker 3, saw that broker 2 was gone.',
@@ -61,7 +64,7 @@ test('the follower had stopped in good order; that another broker was killed sin
   ]);
 });
 
-test('it is the leader itself that shuts down, and the follower is not blamed', () => {
+test('blames the leader, not the follower, when the leader is shutting down', () => {
   const run = played(
     48,
     [

@@ -17,12 +17,13 @@ import {
 import { storyOf } from './story.ts';
 import type { WhyStep } from './why-view.ts';
 
-/** How far back the requests are looked for: that of the leader, and that of a broker that shuts down. */
+/** How far back to search for the leader's ISR change request and for a ControlledShutdown request. */
 const SEARCHED_US = 120_000_000;
 
 /**
- * INELIGIBLE_REPLICA: which ISR the leader had asked for, which member of it the controller did not count as live when it answered, and what had made it so.
- * The error names nobody, and the member need not be the one that was to be taken in: a leader that shuts down is one too.
+ * Explains INELIGIBLE_REPLICA: the requested ISR, the member that the controller did not consider live, and why. The
+ * error names no broker, and the ineligible member is not always the one being added: it can be a leader that is
+ * shutting down.
  */
 export function ineligibleReplica(inquiry: Inquiry, refused: RecordOf<'IsrChangeRefused'>): readonly WhyStep[] {
   const { event, host, id } = refused;
@@ -37,7 +38,8 @@ export function ineligibleReplica(inquiry: Inquiry, refused: RecordOf<'IsrChange
     .lastStep(({ traces }) => traces.some(asks), { atUs: answered.id.atUs, withinUs: SEARCHED_US })
     ?.traces.find(asks);
   if (asked === undefined) return [];
-  // In the step that answers, the controller may go on to its next event; only where that step also ended the one before does it tell more afterwards.
+  // The controller may process another event in the step that responds, so check its state before that step first, then
+  // after it.
   for (const atUs of [answered.id.atUs, answered.id.atUs + 1]) {
     const active = controllerAt(inquiry, answered, atUs);
     const brokerId = active === null ? undefined : asked.event.isr.find((member) => !isLive(active, member));
@@ -62,13 +64,13 @@ function controllerAt({ replay }: Inquiry, { id }: CausedStep, atUs: InstantUs):
   return process?.kind === 'kafka' ? process.state.controller.active : null;
 }
 
-/** A broker that the controller did not count as live at an instant. */
+/** A broker that the controller did not consider live at a given time. */
 interface Unfit {
   readonly brokerId: BrokerId;
   readonly atUs: InstantUs;
 }
 
-/** What it was told, and the request by which the controller heard of it. */
+/** Returns the broker's SIGTERM event, linked to the ControlledShutdown request that informed the controller. */
 function shutdownSteps(inquiry: Inquiry, causes: Causes, { brokerId, atUs }: Unfit): readonly WhyStep[] {
   const tells = ({ input }: CausedStep): boolean => {
     const message = input.type === 'packet' ? input.packet.message : null;
@@ -85,11 +87,11 @@ function shutdownSteps(inquiry: Inquiry, causes: Causes, { brokerId, atUs }: Unf
   return stopped === null ? [] : [eventStep(stopped, heard === null ? null : messageInto(inquiry, heard))];
 }
 
-/** What had ended its registration. */
+/** Explains what ended the broker's registration. */
 function goneSteps(inquiry: Inquiry, { brokerId, atUs }: Unfit): readonly WhyStep[] {
   const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, atUs);
   if (closed === null) return [];
-  // A controller that was elected after that has never seen it go.
+  // A controller elected after the session closed never handled this broker's failure.
   const seen = lastTold(
     inquiry.told,
     'BrokerFailureHandled',

@@ -7,17 +7,20 @@ import { messageOf } from '../messages.ts';
 import type { MessageView, PartitionKey, View } from '../view.ts';
 import type { WhyFact, WhyStep } from './why-view.ts';
 
-/** All that an answer may be made of: the world at the moment of the question, what was told up to then, and the way to run a stretch again. */
+/**
+ * The inputs of an explanation: the world at the time of the question, the events so far, and a way to replay a time
+ * range.
+ */
 export interface Inquiry {
   readonly world: World;
   readonly view: View;
-  /** What `isTold` lets through, since the beginning, in order. */
+  /** All trace records accepted by `isNarrated` since the start of the run, in order. */
   readonly told: readonly TraceRecord[];
-  /** Acknowledged records that are gone, as the observer found them. */
+  /** Acknowledged records that the invariant checker found to be lost. */
   readonly lost: readonly Forfeit[];
-  /** Causes of what came before this moment. */
+  /** The causal graph that ends at the current time. */
   readonly recent: Causes;
-  /** Answers with the world as it stood at the end of the stretch. */
+  /** Replays a time range and returns the world at its end. */
   readonly replay: (...stretch: Parameters<Replay>) => World;
 }
 
@@ -25,7 +28,7 @@ export function newInquiry(facts: Pick<Inquiry, 'world' | 'view' | 'told' | 'los
   return { ...facts, recent: causesOf(facts.replay, facts.world.nowUs) };
 }
 
-/** Causes of an event, however long ago it was: what is replayed ends with it. */
+/** Returns a causal graph that covers an event. For an old event it uses a replay that ends at that event. */
 export function causesOfEvent({ recent, replay, world }: Inquiry, atUs: InstantUs): Causes {
   return world.nowUs - atUs <= NEAR_US ? recent : causesOf(replay, atUs + 1);
 }
@@ -35,7 +38,7 @@ const NEAR_US = 4_000_000;
 type EventOf<Type extends TraceRecord['event']['type']> = Extract<TraceRecord['event'], { readonly type: Type }>;
 export type RecordOf<Type extends TraceRecord['event']['type']> = TraceRecord & { readonly event: EventOf<Type> };
 
-/** The latest event of a type that was told before an instant. */
+/** Returns the latest matching event of a type before `beforeUs`. */
 export function lastTold<Type extends TraceRecord['event']['type']>(
   told: readonly TraceRecord[],
   type: Type,
@@ -50,25 +53,25 @@ export function lastTold<Type extends TraceRecord['event']['type']>(
   return null;
 }
 
-/** The partition that an event is about, or null. */
+/** Returns the key of the partition that an event concerns, or null. */
 export function keyOf(event: object): PartitionKey | null {
   return 'topic' in event && 'partition' in event ? `${String(event.topic)}-${String(event.partition)}` : null;
 }
 
-/** A sentence that tells an event. */
+/** Creates an explanation step that reports an event. */
 export function eventStep({ id, host, event }: TraceRecord, message: MessageView | null = null): WhyStep {
   return { fact: { type: 'event', host, event }, event: id, host, key: keyOf(event), message };
 }
 
-/** What a fact is about, and what made it so: an event that was told, or a step that told nothing. */
+/** The machine and partition that a fact concerns, and the event or simulation step that caused it. */
 export interface About {
   readonly host: string | null;
   readonly key: PartitionKey | null;
-  /** Null where it lies too far back: then the latest news of the machine or the partition stands for it. */
+  /** Null if the cause is too far back. The latest event of the machine or partition is then used instead. */
   readonly by: CausedStep | TraceRecord | null;
 }
 
-/** A sentence that tells a fact of the engine's state. */
+/** Creates an explanation step that reports a fact about the engine's state. */
 export function factStep(inquiry: Inquiry, fact: WhyFact, { host, key, by }: About): WhyStep {
   const source =
     by ??
@@ -83,7 +86,7 @@ export function factStep(inquiry: Inquiry, fact: WhyFact, { host, key, by }: Abo
   };
 }
 
-/** The message that a step handled, when it came from another machine. */
+/** Returns the message that a step handled, if it came from another machine. */
 export function messageInto({ world }: Inquiry, { input }: CausedStep): MessageView | null {
   if (input.type !== 'packet' || input.packet.message === null || input.packet.from === input.packet.to) return null;
   return messageOf(world, input.packet, input.packet.message, false);

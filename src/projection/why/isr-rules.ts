@@ -14,7 +14,7 @@ import type { Explained, WaterFact, WhyFact, WhyStep, WhySubject } from './why-v
 
 const US_PER_MS = 1000;
 
-/** An entry of the ISR, or a replica that fell out of it. */
+/** Explains why a replica is in or out of the ISR. */
 export function explainReplica(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId): Explained {
   const { key, isr, leader } = partition;
   const subject: WhySubject = { type: isr.includes(brokerId) ? 'inIsr' : 'outOfIsr', key, brokerId };
@@ -28,7 +28,9 @@ export function explainReplica(inquiry: Inquiry, partition: PartitionView, broke
   return { subject, steps: inside(inquiry, partition, brokerId) };
 }
 
-/** In the ISR: it has what the leader has, or may still lack it; or nobody is there who could change the ISR. */
+/**
+ * Explains ISR membership: the replica is caught up, is within its allowed lag, or has no leader that could remove it.
+ */
 function inside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId): readonly WhyStep[] {
   const { key, leader } = partition;
   const host = hostOfBroker(inquiry, brokerId);
@@ -44,7 +46,7 @@ function inside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId):
   const behind = waterFacts(inquiry.view, partition).find((fact) => 'brokerId' in fact && fact.brokerId === brokerId);
   const silence =
     host === null ? [] : silenceStory(inquiry, host, inquiry.world.nowUs, [hostOfBroker(inquiry, leader)]);
-  // Nobody leaves the ISR while nothing can be written to ZooKeeper.
+  // The ISR cannot shrink while ZooKeeper has no quorum.
   const undecided = silence.length === 0 ? [] : (quorumSteps(inquiry) ?? []);
   const joined = isrChange(
     inquiry,
@@ -63,7 +65,7 @@ function outside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId)
   const host = hostOfBroker(inquiry, brokerId);
   const runs = host !== null && silencedBy(inquiry.told, host, inquiry.world.nowUs) === null;
   const now = runs ? comesBack(inquiry, partition, brokerId) : [];
-  // ZooKeeper has a change before the controller, which tells of it, has the answer.
+  // ZooKeeper commits a change before the controller gets the response and emits its event.
   const commit =
     lastWord(inquiry, partition)?.isr.includes(brokerId) === true ? lastCommitOn(inquiry, partition) : null;
   if (commit !== null) return [...now, ...storyOf(inquiry, commit).slice(1)];
@@ -72,14 +74,14 @@ function outside(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId)
     partition,
     (before, after) => before.includes(brokerId) && !after.includes(brokerId),
   );
-  // Who never was in the ISR is out for what keeps him from fetching.
+  // For a replica that was never in the ISR, explain what prevents it from fetching.
   return [
     ...now,
     ...(change === null ? silenceStory(inquiry, host ?? '', inquiry.world.nowUs) : storyOf(inquiry, change)),
   ];
 }
 
-/** Who leads and who is in sync, as the controller told it last. */
+/** Returns the leader and ISR from the controller's latest event for the partition. */
 function lastWord(
   inquiry: Inquiry,
   partition: PartitionView,
@@ -88,7 +90,7 @@ function lastWord(
   return event?.type === 'IsrChanged' || event?.type === 'LeaderElected' ? event : null;
 }
 
-/** An in-sync replica that lacks records: how far it has fetched, how long it may lag, and why it says nothing. */
+/** Explains a lagging in-sync replica: its fetch offset, how long it may lag, and why it is not fetching. */
 export function followerBehind(
   inquiry: Inquiry,
   partition: PartitionView,
@@ -103,7 +105,7 @@ export function followerBehind(
     key,
     by: lastFetch(inquiry, partition, fact.brokerId) ?? lastWordOn(inquiry, partition),
   });
-  // A follower that runs is about to ask, or to be answered: that message is the one to look at.
+  // For a running follower, link to its in-flight Fetch request or response.
   const message = inquiry.view.messages.find(
     ({ api, from, to, held }) =>
       api === 'Fetch' && !held && ((from === host && to === leaderHost) || (from === leaderHost && to === host)),
@@ -116,7 +118,7 @@ export function followerBehind(
   ];
 }
 
-/** How long a leader waits for a follower: until when, for one that is silent. */
+/** Reports how long a follower may lag, including the deadline if the follower is unreachable. */
 function patience(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId): readonly WhyStep[] {
   const { key, leader } = partition;
   const { world, told } = inquiry;
@@ -133,7 +135,7 @@ function patience(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId
   return [factStep(inquiry, fact, { host, key, by: lastFetch(inquiry, partition, brokerId) })];
 }
 
-/** When a follower last had all that its leader had, as that one knows it; null where it knows no such follower. */
+/** Returns when the leader last saw the follower caught up, or null if the leader does not track it. */
 function caughtUpAt({ world }: Inquiry, { key, leader }: PartitionView, brokerId: BrokerId): EpochMs | null {
   const broker = runningBrokers(world).find(({ identity }) => identity.brokerId === leader);
   const role = broker === undefined ? undefined : mapGet(broker.partitions, key)?.role;
@@ -141,7 +143,7 @@ function caughtUpAt({ world }: Inquiry, { key, leader }: PartitionView, brokerId
   return broker === undefined || follower === undefined ? null : lastCaughtUpMs(follower, broker.fetchSessions);
 }
 
-/** Replicas that are not in the ISR, each with what took it away, or how far it has come back. */
+/** Explains each replica outside the ISR: why it is unreachable, or how far it has caught up. */
 export function outsiders(inquiry: Inquiry, partition: PartitionView): readonly WhyStep[] {
   return partition.replicas.flatMap((brokerId) => {
     const host = hostOfBroker(inquiry, brokerId);
@@ -151,7 +153,7 @@ export function outsiders(inquiry: Inquiry, partition: PartitionView): readonly 
   });
 }
 
-/** Out of the ISR although it runs: it starts, catches up, or waits for the controller's word. */
+/** Explains a running replica outside the ISR: it is starting, catching up, or waiting for the ISR expansion. */
 function comesBack(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerId): readonly WhyStep[] {
   const { key, leader, leaderEpoch } = partition;
   const host = hostOfBroker(inquiry, brokerId);
@@ -173,7 +175,7 @@ function comesBack(inquiry: Inquiry, partition: PartitionView, brokerId: BrokerI
   return [factStep(inquiry, fact, { host, key, by: lastFetch(inquiry, partition, brokerId) })];
 }
 
-/** The latest change of an ISR, by an election or without one, that did this. */
+/** Returns the latest ISR change, with or without an election, that matches the predicate. */
 function isrChange(
   { told }: Inquiry,
   { topic, partition }: PartitionView,

@@ -6,7 +6,7 @@ import { absenceStory, sessionTimeoutMs, silenceStory, storyOf } from './story.t
 import { withoutLeader } from './water-facts.ts';
 import type { Explained, WhyFact, WhyStep } from './why-view.ts';
 
-/** Who leads and in which epoch: the election. Nobody: why none was possible, or has not come yet. */
+/** Explains the election of the current leader, or why the partition has no leader. */
 export function explainLeader(inquiry: Inquiry, partition: PartitionView): Explained {
   const { key, leader, leaderEpoch } = partition;
   const host = leader === null || leader < 0 ? null : hostOfBroker(inquiry, leader);
@@ -19,7 +19,10 @@ export function explainLeader(inquiry: Inquiry, partition: PartitionView): Expla
   };
 }
 
-/** What began the epoch in force: an election, a new assignment, or a replica that the controller took out. Behind the latter stands who had been elected. */
+/**
+ * Explains what started the current leader epoch: an election, a reassignment or an ISR removal by the controller. If
+ * it was not an election, the last election is appended.
+ */
 export function epochSteps(
   inquiry: Inquiry,
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
@@ -42,7 +45,9 @@ export function epochSteps(
   ];
 }
 
-/** Elected, and about to hear of it: the message is on its way, or the controller has yet to send it. */
+/**
+ * Explains a broker that was elected but is not acting as leader, usually because LeaderAndIsr has not reached it yet.
+ */
 export function unheard(inquiry: Inquiry, partition: PartitionView): readonly WhyStep[] {
   const { key, leader, leaderEpoch } = partition;
   const host = hostOfBroker(inquiry, leader ?? -1);
@@ -61,7 +66,10 @@ export function unheard(inquiry: Inquiry, partition: PartitionView): readonly Wh
   return [message === undefined ? step : { ...step, message }, ...(by === null ? [] : storyOf(inquiry, by).slice(1))];
 }
 
-/** No leader that works. Either nobody noticed yet, or nobody can decide, or nobody in the ISR is alive. */
+/**
+ * Explains a partition without a working leader: the failure is not detected yet, ZooKeeper has no quorum, or no ISR
+ * member is alive.
+ */
 export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly WhyStep[] {
   const { key, isr, leader } = partition;
   const { view } = inquiry;
@@ -95,7 +103,7 @@ export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly
   ];
 }
 
-/** Why ZooKeeper decides nothing; null while it has a majority. */
+/** Explains why ZooKeeper has no quorum. Returns null if it has one. */
 export function quorumSteps(inquiry: Inquiry): readonly WhyStep[] | null {
   const { servers, inQuorumCount } = inquiry.view.ensemble;
   const needed = Math.floor(servers.length / 2) + 1;

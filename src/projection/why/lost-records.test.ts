@@ -21,7 +21,7 @@ import {
 const LOST = { kind: 'lost', key: 'orders-0' } as const;
 const PAIR = { topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } };
 
-test('a lost record is explained before anybody has cut it off', () => {
+test('explains a lost record before any replica has truncated it', () => {
   const run = askedRun(acks1LosesData);
   run.playTo(47_000);
   expect(run.log.some(({ event }) => event.type === 'LogTruncated' && event.from > event.to)).toBe(false);
@@ -38,7 +38,7 @@ test('a lost record is explained before anybody has cut it off', () => {
   expect(answer.steps.every(({ event }) => event !== null && run.hasStep(event))).toBe(true);
 });
 
-test('the only copy goes with the page cache: the power cut is told, not a start that failed after it', () => {
+test('blames the power loss, not a later failed start, when the only replica loses its page cache', () => {
   const run = playedPowerCut(55);
   expect(told(run.ask(LOST))).toEqual([
     expect.stringContaining('had lost its copy'),
@@ -47,12 +47,12 @@ test('the only copy goes with the page cache: the power cut is told, not a start
   ]);
 });
 
-test('behind what a deposed leader acknowledged stands what deposed it', () => {
+test('traces records acknowledged by a deposed leader to the fault that deposed it', () => {
   const run = played(40, [[25, cut('b1', 'zk1')]], { producers: producerWith(ACKS_1) });
   expect(told(run.ask(LOST)).at(-1)).toMatch(/^The cable between (broker 1 and zk1|zk1 and broker 1) was cut/);
 });
 
-test('a topic that was made anew loses records under its own name', () => {
+test('reports the losses of a recreated topic under its plain name', () => {
   const run = played(
     56,
     [
@@ -78,7 +78,7 @@ const send = (value: string): Command => ({
   value,
 });
 
-test('a partition that has lost records twice tells each loss by its own cause, though the offsets are the same', () => {
+test('explains two losses at the same offsets by their separate causes', () => {
   const run = played(
     80,
     [
@@ -114,7 +114,7 @@ test('a partition that has lost records twice tells each loss by its own cause, 
   expect(() => run.ask({ ...LOST, nth: 3 })).toThrow(/No answer/);
 });
 
-test('two power cuts of the only copy are two losses, each with its own', () => {
+test('reports two power losses of the only replica as two separate losses', () => {
   const producer = (name: string): Command[] =>
     (ONLY_COPY.producers ?? []).map(({ config }) => ({ type: 'addProducer', name, config }));
   const cutAt = (atS: number, client: string) => [
@@ -135,7 +135,7 @@ test('two power cuts of the only copy are two losses, each with its own', () => 
   expect(answers.map((answer) => told(answer).at(-1)?.[0])).toEqual(['p', 'q']);
 });
 
-test('all that a deposed leader goes on acknowledging is one loss, and is told whole', () => {
+test('reports all records acknowledged by a deposed leader as one loss', () => {
   const others = ['zk1', 'b2', 'b3'].map((host) => [25, cut('b1', host)] as const);
   const run = played(45, others, { producers: producerWith(ACKS_1) });
   const [{ fromOffset, recordCount } = { fromOffset: 0, recordCount: 0 }] = run.view().losses;
@@ -147,7 +147,7 @@ test('all that a deposed leader goes on acknowledging is one loss, and is told w
   );
 });
 
-test('a word that arrives when its broker leads again is lost by the election in between', () => {
+test('blames the intervening election when a delayed acknowledgment arrives after its broker is leader again', () => {
   const others = ['zk1', 'b2', 'b3'];
   const held = { from: 'b1', to: 'p', oneWay: true };
   const run = played(
@@ -182,7 +182,7 @@ test('a word that arrives when its broker leads again is lost by the election in
   ]);
 });
 
-test('a leader that was elected uncleanly, and later loses what it wrote itself, was in the ISR', () => {
+test('treats an uncleanly elected leader as in sync when it loses records that it wrote itself', () => {
   const run = played(
     100,
     [
@@ -192,7 +192,7 @@ test('a leader that was elected uncleanly, and later loses what it wrote itself,
       [52, { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }],
       [62, send('own')],
       [65, powerOff('b2')],
-      // No controller has seen it go: it leads on in its epoch.
+      // No controller saw the broker fail, so it stays leader in the same epoch.
       [80, start('b2')],
     ],
     {
@@ -210,7 +210,7 @@ test('a leader that was elected uncleanly, and later loses what it wrote itself,
 test.each([
   ['a power cut', powerOff('b1')],
   ['a kill', kill('b1')],
-])('what was on the disk and is corrupt after %s is lost to the flipped bit, and no check fails', (_, end) => {
+])('blames the flipped bit for flushed records lost after %s, and violates no invariant', (_, end) => {
   const rot: Command = {
     type: 'corruptPage',
     machine: 'b1',

@@ -6,18 +6,21 @@ import type { PartitionKey } from '../view.ts';
 import { hostOfBroker, keyOf, type Inquiry } from './inquiry.ts';
 import type { OneLoss } from './why-view.ts';
 
-/** What one leader lacked, from its election or a start of its process to the next. A deposed one that acknowledges on adds to it batch by batch. */
+/**
+ * The records that one leader was missing, between its election or process start and the next one. A deposed leader
+ * that keeps acknowledging extends the range batch by batch.
+ */
 export interface LostStretch extends OneLoss {
   readonly offset: Offset;
-  /** At least so far: offsets in between may be of records that were promised to nobody. */
+  /** The exclusive end of the range. Offsets inside it may include records that were never acknowledged. */
   readonly end: Offset;
-  /** When the record at `offset` was found to be gone. */
+  /** When the record at `offset` was found to be lost. */
   readonly foundUs: InstantUs;
-  /** The leader was started again, and went on in the epoch that it had. */
+  /** Whether the leader restarted and continued in the same epoch. */
   readonly isAfterStart: boolean;
 }
 
-/** All that a partition has lost (`View.losses`), in the order in which it happened. */
+/** Groups a partition's lost records (`View.losses`) into ranges, in chronological order. */
 export function lostStretches(inquiry: Inquiry, key: PartitionKey): readonly LostStretch[] {
   const lost = stillCounted(inquiry.lost, inquiry.view.events).filter(({ partition }) => plainName(partition) === key);
   const beginnings = beginningsOf(inquiry, key);
@@ -43,7 +46,7 @@ export function lostStretches(inquiry: Inquiry, key: PartitionKey): readonly Los
   return [...stretches.values()];
 }
 
-/** Elections of the partition, and starts of the broker that was its leader then. */
+/** Returns the partition's elections and the process starts of the broker that was leader at the time. */
 function beginningsOf(inquiry: Inquiry, key: PartitionKey): readonly TraceRecord[] {
   let leader: string | null = null;
   return inquiry.told.filter(({ event, host }) => {

@@ -11,7 +11,7 @@ import type { Explained } from './why-view.ts';
 
 const SEARCHED_US = 20_000_000;
 
-/** Why a message was sent. Null when it is too long ago. */
+/** Explains why a message was sent. Returns null if the message is too old to find. */
 export function explainMessage(inquiry: Inquiry, id: number): Explained | null {
   const packet = packetOf(inquiry, id);
   if (packet === null || packet.message === null) return null;
@@ -20,7 +20,7 @@ export function explainMessage(inquiry: Inquiry, id: number): Explained | null {
   const { api, from, to } = message;
   const arrival = arrivalOf(packet, world.runners[packet.to] as Runner);
   const sender = recent.causeOf(arrival, null);
-  // Much is said again and again: the one before is as far back as anybody would look.
+  // Many messages are periodic, so stop at the previous message of the same kind.
   const isOver = ({ input }: CausedStep): boolean => input.type === 'packet' && isSame(input.packet, packet);
   const story = wayFrom(inquiry, recent, {
     start: arrival,
@@ -46,7 +46,7 @@ function labelOf({ kind, label, api }: MessageView): string {
   return kind === 'zk' ? label : api;
 }
 
-/** As if it had arrived: so the way back begins with whoever sent it. */
+/** Creates a synthetic step for the packet's arrival, so that the causal chain can start from its sender. */
 function arrivalOf(packet: Packet, receiver: Runner): CausedStep {
   return {
     id: { atUs: packet.arrivesUs, machine: packet.to, step: -1 },
@@ -69,13 +69,15 @@ function isSame({ message, from, to }: Packet, other: Packet): boolean {
   );
 }
 
-/** ZooKeeper is asked for everything by one kind of message. */
+/**
+ * Identifies what a message requests. All ZooKeeper requests share one message kind, so the operation is used for them.
+ */
 function whatIsAsked(message: Packet['message']): string | undefined {
   if (message?.kind === 'request' || message?.kind === 'response') return message.api;
   return message?.kind === 'zkRequest' ? JSON.stringify(message.operation) : message?.kind;
 }
 
-/** On its way, held by a cut cable, or handled not long ago. */
+/** Finds a packet that is in flight, held by a cut link, or recently delivered. */
 function packetOf({ world, recent }: Inquiry, id: number): Packet | null {
   for (const runner of world.runners) {
     for (const { input } of runner.heap.items)

@@ -7,7 +7,9 @@ import { eventStep, factStep, hostOfBroker, keyOf, messageInto, type Inquiry } f
 import { storyOf } from './story.ts';
 import type { WhyStep } from './why-view.ts';
 
-/** What raised the water: the replica that was the last to copy, the write, and who sent it; or the ISR that had changed. */
+/**
+ * Explains a high watermark advance: the last replica to fetch, the append and its producer, or else the ISR change.
+ */
 export function riseStory(inquiry: Inquiry, partition: PartitionView, rise: CausedStep): readonly WhyStep[] {
   const { key } = partition;
   const told = rise.traces.find(({ event }) => event.type === 'HighWatermarkAdvanced' && keyOf(event) === key);
@@ -24,7 +26,7 @@ export function riseStory(inquiry: Inquiry, partition: PartitionView, rise: Caus
   return [eventStep(told), copied, ...writeStory(inquiry, partition, highWatermark - 1)];
 }
 
-/** Who wrote a record, and who had sent it. */
+/** Explains the leader's append of the record at an offset, back to its producer. */
 export function writeStory(
   inquiry: Inquiry,
   { key, leader }: Pick<PartitionView, 'key' | 'leader'>,

@@ -28,10 +28,10 @@ import type { WhyStep } from './why-view.ts';
 
 type Refused = RecordOf<'RequestRefused'>;
 
-/** A batch is tried for no longer than this by default (`delivery.timeout.ms`). */
+/** The default limit on how long a batch is retried (`delivery.timeout.ms`). */
 export const RETRIED_US = 120_000_000;
 
-/** A request that was refused: what its sender went by, or what is missing. */
+/** Explains a request that a broker rejected, according to its error code. */
 export function explainRequest(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event);
@@ -68,12 +68,12 @@ export function explainRequest(inquiry: Inquiry, refused: Refused): readonly Why
   }
 }
 
-/** Those that were at work when a request was refused. */
+/** Returns the brokers that were running when the request was rejected. */
 function brokersAt({ replay }: Inquiry, { id }: Refused): readonly BrokerState[] {
   return runningBrokers(replay(id.atUs, id.atUs + 1, {}));
 }
 
-/** The broker as it was when it refused. */
+/** Returns the state of the rejecting broker at the time of the rejection. */
 function refuser(inquiry: Inquiry, refused: Refused): BrokerState | undefined {
   return brokersAt(inquiry, refused).find(({ identity }) => identity.brokerId === refused.event.brokerId);
 }
@@ -90,7 +90,10 @@ function outOfDate(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   ];
 }
 
-/** The sender asked the wrong broker, or the right one before that had heard of it, or for a topic that is being deleted. */
+/**
+ * Explains NOT_LEADER_OR_FOLLOWER: the sender had stale metadata, the broker did not yet know that it was leader, or
+ * the topic is being deleted.
+ */
 function notLeader(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
@@ -119,7 +122,7 @@ function notLeader(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   ];
 }
 
-/** How many were in sync and how many were asked for, as the leader had both when it refused; and who was missing because of what. */
+/** Reports the ISR size and the required minimum at the time of the rejection, and why each missing replica was out. */
 function tooFew(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
@@ -139,7 +142,8 @@ function tooFew(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
     .flatMap((brokerId) => {
       const silence = silenceStory(inquiry, hostOfBroker(inquiry, brokerId) ?? '', id.atUs, [host]);
       if (silence.length > 0) return silence;
-      // It runs again and is not back yet, or is cut off from ZooKeeper: the story of its leaving ends at what took it away.
+      // The replica restarted but has not rejoined, or cannot reach ZooKeeper. Use the root cause of its removal from
+      // the ISR.
       const left = lastTold(
         inquiry.told,
         'IsrChanged',
@@ -151,7 +155,10 @@ function tooFew(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   return [fact, ...(missing.length > 0 || by === null ? missing : storyOf(inquiry, by))];
 }
 
-/** Too few were in sync, or members of the ISR did not fetch: they follow another one by now, or are silent, or are not ready after a start. */
+/**
+ * Explains a Produce timeout: the ISR was too small, or its members did not fetch because they follow a new leader, are
+ * unreachable or are still starting.
+ */
 function timedOut(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
@@ -181,14 +188,17 @@ function timedOut(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   return [fact, ...silences];
 }
 
-/** These say that a batch was written, or only repeat that another one was not. */
+/** Errors that cause no sequence gap: the batch was written, or the error only follows from an earlier gap. */
 const LEAVE_NO_GAP: ReadonlySet<string> = new Set([
   'OUT_OF_ORDER_SEQUENCE_NUMBER',
   'REQUEST_TIMED_OUT',
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ]);
 
-/** A gap in a producer's sequence: what a leader had written is not in this log, or a batch was refused since, or never arrived. */
+/**
+ * Explains a gap in a producer's sequence numbers: an earlier batch was lost from the log, was rejected, or never
+ * arrived.
+ */
 function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const { brokerId, from } = event;
@@ -214,7 +224,8 @@ function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   }
   const story = storyOf(inquiry, refused).slice(1);
   const sinceUs = written?.id.atUs ?? id.atUs - RETRIED_US;
-  // Of several batches that were refused together the first may be written by now: then the way here tells that they are still being tried.
+  // If several batches were rejected together, the first may have been written since. The causal chain then shows that
+  // the others are still being retried.
   const isOpen = (record: TraceRecord): boolean =>
     record.id.atUs >= sinceUs ||
     story.some((step) => step.event?.machine === record.id.machine && step.event.step === record.id.step);
@@ -222,7 +233,8 @@ function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
     one.api === 'Produce' && one.from === from && keyOf(one) === key && !LEAVE_NO_GAP.has(one.error) && isOpen(record);
   const causes = causesOfEvent(inquiry, id.atUs);
   const sequence = sequenceOf(causes, refused);
-  // Without a written batch in sight the missing one may be older than all that is searched: then only its sequence makes a batch an earlier one.
+  // If no written batch was found, the missing one may predate the search window. Only a lower sequence number then
+  // proves that a batch is earlier.
   const isEarlier = (one: Refused): boolean => {
     const its = sequenceOf(causes, one);
     return its === null || sequence === null ? written !== null : its < sequence;
@@ -236,7 +248,7 @@ function outOfOrder(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   return [gap, factStep(inquiry, fact, { host: earlier.host, key, by: earlier }), ...explainRequest(inquiry, earlier)];
 }
 
-/** The first sequence of the batch that was refused as it came. */
+/** Returns the base sequence of the rejected batch, if it was rejected on arrival. */
 function sequenceOf(causes: Causes, { event, id }: Refused): number | null {
   const input = causes.stepOf(id)?.input;
   const message = input?.type === 'packet' ? input.packet.message : null;
@@ -248,7 +260,7 @@ function sequenceOf(causes: Causes, { event, id }: Refused): number | null {
   return batch === undefined ? null : producerHeader(batch).baseSequence;
 }
 
-/** The last batch of this producer that any leader of the partition wrote. */
+/** Returns the producer's last batch that any leader of the partition appended. */
 function lastWritten(inquiry: Inquiry, { event, id }: Refused): RecordOf<'RecordsAppended'> | null {
   const producerId = lastTold(inquiry.told, 'ProducerIdAssigned', ({ client }) => client === event.from, id.atUs)?.event
     .producerId;
@@ -269,7 +281,7 @@ function lastWritten(inquiry: Inquiry, { event, id }: Refused): RecordOf<'Record
   return step?.traces.findLast(isIt) ?? null;
 }
 
-/** Whether the one who refused had that batch. */
+/** Returns whether the rejecting broker's producer state included that batch. */
 function remembers(inquiry: Inquiry, refused: Refused, { event: { producer } }: RecordOf<'RecordsAppended'>): boolean {
   const broker = refuser(inquiry, refused);
   const log = broker === undefined ? undefined : mapGet(broker.partitions, keyOf(refused.event) ?? '')?.log;
@@ -281,7 +293,10 @@ function remembers(inquiry: Inquiry, refused: Refused, { event: { producer } }: 
     : entry.producerEpoch > producer.producerEpoch;
 }
 
-/** A partition that is not in a broker's metadata: there is none such any more, or the controller's word of it has yet to come. */
+/**
+ * Explains a partition that is missing from a broker's metadata: it does not exist, or UpdateMetadata has not arrived
+ * yet.
+ */
 function unknownPartition(inquiry: Inquiry, refused: Refused): readonly WhyStep[] {
   const { event, host, id } = refused;
   const { brokerId } = event;
@@ -329,13 +344,16 @@ function unknownPartition(inquiry: Inquiry, refused: Refused): readonly WhyStep[
   ];
 }
 
-/** The latest election of the partition that was asked for. A fetch names it by its topic's id, or not at all where its session has it: null where that leaves a doubt. */
+/**
+ * Returns the latest election of the requested partition, or null if the partition is ambiguous. A fetch identifies a
+ * topic by id, or omits it if it is in the fetch session.
+ */
 function meantBy(inquiry: Inquiry, refused: Refused): RecordOf<'LeaderElected'> | null {
   const { event, id } = refused;
   if (event.topic !== '') return lastTold(inquiry.told, 'LeaderElected', (one) => keyOf(one) === keyOf(event), id.atUs);
   const metadata = refuser(inquiry, refused)?.metadata;
   if (metadata === undefined) return null;
-  // Events spell a topic's id as Kafka prints it, metadata and requests in hex.
+  // Events hold topic ids in Kafka's base64 form, while metadata and requests hold them in hex.
   const isUnknown = (one: RecordOf<'LeaderElected'>['event']): boolean => {
     if (one.partition !== event.partition || !one.replicas.includes(event.brokerId)) return false;
     const known = findTopic(metadata, one.topic);
@@ -352,7 +370,7 @@ function meantBy(inquiry: Inquiry, refused: Refused): RecordOf<'LeaderElected'> 
           id.atUs,
         ) ?? [],
     );
-  // Refusals of one fetch that read alike come in the order in which it names their topics.
+  // Identical rejections from one fetch are emitted in the order of the request's topics.
   const alike = inquiry.told.filter(
     (record) =>
       record.id.machine === id.machine &&
@@ -369,14 +387,17 @@ function meantBy(inquiry: Inquiry, refused: Refused): RecordOf<'LeaderElected'> 
   return lastTold(inquiry.told, 'LeaderElected', isRival, id.atUs) === null ? latest : null;
 }
 
-/** The fetch that was refused as it came. */
+/** Returns the rejected Fetch request, if it was rejected on arrival. */
 function fetchOf(inquiry: Inquiry, { id }: Refused): FetchRequest | null {
   const input = causesOfEvent(inquiry, id.atUs).stepOf(id)?.input;
   const message = input?.type === 'packet' ? input.packet.message : null;
   return message?.kind === 'request' && message.api === 'Fetch' ? message.body : null;
 }
 
-/** A fetch names an offset only where it has changed; the others are in its session. */
+/**
+ * Returns the requested fetch offset. An incremental fetch includes only changed offsets, and the rest come from the
+ * fetch session.
+ */
 function offsetAsked(inquiry: Inquiry, refused: Refused, broker: BrokerState): number | undefined {
   const { event } = refused;
   const request = fetchOf(inquiry, refused);
@@ -388,7 +409,10 @@ function offsetAsked(inquiry: Inquiry, refused: Refused, broker: BrokerState): n
   return (named ?? session?.partitions.find(({ key }) => key === keyOf(event))?.fetch)?.fetchOffset;
 }
 
-/** An offset that only an earlier leader had, that a follower has yet to copy, or that was deleted. Null where none outside of the log is known to be asked for. */
+/**
+ * Explains OFFSET_OUT_OF_RANGE: only an earlier leader had the offset, a follower has not replicated it yet, or it was
+ * deleted. Returns null if no out-of-range offset is found.
+ */
 function outOfRange(inquiry: Inquiry, refused: Refused): readonly WhyStep[] | null {
   const { event, host } = refused;
   const key = keyOf(event) ?? '';
@@ -414,7 +438,7 @@ function outOfRange(inquiry: Inquiry, refused: Refused): readonly WhyStep[] | nu
   return [fact, ...(deleted === undefined ? [] : [eventStep(deleted)])];
 }
 
-/** Why a log ends before an offset; nothing where no log is known to have reached it. */
+/** Explains why a log ends before an offset. Returns no steps if no log is known to have reached it. */
 function beyondEnd(inquiry: Inquiry, refused: Refused, offset: number): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
@@ -442,6 +466,6 @@ function beyondEnd(inquiry: Inquiry, refused: Refused, offset: number): readonly
           (_, record) => record.host === host && record.id.atUs >= own.id.atUs,
           id.atUs,
         );
-  // A leader that has lost the end of its own log may go on in the epoch that it had.
+  // A leader that lost the tail of its log may continue in the same epoch.
   return off === null ? epochSteps(inquiry, event, id.atUs) : [eventStep(off)];
 }

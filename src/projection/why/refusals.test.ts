@@ -27,7 +27,7 @@ function lessonRun(
   });
 }
 
-/** Why the latest request that got this error was refused. */
+/** Returns the sentences that explain the latest rejection with this error. */
 function why(run: AskedRun, error: string, language: Language = 'en'): readonly string[] {
   const { steps } = run.askEvent('RequestRefused', { error });
   for (const { event } of steps) expect(event !== null && run.hasStep(event)).toBe(true);
@@ -36,8 +36,8 @@ function why(run: AskedRun, error: string, language: Language = 'en'): readonly 
 
 const OUT_OF_ORDER = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
 
-describe('a batch out of order', () => {
-  test('the one before it was refused, for a reason of its own', () => {
+describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
+  test('is explained by the rejection of the previous batch', () => {
     const run = askedRun(duplicatesAndIdempotence);
     run.playTo(79_000);
     expect(why(run, OUT_OF_ORDER)).toEqual([
@@ -52,7 +52,7 @@ describe('a batch out of order', () => {
     ]);
   });
 
-  test('the one before it went to a broker that no longer led', () => {
+  test('is explained by a previous batch sent to a former leader', () => {
     const run = askedRun(addABroker);
     run.playTo(65_000);
     const answer = why(run, OUT_OF_ORDER);
@@ -62,7 +62,7 @@ describe('a batch out of order', () => {
     ]);
   });
 
-  test('the one before it was lost with the page cache', () => {
+  test('is explained by a previous batch lost with the page cache', () => {
     const run = lessonRun('page-cache', [
       [36, { type: 'powerOff', machine: 'b1' }],
       [37, { type: 'start', machine: 'b1' }],
@@ -74,7 +74,7 @@ describe('a batch out of order', () => {
     ]);
   });
 
-  test('the one before it was written by a leader whom an unclean election replaced', () => {
+  test('is explained by a previous batch lost in an unclean election', () => {
     const run = lessonRun(uncleanElection.id, [
       [30, { type: 'stopProcess', machine: 'b2' }],
       [40, { type: 'killProcess', machine: 'b1' }],
@@ -91,8 +91,8 @@ describe('a batch out of order', () => {
   });
 });
 
-describe('a partition that the broker does not know', () => {
-  test('it was started again, and the controller has yet to tell it; what is sent meanwhile is out of order', () => {
+describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
+  test('is explained by a broker restart before UpdateMetadata, as are the out-of-order batches that follow', () => {
     const run = lessonRun('page-cache', [
       [23.5, { type: 'killProcess', machine: 'b1' }],
       [24.5, { type: 'start', machine: 'b1' }],
@@ -115,7 +115,7 @@ describe('a partition that the broker does not know', () => {
     ]);
   });
 
-  test('its topic was deleted', () => {
+  test('is explained by the deletion of the topic', () => {
     const run = lessonRun('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
     run.playTo(30_000);
     const answer = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
@@ -126,10 +126,10 @@ describe('a partition that the broker does not know', () => {
   });
 });
 
-describe('a controller that stands still', () => {
+describe('a paused controller', () => {
   const run = askedRun(zombieController);
 
-  test('has named the leader of a new topic, and has not told it the topic’s id', () => {
+  test("causes UNKNOWN_TOPIC_ID on a new topic's leader that never received UpdateMetadata", () => {
     run.playTo(32_000);
     const answer = why(run, 'UNKNOWN_TOPIC_ID');
     expect(answer[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
@@ -139,7 +139,7 @@ describe('a controller that stands still', () => {
     ]);
   });
 
-  test('goes on as a leader from which nobody fetches, and lets a request time out', () => {
+  test('causes REQUEST_TIMED_OUT when it resumes as a deposed leader without followers', () => {
     run.playTo(53_000);
     const answer = why(run, 'REQUEST_TIMED_OUT');
     expect([answer[1], answer.at(-1)]).toEqual([
@@ -149,7 +149,7 @@ describe('a controller that stands still', () => {
   });
 });
 
-test('a consumer asks the new leader for an offset that only the old one had', () => {
+test('explains OFFSET_OUT_OF_RANGE for an offset that only the previous leader had', () => {
   const run = askedRun(beforeLeaderEpochs);
   run.playTo(53_000);
   const answer = why(run, 'OFFSET_OUT_OF_RANGE');
@@ -162,14 +162,14 @@ test('a consumer asks the new leader for an offset that only the old one had', (
   );
 });
 
-test('a follower that is starting again is still missed, for what had ended it', () => {
+test('blames the fault that stopped a follower while that follower is restarting', () => {
   const run = lessonRun('disk-full', [[30, { type: 'fillDisk', machine: 'b3' }]]);
   run.playTo(42_000);
   expect(why(run, 'REQUEST_TIMED_OUT').at(-1)).toBe('The disk of broker 3 was full.');
   expect(why(run, 'UNKNOWN_LEADER_EPOCH')).toContain('The disk of broker 3 was full.');
 });
 
-describe('two brokers at one instant', () => {
+describe('two brokers that fail and restart at the same time', () => {
   const both = (atS: number, type: 'start' | 'powerOff'): readonly (readonly [number, Command])[] => [
     [atS, { type, machine: 'b2' }],
     [atS, { type, machine: 'b3' }],
@@ -184,7 +184,7 @@ describe('two brokers at one instant', () => {
   };
 
   test.each([1, 3] as const)(
-    'each is out by its own end and back by its own start, with %i ZooKeeper servers',
+    "explains each broker's ISR removal and return by its own events, with %i ZooKeeper servers",
     (zookeeperServers) => {
       const run = lessonRun('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], { zookeeperServers });
       run.playTo(45_000);

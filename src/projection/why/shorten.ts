@@ -1,7 +1,10 @@
 import { bearing } from './bearing.ts';
 import { GREATEST_STEPS, type WhyStep } from './why-view.ts';
 
-/** No more sentences than a reader keeps in mind: the first, the last, and of those between the ones that say most. What two steps tell alike is told once. */
+/**
+ * Removes duplicate steps and limits an explanation to `MAX_STEPS`, keeping the first, the last and the most relevant
+ * in between.
+ */
 export function shorten(steps: readonly WhyStep[]): readonly WhyStep[] {
   const seen = new Set<string>();
   const distinct = steps.filter((step) => {

@@ -2,8 +2,8 @@ import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 
 /**
- * Why nothing was heard from a machine at an instant: the event that ended, stopped or cut it off, and that nobody had undone by then. Null when it ran
- * and could be reached. `peers`: only cables to these count; without it, any.
+ * Returns the event that made a machine unreachable at a given time (a stop, pause, power loss or cut link that is
+ * still in effect), or null if it was reachable. If `peers` is given, only links to those hosts count.
  */
 export function silencedBy(
   told: readonly TraceRecord[],
@@ -32,7 +32,7 @@ export function silencedBy(
         gone = record;
         break;
       case 'ProcessExited':
-        // One that was told to stop does just that.
+        // For a graceful shutdown, keep the SIGTERM as the cause.
         if (gone?.event.type !== 'ProcessStopping') gone = record;
         break;
       case 'ProcessStarting':
@@ -45,7 +45,7 @@ export function silencedBy(
   return gone ?? cuts.values().next().value ?? null;
 }
 
-/** What ended or stopped a machine, whatever its cables do. */
+/** Returns the event that stopped or paused a machine, ignoring its network links. */
 export function downBy(told: readonly TraceRecord[], host: HostName, atUs: InstantUs): TraceRecord | null {
   return silencedBy(told, host, atUs, []);
 }

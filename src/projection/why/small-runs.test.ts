@@ -41,10 +41,10 @@ function last(answer: WhyAnswer, language: 'en' | 'ko'): string {
   return told(answer, language).at(-1) ?? '';
 }
 
-describe('a cut cable, a slow application, a paused one', () => {
+describe('a run with a cut link, a slow consumer and a paused consumer', () => {
   const run = askedRun(SCENARIO);
 
-  test('a consumer lags by its application’s own work', () => {
+  test("explains consumer lag by the application's processing time", () => {
     run.playTo(27_000);
     const answer = run.ask({ kind: 'machine', host: 'slow' });
     expect(answer.subject.type).toBe('consumerLags');
@@ -54,7 +54,7 @@ describe('a cut cable, a slow application, a paused one', () => {
     expect(types(run.ask({ kind: 'machine', host: 'idle' }))).toEqual(['paused']);
   });
 
-  test('a follower that a cable parts from its leader lags until its time is over, and falls out', () => {
+  test('explains a follower that lags behind a cut link and is then removed from the ISR', () => {
     run.playTo(31_000);
     const waits = run.ask({ kind: 'highWatermark', key: 'orders-0' });
     expect(types(waits)).toEqual(['leastEnd', 'fetchedUpTo', 'mayLag', 'LinkCut']);
@@ -67,7 +67,7 @@ describe('a cut cable, a slow application, a paused one', () => {
   });
 });
 
-test('a transactional producer that has no id yet waits for its coordinator, and has not “sent all”', () => {
+test('explains that a transactional producer without a producer id is waiting for its coordinator', () => {
   const run = askedRun(transactions);
   run.playTo(14_000);
   const answer = run.ask({ kind: 'machine', host: 'transfer' });
@@ -80,7 +80,7 @@ test('a transactional producer that has no id yet waits for its coordinator, and
   );
 });
 
-test('read_committed waits for a transaction, and the answer says for which', () => {
+test('names the open transaction that blocks a read_committed consumer', () => {
   const run = askedRun(transactions);
   run.playTo(45_000);
   const answer = run.ask({ kind: 'machine', host: 'committed' });
@@ -88,7 +88,7 @@ test('read_committed waits for a transaction, and the answer says for which', ()
   expect(last(answer, 'en')).toBe('transfer began a transaction.');
 });
 
-test('who joins a cooperative group waits, and the others read on; in an eager one nobody does', () => {
+test('reports that members keep consuming in a cooperative rebalance but not in an eager one', () => {
   const run = askedRun(rebalance);
   let ms = 44_000;
   const hasBegun = (groupId: string): boolean =>
@@ -109,7 +109,7 @@ test('who joins a cooperative group waits, and the others read on; in an eager o
   expect(waits('eager-3', 'en')).toBe('Group eager is rebalancing, and nobody has partitions until that is done.');
 });
 
-test('a static member is found behind its session, though its member id does not name its machine', () => {
+test('traces an expired session to a static member whose member id does not contain its host name', () => {
   const configs = { 'auto.offset.reset': 'earliest', 'group.instance.id': 'seat-1' };
   const seated = { configs, topic: 'orders', group: 'seats' };
   const other = { ...seated, configs: { ...configs, 'group.instance.id': 'seat-2' } };

@@ -19,12 +19,13 @@ import {
 import { silencedBy } from './silence.ts';
 import type { WhyStep } from './why-view.ts';
 
-/** Longer ways lead back through the start of the cluster. */
+/** The limit on simulation steps to walk. Longer chains only lead back through cluster startup. */
 const LONGEST_WAY = 400;
 
 /**
- * What led to an event, told at the steps that matter: from the event itself back through the causal graph to a command, a fault or a time-out. A time-out is
- * something that did not happen, so what silenced the machine that was waited for comes next.
+ * Returns the causal chain of an event, starting with the event itself. It walks the causal graph back to a command, a
+ * fault or a timeout and reports the relevant events. A timeout has no cause in the graph, so the chain continues with
+ * whatever made the awaited machine unreachable.
  */
 export function storyOf(inquiry: Inquiry, record: TraceRecord): WhyStep[] {
   const causes = causesOfEvent(inquiry, record.id.atUs);
@@ -40,8 +41,9 @@ export function storyOf(inquiry: Inquiry, record: TraceRecord): WhyStep[] {
 }
 
 /**
- * A new controller starts its replica state machine before that of partitions (KafkaController.onControllerFailover): so it writes leader -1 before it
- * elects, and the epoch rises by two. One that was at work all along elects at once.
+ * Inserts a step for the extra leader epoch after a controller failover. A new controller starts its replica state
+ * machine before its partition state machine (KafkaController.onControllerFailover), so it writes leader -1 before it
+ * elects and the epoch rises by two.
  */
 function withRemoval(inquiry: Inquiry, story: WhyStep[]): WhyStep[] {
   const at = story.findIndex(({ fact }) => fact.type === 'event' && fact.event.type === 'ControllerElected');
@@ -58,16 +60,16 @@ function withRemoval(inquiry: Inquiry, story: WhyStep[]): WhyStep[] {
 
 interface Way {
   readonly start: CausedStep | null;
-  /** What the first step is asked for; null: what it told does not matter. */
+  /** The event to explain in the first step, or null to ignore that step's events. */
   readonly record: TraceRecord | null;
   readonly concern: Concern;
-  /** Whether a step on the way is as far back as anybody would look. */
+  /** Returns whether the walk should stop at this step. */
   readonly isOver: (step: CausedStep) => boolean;
 }
 
 export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, concern: first, isOver }: Way): WhyStep[] {
   let concern = first;
-  /** When the last thing worth telling happened, and what was said on the way there. */
+  /** The time of the last relevant event, and the kinds of message seen since then. */
   let since = { atUs: start?.id.atUs ?? 0, said: new Set<string>() };
   const told: WhyStep[] = [];
   let carried: MessageView | null = null;
@@ -89,7 +91,7 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
       carried = null;
       since = { atUs: news.id.atUs, said: new Set() };
       told.push(stepFor(inquiry, news));
-      // From the first partition on that an answer leads to, it is about that one.
+      // Once the chain of a command result reaches a partition, it is restricted to that partition.
       if (concern.isAnswer && keyOf(news.event) !== null) concern = concernOf(news);
       if (news.event.type === 'LogDirFailed') return [...told, ...faultOf(inquiry, news)];
       const silent = isTimeOut(news.event) ? silentHosts(inquiry, news) : null;
@@ -105,7 +107,7 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
       giveMessage(told, carried);
       const { commandId } = step.origin;
       const command = inquiry.world.commands[commandId]?.command;
-      // A machine that is killed, stopped or cut off says so itself.
+      // Skip the command if its event (a kill, stop or link cut) already describes it.
       if (
         command !== undefined &&
         !createsAnother(command, told) &&
@@ -140,7 +142,10 @@ export function wayFrom(inquiry: Inquiry, causes: Causes, { start, record, conce
   return told;
 }
 
-/** Sessions expire together, at a tick. Of those the one is meant that the way has just told of: by its id, by its broker, or as the last controller's. */
+/**
+ * Picks the right expiry when several sessions expire in the same tick. It matches the previous step by session id, by
+ * broker, or by ownership of /controller.
+ */
 function ownExpiry(
   inquiry: Inquiry,
   causes: Causes,
@@ -169,8 +174,10 @@ function ownExpiry(
 }
 
 /**
- * A watch fires for the first change, and the controller then reads all that there are. So where a way has just told that brokers came or went, it goes on at
- * the registration, the stop or the expired session of the one that it is about, or else of each; empty where it has told something else.
+ * Continues a chain whose last step is a broker startup or failure, and returns no steps for any other chain. A watch
+ * fires only for the first change and the controller then reads all of them, so the graph may point to the wrong
+ * broker. This follows the registration, stop or session expiry of the relevant broker, or of each broker if none is
+ * singled out.
  */
 function brokerStories(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[]): readonly WhyStep[] {
   const seen = told.at(-1);
@@ -204,10 +211,10 @@ function brokerStories(inquiry: Inquiry, causes: Causes, told: readonly WhyStep[
   });
 }
 
-/** How long before the controller hears of it a broker's coming or going is looked for. */
+/** How far before the controller's event to search for a broker's registration or session expiry. */
 const NOTICED_US = 30_000_000;
 
-/** Whether a ZooKeeper server was asked in this step to make the broker's znode. */
+/** Returns whether a ZooKeeper server received the request to create the broker's znode in this step. */
 function registers({ input }: CausedStep, brokerId: number): boolean {
   const message = input.type === 'packet' ? input.packet.message : null;
   const operations =
@@ -215,7 +222,10 @@ function registers({ input }: CausedStep, brokerId: number): boolean {
   return operations.some((one) => one.op === 'create' && one.path === brokerPath(brokerId));
 }
 
-/** The controller reads all new topics at the watch that fired for the first. */
+/**
+ * Returns whether the command created a different topic. The controller reads all new topics when the watch fires for
+ * the first one.
+ */
 function createsAnother(command: Command, told: readonly WhyStep[]): boolean {
   const last = told.at(-1)?.fact;
   return (
@@ -226,7 +236,10 @@ function createsAnother(command: Command, told: readonly WhyStep[]): boolean {
   );
 }
 
-/** A topic that was created just before is no cause either: the controller only looked again when it was done with that one. */
+/**
+ * Returns whether the event is the creation of a different topic. That is no cause: the controller only re-read the
+ * topic list after handling it.
+ */
 function isAnotherTopic({ event }: TraceRecord, told: readonly WhyStep[]): boolean {
   const last = told.at(-1)?.fact;
   return (
@@ -241,7 +254,7 @@ function hostOf({ world }: Inquiry, { id }: CausedStep): string | null {
   return world.surroundings.hosts[id.machine] ?? null;
 }
 
-/** What somebody did to the disk of a machine whose log dir failed. */
+/** Returns the disk fault that made a log directory fail. */
 function faultOf({ told }: Inquiry, { host, id }: TraceRecord): readonly WhyStep[] {
   const fault = told.findLast(
     (record) => record.host === host && record.id.atUs <= id.atUs && DISK_FAULTS.has(record.event.type),
@@ -251,7 +264,7 @@ function faultOf({ told }: Inquiry, { host, id }: TraceRecord): readonly WhyStep
 
 const DISK_FAULTS: ReadonlySet<TraceEvent['type']> = new Set(['DiskBroken', 'DiskFilled', 'PageCorrupted']);
 
-/** What silenced a machine, and what led to that. */
+/** Explains why a machine was unreachable at a given time. */
 export function silenceStory(
   inquiry: Inquiry,
   host: string,
@@ -261,7 +274,7 @@ export function silenceStory(
   const silence = silencedBy(inquiry.told, host, atUs, peers);
   if (silence === null) return [];
   if (SAYS_ITS_COMMAND.has(silence.event.type)) return [eventStep(silence)];
-  // A broker ends in the very step in which its last log dir fails.
+  // A broker exits in the same step in which its last log directory fails.
   const failed = lastTold(
     inquiry.told,
     'LogDirFailed',
@@ -270,13 +283,13 @@ export function silenceStory(
   return failed === null ? storyOf(inquiry, silence) : [eventStep(silence), ...storyOf(inquiry, failed)];
 }
 
-/** What had ended a machine before it was started last. */
+/** Explains what stopped a machine before its latest start. */
 export function endedStory(inquiry: Inquiry, host: string, atUs: number): WhyStep[] {
   const started = lastTold(inquiry.told, 'ProcessStarting', (_, record) => record.host === host, atUs + 1);
   return started === null ? [] : silenceStory(inquiry, host, started.id.atUs - 1, []);
 }
 
-/** Why a machine was waited for in vain. A session may outlast the process that had it, and the start of the next one. */
+/** Explains why a machine missed a timeout. A ZooKeeper session can expire after its process has already restarted. */
 function missedStory(inquiry: Inquiry, host: string, timeOut: TraceRecord): WhyStep[] {
   const { event, id } = timeOut;
   const silence = silenceStory(inquiry, host, id.atUs, waitersOf(inquiry, timeOut));
@@ -291,7 +304,7 @@ function missedStory(inquiry: Inquiry, host: string, timeOut: TraceRecord): WhyS
   return started === null ? [] : endedStory(inquiry, host, id.atUs);
 }
 
-/** Why a broker is not at work: what silences it, or, when it was started again, that it is not ready and what had ended it. */
+/** Explains why a broker is unavailable: it is unreachable, or it is still starting after an earlier stop. */
 export function absenceStory(inquiry: Inquiry, brokerId: number): WhyStep[] {
   const { told, view, world } = inquiry;
   const host = hostOfBroker(inquiry, brokerId) ?? '';
@@ -304,7 +317,7 @@ export function absenceStory(inquiry: Inquiry, brokerId: number): WhyStep[] {
   ];
 }
 
-/** The step only made room for work that had waited: what it told has nothing to do with that. */
+/** Returns whether the step only released queued work. Its own events are then unrelated to that work. */
 function tookUpWaiting({ origin }: CausedStep, cause: CausedStep | null): boolean {
   if (cause === null || origin.type !== 'step') return false;
   return (
@@ -313,8 +326,8 @@ function tookUpWaiting({ origin }: CausedStep, cause: CausedStep | null): boolea
 }
 
 /**
- * A timer that sets itself again and again has no other cause than time; and where the same is said between the same machines again and again and nothing
- * was news for long, the way only goes round in a circle.
+ * Detects a loop in the chain: a periodic timer, or the same messages repeating between the same machines for a long
+ * time with no relevant event.
  */
 function repeats(
   { id, input }: CausedStep,
@@ -346,7 +359,7 @@ const BEGINNINGS: ReadonlySet<ToldEvent['type']> = new Set([
   'ZooKeeperLeaderEstablished',
 ]);
 
-/** Before anybody has given a command, all comes from what the scenario begins with. */
+/** Attributes an event to the scenario's initial setup if no command had been issued before it. */
 function beginning(inquiry: Inquiry, step: CausedStep, told: readonly WhyStep[]): readonly WhyStep[] {
   const last = told.at(-1)?.fact;
   const isOfIt =
@@ -381,7 +394,10 @@ export function brokerOfSession({ told }: Inquiry, sessionId: string): number | 
   return closed === null ? null : registeredBroker(closed.event);
 }
 
-/** What a broker goes by. One that does not run went by the same as the others, unless it was told otherwise. */
+/**
+ * Returns the broker's effective config. For a stopped broker it falls back to a running broker's config, so per-broker
+ * overrides are missed.
+ */
 export function brokerConfig({ world }: Inquiry, brokerId: number) {
   let other = null;
   for (const { state } of world.runners) {
@@ -413,7 +429,7 @@ function isTimeOut(event: TraceEvent): boolean {
   }
 }
 
-/** Who waited, where that is known: a cable to anybody else is not the reason. */
+/** Returns the hosts that were waiting, if known. Cut links to other hosts cannot have caused the timeout. */
 function waitersOf({ view }: Inquiry, { event, host }: TraceRecord): readonly string[] | undefined {
   if (event.type === 'IsrChangeRequested') return [host];
   return event.type === 'ZooKeeperSessionExpiring' || event.type === 'ZooKeeperQuorumLost'
@@ -421,7 +437,7 @@ function waitersOf({ view }: Inquiry, { event, host }: TraceRecord): readonly st
     : undefined;
 }
 
-/** Who was waited for in vain. */
+/** Returns the hosts that failed to respond before a timeout. */
 function silentHosts(inquiry: Inquiry, { event, id }: TraceRecord): readonly string[] {
   switch (event.type) {
     case 'ZooKeeperSessionExpiring': {
@@ -449,7 +465,9 @@ function giveMessage(told: WhyStep[], message: MessageView | null): void {
   if (last !== undefined && last.message === null && message !== null) told[told.length - 1] = { ...last, message };
 }
 
-/** Of several messages between two events the one that a reader knows by name: Kafka's own before ZooKeeper's, news before answers. */
+/**
+ * Picks the more recognizable of two messages: Kafka's over ZooKeeper's, and requests or watch events over responses.
+ */
 function better(before: MessageView | null, next: MessageView | null): MessageView | null {
   if (next === null || next.api === 'ApiVersions') return before;
   return before === null || fame(next) > fame(before) ? next : before;

@@ -4,7 +4,7 @@ import { waterKorean } from './water-korean.ts';
 import type { WaterFact } from './why-view.ts';
 import type { WaterWords } from './words.ts';
 
-/** Apart from all other words of Why?, which are fetched only for whoever asks. */
+/** High watermark strings are in the initial bundle. All other explanation strings load on demand. */
 export const WATER_WORDS: Readonly<Record<Language, WaterWords>> = { en: waterEnglish, ko: waterKorean };
 
 export function tellWater(language: Language, fact: WaterFact): Sentence {

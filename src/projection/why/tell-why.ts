@@ -8,7 +8,7 @@ import type { WhyWords } from './words.ts';
 
 const WORDS: Readonly<Record<Language, WhyWords>> = { en: whyEnglish, ko: whyKorean };
 
-/** One sentence of an answer. */
+/** Formats a fact as one sentence. */
 export function tellFact(language: Language, fact: WhyFact): Sentence {
   const { facts, events, command } = WORDS[language];
   if (fact.type === 'command') return command(fact.command);
@@ -17,7 +17,7 @@ export function tellFact(language: Language, fact: WhyFact): Sentence {
   return short === undefined ? narrate(language, fact) : short(fact.event, fact.host);
 }
 
-/** The question, as a heading. */
+/** Formats the question as a heading. */
 export function tellSubject(language: Language, subject: WhySubject): Sentence {
   if (subject.type === 'event') return narrate(language, subject);
   return (WORDS[language].subjects[subject.type] as (subject: WhySubject) => Sentence)(subject);

@@ -25,7 +25,7 @@ function told({ subject, steps }: WhyAnswer, language: Language = 'en'): string 
     .join(' ');
 }
 
-/** Broker 3 is the controller and broker 1 leads; commands by their second. */
+/** Creates a run in which broker 3 is the controller and broker 1 the leader. Command times are in seconds. */
 function runOf(
   commands: readonly (readonly [number, Command])[],
   cluster: Partial<Scenario['cluster']> = {},
@@ -38,7 +38,7 @@ function runOf(
   });
 }
 
-/** The labels of all answers of an API that are on the stage in a stretch of time. */
+/** Returns the labels of all in-flight responses of an API during a time range. */
 function labelsOf(
   run: AskedRun,
   api: string,
@@ -61,7 +61,7 @@ describe('an unclean election', () => {
     [61, { type: 'start', machine: 'b1' }],
   ]);
 
-  test('a dead broker is in the ISR as its last member, and the water has not run out', () => {
+  test('explains that a dead broker stays as the last ISR member, and reports a nonzero high watermark', () => {
     run.playTo(53_000);
     expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
       'The controller takes brokers that are gone out of the ISR, but never the last one.',
@@ -69,7 +69,7 @@ describe('an unclean election', () => {
     expect(run.ask({ kind: 'highWatermark', key: KEY }).subject).not.toMatchObject({ offset: 0 });
   });
 
-  test('the one who was elected was not in the ISR, and all that was cut is lost', () => {
+  test('reports that the new leader was outside the ISR and that all truncated records are lost', () => {
     run.playTo(76_000);
     const answer = run.askEvent('LogTruncated');
     expect(answer.subject).toEqual({ type: 'recordLost', key: KEY, offset: 9, end: 9 + run.view().lostRecordCount });
@@ -82,7 +82,7 @@ describe('an unclean election', () => {
   });
 });
 
-test('the last member of the ISR comes back from a power cut without what it had acknowledged', () => {
+test('explains acknowledged records that the last ISR member lost in a power failure', () => {
   const run = runOf([
     [24, { type: 'stopProcess', machine: 'b2' }],
     [25.5, { type: 'powerOff', machine: 'b1' }],
@@ -96,7 +96,7 @@ test('the last member of the ISR comes back from a power cut without what it had
   );
 });
 
-test('a follower of old cuts to its high watermark, though the leader has the record', () => {
+test('explains legacy truncation to the high watermark when the leader still has the record', () => {
   const run = askedRun(beforeLeaderEpochs);
   run.playTo(43_000);
   const answer = told(run.askEvent('LogTruncated', { brokerId: 2 }));
@@ -108,7 +108,7 @@ test('a follower of old cuts to its high watermark, though the leader has the re
   );
 });
 
-describe('a cable between the leader and one follower', () => {
+describe('a cut link between the leader and one follower', () => {
   const producer = steadyProducer(2);
   const run = runOf(
     [
@@ -124,26 +124,26 @@ describe('a cable between the leader and one follower', () => {
     }),
   );
 
-  test('the leader still leads, and its clients hear from it', () => {
+  test('does not report the leader as down to its clients', () => {
     run.playTo(28_000);
     expect(run.ask({ kind: 'leader', key: KEY }).subject.type).toBe('leads');
     for (const host of ['producer-1', 'consumer-1'])
       expect(told(run.ask({ kind: 'machine', host }))).not.toContain('says nothing');
   });
 
-  test('what the other follower cuts was acknowledged by the old leader', () => {
+  test("attributes the records that the other follower truncates to the old leader's acknowledgment", () => {
     run.playTo(42_000);
     expect(told(run.askEvent('LogTruncated', { brokerId: 3 }))).toContain('so broker 1 alone said');
   });
 });
 
-describe('min.insync.replicas that the topic does not set', () => {
+describe('min.insync.replicas without a topic override', () => {
   const set = { 'min.insync.replicas': '2' };
   test.each([
     ['server.properties', null],
     ['the leader', 1],
     ['all brokers', 'default'],
-  ] as const)('of %s', (_, broker) => {
+  ] as const)('uses the value set for %s', (_, broker) => {
     const given: readonly (readonly [number, Command])[] =
       broker === null ? [] : [[22, { type: 'alterConfig', broker, set }]];
     const lifted: Command = { type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '1' } };
@@ -161,7 +161,7 @@ describe('min.insync.replicas that the topic does not set', () => {
   });
 });
 
-describe('cables between ZooKeeper servers', () => {
+describe('cut links between ZooKeeper servers', () => {
   const run = runOf(
     [
       [22, cut('zk1', 'zk2')],
@@ -171,7 +171,7 @@ describe('cables between ZooKeeper servers', () => {
     { zookeeperServers: 3, producers: [] },
   );
 
-  test('one server that is out is not all of ZooKeeper', () => {
+  test('reports one isolated server without claiming that the ensemble lost its quorum', () => {
     run.playTo(39_000);
     const { ensemble, events } = run.view();
     const out = events.filter(({ event }) => event.type === 'ZooKeeperQuorumLost');
@@ -183,13 +183,13 @@ describe('cables between ZooKeeper servers', () => {
     expect(out.map((one) => markerOf('en', one)?.label)).toEqual(['zk1 out of quorum']);
   });
 
-  test('three that run and are parted are one each, not none', () => {
+  test('counts one connected server when all three are isolated from each other', () => {
     run.playTo(58_000);
     expect(run.ask({ kind: 'quorum' }).steps[0]?.fact).toEqual({ type: 'quorum', running: 1, servers: 3, needed: 2 });
   });
 });
 
-test('a new controller finds a member of the ISR alive, and what the old one sends is refused', () => {
+test("explains a new controller's ISR change and labels the old controller's requests as rejected", () => {
   const run = askedRun(zombieController);
   run.playTo(43_000);
   expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
@@ -198,7 +198,7 @@ test('a new controller finds a member of the ISR alive, and what the old one sen
   expect(labelsOf(run, 'UpdateMetadata', { fromMs: 44_000, untilMs: 45_000 })).toContain('UpdateMetadata refused');
 });
 
-test('a leader whose log directory has failed is not one that has yet to be told', () => {
+test("reports a leader's failed log directory instead of a pending LeaderAndIsr", () => {
   const run = askedRun(oneDiskOfTwo);
   run.playTo(28_500);
   expect(told(run.ask({ kind: 'highWatermark', key: 'orders-1' }))).toContain(
@@ -206,7 +206,7 @@ test('a leader whose log directory has failed is not one that has yet to be told
   );
 });
 
-test('a consumer that has yet to hear of a committed record has not read all', () => {
+test('reports lag for a committed record that the consumer has not fetched yet', () => {
   const run = askedRun(minIsrRefusal);
   run.playTo(77_000);
   expect(told(run.ask({ kind: 'machine', host: 'consumer-1' }))).toContain(

@@ -20,8 +20,8 @@ function withMinIsr(minIsr: number): ClusterSpec['topics'] {
   return [{ ...ordersTopic(1), configs: { 'min.insync.replicas': String(minIsr) } }];
 }
 
-describe('a refusal blames nobody who had no part in it', () => {
-  test('a request does not time out for a replica that left the ISR long ago', () => {
+describe('the explanation of a rejection blames only real causes', () => {
+  test('does not blame a timeout on a replica that left the ISR long before', () => {
     const parts = {
       brokers: controllerFirst(1, 2, 3),
       topics: withMinIsr(1),
@@ -40,7 +40,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('too few in sync hold the water; no more are asked for than there are, and a cable to a client takes nobody out', () => {
+  test('caps min.insync.replicas at the replica count and ignores a cut link to a client', () => {
     const run = played(
       45,
       [
@@ -65,7 +65,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('the sender is not out of date where the new leader has not heard that it leads', () => {
+  test('does not blame stale metadata when the new leader has not received LeaderAndIsr', () => {
     const run = played(30, [
       [24, cut('b3', 'b2')],
       [25, stop('b1')],
@@ -77,7 +77,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     expect(told(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).');
   });
 
-  test('no election is the cause of an offset that no log ever reached', () => {
+  test('does not blame an election for an offset that no log ever reached', () => {
     const run = played(30, [[25, { type: 'seek', client: 'c', topic: 'orders', partition: 0, to: 5000 }]], {
       consumers: [{ name: 'c', config: consumerOf('orders') }],
     });
@@ -86,14 +86,14 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('no election is the cause of an offset that the leader lost with its page cache', () => {
+  test('does not blame an election for an offset that the leader lost with its page cache', () => {
     const run = playedPowerCut(60, { consumers: [{ name: 'c', config: consumerOf('orders') }] });
     expect(told(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' })).slice(1)).toEqual([
       'Broker 1 lost power.',
     ]);
   });
 
-  test('a batch is not its own earlier batch, however long ago the missing one was lost', () => {
+  test('does not report a batch as its own predecessor when the missing batch was lost long ago', () => {
     const rate = (recordsPerSecond: number): Command => ({
       type: 'alterProducer',
       client: 'p',
@@ -116,7 +116,7 @@ describe('a refusal blames nobody who had no part in it', () => {
     ]);
   });
 
-  test('of two unknown topics in one fetch each refusal names its own', () => {
+  test('names the right topic in each rejection when one fetch has two unknown topics', () => {
     const create = (topic: string): Command => ({ type: 'createTopic', topic, assignment: { 0: [2, 1] } });
     const run = played(
       45,
@@ -148,8 +148,8 @@ describe('a refusal blames nobody who had no part in it', () => {
   });
 });
 
-describe('two brokers that go together', () => {
-  test('each was told to stop', () => {
+describe('two brokers that stop at the same time', () => {
+  test('lists the SIGTERM of each broker', () => {
     const run = played(
       30,
       [
@@ -164,7 +164,7 @@ describe('two brokers that go together', () => {
     ]);
   });
 
-  test('of two sessions that expire at one tick, the controller’s brings the next controller', () => {
+  test("traces a controller election to the old controller's session when two sessions expire in one tick", () => {
     const run = played(
       35,
       [

@@ -10,12 +10,12 @@ import { downBy } from './silence.ts';
 import { silenceStory, storyOf } from './story.ts';
 import type { Explained, WhyQuestion, WhyStep } from './why-view.ts';
 
-/** An acknowledgement may still be under way when its broker ends. */
+/** How long an acknowledgment may remain in flight after its broker stops. */
 const UNDER_WAY_US = 2_000_000;
 const SEARCHED_US = 30_000_000;
 const SEARCHED_REIGNS = 3;
 
-/** Offsets that a broker had, or could have had, and that are gone by an instant. */
+/** A range of offsets that a broker had, or may have had, and that is gone by `atUs`. */
 interface Gone {
   readonly key: PartitionKey;
   readonly offset: Offset;
@@ -23,21 +23,21 @@ interface Gone {
   readonly atUs: InstantUs;
 }
 
-/** Records that producers were told are kept, and by whom. */
+/** A range of records acknowledged to producers, and the broker that acknowledged them. */
 interface Promised {
   readonly brokerId: BrokerId;
-  /** The first acknowledgement of them. */
+  /** The first acknowledgment in the range. */
   readonly acknowledged: RecordOf<'RecordsAcknowledged'>;
   readonly offset: Offset;
-  /** One past the last one. */
+  /** The exclusive end of the range. */
   readonly end: Offset;
-  /** What ended the broker that had promised them; null: it ran on. */
+  /** The event that stopped the acknowledging broker, or null if it kept running. */
   readonly ended: TraceRecord | null;
 }
 
 /**
- * A replica cut records off, as the log that counts does not have them. Were they promised to anybody? Then records were lost, and what is told
- * is who had promised them, who had no copy, and why the one without led.
+ * Explains a log truncation. If the truncated records had been acknowledged, it explains the data loss: which broker
+ * acknowledged them, which one lacked them, and why that one became leader.
  */
 export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'>): Explained {
   const { host, event } = cut;
@@ -72,7 +72,10 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
   };
 }
 
-/** Records are lost as soon as one leads who lacks them: nobody has to cut them off for that, and their last copy may never come back. */
+/**
+ * Explains one of a partition's data losses. Records count as lost once a leader lacks them, even if no replica ever
+ * truncates them.
+ */
 export function explainLoss(
   inquiry: Inquiry,
   { key, nth = 1 }: Extract<WhyQuestion, { readonly kind: 'lost' }>,
@@ -97,12 +100,13 @@ function explainStretch(
   const subject = { type: 'recordLost', key, offset, end } as const;
   if (latest === undefined) return { subject, steps: [] };
   const earlier = reigns.slice(-1 - SEARCHED_REIGNS, -1).toReversed();
-  // One that has lost the end of its own log may go on in the epoch that it had.
+  // A leader that lost the tail of its log may continue in the same epoch.
   for (const reign of isAfterStart ? [latest, ...earlier] : [...earlier, latest]) {
     const found = promisedIn(inquiry, reign, { key, offset, end: Infinity, atUs: foundUs + 1 });
     if (found === null) continue;
     const lost = { ...found, end: Math.max(found.end, end) };
-    // A word that arrives when its broker leads again is of what it had cut off for the one in between.
+    // If the acknowledgment arrived after its broker became leader again, the records were truncated under the leader
+    // in between.
     const isBack = lost.brokerId === latest.event.leader && lost.acknowledged.id.atUs > latest.id.atUs;
     const elected =
       (isBack
@@ -117,7 +121,7 @@ function explainStretch(
   return { subject, steps: corruption.length > 0 ? [eventStep(latest), ...corruption] : storyOf(inquiry, latest) };
 }
 
-/** Why the leader lacked the records, and who had promised them. */
+/** Explains why the leader lacked the records, and which broker had acknowledged them. */
 function lossSteps(
   inquiry: Inquiry,
   { brokerId, acknowledged, offset, end, ended }: Promised,
@@ -128,7 +132,7 @@ function lossSteps(
   const leaderHost = hostOfBroker(inquiry, leader);
   const key = keyOf(elected.event);
   const { client, acks } = acknowledged.event;
-  // What a leader wrote in the reign that it still has, it wrote as a member of the ISR, however it was elected.
+  // A leader is in the ISR for the records that it writes in its own term, even after an unclean election.
   const isOwn = brokerId === leader && acknowledged.id.atUs > elected.id.atUs;
   const as = strategy === 'unclean' && !isOwn ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
   const loss = lastTold(
@@ -152,12 +156,15 @@ function lossSteps(
       { type: 'acknowledged', client, brokerId, offset, end, acks },
       { host: acknowledged.host, key, by: acknowledged },
     ),
-    // One that ran on, beside a successor that could reach it, was deposed for a reason of its own.
+    // If the old leader kept running and its successor could reach it, report why it was deposed.
     ...(ended === null && lacked.length === 0 ? storyOf(inquiry, elected).slice(1).slice(-1) : lacked),
   ];
 }
 
-/** The recovery that left the leader's log short of `end`, and the flipped bit that it stopped at; nothing if it stopped at none. */
+/**
+ * Returns the log recovery that truncated the leader's log below `end` and the corruption that caused it, or no steps
+ * if there was none.
+ */
 function corruptionSteps(
   { told }: Inquiry,
   elected: RecordOf<'LeaderElected'>,
@@ -180,7 +187,7 @@ function corruptionSteps(
     id.atUs,
   );
   if (flipped === null) return [];
-  // A bit that an earlier recovery has cut off is there no more.
+  // Ignore corruption that an earlier recovery already truncated away.
   const earlier = lastTold(
     told,
     'LogRecovered',
@@ -190,7 +197,10 @@ function corruptionSteps(
   return earlier === null ? [eventStep(recovered), eventStep(flipped)] : [];
 }
 
-/** The first of the offsets that were cut whose record the leader lacks. A follower that goes by its high watermark also cuts what the leader has. */
+/**
+ * Returns the first truncated offset that the leader lacks. A follower that truncates to its high watermark also
+ * removes records that the leader has.
+ */
 function lackedFrom(
   { replay }: Inquiry,
   { event }: RecordOf<'LogTruncated'>,
@@ -205,7 +215,10 @@ function lackedFrom(
   return Math.max(event.to, (last?.offset ?? -1) + 1);
 }
 
-/** The replica wrote what it cuts when it led last, or copied it from one of the last leaders before the one that it follows now. */
+/**
+ * Finds the acknowledgment of the truncated records. The replica either wrote them in its last term as leader or
+ * fetched them from a recent leader.
+ */
 function promisedBefore(
   inquiry: Inquiry,
   cut: RecordOf<'LogTruncated'>,
@@ -217,7 +230,7 @@ function promisedBefore(
   if (written !== null) return written;
   for (const reign of reigns.slice(-SEARCHED_REIGNS).toReversed()) {
     const copied = reign === own ? null : promisedIn(inquiry, reign, gone);
-    // What was written while the replica was down is not what it has at these offsets.
+    // Records written while the replica was down cannot be the ones that it has at these offsets.
     if (copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null)
       return copied;
   }
@@ -234,7 +247,7 @@ function reignsOf({ told }: Inquiry, key: PartitionKey, beforeUs: InstantUs): re
   );
 }
 
-/** What a leader acknowledged of the offsets that are gone, towards the end of the reign that began with this election. */
+/** Finds the lost offsets that a leader acknowledged near the end of the term that began with this election. */
 function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Gone): Promised | null {
   const { replay, world } = inquiry;
   const { key, offset, end: goneEnd } = gone;
@@ -262,7 +275,7 @@ function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Go
   const [acknowledged] = found.toSorted((a, b) => a.event.baseOffset - b.event.baseOffset);
   if (acknowledged === undefined) return null;
   const end = Math.min(goneEnd, Math.max(...found.map(({ event }) => event.baseOffset + event.recordCount)));
-  // A start that failed may have ended it once more: what counts is the end of the process that answered.
+  // A failed restart may have stopped the broker again. Use the end of the process that sent the acknowledgment.
   const isNext = (one: TraceRecord): boolean =>
     one.host === host && one.event.type === 'ProcessStarting' && one.id.atUs > acknowledged.id.atUs;
   const started = inquiry.told.find((one) => one.id.atUs < atUs && isNext(one));
@@ -270,7 +283,10 @@ function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Go
   return { brokerId, acknowledged, offset: Math.max(offset, acknowledged.event.baseOffset), end, ended: own };
 }
 
-/** A leader acknowledges until it is ended, or else until it hears of the next one, which may be just before the cut. */
+/**
+ * Returns the latest time at which a leader could have acknowledged records. One that kept running may have done so
+ * until just before the truncation.
+ */
 function endOf(
   inquiry: Inquiry,
   reign: RecordOf<'LeaderElected'>,
@@ -290,7 +306,7 @@ function endOf(
   );
   const ended = downBy(told, host, nextUs) ?? (started === null ? null : downBy(told, host, started.id.atUs - 1));
   if (ended === null) return { ended, atUs: gone.atUs };
-  // One that is told to stop goes on until it has handed over.
+  // During a graceful shutdown, the broker keeps serving until leadership has moved.
   const lastUs = ended.event.type === 'ProcessStopping' ? nextUs : ended.id.atUs;
   return { ended, atUs: Math.min(gone.atUs, lastUs + UNDER_WAY_US) };
 }

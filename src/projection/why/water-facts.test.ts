@@ -24,8 +24,8 @@ function told(view: View, partition: PartitionView, language: 'en' | 'ko' = 'en'
   return waterFacts(view, partition).map((fact) => plainText(tellFact(language, fact)));
 }
 
-describe('what holds the water, told as it changes', () => {
-  test('the least log end, and who has not fetched', () => {
+describe('high watermark facts', () => {
+  test('report the lowest log end offset and the follower that has not fetched', () => {
     expect(told(VIEW, PARTITION)).toEqual([
       'The high watermark is the least log end that the leader knows of in the ISR {2, 3}: 16.',
       'Broker 3 has not fetched from broker 2 in epoch 4 yet.',
@@ -33,11 +33,11 @@ describe('what holds the water, told as it changes', () => {
     expect(told(VIEW, PARTITION, 'ko')[1]).toBe('브로커 3은 에포크 4에서 아직 브로커 2에게 페치하지 않았습니다.');
   });
 
-  test('the ISR is the one that the leader goes by, not what the cluster has decided since', () => {
+  test("use the leader's ISR, not a newer one in ZooKeeper", () => {
     expect(waterFacts(VIEW, { ...PARTITION, isr: [2] })[0]).toMatchObject({ type: 'leastEnd', isr: [2, 3] });
   });
 
-  test('a follower that is behind, all level, too few in sync', () => {
+  test('cover a lagging follower, a caught-up ISR and an ISR below the minimum', () => {
     const behind = leading(VIEW, { followers: [{ brokerId: 3, logEndOffset: 17 }] });
     expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 last asked for offset 17; the leader’s log ends at 20.');
     expect(waterFacts(leading(VIEW, { highWatermark: 20 }), PARTITION)).toEqual([{ type: 'allHave', offset: 20 }]);
@@ -46,7 +46,7 @@ describe('what holds the water, told as it changes', () => {
     ]);
   });
 
-  test('min.insync.replicas asks for no more replicas than the leader knows of', () => {
+  test('cap min.insync.replicas at the number of replicas that the leader knows', () => {
     const strict: View = {
       ...VIEW,
       topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': '4' } })),
@@ -63,7 +63,7 @@ describe('what holds the water, told as it changes', () => {
     expect(waterFacts(all, { ...PARTITION, replicas: [1, 2, 3, 4] })).toEqual([{ type: 'allHave', offset: 20 }]);
   });
 
-  test('nobody leads, the leader is gone, or has not been told', () => {
+  test('cover no leader, a dead leader and a leader that has not been notified', () => {
     expect(waterFacts(VIEW, { ...PARTITION, leader: -1, isr: [1] })).toEqual([{ type: 'noLeader', isr: [1] }]);
     expect(told(VIEW, { ...PARTITION, leader: -1 })).toEqual([
       'A member of the ISR is alive, and the controller has yet to elect it.',

@@ -8,7 +8,7 @@ interface Cluster extends Pick<View, 'topics' | 'configs' | 'run'> {
   readonly truth: Pick<View['truth'], 'liveBrokers'>;
 }
 
-/** Where the water stands. With nobody of the ISR at work, that is what the files of its last member say. */
+/** Returns a partition's high watermark. If no ISR member is running, it comes from the files of the last member. */
 export function waterOf(rows: readonly ReplicaRow[], partition: PartitionView): number {
   return (
     (leadingReplica(rows, partition) ?? rows.find(({ broker }) => partition.isr.includes(broker.brokerId))?.replica)
@@ -17,8 +17,8 @@ export function waterOf(rows: readonly ReplicaRow[], partition: PartitionView): 
 }
 
 /**
- * Why the water of a partition stands where it stands, by the leader's own rule (Partition.maybeIncrementLeaderHW): each fact as the engine has it, the
- * last the nearest to the reason. Made of the view alone, so the page can tell it as it changes.
+ * Returns the facts that determine a partition's high watermark, following Partition.maybeIncrementLeaderHW. The last
+ * fact is closest to the root cause. It needs only the view, so the page can update the text live.
  */
 export function waterFacts(cluster: Cluster, partition: PartitionView): readonly WaterFact[] {
   const { brokers, run } = cluster;
@@ -31,17 +31,17 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
     return [{ type: 'leaderDown', leader: leaderId }];
   if (replica.role === 'failed') return [{ type: 'logOffline', leader: leaderId }];
   if (replica.role !== 'leader') return [{ type: 'hearsLater', leader: leaderId, leaderEpoch }];
-  // What the leader goes by: the cluster may have decided otherwise, and he has not heard yet.
+  // Use the leader's own state, which may lag behind ZooKeeper.
   const { highWatermark, logEndOffset, isr } = replica;
   const minIsr = minIsrOf(cluster, partition);
-  // No more are needed than the leader knows of (Partition.effectiveMinIsr).
+  // The minimum is capped at the number of replicas (Partition.effectiveMinIsr).
   const needed = Math.min(minIsr, replica.followers.length + 1);
   if (run.features.holdsBelowMinIsr !== false && isr.length < needed)
     return [tooFewInSync({ count: isr.length, needed, minIsr })];
   if (highWatermark >= logEndOffset) return [{ type: 'allHave', offset: highWatermark }];
   const facts: WaterFact[] = [{ type: 'leastEnd', isr, offset: highWatermark }];
   for (const { brokerId, logEndOffset: known } of replica.followers) {
-    // One outside that is caught up is waited for, too, so that it can get in.
+    // The leader also waits for a caught-up follower outside the ISR, so that it can rejoin.
     if (!isr.includes(brokerId) && known !== highWatermark) continue;
     if (known === null) facts.push({ type: 'notFetched', brokerId, leader: leaderId, leaderEpoch });
     else if (known < logEndOffset) facts.push({ type: 'fetchedUpTo', brokerId, offset: known, logEndOffset });
@@ -49,7 +49,10 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
   return facts;
 }
 
-/** Why ZooKeeper names no leader: nobody may lead, or the controller, which has removed the old one, has yet to elect. */
+/**
+ * Returns why ZooKeeper records no leader: no replica is eligible, or the controller has removed the old leader and not
+ * yet elected a new one.
+ */
 export function withoutLeader({ brokers, truth }: Cluster, { key, isr }: PartitionView): WaterFact {
   const roleOn = (id: number): string | undefined =>
     brokers.find(({ brokerId }) => brokerId === id)?.replicas.find((row) => row.key === key)?.role;
@@ -58,7 +61,10 @@ export function withoutLeader({ brokers, truth }: Cluster, { key, isr }: Partiti
     : { type: 'noLeader', isr };
 }
 
-/** `needed` is what decides; `minIsr` is what was configured, and may be more than there are replicas. */
+/**
+ * Creates the fact for an ISR below the minimum. `needed` is the effective minimum; `minIsr` is the configured one and
+ * may exceed the replica count.
+ */
 export function tooFewInSync({
   count,
   needed,

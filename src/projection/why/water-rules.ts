@@ -8,7 +8,7 @@ import { riseStory } from './record-story.ts';
 import { waterFacts, waterOf } from './water-facts.ts';
 import type { Explained, WaterFact, WhyStep } from './why-view.ts';
 
-/** The high watermark: what holds it, or what raised it last. */
+/** Explains what is holding the high watermark back, or what last advanced it. */
 export function explainWater(inquiry: Inquiry, partition: PartitionView): Explained {
   const { key } = partition;
   return {
@@ -52,7 +52,7 @@ function stepsOf(inquiry: Inquiry, partition: PartitionView, fact: WaterFact): r
       ];
     case 'notFetched':
     case 'fetchedUpTo':
-      // Followers that keep up need no word about how long they might not.
+      // Omit the lag limit for followers that are keeping up.
       return followerBehind(inquiry, partition, fact).filter((step) => step.fact.type !== 'staysWhile');
   }
 }

@@ -22,7 +22,7 @@ function Machine(host: string): string {
   return brokerId === null ? host : `Broker ${brokerId}`;
 }
 
-/** Followers name themselves `broker-1`. */
+/** Formats a client id. Followers use ids such as `broker-1`. */
 function sender(clientId: string): string {
   return clientId.replace(/^broker-(\d+)$/, 'Broker $1');
 }
@@ -31,7 +31,7 @@ function brokers(ids: readonly number[]): string {
   return `${ids.length === 1 ? 'broker' : 'brokers'} ${idList(ids, '?')}`;
 }
 
-/** `offset 4`, `offsets 4–6`. */
+/** Formats a range as `offset 4` or `offsets 4–6`. */
 function offsets({ baseOffset, logEndOffset }: { readonly baseOffset: number; readonly logEndOffset: number }): string {
   return `${logEndOffset - baseOffset <= 1 ? 'offset' : 'offsets'} ${offsetRange(baseOffset, logEndOffset)}`;
 }

@@ -10,7 +10,7 @@ function machine(host: string): string {
   return brokerId === null ? host : `브로커 ${brokerId}`;
 }
 
-/** Followers name themselves `broker-1`. */
+/** Formats a client id. Followers use ids such as `broker-1`. */
 function sender(clientId: string): string {
   return clientId.replace(/^broker-(\d+)$/, '브로커 $1');
 }

@@ -3,26 +3,29 @@ import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../e
 import type { Command } from '../../engine/world/command.ts';
 import type { MessageView, PartitionKey, ToldEvent } from '../view.ts';
 
-/** What a reader points at when he asks Why? */
+/** The thing that the user asks "Why?" about. */
 export type WhyQuestion =
-  /** An event of `View.events`, by its id. */
+  /** An event in `View.events`. */
   | { readonly kind: 'event'; readonly id: number }
-  /** The water of a partition: why it stands there, or rose. */
+  /** A partition's high watermark. */
   | { readonly kind: 'highWatermark'; readonly key: PartitionKey }
-  /** Who leads a partition in which epoch, or why nobody does. */
+  /** A partition's leader and leader epoch, or its lack of a leader. */
   | { readonly kind: 'leader'; readonly key: PartitionKey }
-  /** Acknowledged records that a partition has lost (`View.losses`). `nth`: which of its losses, from 1; the first unless it is given. */
+  /**
+   * Acknowledged records that a partition lost (`View.losses`). `nth` selects a loss, counting from 1, and defaults to
+   * 1.
+   */
   | { readonly kind: 'lost'; readonly key: PartitionKey; readonly nth?: number }
-  /** An entry of the ISR, or a replica that is not in it. */
+  /** A replica's ISR membership. */
   | { readonly kind: 'replica'; readonly key: PartitionKey; readonly brokerId: BrokerId }
   /** A broker, a ZooKeeper server, a producer or a consumer. */
   | { readonly kind: 'machine'; readonly host: HostName }
-  /** By its id (`MessageView`). */
+  /** A message, identified by `MessageView.id`. */
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'controller' }
   | { readonly kind: 'quorum' };
 
-/** What is so, as the engine had it at the moment of the question: the answer explains this. */
+/** The state being explained, as of the time of the question. */
 export type WhySubject =
   | { readonly type: 'waterStands'; readonly key: PartitionKey; readonly offset: Offset }
   | { readonly type: 'leads'; readonly key: PartitionKey; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch }
@@ -46,7 +49,7 @@ export type WhySubject =
   | { readonly type: 'recordLost'; readonly key: PartitionKey; readonly offset: Offset; readonly end: Offset }
   | { readonly type: 'event'; readonly host: HostName; readonly event: ToldEvent };
 
-/** One thing that explains: an event that happened, a command, or a fact in the engine's state. Words are made of it in the reader's language. */
+/** The language-independent content of one sentence: an event, a command, or a fact about the engine's state. */
 export type WhyFact =
   | { readonly type: 'event'; readonly host: HostName; readonly event: ToldEvent }
   | { readonly type: 'command'; readonly command: Command }
@@ -57,7 +60,7 @@ export type WhyFact =
   | AdminFact
   | ClientFact;
 
-/** Why the water of a partition stands where it stands. */
+/** A fact that determines a partition's high watermark. */
 export type WaterFact =
   | { readonly type: 'leastEnd'; readonly isr: readonly BrokerId[]; readonly offset: Offset }
   | {
@@ -74,7 +77,7 @@ export type WaterFact =
     }
   | { readonly type: 'allHave'; readonly offset: Offset }
   | { readonly type: 'underMinIsr'; readonly count: number; readonly minIsr: number }
-  /** min.insync.replicas is more than there are replicas, and so asks for all of them. */
+  /** min.insync.replicas exceeds the replica count, so all replicas are required. */
   | {
       readonly type: 'underAllReplicas';
       readonly count: number;
@@ -82,18 +85,18 @@ export type WaterFact =
       readonly minIsr: number;
     }
   | { readonly type: 'leaderDown'; readonly leader: BrokerId }
-  /** The broker that is to lead runs, and the directory with this log has failed. */
+  /** The elected leader is running, but the log directory of this partition has failed. */
   | { readonly type: 'logOffline'; readonly leader: BrokerId }
   | { readonly type: 'noLeader'; readonly isr: readonly BrokerId[] }
-  /** Nobody leads, though one who may is alive. */
+  /** There is no leader, although an eligible replica is alive. */
   | { readonly type: 'electing' }
-  /** The controller has yet to choose its first leader. */
+  /** The controller has not elected the partition's first leader yet. */
   | { readonly type: 'justCreated' }
-  /** Elected, and not told yet. */
+  /** The elected leader has not received LeaderAndIsr yet. */
   | { readonly type: 'hearsLater'; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch };
 
 export type ClusterFact =
-  /** It stays in the ISR for as long as `replica.lag.time.max.ms` lets it. */
+  /** The follower stays in the ISR until `replica.lag.time.max.ms` expires. */
   | {
       readonly type: 'mayLag';
       readonly brokerId: BrokerId;
@@ -101,10 +104,10 @@ export type ClusterFact =
       readonly untilUs: InstantUs;
       readonly isOver: boolean;
     }
-  /** A follower was not caught up for `replica.lag.time.max.ms`, and its leader asked to take it out of the ISR. */
+  /** The follower lagged for `replica.lag.time.max.ms`, so its leader requested an ISR shrink. */
   | { readonly type: 'lagged'; readonly brokerId: BrokerId; readonly leader: BrokerId; readonly maxLagMs: number }
   | { readonly type: 'sessionExpired'; readonly brokerId: BrokerId; readonly timeoutMs: number }
-  /** ZooKeeper still counts on a broker that says nothing. */
+  /** The broker is unreachable, but its ZooKeeper session has not expired yet. */
   | { readonly type: 'sessionLasts'; readonly brokerId: BrokerId; readonly timeoutMs: number }
   | {
       readonly type: 'needsHighWatermark';
@@ -113,36 +116,39 @@ export type ClusterFact =
       readonly highWatermark: Offset;
     }
   | { readonly type: 'caughtUp'; readonly brokerId: BrokerId; readonly offset: Offset }
-  /** `running`: the most servers that run and reach one of them. */
+  /** `running` is the largest number of running servers that any one server can reach, including itself. */
   | { readonly type: 'quorum'; readonly running: number; readonly servers: number; readonly needed: number }
-  /** The leader's log has another history from there on. */
+  /** The leader's log diverges from this offset on. */
   | { readonly type: 'epochEnded'; readonly leader: BrokerId; readonly offset: Offset }
   | { readonly type: 'notPromised' }
-  /** The rule before leader epochs: a follower keeps only what is below its own high watermark. */
+  /** Before leader epochs, a follower truncated to its own high watermark. */
   | { readonly type: 'cutsToWater' }
-  /** A new controller writes the state of a partition twice: without the leader that is gone, then with the one that it elects. */
+  /** A new controller writes the partition state twice: first without the failed leader, then with the new one. */
   | { readonly type: 'removedFirst'; readonly leaderEpoch: LeaderEpoch }
-  /** A produce request was in the purgatory until its time was over. */
+  /** A Produce request expired in the purgatory. */
   | { readonly type: 'timedOut' }
-  /** A way that ends where the scenario switches its machines on, and one in which nothing but time led on. */
+  /** The chain ends at the scenario's initial setup, or contains only routine timers. */
   | { readonly type: 'scenarioBegan' | 'ordinary' }
-  /** What is not ordinary, and whose way leads to nothing worth telling. */
+  /** No relevant cause was found for a rejection. */
   | { readonly type: 'untraced' }
   | { readonly type: 'isLeader'; readonly brokerId: BrokerId }
-  /** A message that only answers another one, or is said again and again. */
+  /** The message is a plain response, or is sent periodically. */
   | { readonly type: 'answers'; readonly from: HostName; readonly api: string }
   | { readonly type: 'saysAgain'; readonly from: HostName; readonly api: string }
   | { readonly type: 'starts'; readonly brokerId: BrokerId }
   | { readonly type: 'askedIn'; readonly brokerId: BrokerId; readonly leader: BrokerId }
-  /** Nobody has changed it since its leader fell silent. */
+  /** The ISR has not changed since its leader became unreachable. */
   | { readonly type: 'isrStands'; readonly leader: BrokerId }
   | { readonly type: 'staysWhile'; readonly maxLagMs: number }
   | { readonly type: 'lastToCopy'; readonly brokerId: BrokerId; readonly offset: Offset }
-  /** It went by an epoch or a leader that was over. */
+  /** The sender used a stale leader or leader epoch. */
   | { readonly type: 'outOfDate'; readonly from: string }
-  /** It named an epoch that the one who was asked had not heard of. */
+  /** The sender used a leader epoch that the broker did not know yet. */
   | { readonly type: 'ahead'; readonly from: string; readonly brokerId: BrokerId }
-  /** Why the new leader lacked them: it was elected from outside the ISR, was in it before it had copied them, or had lost its copy. */
+  /**
+   * The new leader lacked the records. It was elected from outside the ISR (`outsider`), had not fetched them yet
+   * (`member`), or had lost them (`loser`).
+   */
   | {
       readonly type: 'notCopied';
       readonly brokerId: BrokerId;
@@ -159,26 +165,26 @@ export type ClusterFact =
       readonly acks: -1 | 0 | 1;
     };
 
-/** What a broker went by when it refused a request. */
+/** A fact about a broker's state when it rejected a request. */
 export type RefusalFact =
   | { readonly type: 'sequenceGap'; readonly brokerId: BrokerId; readonly client: HostName }
-  /** The batch that is missing: who refused it, or who had written it. */
+  /** The missing batch was rejected by a broker, or was written and then lost. */
   | { readonly type: 'batchRefused'; readonly brokerId: BrokerId; readonly error: string }
   | { readonly type: 'lacksBatch'; readonly brokerId: BrokerId; readonly writer: BrokerId }
-  /** It is not in the broker's metadata: not yet, or not at all. */
+  /** The partition is not in the broker's metadata yet, or does not exist. */
   | { readonly type: 'unheardOf'; readonly brokerId: BrokerId; readonly key: PartitionKey }
   | { readonly type: 'noSuchPartition'; readonly brokerId: BrokerId; readonly key: PartitionKey }
   | { readonly type: 'startsBlank' }
   | { readonly type: 'waterHeld' }
-  /** The controller has elected it, and it does not act as the leader yet. */
+  /** The broker has been elected but is not acting as leader yet. */
   | { readonly type: 'leadsUnawares'; readonly brokerId: BrokerId }
-  /** A follower was asked for an offset that its leader has. */
+  /** A follower received a fetch for an offset that only its leader has. */
   | { readonly type: 'followsBehind'; readonly brokerId: BrokerId }
-  /** It acts as the leader, and the controller has elected another one. */
+  /** The broker still acts as leader, although the controller has elected another. */
   | { readonly type: 'deposed'; readonly brokerId: BrokerId; readonly leader: BrokerId }
-  /** The controller did not count it as live: it had asked to shut down, or had no registration. */
+  /** The controller did not consider the broker live: it was shutting down or was not registered. */
   | { readonly type: 'ineligible'; readonly brokerId: BrokerId; readonly isStopping: boolean }
-  /** `bound`: the end of the log for an offset above it, else its start. */
+  /** `bound` is the log end offset if `offset` is above the log, otherwise the log start offset. */
   | {
       readonly type: 'outOfRange';
       readonly from: string;
@@ -187,12 +193,12 @@ export type RefusalFact =
       readonly bound: Offset;
     };
 
-/** Whose epoch is over, and who ended it. */
+/** A fact about a stale epoch and what replaced it. */
 export type FenceFact =
   | { readonly type: 'oldController'; readonly brokerId: BrokerId; readonly controllerEpoch: number }
-  /** `brokerId` is the one that refuses. */
+  /** `brokerId` is the broker that rejected the request. */
   | { readonly type: 'newerController'; readonly brokerId: BrokerId; readonly controllerEpoch: number }
-  /** A request for `brokerId`, by the broker epoch that the controller knew. */
+  /** The controller addressed `brokerId` with an outdated broker epoch. */
   | {
       readonly type: 'oldRegistration';
       readonly controllerId: BrokerId;
@@ -209,12 +215,12 @@ export type FenceFact =
     }
   | { readonly type: 'idTaken'; readonly client: HostName; readonly transactionalId: string };
 
-/** What became of a command of the admin client, and what stood in its way. */
+/** A fact about how an admin command failed, or why. */
 export type AdminFact =
   | { readonly type: 'turnedDown'; readonly host: HostName; readonly api: string }
-  /** The answer says only that the request's time is over. */
+  /** The response reported only that the request timed out. */
   | { readonly type: 'answeredLate'; readonly host: HostName; readonly api: string }
-  /** The answer had no error; what it said made the tool stop. */
+  /** The response had no error, but its content made the tool stop. */
   | { readonly type: 'stoppedAt'; readonly host: HostName; readonly api: string }
   | { readonly type: 'gaveUp'; readonly waitedMs: number }
   | { readonly type: 'commandGiven'; readonly name: Command['type']; readonly atUs: InstantUs }
@@ -236,7 +242,7 @@ export type ClientFact =
     }
   | { readonly type: 'recordsWait'; readonly client: HostName; readonly count: number; readonly key: PartitionKey }
   | { readonly type: 'lingers'; readonly client: HostName }
-  /** A call of a transactional producer returns when its coordinator has answered. */
+  /** A transactional producer's call is blocked until its coordinator responds. */
   | { readonly type: 'awaitsCoordinator'; readonly transactionalId: string; readonly operation: string }
   | { readonly type: 'allAcknowledged'; readonly client: HostName; readonly count: number }
   | {
@@ -246,7 +252,7 @@ export type ClientFact =
       readonly partitions: number;
     }
   | { readonly type: 'oneMemberEach' }
-  /** The coordinator has given it these; it hears of it with the next answer. */
+  /** The coordinator has assigned these partitions. The consumer learns of them in the next response. */
   | { readonly type: 'assigned'; readonly client: HostName; readonly partitions: readonly PartitionKey[] }
   | { readonly type: 'readAll'; readonly client: HostName; readonly key: PartitionKey; readonly position: Offset }
   | { readonly type: 'dryRecords'; readonly key: PartitionKey; readonly count: number }
@@ -261,44 +267,44 @@ export type ClientFact =
     }
   | { readonly type: 'onTheWay'; readonly client: HostName; readonly brokerId: BrokerId }
   | { readonly type: 'openTransaction'; readonly key: PartitionKey; readonly offset: Offset }
-  /** `readsOn`: its members keep their partitions meanwhile, and give up only what moves. */
+  /** `readsOn` is true if members keep consuming and revoke only the partitions that move. */
   | { readonly type: 'rebalancing'; readonly group: string; readonly readsOn: boolean }
   | { readonly type: 'noGroupYet' | 'looksUp' | 'seeks'; readonly client: HostName };
 
-/** What a rule gives. */
+/** The result of an explanation rule. */
 export interface Explained {
   readonly subject: WhySubject;
   readonly steps: readonly WhyStep[];
   readonly losses?: readonly OneLoss[];
 }
 
-/** Records that a partition lost together, for one reason. */
+/** Records that a partition lost together, from one cause. */
 export interface OneLoss {
-  /** When the first of them was found to be gone. */
+  /** When the first of the records was found to be lost. */
   readonly atUs: InstantUs;
   readonly recordCount: number;
 }
 
-/** One sentence of an answer, and where it leads. */
+/** One sentence of an explanation, with the things that it links to. */
 export interface WhyStep {
   readonly fact: WhyFact;
-  /** The event that made it so: enough to seek there. Null where nothing of it is left in the run that was looked through. */
+  /** The event to seek to, or null if none was found in the searched part of the run. */
   readonly event: EventId | null;
-  /** Who has to do with it, to be selected on the stage. */
+  /** The machine to select on the stage. */
   readonly host: HostName | null;
   readonly key: PartitionKey | null;
-  /** The message that brought it about. */
+  /** The message that caused the fact. */
   readonly message: MessageView | null;
 }
 
 export interface WhyAnswer {
   readonly question: WhyQuestion;
-  /** The moment of which it is the answer. */
+  /** The simulated time that the explanation applies to. */
   readonly atUs: InstantUs;
   readonly subject: WhySubject;
-  /** From what is so now back to what it came from; at most `GREATEST_STEPS`. */
+  /** Ordered from the current state back to the root cause. There are at most `MAX_STEPS`. */
   readonly steps: readonly WhyStep[];
-  /** Of a question for lost records: all losses of the partition, in order. The answer is of one, and each has its own. */
+  /** For a question about lost records, all losses of the partition in order. The steps explain only one of them. */
   readonly losses?: readonly OneLoss[];
 }
 

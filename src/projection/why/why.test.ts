@@ -14,7 +14,7 @@ import { GREATEST_STEPS, type WhyAnswer, type WhyFact } from './why-view.ts';
 
 const GREATEST_LENGTH = { en: 125, ko: 90 };
 
-/** What each answer must keep, whatever it is about. */
+/** Asserts the properties that every explanation must have, and returns it. */
 function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
   expect(answer.steps.length).toBeGreaterThan(0);
   expect(answer.steps.length).toBeLessThanOrEqual(GREATEST_STEPS);
@@ -45,7 +45,7 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
   return answer;
 }
 
-/** Facts of the state are so in the engine at this moment, whatever the projection made of it. */
+/** Asserts that a fact matches the engine's state, independently of the projection. */
 function expectTrue(run: AskedRun, fact: WhyFact, key: string): void {
   switch (fact.type) {
     case 'leastEnd': {
@@ -86,7 +86,7 @@ function factOf<Type extends WhyFact['type']>(
   return found as Extract<WhyFact, { readonly type: Type }>;
 }
 
-/** The leader's own state of a partition. */
+/** Returns the leader's engine state for a partition. */
 function leaderOf(run: AskedRun, key: string) {
   for (const { state } of run.world.runners) {
     const process = state.process.state;
@@ -99,9 +99,9 @@ function leaderOf(run: AskedRun, key: string) {
   throw new Error(`nobody leads ${key}`);
 }
 
-describe('kill the leader', () => {
+describe('after the leader is killed', () => {
   const run = askedRun(killTheLeader);
-  test('before anybody noticed: water, leader, producer and ISR all lead to the kill', () => {
+  test('traces the high watermark, leader, producer and ISR to the kill before the failure is detected', () => {
     run.playTo(30_000);
     const water = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-1' }));
     const { log, role } = leaderOf(run, 'orders-1');
@@ -122,13 +122,13 @@ describe('kill the leader', () => {
     expect(types(sound(run, run.ask({ kind: 'machine', host: 'b1' })))).toEqual(['ProcessKilled']);
   });
 
-  test('what is written to ZooKeeper comes from the session that ran out, not from what was asked there before', () => {
+  test('traces a ZooKeeper write to the session expiry, not to earlier requests', () => {
     run.playTo(35_100);
     const write = run.view().messages.find(({ api, label }) => api === 'zkRequest' && label === 'multi');
     expect(types(sound(run, run.ask({ kind: 'message', id: write?.id ?? -1 }))).at(-1)).toBe('ProcessKilled');
   });
 
-  test('a message on its way comes from the election that it tells of, not from the request before it', () => {
+  test('traces an in-flight LeaderAndIsr to its election, not to the previous request', () => {
     for (let ms = 35_640; ms < 37_000 && !run.view().messages.some(({ api }) => api === 'LeaderAndIsr'); ms += 50)
       run.playTo(ms);
     const ask = (api: string): WhyAnswer =>
@@ -145,7 +145,7 @@ describe('kill the leader', () => {
     expect(types(ask('Metadata'))).toEqual(['saysAgain']);
   });
 
-  test('the new epoch comes from the session that ran out, not from what the controller did before', () => {
+  test('traces the new leader epoch to the session expiry, not to earlier controller work', () => {
     run.playTo(45_000);
     const answer = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
     expect(answer.subject).toEqual({ type: 'leads', key: 'orders-0', leader: 2, leaderEpoch: 1 });
@@ -171,7 +171,7 @@ describe('kill the leader', () => {
     expect(types(sound(run, run.askEvent('ProcessKilled')))).toEqual(['command']);
   });
 
-  test('who came back is in the ISR because he was started, and leads because somebody asked', () => {
+  test("traces a broker's return to the ISR to its start, and its leadership to the election command", () => {
     run.playTo(65_000);
     const back = sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 1 }));
     expect(types(back).at(-1)).toBe('ProcessStarting');
@@ -182,7 +182,7 @@ describe('kill the leader', () => {
   });
 });
 
-test('the water has moved: who was the last to copy, and who wrote', () => {
+test("explains a high watermark advance by the last replica to fetch and the leader's append", () => {
   const run = played(34, [[28, kill('p')]]);
   const answer = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
   const { highWatermark } = leaderOf(run, 'orders-0').log;
@@ -202,7 +202,7 @@ test('the water has moved: who was the last to copy, and who wrote', () => {
   expect(answer.steps[2]?.message).toMatchObject({ api: 'Fetch', from: `b${copies.at(-1)}` });
 });
 
-test('a record is lost: who had promised it alone, and who had no copy', () => {
+test('explains a lost acks=1 record by the leader that acknowledged it and the replica that never fetched it', () => {
   const run = askedRun(acks1LosesData);
   run.playTo(70_000);
   const answer = sound(run, run.askEvent('LogTruncated'));
@@ -213,7 +213,7 @@ test('a record is lost: who had promised it alone, and who had no copy', () => {
   expect(types(answer)).toEqual(expect.arrayContaining(['ProcessPaused', 'ProcessKilled', 'LeaderElected']));
 });
 
-test('a record is refused, and water stands, as two of three were told to stop', () => {
+test('traces rejected records and a stalled high watermark to two stopped brokers', () => {
   const run = askedRun(minIsrRefusal);
   run.playTo(54_000);
   const refused = sound(run, run.askEvent('RecordsFailed'));
@@ -239,7 +239,7 @@ test('a record is refused, and water stands, as two of three were told to stop',
   ]);
 });
 
-test('no quorum: nobody can decide, and each missing server has its own reason', () => {
+test('explains a lost ZooKeeper quorum with a cause for each missing server', () => {
   const run = askedRun(zookeeperMajority);
   run.playTo(50_000);
   const answer = sound(run, run.ask({ kind: 'quorum' }));
@@ -256,7 +256,7 @@ test('no quorum: nobody can decide, and each missing server has its own reason',
   sound(run, run.askEvent('ZooKeeperQuorumLost'));
 });
 
-test('a consumer is idle: more members than partitions; and one lags as its owner is gone', () => {
+test('explains an idle consumer in a group with more members than partitions, and a lagging consumer', () => {
   const run = askedRun(oneConsumerTooMany);
   run.playTo(50_000);
   const answer = sound(run, run.ask({ kind: 'machine', host: 'consumer-4' }));
@@ -272,7 +272,7 @@ test('a consumer is idle: more members than partitions; and one lags as its owne
   expect(types(sound(run, run.askEvent('GroupMemberRemoved')))).toEqual(['ProcessKilled']);
 });
 
-test('the controller changed as the one before stood still', () => {
+test('traces a controller change to the pause of the previous controller', () => {
   const run = askedRun(zombieController);
   run.playTo(40_000);
   const answer = sound(run, run.ask({ kind: 'controller' }));
@@ -280,7 +280,7 @@ test('the controller changed as the one before stood still', () => {
   sound(run, run.askEvent('ControllerElected'));
 });
 
-test('what ZooKeeper has committed and the controller has yet to hear of leads to the kill, too', () => {
+test('traces a ZooKeeper commit that the controller has not seen yet to the kill', () => {
   const run = askedRun(zookeeperMajority);
   const why = (key: string, brokerId: number) => types(sound(run, run.ask({ kind: 'replica', key, brokerId })));
   const story = ['BrokerFailureHandled', 'sessionExpired', 'ProcessKilled'];

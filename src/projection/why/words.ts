@@ -5,16 +5,16 @@ import type { WaterFact, WhyFact, WhySubject } from './why-view.ts';
 
 type StateFact = Exclude<WhyFact, { readonly type: 'event' | 'command' }>;
 
-/** All that an answer says, in one language. A missing fact is a type error. */
+/** The explanation templates of one language. A missing template is a type error. */
 export interface WhyWords {
-  /** What is asked, as a heading. */
+  /** Templates for the question in the heading. */
   readonly subjects: {
     readonly [Type in WhySubject['type']]: (subject: Extract<WhySubject, { readonly type: Type }>) => Sentence;
   };
   readonly facts: {
     readonly [Type in StateFact['type']]: (fact: Extract<StateFact, { readonly type: Type }>) => Sentence;
   };
-  /** Events as links of a chain, shorter than the narrator has them; what is absent is told in his words. */
+  /** Shorter templates for events in a causal chain. Other events use the narration templates. */
   readonly events: {
     readonly [Type in ToldEvent['type']]?: (
       event: Extract<ToldEvent, { readonly type: Type }>,
@@ -24,20 +24,20 @@ export interface WhyWords {
   readonly command: (command: Command) => Sentence;
 }
 
-/** The part of it that the lens needs with the first picture. */
+/** The templates that the partition panel needs for the first paint. */
 export interface WaterWords {
   readonly waterStands: WhyWords['subjects']['waterStands'];
   readonly facts: Pick<WhyWords['facts'], WaterFact['type']>;
 }
 
-/** `6 s`, `1.5 s`, in one piece. */
+/** Formats a duration as `6 s` or `1.5 s`, with a non-breaking space. */
 export function seconds(ms: number): string {
   return `${Math.round(ms / 100) / 10}\u00a0s`;
 }
 
 const US_PER_MS = 1000;
 
-/** `00:25.900`, as the timeline has it. */
+/** Formats a time as `00:25.900`, like the timeline. */
 export function clock(atUs: number): string {
   const ms = Math.floor(atUs / US_PER_MS);
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -7,7 +7,7 @@ import type { FileSpan } from '../../files/span.ts';
 import { FlowRecording } from '../recording.ts';
 import { spellMessage } from './open-message.ts';
 
-/** One message of each kind that a cluster says from its first moment until it has lost a leader. */
+/** Collects one message of each kind from a run that covers cluster startup and a leader failure. */
 function messagesOfEachKind(): ReadonlyMap<string, WireMessage> {
   const recording = new FlowRecording(playedFlow(killTheLeader, { keptMs: 0, untilMs: 50_000 }), 0);
   recording.extend(50_000_000);
@@ -25,7 +25,7 @@ function messagesOfEachKind(): ReadonlyMap<string, WireMessage> {
   return kinds;
 }
 
-/** The innermost spans in order. */
+/** Returns the leaf spans in order. */
 function leavesOf(spans: readonly FileSpan[]): readonly FileSpan[] {
   return spans.flatMap((span) =>
     span.children.length === 0 || span.decompressed === true ? [span] : leavesOf(span.children),
@@ -38,10 +38,10 @@ function valueOf(spans: readonly FileSpan[], name: string): string | undefined {
   )[0];
 }
 
-describe('the bytes of a message', () => {
+describe('an encoded message', () => {
   const kinds = messagesOfEachKind();
 
-  test('are as many as it says, and each has one meaning, for every kind of message of a run', () => {
+  test('has its declared size and one span for every byte, for each kind of message in a run', () => {
     expect(kinds.size).toBeGreaterThan(40);
     for (const [kind, message] of kinds) {
       const { bytes, spans } = spellMessage(message, NO_CODECS);
@@ -55,7 +55,7 @@ describe('the bytes of a message', () => {
     }
   });
 
-  test('say what the message says', () => {
+  test("has spans whose values match the message's fields", () => {
     const message = kinds.get('LeaderAndIsr request');
     if (message?.kind !== 'request' || message.api !== 'LeaderAndIsr') throw new Error('a LeaderAndIsr');
     const { spans } = spellMessage(message, NO_CODECS);
@@ -66,7 +66,7 @@ describe('the bytes of a message', () => {
     expect(valueOf(spans, 'Isr')).toBe(`[${state?.isr.join(', ') ?? ''}]`);
   });
 
-  test('open the record batches in it down to the records', () => {
+  test('has spans for the records inside its batches', () => {
     const message = kinds.get('Produce request');
     if (message === undefined) throw new Error('a Produce');
     const { spans } = spellMessage(message, NO_CODECS);

@@ -26,7 +26,7 @@ import { logSpans } from '../../files/log-spans.ts';
 import type { FileSpan } from '../../files/span.ts';
 import { group, leaf } from './message-span.ts';
 
-/** The meaning of each byte of an encoded request or response, by Kafka's own table of fields. */
+/** Splits an encoded request or response into labelled spans, using Kafka's message schemas. */
 export function kafkaSpans(
   bytes: Uint8Array,
   frame: RequestFrame | ResponseFrame,
@@ -53,7 +53,7 @@ function formatOf(name: string): MessageFormat {
   return required(MESSAGE_FORMATS[name], `the format of ${name}`);
 }
 
-/** The name that Kafka's protocol guide gives to what stands behind the fields of a flexible version. */
+/** The name that Kafka's protocol guide uses for the tagged fields of a flexible version. */
 const TAGGED = '_tagged_fields';
 
 class StructReader {
@@ -136,7 +136,7 @@ class StructReader {
     for (let i = 0; i < count; i++) {
       const at = reader.at;
       const item = this.struct(field.fields);
-      // One item needs no number.
+      // A single item needs no index label.
       if (count === 1) children.push(...item);
       else children.push(group({ from: at, to: reader.at }, `[${i}]`, item));
     }
@@ -176,7 +176,7 @@ class StructReader {
       case 'uuid':
         return uuidToBase64(readUuid(reader));
       case 'string': {
-        // The client id of a header stays a plain string in flexible versions too (KIP-482).
+        // The header's client id is a non-compact string even in flexible versions (KIP-482).
         const text = readNullableString(reader, this.isFlexible && this.format !== MESSAGE_FORMATS['RequestHeader']);
         return text === null ? 'null' : JSON.stringify(text);
       }
@@ -190,7 +190,7 @@ class StructReader {
 
 const API_NAMES = new Map(Object.entries(API_KEYS).map(([api, key]) => [key, api]));
 
-/** Codes with the names that they stand for. */
+/** Formats an int16, adding the name of an error code or API key. */
 function numberText(name: string, value: number): string {
   if (name === 'ErrorCode') return `${value}, ${errorName(value)}`;
   const api = name === 'RequestApiKey' ? API_NAMES.get(value) : undefined;

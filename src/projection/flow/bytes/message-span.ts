@@ -1,7 +1,7 @@
 import type { SpanKind } from '../../files/fields.ts';
 import { span, type FileSpan, type Place } from '../../files/span.ts';
 
-/** Colours of a message's fields, as those of files have them; the first that fits. */
+/** Maps field names to the span colours used for files. The first match wins. */
 const KINDS: readonly (readonly [RegExp, SpanKind])[] = [
   [/^len|length$|^count$|^_tagged/i, 'length'],
   [/epoch$/i, 'epoch'],
@@ -13,7 +13,7 @@ const KINDS: readonly (readonly [RegExp, SpanKind])[] = [
   [/name$|topic|path|group|key$/i, 'key'],
 ];
 
-/** One field of a message, by the name that Kafka or ZooKeeper gives it. */
+/** Creates the span of one message field, under its Kafka or ZooKeeper name. */
 export function leaf(place: Place, name: string, text: string): FileSpan {
   return {
     ...span(place, 'messageField', { name, text }),
@@ -21,7 +21,7 @@ export function leaf(place: Place, name: string, text: string): FileSpan {
   };
 }
 
-/** A field with parts; `count` items of a list. */
+/** Creates the span of a struct, or of an array with `count` items. */
 export function group(
   place: Place,
   name: string,

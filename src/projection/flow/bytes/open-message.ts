@@ -12,21 +12,21 @@ import type { SentMessage } from '../recording.ts';
 import { kafkaSpans } from './kafka-spans.ts';
 import { zooKeeperBytes, type SpelledMessage } from './zookeeper-bytes.ts';
 
-/** A message with everything that can be known of it. */
+/** The details shown in the message inspector. */
 export interface OpenedMessage extends SpelledMessage {
   readonly message: MessageView;
   readonly fate: Fate;
-  /** Null for ZooKeeper's, which have no versions. */
+  /** The API version, or null for ZooKeeper messages, which are not versioned. */
   readonly version: number | null;
-  /** Kafka's correlation id or ZooKeeper's xid: an answer has that of its request. */
+  /** Kafka's correlation id or ZooKeeper's xid. A response has the same one as its request. */
   readonly number: number | null;
   readonly requestId: number | null;
   readonly answerId: number | null;
-  /** What led to it, nearest first; empty when that was too long ago. */
+  /** The causes of the message, most recent first. Empty if they are too old to find. */
   readonly because: readonly WhyStep[];
 }
 
-/** Encodes a message as its sender did, and says what each byte means. */
+/** Encodes a message as its sender would, and labels every byte. */
 export function spellMessage(message: WireMessage, codecs: Codecs): SpelledMessage {
   if (message.kind !== 'request' && message.kind !== 'response') return zooKeeperBytes(message);
   const bytes = encodeFrame(message);

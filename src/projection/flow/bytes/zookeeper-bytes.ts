@@ -27,7 +27,7 @@ const WATCH_EVENTS: { readonly [Type in WatchEventType]: number } = {
   childrenChanged: 4,
 };
 const STATES: { readonly [State in ZabState]: number } = { looking: 0, following: 1, leading: 2 };
-/** Leader's packet types (QuorumPacket). */
+/** QuorumPacket types, as defined in ZooKeeper's Leader class. */
 const PACKET_TYPES: Readonly<Record<string, number>> = {
   zabRequest: 1,
   zabProposal: 2,
@@ -55,7 +55,7 @@ const CONNECTED_STATE = 3;
 const PROTOCOL_VERSION = 0x10000;
 const EPOCH_SPAN = 4294967296;
 
-/** A ZooKeeper message as its own protocol writes it, field by field. Between a client and a server, and in an election, the length stands in front. */
+/** Encodes a ZooKeeper message field by field. Client messages and election notifications have a length prefix. */
 export function zooKeeperBytes(message: ZooKeeperMessage): SpelledMessage {
   const isFramed = message.kind.startsWith('zk') || message.kind === 'zabNotification';
   const speller = new Speller(isFramed ? 4 : 0);
@@ -87,7 +87,7 @@ class Speller {
     this.at += bytes.length;
   }
 
-  /** What `write` puts down is one field with parts. */
+  /** Groups the fields written by `write` under one parent span. */
   group(name: string, write: () => void, count: number | null = null): void {
     const [outer, from] = [this.spans, this.at];
     this.spans = [];
@@ -97,7 +97,7 @@ class Speller {
     this.spans.push(group({ from, to: this.at }, name, children, count));
   }
 
-  /** What another one wrote from here on, as one field; nothing when that is nothing. */
+  /** Appends the output of another writer as one field, unless it is empty. */
   take(name: string, other: Speller): void {
     if (other.at === this.at) return;
     this.parts.push(...other.parts);
@@ -246,7 +246,7 @@ function response(to: Speller, result: WireResult): void {
   if (result.results !== undefined) {
     for (const [i, inner] of result.results.entries()) {
       to.group(`[${i}]`, () => {
-        // A multi that failed has the code of an error for each operation.
+        // A failed multi has an error code for each operation.
         const code = inner.error === null ? 0 : ZK_ERROR_CODES[inner.error];
         multiHeader(to, result.error === null ? 0 : -1, false, code);
         if (result.error === null) response(to, inner);
@@ -279,7 +279,9 @@ function statFields(to: Speller, stat: WireStat): void {
 
 type ServerMessage = Exclude<ZooKeeperMessage, { kind: `zk${string}` | 'zabNotification' }>;
 
-/** Between servers everything is a QuorumPacket: type, zxid, data, authentication. A snapshot follows its packet. */
+/**
+ * Writes a server-to-server message as a QuorumPacket: type, zxid, data and auth info. A snapshot follows its packet.
+ */
 function packet(to: Speller, message: ServerMessage): void {
   const type = PACKET_TYPES[message.kind] ?? 0;
   const zxid = zxidOf(message);
