@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { applyDelta } from '../../projection/apply-delta.ts';
 import { EMPTY_VIEW } from '../../projection/view.ts';
 import { drawOpening } from './draw-opening.ts';
-import { openingPicture } from './generated/opening-picture.ts';
+import { openingPicture } from '../../playground/scenarios/opening/generated/opening-picture.ts';
 import { OPENING_MOMENT_US } from '../../scenario/built-in/opening-moment.ts';
 
 test('the picture that the page opens with is the one that the engine gives now (if not: npm run generate)', async () => {
