@@ -93,11 +93,6 @@ export function parseFolderArgument(words: readonly string[]): string {
   return folder;
 }
 
-interface Split {
-  readonly plain: readonly string[];
-  readonly options: ReadonlyMap<string, string>;
-}
-
 /** `60s`, `1500ms`, `2m`, `1.5s`; milliseconds. */
 export function parseDuration(text: string): number {
   const found = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text);

@@ -55,3 +55,8 @@ export function splitWords(
   }
   return { plain, options };
 }
+
+interface Split {
+  readonly plain: readonly string[];
+  readonly options: ReadonlyMap<string, string>;
+}
